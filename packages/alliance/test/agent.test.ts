@@ -7,6 +7,7 @@ import type { NodeHost, StatementLog } from '../src/agent/ports.ts'
 import { AgentControl } from '../src/control/agent-control.ts'
 import { controlClient } from '../src/control/client.ts'
 import { ControlServer } from '../src/control/server.ts'
+import { notesOf, REVISION } from '../src/log/notes.ts'
 import { TestLog, TestOrganisation } from './organisations.ts'
 
 const [a, b] = [new TestOrganisation('bank-a'), new TestOrganisation('bank-b')]
@@ -18,7 +19,7 @@ let timeouts: (() => void)[]
 
 beforeEach(async () => {
   log = new TestLog()
-  log.found(a)
+  log.found(a, 'majority', { protection: 'closed' })
   log.admit(b, [a])
   isNodeSilent = false
   timeouts = []
@@ -57,6 +58,18 @@ it('accepts a group that another member has proposed a moment ago', async () => 
   await controlClient(target).answer({ groups: ['loans'], isYes: true })
   const { groups } = await controlClient(target).view()
   expect(groups).toMatchObject([{ name: 'loans', number: 2 }])
+})
+
+it('reports its revision before it proposes a group that needs it', async () => {
+  log.post(a, { kind: 'revision', revision: REVISION })
+  const group = {
+    name: 'trade',
+    sealers: [],
+    observers: [],
+    privateExtensions: ['documents'] as const,
+  }
+  await controlClient(target).proposeGroup(group)
+  expect(notesOf(log.state).revisions.get(b.id)).toBe(REVISION)
 })
 
 it('shows what it knows while its node is silent', async () => {

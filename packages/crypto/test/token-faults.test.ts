@@ -35,7 +35,7 @@ describe.skipIf(isMissing)(`a key in a faulty token${hint}`, () => {
     const { failures } = status()
     token.setFault(fault, true)
     expect(sign).toThrow(reason)
-    expect(status()).toEqual({ isUp: false, failures: failures + 1 })
+    expect(status()).toMatchObject({ isUp: false, failures: failures + 1 })
     token.setFault(fault, false)
     await expect.poll(() => status().isUp).toBe(true)
     await expect.poll(sign).toHaveLength(65)

@@ -87,6 +87,7 @@ describe.skipIf(isMissing)(
       token.setPresent(true)
       await write(chain, 't_second')
       await expect.poll(metric(0, 'bcos_token_up')).toBe(1)
+      await expect.poll(metric(0, 'bcos_token_signing_seconds_total')).toBeGreaterThan(0)
     })
 
     it('is backed up without its token, and says what it cannot do with it', async () => {

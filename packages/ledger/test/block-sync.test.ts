@@ -9,6 +9,7 @@ import {
 import { type Block, decodeBlock, encodeBlock, type NodeId } from '@bcos-ts/protocol'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
+import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { GROUP_ID, membershipChange, suite, testNodes, transaction } from './chain-kit.ts'
 import { SimHub } from './sim-network.ts'
@@ -383,6 +384,26 @@ describe('a block that cannot be executed here', () => {
     expect(late.log.some(({ fields }) => fields['reason'] === 'no memory')).toBe(true)
     isBroken = false
     await world.passUntil(() => heightOf(late) === 12, 30_000)
+  })
+
+  it('is added within seconds after a long outage of the database, during which the node is stalled', async () => {
+    const group = new SimGroup(hub, testNodes(4))
+    await mineMany(group, await started(group, 0, 1, 2), 3)
+    let isSilent = true
+    const late = await group.start(3, {
+      executor: (real) => ({
+        execute(block) {
+          if (!isSilent) return real.execute(block)
+          throw new Error('no rows', { cause: new DatabaseUnavailableError('db', 'it is silent') })
+        },
+      }),
+    })
+    await world.pass(170_000)
+    expect(late.sync.status().isStalled).toBe(true)
+    expect(late.log.filter(({ fields }) => fields['reason'] === 'no rows')).toHaveLength(3)
+    isSilent = false
+    await world.passUntil(() => heightOf(late) === 3, 3000)
+    expect(late.sync.status().isStalled).toBeUndefined()
   })
 })
 

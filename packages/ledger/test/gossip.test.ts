@@ -587,3 +587,18 @@ describe('a call with less than four bytes of data', () => {
     await world.passUntil(() => pool.submit(one).status === 0, 30_000)
   })
 })
+
+describe('a sealer that alone takes an absent member for a C++ node', () => {
+  it('makes the others refuse fatal calls until that member is back, and drops nothing by that', async () => {
+    const group = new SimGroup(hub, testNodes(4))
+    await group.start(0, { options: { hasCppMembers: true } })
+    const { pool } = await group.start(1)
+    await group.start(2)
+    await world.pass(60_000)
+    expect(pool.hasCppMembers?.()).toBe(true)
+    expect(pool.submit(transaction({ data: new Uint8Array(0) })).status).toBe(0)
+    await group.start(3)
+    await world.passUntil(() => pool.hasCppMembers?.() === false, 60_000)
+    expect(pool.size()).toBe(1)
+  })
+})

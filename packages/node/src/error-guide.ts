@@ -77,7 +77,7 @@ export const nodeErrorGuide: Readonly<Record<string, ErrorGuide>> = {
   },
   NODE_OWN_THREAD_NOT_OFFERED: {
     cause:
-      '`tx_execute.own_thread=true` for a group that must share the thread of the node: its storage has no reader for other threads, the key of the node is in a hardware module, or the program passes parts as functions instead of a module.',
+      '`tx_execute.own_thread=true` for a group that must share the thread of the node: its storage has no reader for other threads, the node signs with a signer of the program, or the program passes parts as functions instead of a module.',
     evidence: `${NO_START} File and reason are named. At run time: code \`0x1\` of startGroup.`,
     remedy: 'Remove `own_thread` from `group.N.ini`.',
   },

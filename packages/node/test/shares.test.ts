@@ -25,6 +25,7 @@ const setting = (key: string, value: string): Call => [
 let group: Group
 let pool: TxPool
 let warnings: string[]
+let isBehind: boolean
 let tooSlow: string[]
 /** Each reading of the clock takes `stepMs`, so a long execution takes long. */
 let time: { ms: number; stepMs: number }
@@ -36,6 +37,7 @@ async function open(
   group = await Group.open(chain)
   time = { ms: 0, stepMs: 0 }
   warnings = []
+  isBehind = false
   tooSlow = []
   const { executor, store } = group.base.chain
   pool = createTxPool(
@@ -50,6 +52,7 @@ async function open(
         write: ({ message }) => void warnings.push(message),
       }),
       standingOf: executor.standingOf?.bind(executor),
+      isBehind: () => isBehind,
     },
   )
   pool.budget?.onTooSlow((hash) => void tooSlow.push(hash))
@@ -191,6 +194,24 @@ describe('a pool with shares', () => {
       }
       expect(warnings).toEqual(isHonest ? [] : ['A leader keeps omitting old transactions'])
     }
+  })
+
+  it('counts no omissions while it is behind, and for a while after that', async () => {
+    await open()
+    pay(BOB)
+    const omit = async (blocks: number): Promise<void> => {
+      for (let block = 0; block < blocks; block++) {
+        time.ms += 3000
+        await seal([group.older(ALICE, { to: PAYEE })], false)
+      }
+    }
+    isBehind = true
+    await omit(8)
+    isBehind = false
+    await omit(9)
+    expect(warnings).toEqual([])
+    await omit(8)
+    expect(warnings).toEqual(['A leader keeps omitting old transactions'])
   })
 })
 

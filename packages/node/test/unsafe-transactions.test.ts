@@ -1,13 +1,16 @@
 // @module-tag system
 /** Valid transactions that sealers refuse, because their receipts would deceive. */
 import { concatBytes, EMPTY_BYTES, to0x, toHex } from '@bcos-ts/common'
+import { createTxPool } from '@bcos-ts/ledger'
 import { signTransaction, type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
+import { chainContracts } from '../src/chain-crypto.ts'
 import { chainWithLanes } from './chain-with-lanes.ts'
 import { Cluster, type ClusterInit } from './cluster.ts'
-import { deployer, memoryChain, type MemoryChain, suite } from './memory-chain.ts'
+import { deployer, memoryChain, type MemoryChain, suite, suites } from './memory-chain.ts'
 
 const OPERATOR = suite.keyPair(new Uint8Array(32).fill(7))
 const CLERK = suite.keyPair(new Uint8Array(32).fill(8))
@@ -97,6 +100,23 @@ describe('a transaction that undoes writes', () => {
   it('is committed by sealers with refuse_undone_writes=false', async () => {
     const { submit, undoing } = await start('pbft', 1, 'refuse_undone_writes=false')
     expect(await submit(undoing)).toMatchObject({ type: 'mined', receipt: { status: 0 } })
+  })
+
+  it('is dropped by a tolerant sealer after a report, but only when two proposals with it have failed', async () => {
+    const contracts = { ...chainContracts(suites), tolerated: ['undoneWrites'] as const }
+    const { chain, deploy } = await restricted(await memoryChain({ contracts }))
+    const pool = createTxPool(
+      { chainId: 1, groupId: 1 },
+      { suite, chain: chain.store, clock: { nowMs: () => 0 }, timers: { after: () => () => {} } },
+    )
+    const areDropped = async (code: string): Promise<boolean[]> => {
+      const one = chain.transaction(await deploy(code), EMPTY_BYTES, CLERK)
+      pool.noteHazard?.(one.hashText, 'undoneWrites')
+      const parts = { executor: chain.executor, pool }
+      return [1, 2, 3].map(() => 'hasDropped' in executeWithinLimit(chain.proposal(one), parts, {}))
+    }
+    expect(await areDropped(`${WRITE} ${CREATE}`)).toEqual([false, false, true])
+    expect(await areDropped(WRITE)).toEqual([false, false, false])
   })
 })
 

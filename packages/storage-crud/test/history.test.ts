@@ -191,6 +191,7 @@ describe('the cache of a reader', () => {
     }
     const state = stateOf(first.over(view))
     second.load(view, first.missed, () => {})
+    second.resetCounts()
     expect([stateOf(second.over(view)), second.missed, batches]).toEqual([state, [], [5]])
     await storage.stop()
   })

@@ -22,7 +22,7 @@ it.each([
     id: 1,
     role: () => role,
     chain: { height: () => 7 },
-    sync: { isFarBehind: () => false },
+    sync: { isFarBehind: () => false, status: () => ({}) },
     consensus: { status: () => status },
   }
   const network = {

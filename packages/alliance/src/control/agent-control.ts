@@ -31,7 +31,7 @@ import {
   openInvitations,
   REVISION,
 } from '../log/notes.ts'
-import { NEEDS_CLOSED_ALLIANCE } from '../log/revision.ts'
+import { NEEDS_CLOSED_ALLIANCE, obstacleTo } from '../log/revision.ts'
 import { isProtected } from '../log/state.ts'
 import { idOf } from '../log/statement.ts'
 import { endpointOf, NAME_RULE, isHost, isName, sameName } from '../names.ts'

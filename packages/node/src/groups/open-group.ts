@@ -103,8 +103,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     components.traces?.watch(groupId, times)
     const { heartbeatMs } = init.config.consensus
     const { standingOf } = chain
-    const hasCppMembers = (): boolean => group.sync.hasCppMembers?.() === true
-    const rules = { standingOf, hasCppMembers, isBehind: (): boolean => isBehind(group) }
+    const rules = { standingOf, ...questionsOfPool((): Group => group) }
     const group = createGroup({
       id: groupId,
       self,
@@ -142,9 +141,15 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
   }
 }
 
-function isBehind({ sync, chain }: Group): boolean {
-  const { peers, knownHighestNumber } = sync.status()
-  return peers.length === 0 || knownHighestNumber > chain.height()
+/** What a pool asks of the synchronisation, which is created after it. */
+function questionsOfPool(group: () => Group): Pick<TxPoolComponents, 'hasCppMembers' | 'isBehind'> {
+  return {
+    hasCppMembers: () => group().sync.hasCppMembers?.() === true,
+    isBehind: () => {
+      const { peers, knownHighestNumber } = group().sync.status()
+      return peers.length === 0 || knownHighestNumber > group().chain.height()
+    },
+  }
 }
 
 /** The chain of a started storage, and the executor of its blocks. */

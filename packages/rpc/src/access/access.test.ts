@@ -234,6 +234,31 @@ it('gives filters and subscriptions one budget, which a closed connection gets b
   await expect.poll(() => ask({}, [['eth_newFilter', filter]])).toEqual([OK])
 })
 
+it('lets a client whose budget is used up hear of new blocks', async () => {
+  const { ask, dial } = await serve({ anonymous: { methods: ['read'] } })
+  for (const count of [1000, 100, 10, 0]) {
+    const values = Array.from({ length: count }, (_, i) => `0x${i.toString(16).padStart(64, '0')}`)
+    const filters = Array.from({ length: 30 }, () => [
+      'eth_newFilter',
+      { topics: [values, values, values, values] },
+    ])
+    expect(await ask({}, filters)).toContain(-32_005)
+  }
+  const { socket, end } = await dial('/')
+  const send = (type: number, json: unknown) =>
+    socket.send(
+      encodeChannelFrame({
+        type,
+        seq: '0'.repeat(32),
+        result: 0,
+        data: utf8(JSON.stringify(json)),
+      }),
+    )
+  send(ChannelType.subscribe, ['_block_notify_1'])
+  send(ChannelType.rpc, { jsonrpc: '2.0', id: 1, method: 'getBlockNumber', params: [1] })
+  expect(String(await Promise.race([once(socket, 'message'), end]))).toContain('"result"')
+})
+
 it('takes a token from three places, keeps its hash, and ends its sockets with it', async () => {
   const { ask, dial, tokens, folder, clock } = await serve(NOBODY)
   const token = tokens.create({ name: 'shop', methods: ['getBlock*'] })

@@ -34,7 +34,7 @@ interface Cached {
 
 /** The rows of the state that one thread has read. */
 export class ReadCache {
-  /** The number of reads since the last call of {@link over}. */
+  /** The number of reads since the last call of {@link resetCounts}. */
   reads = 0
   /** The first keys among them that came from the server. */
   missed: TableKey[] = []
@@ -49,13 +49,16 @@ export class ReadCache {
     this.#history = history
   }
 
+  resetCounts(): void {
+    this.reads = 0
+    this.missed = []
+  }
+
   /** Reads a view through the cache. The result is valid until the next call, and its rows must not be changed. */
   over(view: View): Pick<View, 'select'> {
     const block = view.committedBlock() ?? -1
     if (!this.#follow(block, view)) this.#cached.clear()
     this.#block = block
-    this.reads = 0
-    this.missed = []
     return {
       select: (table, key) => {
         this.reads += 1

@@ -134,6 +134,7 @@ class LaneServer implements InspectingLane {
   #timed<T>(limits: CallLimits, work: (deadline: Deadline) => T): CallAnswer<T> {
     // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
     const start = performance.now()
+    this.#cache?.resetCounts()
     try {
       const result = runWithin(limits, work)
       // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
