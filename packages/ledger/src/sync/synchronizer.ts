@@ -18,6 +18,7 @@ import {
   TransactionStatus,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { type CompleteSync } from '@bcos-ts/protocol/internal/parts'
 import {
   type ExecutionDifference,
   type Hazard,
@@ -42,7 +43,13 @@ import { GossipDriver } from './gossip/driver.ts'
 import { GOSSIP_DEFAULTS } from './gossip/step.ts'
 import { WorkReports } from './gossip/work-reports.ts'
 import type { GroupView } from './group-view.ts'
-import type { JoinInit, SynchronizerComponents, SynchronizerInit } from './init.ts'
+import {
+  type CompleteComponents,
+  completeComponents,
+  type JoinInit,
+  type SynchronizerComponents,
+  type SynchronizerInit,
+} from './init.ts'
 import { decodeSyncPacket, encodeSyncPacket, type NodeStatus, type SyncPacket } from './packet.ts'
 import { JoinDriver } from './snapshot/driver.ts'
 import { OlderBlocks } from './snapshot/older-driver.ts'
@@ -69,7 +76,7 @@ export function createSynchronizer(
   init: SynchronizerInit,
   components: SynchronizerComponents,
 ): Synchronizer {
-  return new GroupSynchronizer(init, components)
+  return new GroupSynchronizer(init, completeComponents(components))
 }
 
 interface Steady {
@@ -85,8 +92,8 @@ type MembersPacket = Exclude<
   }
 >
 
-class GroupSynchronizer implements Synchronizer {
-  readonly #components: SynchronizerComponents
+class GroupSynchronizer implements CompleteSync {
+  readonly #components: CompleteComponents
   readonly #logger: Logger
   readonly #count: SyncCounters
   readonly #protocolId: number
@@ -111,7 +118,7 @@ class GroupSynchronizer implements Synchronizer {
   #stopCppReports: (() => void) | undefined
   #stopWatching: (() => void) | undefined
 
-  constructor(init: SynchronizerInit, components: SynchronizerComponents) {
+  constructor(init: SynchronizerInit, components: CompleteComponents) {
     const { network, chain, timers, random = systemRandom } = components
     const logger = (components.logger ?? silentLogger).child('SYNC')
     this.#components = components
@@ -200,7 +207,7 @@ class GroupSynchronizer implements Synchronizer {
     this.#unregister = this.#components.network.register(this.#protocolId, (message, from) =>
       this.#receive(message, from),
     )
-    this.#stopReporting = this.#components.pool.onDroppedForWork?.((hash) =>
+    this.#stopReporting = this.#components.pool.onDroppedForWork((hash) =>
       this.#reportWork(hash, this.#connected),
     )
     this.#stopWatching = this.#components.pool.budget?.onTooSlow((hash) => this.#reportSlow(hash))
@@ -283,7 +290,7 @@ class GroupSynchronizer implements Synchronizer {
 
   #isBcosTsPeer(id: NodeId): boolean {
     const { consensus } = this.#components
-    return consensus.isBcosTsPeer?.(id) ?? consensus.isKin?.(id) ?? false
+    return consensus.isBcosTsPeer(id)
   }
 
   /** Connected members that are known to run bcos-ts. */
@@ -315,14 +322,14 @@ class GroupSynchronizer implements Synchronizer {
     const { consensusNodes } = this.#views.view
     const isPossible = hazard !== 'endsCppNodes' || !hasOnlyBcosTs(chain, this.#rules)
     if (hazard !== undefined && isPossible && consensusNodes.includes(from))
-      pool.noteHazard?.(hash, hazard)
+      pool.noteHazard(hash, hazard)
     if (hash !== NO_TRANSACTION) this.#workReports.note(report, from, consensusNodes)
   }
 
   #reportWork(
     hash: HashText,
     to: Iterable<NodeId>,
-    hazard = this.#components.pool.workRefusalOf?.(hash)?.hazard,
+    hazard = this.#components.pool.workRefusalOf(hash)?.hazard,
   ): void {
     const { self, consensusNodes } = this.#views.view
     if (!consensusNodes.includes(self)) return
@@ -421,7 +428,7 @@ class GroupSynchronizer implements Synchronizer {
   /** The nodes that may receive blocks. */
   #prove(to: NodeId, hash: HashText, fetched?: HeadProof): void {
     if (this.#blocks.servedUpTo(to) === undefined) return
-    const proof = this.#components.consensus.commitProof?.(hash) ?? fetched?.find(hash)
+    const proof = this.#components.consensus.commitProof(hash) ?? fetched?.find(hash)
     if (proof !== undefined) this.#send([to], encodeSyncPacket({ type: 'proof', hash, proof }))
   }
 
@@ -429,7 +436,7 @@ class GroupSynchronizer implements Synchronizer {
   #repeatWorkReports(announced: readonly HashText[], to: NodeId): void {
     for (const hash of announced) {
       // One that was only behind a dropped nonce may come again, and so may one whose refusal has ended.
-      const { status, hasEnded = false } = this.#components.pool.workRefusalOf?.(hash) ?? {}
+      const { status, hasEnded = false } = this.#components.pool.workRefusalOf(hash) ?? {}
       if (status !== undefined && status !== TransactionStatus.invalidNonce && !hasEnded)
         this.#reportWork(hash, [to])
     }
