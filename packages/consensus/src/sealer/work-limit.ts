@@ -31,10 +31,10 @@ export function executeWithinLimit(
 ): ExecutedBlock | Refusal {
   try {
     const options = {
- isWorkLimited: dropsForWork(pool),
- hasCppMembers: pool.hasCppMembers(),
- refused: pool.disputedHazards(block.transactions),
-}
+      isWorkLimited: dropsForWork(pool),
+      hasCppMembers: pool.hasCppMembers(),
+      refused: pool.disputedHazards(block.transactions),
+    }
     if (pool.budget === undefined) return executor.execute(block, options)
     return pool.budget.measure(block, source, (watch) =>
       executor.execute(block, { ...options, watch }),
