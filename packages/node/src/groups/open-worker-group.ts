@@ -7,13 +7,14 @@ import type { OwnThreadData } from '../config/thread-data.ts'
 import { OwnThreadNotOfferedError } from '../errors.ts'
 import { assertOffered, whyNot } from '../parts/features.ts'
 import { groupPartsOf } from '../parts/group-parts.ts'
-import { GROUP_THREADS_MAX } from '../threads/thread-plan.ts'
 import { archiveOf } from './archive-of.ts'
 import { allowFormerMemberReads } from './former-member.ts'
 import type { GroupComponents } from './group-components.ts'
 import type { ManagedGroup } from './group-manager.ts'
 import { backupsInThreads, threadProgramOf } from './group-threads.ts'
 
+/** Threads that mostly wait need no cores, but each needs memory. */
+const WAITING_THREADS_MAX = 8
 const KEY_OUTSIDE = 'the key of the node is outside of its process'
 
 /**
@@ -33,7 +34,7 @@ export function getsThread(
     components.keys.token !== undefined || settings.config.storage.database !== undefined
   if (max === 0 && !waitsOutside) return false
   const taken =
-    used < (waitsOutside ? Math.max(max, GROUP_THREADS_MAX) : max)
+    used < (waitsOutside ? Math.max(max, WAITING_THREADS_MAX) : max)
       ? undefined
       : `${used} groups have threads, and there are no more cores`
   const reason = whyNoThread(settings, components) ?? taken

@@ -10,7 +10,7 @@ import { plannedCores } from '@bcos-ts/common/threads'
 const PIPELINE_CORES = 4
 /** A busy group uses about two cores. */
 const CORES_A_GROUP = 2
-export const GROUP_THREADS_MAX = 8
+const GROUP_THREADS_MAX = 8
 /** A node keeps one helper thread, because the others of its machine are often idle. */
 const SHARE_MIN = 2
 const NODE_FOLDER = /^node\d+$/
