@@ -21,7 +21,7 @@ const PAGES: readonly (readonly [english: string, chinese: string])[] = [
   ),
 ]
 
-/** Levels of the headings and languages of the code blocks, in order. */
+/** Levels of the headings, languages of the code blocks, and rows of the tables, in order. */
 function structureOf(text: string): readonly string[] {
   const found: string[] = []
   let isCode = false
@@ -33,6 +33,7 @@ function structureOf(text: string): readonly string[] {
     } else if (!isCode) {
       const [level] = /^#+(?= )/.exec(line) ?? []
       if (level !== undefined) found.push(level)
+      if (line.startsWith('|')) found.push('row')
     }
   }
   return found

@@ -101,6 +101,33 @@ describe('the Markdown files of the repository', () => {
   })
 })
 
+/** A path in a code span that leads into the sources of a package or into the scripts, such as `rpc/src/access`. */
+const SOURCE_PATH = /`((?:packages\/|scripts\/|[a-z\d-]+\/(?:src|test|bench)\b)[\w./-]*)`/g
+/** Such paths also lie in the folder of a node, in the reader's Hardhat project, and in the official SDK for Node.js. */
+const OF_OTHERS = /\.sh$|^scripts\/transfers\.ts$|^packages\/api\b/
+
+it('the pages name only source files and folders that exist', () => {
+  const files = listSourceFiles(ROOT)
+  const known = new Set<string>()
+  for (const file of files) {
+    for (let path = file; path !== '.'; path = posix.dirname(path)) known.add(path)
+  }
+  const named = files
+    .filter((file) => file.endsWith('.md'))
+    .flatMap((page) =>
+      Array.from(readFileSync(join(ROOT, page), 'utf8').matchAll(SOURCE_PATH), ([, path = '']) => ({
+        page,
+        path: path.replace(/\/$/, ''),
+      })),
+    )
+    .filter(({ path }) => !OF_OTHERS.test(path))
+  const missing = named.filter(({ page, path }) =>
+    ['.', 'packages', posix.dirname(page)].every((start) => !known.has(posix.join(start, path))),
+  )
+  expect(named).toContainEqual({ page: 'CONTRIBUTING.md', path: 'rpc/src/access' })
+  expect(missing).toEqual([])
+})
+
 it('the page on trust quotes tests that exist', () => {
   const folder = join(ROOT, 'docs', 'explanation')
   const page = readFileSync(join(folder, 'what-you-must-trust.md'), 'utf8')

@@ -101,6 +101,21 @@ describe.skipIf(reason !== undefined)(
       await page.getByRole('heading', { name: 'Class Client' }).waitFor()
     })
 
+    it('draws every diagram', async () => {
+      const pages = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter(
+        (file) =>
+          file.endsWith('.html') && !file.startsWith('api/') && read(file).includes('"diagram"'),
+      )
+      expect(pages).toContain('explanation/architecture.html')
+      const page = await visit('')
+      for (const file of pages) {
+        await page.goto(new URL(`/${file}`, page.url()).href)
+        // The source of a diagram stays in place until Mermaid has drawn it.
+        await page.locator('pre.diagram').first().waitFor({ state: 'detached' })
+        expect(await page.locator('.diagram > svg').count(), file).toBeGreaterThan(0)
+      }
+    })
+
     it.each(['', 'zh/operating/data.html'])('/%s fits a phone', async (path) => {
       const page = await visit(path, 375)
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375)

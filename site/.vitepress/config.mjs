@@ -64,6 +64,12 @@ export default {
           : '\n'
       markdown.renderer.rules.code_inline = (tokens, index) =>
         `<code v-pre>${markdown.utils.escapeHtml(tokens[index].content)}</code>`
+      // GitHub draws `mermaid` blocks itself. Here a component of `theme/index.js` does.
+      const { fence } = markdown.renderer.rules
+      markdown.renderer.rules.fence = (tokens, index, ...rest) =>
+        tokens[index].info === 'mermaid'
+          ? `<MermaidDiagram encoded="${encodeURIComponent(tokens[index].content)}" />`
+          : fence(tokens, index, ...rest)
     },
   },
   themeConfig: {

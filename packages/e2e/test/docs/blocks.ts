@@ -60,6 +60,8 @@ export function blocksOf(page: string): readonly Block[] {
       if (mark !== undefined) marks.set(mark, comment.slice(mark.length).trim())
       continue
     }
+    // A diagram is nothing to run, and its translation has other words.
+    if (language === 'mermaid') continue
     const code = (fenced ?? lines ?? '').replaceAll(new RegExp(`^${indent}`, 'gm'), '')
     const last = blocks.at(-1)
     const isAdjacent = text.slice(end, part.index).trim() === ''
