@@ -22,7 +22,10 @@ import { functionVectors } from './vectors.ts'
 import { nativeCrypto, World } from './world.ts'
 
 const tables = [
-  ...builtInContracts(nativeCrypto(), createPrivacyVerifier()),
+  // The reference is that of 2.x, which has no contract of an extension.
+  ...builtInContracts(nativeCrypto(), createPrivacyVerifier()).filter(
+    ({ extension }) => extension === undefined,
+  ),
   helloWorld,
   ...tableObjects,
 ]
