@@ -20,7 +20,8 @@ const app = await Application.bootstrap({
   skipErrorChecking: true,
   disableSources: true,
   excludeExternals: true,
-  validation: { invalidLink: true, notExported: false },
+  // A link to a member of an inline type is rewritten to the property that has the type, and works.
+  validation: { invalidLink: true, notExported: false, rewrittenLink: false },
 })
 const entries = app.getEntryPoints() ?? []
 for (const entry of entries) {

@@ -6,6 +6,9 @@ import DefaultTheme from 'vitepress/theme'
 import { h, onMounted, ref, watch } from 'vue'
 import './diagram.css'
 
+/** The less width a diagram needs, the larger its text is in the column of the page. */
+const NARROW = { width: 100, actorMargin: 20, diagramMarginX: 10 }
+
 let loading
 let drawings = 0
 
@@ -29,7 +32,11 @@ const MermaidDiagram = {
     const svg = ref()
     async function draw() {
       const mermaid = await loadMermaid()
-      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? 'dark' : 'default' })
+      mermaid.initialize({
+        startOnLoad: false,
+        theme: isDark.value ? 'dark' : 'default',
+        sequence: NARROW,
+      })
       svg.value = (await mermaid.render(`diagram-${drawings++}`, source)).svg
     }
     onMounted(draw)
