@@ -4,6 +4,7 @@ import mermaidAddress from '@mermaid-js/tiny/dist/mermaid.tiny.js?url'
 import { useData } from 'vitepress'
 import DefaultTheme from 'vitepress/theme'
 import { h, onMounted, ref, watch } from 'vue'
+// oxlint-disable-next-line import/no-unassigned-import -- Vite adds an imported style sheet to the site
 import './diagram.css'
 
 /** The less width a diagram needs, the larger its text is in the column of the page. */
