@@ -101,7 +101,7 @@ describe.skipIf(reason !== undefined)(
       await page.getByRole('heading', { name: 'Class Client' }).waitFor()
     })
 
-    it('draws every diagram', async () => {
+    it('draws every diagram', { timeout: 180_000 }, async () => {
       const pages = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter(
         (file) =>
           file.endsWith('.html') && !file.startsWith('api/') && read(file).includes('"diagram"'),

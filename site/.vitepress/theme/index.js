@@ -8,7 +8,7 @@ import { h, onMounted, ref, watch } from 'vue'
 import './diagram.css'
 
 /** The less width a diagram needs, the larger its text is in the column of the page. */
-const NARROW = { width: 100, actorMargin: 20, diagramMarginX: 10 }
+const NARROW = { width: 100, actorMargin: 20 }
 
 let loading
 let drawings = 0
