@@ -9,11 +9,11 @@ export type LedgerErrorCode = ChainErrorCode | SyncErrorCode | GroupStoppedError
 export const ledgerErrorGuide: Readonly<Record<LedgerErrorCode, ErrorGuide>> = {
   LEDGER_OTHER_GENESIS: {
     cause:
-      'The genesis block in the data folder differs from `group.N.genesis`. The file was changed, or the folder belongs to another chain.',
+      'The genesis block in the data folder differs from `group.N.genesis`. The file was changed, the folder belongs to another chain, or an older release has stored that block without knowing an extension of the file.',
     evidence:
       'The node does not start; both genesis hashes are in the message, in `nohup.out` and in the log. Exit code 1.',
     remedy:
-      'Restore the genesis file that all members of the group have. For a new chain, use an empty data folder.',
+      'Restore the genesis file that all members of the group have. For a new chain, or if an older release has never joined this group, use an empty data folder.',
   },
   LEDGER_CORRUPT: {
     cause: 'Stored blocks, transactions and receipts are inconsistent.',

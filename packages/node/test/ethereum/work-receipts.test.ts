@@ -1,13 +1,15 @@
 /** With the extension `work_receipts`, a transaction above the limit of work fails, and its account goes on. */
 import { fromHex } from '@bcos-ts/common'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { completePool } from '@bcos-ts/protocol/internal/parts'
 import { describe, expect, it } from 'vitest'
 import { Executions, type ExecutionsInit } from '../../../consensus/src/driver/executions.ts'
 import { completeProposal } from '../../../consensus/src/pbft/proposal.ts'
+import { effectivePrice } from '../../../rpc/src/ethereum/listed-block.ts'
 import { suite } from '../memory-chain.ts'
-import { at } from './code.ts'
-import { ALICE, BOB, ETHER, ethereumTransaction, Group, textOf } from './group.ts'
+import { at, callData } from './code.ts'
+import { ALICE, BOB, ETHER, ethereumTransaction, Group, MEMBER, textOf } from './group.ts'
 
 const PAYEE = 'ab'.repeat(20)
 const GAS = 300_000_000n
@@ -42,6 +44,16 @@ describe('a transaction above the limit of work', () => {
     expect([group.balanceOf(to), group.balanceOf(BOB.address)]).toEqual([0n, ETHER])
     const next = await group.one(ethereumTransaction(BOB, { to: PAYEE, value: 2n, nonce: 1n }))
     expect([next.status, group.balanceOf(PAYEE)]).toEqual([TransactionStatus.none, 3n])
+  })
+
+  it('pays no tip, and its receipt shows the price that it has paid', async () => {
+    const group = await open()
+    await group.found()
+    await group.send(MEMBER, BALANCES_ADDRESS, callData('setGasPrice(uint256)', 100n))
+    const transaction = group.eth(BOB, { ...BLAKE, fee: 200n, tip: 50n })
+    const receipt = await group.one(transaction)
+    const shown = effectivePrice({ transaction, receipt }, 100n)
+    expect([shown, ETHER - group.balanceOf(BOB.address)]).toEqual([100n, 100n * GAS])
   })
 
   it('has the same result on a node that counts no work, and in a locked proposal', async () => {

@@ -33,10 +33,7 @@ function readPercentiles(value: JsonValue | undefined): readonly number[] {
 function rewardsOf(block: ListedBlock, percentiles: readonly number[]): JsonValue {
   const { baseFee } = block
   const tips = (baseFee === 0n ? [] : block.transactions)
-    .map(({ transaction, gasUsed }) => ({
-      tip: effectivePrice(transaction, baseFee) - baseFee,
-      gas: Number(gasUsed),
-    }))
+    .map((one) => ({ tip: effectivePrice(one, baseFee) - baseFee, gas: Number(one.gasUsed) }))
     .toSorted((a, b) => Number(a.tip - b.tip))
   let at = 0
   let gas = tips[0]?.gas ?? 0

@@ -12,6 +12,7 @@ import {
   type Receipt,
   recoverSenders,
   type Transaction,
+  TransactionStatus,
 } from '@bcos-ts/protocol'
 import { isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
 import type { Context } from './context.ts'
@@ -115,9 +116,16 @@ export async function withSenders(
   return block
 }
 
-/** The price that a transaction pays for its gas. With a base fee of 0, gas is free whatever it offers. */
-export function effectivePrice({ ethereum }: Transaction, baseFee: bigint): bigint {
+/**
+ * The price that a transaction has paid for its gas. With a base fee of 0, gas is free whatever it offers. A transaction
+ * above the limit of work has not run, and pays no tip.
+ */
+export function effectivePrice(
+  { transaction: { ethereum }, receipt }: Pick<ListedTransaction, 'transaction' | 'receipt'>,
+  baseFee: bigint,
+): bigint {
   if (ethereum === undefined || baseFee === 0n) return baseFee
+  if (receipt.status === TransactionStatus.gasOverflow) return baseFee
   const price = baseFee + ethereum.maxPriorityFeePerGas
   return price < ethereum.maxFeePerGas ? price : ethereum.maxFeePerGas
 }

@@ -191,7 +191,7 @@ export function minedView(
   suite: CryptoSuite,
 ): JsonObject {
   return {
-    ...transactionView(one.transaction, suite, effectivePrice(one.transaction, block.baseFee)),
+    ...transactionView(one.transaction, suite, effectivePrice(one, block.baseFee)),
     ...placeView(block, one),
     blockTimestamp: seconds(block.header),
   }
@@ -225,7 +225,7 @@ export function receiptView(
     ...placeView(block, one),
     contractAddress: isCreated ? addressText(receipt.contractAddress) : null,
     cumulativeGasUsed: quantity(one.cumulativeGas),
-    effectiveGasPrice: quantity(effectivePrice(transaction, block.baseFee)),
+    effectiveGasPrice: quantity(effectivePrice(one, block.baseFee)),
     from: addressText(transaction.sender(suite) ?? ZERO_ADDRESS),
     gasUsed: quantity(one.gasUsed),
     logs: receipt.logs.map((_, at) => logView(block, one, at)),

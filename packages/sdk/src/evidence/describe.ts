@@ -15,7 +15,7 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 
 const NO_EFFECT: Readonly<Record<EvidenceSummary['outcome'], string>> = {
   success: '',
-  failed: ': the transaction has failed, and has paid nothing',
+  failed: ': the transaction has failed, and has paid nothing but any fee',
   refused: ': the native contract has answered with an error code, and has not done it',
 }
 

@@ -96,4 +96,4 @@ export function poolView(state: () => GroupState, pass: Pick<TxPool, 'submit' | 
   }
 }
 
-export const PASSED_ON: ImportResult = { status: TransactionStatus.none, reason: '' }
+export const PASSED_ON: ImportResult = { status: TransactionStatus.none, reason: 'Success' }
