@@ -64,6 +64,7 @@ export interface PbftHost {
     | 'dropForWork'
     | 'budget'
     | 'hasCppMembers'
+    | 'disputedHazards'
   >
   readonly network: Pick<
     P2pNetwork,

@@ -20,7 +20,7 @@ export interface Refusal {
 
 export interface WorkLimitParts {
   readonly executor: Pick<BlockExecutor, 'execute'>
-  readonly pool: Pick<CompletePool, 'dropForWork' | 'budget' | 'hasCppMembers'>
+  readonly pool: Pick<CompletePool, 'dropForWork' | 'budget' | 'hasCppMembers' | 'disputedHazards'>
 }
 
 /** Executes a block that no quorum has signed. A transaction that needs too much work, or is unsafe, leaves the pool. */
@@ -33,6 +33,7 @@ export function executeWithinLimit(
     const options = {
       isWorkLimited: dropsForWork(pool),
       hasCppMembers: pool.hasCppMembers(),
+      refused: pool.disputedHazards(block.transactions),
     }
     if (pool.budget === undefined) return executor.execute(block, options)
     return pool.budget.measure(block, source, (watch) =>

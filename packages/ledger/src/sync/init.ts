@@ -53,6 +53,7 @@ export interface SynchronizerComponents {
     | 'pending'
     | 'onAdded'
     | 'dropForWork'
+    | 'noteHazard'
     | 'onDroppedForWork'
     | 'workRefusalOf'
     | 'budget'
@@ -100,7 +101,7 @@ export interface CompleteComponents extends SynchronizerComponents {
   readonly pool: SynchronizerComponents['pool'] &
     Pick<
       CompletePool,
-      'dropForWork' | 'onDroppedForWork' | 'workRefusalOf' | 'nextNonce' | 'prefetch'
+      'dropForWork' | 'noteHazard' | 'onDroppedForWork' | 'workRefusalOf' | 'nextNonce' | 'prefetch'
     >
   readonly consensus: CompleteBlockCheck
 }

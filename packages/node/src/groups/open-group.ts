@@ -104,7 +104,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     components.traces?.watch(groupId, times)
     const { heartbeatMs } = init.config.consensus
     const standingOf = executor.standingOf.bind(executor)
-    const hasCppMembers = (): boolean => completeSync(group.sync).hasCppMembers()
+    const rules = { standingOf, ...questionsOfPool((): Group => group) }
     const group = createGroup({
       id: groupId,
       self,
@@ -120,7 +120,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       index: openIndex(init, { ...executing, chain: store, store, rows: storage }),
       storage: { stop: () => stopAll(disk) },
       stopLimit: stopLimitOf(init, components),
-      pool: ({ admission }) => createPool(base, { admission, standingOf, hasCppMembers }, opened),
+      pool: ({ admission }) => createPool(base, { admission, ...rules }, opened),
       sync: (others) => createSync(base, others),
       documents: (others) => createDocuments(base, others),
       clients: ({ pool }) => [
@@ -139,6 +139,17 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
   } catch (error) {
     await stopAll(disk)
     throw error
+  }
+}
+
+/** What a pool asks of the synchronisation, which is created after it. */
+function questionsOfPool(group: () => Group): Pick<TxPoolComponents, 'hasCppMembers' | 'isBehind'> {
+  return {
+    hasCppMembers: () => completeSync(group().sync).hasCppMembers(),
+    isBehind: () => {
+      const { peers, knownHighestNumber } = group().sync.status()
+      return peers.length === 0 || knownHighestNumber > group().chain.height()
+    },
   }
 }
 
@@ -199,7 +210,10 @@ interface Base {
 
 function createPool(
   base: Base,
-  { standingOf, ...rules }: Pick<TxPoolComponents, 'admission' | 'standingOf' | 'hasCppMembers'>,
+  {
+    standingOf,
+    ...rules
+  }: Pick<TxPoolComponents, 'admission' | 'standingOf' | 'hasCppMembers' | 'isBehind'>,
   { prefetcher }: ReturnType<typeof openStorage>,
 ): RunningTxPool {
   const { init, components, store } = base

@@ -17,6 +17,8 @@ const POOL = [
   'checkProposal',
   'dropForWork',
   'hasCppMembers',
+  'noteHazard',
+  'disputedHazards',
   'onDroppedForWork',
   'workRefusalOf',
 ] as const
@@ -38,6 +40,8 @@ export const completePool: Completer<
   checkProposal: acceptsAll,
   dropForWork: dropsNothing,
   hasCppMembers: () => false,
+  noteHazard: () => {},
+  disputedHazards: () => [],
   onDroppedForWork: () => () => {},
   workRefusalOf: () => undefined,
 }))

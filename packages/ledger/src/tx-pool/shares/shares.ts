@@ -46,6 +46,8 @@ import { type BlockRequest, fillInTurns } from './turns.ts'
 
 /** Unless `transactionMs` is set, a share whose first transaction has waited this long does not rest, so that rests let no transaction expire. */
 const OVERDUE_MS = 15_000
+/** After a node was behind or cut off, its transactions get this long to reach the leaders before an omission counts. */
+const REJOIN_MS = 30_000
 
 export interface SharesParts {
   readonly groupId: number
@@ -58,6 +60,7 @@ export interface SharesParts {
   readonly waiting: Waiting
   readonly isSealable: (slot: Slot) => boolean
   readonly hasCppMembers: () => boolean
+  readonly isBehind?: (() => boolean) | undefined
 }
 
 /** A transaction that asks for room in the pool. */
@@ -90,6 +93,7 @@ export class Shares {
   readonly #leaders: LeaderTallies
   /** The sealers before the next block. A header names its leader by a position in this list. */
   #sealers: readonly NodeId[] | undefined
+  #countsFromMs = -Infinity
 
   constructor(options: Partial<ShareOptions>, parts: SharesParts) {
     const { groupId, metrics = noMetrics, logger, clock } = parts
@@ -210,7 +214,9 @@ export class Shares {
       else share.tier.forgetIfIdle(share, nowMs)
     }
     const leader = this.#sealers?.[bill.leader ?? Number(block.header.sealer)]
-    if (leader !== undefined) this.#leaders.note(leader, displaced ?? omitted)
+    this.#noteBehind(nowMs)
+    const counted = nowMs < this.#countsFromMs ? undefined : (displaced ?? omitted)
+    if (leader !== undefined) this.#leaders.note(leader, counted)
     this.#sealers = chain.membership?.().sealers
   }
 
@@ -224,6 +230,11 @@ export class Shares {
 
   sweep(nowMs: number): void {
     for (const tier of [this.#senders, this.#members, this.#voters]) tier.sweep(nowMs)
+    this.#noteBehind(nowMs)
+  }
+
+  #noteBehind(nowMs: number): void {
+    if (this.#parts.isBehind?.() === true) this.#countsFromMs = nowMs + REJOIN_MS
   }
 
   *#inOrder(): Generator<Share> {
