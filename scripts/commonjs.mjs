@@ -37,11 +37,18 @@ function licencesOf(chunks, folder) {
   ])
 }
 
+/** All copies of a package lie in one folder, so a manifest that names another place would name no file. */
+function stemOf(path) {
+  const [, stem] = /^\.\/dist\/cjs\/([^/]+)\.cjs$/.exec(path) ?? []
+  if (stem === undefined) throw new Error(`${path} must have the form ./dist/cjs/NAME.cjs`)
+  return stem
+}
+
 /** The files for `folder` as pairs of path and text: code, declarations, and the licences of included code. */
 export async function commonJsOf(name, folder) {
   const entries = Object.values(manifestOf(name).exports ?? {})
     .filter((entry) => entry.require !== undefined)
-    .map((entry) => [basename(entry.require.default, '.cjs'), join(PACKAGES, name, entry.default)])
+    .map((entry) => [stemOf(entry.require.default), join(PACKAGES, name, entry.default)])
   if (entries.length === 0) return []
   const { output } = await build({
     cwd: ROOT,
