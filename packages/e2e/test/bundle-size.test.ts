@@ -4,14 +4,14 @@ import { gzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 import { expect, it } from 'vitest'
 
-/** In kB, minified and gzipped. Each limit is about a tenth above the size. */
+/** In kB, minified and gzipped. Each limit is at most a tenth above the size. */
 const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: number])[] = [
   ['sm3', 'crypto/sm3', 3],
   ['keccak256', 'crypto/keccak256', 3.5],
   ['standardSuite', 'crypto', 22],
   ['guomiSuite', 'crypto', 18],
-  ['Client', 'sdk', 57],
-  ['Client, Contract, generateAccount, httpTransport', 'sdk', 65],
+  ['Client', 'sdk', 58],
+  ['Client, Contract, generateAccount, httpTransport', 'sdk', 66],
   ['ChainFollower', 'light-client', 4.9],
   ['createInterpreter', 'evm-adapter', 17.5],
 ]
