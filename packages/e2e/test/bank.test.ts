@@ -1,7 +1,18 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { compileContract, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
 import { whyNoDatabaseServer } from '@bcos-ts/testing/servers'
 import { afterAll, describe, expect, it } from 'vitest'
 import { recoverEachSignatureOnce } from '../../sdk/test/known-signers.ts'
 import { runPlan } from './bank/bank.ts'
+import {
+  type AbiItem,
+  nameOf,
+  NATIVE_CONTRACTS,
+  relayAbiOf,
+  writingFunctions,
+} from './bank/calls.ts'
+import { CALLED_IN_SEED, namesIn, NOT_CALLED } from './bank/coverage.ts'
 import { planOf } from './bank/generate.ts'
 import type { Plan, Step } from './bank/plan.ts'
 import { Servers } from './bank/servers.ts'
@@ -17,9 +28,47 @@ async function expectNoFault(seed: number, happenings: readonly string[]): Promi
   const { findings, counts } = await runPlan(planOf(seed), servers)
   expect(findings, `pnpm --filter @bcos-ts/e2e bank --seed ${seed}`).toEqual([])
   expect(happenings.filter((one) => (counts.get(one) ?? 0) === 0)).toEqual([])
+  const isCalled = (name: string) =>
+    counts.has(`call ${name}`) || counts.has(`refused call ${name}`)
+  expect(namesIn(CALLED_IN_SEED[seed]).filter((name) => !isCalled(name))).toEqual([])
+}
+
+/** The contracts that users deploy, without examples, interfaces and the parts of `Messenger`. */
+async function shippedContracts(): Promise<readonly (readonly [string, readonly AbiItem[]])[]> {
+  const packages = join(import.meta.dirname, '..', '..')
+  const ofRelay = readdirSync(join(packages, 'relay', 'artifacts'))
+    .map((file) => file.replace('.json', ''))
+    .filter((name) => !/^Messenger./.test(name))
+  const sources = [
+    ['HiddenVault', join(packages, 'privacy', 'contracts')],
+    ...['HiddenNftSale', 'HiddenRowSale', 'Receivables'].map((name) => [name, INCLUDED_FOLDER]),
+  ]
+  const compiled = sources.map(async ([name = '', folder = '']) => {
+    const source = await sourcesOfFile(join(folder, `${name}.sol`), folder)
+    return [name, compileContract({ ...source, suite: 'standard' }).abi] as const
+  })
+  return [
+    ...ofRelay.map((name) => [name, relayAbiOf(name)] as const),
+    ...(await Promise.all(compiled)),
+  ]
 }
 
 describe('the bank', () => {
+  it(
+    'has a step or a reason for each function that changes the state',
+    { tags: 'system' },
+    async () => {
+      const native = Object.entries(NATIVE_CONTRACTS).map(([name, { abi }]) => [name, abi] as const)
+      const all = [...native, ...(await shippedContracts())].flatMap(([contract, abi]) =>
+        writingFunctions(abi).map((signature) => `${contract}.${nameOf(signature)}`),
+      )
+      const listed = [...Object.values(CALLED_IN_SEED), ...Object.values(NOT_CALLED)].flatMap(
+        (functions) => namesIn(functions),
+      )
+      expect(listed.toSorted()).toEqual([...new Set(all)].toSorted())
+    },
+  )
+
   it.each([
     [22, ['decision', 'flood']],
     [45, ['payment coin', 'payment wrapped']],
@@ -36,6 +85,7 @@ describe('the bank', () => {
     [8, ['heavy']],
     [11, ['switch ethereum']],
     [49, ['node restart']],
+    [1009, ['hidden sale', 'hidden auditor', 'hidden changed argument']],
     [1021, ['hidden withdrawal', 'hidden swap', 'hidden release', 'hidden recovery']],
     [1026, ['document send', 'document erase', 'node restore', 'seat newKey']],
   ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)

@@ -40,6 +40,7 @@ if (!(minutes > 0) || !Number.isInteger(firstSeed)) {
   exit(2)
 }
 
+const CALL = /^(?:refused )?call (.+)$/
 const servers = new Servers()
 const seconds = (): number => Math.round(performance.now() / 1000)
 const faults = new Map<string, number>()
@@ -89,9 +90,15 @@ do {
 await servers.stop()
 write(
   `seeds ${firstSeed} to ${seed - 1} in ${seconds()} s: ${[...counts]
+    .filter(([what]) => !CALL.test(what))
     .map(([what, count]) => `${what} ${count}`)
     .toSorted()
     .join(', ')}`,
 )
+const called = [...counts.keys()].flatMap((what) => CALL.exec(what)?.[1] ?? [])
+for (const name of [...new Set(called)].toSorted()) {
+  const [done = 0, refused = 0] = [counts.get(`call ${name}`), counts.get(`refused call ${name}`)]
+  write(`  ${name}: ${done} succeeded, ${refused} refused`)
+}
 for (const [fault, count] of faults) write(`${count} times: ${fault}`)
 exit(faults.size > 0 ? 1 : 0)

@@ -11,8 +11,10 @@ import { Client } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import { type DatabaseServer, type DatabaseSystem, reservePorts } from '@bcos-ts/testing/servers'
 import { audit } from './audit.ts'
+import { claimPublicAssets, endDelegations } from './bank-run.ts'
 import { Books } from './books.ts'
 import { Bridge } from './bridge.ts'
+import { callsIn } from './calls.ts'
 import { Clients } from './clients.ts'
 import { DocumentSteps } from './documents.ts'
 import { prove } from './evidence.ts'
@@ -231,7 +233,7 @@ class Bank {
         )
       }
       case 'payHidden':
-        return this.#hidden.get(step.group)?.pay(step, clients)
+        return this.#hidden.get(step.group)?.pay(step, clients, this.#init.report)
       case 'deal':
         return this.#settlement?.take(step)
       case 'restartSubscriber':
@@ -362,6 +364,7 @@ class Bank {
         `${this.#crossings.open.length} transfers`,
       )
     }
+    await this.#runOnBank()
     for (const id of GROUP_IDS) {
       this.#clients.checkOutcomes(this.#books[id], report)
       await this.#hidden.get(id)?.check(report)
@@ -370,6 +373,24 @@ class Bank {
     await this.#settlement?.check()
     await this.#subscriber.check(time, report)
     await this.#documents.settle()
+  }
+
+  /** All owners claim all that they have. */
+  async #runOnBank(): Promise<void> {
+    const { report } = this.#init
+    const parts = GROUP_IDS.map((id) => ({
+      books: this.#books[id],
+      clients: this.#clients,
+      report,
+    }))
+    // Offers and pending payments must be compared while they exist.
+    await this.#settlement?.check()
+    for (const one of parts) await endDelegations(one)
+    await this.#settlement?.redeem()
+    for (const hidden of this.#hidden.values()) await hidden.redeem(report)
+    await this.#update()
+    for (const one of parts) await claimPublicAssets(one)
+    await this.#update()
   }
 
   async stop(): Promise<void> {
@@ -388,6 +409,8 @@ class Bank {
       void counts.set(what, (counts.get(what) ?? 0) + count)
     for (const what of this.#happened) add(what)
     for (const what of this.#settlement?.model.happened ?? []) add(`hidden ${what}`)
+    for (const books of Object.values(this.#books))
+      for (const call of callsIn(books, this.#network.suite)) add(call)
     for (const { model, height, openedAt, undone, group } of Object.values(this.#books)) {
       for (const { asset, block } of model.payments) if (block > openedAt) add(`payment ${asset}`)
       for (const cheat of this.#network.leaders[group.id].done) add(`cheat ${cheat}`)

@@ -63,6 +63,11 @@ export class Clients {
     await Promise.all([...this.#open].map((order) => this.#attempt(order, 'true')))
   }
 
+  /** Whether an order with one of these messages may still take effect. */
+  isOpen(messages: readonly Message[]): boolean {
+    return [...this.#open].some(({ message }) => messages.includes(message))
+  }
+
   /** An outcome is known once another transaction has used its nonce. */
   checkOutcomes(books: Books, report: Report): void {
     for (const { group, raw, name } of this.#open) {
@@ -134,11 +139,19 @@ export class Clients {
   }
 
   /** Sends Ethereum transactions with consecutive nonces, and waits until the last one is committed or dropped. */
-  async sendInOrder(group: Group, by: AccountName, messages: readonly Message[]): Promise<void> {
+  async sendInOrder(
+    group: Group,
+    by: AccountName,
+    messages: readonly Message[],
+    delegate?: string,
+  ): Promise<void> {
     let hash = ''
     for (const message of messages)
       hash = String(
-        await group.ethereum('eth_sendRawTransaction', await this.#sign(group, by, message)),
+        await group.ethereum(
+          'eth_sendRawTransaction',
+          await this.#sign(group, by, message, delegate),
+        ),
       )
     await group.client.waitForReceipt(hash).catch((error: unknown) => {
       if (!isBcosError(error)) throw error

@@ -5,6 +5,7 @@
 
 /**
  * - `balances`: every balance and supply equals the model, over both chains.
+ * - `access`: an owner can do what the model allows, and at the end gets everything that it owns.
  * - `once`: an order, or a signed transaction, takes effect at most once.
  * - `outcome`: a client learns that a transaction can never run, when the chain proves it.
  * - `rights`: rights change only by the votes that the manual names.
@@ -18,6 +19,7 @@
  */
 export type Rule =
   | 'balances'
+  | 'access'
   | 'once'
   | 'outcome'
   | 'rights'

@@ -20,7 +20,7 @@ import {
   PUPPETS,
   type Step,
 } from './plan.ts'
-import { withSettlement } from './settlement-plan.ts'
+import { withSettlement, withTampering } from './settlement-plan.ts'
 
 const STEPS = 48
 const TOPICS = [
@@ -41,7 +41,8 @@ type Topic = (typeof TOPICS)[number]
 /** A weight, and what to make when it is drawn. */
 type Choice<T> = readonly [weight: number, make: () => T]
 
-export const planOf = (seed: number): Plan => withDocuments(drawPlan(seed))
+export const planOf = (seed: number): Plan =>
+  withTampering(withSettlement(withDocuments(drawPlan(seed))))
 
 function drawPlan(seed: number): Plan {
   const random = new Prng(seed)
@@ -67,7 +68,7 @@ function drawPlan(seed: number): Plan {
       steps.splice(1 + random.below(STEPS), 0, { kind: 'seat', group, action })
   }
   if (seed % 4 === 0) steps.push({ kind: 'heavy', group: flood.group })
-  return withSettlement({ seed, features, steps })
+  return { seed, features, steps }
 }
 
 function featuresOf(random: Prng, topics: ReadonlySet<Topic>): Features {

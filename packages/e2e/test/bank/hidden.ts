@@ -13,7 +13,8 @@ import {
   publicViewingKey,
   TransferProofs,
 } from '@bcos-ts/privacy'
-import { NativeContract } from '@bcos-ts/sdk'
+import { NativeContract, type NativeResult } from '@bcos-ts/sdk'
+import { auditAmounts } from './bank-run.ts'
 import type { Books } from './books.ts'
 import type { Clients } from './clients.ts'
 import type { Report } from './findings.ts'
@@ -21,6 +22,7 @@ import { programOf } from './group.ts'
 import { NOWHERE } from './model.ts'
 import type { Network } from './network.ts'
 import type { Action } from './plan.ts'
+import { tamper } from './tampering.ts'
 
 const ASSET = 'cny'
 const OWNERS = ['alice', 'bob'] as const
@@ -33,6 +35,7 @@ export class HiddenAsset {
   readonly #books: Books
   readonly #network: Network
   readonly #viewingKeys = { alice: createViewingKey(), bob: createViewingKey() }
+  readonly #auditorKey = createViewingKey()
 
   constructor(books: Books, network: Network) {
     this.#books = books
@@ -42,7 +45,7 @@ export class HiddenAsset {
   async create(): Promise<void> {
     const { group, model } = this.#books
     const bank = this.#contractOf('bank')
-    await createHiddenAsset(bank, ASSET, publicViewingKey(createViewingKey()))
+    await createHiddenAsset(bank, ASSET, publicViewingKey(this.#auditorKey))
     await Promise.all(OWNERS.map((owner) => this.#walletOf(owner).open()))
     await Promise.all(
       OWNERS.map(async (to) => {
@@ -59,8 +62,9 @@ export class HiddenAsset {
 
   /** The wallet makes the proof. The transaction is an order like any other. */
   async pay(
-    { by, amount, through }: Action & { readonly kind: 'payHidden' },
+    { by, amount, through, changes }: Action & { readonly kind: 'payHidden' },
     clients: Clients,
+    report: Report,
   ): Promise<void> {
     const { group } = this.#books
     const to = by === 'alice' ? 'bob' : 'alice'
@@ -68,23 +72,49 @@ export class HiddenAsset {
     const contract: HiddenAssetContract = {
       account: native.account,
       read: (call) => native.read(call),
-      write: async ({ signature, values }) => {
-        const direct = group.message(HIDDEN_ASSET_ADDRESS, signature, ...values)
-        group.explain(direct.to, direct.data, { do: 'payHidden', from: by, to, amount })
+      write: async (call) => {
+        const { values, mustFail } = tamper(group, call, changes)
+        const direct = group.message(HIDDEN_ASSET_ADDRESS, call.signature, ...values)
+        const apply = () =>
+          report('rights', 'transfer succeeds with a changed argument', `${changes}`)
+        group.explain(
+          direct.to,
+          direct.data,
+          mustFail ? { do: 'deal', apply } : { do: 'payHidden', from: by, to, amount },
+        )
         const message =
           through && group.message(group.address(through), 'run(bytes)', programOf('call', direct))
         await clients.order(group, by, message ?? direct)
       },
     }
     try {
-      await this.#walletOf(by, contract).pay(group.address(to), BigInt(amount))
+      await this.#walletOn(contract, by).pay(group.address(to), BigInt(amount))
     } catch (error) {
       // The amount exceeds the balance.
       if (!isBcosError(error) || BigInt(amount) < ISSUED) throw error
     }
   }
 
+  /** Each owner withdraws all that it has. */
+  async redeem(report: Report): Promise<void> {
+    const { model } = this.#books
+    for (const from of OWNERS) {
+      const [wallet, amount] = [this.#walletOf(from), model.balance('hidden', from)]
+      try {
+        await wallet.collect()
+        const { receipt } = await wallet.withdraw(amount)
+        const place = { transaction: receipt.transactionHash, block: receipt.blockNumber }
+        model.pay(place, { asset: 'hidden', from, to: NOWHERE, amount })
+      } catch (error) {
+        if (!isBcosError(error)) throw error
+        report('access', 'an owner cannot withdraw its hidden money', error.message)
+      }
+    }
+  }
+
   async check(report: Report): Promise<void> {
+    const audited = { asset: 'hidden', name: ASSET, viewingKey: this.#auditorKey } as const
+    await auditAmounts({ books: this.#books, report }, this.#contractOf('bank'), audited)
     for (const owner of OWNERS) {
       const { available, pending } = await this.#walletOf(owner).balance()
       const excess = available + pending - this.#books.model.balance('hidden', owner)
@@ -98,7 +128,11 @@ export class HiddenAsset {
     return new NativeContract(user, HIDDEN_ASSET_ADDRESS)
   }
 
-  #walletOf(owner: Owner, contract: HiddenAssetContract = this.#contractOf(owner)): HiddenWallet {
+  #walletOf(owner: Owner): HiddenWallet<NativeResult> {
+    return this.#walletOn(this.#contractOf(owner), owner)
+  }
+
+  #walletOn<TResult>(contract: HiddenAssetContract<TResult>, owner: Owner): HiddenWallet<TResult> {
     return new HiddenWallet({
       contract,
       asset: ASSET,

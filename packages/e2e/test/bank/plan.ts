@@ -115,6 +115,8 @@ export interface Deal {
   readonly amount: number
   readonly isShort?: boolean
   readonly through?: Party
+  /** A cheating client changes an argument after the proof is made. The number selects the argument and its bit. */
+  readonly changes?: number
 }
 
 /** `which` and `other` choose among what has happened so far, counted from the latest. */
@@ -135,6 +137,8 @@ export type Action =
       readonly by: 'alice' | 'bob'
       readonly amount: number
       readonly through?: Party
+      /** As in a {@link Deal}. */
+      readonly changes?: number
     }
   | ({ readonly kind: 'deal' } & Deal)
   | DocumentAction

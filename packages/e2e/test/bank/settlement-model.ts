@@ -14,6 +14,7 @@ export interface Offer {
   readonly to: Owner
   readonly amount: bigint
   readonly expiresAt: number
+  readonly isShort: boolean
   readonly price?: bigint | undefined
   readonly deed: number
 }
@@ -25,10 +26,18 @@ export const UNIT = 10n
 export const deedOf = (story: number, owner: Owner): number =>
   4 * story + (owner === 'alice' ? 0 : 1)
 
+/** Whether taking an offer depends neither on the time nor on the puppet, which some deeds call when they move. */
+const isCertain = ({ isShort, price, deed }: Offer): boolean =>
+  !isShort && (price !== undefined || deed % 8 < 4)
+
 export class SettlementModel {
   /** The owner of each deed that an offer has named, and of the one that a seller may deliver instead. */
   readonly deeds: Map<number, Owner> = new Map()
   readonly happened: string[] = []
+  /** The owners that have announced a key, and have not yet got it. */
+  readonly paused: Set<Owner> = new Set()
+  /** The owners that have lost a key, and so cannot read their earlier payments. */
+  readonly #recovered = new Set<Owner>()
   /** An offer is void when its receiver or the auditor has another key. */
   readonly #open = new Map<Offer, 'valid' | 'void'>()
   readonly #model: GroupModel
@@ -42,6 +51,46 @@ export class SettlementModel {
   locked(owner: Owner): bigint {
     const own = [...this.#open.keys()].filter(({ from }) => from === owner)
     return own.reduce((sum, { amount }) => sum + amount, 0n)
+  }
+
+  hasEnded(offer: Offer): boolean {
+    return !this.#open.has(offer)
+  }
+
+  /**
+   * Whether an honest deal must succeed now. `offer` is that of its story. The answer is `false` also where the result
+   * depends on what the model does not know: the time of the next block, the code of a puppet, or the votes of members.
+   */
+  demands({ act, by, isShort }: Deal, offer: Offer | undefined): boolean {
+    const isActive = !this.paused.has(by)
+    const state = offer && this.#open.get(offer)
+    const isReceiver = offer?.to === by && state !== undefined
+    const mayPay = this.paused.size === 0 && isShort !== true
+    const mayChangeKey = this.locked(by) === 0n
+    const demanded: Record<Deal['act'], boolean> = {
+      deposit: isActive,
+      withdraw: isActive,
+      collect: isActive,
+      pay: mayPay,
+      offer: mayPay,
+      offerSwap: mayPay,
+      take: isReceiver && isActive && state === 'valid' && isCertain(offer),
+      takeForLess: false,
+      release: isReceiver || state === 'void',
+      replaceKey: mayChangeKey,
+      loseKey: mayChangeKey,
+      // It needs a complete tally, which the model does not follow. The end of each plan demands a recovery.
+      recover: false,
+      replaceAuditor: by === 'alice',
+      disclose: !this.#recovered.has(by),
+    }
+    return demanded[act]
+  }
+
+  /** A payment in `backed`. */
+  transfer(place: Place, from: string, to: Owner, amount: bigint): void {
+    if (this.paused.size > 0) this.#report('rights', 'money has entered or left a paused account')
+    this.#model.pay(place, { asset: 'backed', from, to, amount })
   }
 
   /** The value of a call has moved the coin already. */
@@ -81,6 +130,8 @@ export class SettlementModel {
   }
 
   replaceKey(how: 'key' | 'recovery' | 'auditor', owner?: Owner): void {
+    if (owner !== undefined) this.paused.delete(owner)
+    if (owner !== undefined && how === 'recovery') this.#recovered.add(owner)
     for (const offer of this.#open.keys())
       if (how === 'auditor' || offer.to === owner) this.#open.set(offer, 'void')
     this.happened.push(how)

@@ -3,16 +3,17 @@
  * @module
  */
 import { Prng } from '@bcos-ts/testing/simulator'
-import { type Deal, type Plan, PUPPETS } from './plan.ts'
+import { type Deal, type Plan, PUPPETS, type Step } from './plan.ts'
 
 const STORIES = 12
 
 /** Adds short stories to a plan. They overlap, and the other steps happen between theirs. */
 export function withSettlement(plan: Plan): Plan {
   const { seed, features } = plan
-  if (seed < 1000 || seed % 4 !== 1) return plan
+  if (seed < 1000 || (seed % 4 !== 1 && seed % 8 !== 6)) return plan
   const random = new Prng(seed + 1)
-  const { group } = features.subscriber
+  // The group with documents, if the seed has one.
+  const group = seed % 8 === 6 ? 1 : features.subscriber.group
   const steps = plan.steps.slice()
   for (let story = 0; story < STORIES; story++) {
     let at = random.below(steps.length)
@@ -25,6 +26,20 @@ export function withSettlement(plan: Plan): Plan {
   const settles = own.hasEthereum && random.chance(0.5) ? 'coin' : 'token'
   const groups = { ...features.groups, [group]: { ...own, hasHidden: true, settles } }
   return { seed, steps, features: { ...features, groups } }
+}
+
+/** Before some hidden payments and key changes, a cheating client sends the same call with a changed argument. */
+export function withTampering(plan: Plan): Plan {
+  const random = new Prng(plan.seed + 2)
+  const steps = plan.steps.flatMap((step): readonly Step[] =>
+    (step.kind === 'deal' || step.kind === 'payHidden') && random.chance(0.4)
+      ? [
+          { ...step, changes: random.below(100_000) },
+          { ...step, isAfterPause: false },
+        ]
+      : [step],
+  )
+  return { ...plan, steps }
 }
 
 function storyOf(random: Prng, story: number): readonly Deal[] {

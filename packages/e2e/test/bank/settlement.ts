@@ -2,11 +2,10 @@
  * Hidden settlement in one group: the asset `backed` hides the token or the coin, and buys deeds and the asset `bond`.
  * @module
  */
-import { isBcosError, to0x } from '@bcos-ts/common'
+import { assert, isBcosError, to0x } from '@bcos-ts/common'
 import {
   allowHiddenAuditor,
   answerHiddenRecovery,
-  auditHiddenAsset,
   createAuditorChange,
   createBackedAsset,
   createHiddenAsset,
@@ -24,16 +23,18 @@ import {
 } from '@bcos-ts/privacy'
 import { NativeAddress } from '@bcos-ts/protocol/abi'
 import { NativeContract } from '@bcos-ts/sdk'
+import { auditAmounts } from './bank-run.ts'
 import type { Books } from './books.ts'
 import type { Clients } from './clients.ts'
 import type { Report } from './findings.ts'
-import { programOf } from './group.ts'
+import { type Message, programOf } from './group.ts'
 import { NOWHERE, type Place } from './model.ts'
 import type { Network } from './network.ts'
 import { membersOf } from './node-files.ts'
 import type { AccountName, Deal, Features, Party } from './plan.ts'
 import { contractOf, deploy } from './set-up.ts'
 import { deedOf, type Offer, type Owner, SettlementModel, UNIT } from './settlement-model.ts'
+import { tamper } from './tampering.ts'
 
 const OWNERS = ['alice', 'bob'] as const
 const START = 20_000
@@ -46,6 +47,12 @@ type Effects = Readonly<Record<string, (place: Place, caller: string) => void>>
 interface Sender {
   readonly by: AccountName
   readonly through?: Party
+  readonly changes?: number
+}
+interface MadeOffer {
+  readonly story: number
+  readonly id: string
+  readonly offer: Offer
 }
 
 export interface SettlementInit {
@@ -64,7 +71,10 @@ export class Settlement {
   /** Those of `backed`, as far as the model knows. */
   readonly #keys = { alice: createViewingKey(), bob: createViewingKey(), auditor: this.#bondKey }
   readonly #announced = new Map<Owner, Uint8Array>()
-  readonly #offers = new Map<number, readonly [id: string, offer: Offer]>()
+  readonly #offers: MadeOffer[] = []
+  /** All transactions that were sent, and those among them that have succeeded. */
+  readonly #messages: Message[] = []
+  readonly #succeeded = new Set<Message>()
   readonly #disclosures: (() => void)[] = []
 
   constructor(init: SettlementInit) {
@@ -102,20 +112,76 @@ export class Settlement {
           model.pay(place, { asset: 'bond', from: NOWHERE, to: by, amount })
         const bank = this.#contract({ by: 'bank' }, { issue })
         await issueHiddenAsset(bank, 'bond', { to: group.address(by), amount })
-        await this.take({ act: 'deposit', by, amount: START, story: 0 })
+        await this.#perform({ act: 'deposit', by, amount: START, story: 0 })
         await Promise.all(wallets.map((wallet) => wallet.collect()))
       }),
     )
   }
 
+  /** Reports a deal that fails although the model demands it. While earlier orders are open, the model demands nothing. */
   async take(deal: Deal): Promise<void> {
+    const { clients } = this.#init
+    const isPlain = deal.through === undefined && deal.changes === undefined
+    const isDemanded =
+      isPlain &&
+      !clients.isOpen(this.#messages) &&
+      this.model.demands(deal, this.#offers.findLast(({ story }) => story === deal.story)?.offer) &&
+      (await this.#hasMeans(deal))
+    const failure = await this.#attempt(() => this.#perform(deal))
+    if (isDemanded && failure !== undefined && !clients.isOpen(this.#messages))
+      this.#init.report('access', `the act ${deal.act} fails without a reason`, failure)
+  }
+
+  /** Each owner releases its offers, recovers its key, pays, proves that payment, and withdraws all that it has. */
+  async redeem(): Promise<void> {
+    const { model } = this.#init.books
+    const demand = async (what: string, act: () => Promise<unknown> | undefined) => {
+      const failure = await this.#attempt(act)
+      if (failure !== undefined) this.#init.report('access', `an owner cannot ${what}`, failure)
+    }
+    const demandDeal = (act: Deal['act'], by: Owner, amount = 1) =>
+      demand(`${act} at the end`, () => this.#perform({ act, by, amount, story: 0 }))
+    for (const made of this.#offers.filter(({ offer }) => !this.model.hasEnded(offer)))
+      await demand('release an offer', () => this.#release({ by: made.offer.to }, made))
+    for (const act of ['loseKey', 'recover', 'pay', 'disclose', 'collect'] as const) {
+      for (const by of OWNERS) await demandDeal(act, by)
+    }
+    for (const by of OWNERS) {
+      await demandDeal('withdraw', by, Number(model.balance('backed', by)))
+      const amount = model.balance('bond', by)
+      const withdraw = (place: Place) =>
+        model.pay(place, { asset: 'bond', from: by, to: NOWHERE, amount })
+      const bonds = this.#bonds({ by }, { withdraw })
+      await demand('withdraw its bonds', () => bonds.collect().then(() => bonds.withdraw(amount)))
+    }
+  }
+
+  /** Resolves with the reason if the wallet refuses, or if one of its transactions has not succeeded. */
+  async #attempt(act: () => Promise<unknown> | undefined): Promise<string | undefined> {
+    const { books } = this.#init
+    const known = this.#messages.length
     try {
-      await (this.#pay(deal) ?? this.#changeKey(deal))
+      await act()
     } catch (error) {
-      // A wallet refuses what the state does not allow, such as an offer that never reached a block.
       if (!isBcosError(error, 'PRIVACY_REFUSED') && !isBcosError(error, 'PRIVACY_INVALID_INPUT'))
         throw error
+      return error.message
     }
+    await books.update()
+    const failed = this.#messages.slice(known).find((one) => !this.#succeeded.has(one))
+    return failed && `a transaction to ${books.group.nameOf(failed.to)} has not succeeded`
+  }
+
+  /** A deposit needs the reserve asset. The code of a delegated account may refuse the coins of a withdrawal. */
+  async #hasMeans({ act, by, amount }: Deal): Promise<boolean> {
+    const { books, reserve } = this.#init
+    if (act === 'deposit') return books.model.balance(reserve, by) >= UNIT * BigInt(amount)
+    if (act !== 'withdraw' || reserve !== 'coin') return true
+    return (await books.group.client.getCode(this.#address(by))).length === 0
+  }
+
+  #perform(deal: Deal): Promise<unknown> {
+    return this.#pay(deal) ?? this.#changeKey(deal)
   }
 
   #pay(deal: Deal): Promise<unknown> | undefined {
@@ -125,7 +191,7 @@ export class Settlement {
     const wallet = this.#wallet(deal, {
       deposit: (place, caller) => this.model.deposit(place, reserve, caller, amount),
       withdraw: (place, caller) => this.model.withdraw(place, reserve, caller, amount),
-      transfer: (place, from) => books.model.pay(place, { asset: 'backed', from, to, amount }),
+      transfer: (place, from) => this.model.transfer(place, from, to, amount),
     })
     switch (deal.act) {
       case 'deposit':
@@ -156,13 +222,14 @@ export class Settlement {
     const expiresAt = Number(timestamp) + LIFE_MS[deal.isShort === true ? 'short' : 'long']
     const amount = BigInt(deal.amount)
     const price = deal.act === 'offerSwap' ? amount + 1n : undefined
-    const offer = { from: deal.by, to, amount, expiresAt, price, deed: deedOf(deal.story, to) }
+    const [deed, isShort] = [deedOf(deal.story, to), deal.isShort === true]
+    const offer = { from: deal.by, to, amount, expiresAt, isShort, price, deed }
     const wallet = this.#wallet(deal, { offer: (place) => this.model.offer(place, offer) })
     const terms = { to: group.address(to), amount, expiresAt }
     const { id } = await (price === undefined
       ? wallet.offer({ ...terms, delivery: this.#delivery(offer.deed) })
       : wallet.offerSwap({ ...terms, price: { asset: 'bond', amount: price } }))
-    this.#offers.set(deal.story, [id, offer])
+    this.#offers.push({ story: deal.story, id, offer })
   }
 
   #delivery(deed: number) {
@@ -173,22 +240,43 @@ export class Settlement {
 
   /** Sales go around the checks of the wallet, so that the chain must make them. */
   async #end(deal: Deal): Promise<unknown> {
-    const [id, offer] = this.#offers.get(deal.story) ?? []
-    if (id === undefined || offer === undefined) return undefined
+    const made = this.#offers.findLast(({ story }) => story === deal.story)
+    if (made === undefined) return undefined
+    if (deal.act === 'release') return this.#release(deal, made)
+    const { id, offer } = made
     const take = (place: Place, caller: string) => this.model.take(place, offer, caller)
-    const effects: Effects = {
-      sell: take,
-      swap: take,
-      release: (place, caller) => this.model.release(place, offer, caller),
-    }
-    if (deal.act === 'release') return releaseHiddenOffer(this.#contract(deal, effects), id)
-    const less = deal.act === 'takeForLess' ? 2 : 0
+    const effects: Effects = { sell: take, swap: take }
+    const isForLess = deal.act === 'takeForLess'
     if (offer.price !== undefined) {
-      const price = { wallet: this.#bonds(deal, effects), amount: offer.price - BigInt(less) }
-      return this.#wallet(deal, effects).takeSwap(id, { amount: offer.amount, price })
+      const price = { wallet: this.#bonds(deal), amount: offer.price }
+      const contract = isForLess ? this.#underpaying(deal, offer) : this.#contract(deal, effects)
+      return this.#walletOn(contract, deal.by).takeSwap(id, { amount: offer.amount, price })
     }
-    const { contract, signature, values } = this.#delivery(offer.deed + less)
+    const { contract, signature, values } = this.#delivery(offer.deed + (isForLess ? 2 : 0))
     return this.#contract(deal, effects, contract).write({ signature, values: [id, ...values] })
+  }
+
+  /** Sends a swap with a valid proof for a smaller price, and with the invoice of the right one. */
+  #underpaying(deal: Deal, { from, price = 0n }: Offer): HiddenAssetContract {
+    const swap = () => this.#init.report('balances', 'a swap was taken for less than its price')
+    const contract = this.#contract({ by: deal.by }, { swap })
+    return {
+      ...contract,
+      write: ({ signature, values: [, , , invoice, , , , id] }) => {
+        const asSwap: HiddenAssetContract = {
+          ...contract,
+          write: ({ values }) => contract.write({ signature, values: [...values, id!] }),
+        }
+        const init = { contract: asSwap, asset: 'bond', viewingKey: this.#bondKey, proofs }
+        assert(invoice instanceof Uint8Array, 'the fourth argument of a swap is its invoice')
+        return new HiddenWallet(init).pay(this.#address(from), price - 2n, invoice)
+      },
+    }
+  }
+
+  #release(sender: Sender, { id, offer }: MadeOffer): Promise<unknown> {
+    const release = (place: Place, caller: string) => this.model.release(place, offer, caller)
+    return releaseHiddenOffer(this.#contract(sender, { release }), id)
   }
 
   async #changeKey(deal: Deal): Promise<unknown> {
@@ -196,7 +284,10 @@ export class Settlement {
     const viewingKey = act === 'recover' ? this.#announced.get(by) : createViewingKey()
     if (viewingKey === undefined) return undefined
     const effects: Effects = {
-      announceKey: () => this.#announced.set(by, viewingKey),
+      announceKey: () => {
+        this.#announced.set(by, viewingKey)
+        this.model.paused.add(by)
+      },
       replaceKey: () => {
         this.#keys[by] = viewingKey
         this.#announced.delete(by)
@@ -306,25 +397,10 @@ export class Settlement {
       if (group.nameOf(String(found)) !== owner)
         report('balances', 'a deed and its payment have not moved together', `deed ${deed}`)
     }
-    for (const verify of this.#disclosures) verify()
-    await this.#checkRecords()
-  }
-
-  async #checkRecords(): Promise<void> {
-    const { group, model } = this.#init.books
-    const audit = { asset: 'backed', viewingKey: this.#keys.auditor }
-    const listed = (await auditHiddenAsset(this.#native(), audit)).map(
-      (one) => `${one.blockNumber} ${group.nameOf(one.from)} ${group.nameOf(one.to)} ${one.amount}`,
-    )
-    const paid = model.payments.flatMap(({ asset, block, from, to, amount }) =>
-      asset === 'backed' ? `${block} ${from} ${to} ${amount}` : [],
-    )
-    if (listed.toSorted().join() !== paid.toSorted().join())
-      this.#init.report(
-        'audit',
-        'the records of a hidden asset differ from the model',
-        listed.join(),
-      )
+    for (const verify of this.#disclosures.splice(0)) verify()
+    const auditors = { backed: this.#keys.auditor, bond: this.#bondKey }
+    for (const asset of ['backed', 'bond'] as const)
+      await auditAmounts(this.#init, this.#native(), { asset, viewingKey: auditors[asset] })
   }
 
   #address(name: string): string {
@@ -339,20 +415,32 @@ export class Settlement {
 
   /** Each write is an order like any other: a node may refuse it, and it may run later or never. */
   #contract(sender: Sender, effects: Effects, at = HIDDEN_ASSET_ADDRESS): HiddenAssetContract {
-    const { by, through } = sender
-    const { group } = this.#init.books
+    const { by, through, changes } = sender
+    const { books, clients, report } = this.#init
+    const { group } = books
     const native = this.#native(by).at(at)
     return {
       account: native.account,
       at: (other) => this.#contract(sender, effects, other),
       read: (call) => native.read(call),
-      write: async ({ signature, values, value = 0n }) => {
+      write: async (call) => {
+        const { signature, value = 0n } = call
+        const name = signature.slice(0, signature.indexOf('('))
+        const { values, mustFail } = tamper(group, call, changes)
         const direct = { ...group.message(native.address, signature, ...values), value }
-        const apply = effects[signature.slice(0, signature.indexOf('('))]
-        if (apply !== undefined) group.explain(direct.to, direct.data, { do: 'deal', apply })
         const message =
-          through && group.message(group.address(through), 'run(bytes)', programOf('call', direct))
-        await this.#init.clients.order(group, by, message ?? direct)
+          through === undefined
+            ? direct
+            : group.message(group.address(through), 'run(bytes)', programOf('call', direct))
+        const apply = (place: Place, caller: string): void => {
+          this.#succeeded.add(message)
+          if (mustFail) report('rights', `${name} succeeds with a changed argument`, `${changes}`)
+          else effects[name]?.(place, caller)
+        }
+        if (mustFail) this.model.happened.push('changed argument')
+        group.explain(direct.to, direct.data, { do: 'deal', apply })
+        this.#messages.push(message)
+        await clients.order(group, by, message)
       },
     }
   }
@@ -362,7 +450,10 @@ export class Settlement {
     effects: Effects = {},
     viewingKey = this.#keys[sender.by],
   ) {
-    const contract = this.#contract(sender, effects)
+    return this.#walletOn(this.#contract(sender, effects), sender.by, viewingKey)
+  }
+
+  #walletOn(contract: HiddenAssetContract, by: Owner, viewingKey = this.#keys[by]): HiddenWallet {
     return new HiddenWallet({ contract, asset: 'backed', viewingKey, proofs })
   }
 

@@ -1,0 +1,99 @@
+/**
+ * Says for each state-changing function of our native and shipped contracts how the bank test calls it, or why it does not.
+ * `bank.test.ts` fails for a function that is missing here, and for a seed that no longer calls its functions.
+ * @module
+ */
+
+/** The names of functions, separated by spaces, by their contract. */
+type Functions = Readonly<Record<string, string>>
+
+/** What the steps of each seed of `bank.test.ts` call directly. */
+export const CALLED_IN_SEED: Readonly<Record<number, Functions>> = {
+  1: { GroupMembers: 'setAccounts setMember', Messenger: 'skip' },
+  8: { Balances: 'setGasPrice' },
+  34: { HiddenAsset: 'createAssetV2 openAccount issue transfer collectPayments withdraw' },
+  42: {
+    BridgedToken: 'setPeer transfer transferAcross',
+    Messenger: 'open connect setRelays send publish deliverSome acknowledgeSome',
+  },
+  45: {
+    Balances: 'mint burn grantMinter',
+    ChainGovernance: 'grantCommitteeMember grantOperator',
+    CRUD: 'insert',
+    TableFactory: 'createTable',
+    Token: 'transfer',
+  },
+  1009: {
+    ContractLifeCycle: 'freeze',
+    HiddenAsset:
+      'offer swap release announceKey tallyRecords replaceKey allowAuditor replaceAuditor',
+    HiddenNftSale: 'sell',
+    HiddenVault: 'deposit withdraw',
+    Token: 'approve',
+  },
+  1026: { Documents: 'send erase acknowledge complain setRegulators' },
+}
+
+/** The other functions, by the reason why no seed above calls them. */
+export const NOT_CALLED: Readonly<Record<string, Functions>> = {
+  'It has a step that only other seeds draw.': {
+    Balances: 'revokeMinter',
+    ChainGovernance: 'revokeCommitteeMember revokeOperator',
+    Documents: 'expire',
+    Messenger: 'deliver acknowledge',
+    SystemConfig: 'setValueByKey',
+  },
+  'Another contract calls it in a step, and only outermost calls are counted.': {
+    BridgedToken: 'onMessage onAnswer',
+    Courier: 'run',
+    HiddenAsset: 'createBackedAsset settle',
+    HiddenVault: 'start',
+    LightClient: 'configure update',
+    Messenger: 'attempt settle',
+    Token: 'transferFrom',
+  },
+  'It is a function of 2.x that moves no money of the model. Recordings of the C++ node test it.': {
+    CNS: 'insert',
+    Consensus: 'addSealer addObserver remove',
+    CRUD: 'update remove',
+    DagTransfer: 'userAdd userSave userDraw userTransfer',
+    Entry: 'set',
+    GasChargeManage: 'charge deduct grantCharger revokeCharger',
+    KVTable: 'set',
+    KVTableFactory: 'createTable',
+    ParallelConfig: 'registerParallelFunctionInternal unregisterParallelFunctionInternal',
+    Table: 'insert update remove',
+  },
+  'It belongs to version 1 of hidden assets, which no new group has.': {
+    HiddenAsset: 'createAsset collect upgradeAsset upgradeGroup',
+  },
+  'The model does not know access lists, frozen accounts, or weights of votes.': {
+    ChainGovernance: 'updateCommitteeMemberWeight updateThreshold freezeAccount unfreezeAccount',
+    ContractLifeCycle: 'unfreeze grantManager revokeManager',
+    Permission: 'insert remove grantWrite revokeWrite',
+  },
+  'The model does not know these settings of a closed group.': {
+    Documents: 'setLimits',
+    GroupMembers: 'setObserverContract',
+  },
+  'The model has one channel with fixed terms, and no allowances. The tests of the relay cover the rest.':
+    {
+      BridgedToken: 'approve transferFrom setLimit useSuccessor',
+      Messenger:
+        'close pause resume replaceClient setGuardians setLimit decideAnswer prove proveEarlier split',
+    },
+  'No plan deploys this contract.': {
+    HiddenRowSale: 'sell',
+    JointWrite: 'add begin cancel complete onAnswer onMessage repeat resend',
+    Receivables: 'issue confirm approve setApprovalForAll transferFrom safeTransferFrom',
+    RemoteAccount: 'callAcross onAnswer onMessage setOwner setPeer',
+    Swap: 'claim lock refund',
+  },
+}
+
+/** Such as `Token.transfer`. */
+export function namesIn(functions: Functions = {}): readonly string[] {
+  return Object.entries(functions).flatMap(([contract, names]) =>
+    names.split(' ').map((name) => `${contract}.${name}`),
+  )
+}
