@@ -55,7 +55,12 @@ export async function claimPublicAssets(parts: BankRunParts): Promise<void> {
         ({ transaction: { from, input } }) =>
           group.nameOf(from) === by && equalBytes(input, message.data),
       )
-      if (!isDone) report('access', `an owner cannot spend its whole balance of ${asset}`, by)
+      if (!isDone)
+        report(
+          'access',
+          `an owner cannot spend its whole balance of ${asset}`,
+          `${by}: ${books.fateOf(by, message)}`,
+        )
     }
   }
 }

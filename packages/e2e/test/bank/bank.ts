@@ -5,7 +5,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf, sleep } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { Client } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
@@ -44,6 +44,8 @@ import { realTime, SimulatedTime } from './time.ts'
 
 /** Longer than every wait of the bridge for a named relay. */
 const PAUSE_MS = 61_000
+/** Longer than the longest pause of an account whose transactions have needed too much work. */
+const SENDER_PAUSE_MS = 81_000
 const ALLOWANCE = 1_000_000
 /** Plans run one after the other, and a process keeps the ports that it reserves. */
 const port = await reservePorts(1)
@@ -115,6 +117,7 @@ class Bank {
   #bridge: Bridge | undefined
   #settlement: Settlement | undefined
   #seats: Seats | undefined
+  #mayHavePausedSenders = false
 
   constructor(init: NetworkInit) {
     const { features, time, report } = init
@@ -193,6 +196,7 @@ class Bank {
   }
 
   async take(step: Step): Promise<void> {
+    this.#mayHavePausedSenders ||= describe(step).includes('tooMuchWork')
     if (step.isAfterPause === true) this.#init.time.leap(PAUSE_MS)
     await (this.#actAsClient(step) ?? this.#actAsMember(step))
     await this.#update()
@@ -377,7 +381,10 @@ class Bank {
 
   /** All owners claim all that they have. */
   async #runOnBank(): Promise<void> {
-    const { report } = this.#init
+    const { time, report } = this.#init
+    // Pools ignore a leap of the clock.
+    if (this.#mayHavePausedSenders) await sleep(time, SENDER_PAUSE_MS)
+    await this.#update()
     const parts = GROUP_IDS.map((id) => ({
       books: this.#books[id],
       clients: this.#clients,

@@ -2,7 +2,15 @@
  * Tells the model of a group what its blocks contain, and compares the model with the state.
  * @module
  */
-import { bareHex, bytesToBigInt, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import {
+  bareHex,
+  bytesToBigInt,
+  bytesToText,
+  equalBytes,
+  fromHex,
+  toHex,
+  utf8,
+} from '@bcos-ts/common'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
@@ -13,7 +21,7 @@ import {
   type ReceiptSummary,
 } from '@bcos-ts/sdk'
 import type { Report } from './findings.ts'
-import { CALLS, type Group } from './group.ts'
+import { CALLS, type Group, type Message } from './group.ts'
 import {
   type Crossings,
   type Effect,
@@ -116,6 +124,19 @@ export class Books {
     if (state === undefined) return
     this.model.adopt(state[0])
     this.#compare(state[1], this.entries.slice(known))
+  }
+
+  /** What has become of the latest transaction of an account with these bytes, for the details of a finding. */
+  fateOf(by: string, { data }: Message): string {
+    const entry = this.entries.findLast(
+      ({ transaction: { from, input } }) =>
+        this.group.nameOf(from) === by && equalBytes(input, data),
+    )
+    if (entry === undefined) return 'it is in no block'
+    const { status, output } = entry.receipt
+    return `status ${status}: ${bytesToText(output)
+      .replaceAll(/[^ -~]+/g, ' ')
+      .trim()}`
   }
 
   /** The events of one kind that receipts contain. */

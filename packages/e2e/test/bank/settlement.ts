@@ -73,7 +73,7 @@ export class Settlement {
   readonly #announced = new Map<Owner, Uint8Array>()
   readonly #offers: MadeOffer[] = []
   /** All transactions that were sent, and those among them that have succeeded. */
-  readonly #messages: Message[] = []
+  readonly #messages: (Message & { readonly by: AccountName })[] = []
   readonly #succeeded = new Set<Message>()
   readonly #disclosures: (() => void)[] = []
 
@@ -169,7 +169,7 @@ export class Settlement {
     }
     await books.update()
     const failed = this.#messages.slice(known).find((one) => !this.#succeeded.has(one))
-    return failed && `a transaction to ${books.group.nameOf(failed.to)} has not succeeded`
+    return failed && books.fateOf(failed.by, failed)
   }
 
   /** A deposit needs the reserve asset. The code of a delegated account may refuse the coins of a withdrawal. */
@@ -428,10 +428,9 @@ export class Settlement {
         const name = signature.slice(0, signature.indexOf('('))
         const { values, mustFail } = tamper(group, call, changes)
         const direct = { ...group.message(native.address, signature, ...values), value }
-        const message =
-          through === undefined
-            ? direct
-            : group.message(group.address(through), 'run(bytes)', programOf('call', direct))
+        const indirect =
+          through && group.message(group.address(through), 'run(bytes)', programOf('call', direct))
+        const message = { ...(indirect ?? direct), by }
         const apply = (place: Place, caller: string): void => {
           this.#succeeded.add(message)
           if (mustFail) report('rights', `${name} succeeds with a changed argument`, `${changes}`)
