@@ -159,8 +159,9 @@ describe('a running group', { timeout: 180_000 }, () => {
     } as const
     await expect(client.sendTransaction(blake)).rejects.toThrow('TransactionTooMuchWork')
     const hash = await client.sendTransaction({ ...blake, gas: 10n ** 8n })
-    const reason = () => client.getTransactionReceipt({ hash }).catch(String)
-    await expect.poll(reason).toContain('TransactionTooMuchWork')
+    const after = await client.writeContract({ ...add, args: [1] })
+    expect(await wait(hash)).toMatchObject({ status: 'reverted', gasUsed: 10n ** 8n })
+    expect((await wait(after)).status).toBe('success')
   })
 
   it('is read by the SDK with proofs, by the console and by export', async () => {
