@@ -32,7 +32,7 @@ it('delays the jobs of a heavy user', async () => {
   expect(await serve('A'.repeat(32), { waitMs: 8000 })).toMatchObject({ refused: '' })
 })
 
-it('cuts a flood short, and refuses the rest only much later', async () => {
-  expect((await serve('A'.repeat(100), { waitMs: 7500 })).ran).toHaveLength(8 + 32)
+it('cuts a flood short, and refuses a short queue only much later', async () => {
+  expect((await serve('A'.repeat(100), { waitMs: 7500 })).ran).toHaveLength(8)
   expect(await serve('AAAA', { waitMs: 125 })).toEqual({ ran: 'AA', refused: 'AA' })
 })

@@ -22,6 +22,8 @@ export interface Turn<T> {
 interface Waiting {
   readonly sinceMs: number
   readonly waitMs: number
+  /** Work that has joined a long queue gets no further time when the flood ends. */
+  readonly hasJoinedLong: boolean
   readonly chargeMaxMs: number
   readonly run: () => Promise<void>
   readonly reject: (error: Error) => void
@@ -51,6 +53,7 @@ export class FairQueue {
       own.push({
         sinceMs: this.#clock.nowMs(),
         waitMs,
+        hasJoinedLong: this.#size >= SHORT_QUEUE.size,
         chargeMaxMs,
         run: () => run().then(resolve, reject),
         reject,
@@ -92,8 +95,9 @@ export class FairQueue {
   }
 
   #isExpired(client: string, nowMs: number): boolean {
-    const { sinceMs, waitMs } = this.#waiting.get(client)![0]!
-    return nowMs - sinceMs > waitMs * (this.#size > SHORT_QUEUE.size ? 1 : SHORT_QUEUE.factor)
+    const { sinceMs, waitMs, hasJoinedLong } = this.#waiting.get(client)![0]!
+    const isLong = hasJoinedLong || this.#size > SHORT_QUEUE.size
+    return nowMs - sinceMs > waitMs * (isLong ? 1 : SHORT_QUEUE.factor)
   }
 
   #usedBy(client: string, nowMs: number): number {
