@@ -28,6 +28,7 @@ export type {
   NewInvitation,
   NewNode,
   Registration,
+  Replacement,
 } from './control/control.ts'
 export type {
   AllianceView,

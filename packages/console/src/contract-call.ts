@@ -10,6 +10,7 @@ import {
   type NativeUser,
   UnknownFunctionError,
 } from '@bcos-ts/sdk'
+import { assertPayableCall } from '@bcos-ts/sdk/internal'
 import { decodedToJson, isReadOnly, parseAbiValues } from './abi-value.ts'
 import { eventsToJson } from './event-json.ts'
 import { splitAtCommas, type TypedValues } from './line.ts'
@@ -53,6 +54,7 @@ export async function callContract(user: NativeUser, call: ContractCall): Promis
       ['Return values', decodedToJson(item.outputs ?? [], results)],
     ])
   }
+  await assertPayableCall(user.client, signature, values)
   const { receipt, values: results } = await contract.send(signature, ...values)
   return fields([
     ['transaction hash', receipt.transactionHash],

@@ -3,10 +3,13 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type VersionRules, versionRules } from '@bcos-ts/protocol'
 import {
   type AbiErrorItem,
+  acceptOwner,
+  accountOfSuccessor,
   type Chains,
   Client,
   type NativeUser,
   NodeApi,
+  ownershipOf,
   type SigningAccount,
 } from '@bcos-ts/sdk'
 import type { Organisation } from '@bcos-ts/sdk/audit'
@@ -59,12 +62,15 @@ export interface SessionInit {
   readonly organisations?: (() => Promise<readonly Organisation[]>) | undefined
 }
 
-/** Called before an account signs its first transaction for a group. `endpoint` is `HOST:PORT` of the node. */
+/**
+ * Called before an account signs its first transaction for a group. `endpoint` is `HOST:PORT` of the node. It may resolve
+ * with the member to which the account belongs, which the account then accepts as its owner.
+ */
 export type BeforeFirstWrite = (signer: {
   readonly address: string
   readonly groupId: number
   readonly endpoint: string
-}) => Promise<void>
+}) => Promise<{ readonly owner: string } | void>
 
 /** State for commands: a chain, the current group, an account. Sends requests only when needed. */
 export class Session {
@@ -79,6 +85,8 @@ export class Session {
   #client: Client
   #store: AccountStore | undefined
   #account: LoadedAccount | undefined
+  /** The retired account in whose name the commands run. */
+  #retired: string | undefined
   #genesis: { readonly groupId: number; readonly hash: string } | undefined
   #otherChains: Promise<Chains> | undefined
   readonly #background = new Map<string, () => void>()
@@ -242,8 +250,19 @@ export class Session {
     return this.#account
   }
 
-  /** The signing account: the selected one, otherwise the first of the folder, otherwise a new one. */
+  /** The account in whose name the commands run. */
   async account(): Promise<SigningAccount> {
+    const signer = await this.signer()
+    return this.#retired === undefined ? signer : accountOfSuccessor(signer, this.#retired)
+  }
+
+  /** Lets the commands run in the name of a retired account, until another account is selected. */
+  actFor(retired: string): void {
+    this.#retired = retired
+  }
+
+  /** The signing account: the selected one, otherwise the first of the folder, otherwise a new one. */
+  async signer(): Promise<SigningAccount> {
     if (this.#account !== undefined) return this.#announcing(this.#account.account)
     const store = await this.accounts()
     const { account: file } = this.#init
@@ -254,7 +273,7 @@ export class Session {
       if (loaded.isNew) this.say(`created the account ${loaded.file}`)
       this.useAccount(loaded)
     }
-    return this.account()
+    return this.signer()
   }
 
   #announcing(account: SigningAccount): SigningAccount {
@@ -262,27 +281,40 @@ export class Session {
     return {
       ...account,
       sign: async (fields) => {
-        await this.#announce(account.address, Number(fields.groupId))
+        await this.#announce(account, Number(fields.groupId))
         return account.sign(fields)
       },
     }
   }
 
-  async #announce(address: string, groupId: number): Promise<void> {
-    const { beforeFirstWrite, connection } = this.#init
-    const key = `${address} ${groupId}`
-    if (beforeFirstWrite !== undefined && !this.#announced.has(key))
-      this.#announced.set(
-        key,
-        beforeFirstWrite({ address, groupId, endpoint: connection.endpoint }),
-      )
+  async #announce(account: SigningAccount, groupId: number): Promise<void> {
+    const key = `${account.address} ${groupId}`
+    if (!this.#announced.has(key)) this.#announced.set(key, this.#prepare(account, groupId))
     await this.#announced.get(key)
+  }
+
+  /** A failure to name the owner is only reported, because the transaction that waits for it may still succeed. */
+  async #prepare(account: SigningAccount, groupId: number): Promise<void> {
+    const { beforeFirstWrite, connection } = this.#init
+    const { address } = account
+    const found = await beforeFirstWrite?.({ address, groupId, endpoint: connection.endpoint })
+    if (!found) return
+    const client = this.#client.group(groupId)
+    try {
+      const known = await ownershipOf(client, address)
+      if (known === undefined || known.isRetired || known.owner !== undefined) return
+      await acceptOwner({ client, account }, found.owner)
+      this.say('this organisation now owns the account, and can recover its assets without the key')
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+      this.say(`the account has no owner yet: ${error.message}`)
+    }
   }
 
   /** {@link user}, for a command whose account needs its rights before it signs. */
   async registeredUser(): Promise<NativeUser> {
     const user = await this.user()
-    await this.#announce(user.account.address, this.groupId)
+    if (this.#account !== undefined) await this.#announce(this.#account.account, this.groupId)
     return user
   }
 
@@ -304,6 +336,7 @@ export class Session {
 
   useAccount(account: LoadedAccount): void {
     this.#account = account
+    this.#retired = undefined
   }
 
   /** Identifies the current group permanently. */

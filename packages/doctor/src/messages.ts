@@ -138,6 +138,8 @@ const TEXTS = {
     'Update all nodes of the group. Then vote: bcos-ts extension propose direct_calls -g {group}',
   noWorkReceipts:
     'it has ethereum without work_receipts: an Ethereum transaction above the limit of work gets no receipt and keeps its nonce unused, so the later transactions of its account cannot follow',
+  noOwnership:
+    'it lacks the extension ownership: any member can register a stolen key again, the assets of a lost key stay lost, and one party can lock a vault or shut the regulator out',
   noExtension: 'it lacks the extension {name}, which a new group would have',
   noExtensionRemedy:
     'Update all nodes of the group. Then vote: bcos-ts extension propose {name} -g {group}',
@@ -275,6 +277,7 @@ export interface Message {
 const MISSING: Partial<Record<ExtensionName, readonly [detail: Code, remedy: Code]>> = {
   direct_calls: ['noDirectCalls', 'noDirectCallsRemedy'],
   work_receipts: ['noWorkReceipts', 'noExtensionRemedy'],
+  ownership: ['noOwnership', 'noExtensionRemedy'],
 }
 
 /** What it means that a group lacks an extension which a new group would have, and the remedy. */

@@ -69,7 +69,7 @@ function checkGroup(
       say('removeKeyRemedy', { group }),
     ),
   )
-  for (const name of [...names].flatMap(extensionsIncludedIn)) {
+  for (const name of new Set([...names].flatMap(extensionsIncludedIn))) {
     if (!names.has(name)) findings.push(warning(check, ...sayMissing(name, group)))
   }
   const { undecidedWaitMs, isWaitExplicit = false, hasCppMembers = false } = config.sync

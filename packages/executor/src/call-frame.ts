@@ -26,6 +26,7 @@ import type {
   VmStatus,
   VmTransactionContext,
 } from '@bcos-ts/protocol/ports'
+import { runPrecompiled } from './ownership.ts'
 import { type Mark, Substate } from './substate.ts'
 import { errorOutput, noteOfNativeCall, type World } from './world.ts'
 
@@ -187,7 +188,7 @@ export class CallFrames implements VmHost {
     }
     this.deadline?.check(Number(cost))
     this.#world.work?.count(ethereum.work(codeAddress, data))
-    const output = ethereum.run(codeAddress, data)
+    const output = runPrecompiled(codeAddress, data, this.#world)
     if (output === undefined) this.tracer?.stopped?.('invalidInput')
     return output === undefined
       ? { status: Status.revertInstruction, gasLeft: 0, output: EMPTY_BYTES }

@@ -13,11 +13,12 @@ import {
   ZERO_HASH,
 } from '@bcos-ts/protocol'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
-import type { VmMessage } from '@bcos-ts/protocol/ports'
+import type { SuccessorCall, VmMessage } from '@bcos-ts/protocol/ports'
 import { CallFrames, type Outcome } from './call-frame.ts'
 import { runTransaction } from './ethereum/transaction.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
 import { nonzeroBytes } from './nonzero-bytes.ts'
+import { logOfSuccessor, successorCallOf } from './ownership.ts'
 import { errorOutput, type World } from './world.ts'
 
 const CALL_GAS = 21_000
@@ -54,6 +55,7 @@ class TransactionRun {
   readonly #transaction: ExecutableTransaction
   readonly #world: World
   readonly #frames: CallFrames
+  readonly #successorCall: SuccessorCall | undefined
   readonly #standardBaseGas: number
   /** Charged in any case. */
   readonly #baseGas: number
@@ -64,8 +66,9 @@ class TransactionRun {
     this.#transaction = transaction
     this.#world = world
     const { header } = world
+    this.#successorCall = successorCallOf(transaction, world)
     this.#frames = new CallFrames(world, {
-      origin: transaction.origin,
+      origin: this.#successorCall?.account ?? transaction.origin,
       gasPrice: transaction.gasPrice,
       blockNumber: header.number,
       timestamp: header.timestamp,
@@ -97,14 +100,14 @@ class TransactionRun {
   }
 
   #run(): Outcome {
-    const { origin, to, value, data } = this.#transaction
+    const { to, value, data } = this.#successorCall ?? this.#transaction
     const available = this.#gasLimit - this.#baseGas
     const message: VmMessage = {
       kind: to === undefined ? 'create' : 'call',
       isStatic: false,
       depth: 0,
       gas: Math.min(available, FRAME_GAS_MAX),
-      sender: origin,
+      sender: this.#frames.context.origin,
       recipient: to ?? ZERO_ADDRESS,
       codeAddress: to ?? ZERO_ADDRESS,
       value,
@@ -121,6 +124,8 @@ class TransactionRun {
     const { destroyed } = substate
     const gasUsed = this.#gasUsed(outcome, substate.refund + DESTROY_REFUND * destroyed.size)
     if (destroyed.size > 0) for (const address of destroyed) accounts.kill(address)
+    if (this.#successorCall !== undefined && outcome.status === Status.none)
+      substate.logs.push(logOfSuccessor(this.#successorCall, this.#transaction.origin, this.#world))
     const receipt: UnrootedReceipt = {
       stateRoot: ZERO_HASH,
       gasUsed,

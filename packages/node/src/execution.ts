@@ -105,9 +105,7 @@ export async function openChain(init: ChainInit): Promise<Chain> {
   }
   const store = openBlockStore({ storage, suite, rules: genesis.rules })
   const configured = genesisHash(genesis, suite)
-  // A program may have written the file of an older group again, from today's template. The state has the rule, or not.
-  const older = genesis.ethereum && { ethereum: { ...genesis.ethereum, hasDirectCalls: false } }
-  const hashes = [configured, genesisHash({ ...genesis, ...older }, suite)]
+  const hashes = [configured, ...olderForms(genesis).map((one) => genesisHash(one, suite))]
   if (!hashes.some((one) => equalBytes(store.genesisHash(), one))) {
     throw new OtherGenesisError(toHex(store.genesisHash()), toHex(configured))
   }
@@ -120,4 +118,13 @@ export async function openChain(init: ChainInit): Promise<Chain> {
   const options = { tolerated: init.tolerated, ...(init.parallel && { parallel: init.parallel }) }
   const executor = createBlockExecutor({ chain: store, openTables, ...world, ...options })
   return { store, executor, inspected: { store, executor, world, storage, stateHash: hash } }
+}
+
+/** A program may have written the file of an older group again, from today's template. Only the state says which rules it has. */
+function olderForms(genesis: GenesisParameters): readonly GenesisParameters[] {
+  const { ethereum, extensions = [] } = genesis
+  const older = { ...genesis, extensions: extensions.filter((name) => name !== 'ownership') }
+  return ethereum
+    ? [older, { ...older, ethereum: { ...ethereum, hasDirectCalls: false } }]
+    : [older]
 }

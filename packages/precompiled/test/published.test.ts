@@ -3,6 +3,7 @@ import { createPrivacyVerifier, createHiddenTransferVerifier } from '@bcos-ts/pr
 import { expect, it } from 'vitest'
 import { documents } from '../src/closed-group/documents.ts'
 import { groupMembers } from '../src/closed-group/group-members.ts'
+import { successors } from '../src/closed-group/successors.ts'
 import {
   abiOf,
   builtInContracts,
@@ -18,6 +19,7 @@ const all = [
   ethereumBalances,
   groupMembers,
   documents,
+  successors,
   ...builtInContracts(nativeCrypto(), createPrivacyVerifier()),
   ...hiddenTransferContracts(createHiddenTransferVerifier()),
   ...tableObjects,

@@ -24,6 +24,7 @@ export const NativeNumber = {
   heartbeat: 0x4004,
   groupMembers: 0x4010,
   documents: 0x4011,
+  successors: 0x4012,
   helloWorld: 0x5001,
   dagTransfer: 0x5002,
   paillier: 0x5003,

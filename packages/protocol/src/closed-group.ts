@@ -5,6 +5,7 @@
 import { utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { addressOfNative } from './addresses.ts'
+import { retirementOf } from './ownership.ts'
 import { type Address, type NodeId, ZERO_ADDRESS } from './primitives.ts'
 
 /** The native contract `GroupMembers`. Only closed groups have it. */
@@ -109,9 +110,11 @@ export function refusalOfSender(
       mayWrite(one) &&
       (rights.includes(`${one.member}:write`) || rights.includes(`${one.member}:vote`)),
   )
-  return isRegistered
-    ? undefined
-    : `This group is closed. A member that seals it lets this account write with: bcos-ts account register 0x${origin}`
+  if (isRegistered) return undefined
+  return (
+    retirementOf(origin, config) ??
+    `This group is closed. A member that seals it lets this account write with: bcos-ts account register 0x${origin}`
+  )
 }
 
 /** Key in `_sys_config_` of the rights that members have given an account. */

@@ -190,6 +190,17 @@ const GUIDE = {
     remedy:
       'Wait until `bcos-ts index status` shows the latest block, or remove the problem that it names.',
   },
+  SDK_UNUSABLE_ACCOUNT: {
+    cause:
+      'The receiver of a payment is retired, or no member of the closed group lets it write any more.',
+    evidence: 'Thrown before anything is sent. `details.successor` names the successor, if any.',
+    remedy: 'Pay the successor, or let a member register the account again.',
+  },
+  SDK_SUCCESSOR_DEPLOYS: {
+    cause: 'An account of `accountOfSuccessor` was asked to create a contract.',
+    evidence: 'Thrown before anything is sent.',
+    remedy: "Deploy with the successor's own account.",
+  },
   SDK_NO_ANSWER: {
     cause:
       'No relay runs, or one of the chains does not make blocks. The other chain may have handled the message already.',

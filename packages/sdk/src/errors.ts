@@ -445,3 +445,32 @@ export class NoAnswerError extends SdkError<'SDK_NO_ANSWER', { readonly message:
     )
   }
 }
+
+/** Nobody could use what is paid to this account. */
+export class UnusableAccountError extends SdkError<
+  'SDK_UNUSABLE_ACCOUNT',
+  { readonly account: string; readonly isRetired: boolean; readonly successor: string | null }
+> {
+  constructor(account: string, isRetired: boolean, successor?: string) {
+    const reason = isRetired ? 'is retired' : 'has been replaced or unregistered'
+    const remedy =
+      successor === undefined ? 'ask its owner for another one' : `pay its successor ${successor}`
+    super('SDK_UNUSABLE_ACCOUNT', `nothing was sent: the account ${account} ${reason}; ${remedy}`, {
+      details: { account, isRetired, successor: successor ?? null },
+    })
+  }
+}
+
+/** A successor can only call in the name of a retired account. */
+export class SuccessorDeploysError extends SdkError<
+  'SDK_SUCCESSOR_DEPLOYS',
+  { readonly account: string }
+> {
+  constructor(account: string) {
+    super(
+      'SDK_SUCCESSOR_DEPLOYS',
+      `the retired account ${account} cannot deploy; deploy with the account of its successor`,
+      { details: { account } },
+    )
+  }
+}

@@ -125,10 +125,12 @@ export {
   SdkError,
   type SdkErrorCode,
   TableError,
+  SuccessorDeploysError,
   TransactionFailedError,
   TransactionRefusedError,
   UnknownAddressError,
   UnknownFunctionError,
+  UnusableAccountError,
   UnverifiedAnswerError,
 } from './errors.ts'
 export type { BlockHeaderView, BlockSignatureView, BlockView, FullBlockView } from './json/block.ts'
@@ -184,6 +186,13 @@ export {
   type NativeResult,
   type NativeUser,
 } from './services/native-contract.ts'
+export {
+  acceptOwner,
+  accountOfSuccessor,
+  type AccountOwnership,
+  assertPayable,
+  ownershipOf,
+} from './services/owners.ts'
 export { ParallelConfig } from './services/parallel-config.ts'
 export { Permission, type PermissionEntry, type PermissionKind } from './services/permission.ts'
 export { DagTransfer, HelloWorld } from './services/samples.ts'

@@ -14,3 +14,4 @@ export {
   tokenOf,
   withoutLogin,
 } from './transports/credentials.ts'
+export { assertPayableCall } from './services/owners.ts'

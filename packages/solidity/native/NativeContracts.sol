@@ -36,6 +36,16 @@ interface IGroupMembers {
     function setAccounts(string memory accounts, string memory right) external returns (int256);
     function rightsOf(address account) external view returns (string memory);
     function listAccounts(address member, uint256 from) external view returns (string memory);
+    // For: an account that the member has registered.
+    function setOwner(address member) external returns (int256);
+    // For: the own account of the owner; without an owner, the own accounts of the sealers, by vote.
+    function retireAccount(address account, address successor) external returns (int256);
+    // For: the own accounts of the sealers, by vote.
+    function releaseAccount(address account) external returns (int256);
+    // For: the own accounts of the sealers, by vote.
+    function replaceMember(address former, address member) external returns (int256);
+    function ownerOf(address account) external view returns (address owner, bool isRetired, address successor);
+    function replacedMembers() external view returns (string memory);
 }
 
 /// The hashes, parties and receipts of documents, whose content is not on the chain. At address 0x4011.
@@ -66,6 +76,14 @@ interface IDocuments {
     function list(uint256 from, uint256 count) external view returns (string memory);
     function get(bytes32 id) external view returns (string memory);
     function hasReceived(bytes32 id, address member) external view returns (bool);
+}
+
+/// Lets the successor of a retired account call in its name. At address 0x4012.
+interface ISuccessors {
+    event CalledAs(address indexed account, address indexed successor);
+    // For: the successor of the account, in a transaction of its own.
+    function callAs(address account, address to, uint256 value, bytes memory data) external;
+    function actingAccount(address account) external view returns (address);
 }
 
 /// Parameters that all nodes of a chain share. At address 0x1000.

@@ -102,42 +102,19 @@ async function note(
 /** The accounts that this organisation has registered in its closed groups. */
 export async function registeredAccounts({
   state,
+  self,
   host,
 }: Registrar): Promise<readonly AccountView[]> {
   const all: AccountView[] = []
   for (const { number, name } of agreedGroups(state)) {
     if ((await host.rolesOf(number))?.closed === undefined) continue
     for (const [account, right] of await rulesOf(host).accountsOf(number)) {
-      if (right !== 'none' && account !== GROUP_MEMBERS_ADDRESS)
-        all.push({ group: name, account, right })
+      if (right === 'none' || account === GROUP_MEMBERS_ADDRESS) continue
+      const found = await rulesOf(host).ownerOf?.(number, account)
+      all.push({ group: name, account, right, ...(found && { isOwned: found.owner === self }) })
     }
   }
   return all
-}
-
-/** Resolves with the rights of the new account. It can be repeated after a failure. Throws `ALLIANCE_REFUSED`. */
-export async function replaceAccount(
-  registrar: Registrar,
-  given: { readonly account: string; readonly by: string },
-): Promise<readonly AccountView[]> {
-  const { state, self } = registrar
-  const [account, by] = [accountOf(given.account), accountOf(given.by)]
-  if (account === by) throw new RefusedError('the new account is the old one')
-  const rights = (await registeredAccounts(registrar)).filter((one) => one.account === account)
-  if (rights.length === 0)
-    throw new RefusedError(
-      `this organisation has not registered 0x${account} in a closed group; see "bcos-ts account registered"`,
-    )
-  const label = notesOf(state).labels.get(`${self} ${account}`)
-  const done: AccountView[] = []
-  for (const { number, name } of agreedGroups(state)) {
-    const right = rights.find(({ group }) => group === name)?.right
-    if (right === undefined) continue
-    done.push(...(await register(registrar, { accounts: [by], groups: [number], right })))
-    await register(registrar, { accounts: [account], groups: [number], right: 'none' })
-  }
-  if (label) await registrar.declare?.({ kind: 'accounts', accounts: [by], groups: [], label })
-  return done
 }
 
 /** Throws `ALLIANCE_REFUSED`. */
@@ -154,7 +131,8 @@ function ownGroups({ state, self }: Registrar): readonly AgreedGroup[] {
   )
 }
 
-function accountOf(text: string): string {
+/** Throws `ALLIANCE_REFUSED`. */
+export function accountOf(text: string): string {
   const account = bareHex(text)
   if (/^[0-9a-f]{40}$/.test(account)) return account
   throw new RefusedError(`"${text}" is not an account, which has 40 hexadecimal digits`)

@@ -12,6 +12,7 @@ export type { AgentInit } from './agent-init.ts'
 export { checkInvitation } from './check-invitation.ts'
 export { InviterLog, type InviterLogInit } from './inviter-log.ts'
 export type {
+  AccountOwner,
   AccountPlace,
   AgentMemory,
   GroupRules,

@@ -36,6 +36,13 @@ export interface AccountPlace {
   readonly isClosed: boolean
 }
 
+/** What the chain of a group with the extension `ownership` knows about an account. Addresses have no `0x`. */
+export interface AccountOwner {
+  readonly owner: string | undefined
+  readonly isRetired: boolean
+  readonly successor: string | undefined
+}
+
 /** The contracts that protect groups. Transactions are signed with the key of the organisation. */
 export interface GroupRules {
   /** Sends nothing that would change nothing. Throws when the chain refuses the step. */
@@ -51,6 +58,12 @@ export interface GroupRules {
   registeredBy?(group: number, member: string, from: number): Promise<readonly string[]>
   /** The members that have ever registered an account in a closed group, the earliest first. */
   registrarsOf?(group: number, account: string): Promise<readonly string[]>
+  /** `undefined` in a group without the extension `ownership`. */
+  ownerOf?(group: number, account: string): Promise<AccountOwner | undefined>
+  /** The owner retires an account, and may name its successor. For an account without an owner, this is a vote. */
+  retire?(group: number, account: string, successor?: string): Promise<void>
+  /** Votes to end the retirement and the ownership of an account. */
+  release?(group: number, account: string): Promise<void>
 }
 
 /** The node of the organisation: its files, and its groups. */

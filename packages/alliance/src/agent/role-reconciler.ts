@@ -125,8 +125,7 @@ function turnOf(
   step: Step,
   { agreed, steps, self }: { agreed: AgreedGroup; steps: readonly Step[]; self: string },
 ): number {
-  if (['member', 'observerContract', 'regulators', 'committee', 'consent'].includes(step.kind))
-    return 0
+  if (!['role', 'close', 'firstOperator'].includes(step.kind)) return 0
   const place = Math.max(
     0,
     agreed.members.findIndex(({ member }) => member === self),

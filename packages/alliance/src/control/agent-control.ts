@@ -8,15 +8,10 @@ import {
   isListedExtension,
   optionalExtensions,
 } from '@bcos-ts/protocol/internal/groups'
-import {
-  register,
-  registeredAccounts,
-  type Registrar,
-  replaceAccount,
-  runningGroup,
-} from '../agent/accounts.ts'
+import { register, registeredAccounts, type Registrar, runningGroup } from '../agent/accounts.ts'
 import type { AllianceAgent } from '../agent/agent.ts'
 import { rulesOf } from '../agent/ports.ts'
+import { replaceAccount, setRetired } from '../agent/replace-account.ts'
 import { DISPLAY_NAME_RULE, isDisplayName, typedName } from '../display-names.ts'
 import { RefusedError, WaitingError } from '../errors.ts'
 import { encodeInvitation, fingerprintOf, keysOfSecret, newSecret } from '../invitation.ts'
@@ -45,6 +40,7 @@ import type {
   NewInvitation,
   NewNode,
   Registration,
+  Replacement,
 } from './control.ts'
 import { Directory } from './directory.ts'
 import { assertPossible, assertUpdated } from './ethereum-groups.ts'
@@ -346,14 +342,15 @@ export class AgentControl implements AllianceControl {
     const observers = [...init.observers.map((name) => this.#idOf(name)), ...writers]
     const { name, ethereumChainId } = init
     const { state } = this.#agent
-    const extensions = extensionsOfNewGroup(extensionsOf(init))
+    const closed = state.protection === 'closed' ? {} : undefined
+    const extensions = extensionsOfNewGroup(extensionsOf({ ...init, closed }))
     if (ethereumChainId !== undefined) await this.#assertChainId(name, ethereumChainId)
     if (optionalExtensions().some((one) => extensions.has(one)) && state.protection !== 'closed')
       throw new RefusedError(NEEDS_CLOSED_ALLIANCE)
     // The log leaves out an included extension that a member does not know. A chosen one must not get lost like that.
     const chosen = [...extensions].filter(
       (one) =>
-        one === 'ethereum' || (isListedExtension(one) && EXTENSIONS[one].isIncluded !== true),
+        one === 'ethereum' || (isListedExtension(one) && EXTENSIONS[one].includedIn === undefined),
     )
     assertUpdated(state, [...sealers.slice(1), ...observers], chosen)
     await this.#declare({
@@ -408,8 +405,12 @@ export class AgentControl implements AllianceControl {
     })
   }
 
-  async replaceAccount(init: { account: string; by: string }): Promise<readonly AccountView[]> {
+  async replaceAccount(init: { account: string; by: string }): Promise<readonly Replacement[]> {
     return replaceAccount(this.#registrar(), init)
+  }
+
+  async setRetired(init: Parameters<typeof setRetired>[1]): ReturnType<typeof setRetired> {
+    return setRetired(this.#registrar(), init)
   }
 
   #registrar(): Registrar {

@@ -60,6 +60,17 @@ export interface AccountView {
   readonly group: string
   readonly account: string
   readonly right: AccountRight
+  /** Whether the account has accepted this organisation as its owner. Groups without the extension `ownership` do not say it. */
+  readonly isOwned?: boolean
+}
+
+/** A new account with its right in a group, and what has become of the old one there. */
+export interface Replacement extends AccountView {
+  /**
+   * `succeeded`: it is retired, and the new account acts for it. `retired`: it has no successor, because it had no owner.
+   * `needsVotes`: it had no owner, and is retired only when the sealers have voted. Without `ownership` it is only unregistered.
+   */
+  readonly old?: 'succeeded' | 'retired' | 'needsVotes'
 }
 
 /** An organisation that is or was a member, with all that belongs or belonged to it. */
@@ -170,7 +181,13 @@ export interface AllianceControl {
   replaceAccount?(init: {
     readonly account: string
     readonly by: string
-  }): Promise<readonly AccountView[]>
+  }): Promise<readonly Replacement[]>
+  /** Retires an account in closed groups, or ends its retirement and its ownership. All but the owner's retirement are votes. */
+  setRetired?(init: {
+    readonly account: string
+    readonly isRetired: boolean
+    readonly groups?: readonly number[]
+  }): Promise<readonly { readonly group: string; readonly isDone: boolean }[]>
   holdings?(): Promise<Holdings>
   /** Removes a further node of this organisation, given by the start of its id or by `host:port`. */
   removeNode?(init: { readonly node: string }): Promise<void>

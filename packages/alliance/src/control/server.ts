@@ -127,6 +127,12 @@ const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
       account: fields.text('account', isText),
       by: fields.text('by', isText),
     }),
+  setRetired: (control, fields) =>
+    control.setRetired?.({
+      account: fields.text('account', isText),
+      isRetired: fields.boolean('isRetired'),
+      ...(fields.has('groups') && { groups: fields.numbers('groups') }),
+    }),
   holdings: (control) => control.holdings?.(),
   removeNode: (control, fields) => control.removeNode?.({ node: fields.text('node', isText) }),
 }

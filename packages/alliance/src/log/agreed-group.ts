@@ -27,6 +27,8 @@ export interface AgreedGroup extends ClosedGroup {
   readonly further?: readonly GroupMember[]
   /** The members that receive every document. */
   readonly regulators?: readonly string[]
+  /** The earlier root keys of its members, each with the present one. */
+  readonly formerKeys?: readonly (readonly [former: string, member: string])[]
   /** The standbys of its sealers. */
   readonly standbys?: readonly FurtherNode[]
   /** Whether its chain should have version 2 of the rules of closed groups. */
@@ -65,6 +67,7 @@ export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
       closingVotes,
       further,
       standbys,
+      formerKeys: [...group.roles.keys()].flatMap((member) => formerKeysOf(state, member)),
       regulators: number === ALLIANCE_GROUP ? [] : regulatorsOf(state, group),
       isVersion2,
     })
@@ -83,6 +86,15 @@ function regulatorsOf(
       !writers?.has(id) &&
       !formerWriters?.has(id),
   )
+}
+
+function formerKeysOf({ members, former }: AllianceState, member: string) {
+  const keys = new Set<string>()
+  let key = members.get(member)?.replaces
+  // A key that has joined again belongs to another member.
+  for (; key !== undefined && former.has(key) && !keys.has(key); key = former.get(key)?.replaces)
+    keys.add(key)
+  return Array.from(keys, (one) => [one, member] as const)
 }
 
 function accountOfNode(nodeId: string): string {

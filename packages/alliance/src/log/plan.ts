@@ -92,6 +92,8 @@ export interface ActualRoles {
   readonly closed?: ClosedGroup
   /** Of a closed group: the consents to version 2 of its rules, as its chain stores them. */
   readonly consents?: string
+  /** Of a closed group with `ownership`: the root keys that have been replaced, as its chain stores them. */
+  readonly replacedMembers?: string | undefined
   /** Of a group with documents: its regulators, as its chain stores them. */
   readonly regulators?: string | undefined
   /** Of a group that is not closed: the accounts of its committee, and whether it has operators. */

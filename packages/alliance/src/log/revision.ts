@@ -82,8 +82,8 @@ function withKnownExtensions(
   const names = new Set(extensionsOf(content))
   if (state.protection === 'closed') names.add('closed_group')
   for (const name of extensions) {
-    const { needs } = EXTENSIONS[name]
-    const hasBase = needs === undefined || names.has(needs)
+    const { needs, includedIn = needs && [needs] } = EXTENSIONS[name]
+    const hasBase = includedIn?.some((base) => names.has(base)) ?? true
     if (hasBase && membersUnawareOf(state, name, members).length === 0) names.add(name)
   }
   return { ...content, ...extensionListsOf(names) }

@@ -13,6 +13,8 @@ import { type ActualRoles, roleSteps } from './plan.ts'
 export type RuleStep =
   | MemberStep
   | { readonly kind: 'regulators'; readonly members: string }
+  /** The chain learns that a member has a new root key. */
+  | { readonly kind: 'newKey'; readonly former: string; readonly member: string }
   | { readonly kind: 'observerContract'; readonly address: string }
   | { readonly kind: 'close'; readonly group: ClosedGroup; readonly signatures: readonly string[] }
   /** A vote in the committee of 2.x. */
@@ -56,6 +58,7 @@ export function stepsOf(agreed: AgreedGroup, actual: ActualRoles, self: string):
       ? []
       : [{ kind: 'observerContract', address } as const]),
     ...regulatorSteps(agreed, actual),
+    ...newKeySteps(agreed, actual),
     ...memberSteps({ wanted: nodesOf(agreed), present: closed.members, actual, isVersion2 }),
   ]
 }
@@ -63,6 +66,19 @@ export function stepsOf(agreed: AgreedGroup, actual: ActualRoles, self: string):
 function regulatorSteps({ regulators = [] }: AgreedGroup, actual: ActualRoles): readonly Step[] {
   const members = regulators.toSorted().join() || 'none'
   return (actual.regulators ?? members) === members ? [] : [{ kind: 'regulators', members }]
+}
+
+/** The vote follows when the former key has left the group, and the new one is in it. */
+function newKeySteps(
+  { formerKeys = [] }: AgreedGroup,
+  { closed, replacedMembers }: ActualRoles,
+): readonly Step[] {
+  if (replacedMembers === undefined) return []
+  const isIn = (id: string) => closed?.members.some(({ member }) => member === id) === true
+  return formerKeys
+    .filter(([former, member]) => isIn(member) && !isIn(former))
+    .filter(([former]) => !replacedMembers.includes(`${former}:`))
+    .map(([former, member]) => ({ kind: 'newKey', former, member }))
 }
 
 function closingSteps(agreed: AgreedGroup): readonly Step[] {

@@ -184,9 +184,9 @@ function addRoles({ group, terminal }: Parts): void {
     .action(async (groups: readonly string[], flags: FolderFlag & { readonly yes?: boolean }) => {
       const control = connectAgent(flags.folder)
       const { self } = await control.view()
-      const hasAssets = await warnOfAssets(terminal, control, (one) =>
-        groups.some((name) => name.toLowerCase() === one.group.toLowerCase()),
-      )
+      const hasAssets = await warnOfAssets(terminal, control, {
+        isConcerned: (one) => groups.some((name) => name.toLowerCase() === one.group.toLowerCase()),
+      })
       if (
         hasAssets &&
         flags.yes !== true &&

@@ -6,7 +6,7 @@ import { concatBytes } from '@bcos-ts/common'
 import { resultCodeMessage, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { formatAmount, parseAmount } from '@bcos-ts/sdk'
+import { assertPayable, formatAmount, parseAmount } from '@bcos-ts/sdk'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError, ConsoleStateError } from '../errors.ts'
@@ -122,6 +122,7 @@ export const COIN_COMMANDS: readonly ConsoleCommand[] = [
     example: `mint ${ACCOUNT_EXAMPLE} 2.5`,
     run: async (session, args) => {
       const wei = weiOf('mint', args, AMOUNT)
+      await assertPayable(session.client, args.get('account'))
       return resultOutput(
         'mint',
         await write(session, 'mint', { address: args.get('account'), uint256: wei }),

@@ -22,6 +22,7 @@ import { PERMISSION_COMMANDS } from './permissions.ts'
 import { PUBLISHING_COMMANDS } from './publishing.ts'
 import { QUERY_COMMANDS } from './queries.ts'
 import { STATUS_COMMANDS } from './status.ts'
+import { SUCCESSOR_COMMANDS } from './successors.ts'
 import { TABLE_COMMANDS } from './tables.ts'
 
 /** Every built-in command, including `help`. */
@@ -29,6 +30,7 @@ export const COMMANDS: readonly ConsoleCommand[] = [
   helpCommand(() => COMMANDS),
   ...CONSOLE_COMMANDS,
   ...ACCOUNT_COMMANDS,
+  ...SUCCESSOR_COMMANDS,
   ...CONTRACT_COMMANDS,
   ...CALL_ACROSS_COMMANDS,
   ...CNS_COMMANDS,

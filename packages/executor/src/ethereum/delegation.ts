@@ -21,7 +21,7 @@ export const NONCE_MAX: bigint = 2n ** 64n - 1n
 const MAGIC = Uint8Array.of(5)
 const EXISTING_ACCOUNT_REFUND = 12_500
 
-/** Applies the authorization, or skips it when it is invalid or its account is frozen. */
+/** Applies the authorization, or skips it when it is invalid or its account is frozen or barred. */
 export function authorize(
   authorization: Authorization,
   state: TransactionState,
@@ -35,7 +35,7 @@ export function authorize(
   if (authority === undefined) return
   state.warmAccount(authority)
   if (isContract(state.code(authority).bytes) || state.nonce(authority) !== nonce) return
-  if (world.accounts.isFrozen(authority)) return
+  if (world.accounts.isFrozen(authority) || world.native.gate?.isBarred?.(authority)) return
   if (!state.isEmpty(authority)) state.refund += EXISTING_ACCOUNT_REFUND
   state.setCode(authority, address === ZERO_ADDRESS ? EMPTY_BYTES : delegationCode(address))
   state.raiseNonce(authority)

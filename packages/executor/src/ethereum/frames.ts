@@ -9,6 +9,7 @@ import { delegateIn } from '@bcos-ts/protocol/ethereum'
 import { settlementNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-ts/protocol/ports'
 import { CODE_BYTE, NATIVE_WORK_MAX_MS, newAddress, VM_STATUS } from '../call-frame.ts'
+import { runPrecompiled } from '../ownership.ts'
 import { errorOutput, type FrameEnd, noteOfNativeCall, type World } from '../world.ts'
 import { NONCE_MAX } from './delegation.ts'
 import type { Host, Payment } from './host.ts'
@@ -29,6 +30,10 @@ interface Activation {
 }
 
 const NOT_DIRECT = 'A contract cannot administer the group. Send the transaction directly'
+const BARRED: Refusal = [
+  Status.permissionDenied,
+  'The called account may not write, so its delegation runs no code',
+]
 
 const isCreation = ({ kind }: VmMessage): boolean => kind === 'create' || kind === 'create2'
 const burnt = (status: number): FrameEnd => ({ status, gasLeft: 0, output: EMPTY_BYTES })
@@ -127,6 +132,9 @@ export class Frames {
     const delegate = delegateIn(code.bytes)
     if (delegate !== undefined) {
       if (accounts.isFrozen(address)) return this.#refused(message.gas, frozenAccount(address))
+      // A barred account still takes plain payments, so that its successor can withdraw what contracts owe it.
+      if (this.#world.native.gate?.isBarred?.(address) === true)
+        return message.data.length === 0 ? done(message.gas) : this.#refused(message.gas, BARRED)
       if (this.#host.isBuiltIn(delegate)) return done(message.gas)
       address = delegate
       code = this.#host.code(delegate)
@@ -158,7 +166,7 @@ export class Frames {
     const effort = ethereum.work(codeAddress, data)
     deadline?.check(effort)
     work?.countPrecompiled(effort, price)
-    const output = ethereum.run(codeAddress, data)
+    const output = runPrecompiled(codeAddress, data, this.#world)
     if (output === undefined) this.#world.tracer?.stopped?.('invalidInput')
     return output === undefined ? burnt(Status.precompiledError) : done(gas - price, output)
   }

@@ -13,8 +13,9 @@ import {
   ZERO_HASH,
 } from '@bcos-ts/protocol'
 import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import type { VmMessage } from '@bcos-ts/protocol/ports'
+import type { SuccessorCall, VmMessage } from '@bcos-ts/protocol/ports'
 import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'
+import { logOfSuccessor, successorCallOf } from '../ownership.ts'
 import { TOO_MUCH_WORK } from '../work-receipts.ts'
 import { errorOutput, type Extension, type FrameEnd, type World } from '../world.ts'
 import { authorize, isContract, NONCE_MAX } from './delegation.ts'
@@ -104,6 +105,7 @@ class TransactionRun {
   readonly #fee: Fee
   readonly #host: Host
   readonly #frames: Frames
+  readonly #successorCall: SuccessorCall | undefined
   readonly #intrinsic: number
   readonly #floor: number
 
@@ -111,8 +113,9 @@ class TransactionRun {
     this.#transaction = transaction
     this.#world = world
     this.#fee = fee
+    this.#successorCall = successorCallOf(transaction, world)
     this.#host = new Host(world, extension, {
-      origin: transaction.origin,
+      origin: this.#successorCall?.account ?? transaction.origin,
       gasPrice: fee.price,
       blockNumber: world.header.number,
       timestamp: world.header.timestamp,
@@ -191,9 +194,23 @@ class TransactionRun {
       isSigned && ethereum !== undefined ? native.gate?.refusalOf(origin, to) : undefined
     if (closed !== undefined) return [Status.permissionDenied, closed]
     if (accounts.isFrozen(origin)) return frozenAccount(origin)
+    const ofOwners = this.#refusalByOwnership()
+    if (ofOwners !== undefined) return ofOwners
     if (this.#callsMissingContract()) return [Status.callAddressError, `Error address:${to}`]
     const delegates = ethereum?.authorizations.some(({ address }) => address !== ZERO_ADDRESS)
     return to === undefined || delegates === true ? this.#frames.deployRefusal() : undefined
+  }
+
+  /** No coin is paid to a retired account. A successor overrides no freeze, and spends only what its account has. */
+  #refusalByOwnership(): Refusal | undefined {
+    const { native, accounts } = this.#world
+    const { to, value } = this.#successorCall ?? this.#transaction
+    const retired = value === 0n || to === undefined ? undefined : native.gate?.retirementOf?.(to)
+    if (retired !== undefined) return [Status.permissionDenied, retired]
+    const account = this.#successorCall?.account
+    if (account === undefined) return undefined
+    if (accounts.isFrozen(account)) return frozenAccount(account)
+    return this.#host.state.balance(account) < value ? NO_FUNDS : undefined
   }
 
   /** Programs of 2.x learn from this failure that a group lacks a native contract. */
@@ -223,6 +240,8 @@ class TransactionRun {
     state.addBalance(origin, -BigInt(gas) * price)
     this.#prepare()
     const end = this.#frames.execute(this.#message(gas - this.#intrinsic))
+    if (this.#successorCall !== undefined && end.status === Status.none)
+      state.logs.push(logOfSuccessor(this.#successorCall, origin, this.#world))
     this.#world.work?.discount(state.idleGas)
     const spent = gas - end.gasLeft
     const refund = Math.min(state.refund, Math.floor(spent / REFUND_DIVISOR))
@@ -270,13 +289,13 @@ class TransactionRun {
   }
 
   #message(gas: number): VmMessage {
-    const { origin, to, value, data } = this.#transaction
+    const { to, value, data } = this.#successorCall ?? this.#transaction
     return {
       kind: to === undefined ? 'create' : 'call',
       isStatic: false,
       depth: 0,
       gas,
-      sender: origin,
+      sender: this.#host.context.origin,
       recipient: to ?? ZERO_ADDRESS,
       codeAddress: to ?? ZERO_ADDRESS,
       value,

@@ -26,13 +26,12 @@ import { type NativeContract, type NativeFrame } from '../framework/declaration.
 import { refuse } from '../framework/refusal.ts'
 import { votersOf } from './administration.ts'
 import { readGroup, readValue, rightsIn, writeValue } from './stored.ts'
-import { requireDirectCall, vote } from './votes.ts'
+import { DECIDED, requireDirectCall, vote } from './votes.ts'
 
 const MEMBER_LIST = /^[0-9a-f]{40}(?:,[0-9a-f]{40}){0,63}$/
 /** 100 years. */
 const SECONDS_MAX = 3_155_760_000n
 const QUOTA_MAX = 2n ** 50n
-const DECIDED = 1
 const EVENTS = [
   'DocumentSent',
   'DocumentReceived',

@@ -13,16 +13,21 @@ import {
   EXTENSION_KEYS,
   GROUP_MEMBERS_ADDRESS,
   refusalOfSender,
+  rightsKey,
 } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { DOCUMENTS_ADDRESS, memberOfNodeAccount } from '@bcos-ts/protocol/internal/documents'
-import type { GroupGate, NativeContext } from '@bcos-ts/protocol/ports'
+import { retirementOf } from '@bcos-ts/protocol/internal/groups'
+import type { GroupGate, NativeContext, SuccessorCall } from '@bcos-ts/protocol/ports'
 import { committedConfig, ConfigKey } from '../contracts/system-config.ts'
 import { enableExtension, genesisOf, hasTheSealers } from '../extension-vote.ts'
 import { readArgument } from '../framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
+import { committedValues, hasOwnership } from '../ownership.ts'
 import { readValue, writeGroup } from './stored.ts'
+import { successorCallIn } from './successors.ts'
 
 const WORD = 32
 
@@ -33,13 +38,16 @@ const WORD = 32
 export class Gate implements GroupGate {
   readonly #context: NativeContext
   readonly #administrative: ReadonlySet<Address | undefined>
+  readonly #config: (key: string) => string | undefined
   #isRead = false
+  #ownersExist: boolean | undefined
   #group: ClosedGroup | undefined
 
   /** `administrative` are the addresses of the contracts whose calls are votes in a closed group. */
   constructor(context: NativeContext, administrative: ReadonlySet<Address | undefined>) {
     this.#administrative = administrative
     this.#context = context
+    this.#config = committedValues(context.tables)
   }
 
   get isClosed(): boolean {
@@ -48,12 +56,39 @@ export class Gate implements GroupGate {
 
   refusalOf(origin: Address, to: Address | undefined): string | undefined {
     const group = this.#closed()
-    const config = (key: string) => committedConfig(this.#context.tables, key)?.value
-    const refusal = group && refusalOfSender(group, { origin, to }, config)
+    const refusal = group && refusalOfSender(group, { origin, to }, this.#config)
     if (group === undefined || refusal === undefined || !this.isDocuments(to)) return refusal
     return memberOfNodeAccount(group, origin, this.#context.suite) === undefined
       ? refusal
       : undefined
+  }
+
+  successorCall(origin: Address, input: Uint8Array): SuccessorCall | undefined {
+    if (!this.#hasOwners()) return undefined
+    return successorCallIn(input, origin, { suite: this.#context.suite, config: this.#config })
+  }
+
+  retirementOf(account: Address): string | undefined {
+    return this.#hasOwners() ? retirementOf(account, this.#config) : undefined
+  }
+
+  /** An account that no member has ever registered keeps its delegation, through which a registered one sponsors it. */
+  isBarred(account: Address): boolean {
+    if (!this.#hasOwners() || this.refusalOf(account, undefined) === undefined) return false
+    return (
+      this.#config(rightsKey(account)) !== undefined ||
+      this.retirementOf(account) !== undefined ||
+      this.#closed()?.members.some(({ member }) => member === account) === true
+    )
+  }
+
+  /** Whether this is the contract for successors. Other addresses cost no read. */
+  isSuccessors(address: Address): boolean {
+    return address === SUCCESSORS_ADDRESS && this.#hasOwners()
+  }
+
+  #hasOwners(): boolean {
+    return (this.#ownersExist ??= this.isClosed && hasOwnership(this.#context.tables))
   }
 
   /** Whether this is the contract of the extension `documents`. Other addresses cost no read. */

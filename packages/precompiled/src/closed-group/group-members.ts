@@ -18,6 +18,7 @@ import { hasVersion2, mayWrite } from '@bcos-ts/protocol/internal/groups'
 import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
+import { afterNewRole, assertNotReplaced, afterNewRight, ownerFunctions } from './owners.ts'
 import {
   joinList,
   nodeChanges,
@@ -28,20 +29,11 @@ import {
   writeGroup,
   writeValue,
 } from './stored.ts'
-import { requireDirectCall, vote, withdrawVote } from './votes.ts'
+import { DECIDED, groupOfSealer, requireDirectCall, vote, withdrawVote } from './votes.ts'
 
 const ACCOUNTS_MAX = 1000
 const ADDRESS = /^[0-9a-f]{40}$/
 const NODE_ID = /^[0-9a-f]{128}$/
-const DECIDED = 1
-
-/** The group, if the transaction comes from the own account of one of its sealers. */
-function groupOfSealer(call: NativeFrame): ClosedGroup {
-  requireDirectCall(call)
-  const group = readGroup(call.tables)
-  if (sealersOf(group).includes(call.origin)) return group
-  return refuse('Only the own account of a member that seals may call this function.')
-}
 
 interface MemberChange {
   readonly member: Address
@@ -85,6 +77,7 @@ function setMember(call: NativeFrame, change: MemberChange): number {
   const { member } = change
   const isVersion2 = hasVersion2(group, readValue(call.tables, rightsKey(GROUP_MEMBERS_ADDRESS)))
   const entry = entryOf(change, isVersion2)
+  if (entry) assertNotReplaced(call.tables, member)
   const members = entry
     ? membersWith(group, entry, isVersion2)
     : group.members.filter((one) => one.member !== member)
@@ -98,8 +91,10 @@ function setMember(call: NativeFrame, change: MemberChange): number {
   }
   const proposal = entry ? `${change.role}:${change.nodeId}` : ''
   const code = vote(call, group, { subject, proposal, voters: [call.origin], concerned: member })
-  if (code === undefined) writeGroup(call.tables, next)
-  return code ?? DECIDED
+  if (code !== undefined) return code
+  writeGroup(call.tables, next)
+  if (members.length !== group.members.length) afterNewRole(call.tables, member, !entry)
+  return DECIDED
 }
 
 function setObserverContract(call: NativeFrame, observerContract: Address): number {
@@ -133,6 +128,7 @@ function setAccounts(call: NativeFrame, list: ByteText, right: ByteText): number
     if (rights.get(origin) === right) continue
     if (!rights.has(origin)) writeValue(tables, listKey(origin, count++), account)
     writeValue(tables, rightsKey(account), joinList(rights.set(origin, right)))
+    afterNewRight(call, account, right)
     changed += 1
   }
   if (changed === 0) return ResultCode.unchangedValue
@@ -185,5 +181,6 @@ export const groupMembers: NativeContract = {
     builtIn('listAccounts(address member, uint256 from) view returns (string)', {
       run: listAccounts,
     }),
+    ...ownerFunctions,
   ],
 }

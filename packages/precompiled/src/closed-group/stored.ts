@@ -23,6 +23,11 @@ export function readValue(tables: StateTables, key: string): string {
   return row === undefined ? '' : fieldOf(row, 'value')
 }
 
+/** Reads the values with the changes of this block. */
+export function configOf(tables: StateTables): (key: string) => string {
+  return (key) => readValue(tables, key)
+}
+
 export function writeValue(tables: StateTables, key: string, value: string): void {
   writeConfig({ tables, blockNumber: tables.parentNumber + 1 }, { key, value }, undefined)
 }

@@ -6,9 +6,11 @@ import { type ByteText, textToBytes, toHex } from '@bcos-ts/common'
 import { type Address, type ClosedGroup, ResultCode } from '@bcos-ts/protocol'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { joinList, readValue, sealersOf, splitList, writeValue } from './stored.ts'
+import { joinList, readGroup, readValue, sealersOf, splitList, writeValue } from './stored.ts'
 
 const VOTE_LIFETIME_BLOCKS = 10_000
+/** The result of the vote that completes a decision. */
+export const DECIDED = 1
 
 type Frame = NativeFrame<unknown>
 
@@ -26,6 +28,14 @@ export interface Ballot {
 export function requireDirectCall({ origin, sender, isDelegated }: Frame): void {
   if (sender === origin && isDelegated !== true) return
   refuse('In a closed group, contracts cannot call this function. Send the transaction directly.')
+}
+
+/** The group, if the transaction comes from the own account of one of its sealers. */
+export function groupOfSealer(call: Frame): ClosedGroup {
+  requireDirectCall(call)
+  const group = readGroup(call.tables)
+  if (sealersOf(group).includes(call.origin)) return group
+  return refuse('Only the own account of a member that seals may call this function.')
 }
 
 /** Counts the vote. Returns `undefined` when the proposal is accepted, otherwise the result code of the call. */

@@ -1,10 +1,11 @@
 /**
  * Lets the committee freeze and unfreeze external accounts (protocol/system-contracts §9). An account has a table, and can be frozen,
- * only after it has deployed a contract or received gas. With the extension `ethereum`, every address without a contract is an account.
+ * only after it has deployed a contract or received gas. With the extension `ethereum` or `ownership`, every address without a contract is an account.
  * @module
  */
 import { type Address, ResultCode } from '@bcos-ts/protocol'
 import type { NativeFrame } from '../framework/declaration.ts'
+import { hasOwnership } from '../ownership.ts'
 import { isCommitteeMember, isOfCommittee, prefixed } from './access-rows.ts'
 import { type AccountView, setFrozen, tableOfAccount, viewAccount } from './account-rows.ts'
 
@@ -15,8 +16,9 @@ export function accountCode(account: AccountView): number {
   return account.isFrozen ? ResultCode.accountFrozen : ResultCode.done
 }
 
-function codeOf({ hasEthereum }: NativeFrame, account: AccountView): number {
-  return hasEthereum === true && !account.exists ? ResultCode.done : accountCode(account)
+function codeOf({ hasEthereum, tables }: NativeFrame, account: AccountView): number {
+  const isAccount = !account.exists && (hasEthereum === true || hasOwnership(tables))
+  return isAccount ? ResultCode.done : accountCode(account)
 }
 
 export function freezeAccount(call: NativeFrame, address: Address): number {

@@ -8,6 +8,7 @@ import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { builtIn } from '../framework/built-in-function.ts'
 import { type NativeContract } from '../framework/declaration.ts'
 import { claimOf, type NativeCrypto, WORK_MS } from '../native-crypto.ts'
+import { retirementIn } from '../ownership.ts'
 
 /** The error code for an unknown function, as an unsigned 32-bit number. C++ nodes return this form. */
 const UNKNOWN_FUNCTION = 4_294_917_195
@@ -35,10 +36,10 @@ export function cryptoContract(crypto: NativeCrypto): NativeContract {
             const isGood =
               publicKey.length === PUBLIC_KEY_BYTES &&
               crypto.verifySm2(concatBytes(r, s), message, publicKey)
-            return [
-              isGood,
-              isGood ? toHex(crypto.sm3(publicKey).subarray(12)) : ZERO_ADDRESS,
-            ] as const
+            const signer = isGood ? toHex(crypto.sm3(publicKey).subarray(12)) : undefined
+            return signer === undefined || retirementIn(call.tables, signer) !== undefined
+              ? ([false, ZERO_ADDRESS] as const)
+              : ([true, signer] as const)
           },
         },
       ),

@@ -18,6 +18,7 @@ import { runByVote } from '../closed-group/administration.ts'
 import { documents } from '../closed-group/documents.ts'
 import type { Gate } from '../closed-group/gate.ts'
 import { groupMembers } from '../closed-group/group-members.ts'
+import { successors } from '../closed-group/successors.ts'
 import { ethereumBalances } from '../contracts/balances.ts'
 import { ParallelFunctions } from '../contracts/parallel-functions.ts'
 import { committedConfig } from '../contracts/system-config.ts'
@@ -131,6 +132,7 @@ export class Session implements NativeSession {
   #contractAt(address: Address): NativeContract | undefined {
     if (address === BALANCES_ADDRESS && this.#context.hasEthereum === true) return ethereumBalances
     if (this.gate.isDocuments(address)) return documents
+    if (this.gate.isSuccessors(address)) return successors
     if (address !== GROUP_MEMBERS_ADDRESS) return this.#registeredAt(address)
     return this.gate.isClosed ? groupMembers : undefined
   }

@@ -74,7 +74,9 @@ const FUNCTIONS: Readonly<Record<NativeContractName, string>> = {
 }
 
 const OF_CLOSED_GROUPS = `setMember(address member,string role,string nodeId) setObserverContract(address observer)
-  setAccounts(string accounts,string right) close(string group,bytes signatures)`
+  setAccounts(string accounts,string right) close(string group,bytes signatures)
+  setOwner(address member) retireAccount(address account,address successor) releaseAccount(address account)
+  replaceMember(address former,address member)`
 
 const OF_DOCUMENTS = `send(address sender,bytes32 hash,uint256 space,string recipients,uint256 period)
   erase(bytes32 id) acknowledge(bytes32 id) complain(bytes32 id,address wrongFrom) expire(bytes32 id)
@@ -86,6 +88,7 @@ const BY_ADDRESS: ReadonlyMap<Address, string> = new Map([
   ),
   [addressOfNative('groupMembers'), OF_CLOSED_GROUPS],
   [addressOfNative('documents'), OF_DOCUMENTS],
+  [addressOfNative('successors'), 'callAs(address account,address to,uint256 value,bytes data)'],
 ])
 
 /** The addresses for which {@link nativeAbi} has an ABI. */

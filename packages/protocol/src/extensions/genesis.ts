@@ -3,7 +3,7 @@
  * @module
  */
 import { type ExtensionFields, extensionsOf } from './fields.ts'
-import { type ExtensionName, EXTENSIONS } from './table.ts'
+import { type ExtensionName, EXTENSIONS, extensionsOfNewGroup } from './table.ts'
 
 /**
  * Whether `NAME=true` in `[extensions]` gives block 0 the row `KEY=1` and nothing else. `direct_calls` is older than this
@@ -26,5 +26,8 @@ export function genesisKeysOf(names: ReadonlySet<ExtensionName>): Record<string,
     if (isPlainExtension(name) || flagHelp !== undefined)
       Object.assign(keys, { [name]: 'true' }, genesisKeys)
   }
+  // The template of a genesis file would switch it on.
+  if (!names.has('ownership') && extensionsOfNewGroup(names).has('ownership'))
+    keys['ownership'] = 'false'
   return keys
 }

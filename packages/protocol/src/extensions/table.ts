@@ -29,6 +29,7 @@ export type ExtensionName =
   | 'closed_group'
   | 'direct_calls'
   | 'work_receipts'
+  | 'ownership'
   | OptionalExtension
 
 /** The facts about a group that decide which extensions it can get. */
@@ -48,8 +49,8 @@ export interface Extension {
   readonly value: string | ((text: string) => boolean)
   /** The extension on which this one builds. */
   readonly needs?: ExtensionName
-  /** Whether every new group with the needed extension gets this one too. The doctor asks older groups to vote for it. */
-  readonly isIncluded?: true
+  /** Every new group with one of these extensions gets this one too. The doctor asks older groups to vote for it. */
+  readonly includedIn?: readonly ExtensionName[]
   /** The help of its flag, which is the name with hyphens. Exactly the optional extensions have one. */
   readonly flagHelp?: string
   /** Further keys that a new genesis file has in `[extensions]`, beside `NAME=true`. */
@@ -94,7 +95,7 @@ export const EXTENSIONS: Readonly<Table> = {
     key: DIRECT_CALLS_KEY,
     value: '1',
     needs: 'ethereum',
-    isIncluded: true,
+    includedIn: ['ethereum'],
     allianceRevision: 2,
   },
   hidden_settlement: {
@@ -115,8 +116,14 @@ export const EXTENSIONS: Readonly<Table> = {
     key: 'work_receipts',
     value: '1',
     needs: 'ethereum',
-    isIncluded: true,
+    includedIn: ['ethereum'],
     allianceRevision: 5,
+  },
+  ownership: {
+    key: 'ownership',
+    value: '1',
+    includedIn: ['closed_group', 'hidden_transfers'],
+    allianceRevision: 6,
   },
 }
 
@@ -139,9 +146,7 @@ export function optionalExtensions(): readonly OptionalExtension[] {
 
 /** The extensions that every new group with `base` has too. */
 export function extensionsIncludedIn(base: ExtensionName): readonly ExtensionName[] {
-  return extensionNames().filter(
-    (name) => EXTENSIONS[name].isIncluded === true && EXTENSIONS[name].needs === base,
-  )
+  return extensionNames().filter((name) => EXTENSIONS[name].includedIn?.includes(base) === true)
 }
 
 /** What a new group has when these extensions are chosen: also those that they need, and those that they include. */

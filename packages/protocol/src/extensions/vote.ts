@@ -104,11 +104,11 @@ export function obstacleToExtension(
   name: ExtensionName,
   terms: ExtensionTerms,
 ): string | undefined {
-  const { needs, isIncluded = false, obstacle } = EXTENSIONS[name]
+  const { needs, includedIn, obstacle } = EXTENSIONS[name]
   if (hasExtension(name, terms)) return 'it is on already'
   if (!terms.rules.hasCommittee) return 'a vote needs supported_version 2.5.0 or later'
   if (needs !== undefined && !hasExtension(needs, terms)) {
-    return `it needs the extension ${needs}${isIncluded ? ', whose vote includes it' : ''}`
+    return `it needs the extension ${needs}${includedIn === undefined ? '' : ', whose vote includes it'}`
   }
   return obstacle?.(terms)
 }

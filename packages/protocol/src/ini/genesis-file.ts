@@ -2,7 +2,7 @@ import { fromHex } from '@bcos-ts/common'
 import { ETHEREUM_CHAIN_ID_MAX, type GenesisAccount } from '../ethereum/extension.ts'
 import { extensionListsOf } from '../extensions/fields.ts'
 import { isPlainExtension } from '../extensions/genesis.ts'
-import { extensionNames } from '../extensions/table.ts'
+import { type ExtensionName, extensionNames, EXTENSIONS } from '../extensions/table.ts'
 import {
   GENESIS_DEFAULTS,
   type GenesisParameters,
@@ -36,9 +36,6 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
   if (ini.isEmpty) throw new EmptyGenesisError(file)
   const sealers = sealersOf(ini)
   ini.oneOf('state.type', 'storage', ['storage'])
-  const plain = extensionNames().filter(
-    (name) => isPlainExtension(name) && ini.boolean(`extensions.${name}`, false),
-  )
   const genesis: GenesisParameters = {
     groupId: ini.integer('group.id', 1, { min: 1, max: GROUP_ID_MAX }),
     sealers,
@@ -58,7 +55,7 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
     ...closedOf(ini),
     ...engineOf(ini),
     ...ethereumOf(ini),
-    ...extensionListsOf(new Set(plain)),
+    ...extensionListsOf(plainExtensionsIn(ini)),
   }
   return {
     genesis,
@@ -66,6 +63,19 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
     eventBlocksPerPass: ini.integer('event_filter.max_block_per_process', 3, { ...ANY, min: 0 }),
     ini,
   }
+}
+
+function plainExtensionsIn(ini: IniFile): ReadonlySet<ExtensionName> {
+  const isOn = (name: ExtensionName, byDefault = false): boolean =>
+    ini.boolean(`extensions.${name}`, byDefault)
+  // Every new genesis has this key, so that a group whose extensions are added by hand gets the rules too.
+  const hasOwnership =
+    ini.boolean('tx.ownership', false) && EXTENSIONS.ownership.includedIn?.some((one) => isOn(one))
+  return new Set(
+    extensionNames().filter(
+      (name) => isPlainExtension(name) && isOn(name, name === 'ownership' && hasOwnership),
+    ),
+  )
 }
 
 function withExtensions(ini: IniFile, rules: VersionRules | undefined): VersionRules | undefined {

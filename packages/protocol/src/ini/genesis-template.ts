@@ -34,6 +34,8 @@ ${sealers.map((id, index) => `    node.${index}=${id}`).join('\n')}
     gas_limit=300000000
     ; only with extensions.ethereum: no contract administers the group in the name of a signer
     direct_calls=true
+    ; only in a closed group or with hidden transfers: retired keys do nothing, and nobody locks the money of others
+    ownership=true
 
 [group]
     id=${groupId}

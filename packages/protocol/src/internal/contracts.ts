@@ -9,3 +9,4 @@ export {
   settlementNoteOf,
 } from '../execution-notes.ts'
 export { addressOfNative, NativeNumber } from '../addresses.ts'
+export { SUCCESSOR_CALL, SUCCESSOR_EVENT, SUCCESSORS_ADDRESS } from '../ownership.ts'

@@ -21,3 +21,14 @@ export {
   optionalExtensions,
 } from '../extensions/table.ts'
 export { proposalFieldsOf } from '../extensions/vote.ts'
+export {
+  actingAccount,
+  encodeOwnership,
+  type Ownership,
+  ownershipKey,
+  ownershipOf,
+  presentMember,
+  type ReadConfig,
+  REPLACED_MEMBERS_KEY,
+  retirementOf,
+} from '../ownership.ts'

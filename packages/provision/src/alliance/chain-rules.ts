@@ -3,7 +3,13 @@
  * @module
  */
 import { RefusedError } from '@bcos-ts/alliance'
-import type { AccountPlace, ActualRoles, GroupRules, RuleStep } from '@bcos-ts/alliance/agent'
+import type {
+  AccountOwner,
+  AccountPlace,
+  ActualRoles,
+  GroupRules,
+  RuleStep,
+} from '@bcos-ts/alliance/agent'
 import { bareHex, concatBytes, fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import {
@@ -15,6 +21,7 @@ import {
   GROUP_MEMBERS_ADDRESS,
   ResultCode,
   resultCodeMessage,
+  ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
@@ -24,6 +31,7 @@ import {
   NativeAddress,
   NativeContract,
   type NativeUser,
+  ownershipOf,
 } from '@bcos-ts/sdk'
 
 /** Nobody has the key of this account. */
@@ -59,7 +67,10 @@ export class ChainRules implements GroupRules {
   async protectionOf(
     group: number,
   ): Promise<
-    Pick<ActualRoles, 'closed' | 'consents' | 'regulators' | 'committee' | 'hasOperators'>
+    Pick<
+      ActualRoles,
+      'closed' | 'consents' | 'regulators' | 'replacedMembers' | 'committee' | 'hasOperators'
+    >
   > {
     const text = await this.#read(group, 'describe()').catch((error: unknown) => {
       // An open group has no contract at this address.
@@ -70,7 +81,8 @@ export class ChainRules implements GroupRules {
     if (closed !== undefined)
       return {
         closed,
-        regulators: await this.#regulatorsOf(group),
+        regulators: await this.#textOf(group, DOCUMENTS_ADDRESS, 'regulators()'),
+        replacedMembers: await this.#textOf(group, GROUP_MEMBERS_ADDRESS, 'replacedMembers()'),
         consents: await this.#read(group, 'rightsOf(address)', `0x${GROUP_MEMBERS_ADDRESS}`),
       }
     const governance = new Governance(this.#userOf(group))
@@ -147,15 +159,32 @@ export class ChainRules implements GroupRules {
     return rights.match(/[0-9a-f]{40}/g) ?? []
   }
 
-  /** `undefined` without the extension `documents`. */
-  async #regulatorsOf(group: number): Promise<string | undefined> {
+  async ownerOf(group: number, account: string): Promise<AccountOwner | undefined> {
+    const found = await ownershipOf(this.#clientOf(group), account)
+    if (found === undefined) return undefined
+    const { owner, isRetired, successor } = found
+    return { owner: owner && bareHex(owner), isRetired, successor: successor && bareHex(successor) }
+  }
+
+  retire(group: number, account: string, successor: string = ZERO_ADDRESS): Promise<void> {
+    const signature = 'retireAccount(address,address)'
+    return this.#change(group, [GROUP_MEMBERS_ADDRESS, signature, `0x${account}`, `0x${successor}`])
+  }
+
+  release(group: number, account: string): Promise<void> {
+    return this.#change(group, [GROUP_MEMBERS_ADDRESS, 'releaseAccount(address)', `0x${account}`])
+  }
+
+  /** `undefined` in a group without the extension that has this function. */
+  async #textOf(group: number, contract: string, signature: string): Promise<string | undefined> {
     const { address, suite } = this.#init.account
     const { status, output } = await this.#clientOf(group).call(
       address,
-      DOCUMENTS_ADDRESS,
-      selectorOf('regulators()', suite),
+      contract,
+      selectorOf(signature, suite),
     )
-    return status === 0 && output.length > 0 ? String(decodeAbi(['string'], output)[0]) : undefined
+    // GroupMembers answers an unknown function with one word.
+    return status === 0 && output.length > 32 ? String(decodeAbi(['string'], output)[0]) : undefined
   }
 
   async #list(
@@ -215,6 +244,13 @@ function callOf(step: RuleStep): Call {
     }
     case 'regulators':
       return [DOCUMENTS_ADDRESS, 'setRegulators(string)', step.members]
+    case 'newKey':
+      return [
+        GROUP_MEMBERS_ADDRESS,
+        'replaceMember(address,address)',
+        `0x${step.former}`,
+        `0x${step.member}`,
+      ]
     case 'observerContract':
       return [GROUP_MEMBERS_ADDRESS, 'setObserverContract(address)', `0x${step.address}`]
     case 'close': {

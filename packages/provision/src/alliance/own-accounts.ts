@@ -18,15 +18,16 @@ interface Signer {
 /**
  * Lets an account write, if its node belongs to an organisation in the current folder or in `given`. Needs the token of the agent, which
  * only its user can read. A failure is only reported, because the account may have its right from another member.
+ * Resolves with the id of the organisation, if the account belongs to it.
  */
 export async function registerOwnAccount(
   signer: Signer,
   say: (line: string) => void,
   given?: string,
-): Promise<void> {
+): Promise<{ readonly owner: string } | undefined> {
   try {
     const folder = organisationAt(signer.endpoint, given)
-    if (folder === undefined) return
+    if (folder === undefined) return undefined
     const request = { accounts: [signer.address], groups: [signer.groupId], isNewOnly: true }
     const control = connectAgent(folder)
     for (const { account, group } of await control.register({
@@ -43,9 +44,14 @@ export async function registerOwnAccount(
     )
     if (owner?.isSelf === false)
       say(`the transactions of this account are attributed to ${owner.name}, which had it first`)
+    const self = (await control.view()).members.find(({ isSelf }) => isSelf)
+    return owner?.isSelf === true && self !== undefined && self.id !== bareHex(address)
+      ? { owner: self.id }
+      : undefined
   } catch (error) {
     if (!isBcosError(error)) throw error
     say(`the account is not registered now: ${messageOf(error)}`)
+    return undefined
   }
 }
 

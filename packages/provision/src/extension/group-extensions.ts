@@ -14,6 +14,7 @@ export interface GroupExtensions {
 }
 
 const NAMES = extensionNames()
+const IN_TEMPLATE: readonly ExtensionName[] = ['direct_calls', 'ownership']
 
 /**
  * Asks the node if the group runs there, and otherwise reads its data. `client` is one of the node, if that runs. Throws
@@ -28,7 +29,7 @@ export async function readExtensions(
   const found = await (client && isRunning ? running(client.group(groupId)) : stored(group))
   const inFile = new Set(extensionsOf(group.genesis))
   // The file of an older group may have been written again from today's template, so only the state can tell.
-  if (found !== undefined) inFile.delete('direct_calls')
+  if (found !== undefined) for (const name of IN_TEMPLATE) inFile.delete(name)
   return {
     names: new Set(NAMES.filter((name) => inFile.has(name) || found?.names.has(name) === true)),
     chainId: found?.chainId ?? ethereum?.chainId,

@@ -2,13 +2,14 @@
  * Commands for the accounts that may write for an organisation.
  * @module
  */
+import type { AccountView } from '@bcos-ts/alliance'
 import { bareHex } from '@bcos-ts/common'
 import type { AccountRight } from '@bcos-ts/protocol'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import { tableOf } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
 import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
-import { warnOfAssets } from './warnings.ts'
+import { sayOfOldAccount, warnOfAssets, warnOfUnowned } from './warnings.ts'
 
 interface Flags extends FolderFlag {
   readonly groups?: string
@@ -26,6 +27,11 @@ const RIGHTS: Readonly<Record<AccountRight, string>> = {
   vote: 'may write and vote',
   none: 'is not registered any more',
 }
+
+const RETIREMENTS = [
+  ['retire', true, 'stop a key for all members: alone as its owner, and otherwise by vote'],
+  ['release', false, 'vote to end the retirement of an account, and its ownership'],
+] as const
 
 /** `program` is the command `account`. */
 export function addAccountCommands({
@@ -51,6 +57,8 @@ export function addAccountCommands({
     for (const { account, group } of done)
       terminal.print(`${group}: 0x${account} ${RIGHTS[right]}.`)
     if (right === 'none') return
+    const isGiven = (one: AccountView) => done.some(({ account }) => account === one.account)
+    warnOfUnowned(terminal, (await control.accounts()).filter(isGiven))
     const given = new Set(accounts.map((account) => `0x${bareHex(account)}`))
     for (const { name, isSelf, accounts: owned } of (await control.directory()).organisations) {
       for (const { address, group } of owned.filter((one) => given.has(one.address))) {
@@ -93,7 +101,30 @@ export function addAccountCommands({
         RIGHTS[right],
       ])
       terminal.print(tableOf(terminal, ['group', 'account', 'right'], rows))
+      warnOfUnowned(terminal, accounts)
     })
+  addRetirements({ program, terminal })
+}
+
+function addRetirements({ program, terminal }: Pick<CommandContext, 'program' | 'terminal'>): void {
+  for (const [name, isRetired, description] of RETIREMENTS) {
+    program
+      .command(name)
+      .description(description)
+      .argument('<address>', 'address of the account')
+      .option(GROUPS_OPTION[0], 'names or numbers (default: all in which it was registered)')
+      .option(...FOLDER_OPTION)
+      .action(async (account: string, flags: Flags) => {
+        const control = connectAgent(flags.folder)
+        const view = await control.view()
+        const groups = namesIn(flags.groups ?? '').map((one) => groupNumber(view, one))
+        const init = { account, isRetired, ...(groups.length > 0 && { groups }) }
+        for (const { group, isDone } of await control.setRetired(init)) {
+          const outcome = isDone ? `is ${name}d` : 'has this vote, and needs more from the sealers'
+          terminal.print(`${group}: 0x${bareHex(account)} ${outcome}.`)
+        }
+      })
+  }
 }
 
 export function addAccountReplacement({
@@ -102,17 +133,26 @@ export function addAccountReplacement({
 }: Pick<CommandContext, 'program' | 'terminal'>): void {
   program
     .command('replace')
-    .description('pass the rights and the label of a lost or stolen account to a new one')
+    .description(
+      'retire a lost or stolen account, and pass its rights, label and assets to a new one',
+    )
     .argument('<old>', 'address of the account')
     .argument('<new>', 'address of the new one')
     .option(...FOLDER_OPTION)
     .action(async (old: string, by: string, { folder }: FolderFlag) => {
       const control = connectAgent(folder)
       const address = `0x${bareHex(old)}`
-      for (const { group, account, right } of await control.replaceAccount({ account: old, by })) {
+      const done = await control.replaceAccount({ account: old, by })
+      for (const one of done) {
+        const { group, account, right } = one
         terminal.print(`${group}: 0x${account} ${RIGHTS[right]} in place of ${address}.`)
+        sayOfOldAccount(terminal, one, address)
       }
-      await warnOfAssets(terminal, control, ({ account = address }) => account === address)
+      await warnOfAssets(terminal, control, {
+        isConcerned: ({ account = address }) => account === address,
+        hasSuccessor: done.every((one) => one.old === 'succeeded'),
+      })
+      if (done.every((one) => one.old === 'succeeded' || one.old === 'retired')) return
       const all = (await control.directory()).organisations.flatMap(({ accounts }) => accounts)
       if (all.some((one) => one.address === address && one.sharedWith !== undefined)) {
         terminal.say(

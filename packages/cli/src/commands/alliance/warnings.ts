@@ -3,10 +3,12 @@
  * @module
  */
 import {
+  type AccountView,
   type AllianceControl,
   type GroupView,
   type Holding,
   RefusedError,
+  type Replacement,
   type RunningView,
 } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
@@ -30,11 +32,37 @@ export function warnOfFewSealers(
   )
 }
 
+/** The assets of an account that has no owner are lost with its key. */
+export function warnOfUnowned(terminal: Terminal, accounts: readonly AccountView[]): void {
+  const unowned = accounts.filter(({ isOwned }) => isOwned === false)
+  if (unowned.length === 0) return
+  const count = new Set(unowned.map(({ account }) => account)).size
+  terminal.say(
+    `This organisation does not own ${count === 1 ? `0x${unowned[0]?.account}` : `${count} of these accounts`} yet, so it could not recover the assets after a loss of the key. An account accepts it as owner with its first transaction in "bcos-ts console", or with acceptOwner of the SDK.`,
+  )
+}
+
+/** Says what has become of a replaced account, and what is left to do. */
+export function sayOfOldAccount(terminal: Terminal, replacement: Replacement, old: string): void {
+  const { group, account } = replacement
+  const texts = {
+    succeeded: `${old} is retired. Move its assets soon, because allowances of the old key still hold. In the console: loadAccount 0x${account}; takeOverAssets ${old}`,
+    retired: `${old} is retired. It never accepted an owner, so the new account cannot move its assets.`,
+    needsVotes: `Warning: ${old} never accepted an owner, so any member can register it again until more than half of the sealers have run: bcos-ts account retire ${old}`,
+  }
+  if (replacement.old !== undefined) terminal.say(`${group}: ${texts[replacement.old]}`)
+}
+
+interface AssetsInit {
+  readonly isConcerned?: (holding: Pick<Holding, 'group'> & Partial<Holding>) => boolean
+  readonly hasSuccessor?: boolean
+}
+
 /** Lists the assets that would stay behind. Resolves with whether there are any. */
 export async function warnOfAssets(
   terminal: Terminal,
   control: Required<AllianceControl>,
-  isConcerned: (holding: Pick<Holding, 'group'> & Partial<Holding>) => boolean = () => true,
+  { isConcerned = () => true, hasSuccessor = false }: AssetsInit = {},
 ): Promise<boolean> {
   const found = await control.holdings().catch((error: unknown) => {
     // The agent is of an earlier release.
@@ -43,7 +71,11 @@ export async function warnOfAssets(
   const unknown = found?.unknown.filter((group) => isConcerned({ group })) ?? ['all groups']
   const items = found?.items.filter(isConcerned) ?? []
   if (items.length > 0) {
-    terminal.say('Warning: these assets cannot move while their account may not write:')
+    terminal.say(
+      hasSuccessor
+        ? 'These assets are still in the old account:'
+        : 'Warning: these assets cannot move while their account may not write:',
+    )
     const rows = items.map(({ group, account, token, amount }) => [group, account, token, amount])
     terminal.say(tableOf(terminal, ['group', 'account', 'token', 'smallest units'], rows))
   }
@@ -55,7 +87,8 @@ export async function warnOfAssets(
 
 /** A proposed group leaves out an extension that the agent of one of its members does not know. */
 export function warnOfOmittedExtensions(terminal: Terminal, group: GroupView): void {
-  const extensions = extensionsOf(group)
+  const closed = group.protection === 'closed' ? {} : undefined
+  const extensions = extensionsOf({ ...group, closed })
   for (const name of extensionsOfNewGroup(extensions)) {
     if (extensions.has(name) || !isListedExtension(name) || group.status === 'ended') continue
     terminal.say(

@@ -128,6 +128,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '请升级群组的所有节点，然后投票：bcos-ts extension propose direct_calls -g {group}',
   noWorkReceipts:
     '已启用 ethereum，但未启用 work_receipts：超出工作量上限的以太坊交易没有回执，也不消耗 nonce，该账户的后续交易因此无法执行',
+  noOwnership:
+    '未启用 ownership 扩展：任何成员都能重新登记被盗的密钥，密钥丢失后资产无法找回，单独一方即可锁住金库或把监管方排除在外',
   noExtension: '缺少新群组会具有的扩展 {name}',
   noExtensionRemedy: '请升级群组的所有节点，然后投票：bcos-ts extension propose {name} -g {group}',
   acceptsUnproven: '{seconds} 秒后会接受没有提交证明的区块，一个不诚实的共识节点就能使它分叉',

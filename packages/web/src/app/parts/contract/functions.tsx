@@ -2,6 +2,7 @@ import { bareHex, messageOf } from '@bcos-ts/common'
 import { errorCodeOf, outcomeOf, resultCodeMessage } from '@bcos-ts/protocol'
 import { type AbiItem, signatureOf } from '@bcos-ts/protocol/abi'
 import { Contract, type TransactionReceipt } from '@bcos-ts/sdk'
+import { assertPayableCall } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
 import { OutcomeText, useAction } from '../../state/action.tsx'
 import { argumentsOf } from '../../state/arguments.ts'
@@ -105,10 +106,9 @@ function WriteForm({ contract, item }: FormProps) {
     void action.run(async (account) => {
       const { address, abi } = contract
       const target = new Contract(address, { client, account, abi })
-      const sent = await target.transact(
-        signatureOf(item),
-        ...argumentsOf(inputs, texts('argument')),
-      )
+      const [signature, given] = [signatureOf(item), argumentsOf(inputs, texts('argument'))]
+      await assertPayableCall(client, signature, given)
+      const sent = await target.transact(signature, ...given)
       setReceipt(sent)
       await client.requireSuccess(sent, abi)
       const code = errorCodeOf(bareHex(address), sent.output)

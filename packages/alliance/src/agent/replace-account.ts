@@ -1,0 +1,119 @@
+/**
+ * Replaces and retires the accounts of an organisation (protocol/ownership §2).
+ * @module
+ */
+import type { AccountRight } from '@bcos-ts/protocol'
+import type { Replacement } from '../control/control.ts'
+import { RefusedError } from '../errors.ts'
+import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
+import { notesOf } from '../log/notes.ts'
+import { accountOf, register, type Registrar, runningGroup } from './accounts.ts'
+import { type GroupRules, rulesOf } from './ports.ts'
+
+async function closedGroups({ state, host }: Registrar): Promise<readonly AgreedGroup[]> {
+  const closed: AgreedGroup[] = []
+  for (const group of agreedGroups(state))
+    if ((await host.rolesOf(group.number))?.closed !== undefined) closed.push(group)
+  return closed
+}
+
+/** Resolves with the rights of the new account. It can be repeated after a failure. Throws `ALLIANCE_REFUSED`. */
+export async function replaceAccount(
+  registrar: Registrar,
+  given: { readonly account: string; readonly by: string },
+): Promise<readonly Replacement[]> {
+  const { state, self } = registrar
+  const [account, by] = [accountOf(given.account), accountOf(given.by)]
+  if (account === by) throw new RefusedError('the new account is the old one')
+  const done: Replacement[] = []
+  for (const group of await closedGroups(registrar)) {
+    const right = await rightToPass(registrar, group.number, [account, by])
+    if (right === undefined) continue
+    await register(registrar, { accounts: [by], groups: [group.number], right })
+    const old = await endAccount(registrar, group, [account, by])
+    done.push({ group: group.name, account: by, right, ...(old && { old }) })
+  }
+  if (done.length === 0)
+    throw new RefusedError(
+      `this organisation has not registered 0x${account} in a closed group; see "bcos-ts account registered"`,
+    )
+  const label = notesOf(state).labels.get(`${self} ${account}`)
+  if (label) await registrar.declare?.({ kind: 'accounts', accounts: [by], groups: [], label })
+  return done
+}
+
+/** An owned account can still be replaced when it has no right: after `account unregister`, and after a new root key. */
+async function rightToPass(
+  { self, host }: Registrar,
+  group: number,
+  [account, by]: readonly [string, string],
+): Promise<AccountRight | undefined> {
+  const rules = rulesOf(host)
+  const rights = await rules.accountsOf(group)
+  const right = rights.get(account) ?? 'none'
+  if (right !== 'none') return right
+  if ((await rules.ownerOf?.(group, account))?.owner !== self) return undefined
+  return rights.get(by) === 'vote' ? 'vote' : 'write'
+}
+
+async function endAccount(
+  registrar: Registrar,
+  { number, members }: AgreedGroup,
+  [account, by]: readonly [string, string],
+): Promise<Replacement['old']> {
+  const { self, host } = registrar
+  const rules = rulesOf(host)
+  const found = await rules.ownerOf?.(number, account)
+  if (found?.owner === self) {
+    await rules.retire?.(number, account, by)
+    return 'succeeded'
+  }
+  const isSealer = members.some(({ member, role }) => member === self && role === 'sealer')
+  const isOfOther = members.some(({ member }) => member === found?.owner)
+  if (found !== undefined && !isOfOther && isSealer) await rules.retire?.(number, account)
+  await register(registrar, { accounts: [account], groups: [number], right: 'none' })
+  if (found === undefined || isOfOther) return undefined
+  return (await rules.ownerOf?.(number, account))?.isRetired === true ? 'retired' : 'needsVotes'
+}
+
+/** Without `groups`, it acts in the groups in which a member has registered the account. Throws `ALLIANCE_REFUSED`. */
+export async function setRetired(
+  registrar: Registrar,
+  init: {
+    readonly account: string
+    readonly isRetired: boolean
+    readonly groups?: readonly number[]
+  },
+): Promise<readonly { readonly group: string; readonly isDone: boolean }[]> {
+  const { isRetired, groups } = init
+  const [account, rules] = [accountOf(init.account), rulesOf(registrar.host)]
+  const chosen = groups?.map((one) => runningGroup(registrar.state, one))
+  const done: { readonly group: string; readonly isDone: boolean }[] = []
+  for (const group of chosen ?? (await closedGroups(registrar))) {
+    const { number, name } = group
+    if (!chosen && !(await rules.knows({ group: number, isClosed: true }, account))) continue
+    done.push({ group: name, isDone: await (isRetired ? retire : release)(rules, group, account) })
+  }
+  if (done.length > 0) return done
+  throw new RefusedError(`no member has registered 0x${account} in a closed group`)
+}
+
+/** Resolves with whether the account is retired now. */
+async function retire(rules: GroupRules, group: AgreedGroup, account: string): Promise<boolean> {
+  if (!(await ownerIn(rules, group, account)).isRetired) await rules.retire?.(group.number, account)
+  return (await ownerIn(rules, group, account)).isRetired
+}
+
+/** Resolves with whether the account is released now. */
+async function release(rules: GroupRules, group: AgreedGroup, account: string): Promise<boolean> {
+  await ownerIn(rules, group, account)
+  await rules.release?.(group.number, account)
+  const { owner, isRetired } = await ownerIn(rules, group, account)
+  return owner === undefined && !isRetired
+}
+
+async function ownerIn(rules: GroupRules, group: AgreedGroup, account: string) {
+  const found = await rules.ownerOf?.(group.number, account)
+  if (found !== undefined) return found
+  throw new RefusedError(`${group.name} is not closed, or lacks the extension ownership`)
+}

@@ -1,0 +1,48 @@
+/**
+ * What the extension `ownership` changes in the execution of a transaction (protocol/ownership §4, §5).
+ * @module
+ */
+import { EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common'
+import type { Address, LogEntry } from '@bcos-ts/protocol'
+import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { SUCCESSOR_EVENT, SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
+import type { SuccessorCall } from '@bcos-ts/protocol/ports'
+import type { ExecutableTransaction } from './executable.ts'
+import type { World } from './world.ts'
+
+const ECRECOVER: Address = '1'.padStart(40, '0')
+const ADDRESS_BYTES = 20
+
+/** The call that runs instead of the transaction, in the name of a retired account. The signer still pays the gas. */
+export function successorCallOf(
+  { origin, to, value, data }: ExecutableTransaction,
+  { native, accounts }: World,
+): SuccessorCall | undefined {
+  if (to !== SUCCESSORS_ADDRESS || value !== 0n) return undefined
+  const call = native.gate?.successorCall?.(origin, data)
+  // The transaction of a frozen signer runs as any other, and so fails.
+  return call === undefined || accounts.isFrozen(origin) ? undefined : call
+}
+
+/** The log that shows an audit who has acted for the account. */
+export function logOfSuccessor(
+  { account }: SuccessorCall,
+  signer: Address,
+  { suite }: World,
+): LogEntry {
+  const parties = [account, signer].map((one) => encodeAbi(['address'], [one]))
+  const topics = [suite.hash(utf8(SUCCESSOR_EVENT)), ...parties]
+  return { address: SUCCESSORS_ADDRESS, topics, data: EMPTY_BYTES }
+}
+
+/** Runs a precompiled contract of Ethereum. ECRECOVER finds no signer for a retired key, so that its permits and orders are void. */
+export function runPrecompiled(
+  address: Address,
+  input: Uint8Array,
+  { ethereum, native }: World,
+): Uint8Array | undefined {
+  const output = ethereum.run(address, input)
+  if (address !== ECRECOVER || output === undefined || output.length === 0) return output
+  const signer = toHex(output.subarray(-ADDRESS_BYTES))
+  return native.gate?.retirementOf?.(signer) === undefined ? output : EMPTY_BYTES
+}

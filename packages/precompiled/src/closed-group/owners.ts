@@ -1,0 +1,200 @@
+/**
+ * The functions that the extension `ownership` adds to GroupMembers (protocol/ownership §2, §3).
+ *
+ * An account accepts a member as its *owner* by a transaction of its own. The owner can then *retire* it alone, and name a
+ * *successor*, which calls in its name (successors.ts). Any other account is retired by a vote, and gets no successor.
+ *
+ * Invariants:
+ * - A retired account has no right from any member, and gets none. So the rules that read rights need not know of retirement.
+ * - Only the owner names a successor. No account changes its owner, because its key may be stolen.
+ * - A successor is not retired when it is named, so no line of successors is a circle.
+ * @module
+ */
+import { type Address, ResultCode, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import {
+  encodeOwnership,
+  mayWrite,
+  type Ownership,
+  ownershipKey,
+  ownershipOf,
+  presentMember,
+  REPLACED_MEMBERS_KEY,
+  retirementOf,
+} from '@bcos-ts/protocol/internal/groups'
+import type { StateTables } from '@bcos-ts/protocol/ports'
+import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import type { NativeFrame, NativeFunction } from '../framework/declaration.ts'
+import { refuse } from '../framework/refusal.ts'
+import { hasOwnership, withOwnership } from '../ownership.ts'
+import {
+  configOf,
+  joinList,
+  readGroup,
+  readValue,
+  rightsIn,
+  splitList,
+  writeValue,
+} from './stored.ts'
+import { DECIDED, groupOfSealer, requireDirectCall, vote } from './votes.ts'
+
+const NOT_OWNED: Ownership = { isRetired: false }
+
+/** With the present key of the owner. */
+function readOwnership(tables: StateTables, account: Address): Ownership {
+  const { owner, ...rest } = ownershipOf(account, configOf(tables))
+  return { ...rest, owner: owner && presentMember(owner, replacedMembers(tables)) }
+}
+
+function replacedMembers(tables: StateTables): string {
+  return readValue(tables, REPLACED_MEMBERS_KEY)
+}
+
+function isReplaced(tables: StateTables, member: Address): boolean {
+  return replacedMembers(tables).includes(`${member}:`)
+}
+
+function store(tables: StateTables, account: Address, ownership: Ownership): number {
+  const text = encodeOwnership(ownership)
+  if (readValue(tables, ownershipKey(account)) === text) return ResultCode.unchangedValue
+  writeValue(tables, ownershipKey(account), text)
+  const members = [...rightsIn(readValue(tables, rightsKey(account))).keys()]
+  if (ownership.isRetired && members.length > 0)
+    writeValue(tables, rightsKey(account), joinList(members.map((member) => [member, 'none'])))
+  return DECIDED
+}
+
+function isMember(tables: StateTables, account: Address | undefined): boolean {
+  return readGroup(tables).members.some(({ member }) => member === account)
+}
+
+function isRegisteredBy(tables: StateTables, account: Address, member: Address): boolean {
+  return (rightsIn(readValue(tables, rightsKey(account))).get(member) ?? 'none') !== 'none'
+}
+
+/** Call it when the signer has set its right of an account. The owner retires its account with `none`, and revives it with another right. */
+export function afterNewRight(
+  { tables, origin }: NativeFrame,
+  account: Address,
+  right: string,
+): void {
+  if (!hasOwnership(tables)) return
+  const { owner, isRetired, successor } = readOwnership(tables, account)
+  if (owner === origin && successor === undefined)
+    store(tables, account, { owner, isRetired: right === 'none' })
+  else if (isRetired && right !== 'none')
+    refuse(`${retirementOf(account, configOf(tables))} It cannot be registered.`)
+}
+
+/** Call it when a member is added or removed. The own account of a former member is retired, and no other member ever owns it. */
+export function afterNewRole(tables: StateTables, member: Address, isRemoved: boolean): void {
+  if (!hasOwnership(tables)) return
+  store(tables, member, isRemoved ? { owner: member, isRetired: true } : NOT_OWNED)
+}
+
+/** Fails the call for a root key that has been replaced, which must not come back as a member. */
+export function assertNotReplaced(tables: StateTables, member: Address): void {
+  if (hasOwnership(tables) && isReplaced(tables, member))
+    refuse('This key of a member has been replaced.')
+}
+
+function setOwner(call: NativeFrame, member: Address): number {
+  requireDirectCall(call)
+  const { tables, origin } = call
+  const { owner, isRetired } = readOwnership(tables, origin)
+  if (owner === member && !isRetired) return ResultCode.unchangedValue
+  if (owner !== undefined || isRetired) refuse('The account has an owner already, or is retired.')
+  if (isMember(tables, origin)) refuse('The own account of a member has no other owner.')
+  if (!isMember(tables, member) || !isRegisteredBy(tables, origin, member))
+    refuse('The owner is a member that has registered the account.')
+  return store(tables, origin, { owner: member, isRetired: false })
+}
+
+function retireAccount(call: NativeFrame, account: Address, named: Address): number {
+  requireDirectCall(call)
+  const { tables, origin } = call
+  const { owner, isRetired } = readOwnership(tables, account)
+  const successor = named === ZERO_ADDRESS ? undefined : named
+  if (isMember(tables, account)) refuse('This is the own account of a member.')
+  if (owner !== origin) {
+    if (isMember(tables, owner)) refuse('Only the owner of this account can retire it.')
+    if (successor !== undefined) refuse('Only the owner of an account can name its successor.')
+    if (isRetired) return ResultCode.unchangedValue
+    return decide(call, account, { owner, isRetired: true })
+  }
+  if (!readGroup(tables).members.some((one) => one.member === origin && mayWrite(one)))
+    refuse('Only the own account of a sealer or a writer may call this function.')
+  const isUsable = (one: Address): boolean => one === origin || isRegisteredBy(tables, one, origin)
+  if (successor !== undefined && (successor === account || !isUsable(successor)))
+    refuse('A successor is another account that the owner has registered.')
+  return store(tables, account, { owner, isRetired: true, successor })
+}
+
+function releaseAccount(call: NativeFrame, account: Address): number {
+  const { tables } = call
+  if (readValue(tables, ownershipKey(account)) === '') return ResultCode.unchangedValue
+  assertNotReplaced(tables, account)
+  return decide(call, account, NOT_OWNED)
+}
+
+function decide(call: NativeFrame, account: Address, next: Ownership): number {
+  const ballot = { subject: `account ${account}`, proposal: encodeOwnership(next) }
+  const code = vote(call, groupOfSealer(call), { ...ballot, voters: [call.origin] })
+  return code ?? store(call.tables, account, next)
+}
+
+function replaceMember(call: NativeFrame, former: Address, member: Address): number {
+  const group = groupOfSealer(call)
+  const { tables } = call
+  if (isReplaced(tables, former)) return ResultCode.unchangedValue
+  if (isMember(tables, former) || !isMember(tables, member))
+    refuse('The former key must have left the group, and the new one must be a member.')
+  const { owner } = readOwnership(tables, former)
+  const ballot = { subject: `member ${former}`, proposal: member, voters: [call.origin] }
+  const code = vote(call, group, ballot)
+  if (code !== undefined) return code
+  const replaced = [...splitList(replacedMembers(tables)), [former, member]]
+  writeValue(tables, REPLACED_MEMBERS_KEY, joinList(replaced))
+  // Only a key that has left under these rules is known to have been a member. A vote must not take the property of any other address.
+  if (owner === former) store(tables, former, { owner, isRetired: true, successor: member })
+  else if (owner === undefined) store(tables, former, { isRetired: true })
+  return DECIDED
+}
+
+const BY_SEALERS = 'the own accounts of the sealers, by vote'
+
+const FUNCTIONS: readonly NativeFunction[] = [
+  builtIn('setOwner(address member) returns (int256)', {
+    administers: BY_OWN_RULES,
+    permission: 'an account that the member has registered',
+    run: setOwner,
+  }),
+  builtIn('retireAccount(address account, address successor) returns (int256)', {
+    administers: BY_OWN_RULES,
+    permission: `the own account of the owner; without an owner, ${BY_SEALERS}`,
+    run: retireAccount,
+  }),
+  builtIn('releaseAccount(address account) returns (int256)', {
+    administers: BY_OWN_RULES,
+    permission: BY_SEALERS,
+    run: releaseAccount,
+  }),
+  builtIn('replaceMember(address former, address member) returns (int256)', {
+    administers: BY_OWN_RULES,
+    permission: BY_SEALERS,
+    run: replaceMember,
+  }),
+  builtIn(
+    'ownerOf(address account) view returns (address owner, bool isRetired, address successor)',
+    {
+      run({ tables }, account) {
+        const { owner, isRetired, successor } = readOwnership(tables, account)
+        return [owner ?? ZERO_ADDRESS, isRetired, successor ?? ZERO_ADDRESS] as const
+      },
+    },
+  ),
+  builtIn('replacedMembers() view returns (string)', {
+    run: ({ tables }) => replacedMembers(tables),
+  }),
+]
+
+export const ownerFunctions: readonly NativeFunction[] = FUNCTIONS.map(withOwnership)

@@ -1,0 +1,59 @@
+/**
+ * Successors 0x4012 (protocol/ownership §4). The executor itself carries out a valid `callAs`, because a native contract
+ * cannot call others. So only a refused call reaches the function here, which says why.
+ * @module
+ */
+import { equalBytes } from '@bcos-ts/common'
+import { type Address, type CryptoSuite, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { selectorOf } from '@bcos-ts/protocol/abi'
+import { NativeNumber, SUCCESSOR_CALL } from '@bcos-ts/protocol/internal/contracts'
+import { actingAccount, type ReadConfig, retirementOf } from '@bcos-ts/protocol/internal/groups'
+import type { SuccessorCall } from '@bcos-ts/protocol/ports'
+import { builtIn } from '../framework/built-in-function.ts'
+import type { NativeContract } from '../framework/declaration.ts'
+import { readArgument } from '../framework/decode-arguments.ts'
+import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
+import { refuse } from '../framework/refusal.ts'
+import { committedValues } from '../ownership.ts'
+
+const WORD = 32
+
+/** The call in these data, if the signer is the successor of its account. */
+export function successorCallIn(
+  input: Uint8Array,
+  signer: Address,
+  { suite, config }: { readonly suite: CryptoSuite; readonly config: ReadConfig },
+): SuccessorCall | undefined {
+  if (!equalBytes(input.subarray(0, SELECTOR_BYTES), selectorOf(SUCCESSOR_CALL, suite)))
+    return undefined
+  const [account, to, value, data] = (['address', 'address', 'uint256', 'bytes'] as const).map(
+    (type, index) => readArgument(type, argumentBytes(input), WORD * index),
+  )
+  if (typeof account !== 'string' || typeof to !== 'string') return undefined
+  if (typeof value !== 'bigint' || !(data instanceof Uint8Array)) return undefined
+  const isSuccessor = account !== signer && actingAccount(account, config) === signer
+  return isSuccessor ? { account, to, value, data } : undefined
+}
+
+export const successors: NativeContract = {
+  name: 'Successors',
+  address: NativeNumber.successors,
+  summary: 'Lets the successor of a retired account call in its name.',
+  memory: 'calldata',
+  unknown: (): number => refuse('There is no such function.'),
+  events: ['CalledAs(address indexed account, address indexed successor)'],
+  functions: [
+    builtIn('callAs(address account, address to, uint256 value, bytes data)', {
+      administers: false,
+      permission: 'the successor of the account, in a transaction of its own',
+      run({ tables }, account) {
+        const retirement = retirementOf(account, committedValues(tables))
+        if (retirement === undefined) refuse(`The account 0x${account} is not retired.`)
+        refuse(`${retirement} Only that one calls in its name, directly and without a value.`)
+      },
+    }),
+    builtIn('actingAccount(address account) view returns (address)', {
+      run: ({ tables }, account) => actingAccount(account, committedValues(tables)) ?? ZERO_ADDRESS,
+    }),
+  ],
+}
