@@ -95,11 +95,7 @@ export function addAccountCommands({
     .option(...FOLDER_OPTION)
     .action(async ({ folder }: FolderFlag) => {
       const accounts = await connectAgent(folder).accounts()
-      const rows = accounts.map(({ group, account, right }) => [
-        group,
-        `0x${account}`,
-        RIGHTS[right],
-      ])
+      const rows = accounts.map((one) => [one.group, `0x${one.account}`, RIGHTS[one.right]])
       terminal.print(tableOf(terminal, ['group', 'account', 'right'], rows))
       warnOfUnowned(terminal, accounts)
     })
