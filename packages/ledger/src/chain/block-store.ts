@@ -54,6 +54,8 @@ import { RowWriter } from './row-writer.ts'
 
 /** Size of the cache of decoded blocks, in transactions. Pool, RPC and peers mostly request the latest blocks. */
 const TRANSACTIONS_KEPT = 4096
+/** This many bytes of transactions and logs count as one more transaction, so the cache has about 32 MiB of them at most. */
+const BYTES_AS_TRANSACTION = 8192
 const HASHES_KEPT = 4096
 
 const Counter = {
@@ -73,6 +75,8 @@ export interface BlockStoreComponents {
   readonly suite: CryptoSuite
   /** @default those of 2.9 */
   readonly rules?: VersionRules | undefined
+  /** A store that was opened on the same chain when it was shorter. Both then share the blocks that they have read. */
+  readonly earlier?: BlockStore | undefined
 }
 
 /**
@@ -88,15 +92,22 @@ interface Head {
   readonly hash: Uint8Array
 }
 
+function weightOf({ block: { transactions, receipts } }: DecodedBlock): number {
+  let bytes = 0
+  for (const { raw } of transactions) bytes += raw.length
+  for (const { logs, output } of receipts) {
+    bytes += output.length
+    for (const { data } of logs) bytes += data.length
+  }
+  return 1 + transactions.length + Math.floor(bytes / BYTES_AS_TRANSACTION)
+}
+
 class TableBlockStore implements BlockStore {
   readonly #storage: TableStorage
   readonly #suite: CryptoSuite
   readonly #rules: VersionRules
-  readonly #blocks = new LruMap<number, DecodedBlock>(
-    TRANSACTIONS_KEPT,
-    ({ block }) => block.transactions.length + 1,
-  )
-  readonly #hashes = new LruMap<number, Uint8Array>(HASHES_KEPT)
+  readonly #blocks: LruMap<number, DecodedBlock>
+  readonly #hashes: LruMap<number, Uint8Array>
   readonly #commits = new Emitter<BlockCommitted>()
   #head: Head
   #membership: Membership
@@ -107,7 +118,10 @@ class TableBlockStore implements BlockStore {
   /** The store has no queue: all writers of a group wait in its `BlockCommitter`. */
   #isWriting = false
 
-  constructor({ storage, suite, rules = DEFAULT_RULES }: BlockStoreComponents) {
+  constructor({ storage, suite, rules = DEFAULT_RULES, earlier }: BlockStoreComponents) {
+    const isShared = earlier instanceof TableBlockStore
+    this.#blocks = isShared ? earlier.#blocks : new LruMap(TRANSACTIONS_KEPT, weightOf)
+    this.#hashes = isShared ? earlier.#hashes : new LruMap(HASHES_KEPT)
     this.#storage = storage
     this.#suite = suite
     this.#rules = rules

@@ -102,6 +102,8 @@ export class SharedChain implements BlockStore, Startable {
   /** A block was committed, or the chain was opened. */
   advance(state: ChainState): void {
     const header = decodeHeader(decodeList(state.header))
+    // The group has started again, and its database may have lost blocks.
+    if (header.number <= (this.#head?.number ?? -1)) this.#store = undefined
     this.#state = state
     this.#head = header
     if (this.#isOpen) this.#commits.emit({ block: this.blockOf(header), hash: state.hash })
@@ -138,7 +140,7 @@ export class SharedChain implements BlockStore, Startable {
   #upTo(number = this.height()): BlockStore {
     if (this.#store === undefined || this.#store.height() < Math.min(number, this.height())) {
       const { suite, rules } = this.#init
-      this.#store = openBlockStore({ storage: this.#storage, suite, rules })
+      this.#store = openBlockStore({ storage: this.#storage, suite, rules, earlier: this.#store })
     }
     return this.#store
   }
