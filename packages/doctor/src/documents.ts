@@ -34,6 +34,8 @@ function findingsOf(group: number, answer: Readonly<Record<string, unknown>>): r
     ['damaged', 'documentsDamaged', 'documentsRemedy'],
     ['missing', 'documentsMissing', 'documentsRemedy'],
     ['undelivered', 'documentsUndelivered', 'documentsUndeliveredRemedy'],
+    ['unreleased', 'documentsUnreleased', 'documentsUnreleasedRemedy'],
+    ['stranded', 'documentsStranded', 'documentsStrandedRemedy'],
   ] as const) {
     const ids = listOf(answer[list])
     if (ids.length > 0)
@@ -41,6 +43,11 @@ function findingsOf(group: number, answer: Readonly<Record<string, unknown>>): r
         warning(check, say(detail, { count: ids.length, id: `0x${textOf(ids[0])}` }), say(remedy)),
       )
   }
+  const unread = numberOf(answer['unread']) ?? 0
+  if (unread > 0)
+    found.push(
+      warning(check, say('documentsUnread', { count: unread }), say('documentsUnreadRemedy')),
+    )
   const counts = { count: numberOf(answer['held']) ?? 0, checked: numberOf(answer['checked']) ?? 0 }
   return found.length > 0 ? found : [ok(check, say('documentsIntact', counts))]
 }

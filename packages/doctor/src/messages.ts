@@ -139,7 +139,7 @@ const TEXTS = {
   noWorkReceipts:
     'it has ethereum without work_receipts: an Ethereum transaction above the limit of work gets no receipt and keeps its nonce unused, so the later transactions of its account cannot follow',
   noOwnership:
-    'it lacks the extension ownership: any member can register a stolen key again, the assets of a lost key stay lost, and one party can lock a vault or shut the regulator out',
+    'it lacks the extension ownership: any member can register a stolen key again, the assets of a lost key stay lost, a new root key loses its documents, and one party can lock a vault or erase a document before the regulator has it',
   noExtension: 'it lacks the extension {name}, which a new group would have',
   noExtensionRemedy:
     'Update all nodes of the group. Then vote: bcos-ts extension propose {name} -g {group}',
@@ -160,7 +160,16 @@ const TEXTS = {
     'The node keeps asking the other parties. If this stays, check that their nodes run and are connected, or restore a backup with its key conf/documents.N.key.',
   documentsUndelivered: 'sent, but a recipient could not get them: {count}, such as {id}',
   documentsUndeliveredRemedy:
-    'getDocument in the console names the recipient. Its node needs a connection or a tunnel to a party.',
+    'getDocument in the console names the recipient. Its node needs a connection or a tunnel to a party. If no party has it any more, erase it, and let the sealers vote with waiveDocument.',
+  documentsUnreleased: 'erased, but kept for a former regulator: {count}, such as {id}',
+  documentsUnreleasedRemedy:
+    'getDocument in the console names it. Unless it only gets a new root key, let the sealers vote with releaseRegulator.',
+  documentsStranded:
+    'sent to a regulator key that has left the group, so this node cannot fetch them: {count}, such as {id}',
+  documentsStrandedRemedy:
+    'A new root key gets them when the group has the extension ownership, and the sealers have voted on that key. If the key was that of another regulator, let them vote with releaseRegulator.',
+  documentsUnread: 'the node has not yet looked for {count} of them',
+  documentsUnreadRemedy: 'Run the check again in some minutes.',
   documentsFault: 'they cannot be stored or read: {reason}',
   documentsFaultRemedy:
     'Free space on the disk, or repair the named file. The node then continues by itself.',

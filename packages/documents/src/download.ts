@@ -41,7 +41,7 @@ export function sourcesOf(
 ): readonly GroupMember[] {
   const parties = partiesOf(record)
   const rankOf = ({ member }: GroupMember): number =>
-    member === record.sender ? 0 : parties.includes(member) ? 1 : 2
+    member === parties[0] ? 0 : parties.includes(member) ? 1 : 2
   // A node that has given its seat to a standby is an observer, and may have the only copy.
   return members
     .filter((one) => one.nodeId !== self && (rankOf(one) < 2 || one.role === 'observer'))

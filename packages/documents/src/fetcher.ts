@@ -25,7 +25,8 @@ const WITHHOLDING_MS = 5000
 
 /** A document that this node lacks. */
 export interface Wanted {
-  readonly record: DocumentRecord
+  /** It is renewed, because a party may get a new root key. */
+  record: DocumentRecord
   readonly download: Download
   /** When each peer may be asked again, and the pause after that attempt. */
   readonly retries: Map<NodeId, { readonly dueMs: number; readonly pauseMs: number }>
@@ -71,6 +72,7 @@ export class Fetcher {
       download: new Download(this.#init, this.#exchange, record),
       retries: new Map(),
     }
+    wanted.record = record
     this.wanted.set(record.id, wanted)
     return wanted
   }

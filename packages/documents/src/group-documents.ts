@@ -5,7 +5,7 @@
  *
  * Invariants:
  * - One pass runs at a time.
- * - A peer gets a piece only if the latest block names it as the node of a party.
+ * - A peer gets a piece only if the latest block names it as the node of a party, or after an erasure as that of a regulator.
  * - A failure of the folder is reported and tried again. It never stops the chain.
  * @module
  */
@@ -21,6 +21,7 @@ import {
   type DocumentCheck,
   type DocumentCopy,
   DocumentError,
+  type DocumentRecord,
   type DocumentService,
 } from '@bcos-ts/protocol/internal/documents'
 import { ChainView } from './chain-view.ts'
@@ -52,6 +53,7 @@ export class GroupDocuments implements DocumentService, Startable {
   readonly #uploads: Uploads
   /** The documents of this member about which a recipient has complained. */
   readonly #undelivered = new Set<HashText>()
+  readonly #unreleased = new Set<HashText>()
   #state: 'off' | 'opening' | 'open' | 'stopped' = 'off'
   #fault: string | undefined
   #followedHeight = -1
@@ -97,14 +99,16 @@ export class GroupDocuments implements DocumentService, Startable {
   }
 
   copyOf(id: HashText): DocumentCopy {
-    const { store, clock } = this.#init
+    const { store } = this.#init
     const record = this.#view.record(id)
     if (store.erased.has(id)) return 'erased'
     if (record === undefined) return 'none'
-    if (record.erasedBlock !== undefined || clock.nowMs() >= (record.expiresMs ?? Infinity))
-      return 'erased'
-    if (!store.held.has(id) && !store.uploads.has(id))
-      return this.#view.isParty(record) ? 'missing' : 'none'
+    const isOver = this.#view.isOver(record)
+    if (!store.held.has(id) && !store.uploads.has(id)) {
+      if (this.#view.mayFetch(record)) return 'missing'
+      return isOver ? 'erased' : 'none'
+    }
+    if (isOver && !this.#view.readsAsRegulator(record)) return 'erased'
     if (store.isRestored) return 'restored'
     return this.#reconciler.damaged.has(id) ? 'damaged' : 'here'
   }
@@ -122,6 +126,10 @@ export class GroupDocuments implements DocumentService, Startable {
     this.#requireOpen()
     const copy = this.copyOf(id)
     if (copy !== 'here') throw new DocumentError(REFUSALS[copy])
+    return this.#read(id, index)
+  }
+
+  async #read(id: HashText, index: number): Promise<Uint8Array> {
     const piece = await this.#init.store.read(id, index)
     if (piece?.length === 0) throw new DocumentError(`the document has no piece ${index}`)
     if (piece !== undefined) return piece
@@ -133,10 +141,18 @@ export class GroupDocuments implements DocumentService, Startable {
     if (this.#state === 'off') this.#requireOpen()
     const { held } = this.#init.store
     const checked = await this.#checkSome()
-    const { missing, fault } = this.#reconciler.problems()
+    const { fault, ...problems } = this.#reconciler.problems()
     const present = (ids: Iterable<HashText>) => [...ids].filter((id) => held.has(id))
     const [damaged, undelivered] = [present(this.#reconciler.damaged), present(this.#undelivered)]
-    return { held: held.size, checked, missing, damaged, undelivered, fault: this.#fault ?? fault }
+    return {
+      held: held.size,
+      checked,
+      ...problems,
+      damaged,
+      undelivered,
+      unreleased: present(this.#unreleased),
+      fault: this.#fault ?? fault,
+    }
   }
 
   #requireOpen(): void {
@@ -154,8 +170,11 @@ export class GroupDocuments implements DocumentService, Startable {
     if (!(store.held.has(id) || store.uploads.has(id)) || sync.isFarBehind()) return undefined
     // The node of a former member gets no more blocks, so it cannot know who is still a member.
     if (this.member() === undefined) return undefined
+    if (store.isRestored || store.erased.has(id) || this.#reconciler.damaged.has(id))
+      return undefined
+    this.#requireOpen()
     const record = this.#view.record(id)
-    return record && this.#view.isParty(record, to) ? this.piece(id, index) : undefined
+    return record && this.#view.mayFetch(record, to) ? this.#read(id, index) : undefined
   }
 
   #wake(delayMs = 0): void {
@@ -203,6 +222,8 @@ export class GroupDocuments implements DocumentService, Startable {
     if (this.#state !== 'open' || sync.isFarBehind()) return
     this.#reconciler.startTasks()
     if (Math.abs(clock.nowMs() - this.#checkedMs) >= CHECK_PERIOD_MS) void this.#checkSome()
+    const member = this.member()
+    if (member !== undefined && store.held.size > 0) await store.addMember(member)
   }
 
   /** Resolves with the number of files that have been read in time. The file that is being read then is finished in the background. */
@@ -232,14 +253,23 @@ export class GroupDocuments implements DocumentService, Startable {
       const id = this.#unchecked.pop()!
       if (!store.held.has(id)) continue
       const record = this.#view.record(id)
-      const isLacking = record?.recipients.some(
-        ({ status }) => status === 'missing' || status === 'wrong',
-      )
-      if (isLacking === true && record?.sender === this.member()) this.#undelivered.add(id)
-      else this.#undelivered.delete(id)
+      if (record !== undefined) this.#noteDelivery(record)
       if (await store.isIntact(id)) this.#reconciler.damaged.delete(id)
       else this.#reconciler.noteDamage(id)
       run.count += 1
     }
+  }
+
+  #noteDelivery(record: DocumentRecord): void {
+    const { id, recipients, erasedBlock, sender, presentSender = sender } = record
+    const isLacking = recipients.some(
+      ({ status, note, isRegulator }) =>
+        (isRegulator || erasedBlock === undefined) &&
+        (note === undefined ? status === 'missing' || status === 'wrong' : note === 'lost'),
+    )
+    if (isLacking && presentSender === this.member()) this.#undelivered.add(id)
+    else this.#undelivered.delete(id)
+    if (this.#view.awaitsFormerRegulator(record)) this.#unreleased.add(id)
+    else this.#unreleased.delete(id)
   }
 }

@@ -4,7 +4,7 @@
  *
  * Invariants:
  * - The reconciler keeps no state on disk. An empty folder, a restored folder and a new node key therefore need no special case.
- * - The node acknowledges a document only after it has read its own copy back.
+ * - The node acknowledges a document only after it has read its own copy back. A regulator does both again after an erasure.
  * - While the node belongs to a member, only an erasure on the chain deletes a document. The clock of the node does not.
  * - At most one task runs for each sender, so the documents of one sender cannot delay those of another. No task waits for
  *   a peer: the fetcher does that.
@@ -12,7 +12,11 @@
  */
 import { assert, messageOf } from '@bcos-ts/common'
 import type { Address, HashText } from '@bcos-ts/protocol'
-import { DocumentKey, type DocumentRecord } from '@bcos-ts/protocol/internal/documents'
+import {
+  type DocumentCheck,
+  DocumentKey,
+  type DocumentRecord,
+} from '@bcos-ts/protocol/internal/documents'
 import type { ChainView } from './chain-view.ts'
 import type { Exchange } from './exchange.ts'
 import { Fetcher, type Wanted } from './fetcher.ts'
@@ -25,6 +29,8 @@ const RECORDS_PER_CALL = 16
 const PAUSE_MS = { first: 250, last: 16_000 }
 /** A recipient reports content as missing after it has asked for this long. */
 const REPORT_MISSING_AFTER_MS = 30_000
+/** A task that is due later than this waits outside the list that each pass searches. */
+const SOON_MS = 3_600_000
 
 /** A document for which something remains to be done. */
 interface Task {
@@ -48,10 +54,15 @@ export class DocumentReconciler {
   readonly #transactions: NodeTransactions
   readonly #wake: () => void
   readonly #tasks = new Map<HashText, Task>()
+  /** The times of the tasks that are not due soon, and the earliest of them. */
+  readonly #later = new Map<HashText, number>()
+  #earliestLaterMs = Infinity
+  /** While the member is a regulator: the documents that it has no claim to, by the regulators that they went to. */
+  readonly #ofOthers = new Map<Address, Set<HashText>>()
   /** The running task of each sender. */
   readonly #running = new Map<Address, Promise<void>>()
-  /** How far this node has read the lists of sent and of erased documents. It starts again when its member changes. */
-  #read: { readonly member: Address | undefined; sent: number; erased: number } | undefined
+  /** How far this node has read the lists of sent and of erased documents. It starts again when its circumstances change. */
+  #read: { readonly circumstances: string; sent: number; erased: number } | undefined
 
   constructor(init: DocumentsInit, view: ChainView, exchange: Exchange, wake: () => void) {
     this.#init = init
@@ -64,16 +75,26 @@ export class DocumentReconciler {
     this.#transactions = new NodeTransactions(init)
   }
 
-  /** Returns the documents that could not be fetched, and a current failure of the disk of this node. */
-  problems(): { readonly missing: readonly HashText[]; readonly fault: string | undefined } {
-    const { held, erased } = this.#init.store
+  /** Returns the documents that this node lacks, except new ones on their way, and a current failure of its disk. */
+  problems(): Pick<DocumentCheck, 'missing' | 'stranded' | 'unread' | 'fault'> {
+    const { store, clock } = this.#init
+    const view = this.#view
     const failing = [...this.#fetcher.wanted.values()].filter(
-      (one) => (one.failingSinceMs ?? one.fault) !== undefined,
+      (one) =>
+        (one.failingSinceMs ?? one.fault) !== undefined ||
+        clock.nowMs() - one.record.sentMs >= REPORT_MISSING_AFTER_MS,
     )
+    const stranded = [...this.#ofOthers].flatMap(([regulator, ids]) =>
+      view.hasVanished(regulator) ? [...ids] : [],
+    )
+    const unread = Number(view.value(DocumentKey.sent)) - (this.#read?.sent ?? 0)
     return {
       missing: failing
         .map(({ record }) => record.id)
-        .filter((id) => !held.has(id) && !erased.has(id)),
+        .filter((id) => !store.held.has(id) && !store.erased.has(id)),
+      stranded: [...new Set(stranded)],
+      // The records of the latest block are read in the next pass.
+      unread: unread > RECORDS_PER_CALL ? unread : 0,
       fault: [...failing, ...this.#tasks.values()].find(({ fault }) => fault !== undefined)?.fault,
     }
   }
@@ -89,9 +110,11 @@ export class DocumentReconciler {
   /** Reads some new records of the chain, and plans their tasks. Resolves with `true` when it has read them all. */
   async follow(): Promise<boolean> {
     const view = this.#view
-    const member = view.memberOf()
-    if (this.#read === undefined || this.#read.member !== member)
-      this.#read = { member, sent: 0, erased: 0 }
+    const circumstances = view.circumstances()
+    if (this.#read?.circumstances !== circumstances) {
+      this.#read = { circumstances, sent: 0, erased: 0 }
+      this.#ofOthers.clear()
+    }
     const read = this.#read
     let left = RECORDS_PER_CALL
     for (const list of ['erased', 'sent'] as const) {
@@ -110,6 +133,7 @@ export class DocumentReconciler {
   /** For each sender without a running task, starts the task that has been due for the longest time. */
   startTasks(): void {
     const nowMs = this.#init.clock.nowMs()
+    if (nowMs >= this.#earliestLaterMs) this.#planLater(nowMs)
     const next = new Map<Address, readonly [HashText, Task]>()
     for (const entry of this.#tasks) {
       const { sender, dueMs } = entry[1]
@@ -126,30 +150,76 @@ export class DocumentReconciler {
 
   async #notice(id: HashText): Promise<void> {
     const { store } = this.#init
-    const record = this.#view.record(id)
+    const view = this.#view
+    const record = view.record(id)
+    if (record === undefined) return
     const isHere = store.held.has(id) || store.uploads.has(id)
-    if (record === undefined || !(isHere || this.#view.isParty(record))) return
-    if (record.erasedBlock === undefined) {
+    if (!isHere && !view.isParty(record)) return this.#noteOfOthers(record)
+    if (view.mayKeep(record)) {
       if (store.uploads.has(id)) await store.keepUpload(id)
-      const isSettled =
-        store.held.has(id) && !this.damaged.has(id) && this.#statusOf(record) === 'received'
-      return this.#plan(record, isSettled ? (record.expiresMs ?? Infinity) : 0)
+    } else {
+      if (isHere || !store.erased.has(id)) await store.erase(id)
+      this.damaged.delete(id)
     }
-    if (isHere || !store.erased.has(id)) await store.erase(id)
-    this.damaged.delete(id)
-    if (this.#tasks.has(id)) this.#plan(record)
+    const task = this.#tasks.get(id)
+    if (task !== undefined && record.erasure !== undefined) {
+      task.isChecked = false
+      this.#transactions.forget(id)
+    }
+    const isWanted = this.#isWanted(record)
+    if (isWanted && !store.held.has(id)) this.#fetcher.want(record)
+    const isSettled = store.held.has(id) && !this.damaged.has(id) && this.#isAcknowledged(record)
+    this.#later.delete(id)
+    this.#plan(record, task !== undefined || (isWanted && !isSettled) ? 0 : view.endOf(record))
+  }
+
+  #noteOfOthers(record: DocumentRecord): void {
+    if (!this.#view.isRegulator()) return
+    for (const { member, isRegulator, note } of record.recipients) {
+      if (!isRegulator || note === 'replaced') continue
+      const ids = this.#ofOthers.get(member) ?? new Set()
+      this.#ofOthers.set(member, ids)
+      if (this.#view.mayKeep(record)) ids.add(record.id)
+      else ids.delete(record.id)
+    }
   }
 
   #plan(record: DocumentRecord | undefined, dueMs = 0): void {
-    if (record === undefined || dueMs === Infinity) return
+    if (record === undefined || this.#postpone(record.id, dueMs)) return
     const task = this.#tasks.get(record.id) ?? { sender: record.sender }
     this.#tasks.set(record.id, Object.assign(task, { dueMs, pauseMs: PAUSE_MS.first }))
   }
 
-  /** The status of the member of this node. A member that is no recipient has nothing to acknowledge, and counts as `received`. */
-  #statusOf({ recipients }: DocumentRecord): string {
-    const own = this.#view.memberOf()
-    return recipients.find(({ member }) => member === own)?.status ?? 'received'
+  /** Returns `false` for a time that is soon. */
+  #postpone(id: HashText, dueMs: number): boolean {
+    if (dueMs < this.#init.clock.nowMs() + SOON_MS) return false
+    if (dueMs !== Infinity) this.#later.set(id, dueMs)
+    this.#earliestLaterMs = Math.min(this.#earliestLaterMs, dueMs)
+    return true
+  }
+
+  #planLater(nowMs: number): void {
+    this.#earliestLaterMs = Infinity
+    for (const [id, dueMs] of this.#later) {
+      if (dueMs >= nowMs + SOON_MS) {
+        this.#earliestLaterMs = Math.min(this.#earliestLaterMs, dueMs)
+        continue
+      }
+      this.#later.delete(id)
+      if (!this.#tasks.has(id)) this.#plan(this.#view.record(id), dueMs)
+    }
+  }
+
+  #isWanted(record: DocumentRecord): boolean {
+    return this.#view.mayFetch(record) && !this.#init.store.erased.has(record.id)
+  }
+
+  /** Whether the chain knows that this node has the content. A member that is no recipient has nothing to acknowledge. */
+  #isAcknowledged(record: DocumentRecord): boolean {
+    const own = this.#view.entryOf(record)
+    if (own === undefined) return true
+    if (own.isRegulator && record.erasure !== undefined) return own.note === 'kept'
+    return own.status === 'received' && own.note !== 'lost'
   }
 
   async #run(id: HashText, task: Task): Promise<void> {
@@ -169,7 +239,7 @@ export class DocumentReconciler {
     task.dueMs = Math.min(task.dueMs, dueMs ?? clock.nowMs() + task.pauseMs)
     task.pauseMs = Math.min(2 * task.pauseMs, PAUSE_MS.last)
     if (dueMs !== undefined) this.#transactions.forget(id)
-    if (task.dueMs === Infinity) this.#tasks.delete(id)
+    if (this.#postpone(id, task.dueMs)) this.#tasks.delete(id)
     this.#running.delete(task.sender)
     this.#wake()
   }
@@ -178,23 +248,20 @@ export class DocumentReconciler {
   async #step(id: HashText, task: Task): Promise<number | undefined> {
     const { store, clock } = this.#init
     const record = this.#view.record(id)
-    if (record === undefined || record.erasedBlock !== undefined || store.erased.has(id)) {
-      await this.#fetcher.forget(id)
-      return Infinity
-    }
-    const { expiresMs = Infinity } = record
-    if (clock.nowMs() >= expiresMs) {
-      await this.#fetcher.forget(id)
-      // A wrong clock must delete nothing, so the node asks the chain to erase the document. The node of a former member
-      // gets no more blocks, and has only its clock.
-      if (this.#view.memberOf() === undefined) await store.erase(id)
-      else this.#transactions.send('expire', id)
+    const isWanted = record !== undefined && this.#isWanted(record)
+    if (!isWanted) await this.#fetcher.forget(id)
+    if (record === undefined) return Infinity
+    const endMs = this.#view.endOf(record)
+    if (clock.nowMs() < endMs)
+      return !isWanted || (await this.#receive(record, task)) ? endMs : undefined
+    // A wrong clock must delete nothing, so the node asks the chain to erase the document. The node of a former member
+    // gets no more blocks, and has only its clock.
+    if (this.#view.memberOf() !== undefined) {
+      this.#transactions.send('expire', id)
       return undefined
     }
-    if (this.#view.isParty(record))
-      return (await this.#receive(record, task)) ? expiresMs : undefined
-    await this.#fetcher.forget(id)
-    return expiresMs
+    await store.erase(id)
+    return Infinity
   }
 
   /** Has the content fetched, and reports the outcome to the chain. Resolves with `true` when nothing remains to be done. */
@@ -203,13 +270,16 @@ export class DocumentReconciler {
     const wrongFrom = (task.wrongFrom ??= this.#fetcher.wanted.get(id)?.download.wrongFrom)
     const wanted = (await this.#hasIntactCopy(id, task)) ? undefined : this.#fetcher.want(record)
     if (wanted === undefined) await this.#fetcher.forget(id)
-    const status = this.#statusOf(record)
-    if (status === 'received') return wanted === undefined
-    if (wrongFrom !== undefined && status !== 'wrong')
+    if (wanted === undefined && this.#isAcknowledged(record)) return true
+    const { status = 'received', isRegulator, note } = this.#view.entryOf(record) ?? {}
+    // The parties keep an erased document for a regulator that has lost it, and the list shows the loss.
+    const mayReportLoss =
+      isRegulator === true && record.retainedUntilMs !== undefined && note !== 'lost'
+    const isUntold = status === 'waiting' || (status === 'received' && mayReportLoss)
+    if (wrongFrom !== undefined && status !== 'wrong' && status !== 'received')
       this.#transactions.send('complain', id, wrongFrom)
     else if (wanted === undefined) this.#transactions.send('acknowledge', id)
-    else if (status === 'waiting' && this.#isOverdue(wanted))
-      this.#transactions.send('complain', id)
+    else if (isUntold && this.#isOverdue(wanted)) this.#transactions.send('complain', id)
     return false
   }
 

@@ -352,7 +352,7 @@ describe.skipIf(reason !== undefined)(
       }
     })
 
-    it('cannot read an invoice, which its administrator reads until the sender erases it', async () => {
+    it('cannot read an invoice, which its administrator reads also after the sender has erased it', async () => {
       const [china, harbour, regulator] = [machines[0]!, machines[1]!, banks.regulator]
       const invoice = `发票 7731\r\n${MARKUP}`
       const type = (machine: Machine, line: string) =>
@@ -421,17 +421,19 @@ describe.skipIf(reason !== undefined)(
       await shot(sender, 'documents')
       await sender.getByRole('link', { name: 'Document 0' }).click()
       sender.once('dialog', (dialog) => void dialog.accept())
-      await sender.getByRole('button', { name: 'Erase on all nodes' }).click()
-      await reader.getByText('Erased', { exact: true }).waitFor()
+      await sender.getByRole('button', { name: 'Erase', exact: true }).click()
+      await sender.getByText('Erased', { exact: true }).waitFor()
+      await reader.getByText('Only at the regulators').waitFor()
+      await type(regulator, 'saveDocument 0 kept.txt')
       await Promise.all([reader.close(), sender.close()])
 
       expect(
         await regulator.do('backup', 'alliance', '-g', String(GROUP), '--to', 'backups'),
-      ).toContain('group2-documents: 1,')
+      ).toContain('group2-documents: 2,')
       for (const { folder } of machines)
         rmSync(join(folder, 'alliance/node0/data/group2/documents'), { recursive: true })
       expect(JSON.stringify(await regulator.run('doctor', 'alliance'))).toContain(
-        'damaged on this node: 1',
+        'damaged on this node: 2',
       )
     })
 

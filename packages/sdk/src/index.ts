@@ -263,4 +263,5 @@ export type {
   DocumentLimits,
   DocumentRecipient,
   DocumentRecord,
+  DocumentRetention,
 } from '@bcos-ts/protocol/internal/documents'

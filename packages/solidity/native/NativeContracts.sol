@@ -55,6 +55,7 @@ interface IDocuments {
     event DocumentMissing(bytes32 indexed id, address indexed member);
     event DocumentWrong(bytes32 indexed id, address indexed member);
     event DocumentErased(bytes32 indexed id, address indexed member);
+    event DocumentChanged(bytes32 indexed id, address indexed member);
     // For: an account of the sending member.
     function send(address sender, bytes32 hash, uint256 space, string memory recipients, uint256 period) external returns (int256);
     // For: an account of the sending member.
@@ -76,6 +77,14 @@ interface IDocuments {
     function list(uint256 from, uint256 count) external view returns (string memory);
     function get(bytes32 id) external view returns (string memory);
     function hasReceived(bytes32 id, address member) external view returns (bool);
+    // For: the sealers, by vote.
+    function setRetention(uint256 retainedBytes, uint256 retainedSeconds) external returns (int256);
+    // For: the sealers, by vote.
+    function releaseRegulator(address member) external returns (int256);
+    // For: the sealers, by vote.
+    function waiveDelivery(bytes32 id) external returns (int256);
+    function retention() external view returns (string memory);
+    function retainedOf(address member) external view returns (uint256);
 }
 
 /// Lets the successor of a retired account call in its name. At address 0x4012.

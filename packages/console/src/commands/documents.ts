@@ -8,6 +8,7 @@ import { basename, dirname, join } from 'node:path'
 import { isBcosError, systemRandom, toHex, withoutBidi } from '@bcos-ts/common'
 import { ResultCode } from '@bcos-ts/protocol'
 import {
+  type DocumentRecipient,
   type DocumentRecord,
   Documents,
   type DocumentSource,
@@ -45,6 +46,13 @@ const MEMBERS: Parameter = {
   help: 'names in the alliance, or own accounts of members, separated by commas',
 }
 const BY_VOTE = 'More than half of the sealers send the same command, with accounts that may vote.'
+const ERASURES: Readonly<Record<NonNullable<DocumentRecord['erasure']>, string>> = {
+  undelivered:
+    'A regulator lacks the content. Until it has it, the nodes of the parties keep their files, and the space stays in the quota.',
+  unconfirmed:
+    'The nodes of the parties delete their files when the regulators have confirmed their copies.',
+  retained: 'Only the regulators have copies.',
+}
 
 const readerOf = ({ client }: Session): Documents => new Documents({ client })
 const timeOf = (ms: number | undefined): string | null =>
@@ -82,14 +90,26 @@ async function membersOf(
 }
 
 async function namesOf(session: Session) {
-  const owners = ownersIn(await session.organisations(), session.groupId)
+  const organisations = await session.organisations()
+  const owners = ownersIn(organisations, session.groupId)
   const nameOf = (address: string): string => owners.get(address)?.names[0] ?? address
+  const formerKeys = new Set(
+    organisations.flatMap(({ accounts }) =>
+      accounts
+        .filter(({ group }) => group === undefined)
+        .slice(0, -1)
+        .map(({ address }) => address),
+    ),
+  )
+  const textOf = ({ member, status, wrongFrom, note }: DocumentRecipient): string => {
+    const name = `${nameOf(member)}${formerKeys.has(member) ? ' (former key)' : ''}`
+    const state = note === 'lost' || note === 'waived' ? note : status
+    return `${name}: ${state}${wrongFrom ? ` (wrong bytes from ${nameOf(wrongFrom)})` : ''}`
+  }
   const recipientsOf = ({ recipients }: DocumentRecord): string =>
     recipients
-      .map(
-        ({ member, status, wrongFrom }) =>
-          `${nameOf(member)}: ${status}${wrongFrom ? ` (wrong bytes from ${nameOf(wrongFrom)})` : ''}`,
-      )
+      .filter(({ note }) => note !== 'replaced')
+      .map(textOf)
       .join(', ')
   return { nameOf, recipientsOf }
 }
@@ -252,6 +272,8 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
         ['keptUntil', timeOf(record.keptUntilMs)],
         ['expires', timeOf(record.expiresMs)],
         ['erasedBlock', record.erasedBlock ?? null],
+        ['erasure', record.erasure ?? null],
+        ['retainedUntil', timeOf(record.retainedUntilMs)],
       ])
     },
   },
@@ -277,14 +299,20 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
   {
     name: 'eraseDocument',
     theme,
-    summary: 'delete the content of a document of your organisation on all nodes; the hash stays',
+    summary:
+      'delete a document of your organisation at its parties; the hash and the copies of regulators stay',
     parameters: [ID],
     example: 'eraseDocument 0',
     run: async (session, args) => {
       const id = await idOf('eraseDocument', session, args)
-      if (!(await session.confirm(`All nodes delete the content of ${id} for good.`)))
+      if (!(await session.confirm(`The parties lose the content of ${id} for good.`)))
         return message('Nothing is erased.')
-      return resultOutput('eraseDocument', await new Documents(await session.user()).erase(id))
+      const documents = new Documents(await session.user())
+      const result = await documents.erase(id)
+      const { erasure, retainedUntilMs } = await documents.get(id)
+      if (erasure !== undefined)
+        session.say(`${ERASURES[erasure]} Regulators keep it until ${timeOf(retainedUntilMs)}.`)
+      return resultOutput('eraseDocument', result)
     },
   },
   {
@@ -297,12 +325,16 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
       const documents = readerOf(session)
       const { regulators, quotaBytes, keepSeconds } = await documents.rules()
       const [member, { nameOf }] = [await documents.member(), await namesOf(session)]
+      const retention = await documents.retention()
       return fields([
         ['regulators', regulators?.map(nameOf) ?? 'not decided'],
         ['keepDays', keepSeconds / DAY_SECONDS],
         ['quotaBytes', quotaBytes],
         ['member', member ?? null],
         ['usedBytes', member === undefined ? null : await documents.usedBy(member)],
+        ['retentionDays', (retention?.retainedSeconds ?? 0) / DAY_SECONDS],
+        ['retentionBytes', retention?.retainedBytes ?? null],
+        ['retainedBytes', retention && member ? await documents.retainedOf(member) : null],
       ])
     },
   },
@@ -341,6 +373,51 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
         'setDocumentRegulators',
         await new Documents(await session.user()).voteRegulators(members),
       )
+    },
+  },
+  {
+    name: 'setDocumentRetention',
+    theme,
+    summary: 'vote on how much and how long the regulators keep after an erasure',
+    parameters: [
+      { name: 'space', kind: 'number', help: 'MiB of erased documents for each sending member' },
+      { name: 'days', kind: 'number', help: 'after the sending of a new document' },
+    ],
+    details: BY_VOTE,
+    example: 'setDocumentRetention 102400 1826',
+    run: async (session, args) => {
+      const retention = {
+        retainedBytes: args.number('space') * MEBIBYTE,
+        retainedSeconds: args.number('days') * DAY_SECONDS,
+      }
+      const documents = new Documents(await session.user())
+      return outputOfVote('setDocumentRetention', await documents.voteRetention(retention))
+    },
+  },
+  {
+    name: 'releaseRegulator',
+    theme,
+    summary: 'vote that erasures no longer wait for a former regulator',
+    parameters: [
+      { name: 'member', kind: 'address', help: 'its own account, which getDocument shows' },
+    ],
+    details: `${BY_VOTE} Do not release a regulator that only gets a new root key.`,
+    example: 'releaseRegulator 0x2c7536e3605d9c16a7a3d7b1898e529396a65c23',
+    run: async (session, args) => {
+      const documents = new Documents(await session.user())
+      return outputOfVote('releaseRegulator', await documents.voteRelease(args.get('member')))
+    },
+  },
+  {
+    name: 'waiveDocument',
+    theme,
+    summary: 'vote to give up an erased document that nobody can supply to a regulator',
+    parameters: [ID],
+    details: `${BY_VOTE} The regulator must have reported it. Its space then leaves the quota of its sender.`,
+    example: 'waiveDocument 0',
+    run: async (session, args) => {
+      const id = await idOf('waiveDocument', session, args)
+      return outputOfVote('waiveDocument', await new Documents(await session.user()).voteWaiver(id))
     },
   },
 ]

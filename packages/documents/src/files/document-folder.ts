@@ -1,5 +1,5 @@
 /**
- * The documents of a group in a folder: `ID`, `ID.upload`, drafts that end with `.partial`, and the empty `ID.erased`.
+ * The documents of a group in a folder: `ID`, `ID.upload`, drafts that end with `.partial`, and the empty `ID.erased` and `MEMBER.member`.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -7,7 +7,7 @@ import { mkdir, readdir, rename, rm, stat, statfs, writeFile } from 'node:fs/pro
 import { dirname, join } from 'node:path'
 import { assert } from '@bcos-ts/common'
 import { syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
-import type { HashText } from '@bcos-ts/protocol'
+import type { Address, HashText } from '@bcos-ts/protocol'
 import {
   decodeManifest,
   type DocumentDraft,
@@ -51,6 +51,7 @@ export async function eraseIn(folder: string, id: HashText): Promise<void> {
 export class DocumentFolder implements DocumentStore {
   held: Set<HashText> = new Set()
   erased: Set<HashText> = new Set()
+  members: Set<Address> = new Set()
   readonly uploads: Map<HashText, { bytes: number; sinceMs: number }> = new Map()
   isRestored = false
   readonly #place: DocumentPlace
@@ -66,6 +67,8 @@ export class DocumentFolder implements DocumentStore {
     await prepareFolder(place.folder)
     this.held = await idsIn(place.folder)
     this.erased = await idsIn(place.folder, '.erased')
+    const names = await readdir(place.folder)
+    this.members = new Set(names.flatMap((name) => /^\w{40}(?=\.member$)/.exec(name) ?? []))
     this.isRestored = existsSync(this.#path(RESTORED))
     for (const id of await idsIn(place.folder, '.upload')) await this.#noteUpload(id)
     for (const id of this.held) if (this.erased.has(id)) await this.erase(id)
@@ -73,6 +76,12 @@ export class DocumentFolder implements DocumentStore {
       (await openDocumentKey(place)) ?? (await writeDocumentKey(place)),
       place,
     )
+  }
+
+  async addMember(member: Address): Promise<void> {
+    if (this.members.has(member)) return
+    await writeFile(this.#path(`${member}.member`), '')
+    this.members.add(member)
   }
 
   async endRestore(): Promise<void> {

@@ -31,7 +31,7 @@ export const CALLED_IN_SEED: Readonly<Record<number, Functions>> = {
     HiddenVault: 'deposit withdraw',
     Token: 'approve',
   },
-  1026: { Documents: 'send erase acknowledge complain setRegulators' },
+  1026: { Documents: 'send erase acknowledge complain setRegulators setLimits waiveDelivery' },
 }
 
 /** The other functions, by the reason why no seed above calls them. */
@@ -73,7 +73,7 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
     Permission: 'insert remove grantWrite revokeWrite',
   },
   'The model does not know these settings of a closed group.': {
-    Documents: 'setLimits',
+    Documents: 'setRetention releaseRegulator',
     GroupMembers: 'setObserverContract',
   },
   'The model has one channel with fixed terms, and no allowances. The tests of the relay cover the rest.':

@@ -13,6 +13,8 @@ export type DocumentAction = { readonly kind: 'document'; readonly node: number 
       readonly isBrief: boolean
       /** `offline`: the node of the recipient is stopped. With the other two, no node gives the regulator the content. */
       readonly trouble: 'none' | 'offline' | 'withhold' | 'garble'
+      /** `erase`: the sender erases during that trouble, and with `offline` the regulator is the one that is stopped. `starve`: it sends hashes without content first, and does not answer the regulator. */
+      readonly trick?: 'erase' | 'starve' | undefined
     }
   | { readonly action: 'erase' | 'damage' | 'intrude' | 'regulate'; readonly which: number }
 )
@@ -35,7 +37,11 @@ export function documentActions(seed: number): readonly (DocumentAction | NodeSt
   const others = (['erase', 'erase', 'damage', 'intrude', 'intrude', 'regulate'] as const).map(
     (action): DocumentAction => ({ kind, action, node: random.below(4), which: random.below(3) }),
   )
-  const sends = (['none', 'offline', 'withhold', 'garble'] as const).map(send)
+  const tricks = new Prng(seed + 2)
+  const sends = (['none', 'offline', 'withhold', 'garble'] as const).map((trouble) => {
+    const trick = trouble === 'none' ? 'starve' : tricks.chance(0.5) ? 'erase' : undefined
+    return Object.assign(send(trouble), { trick } as const)
+  })
   return [
     { ...send('none'), node },
     { kind: 'node', action: 'backup', node },

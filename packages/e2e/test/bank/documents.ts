@@ -18,6 +18,8 @@ const PROTOCOL = protocolIdOf(GROUP, P2pModule.documents)
 const SECRET = 'the terms of this invoice '
 const BRIEF_SECONDS = 3600
 const NODES = [0, 1, 2, 3]
+const UNIT = 65_536
+const SEND = 'send(address,bytes32,uint256,string,uint256)'
 
 /** Closes the first group, and puts a step with documents after each of the first steps. */
 export function withDocuments(plan: Plan): Plan {
@@ -48,7 +50,11 @@ interface Sent {
   readonly parties: ReadonlySet<number>
   readonly content: Uint8Array
   readonly isBrief: boolean
+  /** It keeps its copy after an erasure. A sender is no regulator of its own document. */
+  readonly regulator: number | undefined
   isErased: boolean
+  /** A file beside the last copy. It disappears when an operator replaces the data of that node. */
+  witness?: string
 }
 
 type Send = DocumentAction & { readonly action: 'send' }
@@ -60,6 +66,11 @@ export class DocumentSteps {
   readonly #watched = new WeakSet<object>()
   #regulator: number | undefined
   #trouble: Send['trouble'] = 'none'
+  /** The node that does not answer the regulator. */
+  #silent: number | undefined
+  /** The ids of hashes without content. */
+  readonly #empty = new Set<string>()
+  #quotaBytes = 0
 
   constructor(init: NetworkInit, network: Network) {
     this.#init = init
@@ -107,16 +118,20 @@ export class DocumentSteps {
   }
 
   async #regulate(member: number): Promise<void> {
-    await Promise.all(
-      [0, 1, 2].map((one) =>
-        new Documents(this.#user(one)).voteRegulators([this.#address(member)]),
-      ),
-    )
+    this.#quotaBytes = (100 + member) * UNIT
+    await Promise.all([
+      this.#vote((one) => one.voteRegulators([this.#address(member)])),
+      this.#vote((one) => one.voteLimits({ quotaBytes: this.#quotaBytes, keepSeconds: 0 })),
+    ])
     this.#regulator = member
     await this.#network.agree(GROUP)
   }
 
-  async #send({ node, to: wanted, bytes, isBrief, trouble }: Send): Promise<void> {
+  async #vote(cast: (documents: Documents) => Promise<unknown>): Promise<void> {
+    await Promise.all([0, 1, 2].map((one) => cast(new Documents(this.#user(one)))))
+  }
+
+  async #send({ node, to: wanted, bytes, isBrief, trouble, trick }: Send): Promise<void> {
     const { time, report } = this.#init
     const to = wanted === node ? (node + 1) % 3 : wanted
     const regulator = this.#regulator!
@@ -126,11 +141,30 @@ export class DocumentSteps {
       to: [this.#address(to)],
       eraseAfterSeconds: isBrief ? BRIEF_SECONDS : undefined,
     }
-    const send = () => documents.send({ ...terms, name: SECRET, content })
+    const isEarly = trick === 'erase' && regulator !== node
+    const send = async (): Promise<Sent> => {
+      const { id } = await documents.send({ ...terms, name: SECRET, content })
+      const parties = new Set([node, to, regulator])
+      const keeper = regulator === node ? undefined : regulator
+      const sent = {
+        id,
+        sender: node,
+        parties,
+        content,
+        isBrief,
+        regulator: keeper,
+        isErased: false,
+      }
+      this.#sent.push(sent)
+      if (isEarly) await this.#eraseEarly(sent, to)
+      return sent
+    }
     this.#trouble = trouble
-    const { id } = await (trouble === 'offline' ? this.#network.without(to, send) : send())
-    const parties = new Set([node, to, regulator])
-    this.#sent.push({ id, sender: node, parties, content, isBrief, isErased: false })
+    if (trick === 'starve' && regulator !== node && regulator !== to)
+      return this.#starve(node, send)
+    const { id } = await (trouble === 'offline'
+      ? this.#network.without(isEarly ? regulator : to, send)
+      : send())
     if (regulator !== node && (trouble === 'withhold' || trouble === 'garble')) {
       await until(time, 'the chain shows that the regulator lacks a document', async () => {
         const { recipients } = await documents.get(id)
@@ -144,17 +178,71 @@ export class DocumentSteps {
     this.#trouble = 'none'
   }
 
+  async #hasStatus(
+    { id, sender }: Pick<Sent, 'id' | 'sender'>,
+    member: number,
+    status: string,
+  ): Promise<boolean> {
+    const { recipients } = await new Documents(this.#user(sender)).get(id)
+    return recipients.some((one) => one.member === this.#address(member) && one.status === status)
+  }
+
+  /** The sender waits for the receipt of its recipient, and erases while the regulator has nothing. */
+  async #eraseEarly(sent: Sent, to: number): Promise<void> {
+    const { time, report } = this.#init
+    if (to === sent.regulator) return
+    await until(time, 'a recipient acknowledges', () => this.#hasStatus(sent, to, 'received'))
+    const documents = new Documents(this.#user(sent.sender))
+    const used = await documents.usedBy(this.#address(sent.sender))
+    await this.#erase(sent)
+    if ((await documents.usedBy(this.#address(sent.sender))) !== used)
+      report('documents', 'a sender frees its quota before the regulator has the content')
+  }
+
+  /** The recipient must supply the regulator. Then the sealers give up the hashes without content. */
+  async #starve(sender: number, send: () => Promise<Sent>): Promise<void> {
+    const { time } = this.#init
+    const [user, regulator] = [this.#user(sender), this.#regulator!]
+    const documents = new Documents(user)
+    this.#silent = sender
+    await Promise.all(
+      NODES.map((at) => {
+        const hash = user.account.suite.hash(utf8(`${this.#sent.length} ${at}`))
+        const values = [this.#address(sender), hash, UNIT, this.#address(regulator).slice(2), 0]
+        return new NativeContract(user, DOCUMENTS_ADDRESS).write({ signature: SEND, values })
+      }),
+    )
+    const ids = (await documents.list({ limit: NODES.length })).map(({ id }) => id)
+    const sent = await send()
+    await until(time, 'a recipient supplies the regulator', () =>
+      this.#hasStatus(sent, regulator, 'received'),
+    )
+    for (const id of ids) {
+      this.#empty.add(id)
+      await until(time, 'the chain shows a hash without content', () =>
+        this.#hasStatus({ id, sender }, regulator, 'missing'),
+      )
+    }
+    this.#silent = undefined
+    await Promise.all(ids.map((id) => documents.erase(id)))
+    await this.#network.agree(GROUP)
+    await Promise.all(ids.map((id) => this.#vote((one) => one.voteWaiver(id))))
+  }
+
   /** Sees the pieces that nodes send, and spoils those for the regulator. */
   #watch(): void {
     const ids = this.#network.nodeIds(GROUP)
-    for (const { network } of NODES.map((node) => this.#network.nodeAt(node))) {
+    for (const from of NODES) {
+      const { network } = this.#network.nodeAt(from)
       if (this.#watched.has(network)) continue
       this.#watched.add(network)
       const multicast = network.multicast.bind(network)
       network.multicast = (to, message) => {
         const { protocolId, payload } = message
-        if (protocolId !== PROTOCOL || payload[0] !== 1) return multicast(to, message)
+        if (protocolId !== PROTOCOL || payload[0] === 0) return multicast(to, message)
         const node = Math.max(0, ids.indexOf(to[0]!))
+        if (from === this.#silent && node === this.#regulator) return
+        if (payload[0] !== 1) return multicast(to, message)
         const sent = this.#sent.find(({ id }) => id === `0x${toHex(payload.subarray(1, 33))}`)
         if (sent?.parties.has(node) === false)
           this.#init.report('documents', 'a node sends content to a member that is no party')
@@ -199,7 +287,7 @@ export class DocumentSteps {
     for (const [by, signature, values] of [
       [recipient, 'erase(bytes32)', [id]],
       [recipient, 'acknowledge(bytes32)', [id]],
-      [stranger, 'send(address,bytes32,uint256,string,uint256)', asSender],
+      [stranger, SEND, asSender],
     ] as const) {
       const done = new NativeContract(this.#user(by), DOCUMENTS_ADDRESS).readOutput({
         signature,
@@ -221,11 +309,13 @@ export class DocumentSteps {
     const expected = this.#sent.map(({ id, parties, isErased }) => [id, parties.size - 1, isErased])
     const documents = new Documents({ client })
     await until(time, 'the list of documents equals the model', async () => {
-      const listed = (await documents.list()).map(({ id, recipients, erasedBlock }) => [
-        id,
-        recipients.filter(({ status }) => status === 'received').length,
-        erasedBlock !== undefined,
-      ])
+      const listed = (await documents.list())
+        .filter(({ id }) => !this.#empty.has(id))
+        .map(({ id, recipients, erasedBlock }) => [
+          id,
+          recipients.filter(({ status }) => status === 'received').length,
+          erasedBlock !== undefined,
+        ])
       return String(listed.toReversed()) === String(expected)
     })
     for (const node of NODES) {
@@ -236,22 +326,61 @@ export class DocumentSteps {
       )
       if ((await documents.usedBy(this.#address(node))) !== units * 65_536)
         report('documents', 'the used space differs from the model')
+      await this.#checkQuota(node, this.#quotaBytes - units * UNIT)
+    }
+    await this.#checkReceipts()
+  }
+
+  async #checkQuota(member: number, freeBytes: number): Promise<void> {
+    if (member === 3) return
+    const contract = new NativeContract(this.#user(member, 1), DOCUMENTS_ADDRESS)
+    for (const space of [freeBytes, freeBytes + UNIT]) {
+      const values = [
+        this.#address(member),
+        new Uint8Array(32),
+        space,
+        this.#address((member + 1) % 3).slice(2),
+        0,
+      ]
+      const output = await contract.readOutput({ signature: SEND, values }).catch(ignoreRefusal)
+      if ((output === undefined) !== space > freeBytes)
+        this.#init.report('documents', 'the quota differs from the vote')
     }
   }
 
-  async #checkCopy(
-    { id, parties, content, isErased }: Sent,
-    member: number,
-    node: number,
-  ): Promise<void> {
+  async #checkReceipts(): Promise<void> {
+    const contract = new NativeContract(this.#user(1), DOCUMENTS_ADDRESS)
+    const signature = 'hasReceived(bytes32,address)'
+    for (const { id, sender, parties } of this.#sent) {
+      for (const member of NODES) {
+        const [has] = await contract.read({
+          signature,
+          values: [id, this.#address(member)],
+          outputs: ['bool'],
+        })
+        if (has !== (member !== sender && parties.has(member)))
+          this.#init.report('documents', 'hasReceived differs from the model')
+      }
+    }
+  }
+
+  async #checkCopy(sent: Sent, member: number, node: number): Promise<void> {
     const { time, report } = this.#init
-    const read = () => new Documents(this.#user(member, node)).read(id).catch(ignoreRefusal)
+    const { id, parties, content, isErased, regulator, witness } = sent
+    const documents = new Documents(this.#user(member, node))
+    const read = () => documents.read(id).catch(ignoreRefusal)
     const folder = this.#folder(node)
     const files = (): readonly string[] =>
       (existsSync(folder) ? readdirSync(folder) : []).filter(
         (name) => name.startsWith(id.slice(2)) && !name.endsWith('.erased'),
       )
-    if (isErased || !parties.has(member)) {
+    if (member === regulator && witness !== undefined && !existsSync(witness)) {
+      return until(time, 'the chain shows that a regulator has lost the last copy', async () => {
+        const { recipients } = await documents.get(id)
+        return recipients.some(({ note }) => note === 'lost') || (await read()) !== undefined
+      })
+    }
+    if ((isErased && member !== regulator) || !parties.has(member)) {
       if (await read())
         report('documents', 'a document can be read without the right, or after its erasure')
       return until(time, 'content leaves the disk', () => files().length === 0)
@@ -264,6 +393,7 @@ export class DocumentSteps {
     })
     if (readFileSync(join(folder, id.slice(2))).includes(SECRET))
       report('documents', 'content is on a disk in plain text')
+    if (isErased) writeFileSync((sent.witness = join(folder, `witness of ${id}`)), '')
   }
 }
 

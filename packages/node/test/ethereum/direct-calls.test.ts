@@ -154,6 +154,27 @@ it('sealers refuse a vote on documents by the code of a delegated account', asyn
   expect(await group.send(SEALER, at(0x4011), data)).toBe(1)
 })
 
+it('with ownership, the execution fails such a vote on documents', async () => {
+  const ethereum = { chainId: CHAIN_ID, balances: [], hasDirectCalls: true }
+  const group = await Group.open({
+    isOpen: false,
+    hasDocuments: true,
+    ethereum,
+    extensions: ['ownership'],
+  })
+  const wallet = await group.deploy(forwarder('call', at(0x4011)), SEALER)
+  const authorizations = [authorization(SEALER, wallet, group.nonceOf(SEALER.address) + 1n)]
+  await group.one(group.eth(SEALER, { to: ALICE.address, authorizations }))
+  for (const data of [
+    callData('setRegulators(string)', 'none'),
+    callData('setLimits(uint256,uint256)', 1, 1),
+    callData('setRetention(uint256,uint256)', 1, 1),
+  ]) {
+    expect(await group.send(SEALER, SEALER.address, data)).toBe(NOT_DIRECT)
+    expect(await group.send(SEALER, at(0x4011), data)).toBe(1)
+  }
+})
+
 it('a committed block of a group without direct_calls keeps its indirect administration', async () => {
   const group = await open(false)
   const grant = callData('grantOperator(address)', STRANGER)

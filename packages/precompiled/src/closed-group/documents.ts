@@ -2,50 +2,63 @@
  * Documents 0x4011 (protocol/documents §3): who has sent which hash to whom, and what became of it.
  * @module
  */
-import { type ByteText, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { type ByteText, toHex } from '@bcos-ts/common'
 import { type Address, ResultCode, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import {
   decodeDocumentLimits,
-  decodeDocumentRecord,
+  decodeDocumentRetention,
   DOCUMENT_BYTES_MAX,
   DOCUMENT_PAGE,
   documentId,
   DocumentKey as Key,
   type DocumentRecipient,
   type DocumentRecord,
-  DOCUMENTS_ADDRESS,
   documentSpace,
   encodeDocumentRecord,
   memberOfNodeAccount,
+  presentRegulators,
 } from '@bcos-ts/protocol/internal/documents'
 import { mayWrite } from '@bcos-ts/protocol/internal/groups'
+import type { StateTables } from '@bcos-ts/protocol/ports'
 import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
-import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import type { NativeContract, NativeFrame, NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { votersOf } from './administration.ts'
-import { readGroup, readValue, rightsIn, writeValue } from './stored.ts'
-import { DECIDED, requireDirectCall, vote } from './votes.ts'
+import { hasOwnership, withOwnership } from '../ownership.ts'
+import {
+  advance,
+  afterNewRegulators,
+  continueErasure,
+  decide,
+  erase,
+  releaseRegulator,
+  waiveDelivery,
+} from './document-erasure.ts'
+import {
+  add,
+  append,
+  current,
+  DOCUMENT_EVENTS,
+  findRecord,
+  presentKey,
+  readRecord,
+  recordOf,
+  spaceOf,
+  store,
+  timeOf,
+} from './document-rows.ts'
+import { configOf, readGroup, readValue, rightsIn, writeValue } from './stored.ts'
+import { requireDirectCall } from './votes.ts'
 
 const MEMBER_LIST = /^[0-9a-f]{40}(?:,[0-9a-f]{40}){0,63}$/
 /** 100 years. */
 const SECONDS_MAX = 3_155_760_000n
 const QUOTA_MAX = 2n ** 50n
-const EVENTS = [
-  'DocumentSent',
-  'DocumentReceived',
-  'DocumentMissing',
-  'DocumentWrong',
-  'DocumentErased',
-] as const
 
 function membersIn(list: ByteText): readonly Address[] {
   if (MEMBER_LIST.test(list)) return [...new Set(list.split(','))]
   return refuse('Name 1 to 64 members, each with 40 lower-case hexadecimal digits.')
 }
-
-const timeOf = ({ timestamp = 0n }: NativeFrame): number => Number(timestamp)
 
 function requireAccountOf(call: NativeFrame, member: Address): void {
   requireDirectCall(call)
@@ -64,38 +77,10 @@ function memberOfNode(call: NativeFrame): Address {
   return member ?? refuse('Only the node of a member may call this function.')
 }
 
-function findRecord({ tables, gas }: NativeFrame, id: Uint8Array): DocumentRecord | undefined {
-  gas.charge('Select')
-  return decodeDocumentRecord(readValue(tables, Key.record(toHex(id))))
-}
-
-function recordOf(call: NativeFrame, id: Uint8Array): DocumentRecord {
-  return findRecord(call, id) ?? refuse('There is no such document.')
-}
-
-function store(
-  call: NativeFrame,
-  record: DocumentRecord,
-  event: (typeof EVENTS)[number],
-  member: Address,
-): number {
-  call.gas.charge('Insert')
-  writeValue(call.tables, Key.record(record.id), encodeDocumentRecord(record))
-  const topic = call.suite.hash(utf8(`${event}(bytes32,address)`))
-  const topics = [topic, fromHex(record.id), encodeAbi(['address'], [member])]
-  call.emitLog?.({ address: DOCUMENTS_ADDRESS, topics, data: new Uint8Array() })
-  return ResultCode.done
-}
-
-/** Returns the sum. */
-function add({ tables }: NativeFrame, key: string, amount: number): number {
-  const sum = Number(readValue(tables, key)) + amount
-  writeValue(tables, key, String(sum))
-  return sum
-}
-
-function append(call: NativeFrame, list: string, id: string): void {
-  writeValue(call.tables, `${list}_${add(call, list, 1) - 1}`, id)
+/** The row of the regulators, with their present keys. */
+function regulatorsIn(tables: StateTables): string {
+  const rule = readValue(tables, Key.regulators)
+  return (hasOwnership(tables) && presentRegulators(configOf(tables)).join()) || rule
 }
 
 /** The named members, and the regulators. */
@@ -104,14 +89,14 @@ function recipientsOf(
   sender: Address,
   list: ByteText,
 ): readonly DocumentRecipient[] {
-  const rule = readValue(tables, Key.regulators)
+  const rule = regulatorsIn(tables)
   if (rule === '') {
     refuse(
       'The sealers have not voted on the regulators yet. Agents of an alliance do so within seconds; others use setDocumentRegulators.',
     )
   }
   const regulators = rule === 'none' ? [] : rule.split(',')
-  const named = membersIn(list)
+  const named = membersIn(list).map((member) => presentKey(tables, member))
   const known = new Set([...regulators, ...readGroup(tables).members.map(({ member }) => member)])
   const wrong = named.find((member) => member === sender || !known.has(member))
   if (wrong !== undefined) refuse(`0x${wrong} is not another member of this group.`)
@@ -123,6 +108,14 @@ function recipientsOf(
       block,
       isRegulator: regulators.includes(member),
     }))
+}
+
+function requireRoomAtRegulators(tables: StateTables, sender: Address): void {
+  const { retainedBytes } = decodeDocumentRetention(readValue(tables, Key.retention))
+  if (spaceOf(tables, sender, Key.retained) <= retainedBytes) return
+  refuse(
+    `The regulators keep over ${retainedBytes} bytes that this member has erased. Vote for more with setDocumentRetention.`,
+  )
 }
 
 function send(
@@ -140,8 +133,10 @@ function send(
     refuse('The space of a document is a multiple of 64 KiB, up to 1 GiB.')
   if (seconds > SECONDS_MAX || (seconds > 0n && seconds < keepSeconds))
     refuse(`A period in this group lasts from ${keepSeconds} seconds to 100 years.`)
-  if (Number(readValue(tables, Key.used(sender))) + space > quotaBytes)
+  if (spaceOf(tables, sender, Key.used) + space > quotaBytes)
     refuse(`The documents of a member may take ${quotaBytes} bytes. Erase some, or vote for more.`)
+  if (hasOwnership(tables) && recipients.some(({ isRegulator }) => isRegulator))
+    requireRoomAtRegulators(tables, sender)
   add(call, Key.used(sender), space)
   append(call, Key.sent, id)
   const keptUntilMs = sentMs + 1000 * keepSeconds
@@ -158,7 +153,7 @@ function send(
     expiresMs,
     recipients,
   }
-  return store(call, record, 'DocumentSent', sender)
+  return store(call, current(tables, record), 'DocumentSent', sender)
 }
 
 const ORDER: readonly string[] = ['waiting', 'missing', 'wrong', 'received']
@@ -167,6 +162,18 @@ const REPORTS = {
   missing: 'DocumentMissing',
   wrong: 'DocumentWrong',
 } as const
+
+/** What a report of a regulator says about its copy. Only the extension `ownership` gives a record a time of retention. */
+function noteOf(
+  record: DocumentRecord,
+  own: DocumentRecipient,
+  hasCopy: boolean,
+): DocumentRecipient['note'] {
+  const isGone = record.erasedBlock !== undefined && record.erasure === undefined
+  if (record.retainedUntilMs === undefined || !own.isRegulator || isGone) return own.note
+  if (hasCopy) return record.erasure && 'kept'
+  return own.status === 'received' && own.note !== 'waived' ? 'lost' : own.note
+}
 
 /** A status only moves forward, so no recipient can take a receipt back. */
 function report(
@@ -179,36 +186,34 @@ function report(
   const record = recordOf(call, id)
   const at = record.recipients.findIndex((one) => one.member === member)
   const own = record.recipients[at] ?? refuse('The member of this node is no recipient.')
-  if (ORDER.indexOf(status) <= ORDER.indexOf(own.status)) return ResultCode.unchangedValue
-  const next = { ...own, status, block: call.blockNumber, wrongFrom: wrongFrom ?? own.wrongFrom }
-  return store(
-    call,
-    { ...record, recipients: record.recipients.with(at, next) },
-    REPORTS[status],
-    member,
-  )
-}
-
-function erase(call: NativeFrame, record: DocumentRecord, by: Address): number {
-  if (record.erasedBlock !== undefined) return ResultCode.unchangedValue
-  if (timeOf(call) < record.keptUntilMs) refuse('The rules of the group still keep this document.')
-  add(call, Key.used(record.sender), -record.space)
-  append(call, Key.erased, record.id)
-  return store(call, { ...record, erasedBlock: call.blockNumber }, 'DocumentErased', by)
+  const isForward = ORDER.indexOf(status) > ORDER.indexOf(own.status)
+  const note = noteOf(record, own, status === 'received')
+  if (!isForward && note === own.note) return ResultCode.unchangedValue
+  const moved = { status, block: call.blockNumber, wrongFrom: wrongFrom ?? own.wrongFrom }
+  const recipients = record.recipients.with(at, { ...own, ...(isForward && moved), note })
+  const next = advance(call, record, { ...record, recipients })
+  return store(call, next, isForward ? REPORTS[status] : 'DocumentChanged', member)
 }
 
 function voteOn(call: NativeFrame, subject: string, proposal: string): number {
-  requireDirectCall(call)
-  const group = readGroup(call.tables)
-  const voters = votersOf(call, group)
-  if (voters.length === 0) {
-    refuse(
-      `The sealers decide this by vote. A member lets this account vote with: bcos-ts account register 0x${call.origin} --vote`,
-    )
-  }
-  const code = vote(call, group, { subject, proposal, voters })
-  if (code === undefined) writeValue(call.tables, subject, proposal)
-  return code ?? DECIDED
+  return decide(call, { subject, proposal }, () => {
+    writeValue(call.tables, subject, proposal)
+    if (subject === Key.regulators && hasOwnership(call.tables)) afterNewRegulators(call)
+  })
+}
+
+function voteOnLimits(call: NativeFrame, key: string, bytes: bigint, seconds: bigint): number {
+  if (bytes > QUOTA_MAX || seconds > SECONDS_MAX)
+    refuse('The limits are at most 2^50 bytes and 100 years.')
+  return voteOn(call, key, `${bytes};${seconds}`)
+}
+
+/** A receipt of any key of the member counts. */
+function hasReceived(call: NativeFrame, id: Uint8Array, named: Address): boolean {
+  const present = presentKey(call.tables, named)
+  return (findRecord(call, id)?.recipients ?? []).some(
+    ({ member, status }) => status === 'received' && presentKey(call.tables, member) === present,
+  )
 }
 
 function page({ tables, gas }: NativeFrame, from: bigint, count: bigint): ByteText {
@@ -216,12 +221,36 @@ function page({ tables, gas }: NativeFrame, from: bigint, count: bigint): ByteTe
   const length = Math.min(Number(readValue(tables, Key.sent)) - first, Number(count), DOCUMENT_PAGE)
   const ids = Array.from({ length }, (_, at) => readValue(tables, `${Key.sent}_${first + at}`))
   gas.charge('Select', 2 * ids.length)
-  return ids.map((id) => readValue(tables, Key.record(id))).join('\n')
+  return ids.map((id) => encodeDocumentRecord(readRecord(tables, id)!)).join('\n')
 }
 
 const OF_SENDER = 'an account of the sending member'
 const OF_RECIPIENT = 'the node key of a recipient'
 const OF_SEALERS = 'the sealers, by vote'
+
+const OF_OWNERSHIP: readonly NativeFunction[] = [
+  builtIn('setRetention(uint256 retainedBytes, uint256 retainedSeconds) returns (int256)', {
+    administers: BY_OWN_RULES,
+    permission: OF_SEALERS,
+    run: (call, bytes, seconds) => voteOnLimits(call, Key.retention, bytes, seconds),
+  }),
+  builtIn('releaseRegulator(address member) returns (int256)', {
+    administers: BY_OWN_RULES,
+    permission: OF_SEALERS,
+    run: releaseRegulator,
+  }),
+  builtIn('waiveDelivery(bytes32 id) returns (int256)', {
+    administers: BY_OWN_RULES,
+    permission: OF_SEALERS,
+    run: waiveDelivery,
+  }),
+  builtIn('retention() view returns (string)', {
+    run: ({ tables }) => readValue(tables, Key.retention),
+  }),
+  builtIn('retainedOf(address member) view returns (uint256)', {
+    run: ({ tables }, member) => spaceOf(tables, member, Key.retained),
+  }),
+]
 
 export const documents: NativeContract = {
   name: 'Documents',
@@ -229,7 +258,7 @@ export const documents: NativeContract = {
   summary: 'The hashes, parties and receipts of documents, whose content is not on the chain.',
   memory: 'calldata',
   unknown: (): number => refuse('There is no such function.'),
-  events: EVENTS.map((name) => `${name}(bytes32 indexed id, address indexed member)`),
+  events: DOCUMENT_EVENTS.map((name) => `${name}(bytes32 indexed id, address indexed member)`),
   functions: [
     builtIn(
       'send(address sender, bytes32 hash, uint256 space, string recipients, uint256 period) returns (int256)',
@@ -240,8 +269,9 @@ export const documents: NativeContract = {
       permission: OF_SENDER,
       run(call, id) {
         const record = recordOf(call, id)
-        requireAccountOf(call, record.sender)
-        return erase(call, record, record.sender)
+        const sender = record.presentSender ?? record.sender
+        requireAccountOf(call, sender)
+        return erase(call, record, sender)
       },
     }),
     builtIn('acknowledge(bytes32 id) returns (int256)', {
@@ -260,6 +290,7 @@ export const documents: NativeContract = {
       permission: 'the node key of a member',
       run(call, id) {
         const record = recordOf(call, id)
+        if (record.erasure !== undefined) return continueErasure(call, record, memberOfNode(call))
         if (timeOf(call) < (record.expiresMs ?? Infinity)) refuse('The period has not ended.')
         return erase(call, record, memberOfNode(call))
       },
@@ -273,20 +304,16 @@ export const documents: NativeContract = {
     builtIn('setLimits(uint256 quotaBytes, uint256 keepSeconds) returns (int256)', {
       administers: { ...BY_OWN_RULES, isGuardedBySealers: true },
       permission: OF_SEALERS,
-      run(call, quota, keep) {
-        if (quota > QUOTA_MAX || keep > SECONDS_MAX)
-          refuse('The limits are at most 2^50 bytes and 100 years.')
-        return voteOn(call, Key.limits, `${quota};${keep}`)
-      },
+      run: (call, quota, keep) => voteOnLimits(call, Key.limits, quota, keep),
     }),
     builtIn('regulators() view returns (string)', {
-      run: ({ tables }) => readValue(tables, Key.regulators),
+      run: ({ tables }) => regulatorsIn(tables),
     }),
     builtIn('limits() view returns (string)', {
       run: ({ tables }) => readValue(tables, Key.limits),
     }),
     builtIn('usedBy(address member) view returns (uint256)', {
-      run: ({ tables }, member) => Number(readValue(tables, Key.used(member))),
+      run: ({ tables }, member) => spaceOf(tables, member, Key.used),
     }),
     builtIn('count() view returns (uint256)', {
       run: ({ tables }) => Number(readValue(tables, Key.sent)),
@@ -296,9 +323,8 @@ export const documents: NativeContract = {
       run: (call, id) => encodeDocumentRecord(recordOf(call, id)),
     }),
     builtIn('hasReceived(bytes32 id, address member) view returns (bool)', {
-      run: (call, id, member) =>
-        findRecord(call, id)?.recipients.find((one) => one.member === member)?.status ===
-        'received',
+      run: hasReceived,
     }),
+    ...OF_OWNERSHIP.map(withOwnership),
   ],
 }

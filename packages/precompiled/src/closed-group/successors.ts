@@ -7,6 +7,7 @@ import { equalBytes } from '@bcos-ts/common'
 import { type Address, type CryptoSuite, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { NativeNumber, SUCCESSOR_CALL } from '@bcos-ts/protocol/internal/contracts'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import { actingAccount, type ReadConfig, retirementOf } from '@bcos-ts/protocol/internal/groups'
 import type { SuccessorCall } from '@bcos-ts/protocol/ports'
 import { builtIn } from '../framework/built-in-function.ts'
@@ -31,6 +32,8 @@ export function successorCallIn(
   )
   if (typeof account !== 'string' || typeof to !== 'string') return undefined
   if (typeof value !== 'bigint' || !(data instanceof Uint8Array)) return undefined
+  // Documents belong to members. The retired address may be that of a node, in whose name nobody else may give receipts.
+  if (to === DOCUMENTS_ADDRESS) return undefined
   const isSuccessor = account !== signer && actingAccount(account, config) === signer
   return isSuccessor ? { account, to, value, data } : undefined
 }
@@ -46,7 +49,8 @@ export const successors: NativeContract = {
     builtIn('callAs(address account, address to, uint256 value, bytes data)', {
       administers: false,
       permission: 'the successor of the account, in a transaction of its own',
-      run({ tables }, account) {
+      run({ tables }, account, to) {
+        if (to === DOCUMENTS_ADDRESS) refuse('A successor calls Documents with its own account.')
         const retirement = retirementOf(account, committedValues(tables))
         if (retirement === undefined) refuse(`The account 0x${account} is not retired.`)
         refuse(`${retirement} Only that one calls in its name, directly and without a value.`)

@@ -119,8 +119,9 @@ export interface Administration {
   /** Whether the function administers in this state. @default always */
   readonly appliesIf?: (context: NativeContext) => boolean
   /**
-   * Chains with `direct_calls` have committed calls of this function by contracts, and their receipts must stay. So the
-   * execution does not fail such a call, and sealers refuse its transaction instead (protocol/execution §20).
+   * Chains with `direct_calls` have committed calls of this function by contracts, and their receipts must stay. So without
+   * the extension `ownership`, the execution does not fail such a call, and sealers refuse its transaction instead
+   * (protocol/execution §20).
    */
   readonly isGuardedBySealers?: true
 }

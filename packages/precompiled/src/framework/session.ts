@@ -23,6 +23,7 @@ import { ethereumBalances } from '../contracts/balances.ts'
 import { ParallelFunctions } from '../contracts/parallel-functions.ts'
 import { committedConfig } from '../contracts/system-config.ts'
 import type { TableGuard } from '../custom/table-guard.ts'
+import { hasOwnership } from '../ownership.ts'
 import type {
   FunctionTable,
   NativeContract,
@@ -81,7 +82,8 @@ export class Session implements NativeSession {
     const contract = this.#contractAt(address)
     const found = contract && this.#find(contract, input)
     const declared = found?.administration
-    if (declared === undefined || declared.isGuardedBySealers === true) return false
+    if (declared === undefined) return false
+    if (declared.isGuardedBySealers === true && !hasOwnership(this.#context.tables)) return false
     if (declared.appliesIf?.(this.#context) === false) return false
     // In a closed group, managing a new contract is a vote too.
     if (declared.managesContract !== true || this.gate.isClosed) return true

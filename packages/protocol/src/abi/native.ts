@@ -80,7 +80,8 @@ const OF_CLOSED_GROUPS = `setMember(address member,string role,string nodeId) se
 
 const OF_DOCUMENTS = `send(address sender,bytes32 hash,uint256 space,string recipients,uint256 period)
   erase(bytes32 id) acknowledge(bytes32 id) complain(bytes32 id,address wrongFrom) expire(bytes32 id)
-  setRegulators(string members) setLimits(uint256 quotaBytes,uint256 keepSeconds)`
+  setRegulators(string members) setLimits(uint256 quotaBytes,uint256 keepSeconds)
+  setRetention(uint256 retainedBytes,uint256 retainedSeconds) releaseRegulator(address member) waiveDelivery(bytes32 id)`
 
 const BY_ADDRESS: ReadonlyMap<Address, string> = new Map([
   ...Object.entries(NativeAddress).map(

@@ -12,6 +12,12 @@ export type DocumentCheck = {
   readonly damaged: readonly HashText[]
   /** Sent by its member, and reported as missing or wrong by a recipient. */
   readonly undelivered: readonly HashText[]
+  /** Erased, and kept for a regulator that has left its office, until a vote releases it. */
+  readonly unreleased: readonly HashText[]
+  /** Its member is a regulator, and these went to the key of a regulator that has left the group. */
+  readonly stranded: readonly HashText[]
+  /** How many entries of the chain the node has not yet compared with its folder. */
+  readonly unread: number
   /** Why the node cannot use its folder or its key. */
   readonly fault: string | undefined
 }
@@ -46,7 +52,10 @@ export interface DocumentStore {
   readonly erased: ReadonlySet<HashText>
   /** Whether files have come from a backup, which may be older than their erasure. */
   readonly isRestored: boolean
+  /** The members for which this folder has held documents. A node that has lost its place in the group still knows whose copies it has. */
+  readonly members: ReadonlySet<Address>
   open(): Promise<void>
+  addMember(member: Address): Promise<void>
   endRestore(): Promise<void>
   draft(id: HashText, manifest: Uint8Array): Promise<DocumentDraft>
   /** `undefined` when the file is missing or damaged. Empty after the last piece. */

@@ -23,11 +23,16 @@ export const DocumentKey = {
   erased: 'documents_erased',
   regulators: 'documents_regulators',
   limits: 'documents_limits',
+  retention: 'documents_retention',
+  released: 'documents_released',
   record: (id: HashText): string => `document_${id}`,
   used: (member: Address): string => `documents_used_${member}`,
+  retained: (member: Address): string => `documents_retained_${member}`,
 } as const
 
 const STATUSES = ['waiting', 'received', 'missing', 'wrong'] as const
+const NOTES = ['replaced', 'lost', 'kept', 'waived'] as const
+const ERASURES = ['undelivered', 'unconfirmed', 'retained'] as const
 
 /** What the node of a recipient has said on the chain. */
 export interface DocumentRecipient {
@@ -39,6 +44,11 @@ export interface DocumentRecipient {
   readonly isRegulator: boolean
   /** The member that has supplied other bytes, according to this recipient. It stays after `received`. */
   readonly wrongFrom?: string | undefined
+  /**
+   * `replaced`: the member has a new root key, with an entry of its own. The others concern regulators. `lost`: its node no
+   * longer has what it has received. `kept`: it has confirmed its copy after the erasure. `waived`: a vote has excused it.
+   */
+  readonly note?: (typeof NOTES)[number] | undefined
 }
 
 /** A document as every member of the group sees it. */
@@ -57,7 +67,17 @@ export interface DocumentRecord {
   readonly keptUntilMs: number
   /** Nodes erase it at this time. */
   readonly expiresMs?: number | undefined
+  /** From this block on, only regulators can read it. */
   readonly erasedBlock?: number | undefined
+  /** The regulators keep it until this time, also after its erasure. It needs the extension `ownership`. */
+  readonly retainedUntilMs?: number | undefined
+  /**
+   * The stage of an erasure while copies remain. `undelivered`: a regulator lacks the content. `unconfirmed`: one has yet to
+   * confirm its copy. In both, the parties keep their files for it. `retained`: only the regulators have it.
+   */
+  readonly erasure?: (typeof ERASURES)[number] | undefined
+  /** The present root key of the sender, if it has replaced `sender`. */
+  readonly presentSender?: string | undefined
   readonly recipients: readonly DocumentRecipient[]
 }
 
@@ -79,20 +99,28 @@ export function decodeDocumentLimits(text = ''): DocumentLimits {
 /** The value of its row. */
 export function encodeDocumentRecord(record: DocumentRecord): string {
   const { id, hash, sender, account, space, block, sentMs, keptUntilMs } = record
-  const recipients = record.recipients.map((one) =>
-    [one.member, one.status, one.block, Number(one.isRegulator), one.wrongFrom].join(':'),
+  const recipients = record.recipients.map(
+    (one) =>
+      [one.member, one.status, one.block, Number(one.isRegulator), one.wrongFrom].join(':') +
+      (one.note ? `:${one.note}` : ''),
   )
   const times = [sentMs, keptUntilMs, record.expiresMs, record.erasedBlock]
-  return [id, hash, sender, account, space, block, ...times, recipients.join(',')].join(';')
+  const added = [record.retainedUntilMs, record.erasure, record.presentSender]
+  // A group without the extension `ownership` has none of these fields.
+  const rest = added.some((one) => one !== undefined) ? added : []
+  return [id, hash, sender, account, space, block, ...times, recipients.join(','), ...rest].join(
+    ';',
+  )
 }
 
 const optional = (text: string | undefined): number | undefined => (text ? Number(text) : undefined)
 
 /** `prefix` is put before each address and hash. */
 export function decodeDocumentRecord(text: string, prefix = ''): DocumentRecord | undefined {
-  const [id, hash, sender, account, space, block, sent, kept, expires, erased, list] =
+  const [id, hash, sender, account, space, block, sent, kept, expires, erased, list, ...rest] =
     text.split(';')
   if (list === undefined) return undefined
+  const [retained, erasure, presentSender] = rest
   return {
     id: prefix + id,
     hash: prefix + hash,
@@ -104,14 +132,18 @@ export function decodeDocumentRecord(text: string, prefix = ''): DocumentRecord 
     keptUntilMs: Number(kept),
     expiresMs: optional(expires),
     erasedBlock: optional(erased),
+    retainedUntilMs: optional(retained),
+    erasure: ERASURES.find((one) => one === erasure),
+    presentSender: presentSender ? prefix + presentSender : undefined,
     recipients: list.split(',').map((item) => {
-      const [member, status, since, isRegulator, wrongFrom] = item.split(':')
+      const [member, status, since, isRegulator, wrongFrom, note] = item.split(':')
       return {
         member: prefix + member,
         status: STATUSES.find((one) => one === status) ?? 'waiting',
         block: Number(since),
         isRegulator: isRegulator === '1',
         wrongFrom: wrongFrom ? prefix + wrongFrom : undefined,
+        note: NOTES.find((one) => one === note),
       }
     }),
   }
@@ -131,8 +163,12 @@ export function documentSpace(bytes: number): number {
 }
 
 /** The sender, then the recipients. */
-export function partiesOf({ sender, recipients }: DocumentRecord): readonly Address[] {
-  return [sender, ...recipients.map(({ member }) => member)]
+export function partiesOf({
+  sender,
+  presentSender,
+  recipients,
+}: DocumentRecord): readonly Address[] {
+  return [presentSender ?? sender, ...recipients.map(({ member }) => member)]
 }
 
 /** The member whose node key has this address. */

@@ -36,3 +36,11 @@ export {
   memberOfNodeAccount,
   partiesOf,
 } from '../documents/records.ts'
+export {
+  awaitedRegulators,
+  currentRecord,
+  decodeDocumentRetention,
+  type DocumentRetention,
+  presentRegulators,
+  reachableErasure,
+} from '../documents/retention.ts'

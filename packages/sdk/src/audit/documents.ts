@@ -29,24 +29,29 @@ export async function* documentRows(
       (one) => accounts?.has(one) !== false,
     )
   const rowsOf = (document: ListedDocument): readonly ReportRow[] =>
-    document.recipients.map(({ member, status, block, isRegulator, wrongFrom = '' }) => ({
-      time: timeOf(document.sentMs),
-      block: String(document.block),
-      document: document.id,
-      hash: document.hash,
-      from: document.sender,
-      from_organisation: owners.get(document.sender)?.organisation ?? '',
-      sender: document.account,
-      to: member,
-      to_organisation: owners.get(member)?.organisation ?? '',
-      is_regulator: String(isRegulator),
-      status,
-      status_block: String(block),
-      wrong_from: wrongFrom,
-      space: String(document.space),
-      expires: timeOf(document.expiresMs),
-      erased_block: String(document.erasedBlock ?? ''),
-    }))
+    document.recipients.map(
+      ({ member, status, block, isRegulator, wrongFrom = '', note = '' }) => ({
+        time: timeOf(document.sentMs),
+        block: String(document.block),
+        document: document.id,
+        hash: document.hash,
+        from: document.sender,
+        from_organisation: owners.get(document.sender)?.organisation ?? '',
+        sender: document.account,
+        to: member,
+        to_organisation: owners.get(member)?.organisation ?? '',
+        is_regulator: String(isRegulator),
+        status,
+        status_block: String(block),
+        wrong_from: wrongFrom,
+        space: String(document.space),
+        expires: timeOf(document.expiresMs),
+        erased_block: String(document.erasedBlock ?? ''),
+        note,
+        erasure: document.erasure ?? '',
+        retained_until: timeOf(document.retainedUntilMs),
+      }),
+    )
   const documents = new Documents({ client })
   const count = ((await documents.list({ limit: 1 }))[0]?.position ?? -1) + 1
   const isNewest = question.order === 'newest'

@@ -1,15 +1,17 @@
-import { bareHex, concatBytes, recordOf, toHex } from '@bcos-ts/common'
+import { bareHex, concatBytes, isBcosError, recordOf, toHex } from '@bcos-ts/common'
 import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import {
   decodeDocumentLimits,
   decodeDocumentRecord,
+  decodeDocumentRetention,
   DOCUMENT_PAGE,
   type DocumentCopy,
   DocumentError,
   documentId,
   type DocumentLimits,
   type DocumentRecord,
+  type DocumentRetention,
   DOCUMENTS_ADDRESS,
   documentSpace,
 } from '@bcos-ts/protocol/internal/documents'
@@ -115,7 +117,10 @@ export class Documents {
     return { name: document.name, content: concatBytes(...pieces) }
   }
 
-  /** Tells all nodes to delete the content. Only the sending member can. Code -52012: it was erased before. */
+  /**
+   * Ends the access of the parties. Only the sending member can. Code -52012: it was erased before. With the extension
+   * `ownership`, the regulators keep their copies, and `erasure` of the record says which other ones remain.
+   */
   async erase(id: string): Promise<NativeResult> {
     return (await this.#contract()).write({ signature: 'erase(bytes32)', values: [idOf(id)] })
   }
@@ -151,6 +156,53 @@ export class Documents {
       signature: 'setLimits(uint256,uint256)',
       values: [quotaBytes, keepSeconds],
     })
+  }
+
+  /** What the regulators keep after an erasure. `undefined` in a group without the extension `ownership`. */
+  async retention(): Promise<DocumentRetention | undefined> {
+    try {
+      return decodeDocumentRetention(await this.#view('retention()', 'string'))
+    } catch (error) {
+      if (isBcosError(error, 'SDK_CALL_FAILED') && error.message.includes('no such function'))
+        return undefined
+      throw error
+    }
+  }
+
+  /** The bytes that a member has erased, and that regulators still keep. It needs the extension `ownership`, as do the three votes below. */
+  async retainedOf(member: string): Promise<number> {
+    await this.#requireOwnership()
+    return Number(await this.#view('retainedOf(address)', 'uint256', member))
+  }
+
+  /** Votes on what the regulators keep of later documents. Code -54000: more votes are needed. */
+  voteRetention({ retainedBytes, retainedSeconds }: DocumentRetention): Promise<NativeResult> {
+    return this.#voteWithOwnership('setRetention(uint256,uint256)', retainedBytes, retainedSeconds)
+  }
+
+  /** Votes that erasures no longer wait for a former regulator. */
+  voteRelease(member: string): Promise<NativeResult> {
+    return this.#voteWithOwnership('releaseRegulator(address)', `0x${bareHex(member)}`)
+  }
+
+  /** Votes that an erased document, which nobody can supply, no longer waits for the regulators that have reported it. */
+  async voteWaiver(id: string): Promise<NativeResult> {
+    return this.#voteWithOwnership('waiveDelivery(bytes32)', idOf(id))
+  }
+
+  async #voteWithOwnership(
+    signature: string,
+    ...values: readonly AbiValue[]
+  ): Promise<NativeResult> {
+    await this.#requireOwnership()
+    return (await this.#contract()).write({ signature, values })
+  }
+
+  async #requireOwnership(): Promise<void> {
+    if ((await this.retention()) !== undefined) return
+    throw new DocumentError(
+      `group ${this.#client.groupId} lacks the extension ownership; see bcos-ts extension --help`,
+    )
   }
 
   async #copies(ids: readonly string[]): Promise<Readonly<Record<string, unknown>>> {

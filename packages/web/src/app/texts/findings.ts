@@ -129,7 +129,7 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   noWorkReceipts:
     '已启用 ethereum，但未启用 work_receipts：超出工作量上限的以太坊交易没有回执，也不消耗 nonce，该账户的后续交易因此无法执行',
   noOwnership:
-    '未启用 ownership 扩展：任何成员都能重新登记被盗的密钥，密钥丢失后资产无法找回，单独一方即可锁住金库或把监管方排除在外',
+    '未启用 ownership 扩展：任何成员都能重新登记被盗的密钥，密钥丢失后资产无法找回，更换根密钥会丢失文档，单独一方即可锁住金库，或在监管方取得文档之前将其删除',
   noExtension: '缺少新群组会具有的扩展 {name}',
   noExtensionRemedy: '请升级群组的所有节点，然后投票：bcos-ts extension propose {name} -g {group}',
   acceptsUnproven: '{seconds} 秒后会接受没有提交证明的区块，一个不诚实的共识节点就能使它分叉',
@@ -148,7 +148,15 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '节点会持续向其他参与方索取。若问题持续，请确认对方节点在运行且已连接，或用密钥 conf/documents.N.key 恢复备份。',
   documentsUndelivered: '有 {count} 份已发送但接收方未能取得，例如 {id}',
   documentsUndeliveredRemedy:
-    '控制台的 getDocument 会列出该接收方。其节点需要与某个参与方直连或建立隧道。',
+    '控制台的 getDocument 会列出该接收方。其节点需要与某个参与方直连或建立隧道。若所有参与方都已没有该文档，请将其删除，并由共识成员用 waiveDocument 投票。',
+  documentsUnreleased: '有 {count} 份已删除，但仍为原监管方保留，例如 {id}',
+  documentsUnreleasedRemedy:
+    '控制台的 getDocument 会列出该监管方。除非它只是在更换根密钥，否则请共识成员用 releaseRegulator 投票。',
+  documentsStranded: '有 {count} 份发给了已退出群组的监管方密钥，本节点无法取回，例如 {id}',
+  documentsStrandedRemedy:
+    '群组启用 ownership 扩展且共识成员对新根密钥投票后，新密钥即可取回。若该密钥属于另一个监管方，请共识成员用 releaseRegulator 投票。',
+  documentsUnread: '节点还有 {count} 份尚未核对',
+  documentsUnreadRemedy: '请过几分钟再检查。',
   documentsFault: '无法存储或读取：{reason}',
   documentsFaultRemedy: '请释放磁盘空间或修复所指文件，节点随后会自动继续。',
   groupAssets: '群组 {group}：隐私资产',

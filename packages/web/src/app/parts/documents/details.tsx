@@ -24,7 +24,7 @@ export function Details({ position }: { readonly position: number }) {
   if (listed === undefined) return <Loading error={error} />
   const [found] = listed
   if (found?.position !== position) return <p class="empty">{t('noSuchPage')}</p>
-  const { id, copy, sentMs, keptUntilMs, expiresMs, erasedBlock } = found
+  const { id, copy, sentMs, keptUntilMs, expiresMs, erasedBlock, erasure, retainedUntilMs } = found
   return (
     <>
       <PageTitle title={`${t('document')} ${position}`} />
@@ -40,6 +40,11 @@ export function Details({ position }: { readonly position: number }) {
             [t('documentKept'), keptUntilMs > sentMs && time(keptUntilMs)],
             [t('documentExpires'), expiresMs && time(expiresMs)],
             [t('documentErasedIn'), erasedBlock && <BlockLink key="erased" number={erasedBlock} />],
+            [
+              t('documentCopies'),
+              erasure && t(erasure === 'retained' ? 'documentRetained' : 'documentAwaited'),
+            ],
+            [t('documentRetainedUntil'), retainedUntilMs && time(retainedUntilMs)],
           ]}
         />
       </Panel>
@@ -115,6 +120,7 @@ function Content({ id }: { readonly id: string }) {
 function Erase({
   id,
   sender,
+  presentSender = sender,
   sentMs,
   keptUntilMs,
   onErased,
@@ -124,7 +130,7 @@ function Erase({
   const action = useAction()
   const { value: own } = useAnswer(() => new Documents({ client }).member(), [])
   const isKept = keptUntilMs > Math.max(sentMs, new Date().getTime())
-  if (!useMayWrite() || own !== sender || isKept) return null
+  if (!useMayWrite() || own !== presentSender || isKept) return null
   const erase = async (): Promise<void> => {
     if (!confirm(t('documentEraseQuestion'))) return
     await action.run(async (account) =>

@@ -23,18 +23,24 @@ export function Recipients({ recipients }: Pick<DocumentRecord, 'recipients'>) {
   const t = useText()
   return (
     <div>
-      {recipients.map(({ member, status, isRegulator, wrongFrom }) => (
-        <div key={member}>
-          <AddressLink address={member} /> {isRegulator && `(${t('documentRegulator')}) `}
-          <Badge tone={TONES[status]}>{t(`delivery_${status}`)}</Badge>
-          {wrongFrom !== undefined && (
-            <>
-              {' '}
-              {t('documentWrongFrom')} <AddressLink address={wrongFrom} />
-            </>
-          )}
-        </div>
-      ))}
+      {recipients
+        .filter(({ note }) => note !== 'replaced')
+        .map(({ member, status, isRegulator, wrongFrom, note }) => (
+          <div key={member}>
+            <AddressLink address={member} /> {isRegulator && `(${t('documentRegulator')}) `}
+            {note === 'lost' ? (
+              <Badge tone="bad">{t('delivery_lost')}</Badge>
+            ) : (
+              <Badge tone={TONES[status]}>{t(`delivery_${status}`)}</Badge>
+            )}
+            {wrongFrom !== undefined && (
+              <>
+                {' '}
+                {t('documentWrongFrom')} <AddressLink address={wrongFrom} />
+              </>
+            )}
+          </div>
+        ))}
     </div>
   )
 }
