@@ -128,10 +128,9 @@ export class ChainView {
   /** What the present and former members of this node are to a document. */
   #roleIn(record: DocumentRecord): 'regulator' | 'party' | undefined {
     const replaced = this.value(REPLACED_MEMBERS_KEY)
-    const own = [...this.#init.store.members, this.memberOf() ?? []]
-      .flat()
-      .map((member) => presentMember(member, replaced))
-    const isOwn = (member: Address): boolean => own.includes(presentMember(member, replaced))
+    const members = [...this.#init.store.members, this.memberOf() ?? []].flat()
+    const own = new Set(members.map((member) => presentMember(member, replaced)))
+    const isOwn = (member: Address): boolean => own.has(presentMember(member, replaced))
     if (record.recipients.some((one) => one.isRegulator && isOwn(one.member))) return 'regulator'
     return partiesOf(record).some(isOwn) ? 'party' : undefined
   }

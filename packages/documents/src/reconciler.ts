@@ -85,7 +85,7 @@ export class DocumentReconciler {
         clock.nowMs() - one.record.sentMs >= REPORT_MISSING_AFTER_MS,
     )
     const stranded = [...this.#ofOthers].flatMap(([regulator, ids]) =>
-      view.hasVanished(regulator) ? [...ids] : [],
+      view.hasVanished(regulator) ? Array.from(ids) : [],
     )
     const unread = Number(view.value(DocumentKey.sent)) - (this.#read?.sent ?? 0)
     return {
@@ -161,7 +161,14 @@ export class DocumentReconciler {
       if (isHere || !store.erased.has(id)) await store.erase(id)
       this.damaged.delete(id)
     }
+    this.#planAnew(record)
+  }
+
+  #planAnew(record: DocumentRecord): void {
+    const { store } = this.#init
+    const { id } = record
     const task = this.#tasks.get(id)
+    // A regulator confirms its copy after an erasure, whatever it has checked and sent before.
     if (task !== undefined && record.erasure !== undefined) {
       task.isChecked = false
       this.#transactions.forget(id)
@@ -170,7 +177,10 @@ export class DocumentReconciler {
     if (isWanted && !store.held.has(id)) this.#fetcher.want(record)
     const isSettled = store.held.has(id) && !this.damaged.has(id) && this.#isAcknowledged(record)
     this.#later.delete(id)
-    this.#plan(record, task !== undefined || (isWanted && !isSettled) ? 0 : view.endOf(record))
+    this.#plan(
+      record,
+      task !== undefined || (isWanted && !isSettled) ? 0 : this.#view.endOf(record),
+    )
   }
 
   #noteOfOthers(record: DocumentRecord): void {
@@ -179,7 +189,7 @@ export class DocumentReconciler {
       if (!isRegulator || note === 'replaced') continue
       const ids = this.#ofOthers.get(member) ?? new Set()
       this.#ofOthers.set(member, ids)
-      if (this.#view.mayKeep(record)) ids.add(record.id)
+      if (this.#view.mayKeep(record) && note !== 'waived') ids.add(record.id)
       else ids.delete(record.id)
     }
   }
@@ -271,16 +281,20 @@ export class DocumentReconciler {
     const wanted = (await this.#hasIntactCopy(id, task)) ? undefined : this.#fetcher.want(record)
     if (wanted === undefined) await this.#fetcher.forget(id)
     if (wanted === undefined && this.#isAcknowledged(record)) return true
-    const { status = 'received', isRegulator, note } = this.#view.entryOf(record) ?? {}
-    // The parties keep an erased document for a regulator that has lost it, and the list shows the loss.
-    const mayReportLoss =
-      isRegulator === true && record.retainedUntilMs !== undefined && note !== 'lost'
-    const isUntold = status === 'waiting' || (status === 'received' && mayReportLoss)
+    const status = this.#view.entryOf(record)?.status ?? 'received'
     if (wrongFrom !== undefined && status !== 'wrong' && status !== 'received')
       this.#transactions.send('complain', id, wrongFrom)
     else if (wanted === undefined) this.#transactions.send('acknowledge', id)
-    else if (isUntold && this.#isOverdue(wanted)) this.#transactions.send('complain', id)
+    else if (this.#isLackUnreported(record) && this.#isOverdue(wanted))
+      this.#transactions.send('complain', id)
     return false
+  }
+
+  /** Only a regulator reports that it has lost a document after its receipt. */
+  #isLackUnreported(record: DocumentRecord): boolean {
+    const own = this.#view.entryOf(record)
+    if (own?.status !== 'received') return own?.status === 'waiting'
+    return own.isRegulator && record.retainedUntilMs !== undefined && own.note !== 'lost'
   }
 
   #isOverdue({ failingSinceMs = Infinity, fault }: Wanted): boolean {

@@ -1,6 +1,12 @@
 /** What the extension `ownership` changes in the contract Documents (protocol/documents §9). */
-import { toHex } from '@bcos-ts/common'
-import { GROUP_MEMBERS_ADDRESS as MEMBERS, ResultCode } from '@bcos-ts/protocol'
+import { concatBytes, toHex } from '@bcos-ts/common'
+import {
+  ENABLE_EXTENSION,
+  encodeExtensionProposal,
+  extensionDigest,
+  GROUP_MEMBERS_ADDRESS as MEMBERS,
+  ResultCode,
+} from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { SUCCESSOR_CALL, SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { decodeDocumentRecord, DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
@@ -213,6 +219,30 @@ describe('a new root key', () => {
       BUYER.address,
       NEWER.address,
     ])
+  })
+
+  it('from before the vote for the extension gets the earlier documents', async () => {
+    const group = await open(false)
+    const { chain } = group
+    await group.send()
+    await group.acknowledge(REGULATOR)
+    await group.replace(REGULATOR, NEW, 'observer')
+    const proposal = { name: 'ownership', value: '1', firstBlock: 1, lastBlock: 50 } as const
+    const digest = extensionDigest(toHex(chain.chain.store.genesisHash()), proposal, chain.suite)
+    const signers = [SELLER, BUYER, THIRD, NEW].map(({ nodeKeys }) => nodeKeys)
+    const signatures = concatBytes(...signers.map((keys) => chain.suite.sign(digest, keys)))
+    expect(
+      await chain.send(BUYER, [
+        MEMBERS,
+        ENABLE_EXTENSION,
+        encodeExtensionProposal(proposal),
+        signatures,
+      ]),
+    ).toBe(0)
+    await group.erase()
+    await group.decide([MEMBERS, 'replaceMember(address,address)', REGULATOR.address, NEW.address])
+    expect([await group.hasReceived(NEW), group.record().erasure]).toEqual([1, 'unconfirmed'])
+    expect([await group.acknowledge(NEW), group.record().erasure]).toEqual([0, 'retained'])
   })
 
   it('of a regulator gets what was sent and erased while neither key was a member', async () => {

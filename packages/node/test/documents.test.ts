@@ -27,7 +27,12 @@ function damage(file: string): void {
   writeFileSync(file, bytes.with(bytes.length - 1, bytes.at(-1)! ^ 1))
 }
 
-describe.each([suites.standard, suites.guomi])('documents with the suite $name', (suite) => {
+const SETTINGS = [
+  { title: 'ownership', suite: suites.standard, hasOwnership: true },
+  { title: 'guomi, and no ownership', suite: suites.guomi, hasOwnership: false },
+]
+
+describe.each(SETTINGS)('documents with $title', ({ suite, hasOwnership }) => {
   const parties = [1, 2, 3, 4].map((digit) => partyOf(digit, suite))
   const address = (at: number): string => `0x${parties[at]!.address}`
   let cluster: Cluster
@@ -36,9 +41,14 @@ describe.each([suites.standard, suites.guomi])('documents with the suite $name',
     const request = async (method: string, params: readonly unknown[]) =>
       readAnswer(
         method,
-        await cluster.nodes[at]!.handle(requestText(method, params, 1), { mayUseDocuments: true }),
+        await cluster.nodes[at]!.handle(requestText(method, params, 1), {
+          mayUseDocuments: true,
+        }),
       )
-    const client = new Client({ transport: { request, close: async () => {} }, ...fastTime(SPEED) })
+    const client = new Client({
+      transport: { request, close: async () => {} },
+      ...fastTime(SPEED),
+    })
     return { client, account: accountOf(parties[at]!.keys.secretKey, suite) }
   }
   const of = (at: number): Documents => new Documents(userOf(at))
@@ -66,7 +76,7 @@ describe.each([suites.standard, suites.guomi])('documents with the suite $name',
     })
 
   beforeAll(async () => {
-    const extensions = `[extensions]\nclosed_group=true\ndocuments=true\nmember.0=${parties[0]!.address}`
+    const extensions = `[extensions]\nclosed_group=true\ndocuments=true\nownership=${hasOwnership}\nmember.0=${parties[0]!.address}`
     cluster = new Cluster({
       size: 4,
       groups: { 1: [0] },
@@ -133,7 +143,10 @@ describe.each([suites.standard, suites.guomi])('documents with the suite $name',
       const missing = async () =>
         (await of(SELLER).list()).filter(({ recipients }) => recipients[0]?.status === 'missing')
       await expect.poll(missing, SOON).toHaveLength(40)
-      await Promise.all((await missing()).map((one) => of(SELLER).erase(one.id)))
+      const ids = (await missing()).map((one) => one.id)
+      await Promise.all(ids.map((one) => of(SELLER).erase(one)))
+      if (hasOwnership) await Promise.all(ids.map((one) => of(SELLER).voteWaiver(one)))
+      await expect.poll(() => check(REGULATOR), SOON).toMatchObject({ missing: [] })
     },
   )
 
@@ -181,6 +194,30 @@ describe.each([suites.standard, suites.guomi])('documents with the suite $name',
     expect([fileOf(BUYER, erased), join(backup, erased.slice(2))].filter(existsSync)).toEqual([])
     await buyer.start()
   })
+
+  if (hasOwnership) {
+    it('reach a regulator that has lost its disk, although the sender has erased them since', async () => {
+      const id = await delivered(await send('sold'))
+      await cluster.nodes[REGULATOR]!.stop()
+      rmSync(fileOf(REGULATOR, id))
+      await of(SELLER).erase(id)
+      // Only the buyer can supply it now.
+      rmSync(fileOf(SELLER, id))
+      await expect.poll(() => read(BUYER, id).catch(String), SOON).toContain('has been erased')
+      await cluster.nodes[REGULATOR]!.start()
+      await until('the parties delete it', () => existsSync(`${fileOf(BUYER, id)}.erased`))
+      expect(await read(REGULATOR, id)).toBe('sold')
+    })
+
+    it('leave the regulator when the time of the vote has ended', async () => {
+      const before = (await of(SELLER).retention())!
+      await of(SELLER).voteRetention({ ...before, retainedSeconds: 4 })
+      const id = await send('brief', { eraseAfterSeconds: 1 })
+      await of(SELLER).voteRetention(before)
+      await until('all copies are gone', () => existsSync(`${fileOf(REGULATOR, id)}.erased`))
+      expect((await statuses(id))[1]).toBe('received')
+    })
+  }
 
   it('have a key that disk encryption protects', async () => {
     const keyFile = `${placeOf(RIVAL).keyFile}.copy`
@@ -236,11 +273,44 @@ describe.each([suites.standard, suites.guomi])('documents with the suite $name',
     await cluster.nodes[BUYER]!.start()
     await cluster.connected()
     await until('the period ends', () =>
-      [SELLER, REGULATOR].every((at) => existsSync(`${fileOf(at, brief)}.erased`)),
+      (hasOwnership ? [SELLER] : [SELLER, REGULATOR]).every((at) =>
+        existsSync(`${fileOf(at, brief)}.erased`),
+      ),
     )
     await expect(read(SELLER, brief)).rejects.toThrow('erased')
+    if (hasOwnership) expect(await read(REGULATOR, brief)).toBe('brief')
     await expect(send()).rejects.toThrow('not another member')
     expect(existsSync(fileOf(BUYER, id))).toBe(false)
+  })
+
+  it(`${hasOwnership ? 'follow' : 'are reported as lost by'} a regulator with a new root key`, async () => {
+    const to = [address(REGULATOR)]
+    const id = await send('earlier', { to })
+    await expect.poll(() => statuses(id), SOON).toEqual(['received'])
+    // The node of the rival stands for the new machine.
+    const member = `0x${partyOf(9, suite).address}`
+    const members = new NativeContract(userOf(SELLER), GROUP_MEMBERS_ADDRESS)
+    await Promise.all([setRole(REGULATOR, 'none'), setRole(RIVAL, 'none')])
+    const between = await send('between', { to })
+    await of(SELLER).erase(between)
+    await members.write({
+      signature: 'setMember(address,string,string)',
+      values: [member, 'observer', cluster.nodes[RIVAL]!.nodeId],
+    })
+    await of(SELLER).voteRegulators([member])
+    await expect
+      .poll(() => check(RIVAL), SOON)
+      .toMatchObject({ stranded: expect.arrayContaining([id.slice(2)]) })
+    if (!hasOwnership) return expect(await of(SELLER).retention()).toBeUndefined()
+    await expect.poll(() => check(SELLER), SOON).toMatchObject({ unreleased: [between.slice(2)] })
+    await members.write({ signature: 'replaceMember(address,address)', values: [...to, member] })
+    await expect.poll(() => read(RIVAL, id), SOON).toBe('earlier')
+    await expect.poll(() => read(RIVAL, between), SOON).toBe('between')
+    expect(existsSync(fileOf(REGULATOR, between))).toBe(false)
+    // What the parties have erased was only on the former machine.
+    await expect
+      .poll(() => check(RIVAL), SOON)
+      .toMatchObject({ stranded: [], missing: expect.arrayContaining([expect.any(String)]) })
   })
 })
 
