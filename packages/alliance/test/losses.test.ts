@@ -162,6 +162,27 @@ describe('a new root key', () => {
     )
   })
 
+  it('is told to each chain with ownership, once the old key has left it', () => {
+    update()
+    startLoans()
+    const before = agreedGroups(log.state)[1]!
+    invite(a)
+    log.ask(nextOfD, spare.keys)
+    const vote = { kind: 'vote', request: log.lastId, isFor: true } as const
+    for (const one of [a, b]) log.post(one, vote)
+    const agreed = agreedGroups(log.state)[1]!
+    const votesAt = (closed: typeof agreed, replacedMembers: string | undefined) => {
+      const nodes = new Set(closed.members.map(({ nodeId }) => nodeId))
+      const roles = { sealers: [nodeOf(a)], observers: [], current: nodes, connected: nodes }
+      const steps = stepsOf(agreed, { ...roles, closed, replacedMembers }, a.id)
+      return steps.filter(({ kind }) => kind === 'newKey')
+    }
+    expect(votesAt(agreed, '')).toEqual([{ kind: 'newKey', former: d.id, member: nextOfD.id }])
+    expect(votesAt(before, '')).toEqual([])
+    expect(votesAt(agreed, `${d.id}:${nextOfD.id}`)).toEqual([])
+    expect(votesAt(agreed, undefined)).toEqual([])
+  })
+
   it('does not let members outside of a group vote somebody into it', () => {
     update()
     startLoans()

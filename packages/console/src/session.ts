@@ -9,7 +9,6 @@ import {
   Client,
   type NativeUser,
   NodeApi,
-  ownershipOf,
   type SigningAccount,
 } from '@bcos-ts/sdk'
 import type { Organisation } from '@bcos-ts/sdk/audit'
@@ -64,13 +63,13 @@ export interface SessionInit {
 
 /**
  * Called before an account signs its first transaction for a group. `endpoint` is `HOST:PORT` of the node. It may resolve
- * with the member to which the account belongs, which the account then accepts as its owner.
+ * with a member, which the account then accepts as its owner.
  */
 export type BeforeFirstWrite = (signer: {
   readonly address: string
   readonly groupId: number
   readonly endpoint: string
-}) => Promise<{ readonly owner: string } | void>
+}) => Promise<{ readonly owner?: string } | void>
 
 /** State for commands: a chain, the current group, an account. Sends requests only when needed. */
 export class Session {
@@ -298,11 +297,9 @@ export class Session {
     const { beforeFirstWrite, connection } = this.#init
     const { address } = account
     const found = await beforeFirstWrite?.({ address, groupId, endpoint: connection.endpoint })
-    if (!found) return
+    if (found?.owner === undefined) return
     const client = this.#client.group(groupId)
     try {
-      const known = await ownershipOf(client, address)
-      if (known === undefined || known.isRetired || known.owner !== undefined) return
       await acceptOwner({ client, account }, found.owner)
       this.say('this organisation now owns the account, and can recover its assets without the key')
     } catch (error) {

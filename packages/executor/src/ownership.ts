@@ -19,7 +19,7 @@ export function successorCallOf(
   { native, accounts }: World,
 ): SuccessorCall | undefined {
   if (to !== SUCCESSORS_ADDRESS || value !== 0n) return undefined
-  const call = native.gate?.successorCall?.(origin, data)
+  const call = native.successorCall(origin, data)
   // The transaction of a frozen signer runs as any other, and so fails.
   return call === undefined || accounts.isFrozen(origin) ? undefined : call
 }
@@ -44,5 +44,5 @@ export function runPrecompiled(
   const output = ethereum.run(address, input)
   if (address !== ECRECOVER || output === undefined || output.length === 0) return output
   const signer = toHex(output.subarray(-ADDRESS_BYTES))
-  return native.gate?.retirementOf?.(signer) === undefined ? output : EMPTY_BYTES
+  return native.retirementOf(signer) === undefined ? output : EMPTY_BYTES
 }

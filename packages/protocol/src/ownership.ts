@@ -7,6 +7,7 @@ import { type Address, ZERO_ADDRESS } from './primitives.ts'
 
 /** The native contract `Successors`, through which a successor calls in the name of a retired account. */
 export const SUCCESSORS_ADDRESS: Address = /* @__PURE__ */ addressOfNative('successors')
+/** The function of that contract that the executor carries out. */
 export const SUCCESSOR_CALL = 'callAs(address,address,uint256,bytes)'
 /** The last log of such a call. Its topics are the retired account and the signer. */
 export const SUCCESSOR_EVENT = 'CalledAs(address,address)'
@@ -39,6 +40,7 @@ export function encodeOwnership({ owner, isRetired, successor }: Ownership): str
   return isRetired ? `${owner ?? ZERO_ADDRESS}:${successor ?? ZERO_ADDRESS}` : (owner ?? '')
 }
 
+/** An account without a row has no owner, and is not retired. */
 export function ownershipOf(account: Address, config: ReadConfig): Ownership {
   const [owner, successor] = (config(ownershipKey(account)) ?? '').split(':')
   return { owner: named(owner), isRetired: successor !== undefined, successor: named(successor) }

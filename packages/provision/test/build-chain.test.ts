@@ -91,6 +91,7 @@ describe('the configuration of a chain', () => {
       ...reference['group.1.genesis'],
       'group.timestamp': genesis['group.timestamp'],
       'tx.direct_calls': 'true',
+      'tx.ownership': 'true',
       ...Object.fromEntries(ids.map((id, index) => [`consensus.node.${index}`, id])),
     })
     expect(entriesOf(textOf(plan, `${NODE0}/conf/group.1.ini`))).toEqual({

@@ -41,6 +41,8 @@ export interface AccountOwner {
   readonly owner: string | undefined
   readonly isRetired: boolean
   readonly successor: string | undefined
+  /** The members that give it a right, the earliest first. */
+  readonly registrars: readonly string[]
 }
 
 /** The contracts that protect groups. Transactions are signed with the key of the organisation. */

@@ -17,6 +17,17 @@ async function closedGroups({ state, host }: Registrar): Promise<readonly Agreed
   return closed
 }
 
+/** Whether an account has no owner, and the organisation is the first of the members that let it write. */
+export async function lacksOwner(
+  { self, host }: Pick<Registrar, 'self' | 'host'>,
+  { account: given, group }: { readonly account: string; readonly group: number },
+): Promise<boolean> {
+  const [account, rules] = [accountOf(given), host.rules]
+  const found = await rules?.ownerOf?.(group, account)
+  if (found === undefined || found.owner !== undefined || account === self) return false
+  return found.registrars[0] === self
+}
+
 /** Resolves with the rights of the new account. It can be repeated after a failure. Throws `ALLIANCE_REFUSED`. */
 export async function replaceAccount(
   registrar: Registrar,

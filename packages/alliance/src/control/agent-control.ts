@@ -11,7 +11,7 @@ import {
 import { register, registeredAccounts, type Registrar, runningGroup } from '../agent/accounts.ts'
 import type { AllianceAgent } from '../agent/agent.ts'
 import { rulesOf } from '../agent/ports.ts'
-import { replaceAccount, setRetired } from '../agent/replace-account.ts'
+import { lacksOwner, replaceAccount, setRetired } from '../agent/replace-account.ts'
 import { DISPLAY_NAME_RULE, isDisplayName, typedName } from '../display-names.ts'
 import { RefusedError, WaitingError } from '../errors.ts'
 import { encodeInvitation, fingerprintOf, keysOfSecret, newSecret } from '../invitation.ts'
@@ -407,6 +407,10 @@ export class AgentControl implements AllianceControl {
 
   async replaceAccount(init: { account: string; by: string }): Promise<readonly Replacement[]> {
     return replaceAccount(this.#registrar(), init)
+  }
+
+  async ownerToAccept(init: { account: string; group: number }): Promise<{ owner?: string }> {
+    return (await lacksOwner(this.#agent, init)) ? { owner: this.#agent.self } : {}
   }
 
   async setRetired(init: Parameters<typeof setRetired>[1]): ReturnType<typeof setRetired> {

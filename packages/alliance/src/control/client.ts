@@ -63,6 +63,7 @@ export function agentClient({ url, token, noAnswer }: ControlTarget): Required<A
     history: () => ask('history'),
     inviteNewKey: (init) => ask('inviteNewKey', init),
     replaceAccount: (init) => ask('replaceAccount', init),
+    ownerToAccept: (init) => ask('ownerToAccept', init),
     setRetired: (init) => ask('setRetired', init),
     holdings: () => ask('holdings'),
     handOver: act('handOver'),

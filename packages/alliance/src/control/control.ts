@@ -182,6 +182,11 @@ export interface AllianceControl {
     readonly account: string
     readonly by: string
   }): Promise<readonly Replacement[]>
+  /** The id of this organisation, if the account is attributed to it and may write, but has not accepted it as its owner yet. */
+  ownerToAccept?(init: {
+    readonly account: string
+    readonly group: number
+  }): Promise<{ readonly owner?: string }>
   /** Retires an account in closed groups, or ends its retirement and its ownership. All but the owner's retirement are votes. */
   setRetired?(init: {
     readonly account: string

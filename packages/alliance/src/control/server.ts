@@ -127,6 +127,11 @@ const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
       account: fields.text('account', isText),
       by: fields.text('by', isText),
     }),
+  ownerToAccept: (control, fields) =>
+    control.ownerToAccept?.({
+      account: fields.text('account', isText),
+      group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
+    }),
   setRetired: (control, fields) =>
     control.setRetired?.({
       account: fields.text('account', isText),

@@ -35,7 +35,7 @@ export function authorize(
   if (authority === undefined) return
   state.warmAccount(authority)
   if (isContract(state.code(authority).bytes) || state.nonce(authority) !== nonce) return
-  if (world.accounts.isFrozen(authority) || world.native.gate?.isBarred?.(authority)) return
+  if (world.accounts.isFrozen(authority) || world.native.isBarred(authority)) return
   if (!state.isEmpty(authority)) state.refund += EXISTING_ACCOUNT_REFUND
   state.setCode(authority, address === ZERO_ADDRESS ? EMPTY_BYTES : delegationCode(address))
   state.raiseNonce(authority)

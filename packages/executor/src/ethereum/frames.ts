@@ -133,7 +133,7 @@ export class Frames {
     if (delegate !== undefined) {
       if (accounts.isFrozen(address)) return this.#refused(message.gas, frozenAccount(address))
       // A barred account still takes plain payments, so that its successor can withdraw what contracts owe it.
-      if (this.#world.native.gate?.isBarred?.(address) === true)
+      if (this.#world.native.isBarred(address))
         return message.data.length === 0 ? done(message.gas) : this.#refused(message.gas, BARRED)
       if (this.#host.isBuiltIn(delegate)) return done(message.gas)
       address = delegate

@@ -205,7 +205,7 @@ class TransactionRun {
   #refusalByOwnership(): Refusal | undefined {
     const { native, accounts } = this.#world
     const { to, value } = this.#successorCall ?? this.#transaction
-    const retired = value === 0n || to === undefined ? undefined : native.gate?.retirementOf?.(to)
+    const retired = value === 0n || to === undefined ? undefined : native.retirementOf(to)
     if (retired !== undefined) return [Status.permissionDenied, retired]
     const account = this.#successorCall?.account
     if (account === undefined) return undefined

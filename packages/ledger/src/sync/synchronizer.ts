@@ -63,7 +63,7 @@ const LEAP_MAX_MS = 5000
 /** First byte of a packet of blocks. */
 const BLOCKS_TYPE = 3
 /** A sealer that has C++ members says so at this interval, in a report about no transaction. */
-const CPP_REPORT_MS = 2000
+const CPP_REPORT_INTERVAL_MS = 2000
 const NO_TRANSACTION: HashText = '0'.repeat(64)
 
 export type { JoinInit, SynchronizerComponents, SynchronizerInit }
@@ -211,7 +211,9 @@ class GroupSynchronizer implements CompleteSync {
       this.#reportWork(hash, this.#connected),
     )
     this.#stopWatching = this.#components.pool.budget?.onTooSlow((hash) => this.#reportSlow(hash))
-    this.#stopCppReports = every(this.#components.timers, CPP_REPORT_MS, () => this.#reportCpp())
+    this.#stopCppReports = every(this.#components.timers, CPP_REPORT_INTERVAL_MS, () =>
+      this.#reportCpp(),
+    )
     this.#blocks.start()
     if (this.#join !== undefined) {
       this.#blocks.submit({ type: 'held', isHeld: true })

@@ -9,8 +9,8 @@ import type { HashText, Transaction } from '@bcos-ts/protocol'
 import type { Hazard } from '@bcos-ts/protocol/ports'
 
 /** A sealer that has C++ members repeats its report several times within this time. */
-const CPP_REPORT_MS = 15_000
-/** A setting that tolerates a hazard holds for so many proposals, so one sealer alone cannot overrule the others. */
+const CPP_REPORT_LIFETIME_MS = 15_000
+/** A setting that tolerates a hazard holds for this many proposals, so one sealer alone cannot overrule the others. */
 const TOLERATED_PROPOSALS = 2
 const REPORTED_MAX = 4096
 const NONE: readonly Hazard[] = []
@@ -33,7 +33,7 @@ export class Disputes {
 
   note(hash: HashText, hazard: Hazard): void {
     if (hazard === 'endsCppNodes') {
-      this.#cppUntilMs = this.#clock.nowMs() + CPP_REPORT_MS
+      this.#cppUntilMs = this.#clock.nowMs() + CPP_REPORT_LIFETIME_MS
       return
     }
     const report = this.#reported.get(hash) ?? { hazards: new Set(), proposals: 0 }

@@ -13,6 +13,7 @@ import type {
   NativeContext,
   NativeOutcome,
   NativeSession,
+  SuccessorCall,
 } from '@bcos-ts/protocol/ports'
 import { runByVote } from '../closed-group/administration.ts'
 import { documents } from '../closed-group/documents.ts'
@@ -87,6 +88,18 @@ export class Session implements NativeSession {
     if (declared.managesContract !== true || this.gate.isClosed) return true
     const managed = readArgument('address', argumentBytes(input), 0)
     return typeof managed !== 'string' || !isNew(managed)
+  }
+
+  successorCall(origin: Address, input: Uint8Array): SuccessorCall | undefined {
+    return this.gate.successorCall(origin, bytesArgument(input, 'input'))
+  }
+
+  retirementOf(account: Address): string | undefined {
+    return this.gate.retirementOf(account)
+  }
+
+  isBarred(account: Address): boolean {
+    return this.gate.isBarred(account)
   }
 
   call(given: NativeCall): NativeOutcome {

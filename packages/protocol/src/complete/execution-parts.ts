@@ -76,12 +76,19 @@ export const completeAccounts: Completer<
   setNonce: missing('accounts', 'setNonce'),
 }))
 
-/** The native contracts of a block inside the node. */
-export type CompleteSession = Complete<NativeSession, 'administers'>
+const SESSION = ['administers', 'successorCall', 'retirementOf', 'isBarred'] as const
 
-/** No function of older native contracts counts as administration. */
-export const completeSession: Completer<NativeSession, CompleteSession, 'administers'> =
-  /* @__PURE__ */ completer(['administers'], () => ({ administers: () => false }))
+/** The native contracts of a block inside the node. */
+export type CompleteSession = Complete<NativeSession, (typeof SESSION)[number]>
+
+/** No function of older native contracts counts as administration, and they know no retired keys. */
+export const completeSession: Completer<NativeSession, CompleteSession, (typeof SESSION)[number]> =
+  /* @__PURE__ */ completer(SESSION, () => ({
+    administers: () => false,
+    successorCall: () => undefined,
+    retirementOf: () => undefined,
+    isBarred: () => false,
+  }))
 
 /** Ethereum's precompiled contracts inside the node. */
 export type CompletePrecompiled = Complete<EthereumContracts, 'work'>

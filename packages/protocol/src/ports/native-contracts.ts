@@ -86,12 +86,6 @@ export interface GroupGate {
    * that it needs (protocol/extensions). Otherwise it returns `false` and leaves no trace.
    */
   close(input: Uint8Array): boolean
-  /** With `ownership`: the call in a transaction to 0x4012, if its signer is the successor of the account. */
-  successorCall?(origin: Address, input: Uint8Array): SuccessorCall | undefined
-  /** With `ownership`: says that the account is retired, and names its successor. The text is part of the receipt. */
-  retirementOf?(account: Address): string | undefined
-  /** With `ownership`: whether the account is retired, or has lost its right to write. Its delegation then runs no code. */
-  isBarred?(account: Address): boolean
 }
 
 /** A call in the name of a retired account. */
@@ -113,6 +107,12 @@ export interface NativeSession {
    * contracts can make such calls in every group.
    */
   administers?(address: Address, input: Uint8Array, isNew: (contract: Address) => boolean): boolean
+  /** With `ownership`: the call in a transaction to 0x4012, if its signer is the successor of the account. */
+  successorCall?(origin: Address, input: Uint8Array): SuccessorCall | undefined
+  /** With `ownership`: says that the account is retired, and names its successor. The text is part of the receipt. */
+  retirementOf?(account: Address): string | undefined
+  /** With `ownership`: whether the account is retired, or has lost its right to write. Its delegation then runs no code. */
+  isBarred?(account: Address): boolean
   /** Never throws because of its input. */
   call(call: NativeCall): NativeOutcome
   /**

@@ -163,7 +163,13 @@ export class ChainRules implements GroupRules {
     const found = await ownershipOf(this.#clientOf(group), account)
     if (found === undefined) return undefined
     const { owner, isRetired, successor } = found
-    return { owner: owner && bareHex(owner), isRetired, successor: successor && bareHex(successor) }
+    const rights = await this.#read(group, 'rightsOf(address)', `0x${account}`)
+    return {
+      owner: owner && bareHex(owner),
+      isRetired,
+      successor: successor && bareHex(successor),
+      registrars: rights.match(/[0-9a-f]{40}(?=:write|:vote)/g) ?? [],
+    }
   }
 
   retire(group: number, account: string, successor: string = ZERO_ADDRESS): Promise<void> {

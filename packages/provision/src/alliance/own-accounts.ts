@@ -18,16 +18,16 @@ interface Signer {
 /**
  * Lets an account write, if its node belongs to an organisation in the current folder or in `given`. Needs the token of the agent, which
  * only its user can read. A failure is only reported, because the account may have its right from another member.
- * Resolves with the id of the organisation, if the account belongs to it.
+ * Resolves with the id of the organisation, if the account should accept it as its owner.
  */
 export async function registerOwnAccount(
   signer: Signer,
   say: (line: string) => void,
   given?: string,
-): Promise<{ readonly owner: string } | undefined> {
+): Promise<{ readonly owner?: string }> {
   try {
     const folder = organisationAt(signer.endpoint, given)
-    if (folder === undefined) return undefined
+    if (folder === undefined) return {}
     const request = { accounts: [signer.address], groups: [signer.groupId], isNewOnly: true }
     const control = connectAgent(folder)
     for (const { account, group } of await control.register({
@@ -44,14 +44,13 @@ export async function registerOwnAccount(
     )
     if (owner?.isSelf === false)
       say(`the transactions of this account are attributed to ${owner.name}, which had it first`)
-    const self = (await control.view()).members.find(({ isSelf }) => isSelf)
-    return owner?.isSelf === true && self !== undefined && self.id !== bareHex(address)
-      ? { owner: self.id }
-      : undefined
+    // An agent of an earlier release refuses this request.
+    const asked = control.ownerToAccept({ account: signer.address, group: signer.groupId })
+    return await asked.catch(() => ({}))
   } catch (error) {
     if (!isBcosError(error)) throw error
     say(`the account is not registered now: ${messageOf(error)}`)
-    return undefined
+    return {}
   }
 }
 

@@ -28,13 +28,12 @@ const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
   ],
   [
     'registerKey',
-    async (control, input) =>
-      control.register?.({
-        accounts: [input.text('account')],
-        groups: [input.number('group')],
-        right: 'write',
-        isNewOnly: true,
-      }),
+    async (control, input) => {
+      const [account, group] = [input.text('account'), input.number('group')]
+      const request = { accounts: [account], groups: [group], isNewOnly: true }
+      await control.register?.({ ...request, right: 'write' })
+      return (await control.ownerToAccept?.({ account, group })) ?? {}
+    },
   ],
   [
     'vote',

@@ -18,8 +18,11 @@ type Calls = Pick<
   | 'answer'
   | 'changeRole'
 > & {
-  /** Lets a key of this browser write in a group, unless a member has set its right before. */
-  registerKey(input: { readonly account: string; readonly group: number }): Promise<unknown>
+  /** Lets a key of this browser write in a group, unless a member has set its right before. It may name the owner that the key should accept. */
+  registerKey(input: {
+    readonly account: string
+    readonly group: number
+  }): Promise<{ readonly owner?: string }>
 }
 
 /** The agent of the organisation, through the server of the console. Throws an error with the reason of a refusal. */

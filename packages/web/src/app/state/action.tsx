@@ -1,6 +1,6 @@
 import { bareHex, messageOf } from '@bcos-ts/common'
 import { errorCodeOf, outcomeOf as outcomeOfReceipt, resultCodeMessage } from '@bcos-ts/protocol'
-import { type Account, isOutcomeUnknown } from '@bcos-ts/sdk'
+import { acceptOwner, type Account, isOutcomeUnknown } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { useChain } from './chain.ts'
@@ -62,6 +62,10 @@ export function useAction(): Action {
     const result = code === undefined ? t('done') : `${resultCodeMessage(code)} (${code})`
     return { isGood, text: `${result} ${receipt.transactionHash}` }
   }
+  const register = async (account: Account): Promise<void> => {
+    const { owner } = await alliance.registerKey({ account: account.address, group })
+    if (owner !== undefined) await acceptOwner({ client, account }, owner)
+  }
   const settled = (account: Account, sent: Promise<Outcome>): Promise<Outcome> =>
     sent.catch((error: unknown) => {
       if (!isOutcomeUnknown(error) || error.raw === undefined) throw error
@@ -80,8 +84,7 @@ export function useAction(): Action {
       if (account === undefined) return
       await task.run(async () => {
         // After a failure the chain decides and gives its reason. Another member may have registered the account.
-        if (hasAlliance)
-          await alliance.registerKey({ account: account.address, group }).catch(() => {})
+        if (hasAlliance) await register(account).catch(() => {})
         return settled(account, work(account))
       })
     },
