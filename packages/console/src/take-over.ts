@@ -18,18 +18,28 @@ export type Move = {
   readonly problem?: string
 }
 
+export interface TakeOver {
+  readonly to: string
+  /** The only tokens to move. Empty: all that the index lists. */
+  readonly tokens: readonly string[]
+  readonly confirm: (warning: string) => Promise<boolean>
+  readonly show: (text: string) => void
+}
+
 /** `user` acts for the retired account. An asset that cannot move does not stop the others. */
 export async function takeOverTokens(
   user: NativeUser,
-  to: string,
-  show: (text: string) => void,
+  { to, tokens, confirm, show }: TakeOver,
 ): Promise<readonly Move[]> {
   const moves = await moveCoin(user, to)
-  const held = await tokensOf(user).catch((error: unknown) => {
+  const held = await tokensOf(user, tokens).catch((error: unknown) => {
     if (!isBcosError(error)) throw error
     moves.push({ token: 'tokens and NFTs', amount: 'unknown', problem: messageOf(error) })
     return []
   })
+  const contracts = [...new Set(held.map(({ token }) => token))].join(', ')
+  const warning = `Anybody can send a token to an account, and its code runs with the permissions of that account. These contracts are called: ${contracts}`
+  if (tokens.length === 0 && held.length > 0 && !(await confirm(warning))) return moves
   for (const [index, balance] of held.entries()) {
     show(`moving asset ${index + 1} of ${held.length}`)
     const { token, tokenId, amount } = balance
@@ -60,11 +70,18 @@ async function moveCoin({ client, account }: NativeUser, to: string): Promise<Mo
   return [await attempt({ token: 'coin', amount: String(value) }, pay)]
 }
 
-async function tokensOf({ client, account }: NativeUser): Promise<readonly TokenBalance[]> {
+async function tokensOf(
+  { client, account }: NativeUser,
+  only: readonly string[],
+): Promise<readonly TokenBalance[]> {
+  const isChosen = ({ token }: TokenBalance): boolean =>
+    only.length === 0
+      ? bareHex(token) !== BALANCES_ADDRESS
+      : only.some((one) => bareHex(one) === bareHex(token))
   const all: TokenBalance[] = []
   for (let cursor: string | undefined; ;) {
     const page = await client.index.balances({ holder: account.address, limit: PAGE, cursor })
-    all.push(...page.items.filter(({ token }) => bareHex(token) !== BALANCES_ADDRESS))
+    all.push(...page.items.filter(isChosen))
     if (page.next === null) return all
     cursor = page.next
   }

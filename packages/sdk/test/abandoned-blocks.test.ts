@@ -37,6 +37,10 @@ describe.each(['http', 'websocket'] as const)('a subscription over %s', (name) =
       const httpPort = Number(new URL(node.httpUrl).port)
       await node.stop()
       node = await startTestNode({ groups: [group], httpPort })
+      // The writer may not have seen yet that its kept connections are closed.
+      await until('the writer reaches the new node', () =>
+        client.getBlockNumber().then(Boolean, () => false),
+      )
       return group
     }
     const watch = (options: { from?: number; after?: string | undefined }) => {

@@ -88,7 +88,16 @@ export const SUCCESSOR_COMMANDS: readonly ConsoleCommand[] = [
     name: 'takeOverAssets',
     theme: 'accounts',
     summary: 'move the coin, tokens and NFTs of a retired account to its successor',
-    parameters: [RETIRED],
+    parameters: [
+      RETIRED,
+      {
+        name: 'tokens',
+        kind: 'address',
+        help: 'the only tokens to move (default: all)',
+        isOptional: true,
+        isRest: true,
+      },
+    ],
     details:
       'It moves what the index of the node lists, and can be repeated. For a hidden asset use takeOverHidden, and for a claim in a contract use actFor.',
     example: `takeOverAssets ${ACCOUNT_EXAMPLE}`,
@@ -98,7 +107,12 @@ export const SUCCESSOR_COMMANDS: readonly ConsoleCommand[] = [
       const signer = await session.signer()
       const user = { client: session.client, account: accountOfSuccessor(signer, retired) }
       const moves = await session.whileShowing('moving assets', (show) =>
-        takeOverTokens(user, signer.address, show),
+        takeOverTokens(user, {
+          to: signer.address,
+          tokens: args.rest.map(({ text }) => text),
+          confirm: (warning) => session.confirm(warning),
+          show,
+        }),
       )
       const failed = moves.filter(({ problem }) => problem !== undefined)
       if (failed.length === 0) return json(moves)
