@@ -1,5 +1,7 @@
+import { EMPTY_BYTES } from '@bcos-ts/common'
 import type { Address, LogEntry } from '@bcos-ts/protocol'
 import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 
 export interface Mark {
   /** Of the tables. */
@@ -55,6 +57,10 @@ export class Substate {
   noteRollback(from: number, start: number): void {
     this.hasUndoneWrites ||= from > start
     this.#start = start
+    // The log of a hidden payment is evidence, so it must end with the payment. Open frames have counted it, so its place stays.
+    for (const [at, { address, topics }] of this.logs.entries())
+      if (address === HIDDEN_ASSET_ADDRESS && topics.length === 1)
+        this.logs[at] = { address, topics: [], data: EMPTY_BYTES }
   }
 
   mark(savepoint: number): Mark {

@@ -3,7 +3,7 @@
  * it reads only committed rows, so a refused transaction has the same result as on a C++ node.
  * @module
  */
-import { equalBytes, isHex, toHex } from '@bcos-ts/common'
+import { equalBytes, toHex } from '@bcos-ts/common'
 import {
   type Address,
   type ClosedGroup,
@@ -15,7 +15,6 @@ import {
   extensionDigest,
   type ExtensionProposal,
   hasExtension,
-  type NodeId,
   obstacleToExtension,
   SystemTableName as Name,
   type VersionRules,
@@ -27,13 +26,12 @@ import { extensionsOf, plainExtensionsOf } from '@bcos-ts/protocol/internal/grou
 import type { NativeContext, StateTables } from '@bcos-ts/protocol/ports'
 import { readValue, writeGroup, writeValue } from './closed-group/stored.ts'
 import { committedCommittee } from './contracts/committee-votes.ts'
-import { NODE_KEY, NodeType } from './contracts/consensus.ts'
+import { committedNodes, NodeType } from './contracts/consensus.ts'
 import { committedConfig } from './contracts/system-config.ts'
 import { readArgument } from './framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from './framework/dispatch.ts'
 
 const WORD = 32
-const NODE_ID_BYTES = 64
 
 /** Returns `false`, and leaves no trace, unless the call data have all signatures that the proposal needs. */
 export function enableExtension(context: NativeContext, input: Uint8Array): boolean {
@@ -107,13 +105,6 @@ export function hasTheSealers(tables: StateTables, { members }: ClosedGroup): bo
     type === NodeType.sealer ? nodeId : [],
   )
   return named.toSorted().join() === sealers.toSorted().join()
-}
-
-/** The type of each node. An id that is no key can never connect. */
-function committedNodes(tables: StateTables): ReadonlyMap<NodeId, string | undefined> {
-  const rows = tables.committedRows(Name.consensus, NODE_KEY).filter((row) => !row.isRemoved)
-  const nodes = rows.map(({ fields }) => [fields.get('node_id') ?? '', fields.get('type')] as const)
-  return new Map(nodes.filter(([nodeId]) => isHex(nodeId, NODE_ID_BYTES)))
 }
 
 const rulesWithHiddenTransfers = new WeakMap<VersionRules, VersionRules>()

@@ -29,6 +29,12 @@ abstract contract HiddenDelivery {
         isBusy = false;
     }
 
+    /// For a constructor. With the extension ownership, the deployer can then neither freeze nor restrict the contract.
+    function renounceManagers() internal {
+        (bool isDone, ) = address(0x1007).call(abi.encodeWithSignature("renounceManagers()"));
+        require(isDone, "the contract cannot give up its managers");
+    }
+
     /// Pays the caller. Reverts unless the offer is open, is for the caller, and names exactly this call.
     function takePayment(bytes32 offer) internal returns (Payment memory paid) {
         require(isBusy, "the function must be atomic");

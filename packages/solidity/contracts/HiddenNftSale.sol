@@ -12,6 +12,10 @@ interface SoldNft {
 contract HiddenNftSale is HiddenDelivery {
     event Sold(bytes32 indexed offer, address indexed nft, uint256 id, address seller, address buyer);
 
+    constructor() {
+        renounceManagers();
+    }
+
     /// The seller must have approved this contract for the token.
     function sell(bytes32 offer, SoldNft nft, uint256 id) external atomic {
         Payment memory paid = takePayment(offer);

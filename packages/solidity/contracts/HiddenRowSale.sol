@@ -9,6 +9,10 @@ import "./Table.sol";
 contract HiddenRowSale is HiddenDelivery {
     event Sold(bytes32 indexed offer, string table, string key, address seller, address buyer);
 
+    constructor() {
+        renounceManagers();
+    }
+
     function sell(bytes32 offer, string memory table, string memory key) external atomic {
         Payment memory paid = takePayment(offer);
         Table rows = TableFactory(address(0x1001)).openTable(table);

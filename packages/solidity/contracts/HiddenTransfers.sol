@@ -56,7 +56,7 @@ contract HiddenAsset {
     function tallyRecords(string memory asset, address owner) public {}
     // For: owner of the account.
     function replaceKey(string memory asset, address owner, bytes memory balance, bytes memory link, bytes memory proof, bytes memory note) public {}
-    // For: access list of _sys_config_; in a closed group, a vote.
+    // For: the committee or the sealers, by vote; without the extension ownership, the access list of _sys_config_.
     function allowAuditor(string memory asset, bytes memory auditor) public returns (int256 code) {}
     // For: two of: creator of the asset, old key, group.
     function replaceAuditor(string memory asset, bytes memory auditor, bytes memory link, bytes memory proof) public {}
@@ -64,4 +64,9 @@ contract HiddenAsset {
     function offerAt(string memory asset, address owner, uint256 index) public view returns (bytes32 id) {}
     function keyChangeAt(string memory asset, address owner, uint256 index) public view returns (uint256 blockNumber, bytes memory oldKey, bytes memory newKey, bytes memory link) {}
     function paymentAt(string memory asset, address owner, uint256 index) public view returns (uint256 blockNumber, address from, address to, bytes32 memo, uint256 amount, bytes memory amounts, bytes memory keys, bytes32 offerId) {}
+    // For: the committee or the sealers, by vote.
+    function requireAuditor(bytes memory keys) public returns (int256 code) {}
+    function requiredAuditors() public view returns (bytes memory keys) {}
+    function assetCount(address owner) public view returns (uint256) {}
+    function assetAt(address owner, uint256 index) public view returns (string memory) {}
 }

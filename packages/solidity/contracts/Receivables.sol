@@ -17,6 +17,12 @@ contract Receivables is ERC721("Receivables", "RCV") {
 
     event Confirmed(uint256 indexed id, address indexed debtor);
 
+    /// With the extension ownership, the deployer can then neither freeze nor restrict the claims of others.
+    constructor() {
+        (bool isDone, ) = address(0x1007).call(abi.encodeWithSignature("renounceManagers()"));
+        require(isDone, "the contract cannot give up its managers");
+    }
+
     /// Anybody can claim anything, also twice. A buyer checks that the debtor has confirmed the claim.
     function issue(address debtor, bytes32 document) external returns (uint256 id) {
         id = ++count;

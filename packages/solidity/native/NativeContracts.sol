@@ -162,6 +162,8 @@ interface IContractLifeCycle {
     function grantManager(address contractAddress, address user) external returns (int256);
     // For: a manager of the contract, or a member of the committee.
     function revokeManager(address contractAddress, address user) external returns (int256);
+    // For: the constructor of a contract.
+    function renounceManagers() external;
     function getStatus(address contractAddress) external view returns (int256, string memory);
     function listManager(address contractAddress) external view returns (int256, address[] memory);
 }
@@ -263,6 +265,7 @@ interface IHiddenTransfers {
 interface IHiddenAsset {
     event HiddenTransfer(address indexed from, address indexed to, string asset, bytes32 memo, uint256 amount);
     event HiddenSettlement(bytes32 indexed offer, address indexed from, address indexed to, string asset, bytes amounts);
+    event HiddenPayment(string asset, address from, address to, bytes32 memo, bytes32 offer, bytes keys, bytes amounts);
     function createAsset(string memory asset, bytes memory auditor) external;
     // For: owner of the account.
     function openAccount(string memory asset, address owner, bytes memory viewingKey) external;
@@ -307,7 +310,7 @@ interface IHiddenAsset {
     function tallyRecords(string memory asset, address owner) external;
     // For: owner of the account.
     function replaceKey(string memory asset, address owner, bytes memory balance, bytes memory link, bytes memory proof, bytes memory note) external;
-    // For: access list of _sys_config_; in a closed group, a vote.
+    // For: the committee or the sealers, by vote; without the extension ownership, the access list of _sys_config_.
     function allowAuditor(string memory asset, bytes memory auditor) external returns (int256 code);
     // For: two of: creator of the asset, old key, group.
     function replaceAuditor(string memory asset, bytes memory auditor, bytes memory link, bytes memory proof) external;
@@ -315,6 +318,11 @@ interface IHiddenAsset {
     function offerAt(string memory asset, address owner, uint256 index) external view returns (bytes32 id);
     function keyChangeAt(string memory asset, address owner, uint256 index) external view returns (uint256 blockNumber, bytes memory oldKey, bytes memory newKey, bytes memory link);
     function paymentAt(string memory asset, address owner, uint256 index) external view returns (uint256 blockNumber, address from, address to, bytes32 memo, uint256 amount, bytes memory amounts, bytes memory keys, bytes32 offerId);
+    // For: the committee or the sealers, by vote.
+    function requireAuditor(bytes memory keys) external returns (int256 code);
+    function requiredAuditors() external view returns (bytes memory keys);
+    function assetCount(address owner) external view returns (uint256);
+    function assetAt(address owner, uint256 index) external view returns (string memory);
 }
 
 /// An open table; several rows may share a key.

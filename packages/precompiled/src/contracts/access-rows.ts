@@ -7,7 +7,7 @@ import type { ByteText } from '@bcos-ts/common'
 import { type Address, SystemTableName } from '@bcos-ts/protocol'
 import type { StateTables, Table, Writer } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
-import { newRow, systemTable, where } from './rows.ts'
+import { fieldOf, newRow, systemTable, where } from './rows.ts'
 
 export interface Grant {
   readonly table: string
@@ -49,6 +49,12 @@ export function removeGrant(
 /** Members of the committee may grant permissions, from the block in which they are added. */
 export function isCommitteeMember(tables: StateTables, address: ByteText): boolean {
   return isGranted(tables, { table: SystemTableName.tableAccess, address })
+}
+
+/** The members of the committee, with those that were added in this block. */
+export function committeeOf(tables: StateTables): readonly Address[] {
+  const rows = accessTable(tables).select(SystemTableName.tableAccess)
+  return rows.map((row) => fieldOf(row, 'address').replace(/^0x/, ''))
 }
 
 /** Whether the call has the permissions of a committee member. */

@@ -34,6 +34,8 @@ export const voteKey = {
 export interface Proposal {
   readonly key: ByteText
   readonly value: ByteText
+  /** The number of members that must vote for it whatever their weights are, if the committee has that many. */
+  readonly votersMin?: number
 }
 
 function weightKey(member: ByteText): ByteText {
@@ -119,6 +121,11 @@ export function vote(call: NativeFrame, proposal: Proposal, apply: () => number)
   return count
 }
 
+/** The same as {@link vote}, but no member decides alone by its weight. */
+export function voteOfTwo(call: NativeFrame, proposal: Proposal, apply: () => number): number {
+  return vote(call, { ...proposal, votersMin: 2 }, apply)
+}
+
 function castVote({ tables, origin, blockNumber }: NativeFrame, { key, value }: Proposal): void {
   const table = votesTable(tables)
   const voter = prefixed(origin)
@@ -155,7 +162,10 @@ export function committedCommittee(tables: StateTables): {
 }
 
 /** Members added in this block count already. Votes of former members have no weight. */
-function isCarried({ tables, blockNumber }: NativeFrame, { key, value }: Proposal): boolean {
+function isCarried(
+  { tables, blockNumber }: NativeFrame,
+  { key, value, votersMin = 0 }: Proposal,
+): boolean {
   const inForce = tables.newCondition()
   inForce.le('enable_num', String(blockNumber))
   const members = accessTable(tables).select(SystemTableName.tableAccess, inForce)
@@ -171,9 +181,11 @@ function isCarried({ tables, blockNumber }: NativeFrame, { key, value }: Proposa
   }
   const counted = where(tables, 'value', value)
   counted.ge('block_limit', String(blockNumber))
-  let votes = 0
-  for (const one of table.select(key, counted)) votes += weights.get(fieldOf(one, 'origin')) ?? 0
+  const given = table
+    .select(key, counted)
+    .flatMap((one) => weights.get(fieldOf(one, 'origin')) ?? [])
+  const votes = given.reduce((sum, weight) => sum + weight, 0)
   const row = thresholdRow(tables)
   const threshold = row === undefined ? DEFAULT_THRESHOLD : Number(fieldOf(row, 'value'))
-  return votes / total > threshold
+  return votes / total > threshold && given.length >= Math.min(votersMin, members.length)
 }

@@ -2,8 +2,8 @@
  * Consensus 0x1003 (protocol/system-contracts §4): sealers and observers of the group.
  * @module
  */
-import type { ByteText } from '@bcos-ts/common'
-import { ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { type ByteText, isHex } from '@bcos-ts/common'
+import { type NodeId, ResultCode, SystemTableName } from '@bcos-ts/protocol'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Entry, StateTables, Table } from '@bcos-ts/protocol/ports'
 import { builtIn, IN_OPEN_GROUPS } from '../framework/built-in-function.ts'
@@ -22,6 +22,15 @@ export const NodeType = {
 } as const
 
 const NODE_ID_LENGTH = 128
+
+/** The type of each node before this block. An id that is no key can never connect. */
+export function committedNodes(tables: StateTables): ReadonlyMap<NodeId, string | undefined> {
+  const rows = tables
+    .committedRows(SystemTableName.consensus, NODE_KEY)
+    .filter((row) => !row.isRemoved)
+  const nodes = rows.map(({ fields }) => [fields.get('node_id') ?? '', fields.get('type')] as const)
+  return new Map(nodes.filter(([nodeId]) => isHex(nodeId, NODE_ID_LENGTH / 2)))
+}
 
 export function nodesOfType(tables: StateTables, table: Table, type: ByteText): readonly Entry[] {
   return table.select(NODE_KEY, where(tables, 'type', type))

@@ -7,6 +7,7 @@ import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Table } from '@bcos-ts/protocol/ports'
 import { builtIn, MANAGES_CONTRACT } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { withOwnership } from '../ownership.ts'
 import { isOfCommittee } from './access-rows.ts'
 import {
   addManager,
@@ -16,6 +17,7 @@ import {
   setFrozen,
   viewAccount,
 } from './account-rows.ts'
+import { renounceManagers, restrict } from './unmanaged-contracts.ts'
 
 /** A contract and its managers, or an error code. */
 type Found = { readonly table: Table; readonly isFrozen: boolean } | number
@@ -64,7 +66,9 @@ export const contractLifeCycle: NativeContract = {
       run(call, contract) {
         const found = findOwnContract(call, contract)
         if (typeof found === 'number') return found
-        return found.isFrozen ? ResultCode.contractFrozen : setFrozen(call, found.table, true)
+        if (found.isFrozen) return ResultCode.contractFrozen
+        const proposal = { key: `freeze_${contract}`, value: 'freeze' }
+        return restrict(call, found.table, proposal, () => setFrozen(call, found.table, true))
       },
     }),
     builtIn('unfreeze(address contractAddress) returns (int256)', {
@@ -83,7 +87,8 @@ export const contractLifeCycle: NativeContract = {
         const found = findOwnContract(call, contract)
         if (typeof found === 'number') return found
         if (isManager(found.table, user)) return ResultCode.managerExists
-        return addManager(call, found.table, user)
+        const proposal = { key: `manager_${contract}`, value: user }
+        return restrict(call, found.table, proposal, () => addManager(call, found.table, user))
       },
     }),
     builtIn('revokeManager(address contractAddress, address user) returns (int256)', {
@@ -99,6 +104,13 @@ export const contractLifeCycle: NativeContract = {
         return removeManager(call, found.table, user)
       },
     }),
+    withOwnership(
+      builtIn('renounceManagers()', {
+        administers: false,
+        permission: 'the constructor of a contract',
+        run: renounceManagers,
+      }),
+    ),
     builtIn('getStatus(address contractAddress) view returns (int256, string)', {
       run: (call, contract) => [ResultCode.done, statusText(call, contract)] as const,
     }),

@@ -16,17 +16,23 @@ import {
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import {
   AMOUNTS_BYTES,
+  AT,
   HIDDEN_ASSET_ADDRESS,
   POINT_BYTES,
+  pointsOf,
   recordedAmountsOf,
 } from '@bcos-ts/protocol/internal/hidden'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
+import { hasOwnership, retirementIn } from '../ownership.ts'
+import { listAsset } from './hidden-account-assets.ts'
 import {
   addHolder,
   addRecords,
+  isPaid,
   keyOf,
+  logPayment,
   markPaid,
   pendingAt,
   recordCount,
@@ -51,6 +57,7 @@ import {
   startWithVersion2,
   upgradeOf,
 } from './hidden-asset-versions.ts'
+import { assertRequiredAuditor, assertSupervised } from './hidden-consent.ts'
 import { assertNotPaused, DETAILS, firstAuditor, vaultManager } from './hidden-settlement-rows.ts'
 import { chargeTransfer, chargeWork } from './hidden-transfers.ts'
 
@@ -127,12 +134,14 @@ export class AssetBook {
       note: EMPTY_BYTES,
     })
     if (isV2) addHolder(call, [asset, owner])
+    listAsset(call, [asset, owner])
   }
 
   issue(call: NativeFrame, asset: ByteText, to: Address, amount: bigint): void {
     const isV2 = beginChange(call, asset)
     call.gas.add(GAS)
     if (assetNamed(call, asset).issuer !== call.sender) refuse('only the issuer can do this')
+    assertPayable(call, [asset, to])
     if (isV2 && findAccount(call, asset, to) === undefined) {
       refuse('unknown account: its owner must open it first')
     }
@@ -147,6 +156,7 @@ export class AssetBook {
 
   transfer(call: NativeFrame, order: Order): void {
     const isV2 = beginChange(call, order.asset)
+    assertPayable(call, [order.asset, order.to])
     const statement = this.take(call, order)
     if (isV2) this.creditAndRecord(call, order, statement)
     else this.addPending(call, [order.asset, order.to], this.#proofs.creditOf(statement))
@@ -159,14 +169,24 @@ export class AssetBook {
     statement: Uint8Array,
     offer = '',
   ): void {
-    const receiver = this.addPending(call, [asset, to], this.#proofs.creditOf(statement))
+    const hasOwners = hasOwnership(call.tables)
+    // The sender of an offer must not stop it by pausing its own account, or by paying the invoice in another way.
+    const isBound = hasOwners && offer !== ''
+    const isPrice = isBound && offer.startsWith(to)
+    const receiver = this.addPending(call, [asset, to], this.#proofs.creditOf(statement), isPrice)
     const amounts = recordedAmountsOf(statement)
     const movement = { from, to, memo, amount: 0n, amounts }
-    const isInvoice = !equalBytes(memo, NO_MEMO) && equalBytes(this.commitmentOf(statement), memo)
-    if (isInvoice) markPaid(call, asset, movement)
+    if (this.isInvoice(memo, statement)) {
+      if (!isPaid(call, [asset, to], memo)) markPaid(call, asset, movement)
+      else if (!isBound) refuse('the invoice is paid already')
+    }
+    if (hasOwners)
+      logPayment(call, asset, movement, { keys: pointsOf(statement, 0, AT.balance), offer })
     addRecords(call, asset, movement, receiver)
     if (offer === '' && firstAuditor(call, asset).length === 0) return
-    const details = { offer, auditor: toHex(assetNamed(call, asset).auditor) }
+    // An offer can be older than the present key of the auditor.
+    const auditor = hasOwners ? pointsOf(statement, AT.auditor) : assetNamed(call, asset).auditor
+    const details = { offer, auditor: toHex(auditor) }
     for (const owner of new Set([from, to]))
       DETAILS.put(call, keyOf(asset, owner, recordCount(call, [asset, owner]) - 1n), details)
   }
@@ -216,6 +236,7 @@ export class AssetBook {
     if (asset === '' || asset.length > NAME_BYTES_MAX) refuse('a name has 1 to 64 bytes')
     if (findAsset(call, asset) !== undefined) refuse('the asset exists')
     if (auditor.length > 0) this.#assertKey(auditor)
+    assertRequiredAuditor(call, auditor)
     const key = auditor.length > 0 ? auditor : this.#proofs.noAuditor
     createAsset(call, asset, { issuer: call.sender, auditor: key })
   }
@@ -271,9 +292,14 @@ export class AssetBook {
   }
 
   /** Adds a credit to the pending payments of an account. Returns the account as it was before. */
-  addPending(call: NativeFrame, [asset, to]: AccountId, credit: Uint8Array): HiddenAccount {
+  addPending(
+    call: NativeFrame,
+    [asset, to]: AccountId,
+    credit: Uint8Array,
+    ignoresPause = false,
+  ): HiddenAccount {
     const receiver = accountOf(call, asset, to)
-    assertNotPaused(call, [asset, to])
+    if (!ignoresPause) assertNotPaused(call, [asset, to])
     const pending = this.#proofs.addEncrypted(receiver.pending, credit)
     if (pending === undefined) refuse()
     putAccount(call, [asset, to], { ...receiver, pending, payments: receiver.payments + 1n })
@@ -284,6 +310,10 @@ export class AssetBook {
   commitmentOf(statement: Uint8Array): Uint8Array {
     const whole = this.#proofs.addCredit(NO_BALANCE, this.#proofs.creditOf(statement)) ?? refuse()
     return whole.subarray(1, POINT_BYTES)
+  }
+
+  isInvoice(memo: Uint8Array, statement: Uint8Array): boolean {
+    return !equalBytes(memo, NO_MEMO) && equalBytes(this.commitmentOf(statement), memo)
   }
 
   #assertKey(bytes: Uint8Array): void {
@@ -304,6 +334,13 @@ function beginChange(call: NativeFrame, asset: ByteText): boolean {
 
 export function beginV2Change(call: NativeFrame, asset: ByteText): void {
   if (!beginChange(call, asset)) refuse('this needs an asset of version 2')
+}
+
+/** Fails the call for a new payment, issue or offer that its receiver could not use, or that the group's regulator could not read. */
+export function assertPayable(call: NativeFrame, [asset, to]: AccountId): void {
+  const retirement = retirementIn(call.tables, to)
+  if (retirement !== undefined) refuse(retirement)
+  assertSupervised(call, asset)
 }
 
 function collectingAccount(call: NativeFrame, { asset, owner, note }: Collection): HiddenAccount {

@@ -148,11 +148,41 @@ export function pendingAt(
   return fromHex(fieldOf(row, 'pending_before'))
 }
 
-/** Fails for an invoice that is paid already. */
+export function isPaid(call: Tables, receiver: AccountId, invoice: Uint8Array): boolean {
+  return find(call, INVOICES, keyOf(...receiver, toHex(invoice))) !== undefined
+}
+
 export function markPaid(call: NativeFrame, asset: ByteText, { from, to, memo }: Movement): void {
-  const key = keyOf(asset, to, toHex(memo))
-  if (find(call, INVOICES, key) !== undefined) refuse('the invoice is paid already')
-  put(call, INVOICES, key, { block: String(call.blockNumber), payer: from })
+  put(call, INVOICES, keyOf(asset, to, toHex(memo)), {
+    block: String(call.blockNumber),
+    payer: from,
+  })
+}
+
+/** Logs all that a disclosure needs, so that the receipt proves the payment. `offer` is the id of an offer, or empty. */
+export function logPayment(
+  call: NativeFrame,
+  asset: ByteText,
+  { from, to, memo, amounts }: Movement,
+  { keys, offer }: { readonly keys: Uint8Array; readonly offer: string },
+): void {
+  const values = [
+    textToBytes(asset),
+    from,
+    to,
+    memo,
+    fromHex(offer.padStart(64, '0')),
+    keys,
+    amounts,
+  ]
+  call.emitLog?.({
+    address: HIDDEN_ASSET_ADDRESS,
+    topics: [call.suite.hash(utf8(HiddenSignature.paymentEvent))],
+    data: encodeAbi(
+      ['string', 'address', 'address', 'bytes32', 'bytes32', 'bytes', 'bytes'],
+      values,
+    ),
+  })
 }
 
 /** The zero address unless an earlier block has the payment. */

@@ -7,10 +7,13 @@ import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFunction } from '../framework/declaration.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
+import { withOwnership } from '../ownership.ts'
+import { assetAt, assetCount } from './hidden-account-assets.ts'
 import { AssetBook } from './hidden-asset-book.ts'
 import { finalRecord, holderAt, holderCount, payerOf, recordCount } from './hidden-asset-records.ts'
 import { accountKey, accountOf, assetNamed, supplyOf } from './hidden-asset-rows.ts'
 import { upgradeAsset, upgradeGroup, upgradeOf } from './hidden-asset-versions.ts'
+import { requireAuditor, requiredAuditors } from './hidden-consent.ts'
 import { settlementFunctions } from './hidden-settlement.ts'
 
 const OWNER = 'owner of the account'
@@ -27,12 +30,14 @@ export function hiddenAsset(proofs: NativeHiddenTransfers): NativeContract {
     events: [
       'HiddenTransfer(address indexed from, address indexed to, string asset, bytes32 memo, uint256 amount)',
       'HiddenSettlement(bytes32 indexed offer, address indexed from, address indexed to, string asset, bytes amounts)',
+      'HiddenPayment(string asset, address from, address to, bytes32 memo, bytes32 offer, bytes keys, bytes amounts)',
     ],
     functions: [
       ...commonFunctions(book),
       ...version2Functions(book),
       ...recordFunctions(),
       ...settlementFunctions(book, proofs),
+      ...ownershipFunctions(proofs).map(withOwnership),
     ],
   }
 }
@@ -137,6 +142,19 @@ function version2Functions(book: AssetBook): readonly NativeFunction[] {
         return [since === undefined ? 1 : 2, since ?? 0] as const
       },
     }),
+  ]
+}
+
+function ownershipFunctions(proofs: NativeHiddenTransfers): readonly NativeFunction[] {
+  return [
+    builtIn('requireAuditor(bytes keys) returns (int256 code)', {
+      administers: BY_OWN_RULES,
+      permission: 'the committee or the sealers, by vote',
+      run: (call, keys) => requireAuditor(call, keys, (key) => proofs.isKey(key)),
+    }),
+    builtIn('requiredAuditors() view returns (bytes keys)', { run: requiredAuditors }),
+    builtIn('assetCount(address owner) view returns (uint256)', { run: assetCount }),
+    builtIn('assetAt(address owner, uint256 index) view returns (string)', { run: assetAt }),
   ]
 }
 

@@ -23,13 +23,14 @@ import {
   textToBytes,
   toHex,
 } from '@bcos-ts/common'
-import { CLOSED_GROUP_KEY, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { HIDDEN_ASSET_ADDRESS, POINT_BYTES } from '@bcos-ts/protocol/internal/hidden'
 import { runByVote } from '../closed-group/administration.ts'
 import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
 import { CodeWord, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenSettlement, NativeHiddenTransfers } from '../native-hidden-transfers.ts'
+import { hasOwnership } from '../ownership.ts'
 import { assertNote, assertOwner, beginV2Change, NO_CREDIT } from './hidden-asset-book.ts'
 import { addHolder, keyOf, recordCount, storedRecord } from './hidden-asset-records.ts'
 import {
@@ -41,17 +42,28 @@ import {
   putAccount,
 } from './hidden-asset-rows.ts'
 import {
+  assertRequiredAuditor,
+  decidesAlone,
+  isClosed,
+  presentGiver,
+  requirementOf,
+  voteOfGroup,
+} from './hidden-consent.ts'
+import {
+  addToCount,
+  AWAITED_PRICES,
   CONSENTS,
+  countIn,
   DETAILS,
   firstAuditor,
   KEY_CHANGES,
+  LOST_KEYS,
   putSettlementAccount,
   settlementAccountOf,
   vaultManager,
 } from './hidden-settlement-rows.ts'
 import { chargeTransfer, chargeWork } from './hidden-transfers.ts'
 import { systemTable } from './rows.ts'
-import { committedConfig } from './system-config.ts'
 
 const PAIR_BYTES = 2 * POINT_BYTES
 const LINK_BYTES = 32
@@ -83,6 +95,10 @@ export class KeyBook {
     // A released offer is refunded under the key that the sender had when it made the offer.
     if (key.length > 0 && settlementAccountOf(call, id)('open_offers') !== '')
       refuse('the account has open offers: they must be taken or released first')
+    if (key.length > 0 && countIn(call, AWAITED_PRICES, keyOf(...id)) > 0n)
+      refuse(
+        'the account has open swaps for a price in this asset: they must be taken or released first',
+      )
     putSettlementAccount(call, id, { next_key: toHex(key) })
   }
 
@@ -159,7 +175,12 @@ export class KeyBook {
     const { origin, sender } = call
     const old = this.#auditorOf(call, asset)
     if (key.length > 0) this.#assertNew(key, old)
-    if (isClosed(call)) {
+    const hasOwners = hasOwnership(call.tables)
+    if (hasOwners) {
+      if (key.length > 0) assertRequiredAuditor(call, key)
+      const code = voteOfGroup(call, keyOf(asset), key)
+      if (code !== undefined) return code
+    } else if (isClosed(call)) {
       const called = builtIn('allowAuditor(string asset, string key)', {
         administers: BY_VOTE,
         run: () => undefined,
@@ -171,7 +192,8 @@ export class KeyBook {
       refuse('only an account that may change the system configuration can do this')
     }
     putSettlementAccount(call, [asset, ZERO_ADDRESS], { next_key: toHex(key) })
-    CONSENTS.put(call, keyOf(asset), { giver: isClosed(call) ? VOTE : origin })
+    const giver = isClosed(call) ? VOTE : origin
+    CONSENTS.put(call, keyOf(asset), { giver: hasOwners ? presentGiver(call) : giver })
     return 1
   }
 
@@ -185,13 +207,14 @@ export class KeyBook {
     const id = [asset, ZERO_ADDRESS] as const
     const old = this.#auditorOf(call, asset)
     const { issuer } = assetNamed(call, asset)
-    const isCreator = call.sender === (vaultManager(call, asset) ?? issuer)
-    const giver = CONSENTS.find(call, keyOf(asset))?.('giver')
-    const isAllowed =
-      settlementAccountOf(call, id)('next_key') === toHex(key) &&
-      giver !== undefined &&
-      speaksForGroup(call, giver)
+    const creator = vaultManager(call, asset) ?? issuer
+    const isCreator = call.sender === creator
+    const isAllowed = hasConsent(call, asset, key)
+    const hasOwners = hasOwnership(call.tables)
     this.#assertNew(key, old)
+    assertRequiredAuditor(call, key)
+    if (hasOwners && isAllowed && isLost(link) && decidesAlone(call, creator))
+      refuse('the creator of the asset is the only voter of the group, so this needs the old key')
     if ([isCreator, !isLost(link), isAllowed].filter(Boolean).length < 2)
       refuse(
         'this needs two of three: the creator of the asset as sender, the old key, and the consent of the group',
@@ -202,6 +225,7 @@ export class KeyBook {
       refuse('the proof is invalid')
     createAsset(call, asset, { issuer, auditor: key })
     addChange(call, id, [old, key], link)
+    if (hasOwners && isLost(link)) addToCount(call, LOST_KEYS, keyOf(asset), 1n)
   }
 
   #auditorOf(call: NativeFrame, asset: ByteText): Uint8Array {
@@ -219,8 +243,15 @@ export class KeyBook {
   }
 }
 
-function isClosed({ tables }: NativeFrame): boolean {
-  return committedConfig(tables, CLOSED_GROUP_KEY) !== undefined
+/** With the extension `ownership`, only its votes count. The vote that requires a key is also a consent to it. */
+function hasConsent(call: NativeFrame, asset: ByteText, key: Uint8Array): boolean {
+  const giver = CONSENTS.find(call, keyOf(asset))?.('giver')
+  const isNamed = settlementAccountOf(call, [asset, ZERO_ADDRESS])('next_key') === toHex(key)
+  if (!hasOwnership(call.tables))
+    return isNamed && giver !== undefined && speaksForGroup(call, giver)
+  const required = requirementOf(call)
+  const givers = [isNamed && giver, required.keys[0] === toHex(key) && required.giver]
+  return givers.includes(presentGiver(call))
 }
 
 /** Whether an account, or a vote, can give the consent of the group now. A stored consent ends when its giver loses that right. */

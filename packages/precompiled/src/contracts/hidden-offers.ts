@@ -5,14 +5,15 @@
  * transaction or not at all. In a *swap* the delivery is a second hidden payment, from the receiver to the sender.
  *
  * An offer *ends* once, when it is settled or released. Until then its row says `open`, and `stateOf` tells three cases
- * apart. It is `open` while it can be settled. It is `expired` after its expiry, and `void` once the viewing key of its receiver or of the auditor
- * has been replaced. Such an offer can only be released, and locks its money until then.
+ * apart. It is `open` while it can be settled. It is `expired` after its expiry, and `void` once its receiver or the auditor may be
+ * unable to read it. Such an offer can only be released, and locks its money until then.
  *
  * Invariants:
  * - The money of an offer is credited exactly once: to the receiver when it is settled, or to the sender when it is released.
  * - Only the contract in the terms can settle an offer, and only with exactly the agreed call.
  * - The sender cannot take an open offer back. The receiver can release it at any time, and anybody can once it is expired or void.
  * - The sender cannot replace its viewing key while one of its offers has not ended (hidden-keys.ts), so it can read a refund.
+ * - With the extension `ownership`, the same holds in the asset of the price of a swap, so the receiver can always pay it.
  * @module
  */
 import {
@@ -38,12 +39,21 @@ import {
   recordedAmountsOf,
 } from '@bcos-ts/protocol/internal/hidden'
 import type { NativeFrame } from '../framework/declaration.ts'
+import { readArgument } from '../framework/decode-arguments.ts'
 import { refuse } from '../framework/refusal.ts'
-import { type AssetBook, beginV2Change, type Order } from './hidden-asset-book.ts'
-import { addHolder, keyOf } from './hidden-asset-records.ts'
-import { accountOf, assetNamed } from './hidden-asset-rows.ts'
+import { hasOwnership } from '../ownership.ts'
+import { assertPayable, type AssetBook, beginV2Change, type Order } from './hidden-asset-book.ts'
+import { addHolder, isPaid, keyOf } from './hidden-asset-records.ts'
+import { accountOf, assetNamed, findAccount } from './hidden-asset-rows.ts'
+import { upgradeOf } from './hidden-asset-versions.ts'
+import { assertSupervised, isSupervised } from './hidden-consent.ts'
 import {
+  addToCount,
   assertNotPaused,
+  AWAITED_PRICES,
+  BINDINGS,
+  countIn,
+  LOST_KEYS,
   OFFER_LISTS,
   type OfferField,
   OFFERS,
@@ -92,10 +102,16 @@ export class OfferBook {
     if (!id.startsWith(from)) refuse('the id of an offer begins with its sender')
     if (OFFERS.find(call, id) !== undefined) refuse('the offer exists')
     if (from === to) refuse('an offer is for another account')
+    assertPayable(call, [asset, to])
     assertNotPaused(call, [asset, to])
     const open = unendedOfferIdsOf(call, asset, from)
     if (open.length >= OPEN_MAX) refuse('an account has at most 64 open offers: release some')
     const statement = this.#book.take(call, order, { prefix: encodedTerms })
+    if (hasOwnership(call.tables)) {
+      if (this.#book.isInvoice(order.memo, statement) && isPaid(call, [asset, to], order.memo))
+        refuse('the invoice is paid already')
+      bind(call, order, terms)
+    }
     OFFERS.put(call, id, {
       asset: toHex(textToBytes(asset)),
       sender: from,
@@ -136,7 +152,7 @@ export class OfferBook {
    */
   swap(call: NativeFrame, id: Uint8Array, order: Order & Payment): void {
     const { asset, memo } = order
-    const args = encodeAbi(['bytes32', 'string', 'bytes32'], [id, textToBytes(asset), memo])
+    const args = swapArguments(id, asset, memo)
     const offer = this.#settleOrRefuse(
       call,
       id,
@@ -146,6 +162,7 @@ export class OfferBook {
     if (order.from !== offer('receiver') || order.to !== offer('sender'))
       refuse('the offer is for another account')
     beginV2Change(call, asset)
+    assertSupervised(call, asset)
     const statement = this.#book.take(call, order)
     if (!equalBytes(this.#book.commitmentOf(statement), memo))
       refuse('the offer asks for another amount')
@@ -172,7 +189,10 @@ export class OfferBook {
       refuse('the offer is for another call')
     const state = stateOf(call, offer)
     if (state === 'expired') refuse('the offer has expired')
-    if (state === 'void') refuse('the offer is void, because a viewing key was replaced')
+    if (state === 'void') {
+      const other = hasOwnership(call.tables) ? ', or the group requires another auditor' : ''
+      refuse(`the offer is void, because a viewing key was replaced${other}`)
+    }
     this.#payReceiver(call, id, paymentOf(offer), fromHex(offer('points')))
     end(call, id, offer, 'settled')
     return offer
@@ -202,12 +222,64 @@ export function paymentOf(offer: Offer): Payment {
 /** The stored state, or `expired` or `void` for an open offer that can no longer be settled. */
 export function stateOf(call: NativeFrame, offer: Offer): string {
   if (offer('state') !== 'open') return offer('state')
-  if (timeOf(call) >= termsOf(fromHex(offer('terms'))).expires) return 'expired'
+  const { id, expires } = termsOf(fromHex(offer('terms')))
+  if (timeOf(call) >= expires) return 'expired'
   const { asset, to } = paymentOf(offer)
   // The statement has the keys of receiver and auditor, one after the other, as they were at the time of the offer.
   // The amount is encrypted for those. The holder of a newer key could not read it.
-  const keys = concatBytes(accountOf(call, asset, to).viewingKey, assetNamed(call, asset).auditor)
-  return equalBytes(pointsOf(fromHex(offer('points')), AT.receiver, 2), keys) ? 'open' : 'void'
+  const statement = fromHex(offer('points'))
+  const auditor = pointsOf(statement, AT.auditor)
+  const isForReceiver = equalBytes(
+    pointsOf(statement, AT.receiver),
+    accountOf(call, asset, to).viewingKey,
+  )
+  const binding = BINDINGS.find(call, toHex(id))
+  // A key that the old one has linked reads the offer too. So a creator that audits its own asset cannot void its offers.
+  const isForAuditor =
+    equalBytes(auditor, assetNamed(call, asset).auditor) ||
+    binding?.('lost_keys') === String(countIn(call, LOST_KEYS, keyOf(asset)))
+  const price = priceAssetOf(binding)
+  const isAccepted =
+    isSupervised(call, asset, auditor) && (price === '' || isSupervised(call, price))
+  return isForReceiver && isForAuditor && isAccepted ? 'open' : 'void'
+}
+
+function swapArguments(id: Uint8Array, asset: ByteText, invoice: Uint8Array): Uint8Array {
+  return encodeAbi(['bytes32', 'string', 'bytes32'], [id, textToBytes(asset), invoice])
+}
+
+/** Stores what keeps a new offer valid. For a swap, it also binds the account that receives the price. */
+function bind(call: NativeFrame, { asset, from }: Payment, terms: Terms): void {
+  const price = terms.target === HIDDEN_ASSET_ADDRESS ? checkedPriceAsset(call, from, terms) : ''
+  if (price !== '') addToCount(call, AWAITED_PRICES, keyOf(price, from), 1n)
+  const lost = String(countIn(call, LOST_KEYS, keyOf(asset)))
+  BINDINGS.put(call, toHex(terms.id), { price: keyOf(price), lost_keys: lost })
+}
+
+/** The asset of the price of a new swap. It fails the call unless the sender can be paid in that asset. */
+function checkedPriceAsset(
+  call: NativeFrame,
+  from: Address,
+  { id, signature, args }: Terms,
+): ByteText {
+  const name = readArgument('string', args, WORD)
+  const asset = typeof name === 'string' ? name : ''
+  const invoice = args.subarray(2 * WORD, 3 * WORD)
+  const isSwap = signature === HiddenSignature.swapDelivery && invoice.length === WORD
+  if (!isSwap || !equalBytes(args, swapArguments(id, asset, invoice)))
+    refuse('an offer for this contract names a swap')
+  if (findAccount(call, asset, from) === undefined || upgradeOf(call, asset) === undefined)
+    refuse(
+      'the sender of a swap needs an account in the asset of the price, which must have version 2',
+    )
+  assertNotPaused(call, [asset, from])
+  assertSupervised(call, asset)
+  return asset
+}
+
+/** It is empty for an offer that is no swap, or that is older than the extension `ownership`. */
+function priceAssetOf(binding: Row<'price'> | undefined): ByteText {
+  return bytesToText(fromHex(binding?.('price') ?? ''))
 }
 
 function termsOf(bytes: Uint8Array): Terms {
@@ -246,6 +318,8 @@ function end(call: NativeFrame, id: Uint8Array, offer: Offer, state: 'settled' |
   const { asset, from } = paymentOf(offer)
   const others = unendedOfferIdsOf(call, asset, from).filter((one) => one !== toHex(id))
   putSettlementAccount(call, [asset, from], { open_offers: others.join('') })
+  const price = priceAssetOf(BINDINGS.find(call, toHex(id)))
+  if (price !== '') addToCount(call, AWAITED_PRICES, keyOf(price, from), -1n)
   OFFERS.put(call, toHex(id), { state, end_block: String(call.blockNumber) })
 }
 

@@ -7,6 +7,7 @@ import { type Address, EXTENSION_KEYS, SystemTableName, ZERO_ADDRESS } from '@bc
 import type { StateTables, TableDefinition } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
+import { hasOwnership } from '../ownership.ts'
 import { keyOf } from './hidden-asset-records.ts'
 import type { AccountId, Tables } from './hidden-asset-rows.ts'
 import { fieldOf, newRow, ownTable, putRow } from './rows.ts'
@@ -22,13 +23,19 @@ export type Row<TField extends string> = (field: TField) => ByteText
 /** A table with one row for each key. */
 class Rows<TField extends string> {
   readonly #definition: TableDefinition
+  readonly #existsIn: (tables: StateTables) => boolean
 
-  constructor(name: string, fields: readonly TField[]) {
+  constructor(
+    name: string,
+    fields: readonly TField[],
+    existsIn: (tables: StateTables) => boolean = hasSettlement,
+  ) {
+    this.#existsIn = existsIn
     this.#definition = { name, keyField: 'item', valueFields: fields.join() }
   }
 
   find({ tables }: Tables, key: ByteText): Row<TField> | undefined {
-    if (!hasSettlement(tables)) return undefined
+    if (!this.#existsIn(tables)) return undefined
     const [row] = tables.open(this.#definition.name)?.select(key) ?? []
     return row && ((field) => fieldOf(row, field))
   }
@@ -64,8 +71,9 @@ export type OfferField = (typeof OFFER_FIELDS)[number]
 
 /** The offers, by id. The field `points` is the statement of the payment. */
 export const OFFERS: Rows<OfferField> = new Rows('h_offers', OFFER_FIELDS)
+export const VAULT_TABLE = 'h_vaults'
 /** The vault of each backed asset, by asset. */
-export const VAULTS: Rows<'token' | 'unit' | 'manager'> = new Rows('h_vaults', [
+export const VAULTS: Rows<'token' | 'unit' | 'manager'> = new Rows(VAULT_TABLE, [
   'token',
   'unit',
   'manager',
@@ -79,8 +87,34 @@ export const KEY_CHANGES: Rows<'block' | 'records' | 'old_key' | 'new_key' | 'li
 export const DETAILS: Rows<'offer' | 'auditor'> = new Rows('h_record_details', ['offer', 'auditor'])
 /** The offers that an account has made or received, by account and number. */
 export const OFFER_LISTS: Rows<'offer'> = new Rows('h_offer_lists', ['offer'])
-/** Who has agreed to the auditor's next key for the group, by asset: an account, or the word `vote`. */
+/** Who has agreed to the auditor's next key for the group, by asset: an account, the word `vote`, or what `presentGiver` returns. */
 export const CONSENTS: Rows<'giver'> = new Rows('h_consents', ['giver'])
+
+/** The offers that were made with the extension `ownership`, by id: the asset of the price of a swap, and the value of {@link LOST_KEYS} then. */
+export const BINDINGS: Rows<'price' | 'lost_keys'> = new Rows(
+  'h_bindings',
+  ['price', 'lost_keys'],
+  hasOwnership,
+)
+/** The number of swaps that have not ended and whose price an account receives, by account. */
+export const AWAITED_PRICES: Rows<'count'> = new Rows('h_awaited_prices', ['count'], hasOwnership)
+/** How often the auditor has been replaced without its old key, by asset. */
+export const LOST_KEYS: Rows<'count'> = new Rows('h_lost_keys', ['count'], hasOwnership)
+/** The number of assets in which an owner has an account, by owner. Their names, by owner and number. */
+export const ACCOUNT_ASSETS: Rows<'value'> = new Rows('h_account_assets', ['value'], hasOwnership)
+
+export function countIn(call: Tables, rows: Rows<'count'>, key: ByteText): bigint {
+  return BigInt(rows.find(call, key)?.('count') ?? 0)
+}
+
+export function addToCount(
+  call: NativeFrame,
+  rows: Rows<'count'>,
+  key: ByteText,
+  step: bigint,
+): void {
+  rows.put(call, key, { count: String(countIn(call, rows, key) + step) })
+}
 
 const NEW_ACCOUNT = {
   offers: '0',

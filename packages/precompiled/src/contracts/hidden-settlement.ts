@@ -9,6 +9,7 @@ import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
 import { type NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenSettlement, NativeHiddenTransfers } from '../native-hidden-transfers.ts'
+import { hasOwnership } from '../ownership.ts'
 import { removeAllManagers } from './account-rows.ts'
 import type { AssetBook } from './hidden-asset-book.ts'
 import { finalRecord, keyOf } from './hidden-asset-records.ts'
@@ -24,6 +25,7 @@ import {
   settlementAccountOf,
   VAULTS,
 } from './hidden-settlement-rows.ts'
+import { assertUnrestricted } from './unmanaged-contracts.ts'
 
 const OWNER = 'owner of the account'
 const NO_WORD = new Uint8Array(32)
@@ -73,6 +75,7 @@ function vaultFunctions(
           if (token === BALANCES_ADDRESS && call.hasEthereum !== true)
             refuse('only a group with the extension ethereum has a coin')
           if (unit === 0n || unit > UNIT_MAX) refuse('a unit is from 1 to 10^36')
+          if (hasOwnership(call.tables)) assertUnrestricted(call, call.sender)
           VAULTS.put(call, keyOf(asset), { token, unit: String(unit), manager })
           // Its creator could otherwise freeze the money of all holders.
           removeAllManagers(call, call.sender)
@@ -171,7 +174,8 @@ function keyFunctions(keys: KeyBook): readonly NativeFunction[] {
     ),
     builtIn('allowAuditor(string asset, bytes auditor) returns (int256 code)', {
       administers: BY_OWN_RULES,
-      permission: 'access list of _sys_config_; in a closed group, a vote',
+      permission:
+        'the committee or the sealers, by vote; without the extension ownership, the access list of _sys_config_',
       run: (call, asset, key) => keys.allowAuditor(call, asset, key),
     }),
     builtIn('replaceAuditor(string asset, bytes auditor, bytes link, bytes proof)', {

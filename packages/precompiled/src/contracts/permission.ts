@@ -23,6 +23,7 @@ import {
   type Grant,
   isCommitteeMember,
   isGranted,
+  isOfCommittee,
   prefixed,
   removeGrant,
   writerOf,
@@ -30,6 +31,7 @@ import {
 import { isManager } from './account-rows.ts'
 import { GRANT_TABLE_NAME_BYTES_MAX } from './limits.ts'
 import { fieldOf } from './rows.ts'
+import { isUnmanaged } from './unmanaged-contracts.ts'
 
 /** System tables, which are granted by their own name. Every other name refers to a user table. */
 const GOVERNED: ReadonlySet<string> = new Set([
@@ -111,7 +113,10 @@ function revokeWrite(call: NativeFrame, contract: Address, user: Address): numbe
   if (!isGranted(tables, unwanted)) return ResultCode.grantMissing
   if (rules.hasCommittee) {
     const account = tables.open(unwanted.table)
-    if (account === undefined || !isOfManager(call, account)) return ResultCode.noAuthorized
+    if (account === undefined) return ResultCode.noAuthorized
+    // Otherwise nobody could remove a list that the creator of a vault has left.
+    const isCleared = isUnmanaged(call, account) && isOfCommittee(call)
+    if (!isOfManager(call, account) && !isCleared) return ResultCode.noAuthorized
   }
   return removeGrant(tables, unwanted, governorOf(call))
 }

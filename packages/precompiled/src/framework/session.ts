@@ -22,6 +22,7 @@ import { successors } from '../closed-group/successors.ts'
 import { ethereumBalances } from '../contracts/balances.ts'
 import { ParallelFunctions } from '../contracts/parallel-functions.ts'
 import { committedConfig } from '../contracts/system-config.ts'
+import { assertMayAdminister } from '../contracts/unmanaged-contracts.ts'
 import type { TableGuard } from '../custom/table-guard.ts'
 import type {
   FunctionTable,
@@ -203,6 +204,8 @@ export class Session implements NativeSession {
   ): Uint8Array {
     const args = decodeArguments(called.inputs, input, SELECTOR_BYTES)
     const isByVote = called.administration !== undefined && this.gate.isClosed
+    if (called.administration !== undefined && !isByVote)
+      assertMayAdminister(frame, called.administration)
     const result = isByVote ? runByVote(frame, { address, called, args }) : called.run(frame, args)
     for (const operation of called.charges) frame.gas.charge(operation)
     return encodeResult(called, result)

@@ -18,4 +18,6 @@ export const HiddenSignature = {
   swapDelivery: 'swap(bytes32,string,bytes32)',
   transferEvent: 'HiddenTransfer(address,address,string,bytes32,uint256)',
   settlementEvent: 'HiddenSettlement(bytes32,address,address,string,bytes)',
+  /** Only groups with the extension `ownership` log it. Unlike the other events, it is in a receipt only if its payment has stayed. */
+  paymentEvent: 'HiddenPayment(string,address,address,bytes32,bytes32,bytes,bytes)',
 } as const
