@@ -26,8 +26,10 @@ async function deploy(party: Party, template: string): Promise<(user: Party) => 
   return (user) => new Contract(address, { ...user, abi })
 }
 
+/** The wallet reveals its payments to no other auditor than the regulator. */
 async function openWallet({ hidden: contract }: Party) {
-  const wallet = new HiddenWallet({ contract, asset, viewingKey: createViewingKey() })
+  const keys = { viewingKey: createViewingKey(), auditor: publicViewingKey(auditor.secretKey) }
+  const wallet = new HiddenWallet({ contract, asset, ...keys })
   await wallet.open()
   return wallet
 }

@@ -77,7 +77,11 @@ export interface DevChainInit extends Pick<
 export async function startDevChain(init: DevChainInit = {}): Promise<DevNode> {
   const { host = HOST, port = 0, chainId = DEV_CHAIN_ID, allowedOrigins = [] } = init
   const parts = init.parts === undefined ? undefined : await loadParts(init.parts)
-  const { ledger, node, suite, rules, keys } = await open(init, await createNodeSuites(), parts)
+  const { ledger, node, suite, rules, keys, sealer } = await open(
+    init,
+    await createNodeSuites(),
+    parts,
+  )
   const failures = new Emitter<Error>()
   const failure = new Promise<Error>((resolve) => void failures.on(resolve))
   const miner = new Miner(ledger, (error) => failures.emit(error))
@@ -124,6 +128,7 @@ export async function startDevChain(init: DevChainInit = {}): Promise<DevNode> {
   return {
     url: `http://${host.includes(':') ? `[${host}]` : host}:${http.port}`,
     accounts: Array.from(keys, ([address, { secretKey }]) => ({ address, secretKey })),
+    nodeKey: sealer.secretKey,
     failure,
     stop: () => stopAll(order),
   }
@@ -171,5 +176,5 @@ async function open(init: DevChainInit, suites: NodeSuites, parts: LoadedParts |
   const identity = { agency: '', nodeName: 'development chain', endpoint: '' }
   const about = { nodeId, version, identity, chainId: 1, engines: suite.engines }
   const node = serviceOfGroups(about, [groupOf(ledger, storage, nodeId)])
-  return { ledger, node, suite, rules, keys }
+  return { ledger, node, suite, rules, keys, sealer }
 }

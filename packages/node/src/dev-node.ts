@@ -91,6 +91,8 @@ export interface DevNode extends Pick<Startable, 'stop'> {
   /** Address of JSON-RPC, such as `http://127.0.0.1:8545`. */
   readonly url: string
   readonly accounts: readonly DevAccount[]
+  /** The private key of the sealer. It founds the committee of a group that has a vault already. */
+  readonly nodeKey?: Uint8Array | undefined
   /** Resolves with the reason when the node cannot continue. */
   readonly failure: Promise<Error>
 }
@@ -153,6 +155,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
   return {
     url: `http://${inUrl(host)}:${http?.port ?? port}`,
     accounts: Array.from({ length: accountCount }, (_, index) => accountOf(suite, index)),
+    nodeKey: member?.secretKey,
     failure,
     stop,
   }

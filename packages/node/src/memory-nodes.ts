@@ -65,6 +65,8 @@ export interface MemoryNodesInit extends ReplaceableParts {
 /** A node that can be created repeatedly on the same folder. */
 export interface MemoryNode {
   readonly nodeId: string
+  /** The private key of the node. */
+  readonly secretKey?: Uint8Array
   readonly folder: string
   create(): BcosNode
 }
@@ -80,7 +82,12 @@ export function memoryNodes(init: MemoryNodesInit): readonly MemoryNode[] {
     const nodeId = toHex(own.publicKey)
     const folder = join(init.folder, `node${position}`)
     writeGroups(init, { folder: join(folder, 'conf'), position, ids })
-    return { nodeId, folder, create: () => createOne(init, { hub, own, nodeId, folder, position }) }
+    return {
+      nodeId,
+      secretKey: own.secretKey,
+      folder,
+      create: () => createOne(init, { hub, own, nodeId, folder, position }),
+    }
   })
 }
 

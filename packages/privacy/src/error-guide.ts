@@ -17,7 +17,7 @@ const GUIDE = {
   },
   PRIVACY_REFUSED: {
     cause:
-      'The group lacks the extension `hidden_settlement`, or an asset, offer or account is not as the step expects: another token backs it, it has other terms, or it has asked for no recovery.',
+      'The group lacks the extension `hidden_settlement`, or an asset, offer or account is not as the step expects: another token backs it, it has other terms, it has asked for no recovery, its auditor is not the one of the wallet, or the receiver may no longer write.',
     evidence: 'Thrown to the program: `refused: …`. The step has moved no money.',
     remedy:
       'Compare your terms with `getHiddenAsset` and `listHiddenOffers` in the console. A group switches the extension on with `bcos-ts extension`.',

@@ -76,7 +76,18 @@ export {
   replaceHiddenAuditor,
 } from './settlement/auditor.ts'
 export { earlierAuditorKeys } from './settlement/key-ring.ts'
-export { type HiddenDisclosure, verifyHiddenDisclosure } from './settlement/disclosure.ts'
+export {
+  discloseAuditedPayment,
+  type DisclosedPayment,
+  type HiddenDisclosure,
+} from './settlement/disclosure.ts'
+export { type ProvenPayment, verifyHiddenDisclosure } from './settlement/verify-disclosure.ts'
+export {
+  hiddenAssetAuditor,
+  type HiddenAuditor,
+  requiredHiddenAuditors,
+  requireHiddenAuditor,
+} from './settlement/supervision.ts'
 export { type HiddenEvent, type HiddenReport, reportHiddenAsset } from './settlement/report.ts'
 export { createHiddenInvoice, type HiddenInvoice } from './hidden/invoice.ts'
 export {

@@ -85,6 +85,8 @@ export interface NodeHost {
   rolesOf(group: number): Promise<ActualRoles | undefined>
   /** What the index of a group says that an account has. Throws without an index. */
   holdingsOf?(group: number, account: string): Promise<readonly Pick<Holding, 'token' | 'amount'>[]>
+  /** The names of the hidden assets in which an account is open. */
+  hiddenAssetsOf?(group: number, account: string): Promise<readonly string[]>
   changeRole(group: number, step: RoleStep): Promise<void>
   /** Creates the key for the next node of the organisation, unless it exists. Resolves with the node id. */
   prepareNode(): Promise<string>

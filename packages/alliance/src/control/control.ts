@@ -47,9 +47,11 @@ export interface Holding {
   readonly amount: string
 }
 
-/** What the indexes of its node know about the assets of the organisation. Up to 1000 for each account, without hidden assets. */
+/** What the indexes of its node know about the assets of the organisation. Up to 1000 for each account. */
 export interface Holdings {
   readonly items: readonly Holding[]
+  /** The accounts in hidden assets, which may be empty. `token` is the name of the asset. An agent of an earlier release lacks the list. */
+  readonly hidden?: readonly Omit<Holding, 'amount'>[]
   /** Names of the groups whose index has not answered. */
   readonly unknown: readonly string[]
 }

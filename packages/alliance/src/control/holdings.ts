@@ -10,13 +10,15 @@ export async function holdingsOf(
 ): Promise<Holdings> {
   const accounts = organisations.find(({ isSelf }) => isSelf)?.accounts ?? []
   const items: Holding[] = []
+  const hidden: Omit<Holding, 'amount'>[] = []
   const unknown = new Set<string>()
   for (const { number, name, members } of agreedGroups(state)) {
     if (!members.some(({ member }) => member === self)) continue
     for (const { address } of accounts.filter(({ group = number }) => group === number)) {
-      const found = await host.holdingsOf?.(number, address).catch((error: unknown) => {
-        if (!isBcosError(error)) throw error
-      })
+      const assets = await host.hiddenAssetsOf?.(number, address).catch(unlessKnown)
+      if (assets === undefined && host.hiddenAssetsOf !== undefined) unknown.add(name)
+      hidden.push(...(assets ?? []).map((token) => ({ group: name, account: address, token })))
+      const found = await host.holdingsOf?.(number, address).catch(unlessKnown)
       if (!found) unknown.add(name)
       else
         items.push(
@@ -24,5 +26,10 @@ export async function holdingsOf(
         )
     }
   }
-  return { items, unknown: [...unknown] }
+  return { items, hidden, unknown: [...unknown] }
+}
+
+function unlessKnown(error: unknown): undefined {
+  if (!isBcosError(error)) throw error
+  return undefined
 }

@@ -32,6 +32,8 @@ const PORT_MAX = 65_535
 const ACCOUNTS_MAX = 1000
 const CLOSED_HINT =
   '\nThe group is closed. The first account is its only member. Other accounts, also that of the console, write once it has registered them with setAccounts at 0x4010. With documents, it must first vote on the regulators.'
+const VAULT_HINT =
+  'Once an open group has a vault, only its node key can found the committee. For that, save this key as node.key, and run "loadAccount node.key" in the console:'
 const WITH_TOOLS = 'Or give this address to Hardhat, Foundry, viem, ethers or a wallet.'
 const WITHOUT_TOOLS = "For today's Solidity and Ethereum's tools, use: bcos-ts dev --ethereum"
 
@@ -98,6 +100,8 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
     terminal.print(`0x${address}  0x${toHex(secretKey)}`)
   }
   if (extensionsOfNewGroup(extensions).has('closed_group')) terminal.print(CLOSED_HINT)
+  if (extensionsOfNewGroup(extensions).has('hidden_settlement') && chain.nodeKey !== undefined)
+    terminal.print(`\n${VAULT_HINT}\n${toHex(chain.nodeKey)}`)
   terminal.print(`\nNext, in another terminal: bcos-ts console --url ${chain.url}`)
   terminal.print(ethereum ? WITH_TOOLS : WITHOUT_TOOLS)
   terminal.print('\nThe chain writes nothing to the disk. Press Ctrl-C to end it.')

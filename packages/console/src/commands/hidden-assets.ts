@@ -18,6 +18,7 @@ import type { ConsoleCommand } from '../command.ts'
 import { resultOutput } from '../native.ts'
 import { fields, type Output } from '../output.ts'
 import type { Session } from '../session.ts'
+import { HIDDEN_DISCLOSURE_COMMANDS } from './hidden-disclosures.ts'
 import { HIDDEN_KEY_COMMANDS } from './hidden-keys.ts'
 import { auditOutput, historyOutput, oldRulesWarning } from './hidden-records.ts'
 import { HIDDEN_SETTLEMENT_COMMANDS } from './hidden-settlement.ts'
@@ -28,11 +29,15 @@ import {
   blocksOf,
   contract,
   KEY_FILE,
+  payingWallet,
   readOnly,
   THEME,
   viewingKeyIn,
   wallet,
+  warnOfAuditor,
+  warnOfNoCommittee,
 } from './hidden-shared.ts'
+import { TAKE_OVER_HIDDEN } from './hidden-take-over.ts'
 import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 
 const NEEDS = 'Only groups with the extension hidden_transfers have hidden assets.'
@@ -89,6 +94,7 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
       const auditor = args.optional('auditorKey')
       const key = auditor === undefined ? undefined : fromHex(auditor)
       const created = await createHiddenAsset(await contract(session), args.get('asset'), key)
+      if (key !== undefined) await warnOfNoCommittee(session, false)
       return resultOutput('createHiddenAsset', created)
     },
   },
@@ -125,7 +131,8 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       const { available, pending, locked, isPaused } = await (await wallet(session, args)).balance()
       const asset = args.get('asset')
-      const { version } = await hiddenAssetVersion(await contract(session), asset)
+      const { version } = await hiddenAssetVersion(await readOnly(session), asset)
+      await warnOfAuditor(session, asset)
       return fields([
         ['available', available.toString()],
         ['pending', pending.toString()],
@@ -151,7 +158,7 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     parameters: [ASSET, ACCOUNT, AMOUNT, KEY_FILE],
     example: `payHidden gold ${ACCOUNT_EXAMPLE} 250 viewing.pem`,
     run: async (session, args) => {
-      const payer = await wallet(session, args)
+      const payer = await payingWallet(session, args)
       const paid = await payer.pay(args.get('account'), BigInt(args.get('amount')))
       return resultOutput('payHidden', paid)
     },
@@ -222,4 +229,6 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
   },
   ...HIDDEN_SETTLEMENT_COMMANDS,
   ...HIDDEN_KEY_COMMANDS,
+  ...HIDDEN_DISCLOSURE_COMMANDS,
+  TAKE_OVER_HIDDEN,
 ]

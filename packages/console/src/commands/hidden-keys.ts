@@ -1,9 +1,8 @@
 /**
- * Commands that replace viewing keys, and that prove the amount of a payment.
+ * Commands that replace viewing keys, and that decide on auditors.
  * @module
  */
-import { existsSync } from 'node:fs'
-import { bareHex, fromHex, isHex, parseJsonText, to0x } from '@bcos-ts/common'
+import { bareHex, fromHex, isHex, to0x } from '@bcos-ts/common'
 import {
   allowHiddenAuditor,
   answerHiddenRecovery,
@@ -12,25 +11,28 @@ import {
   HiddenWallet,
   publicViewingKey,
   replaceHiddenAuditor,
-  verifyHiddenDisclosure,
+  requireHiddenAuditor,
 } from '@bcos-ts/privacy'
 import { ResultCode } from '@bcos-ts/protocol'
-import { createEvidence, verifyEvidence } from '@bcos-ts/sdk'
-import { OutputExistsError, readText, writeNew } from '@bcos-ts/shell'
+import type { NativeResult } from '@bcos-ts/sdk'
+import { readText } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'
 import { resultOutput, voteOutput } from '../native.ts'
-import { fields, type Output } from '../output.ts'
+import type { Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
-import type { Session } from '../session.ts'
 import {
   AMOUNT,
   ASSET,
   contract,
+  fileOf,
   KEY_FILE,
+  OUTPUT,
+  payingWallet,
   publicKeyIn,
   readOnly,
+  save,
   THEME,
   viewingKeyIn,
   wallet,
@@ -43,18 +45,7 @@ const NEW_KEY_FILE: Parameter = {
   help: 'file with the new viewing key, from newViewingKey',
 }
 const NEW_KEY: Parameter = { name: 'newKey', kind: 'name', help: 'the new public viewing key' }
-const OUTPUT: Parameter = { name: 'file', kind: 'file', help: 'the new file' }
 const KEY_EXAMPLE = `0x02${'4be1'.repeat(16)}`
-
-const fileOf = (command: string): Parameter => ({ ...OUTPUT, help: `the file of ${command}` })
-
-async function save(args: Arguments, text: string, next: string): Promise<Output> {
-  await writeNew(args.get('file'), `${text}\n`, 0o600)
-  return fields([
-    ['file', args.get('file')],
-    ['next', next],
-  ])
-}
 
 /** Mail programs break long lines. */
 async function bytesIn(args: Arguments, command: string): Promise<Uint8Array> {
@@ -63,43 +54,11 @@ async function bytesIn(args: Arguments, command: string): Promise<Uint8Array> {
   throw new ConsoleStateError(args.get('file'), `it is not a file of ${command}`)
 }
 
-async function disclose(session: Session, args: Arguments): Promise<Output> {
-  if (existsSync(args.get('file'))) throw new OutputExistsError(args.get('file'))
-  const { disclosure, result } = await (await wallet(session, args)).disclose(args.number('record'))
-  const { client, account } = await session.user()
-  const evidence = await createEvidence(client, result.receipt.transactionHash, {
-    makeBlockWith: account,
+function countedVote(command: string, result: NativeResult): Output {
+  return voteOutput(command, {
+    ...result,
+    code: result.code === ResultCode.voteCounted ? 0 : result.code,
   })
-  // Blocks of Raft have no signatures that lead from the genesis to them.
-  const anchor =
-    evidence.block.signatures.length > 0 ? evidence.anchors.hashes[0] : evidence.summary.blockHash
-  const text = JSON.stringify({ disclosure, evidence }, undefined, 2)
-  return save(args, text, `verifyHiddenPayment ${args.get('file')} ${anchor}`)
-}
-
-async function verify(_: Session, args: Arguments): Promise<Output> {
-  const file: object = Object(parseJsonText(await readText(args.get('file'))))
-  if (!('evidence' in file && 'disclosure' in file))
-    throw new ConsoleStateError(args.get('file'), 'it is not a file of discloseHiddenPayment')
-  const proven = verifyEvidence(file.evidence, { blockHash: args.get('blockHash') })
-  const { asset, amount, from, to, blockNumber, memo, offer } = verifyHiddenDisclosure(
-    file.disclosure,
-    proven,
-  )
-  // Anybody can create an asset whose name looks like another one.
-  const name = asset.replaceAll(
-    /[^\w.\u4000-\u9FFF-]/gu,
-    (one) => `\\u{${one.codePointAt(0)?.toString(16)}}`,
-  )
-  return fields([
-    ['proven amount', String(amount)],
-    ['asset', name],
-    ['from', from],
-    ['to', to],
-    ['block', blockNumber],
-    ...(BigInt(memo) === 0n ? [] : [['memo', memo] as const]),
-    ...(offer === undefined ? [] : [['offer', offer] as const]),
-  ])
 }
 
 export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
@@ -109,13 +68,13 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
     summary: 'move your balance and pending payments to a new viewing key',
     parameters: [ASSET, KEY_FILE, NEW_KEY_FILE],
     details:
-      'Your own offers must be taken or released first. Offers to you become void. If the command is interrupted, the account is paused until you run it again.',
+      'Your own offers, and your swaps for a price in this asset, must be taken or released first. Offers to you become void. If the command is interrupted, the account is paused until you run it again.',
     example: 'replaceViewingKey cny viewing.pem new.pem',
     run: async (session, args) => {
       const newKey = await viewingKeyIn(session, args.get('newKeyFile'))
       return resultOutput(
         'replaceViewingKey',
-        await (await wallet(session, args)).replaceKey(newKey),
+        await (await payingWallet(session, args)).replaceKey(newKey),
       )
     },
   },
@@ -232,13 +191,12 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
     theme: THEME,
     summary: "for the group, agree to an auditor's new key",
     parameters: [ASSET, NEW_KEY],
-    details: 'Needs the right to change the system configuration. In a closed group it is a vote.',
+    details: 'A vote of the committee, or of the sealers of a closed group.',
     example: `allowHiddenAuditor cny ${KEY_EXAMPLE}`,
     run: async (session, args) => {
       const key = publicKeyIn(args, 'newKey')
       const result = await allowHiddenAuditor(await contract(session), args.get('asset'), key)
-      const code = result.code === ResultCode.voteCounted ? 0 : result.code
-      return voteOutput('allowHiddenAuditor', { ...result, code })
+      return countedVote('allowHiddenAuditor', result)
     },
   },
   {
@@ -247,7 +205,7 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
     summary: "give an asset its auditor's new key",
     parameters: [ASSET, fileOf('createAuditorChange')],
     details:
-      'Needs two of three: the creator of the asset runs it, the file was made with the old key, the group has run allowHiddenAuditor. All open offers become void.',
+      'Needs two of three: the creator of the asset runs it, the file was made with the old key, the group has run allowHiddenAuditor. Without the old key, all open offers become void.',
     example: 'replaceHiddenAuditor cny change.txt',
     run: async (session, args) => {
       const change = await bytesIn(args, 'createAuditorChange')
@@ -258,31 +216,32 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
     },
   },
   {
-    name: 'discloseHiddenPayment',
+    name: 'requireHiddenAuditor',
     theme: THEME,
-    summary: 'write evidence of one payment with its amount, which reveals no other',
+    summary: "vote that every asset must have the regulator's key as its auditor",
     parameters: [
-      ASSET,
-      { name: 'record', kind: 'number', help: 'its number in listHiddenPayments' },
-      KEY_FILE,
-      OUTPUT,
-    ],
-    example: 'discloseHiddenPayment cny 1 viewing.pem payment.json',
-    run: disclose,
-  },
-  {
-    name: 'verifyHiddenPayment',
-    theme: THEME,
-    summary: 'verify such evidence, without a node',
-    parameters: [
-      fileOf('discloseHiddenPayment'),
+      { name: 'auditorKey', kind: 'name', help: 'its public viewing key, or none' },
       {
-        name: 'blockHash',
-        kind: 'hash',
-        help: 'hash of block 0, from another source than the file',
+        name: 'only',
+        kind: 'name',
+        help: 'the word only, if assets may not keep a key that was required before',
+        isOptional: true,
       },
     ],
-    example: `verifyHiddenPayment payment.json 0x${'9d41'.repeat(16)}`,
-    run: verify,
+    details:
+      'A vote of the committee, or of the sealers of a closed group. An asset with another auditor can then only be withdrawn, until replaceHiddenAuditor gives it this key.',
+    example: `requireHiddenAuditor ${KEY_EXAMPLE}`,
+    run: async (session, args) => {
+      const only = args.optional('only')
+      if (only !== undefined && only !== 'only')
+        throw new ConsoleStateError(only, 'only the word only can follow the key')
+      const key =
+        args.get('auditorKey') === 'none' ? new Uint8Array() : publicKeyIn(args, 'auditorKey')
+      const options = { endsEarlierKeys: only !== undefined }
+      return countedVote(
+        'requireHiddenAuditor',
+        await requireHiddenAuditor(await contract(session), key, options),
+      )
+    },
   },
 ]

@@ -27,7 +27,17 @@ export function oldRulesWarning(asset: string): string {
 
 export function backingText(backing: HiddenBacking | undefined): string {
   if (backing === undefined) return 'none: the issuer can create units at will'
-  const { token, reserve, owed = 0n } = backing
+  const locks = (backing.restrictions ?? []).map(({ of, isFrozen, writers }) => {
+    const list =
+      writers.length === 0
+        ? []
+        : [`only ${writers.join(', ')} may use the ${of} (undo: revokeContractWritePermission)`]
+    return `LOCKED: ${[...(isFrozen ? [`the ${of} is frozen (undo: unfreezeContract)`] : []), ...list].join(', and ')}`
+  })
+  return [...locks, reserveText(backing)].join('; ')
+}
+
+function reserveText({ token, reserve, owed = 0n }: HiddenBacking): string {
   if (reserve === undefined)
     return `UNKNOWN: the vault or its token ${token} does not answer, and may be frozen`
   const held = `the vault has ${reserve} of ${token} and owes ${owed}`

@@ -6,6 +6,7 @@ import { to0x } from '@bcos-ts/common'
 import {
   createBackedAsset,
   createHiddenTransferVerifier,
+  hiddenAssetAuditor,
   hiddenAssetBacking,
   type HiddenDelivery,
   type HiddenOfferTerms,
@@ -24,14 +25,17 @@ import { backingText, UNREADABLE } from './hidden-records.ts'
 import {
   AMOUNT,
   ASSET,
+  auditorWarning,
   BLOCKS,
   blocksOf,
   contract,
   KEY_FILE,
+  payingWallet,
   publicKeyIn,
   readOnly,
   THEME,
   wallet,
+  warnOfNoCommittee,
 } from './hidden-shared.ts'
 import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 
@@ -110,6 +114,7 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
       const auditor =
         args.optional('auditorKey') === undefined ? undefined : publicKeyIn(args, 'auditorKey')
       const init = { token: args.get('token'), unit: amountIn(args, 'unit'), auditor }
+      await warnOfNoCommittee(session, true)
       return resultOutput(
         'createBackedAsset',
         await createBackedAsset(await contract(session), args.get('asset'), init),
@@ -131,6 +136,7 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
         outputs,
       })
       const backing = await hiddenAssetBacking(reader, asset)
+      const warning = auditorWarning(await hiddenAssetAuditor(reader, asset))
       return fields([
         [backing === undefined ? 'issuer' : 'vault', String(issuer)],
         [
@@ -140,6 +146,7 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
         ['supply', String(supply)],
         ...(backing === undefined ? [] : [['unit', String(backing.unit)] as const]),
         ['reserve', backingText(backing)],
+        ...(warning === undefined ? [] : [['warning', warning] as const]),
       ])
     },
   },
@@ -164,7 +171,7 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
       'The contract decides whether the account is paid. Use one that you have deployed, or whose source you have verified.',
     example: `offerHidden cny ${ACCOUNT_EXAMPLE} 950 60 ${SALE_EXAMPLE}`,
     run: async (session, args) => {
-      const [buyer, delivery] = [await wallet(session, args), await deliveryOf(session, args)]
+      const [buyer, delivery] = [await payingWallet(session, args), await deliveryOf(session, args)]
       const { id, result } = await buyer.offer({ ...(await termsOf(session, args)), delivery })
       return resultOutput('offerHidden', result, { offer: id })
     },
@@ -193,7 +200,7 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       const price = { asset: args.get('priceAsset'), amount: amountIn(args, 'price') }
       const { id, result } = await (
-        await wallet(session, args)
+        await payingWallet(session, args)
       ).offerSwap({ ...(await termsOf(session, args)), price })
       return resultOutput('offerHiddenSwap', result, { offer: id })
     },
@@ -217,7 +224,7 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
     ],
     example: `takeHiddenSwap cny ${OFFER_EXAMPLE} 950 viewing.pem gold 2`,
     run: async (session, args) => {
-      const payer = await wallet(
+      const payer = await payingWallet(
         session,
         args,
         args.optional('priceKeyFile'),

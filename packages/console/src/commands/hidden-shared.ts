@@ -2,18 +2,28 @@
  * Parameters, keys and clients of the commands for hidden assets.
  * @module
  */
-import { bareHex, fromHex, isHex } from '@bcos-ts/common'
-import { type BlockRange, HIDDEN_ASSET_ADDRESS, HiddenWallet } from '@bcos-ts/privacy'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex, fromHex, isBcosError, isHex, to0x } from '@bcos-ts/common'
 import {
+  type BlockRange,
+  HIDDEN_ASSET_ADDRESS,
+  hiddenAssetAuditor,
+  type HiddenAuditor,
+  HiddenWallet,
+  requiredHiddenAuditors,
+} from '@bcos-ts/privacy'
+import { GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { selectorOf } from '@bcos-ts/protocol/abi'
+import {
+  Governance,
   generateAccount,
   NativeContract,
   type NativeResult,
   type SigningAccount,
 } from '@bcos-ts/sdk'
-import { keyOfFile, openAccountFile } from '@bcos-ts/shell'
+import { keyOfFile, openAccountFile, writeNew } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
 import { ConsoleStateError } from '../errors.ts'
+import { fields, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
 
@@ -57,11 +67,63 @@ export async function wallet(
   asset: string = args.get('asset'),
 ): Promise<HiddenWallet<NativeResult>> {
   const viewingKey = await viewingKeyIn(session, file)
+  const [own, reader] = [await contract(session), await readOnly(session)]
+  // A frozen account can make no call, but must still read and prove its payments.
   return new HiddenWallet({
-    contract: await contract(session),
+    contract: Object.assign(own, { read: reader.read.bind(reader) }),
     asset,
     viewingKey,
   })
+}
+
+/** The wallet for a command that reveals an amount to the auditor. */
+export async function payingWallet(
+  ...given: Parameters<typeof wallet>
+): Promise<HiddenWallet<NativeResult>> {
+  const [session, args, , asset = args.get('asset')] = given
+  const found = await wallet(...given)
+  // The wallet explains a wrong name better.
+  await warnOfAuditor(session, asset).catch((error: unknown) => {
+    if (!isBcosError(error, 'SDK_CALL_FAILED')) throw error
+  })
+  return found
+}
+
+export function auditorWarning({
+  key,
+  replacedIn,
+  requiredInstead,
+}: HiddenAuditor): string | undefined {
+  if (requiredInstead !== undefined)
+    return `the group requires the auditor ${to0x(requiredInstead)}; until the asset has it, its units can only be withdrawn`
+  if (replacedIn === undefined) return undefined
+  return `in block ${replacedIn} the auditor was replaced without its old key; ${to0x(key)} now reads every payment`
+}
+
+export async function warnOfAuditor(session: Session, asset: string): Promise<void> {
+  const warning = auditorWarning(await hiddenAssetAuditor(await readOnly(session), asset))
+  if (warning !== undefined) session.say(`Warning about ${asset}: ${warning}.`)
+}
+
+/** Tells the creator of an asset what an open group without a committee lacks. */
+export async function warnOfNoCommittee(session: Session, isBacked: boolean): Promise<void> {
+  const reader = await readOnly(session)
+  const { status, output } = await session.client.call(
+    reader.account.address,
+    GROUP_MEMBERS_ADDRESS,
+    selectorOf('describe()', reader.account.suite),
+  )
+  if (
+    (status === 0 && output.length > 0) ||
+    (await new Governance(reader).listCommitteeMembers()).length > 0
+  )
+    return
+  const isGuarded = isBacked && (await requiredHiddenAuditors(reader)) !== undefined
+  session.say(
+    isGuarded
+      ? 'Warning: this group has no committee, which should be founded before its first vault. With a vault, only the node key of a sealer can do that: loadAccount NODE/conf/node.key; grantCommitteeMember ACCOUNT'
+      : 'Warning: this group has no committee, so anybody can found one, freeze accounts and vote on auditors. Found it first: grantCommitteeMember ACCOUNT',
+  )
 }
 
 export async function blocksOf(
@@ -84,4 +146,19 @@ export function publicKeyIn(args: Arguments, name: string): Uint8Array {
     name,
     'a public viewing key has 0x and 66 hexadecimal digits, as newViewingKey prints it',
   )
+}
+
+export const OUTPUT: Parameter = { name: 'file', kind: 'file', help: 'the new file' }
+
+export const fileOf = (command: string): Parameter => ({
+  ...OUTPUT,
+  help: `the file of ${command}`,
+})
+
+export async function save(args: Arguments, text: string, next: string): Promise<Output> {
+  await writeNew(args.get('file'), `${text}\n`, 0o600)
+  return fields([
+    ['file', args.get('file')],
+    ['next', next],
+  ])
 }

@@ -24,7 +24,7 @@ async function ownership({ client, groupId }: Session, account: string) {
 }
 
 /** Throws `CONSOLE_STATE` unless the signing account is the last successor of the retired one. */
-async function assertSuccessor(session: Session, retired: string): Promise<void> {
+export async function assertSuccessor(session: Session, retired: string): Promise<void> {
   const signer = `0x${(await session.signer()).address}`
   let last = await ownership(session, retired)
   while (last.successor !== undefined && last.successor !== signer)

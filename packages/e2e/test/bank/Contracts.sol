@@ -137,3 +137,22 @@ contract Deeds {
         owners[id] = to;
     }
 }
+
+interface Vault {
+    function start(string calldata asset, bytes calldata auditor, address token, uint256 unit, address manager) external;
+}
+
+/// Makes a true vault, but starts it in a later transaction.
+contract SlowMaker {
+    address public vault;
+
+    function make(bytes memory code) external {
+        address made;
+        assembly { made := create2(0, add(code, 32), mload(code), 0) }
+        vault = made;
+    }
+
+    function start(address token) external {
+        Vault(vault).start("locked", "", token, 1, msg.sender);
+    }
+}

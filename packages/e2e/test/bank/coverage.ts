@@ -26,7 +26,7 @@ export const CALLED_IN_SEED: Readonly<Record<number, Functions>> = {
   1009: {
     ContractLifeCycle: 'freeze',
     HiddenAsset:
-      'offer swap release announceKey tallyRecords replaceKey allowAuditor replaceAuditor',
+      'offer swap release announceKey tallyRecords replaceKey allowAuditor replaceAuditor requireAuditor',
     HiddenNftSale: 'sell',
     HiddenVault: 'deposit withdraw',
     Token: 'approve',
@@ -45,6 +45,7 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
   },
   'Another contract calls it in a step, and only outermost calls are counted.': {
     BridgedToken: 'onMessage onAnswer',
+    ContractLifeCycle: 'renounceManagers',
     Courier: 'run',
     HiddenAsset: 'createBackedAsset settle',
     HiddenVault: 'start',

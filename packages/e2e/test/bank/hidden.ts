@@ -18,11 +18,10 @@ import { auditAmounts } from './bank-run.ts'
 import type { Books } from './books.ts'
 import type { Clients } from './clients.ts'
 import type { Report } from './findings.ts'
-import { programOf } from './group.ts'
 import { NOWHERE } from './model.ts'
 import type { Network } from './network.ts'
 import type { Action } from './plan.ts'
-import { tamper } from './tampering.ts'
+import { prepareOrder } from './tampering.ts'
 
 const ASSET = 'cny'
 const OWNERS = ['alice', 'bob'] as const
@@ -62,30 +61,24 @@ export class HiddenAsset {
 
   /** The wallet makes the proof. The transaction is an order like any other. */
   async pay(
-    { by, amount, through, changes }: Action & { readonly kind: 'payHidden' },
+    step: Action & { readonly kind: 'payHidden' },
     clients: Clients,
     report: Report,
   ): Promise<void> {
     const { group } = this.#books
+    const { by, amount } = step
     const to = by === 'alice' ? 'bob' : 'alice'
     const native = this.#contractOf(by)
     const contract: HiddenAssetContract = {
       account: native.account,
       read: (call) => native.read(call),
-      write: async (call) => {
-        const { values, mustFail } = tamper(group, call, changes)
-        const direct = group.message(HIDDEN_ASSET_ADDRESS, call.signature, ...values)
-        const apply = () =>
-          report('rights', 'transfer succeeds with a changed argument', `${changes}`)
-        group.explain(
-          direct.to,
-          direct.data,
-          mustFail ? { do: 'deal', apply } : { do: 'payHidden', from: by, to, amount },
-        )
-        const message =
-          through && group.message(group.address(through), 'run(bytes)', programOf('call', direct))
-        await clients.order(group, by, message ?? direct)
-      },
+      write: (call) =>
+        prepareOrder(
+          { books: this.#books, clients, report },
+          step,
+          HIDDEN_ASSET_ADDRESS,
+          call,
+        ).send({ do: 'payHidden', from: by, to, amount }),
     }
     try {
       await this.#walletOn(contract, by).pay(group.address(to), BigInt(amount))

@@ -34,7 +34,12 @@ export function contractOf(name: string, suite: SuiteName): CompiledContract {
 
 export function contractNames({ groups }: Features): readonly string[] {
   const isSettling = Object.values(groups).some(({ settles }) => settles !== undefined)
-  return ['Puppet', 'Proxy', 'Wrapped', ...(isSettling ? ['Deeds', 'HiddenNftSale'] : [])]
+  return [
+    'Puppet',
+    'Proxy',
+    'Wrapped',
+    ...(isSettling ? ['Deeds', 'HiddenNftSale', 'SlowMaker'] : []),
+  ]
 }
 
 export async function setUpRights(

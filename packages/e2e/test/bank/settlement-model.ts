@@ -15,6 +15,8 @@ export interface Offer {
   readonly amount: bigint
   readonly expiresAt: number
   readonly isShort: boolean
+  /** It was made with the extension `ownership`, so it outlives a key of the auditor that has linked the next one. */
+  readonly isBound: boolean
   readonly price?: bigint | undefined
   readonly deed: number
 }
@@ -133,7 +135,7 @@ export class SettlementModel {
     if (owner !== undefined) this.paused.delete(owner)
     if (owner !== undefined && how === 'recovery') this.#recovered.add(owner)
     for (const offer of this.#open.keys())
-      if (how === 'auditor' || offer.to === owner) this.#open.set(offer, 'void')
+      if ((how === 'auditor' && !offer.isBound) || offer.to === owner) this.#open.set(offer, 'void')
     this.happened.push(how)
   }
 

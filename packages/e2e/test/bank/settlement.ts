@@ -2,7 +2,7 @@
  * Hidden settlement in one group: the asset `backed` hides the token or the coin, and buys deeds and the asset `bond`.
  * @module
  */
-import { assert, isBcosError, to0x } from '@bcos-ts/common'
+import { assert, isBcosError } from '@bcos-ts/common'
 import {
   allowHiddenAuditor,
   answerHiddenRecovery,
@@ -10,6 +10,7 @@ import {
   createBackedAsset,
   createHiddenAsset,
   createViewingKey,
+  discloseAuditedPayment,
   HIDDEN_ASSET_ADDRESS,
   type HiddenAssetContract,
   hiddenAssetBacking,
@@ -18,23 +19,27 @@ import {
   publicViewingKey,
   releaseHiddenOffer,
   replaceHiddenAuditor,
+  requiredHiddenAuditors,
+  requireHiddenAuditor,
   TransferProofs,
-  verifyHiddenDisclosure,
 } from '@bcos-ts/privacy'
 import { NativeAddress } from '@bcos-ts/protocol/abi'
 import { NativeContract } from '@bcos-ts/sdk'
 import { auditAmounts } from './bank-run.ts'
 import type { Books } from './books.ts'
+import { nameOf } from './calls.ts'
 import type { Clients } from './clients.ts'
+import { provesExactly } from './disclosures.ts'
 import type { Report } from './findings.ts'
-import { type Message, programOf } from './group.ts'
+import type { Message } from './group.ts'
 import { NOWHERE, type Place } from './model.ts'
 import type { Network } from './network.ts'
 import { membersOf } from './node-files.ts'
-import type { AccountName, Deal, Features, Party } from './plan.ts'
+import type { AccountName, Deal, Features } from './plan.ts'
 import { contractOf, deploy } from './set-up.ts'
+import { canPauseBonds, hasOwnership, lockNewVault, seizeAuditor } from './settlement-cheats.ts'
 import { deedOf, type Offer, type Owner, SettlementModel, UNIT } from './settlement-model.ts'
-import { tamper } from './tampering.ts'
+import { prepareOrder, type Sender } from './tampering.ts'
 
 const OWNERS = ['alice', 'bob'] as const
 const START = 20_000
@@ -44,11 +49,6 @@ const proofs = new TransferProofs()
 
 /** What each function means when it succeeds, by its name. */
 type Effects = Readonly<Record<string, (place: Place, caller: string) => void>>
-interface Sender {
-  readonly by: AccountName
-  readonly through?: Party
-  readonly changes?: number
-}
 interface MadeOffer {
   readonly story: number
   readonly id: string
@@ -83,7 +83,7 @@ export class Settlement {
   }
 
   async create(): Promise<void> {
-    const { books, network, reserve } = this.#init
+    const { books, features, network, report, reserve } = this.#init
     const { group, model } = books
     const auditor = publicViewingKey(this.#keys.auditor)
     const own = (name: string, source: string, ...args: readonly string[]) =>
@@ -96,13 +96,19 @@ export class Settlement {
       own('deeds', 'Deeds', ...[...OWNERS, 'puppet'].map((one) => group.address(one))),
     ])
     group.name('vault', (await hiddenAssetBacking(this.#native(), 'backed'))!.vault)
-    // The creator tries to lock the reserve. A frozen vault would not answer the check of the balances.
-    const freeze = { signature: 'freeze(address)', values: [group.address('vault')] }
-    await this.#contract(
-      { by: 'bank' },
-      { freeze: () => {} },
-      NativeAddress.contractLifeCycle,
-    ).write(freeze)
+    // The creator tries to lock the reserve and the sale. The checks of balances and of offers would notice that.
+    for (const name of (await hasOwnership(this.#native())) ? ['vault', 'sale'] : ['vault']) {
+      const freeze = { signature: 'freeze(address)', values: [group.address(name)] }
+      await this.#contract({ by: 'bank' }, {}, NativeAddress.contractLifeCycle).write(freeze)
+    }
+    if (features.groups[group.id].access !== 'closed' && (await hasOwnership(this.#native()))) {
+      await own('maker', 'SlowMaker')
+      await lockNewVault(
+        this.#native(),
+        { maker: group.address('maker'), token: backing.token },
+        report,
+      )
+    }
     const amount = BigInt(START)
     await Promise.all(
       OWNERS.map(async (by) => {
@@ -146,6 +152,7 @@ export class Settlement {
     for (const act of ['loseKey', 'recover', 'pay', 'disclose', 'collect'] as const) {
       for (const by of OWNERS) await demandDeal(act, by)
     }
+    await this.#requireAnotherAuditor()
     for (const by of OWNERS) {
       await demandDeal('withdraw', by, Number(model.balance('backed', by)))
       const amount = model.balance('bond', by)
@@ -154,6 +161,21 @@ export class Settlement {
       const bonds = this.#bonds({ by }, { withdraw })
       await demand('withdraw its bonds', () => bonds.collect().then(() => bonds.withdraw(amount)))
     }
+  }
+
+  /** The members vote for a regulator that audits no asset. Payments must then fail, and withdrawals still succeed. */
+  async #requireAnotherAuditor(): Promise<void> {
+    const { features, books, report } = this.#init
+    if (!(await hasOwnership(this.#native()))) return
+    const key = publicViewingKey(createViewingKey())
+    for (const by of membersOf(features, books.group.id))
+      await requireHiddenAuditor(this.#contract({ by }, {}), key)
+    if ((await requiredHiddenAuditors(this.#native()))?.length !== 1) return
+    const transfer = () => report('rights', 'the regulator cannot read a payment')
+    await this.#attempt(() =>
+      this.#wallet({ by: 'alice' }, { transfer }).pay(this.#address('bob'), 1n),
+    )
+    this.model.happened.push('required auditor')
   }
 
   /** Resolves with the reason if the wallet refuses, or if one of its transactions has not succeeded. */
@@ -217,19 +239,26 @@ export class Settlement {
   }
 
   async #offer(deal: Deal, to: Owner): Promise<void> {
-    const { group, height } = this.#init.books
+    const { books, report } = this.#init
+    const { group, height } = books
     const { timestamp } = await group.client.getBlockHeaderByNumber(height)
     const expiresAt = Number(timestamp) + LIFE_MS[deal.isShort === true ? 'short' : 'long']
     const amount = BigInt(deal.amount)
     const price = deal.act === 'offerSwap' ? amount + 1n : undefined
     const [deed, isShort] = [deedOf(deal.story, to), deal.isShort === true]
-    const offer = { from: deal.by, to, amount, expiresAt, isShort, price, deed }
+    const isBound = await hasOwnership(this.#native())
+    const offer = { from: deal.by, to, amount, expiresAt, isShort, isBound, price, deed }
     const wallet = this.#wallet(deal, { offer: (place) => this.model.offer(place, offer) })
     const terms = { to: group.address(to), amount, expiresAt }
     const { id } = await (price === undefined
       ? wallet.offer({ ...terms, delivery: this.#delivery(offer.deed) })
       : wallet.offerSwap({ ...terms, price: { asset: 'bond', amount: price } }))
     this.#offers.push({ story: deal.story, id, offer })
+    if (price === undefined || !isBound) return
+    await books.update()
+    const isOpen = !this.model.hasEnded(offer)
+    if (isOpen && (await canPauseBonds(this.#native(deal.by))))
+      report('rights', 'the sender of a swap can spoil it')
   }
 
   #delivery(deed: number) {
@@ -322,6 +351,14 @@ export class Settlement {
       },
     }
     const [asset, by] = ['backed', deal.by === 'alice' ? 'bank' : 'bob'] as const
+    if (await hasOwnership(this.#native())) {
+      const voter = this.#contract({ by: 'member0' }, {})
+      await seizeAuditor(
+        this.#native(),
+        { voter, sealers: needed === 0 ? undefined : members.length },
+        report,
+      )
+    }
     for (const member of by === 'bank' ? [] : members.slice(0, deal.amount % 5))
       await allowHiddenAuditor(
         this.#contract({ by: member }, effects),
@@ -336,36 +373,23 @@ export class Settlement {
     await replaceHiddenAuditor(this.#contract({ ...deal, by }, effects), asset, change)
   }
 
-  /** The latest payment must verify with its amount, and with no other. */
+  /** The owner and the auditor each prove the latest payment, with its amount and with no other. */
   async #disclose(by: Owner): Promise<void> {
     const { books, network, report } = this.#init
-    const history = await this.#wallet({ by }).history()
-    const last = history.findLast(({ kind }) => kind === 'payment')
-    if (last?.index === undefined) return
-    const { disclosure } = await this.#wallet({ by }).disclose(last.index)
-    const signature = 'paymentAt(string,address,uint256)'
-    const values = ['backed', this.#address(by), last.index]
-    const input = to0x(books.group.message(HIDDEN_ASSET_ADDRESS, signature, ...values).data)
+    const [native, asset] = [this.#native(by), 'backed']
+    const wallet = new HiddenWallet({ contract: native, asset, viewingKey: this.#keys[by] })
+    const last = (await wallet.history()).findLast(({ kind }) => kind === 'payment')
+    if (last?.index === undefined || !(await hasOwnership(native))) return
+    const audited = {
+      asset,
+      owner: this.#address(by),
+      index: last.index,
+      viewingKey: this.#keys.auditor,
+    }
+    const all = [await discloseAuditedPayment(native, audited), await wallet.disclose(last.index)]
     this.#disclosures.push(() => {
-      const { receipt } = books.entries.find((one) => to0x(one.transaction.input) === input) ?? {}
-      if (receipt?.status !== 0) return
-      const summary = {
-        contract: HIDDEN_ASSET_ADDRESS,
-        status: 0,
-        input,
-        output: to0x(receipt.output),
-      }
-      const proves = (amount: bigint): boolean => {
-        try {
-          const claim = { ...disclosure, amount: String(amount) }
-          return verifyHiddenDisclosure(claim, { summary, suite: network.suite }).amount === amount
-        } catch (error) {
-          if (isBcosError(error, 'PRIVACY_INVALID_INPUT')) return false
-          throw error
-        }
-      }
       const paid = books.model.payments.filter(({ block }) => block === last.blockNumber)
-      if (!paid.some(({ amount }) => proves(amount) && !proves(amount + 1n)))
+      if (!all.every((one) => paid.some(({ amount }) => provesExactly(one, amount, network.suite))))
         report('evidence', 'a disclosure does not prove exactly the amount of its payment')
       this.model.happened.push('disclosure')
     })
@@ -415,31 +439,20 @@ export class Settlement {
 
   /** Each write is an order like any other: a node may refuse it, and it may run later or never. */
   #contract(sender: Sender, effects: Effects, at = HIDDEN_ASSET_ADDRESS): HiddenAssetContract {
-    const { by, through, changes } = sender
-    const { books, clients, report } = this.#init
-    const { group } = books
-    const native = this.#native(by).at(at)
+    const native = this.#native(sender.by).at(at)
     return {
       account: native.account,
       at: (other) => this.#contract(sender, effects, other),
       read: (call) => native.read(call),
       write: async (call) => {
-        const { signature, value = 0n } = call
-        const name = signature.slice(0, signature.indexOf('('))
-        const { values, mustFail } = tamper(group, call, changes)
-        const direct = { ...group.message(native.address, signature, ...values), value }
-        const indirect =
-          through && group.message(group.address(through), 'run(bytes)', programOf('call', direct))
-        const message = { ...(indirect ?? direct), by }
+        const order = prepareOrder(this.#init, sender, native.address, call)
         const apply = (place: Place, caller: string): void => {
-          this.#succeeded.add(message)
-          if (mustFail) report('rights', `${name} succeeds with a changed argument`, `${changes}`)
-          else effects[name]?.(place, caller)
+          this.#succeeded.add(order.message)
+          effects[nameOf(call.signature)]?.(place, caller)
         }
-        if (mustFail) this.model.happened.push('changed argument')
-        group.explain(direct.to, direct.data, { do: 'deal', apply })
-        this.#messages.push(message)
-        await clients.order(group, by, message)
+        if (order.mustFail) this.model.happened.push('changed argument')
+        this.#messages.push(order.message)
+        await order.send({ do: 'deal', apply })
       },
     }
   }

@@ -4,22 +4,66 @@
  */
 import { bareHex, fromHex, isHex } from '@bcos-ts/common'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
-import type { Group } from './group.ts'
+import type { BankRunParts } from './bank-run.ts'
+import { type Group, type Message, programOf } from './group.ts'
+import type { AccountName, Party } from './plan.ts'
 
 const NOTE_BYTES = 8
 /** The functions whose arguments include a proof. */
 const PROVEN = /^(?:transfer|withdraw|offer|swap|replaceKey|replaceAuditor)\(/
 
-export interface Tampered {
+/** Who sends a call, through which contract, and with which choice of a changed argument. */
+export interface Sender {
+  readonly by: AccountName
+  readonly through?: Party | undefined
+  readonly changes?: number | undefined
+}
+
+interface WalletCall {
+  readonly signature: string
+  readonly values: readonly AbiValue[]
+  readonly value?: bigint
+}
+
+interface PreparedOrder {
+  readonly message: Message & Pick<Sender, 'by'>
+  readonly mustFail: boolean
+  /** `meaning` is what the call means if it succeeds with its own arguments. */
+  send(meaning: Parameters<Group['explain']>[2]): Promise<unknown>
+}
+
+/** The call of a wallet as an order like any other: a node may refuse it, and it may run later or never. */
+export function prepareOrder(
+  { books: { group }, clients, report }: BankRunParts,
+  { by, through, changes }: Sender,
+  to: string,
+  call: WalletCall,
+): PreparedOrder {
+  const { signature, value = 0n } = call
+  const { values, mustFail } = tamper(group, call, changes)
+  const direct = { ...group.message(to, signature, ...values), value }
+  const indirect =
+    through && group.message(group.address(through), 'run(bytes)', programOf('call', direct))
+  const message = { ...(indirect ?? direct), by }
+  const apply = () =>
+    report('rights', `${signature.split('(')[0]} succeeds with a changed argument`, `${changes}`)
+  const send: PreparedOrder['send'] = (meaning) => {
+    group.explain(direct.to, direct.data, mustFail ? { do: 'deal', apply } : meaning)
+    return clients.order(group, by, message)
+  }
+  return { message, mustFail, send }
+}
+
+interface Tampered {
   readonly values: readonly AbiValue[]
   /** Only the owner reads the note of a balance, so no proof covers it. Every other change must fail the call. */
   readonly mustFail: boolean
 }
 
 /** `choice` selects the argument, and the bit in it. `undefined` and calls without a proof change nothing. */
-export function tamper(
+function tamper(
   group: Group,
-  { signature, values }: { readonly signature: string; readonly values: readonly AbiValue[] },
+  { signature, values }: WalletCall,
   choice: number | undefined,
 ): Tampered {
   if (choice === undefined || !PROVEN.test(signature)) return { values, mustFail: false }

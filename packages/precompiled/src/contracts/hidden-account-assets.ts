@@ -1,5 +1,5 @@
 /**
- * The assets in which an account is open, so that its owner finds them all (protocol/hidden-settlement §10). Only accounts
+ * The assets in which an account is open, so that its owner finds them all (protocol/hidden-settlement §9). Only accounts
  * that were opened with the extension `ownership` are listed.
  * @module
  */

@@ -99,7 +99,7 @@ export function readAmount(
 }
 
 /** Native contracts read only the last 64 bits of offsets and lengths (protocol/native-contracts §3). */
-function bytesAt(values: Uint8Array, head: number): Uint8Array | undefined {
+export function bytesAt(values: Uint8Array, head: number): Uint8Array | undefined {
   const numberAt = (at: number): number =>
     at + WORD > values.length ? Infinity : Number(bytesToBigInt(values, at + WORD - 8, at + WORD))
   const offset = numberAt(head)

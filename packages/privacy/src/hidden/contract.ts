@@ -44,6 +44,23 @@ export interface HiddenAssetContract<TResult = unknown> {
   deploy?(codeFor: (suite: string) => Uint8Array): Promise<TResult>
   /** With it, a wallet refuses an offer whose contract is missing or frozen, or lacks the function. */
   whyNotCallable?(call: ContractCall): Promise<string | undefined>
+  /** With it, a wallet refuses to pay an account of a closed group that may no longer write. */
+  hasCode?(): Promise<boolean>
+  /** The transactions of a block that have a log of this contract. With it, a disclosure needs no new transaction. */
+  transactionsIn?(
+    block: number,
+  ): Promise<readonly (LoggedTransaction & { readonly result: TResult })[]>
+}
+
+/** A successful transaction, and the logs of its receipt. */
+export interface LoggedTransaction {
+  readonly to: string
+  readonly input: Uint8Array
+  readonly logs: readonly {
+    readonly address: string
+    readonly topics: readonly Uint8Array[]
+    readonly data: Uint8Array
+  }[]
 }
 
 /** A client that only reads. */

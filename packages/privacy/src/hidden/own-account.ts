@@ -18,6 +18,7 @@ import { AT, pointsOf, STATEMENT_POINTS } from '@bcos-ts/protocol/internal/hidde
 import { InvalidPrivacyInputError, UnknownBalanceError } from '../errors.ts'
 import { readOffer } from '../settlement/read-offers.ts'
 import { findSettlementAccount } from '../settlement/settlement-account.ts'
+import { assertLinked } from '../settlement/supervision.ts'
 import { balanceAfter, opens, readBalance, readCredit } from './amounts.ts'
 import { readAmount } from './audit.ts'
 import {
@@ -46,6 +47,11 @@ export interface HiddenWalletInit<TResult = unknown> {
   readonly asset: string
   /** Of `createViewingKey`, 32 bytes. Everyone who has it can read the account, but not spend from it. */
   readonly viewingKey: Uint8Array
+  /**
+   * The public key of the auditor that you trust. The wallet then reveals no amount to another one, unless this key has agreed
+   * to it. It throws `PRIVACY_REFUSED` instead, and can still withdraw. By default it uses the auditor that the asset has.
+   */
+  readonly auditor?: Uint8Array | undefined
   /** Share them between wallets. */
   readonly proofs?: TransferProofs
 }
@@ -54,6 +60,7 @@ export class OwnAccount<TResult = unknown> {
   readonly contract: HiddenAssetContract<TResult>
   readonly asset: string
   readonly viewingKey: Uint8Array
+  trustedAuditor: Uint8Array | undefined
   readonly #proofs: TransferProofs
   #publicKey: Uint8Array | undefined
   /** An asset never goes back to version 1. */
@@ -61,7 +68,8 @@ export class OwnAccount<TResult = unknown> {
   /** The balance that this wallet computed last. It need not be decrypted when the chain has it. */
   #expected: { readonly balance: Uint8Array; readonly amount: bigint } | undefined
 
-  constructor({ contract, asset, viewingKey, proofs }: HiddenWalletInit<TResult>) {
+  constructor({ contract, asset, viewingKey, auditor, proofs }: HiddenWalletInit<TResult>) {
+    this.trustedAuditor = auditor === undefined ? undefined : copyOfArgument(auditor, 'auditor')
     this.contract = contract
     this.asset = asset
     this.viewingKey = copyOfArgument(viewingKey, 'viewingKey')
@@ -75,6 +83,15 @@ export class OwnAccount<TResult = unknown> {
   async isV2(): Promise<boolean> {
     this.#isKnownAsV2 ||= (await hiddenAssetVersion(this.contract, this.asset)).version === 2
     return this.#isKnownAsV2
+  }
+
+  /** The present key of the auditor, if this wallet may reveal amounts to it. */
+  async auditor(): Promise<Uint8Array> {
+    const present = await readAuditor(this.contract, this.asset)
+    const trusted = this.trustedAuditor ?? present
+    if (!equalBytes(trusted, present))
+      await assertLinked(this.contract, this.asset, { trusted, present })
+    return present
   }
 
   /** The arguments of `transfer`, with which those of `offer` and `swap` begin. */
@@ -102,7 +119,9 @@ export class OwnAccount<TResult = unknown> {
     { to, memo, prefix = EMPTY_BYTES, ...order }: Debit,
   ): Promise<readonly [Uint8Array, Uint8Array, Uint8Array]> {
     assertAmount(order.amount)
-    const auditor = await readAuditor(this.contract, this.asset)
+    const auditor = await (order.isPublic === true
+      ? readAuditor(this.contract, this.asset)
+      : this.auditor())
     const balanceAmount = await this.availableIn(account)
     if (order.amount > balanceAmount) {
       const remedy = account.payments > 0n ? '; collect the pending payments first' : ''

@@ -5,7 +5,7 @@
 import { copyOfArgument, unsignedArgument } from '@bcos-ts/common/internal'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { UnknownBalanceError } from '../errors.ts'
-import { disclose, type HiddenDisclosure } from '../settlement/disclosure.ts'
+import { disclose, type DisclosedPayment } from '../settlement/disclosure.ts'
 import { announceKey, recover, replaceKey, requestRecovery } from '../settlement/key-change.ts'
 import {
   type HiddenOfferTerms,
@@ -23,6 +23,7 @@ import { assertVersion2, contractAt } from './contract.ts'
 import { assertInvoice, type HiddenInvoice } from './invoice.ts'
 import { publicViewingKey } from './keys.ts'
 import { type Debit, type HiddenWalletInit, OwnAccount } from './own-account.ts'
+import { assertUsable } from './receiver.ts'
 import { type BlockRange, countRecords, type HiddenRecord } from './records.ts'
 
 /** What the owner of a viewing key can read. */
@@ -213,14 +214,18 @@ export class HiddenWallet<TResult = unknown> {
     return announceKey(this.#own, new Uint8Array(0))
   }
 
-  /** Proves the amount of the payment with this `index` in the history. Give it away with the evidence of the transaction. */
-  async disclose(
-    index: number,
-  ): Promise<{ readonly disclosure: HiddenDisclosure; readonly result: TResult }> {
+  /** Proves the amount of the payment with this `index` in the history. It needs no right to write. Give it away with the evidence of the transaction in `result`. */
+  async disclose(index: number): Promise<DisclosedPayment<TResult>> {
     return disclose(this.#own, index)
   }
 
+  /** Binds the wallet to this public key, as its option `auditor` does. */
+  acceptAuditor(key: Uint8Array): void {
+    this.#own.trustedAuditor = copyOfArgument(key, 'key')
+  }
+
   async #transfer(order: Omit<Debit, 'receiver'>): Promise<TResult> {
+    await assertUsable(this.#own.contract, order.to)
     return this.#own.contract.write({
       signature: HiddenSignature.transfer,
       values: await this.#own.payment(order),

@@ -49,7 +49,7 @@ export async function createAuditorChange(
 
 /**
  * Sends the result of `createAuditorChange`. The chain asks for two of three: the creator of the asset as sender, the old
- * key, and `allowHiddenAuditor`. All open offers of the asset become void.
+ * key, and `allowHiddenAuditor`. Without the old key, all open offers of the asset become void.
  */
 export async function replaceHiddenAuditor<TResult>(
   contract: HiddenAssetContract<TResult>,
@@ -73,7 +73,7 @@ export async function replaceHiddenAuditor<TResult>(
   })
 }
 
-/** The group's consent to a new public key of an auditor. It needs the right to change the system configuration, or votes. */
+/** Votes for a new public key of an auditor, as a member of the committee or as a sealer of a closed group. */
 export async function allowHiddenAuditor<TResult>(
   contract: HiddenAssetContract<TResult>,
   asset: string,

@@ -1,135 +1,179 @@
-import { concatBytes, equalBytes, fromHex, fromUtf8, to0x, utf8 } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
-import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 /**
  * Proves the amount of one payment to a third party (protocol/hidden-settlement §6).
  * @module
  */
+import { concatBytes, equalBytes, isBcosError, to0x, utf8 } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { creditFor } from '@bcos-ts/protocol/internal/hidden'
-import { INFINITY, pointBytes, times, ZERO } from '../curve/points.ts'
-import { InvalidPrivacyInputError } from '../errors.ts'
+import { pointBytes, times, ZERO } from '../curve/points.ts'
 import { wholeOf } from '../hidden/amounts.ts'
-import { readAmount } from '../hidden/audit.ts'
-import { bareAddress, bytesOf, HIDDEN_ASSET_ADDRESS } from '../hidden/contract.ts'
-import { VALUE } from '../hidden/generators.ts'
-import { assertAmount } from '../hidden/invoice.ts'
-import { secretOf } from '../hidden/keys.ts'
-import type { OwnAccount } from '../hidden/own-account.ts'
+import { type PaymentReader, readAmount } from '../hidden/audit.ts'
 import {
-  countRecords,
-  type HiddenRecord,
-  PAYMENT_AT,
-  roleOf,
-  storedRecordOf,
-} from '../hidden/records.ts'
-import { readKeyRing } from './key-ring.ts'
-import { DECRYPTION, prove, verify } from './proofs.ts'
+  bareAddress,
+  HIDDEN_ASSET_ADDRESS,
+  type HiddenAssetContract,
+  type HiddenAssetReader,
+} from '../hidden/contract.ts'
+import { VALUE } from '../hidden/generators.ts'
+import { publicViewingKey, secretOf } from '../hidden/keys.ts'
+import type { OwnAccount } from '../hidden/own-account.ts'
+import { countRecords, PAYMENT_AT, roleOf, storedRecordOf } from '../hidden/records.ts'
+import { type KeyHolder, readKeyRing } from './key-ring.ts'
+import { paymentsIn } from './logged-payments.ts'
+import { DECRYPTION, prove } from './proofs.ts'
 import { assertSettlement, refuse } from './settlement-account.ts'
 
-const ARGUMENTS = ['bytes', 'address', 'uint256']
+/** The types of the arguments of `paymentAt`. */
+export const RECORD_ARGUMENTS: readonly string[] = ['bytes', 'address', 'uint256']
 
 /** An amount as decimal text, and its proof as `0x` text. It reveals no key and no other payment. */
 export interface HiddenDisclosure {
   readonly amount: string
   readonly proof: string
+  /** The position of the payment's log. It is absent if the transaction has only read the record of the payment. */
+  readonly event?: number
+  /** With `event`: who has made the proof, and its public viewing key. */
+  readonly reader?: PaymentReader
+  readonly key?: string
 }
 
-/** The result of `verifyEvidence` of `@bcos-ts/sdk`. */
-interface ProvenCall {
-  readonly suite: CryptoSuite
-  readonly summary: Readonly<Record<'contract' | 'input' | 'output', string>> & {
-    readonly status: number
-  }
+/** A disclosure, and the transaction whose evidence goes with it. */
+export interface DisclosedPayment<TResult> {
+  readonly disclosure: HiddenDisclosure
+  readonly result: TResult
 }
 
-/** The transaction only reads the record. Its receipt then proves the record, which the log of a payment cannot. */
+/** A payment, as one reader opens it. */
+export interface Opening {
+  readonly amounts: Uint8Array
+  readonly reader: PaymentReader
+  /** The public key of the reader. */
+  readonly key: Uint8Array
+  readonly amount: bigint
+}
+
+type OpenedRecord = Awaited<ReturnType<typeof openRecord>>
+
+/**
+ * The receipt of a payment proves it. That of a payment from before the extension `ownership` can lack something. The
+ * account then sends a transaction that reads the record, if it still may.
+ */
 export async function disclose<TResult>(
   own: OwnAccount<TResult>,
   index: number,
-): Promise<{ readonly disclosure: HiddenDisclosure; readonly result: TResult }> {
+): Promise<DisclosedPayment<TResult>> {
   const { contract, asset, owner } = own
-  await assertSettlement(contract)
-  const { count } = await countRecords(contract, asset, owner)
-  if (!Number.isInteger(index) || index < 0 || index >= count)
-    refuse(`the account has ${count} records, numbered from 0`)
+  const opened = await openRecord(contract, own, { owner, index })
+  const logged = await fromBlock(contract, opened)
+  if (logged?.isComplete === true) return logged.disclosed
   const values = [utf8(asset), owner, index]
-  const stored = storedRecordOf(asset, index, await contract.read({ ...PAYMENT_AT, values }))
-  if (stored.record.kind !== 'payment') refuse('this record is no payment, so its amount is public')
-  const key = (await readKeyRing(contract, own)).secretFor(stored.ownerKey)
-  const amount = key && readAmount(stored.amounts, key, roleOf(stored.record, owner))
-  if (key === undefined || amount === undefined) refuse('the payment is for another viewing key')
-  const claim = {
-    context: encodeAbi(ARGUMENTS, values),
-    statement: statementOf(stored, owner, amount),
-  }
-  return {
-    disclosure: { amount: String(amount), proof: to0x(prove(DECRYPTION, claim, [secretOf(key)])) },
-    result: await contract.write({ signature: PAYMENT_AT.signature, values }),
+  try {
+    const disclosure = disclosureOf(opened, encodeAbi(RECORD_ARGUMENTS, values))
+    return { disclosure, result: await contract.write({ signature: PAYMENT_AT.signature, values }) }
+  } catch (error) {
+    if (logged === undefined || !isBcosError(error)) throw error
+    return logged.disclosed
   }
 }
 
 /**
- * The payment that a disclosure proves, without a node. Pass what `verifyEvidence` returns for the transaction of
- * `wallet.disclose`. Throws `PRIVACY_INVALID_INPUT` unless it is proven.
+ * As the auditor, proves the amount of a payment. `owner` is its sender or its receiver, and `index` its position in the
+ * records of that account. It sends nothing. Throws `PRIVACY_REFUSED`.
  */
-export function verifyHiddenDisclosure(
-  disclosure: unknown,
-  { summary, suite }: ProvenCall,
-): HiddenRecord {
-  const [amount, proof] = [
-    textOf(disclosure, 'amount', /^\d{1,20}$/),
-    textOf(disclosure, 'proof', /^0x[\da-f]{128}$/),
-  ]
-  assertAmount(BigInt(amount))
-  const input = fromHex(summary.input)
-  const isReading = equalBytes(input.subarray(0, 4), selectorOf(PAYMENT_AT.signature, suite))
-  if (
-    !isReading ||
-    summary.status !== 0 ||
-    summary.output === '0x' ||
-    bareAddress(summary.contract) !== HIDDEN_ASSET_ADDRESS
-  )
-    throw invalid('its transaction has read no payment')
-  const [name, owner, index] = decodeAbi(ARGUMENTS, input.subarray(4)).map(String)
-  const asset = fromUtf8(bytesOf(name))
-  const context = encodeAbi(ARGUMENTS, [utf8(asset), owner!, BigInt(index!)])
-  // The contract reads damaged arguments too, and a decoder drops a byte-order mark.
-  if (!equalBytes(context, input.subarray(4)))
-    throw invalid('its transaction has unusual arguments')
-  const stored = storedRecordOf(
+export async function discloseAuditedPayment<TResult>(
+  contract: Omit<HiddenAssetContract<TResult>, 'write' | 'account'>,
+  {
     asset,
-    Number(index),
-    decodeAbi(PAYMENT_AT.outputs, fromHex(summary.output)),
-  )
-  const claim = {
-    context,
-    statement: statementOf(stored, owner!, BigInt(amount)),
-    proof: fromHex(proof),
+    viewingKey,
+    ...place
+  }: {
+    readonly asset: string
+    readonly owner: string
+    readonly index: number
+    readonly viewingKey: Uint8Array
+  },
+): Promise<DisclosedPayment<TResult>> {
+  const auditor = {
+    asset,
+    owner: ZERO_ADDRESS,
+    viewingKey: copyOfArgument(viewingKey, 'viewingKey'),
   }
-  if (stored.record.kind !== 'payment' || !verify(DECRYPTION, claim))
-    throw invalid('its proof is not for this amount and payment')
-  return { ...stored.record, amount: BigInt(amount) }
-}
-
-function statementOf(
-  { record, amounts, ownerKey = INFINITY }: ReturnType<typeof storedRecordOf>,
-  owner: string,
-  amount: bigint,
-): Uint8Array {
-  const [commitment = ZERO, handle = ZERO] =
-    wholeOf(creditFor(amounts, roleOf(record, owner))) ?? []
-  return concatBytes(
-    ownerKey,
-    ...[commitment.subtract(times(VALUE, amount)), handle].map(pointBytes),
+  const logged = await fromBlock(contract, await openRecord(contract, auditor, place))
+  return (
+    logged?.disclosed ??
+    refuse(
+      'no receipt shows this payment, because a contract has made it before the group had the extension ownership; only its parties can disclose it',
+    )
   )
 }
 
-function textOf(disclosure: unknown, name: keyof HiddenDisclosure, form: RegExp): string {
-  const value: unknown = Reflect.get(Object(disclosure), name)
-  if (typeof value === 'string' && form.test(value)) return value
-  throw invalid(`its ${name} is missing or damaged`)
+async function openRecord(
+  contract: HiddenAssetReader,
+  holder: KeyHolder,
+  { owner, index }: { readonly owner: string; readonly index: number },
+) {
+  const { asset } = holder
+  await assertSettlement(contract)
+  const { count } = await countRecords(contract, asset, owner)
+  if (!Number.isInteger(index) || index < 0 || index >= count)
+    refuse(`the account has ${count} records, numbered from 0`)
+  const found = await contract.read({ ...PAYMENT_AT, values: [utf8(asset), owner, index] })
+  const { record, amounts, ownerKey, auditorKey } = storedRecordOf(asset, index, found)
+  if (record.kind !== 'payment') refuse('this record is no payment, so its amount is public')
+  const reader: PaymentReader = holder.owner === ZERO_ADDRESS ? 'auditor' : roleOf(record, owner)
+  const secret = (await readKeyRing(contract, holder)).secretFor(
+    reader === 'auditor' ? auditorKey : ownerKey,
+  )
+  const amount = secret && readAmount(amounts, secret, reader)
+  if (secret === undefined || amount === undefined) refuse('the payment is for another viewing key')
+  return { record, amounts, reader, secret, key: publicViewingKey(secret), amount }
 }
 
-function invalid(reason: string): InvalidPrivacyInputError {
-  return new InvalidPrivacyInputError('disclosure', reason)
+/** `isComplete` tells whether the verifier has to take nothing on trust. */
+async function fromBlock<TResult>(
+  contract: Pick<HiddenAssetContract<TResult>, 'transactionsIn'>,
+  opened: OpenedRecord,
+) {
+  const { record, amounts, reader, key } = opened
+  for (const transaction of (await contract.transactionsIn?.(record.blockNumber)) ?? []) {
+    const found = paymentsIn(transaction).find(
+      ({ payment, ...one }) =>
+        equalBytes(one.amounts, amounts) &&
+        (['asset', 'from', 'to', 'memo', 'offer'] as const).every(
+          (field) => payment[field] === record[field],
+        ),
+    )
+    if (found === undefined) continue
+    const disclosure = {
+      ...disclosureOf(opened, contextOf(opened)),
+      event: found.event,
+      reader,
+      key: to0x(key),
+    }
+    const isDirect = bareAddress(transaction.to) === HIDDEN_ASSET_ADDRESS
+    return {
+      disclosed: { disclosure, result: transaction.result },
+      isComplete: found.keys !== undefined || (isDirect && reader === 'sender'),
+    }
+  }
+  return undefined
+}
+
+function disclosureOf(opened: OpenedRecord, context: Uint8Array): HiddenDisclosure {
+  const proof = prove(DECRYPTION, { context, statement: statementOf(opened) }, [
+    secretOf(opened.secret),
+  ])
+  return { amount: String(opened.amount), proof: to0x(proof) }
+}
+
+/** What the proof for a logged payment is bound to. */
+export function contextOf({ reader, amounts }: Opening): Uint8Array {
+  return concatBytes(utf8(reader), amounts)
+}
+
+export function statementOf({ amounts, reader, key, amount }: Opening): Uint8Array {
+  const [commitment = ZERO, handle = ZERO] = wholeOf(creditFor(amounts, reader)) ?? []
+  return concatBytes(key, ...[commitment.subtract(times(VALUE, amount)), handle].map(pointBytes))
 }

@@ -97,7 +97,8 @@ export async function replaceKey<TResult>(
 ): Promise<TResult> {
   const { contract, asset, owner } = own
   const newKey = publicViewingKey(viewingKey)
-  // A wrong key must not pause the account.
+  // A wrong key, or an auditor that the wallet does not trust, must not pause the account.
+  await own.auditor()
   await own.availableIn(await own.read())
   await preparing('change of the key', announceKey(own, newKey))
   const account = await own.read()
@@ -110,7 +111,7 @@ export async function replaceKey<TResult>(
     total: pointsOf(total, 0),
     amount,
     newKey,
-    auditor: await readAuditor(contract, asset),
+    auditor: await own.auditor(),
     readers: [{ secret: own.viewingKey, handle: pointsOf(total, 1) }],
   })
   return sendChange(new OwnAccount({ contract, asset, viewingKey }), amount, { ...proven, link })

@@ -22,6 +22,7 @@ import {
 } from '../hidden/contract.ts'
 import { assertAmount, assertInvoice, type HiddenInvoice, idOf } from '../hidden/invoice.ts'
 import type { OwnAccount } from '../hidden/own-account.ts'
+import { assertUsable } from '../hidden/receiver.ts'
 import { sharedSecret } from './key-ring.ts'
 import { readOffer, type StoredOffer } from './read-offers.ts'
 import { assertSettlement, refuse } from './settlement-account.ts'
@@ -66,6 +67,7 @@ export async function makeOffer<TResult>(
     throw new InvalidPrivacyInputError('invoice', 'it is for another amount')
   await assertSettlement(own.contract)
   await assertDeliverable(own, id, delivery)
+  await assertUsable(own.contract, to)
   const memo = invoice?.id ?? new Uint8Array(32)
   const payment = await own.payment({
     to,

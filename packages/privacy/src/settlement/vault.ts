@@ -44,13 +44,22 @@ export interface HiddenBacking {
   readonly reserve: bigint | undefined
   readonly owed: bigint | undefined
   readonly isCovered: boolean
+  /** What keeps holders from withdrawing. Absent when neither vault nor token is frozen or has an access list. */
+  readonly restrictions?: readonly Restriction[]
+}
+
+interface Restriction {
+  readonly of: 'vault' | 'token'
+  readonly isFrozen: boolean
+  /** The accounts on its access list. If there are any, no other account can use it. */
+  readonly writers: readonly string[]
 }
 
 export function codeOf(contract: 'HiddenVault' | 'HiddenVaultMaker', suite: string): Uint8Array {
   return textToBytes(readBase64(VAULT_CODE[`${contract} ${suite}`] ?? '') ?? '')
 }
 
-/** Creates an asset whose units exist only for deposits, and its vault. The account needs the right to deploy. */
+/** Creates an asset whose units exist only for deposits, and its vault. The account needs the right to deploy. In an open group, found the committee first: afterwards that needs the node key of a sealer. */
 export async function createBackedAsset<TResult>(
   contract: HiddenAssetContract<TResult>,
   asset: string,
@@ -77,8 +86,10 @@ export async function hiddenAssetBacking(
   contract: HiddenAssetReader,
   asset: string,
 ): Promise<HiddenBacking | undefined> {
-  const found = await findVault(contract, asset)
-  if (found === undefined) return undefined
+  const stored = await findVault(contract, asset)
+  if (stored === undefined) return undefined
+  const restrictions = await restrictionsOf(contract, stored)
+  const found = { ...stored, ...(restrictions.length > 0 && { restrictions }) }
   try {
     const call = { signature: 'reserve()', values: [], outputs: ['uint256', 'uint256'] }
     const [reserve = 0n, owed = 0n] = (await contractAt(contract, found.vault).read(call)).map(
@@ -89,6 +100,34 @@ export async function hiddenAssetBacking(
     if (!isBcosError(error, 'SDK_CALL_FAILED') && !isCancelled(error)) throw error
     return { ...found, reserve: undefined, owed: undefined, isCovered: false }
   }
+}
+
+async function restrictionsOf(
+  contract: HiddenAssetReader,
+  addresses: Pick<HiddenBacking, 'vault' | 'token'>,
+): Promise<readonly Restriction[]> {
+  const found: Restriction[] = []
+  for (const of of addresses.token === 'coin'
+    ? (['vault'] as const)
+    : (['vault', 'token'] as const)) {
+    const values = [addresses[of]]
+    const [list] = await contractAt(contract, addressOfNative('permission')).read({
+      signature: 'queryPermission(address)',
+      values,
+      outputs: ['string'],
+    })
+    const [, status] = await contractAt(contract, addressOfNative('contractLifeCycle')).read({
+      signature: 'getStatus(address)',
+      values,
+      outputs: ['int256', 'string'],
+    })
+    const [writers, isFrozen] = [
+      String(list).match(/0x[\da-f]{40}/g) ?? [],
+      String(status).includes('frozen'),
+    ]
+    if (isFrozen || writers.length > 0) found.push({ of, isFrozen, writers })
+  }
+  return found
 }
 
 /** The code of a token can exceed the time or memory that a node gives to a call. That must not stop an audit. */

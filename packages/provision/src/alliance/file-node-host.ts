@@ -20,6 +20,7 @@ import { ChainLog, createChainLog } from './chain-log.ts'
 import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
 import { forwardedSealers, heardSealers } from './forwarded-sealers.ts'
 import { pastFileOf } from './group-past.ts'
+import { hiddenAssetsOf } from './hidden-holdings.ts'
 import { writeNetworkFiles } from './network-files.ts'
 import { prepareNodeKeys, runScript, usePreparedKeys } from './next-node.ts'
 import { issueNodeCertificates } from './node-certificates.ts'
@@ -145,6 +146,10 @@ export class FileNodeHost implements NodeHost {
   ): Promise<readonly Pick<Holding, 'token' | 'amount'>[]> {
     const { items } = await this.#init.client.group(group).index.balances({ holder, limit: 1000 })
     return items
+  }
+
+  hiddenAssetsOf(group: number, holder: string): Promise<readonly string[]> {
+    return hiddenAssetsOf(this.#init.client.group(group), holder)
   }
 
   async changeRole(group: number, { nodeId, role }: RoleStep): Promise<void> {

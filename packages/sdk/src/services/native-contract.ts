@@ -34,6 +34,12 @@ export interface NativeCall {
   readonly value?: bigint
 }
 
+interface LoggedTransaction extends Pick<TransactionReceipt, 'logs'> {
+  readonly to: string
+  readonly input: Uint8Array
+  readonly result: NativeResult
+}
+
 /** Client and account for native contracts. */
 export interface NativeUser {
   readonly client: Client
@@ -105,6 +111,30 @@ export class NativeContract {
     const selector = toHex(data.subarray(0, 4)).replace(/^(?:00)+/, '')
     const isKnown = status === 0 || output.length > 0 || code.includes(selector)
     return isKnown ? undefined : `the contract has no function ${call.signature}`
+  }
+
+  /** Whether code is deployed at this address. */
+  async hasCode(): Promise<boolean> {
+    return (await this.client.getCode(this.address)).length > 0
+  }
+
+  /** The transactions of a block that have a log of this contract. */
+  async transactionsIn(block: number): Promise<readonly LoggedTransaction[]> {
+    const { client } = this
+    const found: LoggedTransaction[] = []
+    const { receipts } = await client.getBatchReceiptsByBlockNumberAndRange(block)
+    for (const { transactionHash, logs, to } of receipts) {
+      if (!logs.some((log) => bareHex(log.address) === this.address)) continue
+      const receipt = await client.getTransactionReceipt(transactionHash)
+      if (receipt !== undefined)
+        found.push({
+          to,
+          input: receipt.input,
+          logs,
+          result: { receipt, code: 0, message: resultCodeMessage(0) },
+        })
+    }
+    return found
   }
 
   /** The parsed JSON text that a function returns. */

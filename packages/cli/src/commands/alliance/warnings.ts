@@ -17,7 +17,7 @@ import {
   extensionsOfNewGroup,
   isListedExtension,
 } from '@bcos-ts/protocol/internal/groups'
-import { tableOf, type Terminal } from '@bcos-ts/shell'
+import { tableOf, type Terminal, visible } from '@bcos-ts/shell'
 
 export function warnOfFewSealers(
   terminal: Terminal,
@@ -79,10 +79,21 @@ export async function warnOfAssets(
     const rows = items.map(({ group, account, token, amount }) => [group, account, token, amount])
     terminal.say(tableOf(terminal, ['group', 'account', 'token', 'smallest units'], rows))
   }
+  const hidden = found?.hidden?.filter(isConcerned) ?? []
+  if (hidden.length > 0) {
+    terminal.say(
+      hasSuccessor
+        ? 'The old account may have hidden money. Move it in the console with: takeOverHidden ASSET OLD VIEWING_KEY_FILE'
+        : 'Warning: hidden money in these assets cannot move while its account may not write. Check it with getHiddenBalance:',
+    )
+    const rows = hidden.map(({ group, account, token }) => [group, account, visible(token)])
+    terminal.say(tableOf(terminal, ['group', 'account', 'hidden asset'], rows))
+  }
   const others =
     unknown.length === 0 ? '' : `, and ${unknown.join(', ')}, where no index has answered`
-  terminal.say(`Not checked: hidden assets, claims in contracts${others}.`)
-  return items.length > 0
+  const older = found?.hidden === undefined ? 'hidden assets, ' : ''
+  terminal.say(`Not checked: ${older}claims in contracts${others}.`)
+  return items.length + hidden.length > 0
 }
 
 /** A proposed group leaves out an extension that the agent of one of its members does not know. */

@@ -102,6 +102,7 @@ export const table: Table = {
       'createAuditorChange',
       'replaceHiddenAuditor',
       'allowHiddenAuditor',
+      'requireHiddenAuditor',
       'earlierAuditorKeys',
     ],
   },

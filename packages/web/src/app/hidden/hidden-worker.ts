@@ -48,7 +48,22 @@ function contractOf(address: string, at = HIDDEN_ASSET_ADDRESS): HiddenAssetCont
     read: (call) => ask({ call, at, kind: 'read' }),
     write: async (call) => String(await ask({ call, at, kind: 'write' })),
     whyNotCallable: async (call) => String(await ask({ call, at, kind: 'check' })) || undefined,
+    hasCode: async () =>
+      (await ask({ call: { signature: '', values: [] }, at, kind: 'code' }))[0] === true,
+    transactionsIn: async (block) =>
+      (await ask({ call: { signature: '', values: [block] }, at, kind: 'block' })).map((text) =>
+        transactionOf(String(text)),
+      ),
   }
+}
+
+function transactionOf(text: string) {
+  const [result = '', to = '', input = '', ...logs] = text.split(' ')
+  const logOf = (log: string) => {
+    const [address = '', data = '', ...topics] = log.split(',')
+    return { address, data: fromHex(data), topics: topics.map((one) => fromHex(one)) }
+  }
+  return { result, to, input: fromHex(input), logs: logs.map(logOf) }
 }
 
 const contract = contractOf('')

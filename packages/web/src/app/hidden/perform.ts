@@ -58,9 +58,17 @@ export async function perform(
     },
     release: () => releaseHiddenOffer(contract, text('offer')),
     disclose: async () => {
-      const disclosed = await wallet.disclose(Number(number('record')))
+      const record = Number(number('record'))
+      const disclosed = await wallet.disclose(record)
+      const call = {
+        signature: 'holderCount(string)',
+        values: [asset],
+        outputs: ['uint256', 'uint256'],
+      }
+      const latest = await wallet.history({ fromBlock: Number((await contract.read(call))[1]) })
       // Evidence is final only with a later block.
-      await contract.write({ signature: 'versionOf(string)', values: [asset] })
+      if (disclosed.disclosure.event === undefined || latest.some(({ index }) => index === record))
+        await contract.write({ signature: 'versionOf(string)', values: [asset] })
       return { disclosed }
     },
     create: () =>

@@ -1,4 +1,4 @@
-import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
+import { to0x, bareHex, isBcosError, messageOf } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { HiddenBacking, HiddenEvent, ListedPayment } from '@bcos-ts/privacy'
 import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
@@ -53,8 +53,8 @@ export interface HiddenAnswer {
 export interface WorkerCall {
   readonly call: NativeCall
   readonly at: string
-  /** `deploy` has the code as its only value. */
-  readonly kind: 'read' | 'write' | 'check' | 'deploy'
+  /** `deploy` has the code as its only value, and `block` the number. */
+  readonly kind: 'read' | 'write' | 'check' | 'code' | 'block' | 'deploy'
 }
 
 /** A write gives the hash of its transaction. */
@@ -75,6 +75,19 @@ const SERVICES: Readonly<Record<WorkerCall['kind'], Service>> = {
   read: (contract, call) => contract.read(call),
   write: async (contract, call) => [(await contract.write(call)).receipt.transactionHash],
   check: async (contract, call) => [(await contract.whyNotCallable(call)) ?? ''],
+  code: async (contract) => [await contract.hasCode()],
+  // Each transaction is a list of texts: its hash, receiver and input, and then for each log its address, data and topics.
+  block: async (contract, { values: [block] }) =>
+    (await contract.transactionsIn(Number(block))).map(({ result, to, input, logs }) =>
+      [
+        result.receipt.transactionHash,
+        to,
+        to0x(input),
+        ...logs.map(({ address, data, topics }) =>
+          [address, ...[data, ...topics].map((one) => to0x(one))].join(),
+        ),
+      ].join(' '),
+    ),
   deploy: async (contract, { values: [code] }) => [
     (await contract.deploy(() => (code instanceof Uint8Array ? code : new Uint8Array()))).receipt
       .transactionHash,

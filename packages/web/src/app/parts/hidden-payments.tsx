@@ -169,10 +169,11 @@ export function Backing({
         {t('backedNot')}
       </p>
     )
-  const { isCovered, reserve, owed = 0n, token, unit } = backing
+  const { isCovered, reserve, owed = 0n, token, unit, restrictions = [] } = backing
   return (
-    <p class={`notice ${isCovered ? 'good' : 'bad'}`}>
+    <p class={`notice ${isCovered && restrictions.length === 0 ? 'good' : 'bad'}`}>
       {name}
+      {restrictions.length > 0 && `${t('backedLocked')} `}
       {reserve !== undefined && !isCovered && `${t('backedShort')} `}
       {reserve === undefined ? t('backedUnknown') : t('backed', { reserve, owed })}{' '}
       <span class="code long">{token}</span>

@@ -1,0 +1,71 @@
+/**
+ * The command with which a successor gets the hidden money of a retired account.
+ * @module
+ */
+import { isBcosError } from '@bcos-ts/common'
+import { HiddenWallet, releaseHiddenOffer } from '@bcos-ts/privacy'
+import { accountOfSuccessor } from '@bcos-ts/sdk'
+import type { Arguments } from '../arguments.ts'
+import type { ConsoleCommand } from '../command.ts'
+import { fields, type Output } from '../output.ts'
+import type { Session } from '../session.ts'
+import { ASSET, contract, KEY_FILE, THEME, viewingKeyIn, warnOfAuditor } from './hidden-shared.ts'
+import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
+import { assertSuccessor } from './successors.ts'
+
+async function takeOver(session: Session, args: Arguments): Promise<Output> {
+  const [asset, retired] = [args.get('asset'), args.get('account')]
+  await assertSuccessor(session, retired)
+  await warnOfAuditor(session, asset)
+  const signer = await session.signer()
+  const [own, inherited] = [
+    await contract(session, signer),
+    await contract(session, accountOfSuccessor(signer, retired)),
+  ]
+  const oldKey = await viewingKeyIn(session, args.get('viewingKeyFile'))
+  const newFile = args.optional('newKeyFile')
+  const newKey = newFile === undefined ? oldKey : await viewingKeyIn(session, newFile)
+  const old = new HiddenWallet({ contract: inherited, asset, viewingKey: oldKey })
+  const next = new HiddenWallet({ contract: own, asset, viewingKey: newKey })
+  const before = await old.balance()
+  // This also fails for a wrong key of the successor, before any money moves.
+  await next.balance().catch((error: unknown) => {
+    if (!isBcosError(error, 'SDK_CALL_FAILED') || !error.message.includes('unknown account'))
+      throw error
+    return next.open()
+  })
+  if (before.isPaused === true) await old.cancelKeyChange()
+  for (const { id, from, state } of before.locked === undefined ? [] : await old.offers())
+    if (from === `0x${inherited.account.address}` && (state === 'expired' || state === 'void'))
+      await releaseHiddenOffer(own, id)
+  if ((await old.balance()).pending > 0n) await old.collect()
+  const { available, locked } = await old.balance()
+  if (available > 0n) await old.pay(signer.address, available)
+  if ((await next.balance()).pending > 0n) await next.collect()
+  const rest = `${locked} in open offers; repeat the command when they have expired`
+  return fields([
+    ['moved', String(available)],
+    ...(locked === undefined ? [] : [['left', rest] as const]),
+  ])
+}
+
+export const TAKE_OVER_HIDDEN: ConsoleCommand = {
+  name: 'takeOverHidden',
+  theme: THEME,
+  summary: 'move the hidden money of a retired account to its successor',
+  parameters: [
+    ASSET,
+    { ...ACCOUNT, help: 'address of the retired account' },
+    { ...KEY_FILE, help: 'file with its viewing key' },
+    {
+      name: 'newKeyFile',
+      kind: 'file',
+      help: 'file with your viewing key, if it is another one',
+      isOptional: true,
+    },
+  ],
+  details:
+    'It opens your account if necessary, and can be repeated. If the old viewing key is lost, first run actFor and requestHiddenRecovery.',
+  example: `takeOverHidden cny ${ACCOUNT_EXAMPLE} old.pem new.pem`,
+  run: (session, args) => session.whileShowing('moving the balance', () => takeOver(session, args)),
+}
