@@ -65,6 +65,16 @@ function chainIdOf({ chainId, ethereum }: DevOptions): number {
   return parseCount(chainId, '--chain-id', { min: 1, max: ETHEREUM_CHAIN_ID_MAX })
 }
 
+function printRights(
+  terminal: Terminal,
+  extensions: ReadonlySet<string>,
+  nodeKey: Uint8Array | undefined,
+): void {
+  if (extensions.has('closed_group')) terminal.print(CLOSED_HINT)
+  else if (extensions.has('hidden_settlement') && nodeKey !== undefined)
+    terminal.print(`\n${VAULT_HINT}\n${toHex(nodeKey)}`)
+}
+
 async function run(terminal: Terminal, options: DevOptions): Promise<number> {
   const { port, accounts, parts, guomi = false, ethereum = false } = options
   if (guomi && ethereum) throw new UsageError('--ethereum', 'it cannot go with --guomi')
@@ -99,9 +109,7 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
   for (const { address, secretKey } of chain.accounts) {
     terminal.print(`0x${address}  0x${toHex(secretKey)}`)
   }
-  if (extensionsOfNewGroup(extensions).has('closed_group')) terminal.print(CLOSED_HINT)
-  if (extensionsOfNewGroup(extensions).has('hidden_settlement') && chain.nodeKey !== undefined)
-    terminal.print(`\n${VAULT_HINT}\n${toHex(chain.nodeKey)}`)
+  printRights(terminal, extensionsOfNewGroup(extensions), chain.nodeKey)
   terminal.print(`\nNext, in another terminal: bcos-ts console --url ${chain.url}`)
   terminal.print(ethereum ? WITH_TOOLS : WITHOUT_TOOLS)
   terminal.print('\nThe chain writes nothing to the disk. Press Ctrl-C to end it.')

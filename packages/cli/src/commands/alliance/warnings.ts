@@ -79,21 +79,32 @@ export async function warnOfAssets(
     const rows = items.map(({ group, account, token, amount }) => [group, account, token, amount])
     terminal.say(tableOf(terminal, ['group', 'account', 'token', 'smallest units'], rows))
   }
-  const hidden = found?.hidden?.filter(isConcerned) ?? []
-  if (hidden.length > 0) {
-    terminal.say(
-      hasSuccessor
-        ? 'The old account may have hidden money. Move it in the console with: takeOverHidden ASSET OLD VIEWING_KEY_FILE'
-        : 'Warning: hidden money in these assets cannot move while its account may not write. Check it with getHiddenBalance:',
-    )
-    const rows = hidden.map(({ group, account, token }) => [group, account, visible(token)])
-    terminal.say(tableOf(terminal, ['group', 'account', 'hidden asset'], rows))
-  }
+  const hidden = found?.hidden
+  const hasHidden = warnOfHiddenAssets(terminal, hidden?.filter(isConcerned), hasSuccessor)
+  terminal.say(uncheckedText(unknown, hidden !== undefined))
+  return items.length > 0 || hasHidden
+}
+
+function uncheckedText(groups: readonly string[], knowsHidden: boolean): string {
   const others =
-    unknown.length === 0 ? '' : `, and ${unknown.join(', ')}, where no index has answered`
-  const older = found?.hidden === undefined ? 'hidden assets, ' : ''
-  terminal.say(`Not checked: ${older}claims in contracts${others}.`)
-  return items.length + hidden.length > 0
+    groups.length === 0 ? '' : `, and ${groups.join(', ')}, where no index has answered`
+  return `Not checked: ${knowsHidden ? '' : 'hidden assets, '}claims in contracts${others}.`
+}
+
+function warnOfHiddenAssets(
+  terminal: Terminal,
+  hidden: readonly Omit<Holding, 'amount'>[] | undefined,
+  hasSuccessor: boolean,
+): boolean {
+  if (hidden === undefined || hidden.length === 0) return false
+  terminal.say(
+    hasSuccessor
+      ? 'The old account may have hidden money. Move it in the console with: takeOverHidden ASSET OLD VIEWING_KEY_FILE'
+      : 'Warning: hidden money in these assets cannot move while its account may not write. Check it with getHiddenBalance:',
+  )
+  const rows = hidden.map(({ group, account, token }) => [group, account, visible(token)])
+  terminal.say(tableOf(terminal, ['group', 'account', 'hidden asset'], rows))
+  return true
 }
 
 /** A proposed group leaves out an extension that the agent of one of its members does not know. */

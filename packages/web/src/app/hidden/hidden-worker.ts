@@ -57,12 +57,13 @@ function contractOf(address: string, at = HIDDEN_ASSET_ADDRESS): HiddenAssetCont
   }
 }
 
+function logOf(log: string) {
+  const [address = '', data = '', ...topics] = log.split(',')
+  return { address, data: fromHex(data), topics: topics.map((one) => fromHex(one)) }
+}
+
 function transactionOf(text: string) {
   const [result = '', to = '', input = '', ...logs] = text.split(' ')
-  const logOf = (log: string) => {
-    const [address = '', data = '', ...topics] = log.split(',')
-    return { address, data: fromHex(data), topics: topics.map((one) => fromHex(one)) }
-  }
   return { result, to, input: fromHex(input), logs: logs.map(logOf) }
 }
 
