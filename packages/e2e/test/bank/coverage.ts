@@ -29,6 +29,7 @@ export const CALLED_IN_SEED: Readonly<Record<number, Functions>> = {
       'offer swap release announceKey tallyRecords replaceKey allowAuditor replaceAuditor requireAuditor',
     HiddenNftSale: 'sell',
     HiddenVault: 'deposit withdraw',
+    Permission: 'grantWrite',
     Token: 'approve',
   },
   1026: { Documents: 'send erase acknowledge complain setRegulators' },
@@ -71,7 +72,7 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
   'The model does not know access lists, frozen accounts, or weights of votes.': {
     ChainGovernance: 'updateCommitteeMemberWeight updateThreshold freezeAccount unfreezeAccount',
     ContractLifeCycle: 'unfreeze grantManager revokeManager',
-    Permission: 'insert remove grantWrite revokeWrite',
+    Permission: 'insert remove revokeWrite',
   },
   'The model does not know these settings of a closed group.': {
     Documents: 'setLimits',
