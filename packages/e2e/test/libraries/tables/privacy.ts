@@ -103,6 +103,7 @@ export const table: Table = {
       'replaceHiddenAuditor',
       'allowHiddenAuditor',
       'requireHiddenAuditor',
+      'discloseAuditedPayment',
       'earlierAuditorKeys',
     ],
   },
