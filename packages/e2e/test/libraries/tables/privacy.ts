@@ -102,6 +102,8 @@ export const table: Table = {
       'createAuditorChange',
       'replaceHiddenAuditor',
       'allowHiddenAuditor',
+      'requireHiddenAuditor',
+      'discloseAuditedPayment',
       'earlierAuditorKeys',
     ],
   },
