@@ -10,6 +10,7 @@ import {
   type ExecutionNote,
   hiddenNoteOf,
   settlementNoteOf,
+  SUCCESSORS_ADDRESS,
 } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { SourceBlock } from '../block-source.ts'
@@ -36,7 +37,7 @@ export function findGaps(
 ): NonNullable<SourceBlock['lacks']> {
   if (hasCoin) return transactions.some(({ to }) => to !== HEARTBEAT_ADDRESS) ? ['calls'] : []
   const hasRunCode = transactions.some(
-    ({ to = '' }, at) => receipts[at]!.status === 0 && !NATIVE.test(to),
+    ({ to = '' }, at) => receipts[at]!.status === 0 && (!NATIVE.test(to) || to === SUCCESSORS_ADDRESS),
   )
   if (!hasRunCode) return []
   return [

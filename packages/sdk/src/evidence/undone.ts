@@ -5,6 +5,7 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
+import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type { Client } from '../client/client.ts'
 import type { TracedCall } from '../json/trace.ts'
@@ -19,14 +20,15 @@ const REFUSALS: ReadonlySet<string | undefined> = new Set(['permission denied', 
 
 /**
  * Whether a refused CREATE can have happened. A failed transaction is undone completely. The sender of a successful
- * creation may create. Native contracts run no code, and the extension `ethereum` undoes nothing. Nor has one
+ * creation may create. Native contracts run no code, except for a successor, and the extension `ethereum` undoes nothing. Nor has one
  * happened beside a log `HiddenPayment`, the only one of its contract with one topic: it would have emptied or prevented that log.
  */
 export function canHaveUndoneWrites(summary: EvidenceSummary, hasEthereum: boolean): boolean {
   const { status, isCreation, contract, group, events } = summary
   if (events.some((one) => one.contract === `0x${HIDDEN_ASSET_ADDRESS}` && one.topics.length === 1))
     return false
-  return status === 0 && !isCreation && !NATIVE.test(contract) && group !== null && !hasEthereum
+  const runsCode = !NATIVE.test(contract) || contract === `0x${SUCCESSORS_ADDRESS}`
+  return status === 0 && !isCreation && runsCode && group !== null && !hasEthereum
 }
 
 /**
