@@ -245,6 +245,19 @@ describe.each([false, true])('a closed group with ethereum=%s', (hasEthereum) =>
     expect(textOf(await world.callAs(NEW_ROOT, CUSTOMER, who))).toContain('no successor')
   })
 
+  it('lets no vote take an account or a contract by making it a member', async () => {
+    const world = await World.open(hasEthereum)
+    const who = await world.group.deploy(WHO, CUSTOMER)
+    for (const victim of [CUSTOMER, { ...CUSTOMER, address: who }]) {
+      const { address, nodeId } = victim
+      for (const role of ['observer', 'none'])
+        await world.decide(MEMBERS, 'setMember(address,string,string)', address, role, nodeId)
+      await world.decide(MEMBERS, 'replaceMember(address,address)', address, RIVAL.address)
+      expect(await world.retire(RIVAL, victim, RIVAL)).toContain('Only the owner')
+      expect(textOf(await world.callAs(RIVAL, victim, who))).toContain('no successor')
+    }
+  })
+
   it('has none of these rules without the extension', async () => {
     const world = await World.open(hasEthereum, [])
     expect(await world.retire(BANK, OLD, NEW)).toBe(ResultCode.unknownFunction)

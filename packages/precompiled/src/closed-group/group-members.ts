@@ -21,6 +21,7 @@ import { refuse } from '../framework/refusal.ts'
 import { afterNewRole, assertNotReplaced, afterNewRight, ownerFunctions } from './owners.ts'
 import {
   joinList,
+  listKey,
   nodeChanges,
   readGroup,
   readValue,
@@ -104,11 +105,6 @@ function setObserverContract(call: NativeFrame, observerContract: Address): numb
   const code = vote(call, group, ballot)
   if (code === undefined) writeGroup(call.tables, { ...group, observerContract })
   return code ?? DECIDED
-}
-
-/** Key of the number of accounts that a member has ever registered, or of one of them. */
-function listKey(member: Address, index?: number): string {
-  return index === undefined ? `accounts_${member}` : `accounts_${member}_${index}`
 }
 
 function setAccounts(call: NativeFrame, list: ByteText, right: ByteText): number {

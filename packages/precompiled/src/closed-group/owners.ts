@@ -29,6 +29,7 @@ import { hasOwnership, withOwnership } from '../ownership.ts'
 import {
   configOf,
   joinList,
+  listKey,
   readGroup,
   readValue,
   rightsIn,
@@ -85,10 +86,14 @@ export function afterNewRight(
     refuse(`${retirementOf(account, configOf(tables))} It cannot be registered.`)
 }
 
-/** Call it when a member is added or removed. The own account of a former member is retired, and no other member ever owns it. */
+/**
+ * Call it when a member is added or removed. The own account of a former member is retired, and no other member ever owns it.
+ * A vote can add any address, also that of a customer or a contract. So only a key that has signed as a member gets a successor.
+ */
 export function afterNewRole(tables: StateTables, member: Address, isRemoved: boolean): void {
   if (!hasOwnership(tables)) return
-  store(tables, member, isRemoved ? { owner: member, isRetired: true } : NOT_OWNED)
+  const owner = readValue(tables, listKey(member)) === '' ? undefined : member
+  store(tables, member, isRemoved ? { owner, isRetired: true } : NOT_OWNED)
 }
 
 /** Fails the call for a root key that has been replaced, which must not come back as a member. */
@@ -154,7 +159,7 @@ function replaceMember(call: NativeFrame, former: Address, member: Address): num
   if (code !== undefined) return code
   const replaced = [...splitList(replacedMembers(tables)), [former, member]]
   writeValue(tables, REPLACED_MEMBERS_KEY, joinList(replaced))
-  // Only a key that has left under these rules is known to have been a member. A vote must not take the property of any other address.
+  // Only a key that has left under these rules can own itself. A vote must not take the property of any other address.
   if (owner === former) store(tables, former, { owner, isRetired: true, successor: member })
   else if (owner === undefined) store(tables, former, { isRetired: true })
   return DECIDED

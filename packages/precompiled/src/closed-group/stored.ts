@@ -46,6 +46,11 @@ export function rightsIn(value: string): Map<Address, string> {
   return new Map(splitList(value).map(([member = '', right = '']) => [member, right]))
 }
 
+/** Key of the number of accounts that a member has ever registered, or of one of them. */
+export function listKey(member: Address, index?: number): string {
+  return index === undefined ? `accounts_${member}` : `accounts_${member}_${index}`
+}
+
 export function readGroup(tables: StateTables): ClosedGroup {
   const group = decodeClosedGroup(readValue(tables, CLOSED_GROUP_KEY))
   assert(group !== undefined, 'a closed group has members')
