@@ -258,6 +258,20 @@ describe.each([false, true])('a closed group with ethereum=%s', (hasEthereum) =>
     }
   })
 
+  it('lets no other member keep a successor in power that the owner has unregistered', async () => {
+    const world = await World.open(hasEthereum)
+    const who = await world.group.deploy(WHO, CUSTOMER)
+    await world.retire(BANK, OLD, NEW)
+    await world.register(BANK, NEW, 'none')
+    for (const one of [NEW, partyOf(25)]) await world.register(RIVAL, one)
+    expect(textOf(await world.callAs(NEW, OLD, who))).toContain('the owner has registered it')
+    await world.ask(NEW, 'setOwner(address)', RIVAL.address)
+    await world.retire(RIVAL, NEW, RIVAL)
+    expect(textOf(await world.callAs(RIVAL, OLD, who))).toContain('the owner has registered it')
+    await world.retire(BANK, OLD, NEWER)
+    expect((await world.callAs(NEWER, OLD, who)).status).toBe(0)
+  })
+
   it('has none of these rules without the extension', async () => {
     const world = await World.open(hasEthereum, [])
     expect(await world.retire(BANK, OLD, NEW)).toBe(ResultCode.unknownFunction)

@@ -4,10 +4,17 @@
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
-import { type Address, type CryptoSuite, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type Address, type CryptoSuite, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { NativeNumber, SUCCESSOR_CALL } from '@bcos-ts/protocol/internal/contracts'
-import { actingAccount, type ReadConfig, retirementOf } from '@bcos-ts/protocol/internal/groups'
+import {
+  actingAccount,
+  ownershipOf,
+  presentMember,
+  type ReadConfig,
+  REPLACED_MEMBERS_KEY,
+  retirementOf,
+} from '@bcos-ts/protocol/internal/groups'
 import type { SuccessorCall } from '@bcos-ts/protocol/ports'
 import { builtIn } from '../framework/built-in-function.ts'
 import type { NativeContract } from '../framework/declaration.ts'
@@ -15,8 +22,22 @@ import { readArgument } from '../framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
 import { refuse } from '../framework/refusal.ts'
 import { committedValues } from '../ownership.ts'
+import { rightsIn } from './stored.ts'
 
 const WORD = 32
+
+/**
+ * The last successor acts only while the present key of the owner has registered it. Otherwise another member could keep a
+ * stolen successor in power, or one that the thief of a root key has named.
+ */
+function actorOf(account: Address, config: ReadConfig): Address | undefined {
+  const acting = actingAccount(account, config)
+  const { owner } = ownershipOf(account, config)
+  if (acting === account || acting === undefined || owner === undefined) return acting
+  const member = presentMember(owner, config(REPLACED_MEMBERS_KEY))
+  const right = rightsIn(config(rightsKey(acting)) ?? '').get(member) ?? 'none'
+  return acting === member || right !== 'none' ? acting : undefined
+}
 
 /** The call in these data, if the signer is the successor of its account. */
 export function successorCallIn(
@@ -31,7 +52,7 @@ export function successorCallIn(
   )
   if (typeof account !== 'string' || typeof to !== 'string') return undefined
   if (typeof value !== 'bigint' || !(data instanceof Uint8Array)) return undefined
-  const isSuccessor = account !== signer && actingAccount(account, config) === signer
+  const isSuccessor = account !== signer && actorOf(account, config) === signer
   return isSuccessor ? { account, to, value, data } : undefined
 }
 
@@ -49,11 +70,13 @@ export const successors: NativeContract = {
       run({ tables }, account) {
         const retirement = retirementOf(account, committedValues(tables))
         if (retirement === undefined) refuse(`The account 0x${account} is not retired.`)
-        refuse(`${retirement} Only that one calls in its name, directly and without a value.`)
+        refuse(
+          `${retirement} Only that one calls in its name, directly, without a value, and while the owner has registered it.`,
+        )
       },
     }),
     builtIn('actingAccount(address account) view returns (address)', {
-      run: ({ tables }, account) => actingAccount(account, committedValues(tables)) ?? ZERO_ADDRESS,
+      run: ({ tables }, account) => actorOf(account, committedValues(tables)) ?? ZERO_ADDRESS,
     }),
   ],
 }
