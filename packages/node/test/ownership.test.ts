@@ -272,6 +272,15 @@ describe.each([false, true])('a closed group with ethereum=%s', (hasEthereum) =>
     expect((await world.callAs(NEWER, OLD, who)).status).toBe(0)
   })
 
+  it('retires by vote an account whose owner cannot write', async () => {
+    const world = await World.open(hasEthereum)
+    const { address, nodeId } = BANK
+    await world.register(RIVAL, OLD)
+    await world.decide(MEMBERS, 'setMember(address,string,string)', address, 'observer', nodeId)
+    await world.decide(MEMBERS, 'retireAccount(address,address)', OLD.address, ZERO_ADDRESS)
+    expect(await world.tries(OLD)).toContain(RETIRED)
+  })
+
   it('has none of these rules without the extension', async () => {
     const world = await World.open(hasEthereum, [])
     expect(await world.retire(BANK, OLD, NEW)).toBe(ResultCode.unknownFunction)

@@ -68,6 +68,10 @@ function isMember(tables: StateTables, account: Address | undefined): boolean {
   return readGroup(tables).members.some(({ member }) => member === account)
 }
 
+function isWriting(tables: StateTables, account: Address | undefined): boolean {
+  return readGroup(tables).members.some((one) => one.member === account && mayWrite(one))
+}
+
 function isRegisteredBy(tables: StateTables, account: Address, member: Address): boolean {
   return (rightsIn(readValue(tables, rightsKey(account))).get(member) ?? 'none') !== 'none'
 }
@@ -121,12 +125,12 @@ function retireAccount(call: NativeFrame, account: Address, named: Address): num
   const successor = named === ZERO_ADDRESS ? undefined : named
   if (isMember(tables, account)) refuse('This is the own account of a member.')
   if (owner !== origin) {
-    if (isMember(tables, owner)) refuse('Only the owner of this account can retire it.')
+    if (isWriting(tables, owner)) refuse('Only the owner of this account can retire it.')
     if (successor !== undefined) refuse('Only the owner of an account can name its successor.')
     if (isRetired) return ResultCode.unchangedValue
     return decide(call, account, { owner, isRetired: true })
   }
-  if (!readGroup(tables).members.some((one) => one.member === origin && mayWrite(one)))
+  if (!isWriting(tables, origin))
     refuse('Only the own account of a sealer or a writer may call this function.')
   const isUsable = (one: Address): boolean => one === origin || isRegisteredBy(tables, one, origin)
   if (successor !== undefined && (successor === account || !isUsable(successor)))
