@@ -291,6 +291,16 @@ describe.each([false, true])('a closed group with ethereum=%s', (hasEthereum) =>
 })
 
 describe('the coin of a retired account', () => {
+  it('is not burnt as the fee of a transaction that a leader proposes', async () => {
+    const world = await World.open(true)
+    const { group } = world
+    await world.decide(at(0x4003), 'setGasPrice(uint256)', 1000)
+    await world.retire(BANK, OLD, NEW)
+    const receipt = await group.one(group.eth(OLD, { to: at(4), fee: 1000n }))
+    expect(textOf(receipt)).toContain(RETIRED)
+    expect([group.balanceOf(OLD.address), group.nonceOf(OLD.address)]).toEqual([ETHER, 0n])
+  })
+
   it('moves only by its successor, and nobody pays more to it', async () => {
     const world = await World.open(true)
     const { group } = world

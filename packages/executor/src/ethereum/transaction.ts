@@ -52,7 +52,7 @@ export function runTransaction(
   extension: Extension,
 ): UnrootedReceipt {
   const { isSigned, ethereum } = transaction
-  const early = ethereum === undefined ? withoutGas(transaction, world) : undefined
+  const early = (ethereum === undefined ? withoutGas : ofRetiredKey)(transaction, world)
   if (early !== undefined) return early
   const fee = feeOf(transaction, world, extension.baseFee)
   if (fee === undefined) return skipped(LOW_FEE, world)
@@ -73,6 +73,17 @@ function withoutGas(
   if (refusal !== undefined) return skipped([Status.permissionDenied, refusal], world)
   const isVote = to === GROUP_MEMBERS_ADDRESS && gate?.close(data) === true
   return isVote ? skipped(undefined, world) : undefined
+}
+
+/** A retired key pays no fee. Otherwise a leader could burn its coin, by proposing what no pool accepts. */
+function ofRetiredKey(
+  { origin, isSigned }: ExecutableTransaction,
+  world: World,
+): UnrootedReceipt | undefined {
+  const retirement = isSigned ? world.native.gate?.retirementOf?.(origin) : undefined
+  return retirement === undefined
+    ? undefined
+    : skipped([Status.permissionDenied, retirement], world)
 }
 
 /** The receipt of a transaction that has used no gas. */
