@@ -3,10 +3,11 @@
  * @module
  */
 import { EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common'
-import type { Address, LogEntry } from '@bcos-ts/protocol'
+import { type Address, EXTENSION_KEYS, type LogEntry } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { SUCCESSOR_EVENT, SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import type { SuccessorCall } from '@bcos-ts/protocol/ports'
+import { committedConfig } from './committed-config.ts'
 import type { ExecutableTransaction } from './executable.ts'
 import type { World } from './world.ts'
 
@@ -35,14 +36,16 @@ export function logOfSuccessor(
   return { address: SUCCESSORS_ADDRESS, topics, data: EMPTY_BYTES }
 }
 
-/** Runs a precompiled contract of Ethereum. ECRECOVER finds no signer for a retired key, so that its permits and orders are void. */
+/** Runs a precompiled contract of Ethereum. ECRECOVER finds no signer for a retired or frozen key, so that its permits and orders are void. */
 export function runPrecompiled(
   address: Address,
   input: Uint8Array,
-  { ethereum, native }: World,
+  { ethereum, native, tables, accounts }: World,
 ): Uint8Array | undefined {
   const output = ethereum.run(address, input)
   if (address !== ECRECOVER || output === undefined || output.length === 0) return output
+  if (committedConfig(tables, EXTENSION_KEYS.ownership) === undefined) return output
   const signer = toHex(output.subarray(-ADDRESS_BYTES))
-  return native.gate?.retirementOf?.(signer) === undefined ? output : EMPTY_BYTES
+  const isVoid = native.gate?.retirementOf?.(signer) !== undefined || accounts.isFrozen(signer)
+  return isVoid ? EMPTY_BYTES : output
 }

@@ -222,6 +222,14 @@ describe.each([false, true])('a closed group with ethereum=%s', (hasEthereum) =>
     expect([world.recovers(OLD), world.recovers(NEW)]).toEqual([0n, number(NEW.address)])
   })
 
+  it('voids the signatures of a key while it is frozen', async () => {
+    const world = await World.open(hasEthereum)
+    await world.decide(at(0x1008), 'freezeAccount(address)', CUSTOMER.address)
+    expect(world.recovers(CUSTOMER)).toBe(0n)
+    await world.decide(at(0x1008), 'unfreezeAccount(address)', CUSTOMER.address)
+    expect(world.recovers(CUSTOMER)).toBe(number(CUSTOMER.address))
+  })
+
   it('passes the accounts of a member to its new root key, and retires the old one', async () => {
     const world = await World.open(hasEthereum)
     const who = await world.group.deploy(WHO, CUSTOMER)
@@ -355,7 +363,7 @@ describe.each([
   })
 })
 
-it('voids the SM2 signatures of a retired key', async () => {
+it('voids the SM2 signatures of a frozen or retired key', async () => {
   const { guomi } = suites
   const [bank, account] = [partyOf(1, guomi), partyOf(2, guomi)]
   const chain = await ClosedChain.open({ sealers: [bank], suite: guomi, extensions: ['ownership'] })
@@ -372,6 +380,9 @@ it('voids the SM2 signatures of a retired key', async () => {
     ])
   await chain.send(bank, setAccount(account, 'write'))
   await chain.send(account, [MEMBERS, 'setOwner(address)', bank.address])
+  await chain.send(bank, [at(0x1008), 'freezeAccount(address)', account.address])
+  expect(await verify()).toBe(0)
+  await chain.send(bank, [at(0x1008), 'unfreezeAccount(address)', account.address])
   expect(await verify()).toBe(1)
   await chain.send(bank, setAccount(account, 'none'))
   expect(await verify()).toBe(0)

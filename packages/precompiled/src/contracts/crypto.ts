@@ -3,16 +3,24 @@
  * @module
  */
 import { bytesToBigInt, concatBytes, toHex } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { builtIn } from '../framework/built-in-function.ts'
-import { type NativeContract } from '../framework/declaration.ts'
+import type { NativeContract, NativeFrame } from '../framework/declaration.ts'
 import { claimOf, type NativeCrypto, WORK_MS } from '../native-crypto.ts'
-import { retirementIn } from '../ownership.ts'
+import { hasOwnership, retirementIn } from '../ownership.ts'
+import { viewAccount } from './account-rows.ts'
 
 /** The error code for an unknown function, as an unsigned 32-bit number. C++ nodes return this form. */
 const UNKNOWN_FUNCTION = 4_294_917_195
 const PUBLIC_KEY_BYTES = 64
+
+/** With the extension `ownership`, the signatures of a retired or frozen key move nothing. */
+function isVoid(call: NativeFrame, signer: Address): boolean {
+  if (!hasOwnership(call.tables)) return false
+  const account = viewAccount(call, signer)
+  return (account.exists && account.isFrozen) || retirementIn(call.tables, signer) !== undefined
+}
 
 export function cryptoContract(crypto: NativeCrypto): NativeContract {
   return {
@@ -37,7 +45,7 @@ export function cryptoContract(crypto: NativeCrypto): NativeContract {
               publicKey.length === PUBLIC_KEY_BYTES &&
               crypto.verifySm2(concatBytes(r, s), message, publicKey)
             const signer = isGood ? toHex(crypto.sm3(publicKey).subarray(12)) : undefined
-            return signer === undefined || retirementIn(call.tables, signer) !== undefined
+            return signer === undefined || isVoid(call, signer)
               ? ([false, ZERO_ADDRESS] as const)
               : ([true, signer] as const)
           },
