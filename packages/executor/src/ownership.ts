@@ -20,7 +20,7 @@ export function successorCallOf(
   { native, accounts }: World,
 ): SuccessorCall | undefined {
   if (to !== SUCCESSORS_ADDRESS || value !== 0n) return undefined
-  const call = native.gate?.successorCall?.(origin, data)
+  const call = native.successorCall(origin, data)
   // The transaction of a frozen signer runs as any other, and so fails.
   return call === undefined || accounts.isFrozen(origin) ? undefined : call
 }
@@ -46,6 +46,6 @@ export function runPrecompiled(
   if (address !== ECRECOVER || output === undefined || output.length === 0) return output
   if (committedConfig(tables, EXTENSION_KEYS.ownership) === undefined) return output
   const signer = toHex(output.subarray(-ADDRESS_BYTES))
-  const isVoid = native.gate?.retirementOf?.(signer) !== undefined || accounts.isFrozen(signer)
+  const isVoid = native.retirementOf(signer) !== undefined || accounts.isFrozen(signer)
   return isVoid ? EMPTY_BYTES : output
 }

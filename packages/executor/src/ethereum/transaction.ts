@@ -80,7 +80,7 @@ function ofRetiredKey(
   { origin, isSigned }: ExecutableTransaction,
   world: World,
 ): UnrootedReceipt | undefined {
-  const retirement = isSigned ? world.native.gate?.retirementOf?.(origin) : undefined
+  const retirement = isSigned ? world.native.retirementOf(origin) : undefined
   return retirement === undefined
     ? undefined
     : skipped([Status.permissionDenied, retirement], world)
@@ -216,7 +216,7 @@ class TransactionRun {
   #refusalByOwnership(): Refusal | undefined {
     const { native, accounts } = this.#world
     const { to, value } = this.#successorCall ?? this.#transaction
-    const retired = value === 0n || to === undefined ? undefined : native.gate?.retirementOf?.(to)
+    const retired = value === 0n || to === undefined ? undefined : native.retirementOf(to)
     if (retired !== undefined) return [Status.permissionDenied, retired]
     const account = this.#successorCall?.account
     if (account === undefined) return undefined
