@@ -13,6 +13,7 @@ import {
   signatureOf,
   TOKEN_ABIS,
 } from '@bcos-ts/protocol/abi'
+import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { InvalidFilterError } from '../errors.ts'
 import type { Addresses } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'
@@ -26,6 +27,17 @@ const DECLARATION_BYTES_MAX = 4096
 /** Functions and events that stay in memory. */
 const ITEMS_KEPT = 50_000
 const ID_DIGITS = { function: 8, event: 64 } as const
+
+const CALLED_AS: AbiItem = {
+  type: 'event',
+  name: 'CalledAs',
+  inputs: ['account', 'successor'].map((name) => ({ name, type: 'address', indexed: true })),
+}
+
+function builtInAbi(address: Address): readonly AbiItem[] | undefined {
+  const functions = nativeAbi(address)
+  return address === SUCCESSORS_ADDRESS ? [...(functions ?? []), CALLED_AS] : functions
+}
 
 type Kind = keyof typeof ID_DIGITS
 /** The functions and events of an ABI, by selector or first topic. */
@@ -83,7 +95,7 @@ export class Contracts {
   }
 
   abi(address: Address): readonly AbiItem[] | undefined {
-    return nativeAbi(address) ?? this.#registrations.abi(address)
+    return builtInAbi(address) ?? this.#registrations.abi(address)
   }
 
   /** The ABI of a proxy, followed by what its implementations add. */
@@ -169,7 +181,7 @@ export class Contracts {
     const all = [
       ...(registered ?? []),
       ...this.#standard.values(),
-      ...nativeAbiAddresses().map((one) => nativeAbi(one) ?? []),
+      ...nativeAbiAddresses().map((one) => builtInAbi(one) ?? []),
     ].flat()
     const items = all.filter(isNamed)
     return items.length > 2 * DECLARATIONS_MAX ? undefined : items
