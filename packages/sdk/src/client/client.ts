@@ -309,9 +309,6 @@ export class Client extends GroupQueries {
     const content = transaction && contentOf(transaction)
     const [old, suite] = [await this.#decode(raw), await this.suite()]
     const { nonce, blockLimit, gas, value, chainId, groupId } = old
-    if (old.sender(suite) !== bareHex(account.address)) {
-      throw new InvalidReplacementError(to0x(old.hash), 'another account has signed it')
-    }
     if (groupId !== BigInt(this.groupId) || chainId !== (await this.chainId())) {
       throw new InvalidReplacementError(
         to0x(old.hash),
@@ -333,6 +330,10 @@ export class Client extends GroupQueries {
       groupId,
       extraData,
     })
+    // The account of a successor has another address than its key.
+    if (old.sender(suite) !== signed.sender(suite)) {
+      throw new InvalidReplacementError(to0x(old.hash), 'another account has signed it')
+    }
     return this.#submitter.transact(signed, { wasSent: true, isReplacement: true })
   }
 

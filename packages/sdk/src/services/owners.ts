@@ -19,6 +19,9 @@ import type { Client } from '../client/client.ts'
 import { SuccessorDeploysError, UnusableAccountError } from '../errors.ts'
 import { NativeContract, type NativeResult, type NativeUser } from './native-contract.ts'
 
+/** The code of an account with a delegation of EIP-7702 begins with it. Such an account is no contract. */
+const DELEGATION_BYTE = 0xef
+
 /** Who owns an account, and whether it is retired. Addresses are `0x` text. */
 export interface AccountOwnership {
   /** The own account of the member that owns it. */
@@ -84,6 +87,8 @@ export function accountOfSuccessor(
     sign(fields) {
       const { to, value, data } = fields
       if (to === undefined) throw new SuccessorDeploysError(address0x)
+      // `Client.replace` signs the content of an earlier transaction again.
+      if (to === SUCCESSORS_ADDRESS) return successor.sign(fields)
       const call = encodeAbi(['address', 'address', 'uint256', 'bytes'], [retired, to, value, data])
       const wrapped = concatBytes(selectorOf(SUCCESSOR_CALL, suite), call)
       return successor.sign({ ...fields, to: SUCCESSORS_ADDRESS, value: 0n, data: wrapped })
@@ -106,7 +111,9 @@ export async function assertPayable(client: Client, account: string): Promise<vo
     (await readIfPresent(client, [SUCCESSORS_ADDRESS, 'actingAccount', address], ['address'])) ?? []
   if (acting !== address) throw new UnusableAccountError(address, true, named(acting))
   // An account that was never registered may still be. A contract needs no registration.
-  if (rights !== '' && (await client.getCode(origin)).length === 0)
+  if (rights === '') return
+  const code = await client.getCode(origin)
+  if (code.length === 0 || code[0] === DELEGATION_BYTE)
     throw new UnusableAccountError(address, false)
 }
 
