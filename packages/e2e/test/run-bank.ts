@@ -6,6 +6,7 @@
  *     pnpm --filter @bcos-ts/e2e bank --plan FILE          a plan that an earlier run has printed
  *
  * With `--minutes`, `--seed` is the first seed. `--no-shrink` only lists the faults. The exit code is 1 after a fault.
+ * With `--without-ownership`, no group has that extension, and the run must find the faults that it corrects.
  */
 import { randomInt } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -15,6 +16,7 @@ import { whyNoDatabaseServer } from '@bcos-ts/testing/servers'
 import { runPlan } from './bank/bank.ts'
 import type { Finding } from './bank/findings.ts'
 import { planOf } from './bank/generate.ts'
+import { withoutOwnership } from './bank/key-plan.ts'
 import { describe, type Plan } from './bank/plan.ts'
 import { Servers } from './bank/servers.ts'
 import { shrink } from './bank/shrink.ts'
@@ -27,6 +29,7 @@ const { values } = parseArgs({
     seed: { type: 'string' },
     plan: { type: 'string' },
     trace: { type: 'boolean', default: false },
+    'without-ownership': { type: 'boolean', default: false },
     'no-shrink': { type: 'boolean', default: false },
   },
 })
@@ -80,9 +83,9 @@ async function run(plan: Plan): Promise<void> {
 
 let seed = firstSeed
 do {
-  await run(
-    values.plan === undefined ? planOf(seed) : JSON.parse(readFileSync(values.plan, 'utf8')),
-  )
+  const plan: Plan =
+    values.plan === undefined ? planOf(seed) : JSON.parse(readFileSync(values.plan, 'utf8'))
+  await run(values['without-ownership'] ? withoutOwnership(plan) : plan)
   seed += 1
   if ((seed - firstSeed) % 20 === 0)
     write(`${seed - firstSeed} seeds in ${seconds()} s, ${faults.size} faults`)

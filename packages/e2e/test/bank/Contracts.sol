@@ -86,6 +86,40 @@ contract Proxy {
     }
 }
 
+interface Sm2 {
+    function sm2Verify(bytes32 message, bytes calldata key, bytes32 r, bytes32 s) external view returns (bool, address);
+}
+
+/// NFTs with the event of ERC-721. The signature of an owner moves one too.
+contract Titles {
+    mapping(uint256 => address) private owners;
+
+    event Transfer(address indexed from, address indexed to, uint256 indexed id);
+
+    constructor(address[] memory holders, uint256 each) public {
+        for (uint256 id = 0; id < holders.length * each; id++) move(address(0), holders[id / each], id);
+    }
+
+    function transfer(address to, uint256 id) public {
+        move(msg.sender, to, id);
+    }
+
+    /// A signature of SM2 comes with its public key.
+    function permit(address to, uint256 id, bytes32 r, bytes32 s, uint8 v, bytes memory key) public {
+        bytes32 digest = keccak256(abi.encode(to, id));
+        address signer;
+        if (key.length == 0) signer = ecrecover(digest, v, r, s);
+        else (, signer) = Sm2(address(0x5006)).sm2Verify(digest, key, r, s);
+        move(signer, to, id);
+    }
+
+    function move(address from, address to, uint256 id) private {
+        require(owners[id] == from);
+        owners[id] = to;
+        emit Transfer(from, to, id);
+    }
+}
+
 /// The coin of the group as a token.
 contract Wrapped {
     mapping(address => uint256) public balanceOf;

@@ -22,12 +22,14 @@ export interface AuditInit {
   readonly report: Report
 }
 
-interface List<T> {
+export interface List<T> {
   readonly items: readonly T[]
   readonly gaps: readonly IndexGap[]
 }
 
-async function listOf<T>(query: (page: PageFilter) => Promise<IndexPage<T>>): Promise<List<T>> {
+export async function listOf<T>(
+  query: (page: PageFilter) => Promise<IndexPage<T>>,
+): Promise<List<T>> {
   const [items, gaps]: [T[], IndexGap[]] = [[], []]
   for (let cursor: string | null | undefined; cursor !== null;) {
     const page = await query({ limit: 37, order: 'oldest', cursor })

@@ -13,7 +13,7 @@ import type { Message } from './group.ts'
 import { type AccountName, ACCOUNTS, type Asset, type PublicAsset } from './plan.ts'
 
 /** The coins that an account keeps for the fees of its last payments, at every price that a plan votes for. */
-const FEE_RESERVE = 10n ** 12n
+export const FEE_RESERVE: bigint = 10n ** 12n
 
 export interface BankRunParts {
   readonly books: Books
@@ -52,8 +52,7 @@ export async function claimPublicAssets(parts: BankRunParts): Promise<void> {
     const done = books.entries.slice(known).filter(({ receipt }) => receipt.status === 0)
     for (const { by, message } of claims) {
       const isDone = done.some(
-        ({ transaction: { from, input } }) =>
-          group.nameOf(from) === by && equalBytes(input, message.data),
+        ({ call: { from, input } }) => group.nameOf(from) === by && equalBytes(input, message.data),
       )
       if (!isDone)
         report(

@@ -22,6 +22,8 @@ import { switchOn } from './extension.ts'
 import { type Finding, type Report, Violation } from './findings.ts'
 import { Group } from './group.ts'
 import { HiddenAsset } from './hidden.ts'
+import { auditSuccessors, claimHoldings } from './key-run.ts'
+import { Keys } from './keys.ts'
 import { Crossings } from './model.ts'
 import { Network, type NetworkInit } from './network.ts'
 import {
@@ -117,6 +119,7 @@ class Bank {
   #bridge: Bridge | undefined
   #settlement: Settlement | undefined
   #seats: Seats | undefined
+  #keys: Keys | undefined
   #mayHavePausedSenders = false
 
   constructor(init: NetworkInit) {
@@ -181,10 +184,11 @@ class Bank {
     })
     await Promise.all(paying)
     await books.open()
-    const { hasHidden, settles: reserve } = this.#init.features.groups[id]
+    const { hasHidden, hasKeys, settles: reserve } = this.#init.features.groups[id]
+    const parts = { books, network: this.#network, clients: this.#clients }
+    if (hasKeys === true) await (this.#keys = new Keys({ ...this.#init, ...parts })).create()
     if (hasHidden) await this.#createHiddenAsset(id)
     if (reserve === undefined) return
-    const parts = { books, network: this.#network, clients: this.#clients }
     this.#settlement = new Settlement({ ...this.#init, ...parts, reserve })
     await this.#settlement.create()
   }
@@ -198,7 +202,8 @@ class Bank {
   async take(step: Step): Promise<void> {
     this.#mayHavePausedSenders ||= describe(step).includes('tooMuchWork')
     if (step.isAfterPause === true) this.#init.time.leap(PAUSE_MS)
-    await (this.#actAsClient(step) ?? this.#actAsMember(step))
+    if (step.kind === 'key') await this.#keys?.takeAll([step])
+    else await (this.#actAsClient(step) ?? this.#actAsMember(step))
     await this.#update()
   }
 
@@ -375,6 +380,7 @@ class Bank {
       for (const node of new Set([0, ...this.#renewed])) await this.#audit(id, node)
     }
     await this.#settlement?.check()
+    if (this.#keys !== undefined) await auditSuccessors(this.#keys.parts)
     await this.#subscriber.check(time, report)
     await this.#documents.settle()
   }
@@ -392,6 +398,7 @@ class Bank {
     }))
     // Offers and pending payments must be compared while they exist.
     await this.#settlement?.check()
+    if (this.#keys !== undefined) await claimHoldings(this.#keys)
     for (const one of parts) await endDelegations(one)
     await this.#settlement?.redeem()
     for (const hidden of this.#hidden.values()) await hidden.redeem(report)
@@ -414,7 +421,7 @@ class Bank {
     const counts = new Map<string, number>()
     const add = (what: string, count = 1): void =>
       void counts.set(what, (counts.get(what) ?? 0) + count)
-    for (const what of this.#happened) add(what)
+    for (const what of [...this.#happened, ...(this.#keys?.happened ?? [])]) add(what)
     for (const what of this.#settlement?.model.happened ?? []) add(`hidden ${what}`)
     for (const books of Object.values(this.#books))
       for (const call of callsIn(books, this.#network.suite)) add(call)

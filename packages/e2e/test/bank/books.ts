@@ -11,9 +11,10 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
-import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { type Address, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import {
   Governance,
   type MinedTransaction,
@@ -39,6 +40,13 @@ import { SUPPLY } from './set-up.ts'
 export interface Entry {
   readonly transaction: MinedTransaction
   readonly receipt: ReceiptSummary
+  /** The outermost call. That of a successor comes from the retired account. */
+  readonly call: {
+    readonly from: Address
+    readonly to: Address
+    readonly value: bigint
+    readonly input: Uint8Array
+  }
 }
 
 /** What the books of both groups share. */
@@ -53,6 +61,22 @@ export interface BooksInit {
 
 const HOLDERS: readonly string[] = [...PARTIES, 'wrapped']
 const NO_RIGHTS: Rights = { committee: [], operator: [], minter: [], price: [], setting: [] }
+
+function callOf(
+  { from, to, value, input }: MinedTransaction,
+  { logs }: ReceiptSummary,
+): Entry['call'] {
+  if (bareHex(to) !== SUCCESSORS_ADDRESS || logs.length === 0)
+    return { from: bareHex(from), to: bareHex(to), value, input }
+  const types = ['address', 'address', 'uint256', 'bytes']
+  const [account, target, amount, data] = decodeAbi(types, input.subarray(4)).map(String)
+  return {
+    from: bareHex(account!),
+    to: bareHex(target!),
+    value: BigInt(amount!),
+    input: fromHex(data!),
+  }
+}
 
 export class Books {
   readonly group: Group
@@ -129,8 +153,7 @@ export class Books {
   /** What has become of the latest transaction of an account with these bytes, for the details of a finding. */
   fateOf(by: string, { data }: Message): string {
     const entry = this.entries.findLast(
-      ({ transaction: { from, input } }) =>
-        this.group.nameOf(from) === by && equalBytes(input, data),
+      ({ call: { from, input } }) => this.group.nameOf(from) === by && equalBytes(input, data),
     )
     if (entry === undefined) return 'it is in no block'
     const { status, output } = entry.receipt
@@ -168,24 +191,27 @@ export class Books {
     const price = BigInt(String(Reflect.get(Object(header), 'baseFeePerGas') ?? 0))
     for (const [index, transaction] of transactions.entries()) {
       const receipt = receipts[index]!
-      const origin = group.nameOf(transaction.from)
-      this.entries.push({ transaction, receipt })
-      this.model.move('coin', origin, 'fees', price * receipt.gasUsed)
+      const entry = { transaction, receipt, call: callOf(transaction, receipt) }
+      const origin = group.nameOf(entry.call.from)
+      this.entries.push(entry)
+      this.model.move('coin', group.nameOf(transaction.from), 'fees', price * receipt.gasUsed)
       if (receipt.status === 0)
-        this.#enter(
-          { transaction, receipt },
-          { transaction: transaction.hash, block, timeMs: Number(timestamp), origin, hasEthereum },
-        )
+        this.#enter(entry, {
+          transaction: transaction.hash,
+          block,
+          timeMs: Number(timestamp),
+          origin,
+          hasEthereum,
+        })
     }
     this.blockHashes.push(hash)
   }
 
-  #enter({ transaction, receipt }: Entry, place: Place): void {
+  #enter({ transaction, receipt, call }: Entry, place: Place): void {
     const { group, model } = this
     const { executed, report } = this.#init
-    const { input, value, extraData } = transaction
-    const to = bareHex(transaction.to)
-    const order = /^order \d+$/.exec(new TextDecoder().decode(extraData))?.[0]
+    const { to, input, value } = call
+    const order = /^order \d+$/.exec(new TextDecoder().decode(transaction.extraData))?.[0]
     if (executed.has(transaction.hash)) report('once', 'a signed transaction has run twice')
     else if (order !== undefined && executed.has(order))
       report('once', 'an order has run twice', order)
@@ -307,8 +333,8 @@ export class Books {
     // The run continues with the balances of the chain.
     for (const { asset, holder, excess } of wrong) model.move(asset, 'unexplained', holder, excess)
     const suspects = latest.filter(
-      ({ transaction, receipt }) =>
-        receipt.status === 0 && PUPPETS.some((one) => one === group.nameOf(transaction.to)),
+      ({ call, receipt }) =>
+        receipt.status === 0 && PUPPETS.some((one) => one === group.nameOf(call.to)),
     )
     const isCreated = this.assets.some((asset) => model.balance(asset, 'unexplained') < 0n)
     for (const { transaction } of suspects)

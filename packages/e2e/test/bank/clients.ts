@@ -5,6 +5,7 @@
 import { isBcosError, sleep, to0x, utf8 } from '@bcos-ts/common'
 import { decodeTransaction } from '@bcos-ts/protocol'
 import {
+  accountOfSuccessor,
   isNeverCommitted,
   isOutcomeUnknown,
   NoConnectionError,
@@ -31,7 +32,7 @@ const POLL_MS = 50
 /** What an account wants to happen once. */
 interface Order {
   readonly group: Group
-  readonly by: AccountName
+  readonly account: SigningAccount
   readonly name: string
   readonly message: Message
   /** The signed bytes, while their outcome is unknown. */
@@ -55,8 +56,18 @@ export class Clients {
   }
 
   order(group: Group, by: AccountName, message: Message, answer: Answer = 'true'): Promise<void> {
-    const order = { group, by, message, name: `order ${(this.#orders += 1)}`, raw: undefined }
-    return this.#attempt(order, answer)
+    const [account, name] = [this.#accountOf(group, by, message), `order ${(this.#orders += 1)}`]
+    return this.#attempt({ group, account, message, name, raw: undefined }, answer)
+  }
+
+  /** A member with a new root key votes with that key, and does its business as the successor of its first key. */
+  #accountOf(group: Group, by: AccountName, { to, data }: Message): SigningAccount {
+    const network = this.#network
+    const [first, present] = [network.accountOfKey(by), network.account(by)]
+    if (network.newRoots.get(by)?.group !== group.id) return first
+    const meaning = group.meaningOf(to, data)?.do ?? 'deal'
+    const isVote = data.length > 0 && ['grant', 'revoke', 'deal'].includes(meaning)
+    return isVote ? present : accountOfSuccessor(present, first.address)
   }
 
   async retry(): Promise<void> {
@@ -81,9 +92,8 @@ export class Clients {
 
   /** The table of the guide on unknown outcomes. */
   async #attempt(order: Order, answer: Answer): Promise<void> {
-    const { group, by, message, name, raw } = order
+    const { group, account, message, name, raw } = order
     const client = this.#network.client(group.id, this.#transport(answer))
-    const account = this.#network.account(by)
     const paying: SigningAccount = {
       ...account,
       sign: (fields) => account.sign({ ...fields, value: message.value }),
@@ -133,7 +143,7 @@ export class Clients {
     delegate?: string,
   ): Promise<void> {
     if (group.chainId === undefined) return
-    const raw = await this.#sign(group, by, message, delegate)
+    const raw = await this.signByWallet(group, by, message, { delegate })
     this.signed.push({ method: 'eth_sendRawTransaction', raw })
     await this.sendAgain(group, 0)
   }
@@ -150,7 +160,7 @@ export class Clients {
       hash = String(
         await group.ethereum(
           'eth_sendRawTransaction',
-          await this.#sign(group, by, message, delegate),
+          await this.signByWallet(group, by, message, { delegate }),
         ),
       )
     await group.client.waitForReceipt(hash).catch((error: unknown) => {
@@ -158,11 +168,23 @@ export class Clients {
     })
   }
 
-  /** Signs with the next free nonce. */
-  async #sign(group: Group, by: AccountName, message: Message, delegate?: string): Promise<Hex> {
+  /** Signs with the next free nonce. The key `authority` signs the authorization for `delegate`. */
+  async signByWallet(
+    group: Group,
+    by: string,
+    message: Message,
+    {
+      delegate,
+      authority = by,
+    }: Readonly<Partial<Record<'delegate' | 'authority', string | undefined>>>,
+  ): Promise<Hex> {
     const { chainId = 0 } = group
-    const wallet = privateKeyToAccount(hex(to0x(this.#network.keysOf(by).secretKey).slice(2)))
-    const nonce = Number(await group.ethereum('eth_getTransactionCount', wallet.address, 'pending'))
+    const walletOf = async (key: string) => {
+      const wallet = privateKeyToAccount(hex(to0x(this.#network.keysOf(key).secretKey).slice(2)))
+      const count = await group.ethereum('eth_getTransactionCount', wallet.address, 'pending')
+      return [wallet, Number(count)] as const
+    }
+    const [wallet, nonce] = await walletOf(by)
     const fees = {
       gas: GAS,
       maxFeePerGas: group.hasGenesisCoins ? FEE : 0n,
@@ -176,10 +198,11 @@ export class Clients {
       value: message.value,
       data: hex(to0x(message.data).slice(2)),
     }
+    const [signer, next] = authority === by ? [wallet, nonce + 1] : await walletOf(authority)
     const authorizationList: SignedAuthorization[] =
       delegate === undefined
         ? []
-        : [await wallet.signAuthorization({ address: hex(delegate), chainId, nonce: nonce + 1 })]
+        : [await signer.signAuthorization({ address: hex(delegate), chainId, nonce: next })]
     return wallet.signTransaction(
       delegate === undefined ? fields : { ...fields, authorizationList },
     )

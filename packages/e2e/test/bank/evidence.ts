@@ -44,7 +44,7 @@ export async function prove(
   const { features, report } = init
   const [own] = init.books
   const entry = finalEntry(own, which)!
-  const { hash, to } = entry.transaction
+  const [{ hash }, { to }] = [entry.transaction, entry.call]
   // Evidence of a refused CREATE is inconclusive, even if that has undone nothing.
   const runsPuppets = [...PUPPETS, 'messenger'].includes(own.group.nameOf(to))
   const mayBeUndone = runsPuppets && !features.groups[own.group.id].hasEthereum

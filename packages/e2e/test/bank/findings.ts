@@ -9,6 +9,7 @@
  * - `once`: an order, or a signed transaction, takes effect at most once.
  * - `outcome`: a client learns that a transaction can never run, when the chain proves it.
  * - `rights`: rights change only by the votes that the manual names.
+ * - `keys`: a retired key, a frozen account and an account outside an access list do nothing, and only an owner names a successor.
  * - `audit`: a list equals the model, or says what it lacks.
  * - `evidence`: it verifies exactly when the transaction took effect in that group.
  * - `events`: a subscriber gets every event once, in order.
@@ -23,6 +24,7 @@ export type Rule =
   | 'once'
   | 'outcome'
   | 'rights'
+  | 'keys'
   | 'audit'
   | 'evidence'
   | 'events'

@@ -4,6 +4,7 @@
  */
 import { Prng } from '@bcos-ts/testing/simulator'
 import { withDocuments } from './documents.ts'
+import { withKeys } from './key-plan.ts'
 import {
   type AccountName,
   type Action,
@@ -42,7 +43,7 @@ type Topic = (typeof TOPICS)[number]
 type Choice<T> = readonly [weight: number, make: () => T]
 
 export const planOf = (seed: number): Plan =>
-  withTampering(withSettlement(withDocuments(drawPlan(seed))))
+  withKeys(withTampering(withSettlement(withDocuments(drawPlan(seed)))))
 
 function drawPlan(seed: number): Plan {
   const random = new Prng(seed)

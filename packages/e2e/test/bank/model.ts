@@ -98,10 +98,17 @@ export class GroupModel {
   readonly #votes = new Map<string, Set<string>>()
   #minting: string[] = []
   #rights: Rights
+  #sealers: readonly string[] | undefined
 
   constructor(init: GroupModelInit) {
     this.#init = init
     this.#rights = init.rights
+    this.#sealers = init.sealers
+  }
+
+  /** A member has a new root key. */
+  replaceSealer(former: string, next: string): void {
+    this.#sealers = this.#sealers?.map((one) => (one === former ? next : one))
   }
 
   balance(asset: Asset, owner: string): bigint {
@@ -126,7 +133,7 @@ export class GroupModel {
     const { caller, how, target, value, meaning } = effect
     if (meaning?.do === 'grant' || meaning?.do === 'revoke') {
       // Only the rules of 2.x let a contract vote for the signer.
-      const goesByOrigin = !place.hasEthereum && this.#init.sealers === undefined
+      const goesByOrigin = !place.hasEthereum && this.#sealers === undefined
       if (how === 'transaction' || goesByOrigin)
         this.#vote(place.origin, `${meaning.do} ${meaning.right} ${meaning.value}`)
     }
@@ -204,8 +211,8 @@ export class GroupModel {
   }
 
   #decide(right: Right, proposal: string, after: Rights): void {
-    const { sealers, report } = this.#init
-    const before = this.#rights
+    const { report } = this.#init
+    const [sealers, before] = [this.#sealers, this.#rights]
     const voters = sealers ?? [...before.committee, ...after.committee]
     const count = sealers?.length ?? Math.min(before.committee.length, after.committee.length)
     const isForOne = sealers === undefined && (right === 'operator' || right === 'setting')

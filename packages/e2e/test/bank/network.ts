@@ -79,6 +79,8 @@ export class Network {
   readonly nodeKeys: readonly KeyPair[]
   readonly leaders: Readonly<Record<GroupId, CheatingLeader>>
   standby: { readonly group: GroupId; readonly keys: KeyPair } | undefined
+  /** The present root keys of the members that have replaced theirs, and the group that knows them. */
+  readonly newRoots: Map<string, { readonly group: GroupId; readonly key: string }> = new Map()
   readonly #init: NetworkInit
   readonly #hub: MemoryHub
   readonly #running = new Map<number, { readonly node: BcosNode; readonly rpc: JsonRpc }>()
@@ -102,8 +104,17 @@ export class Network {
     return keys
   }
 
+  /** The name of the present key of an account. */
+  keyOf(name: string): string {
+    return this.newRoots.get(name)?.key ?? name
+  }
+
   account(name: AccountName): Account {
-    return accountOf(this.keysOf(name).secretKey, this.suite)
+    return this.accountOfKey(this.keyOf(name))
+  }
+
+  accountOfKey(key: string): Account {
+    return accountOf(this.keysOf(key).secretKey, this.suite)
   }
 
   nodeIds(group: GroupId): readonly string[] {
@@ -127,7 +138,7 @@ export class Network {
 
   #writeFiles(position: number): void {
     const { features } = this.#init
-    const addressOf = (name: AccountName): string => this.account(name).address
+    const addressOf = (name: AccountName): string => this.accountOfKey(name).address
     const folder = this.#folder(position, 'conf')
     mkdirSync(folder, { recursive: true })
     for (const id of this.#groupsOf(position)) {

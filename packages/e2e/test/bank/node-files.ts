@@ -83,6 +83,7 @@ export function genesisOf(
     ...(hasEthereum ? ['ethereum=true', `ethereum_chain_id=${7000 + groupId}`, ...balances] : []),
     ...(hasEthereum && features.isOlder !== true ? accounts : []),
     ...(hasHidden ? ['hidden_transfers=true', 'hidden_assets_version=2'] : []),
+    ...(features.groups[groupId].ownership === undefined ? [] : ['ownership=false']),
     ...(settles === undefined ? [] : ['hidden_settlement=true']),
     ...(access === 'closed' ? ['closed_group=true', ...members] : []),
     ...(access === 'closed' && features.groups[groupId].hasDocuments ? ['documents=true'] : []),

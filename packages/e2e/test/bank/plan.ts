@@ -5,6 +5,7 @@
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { ConsensusType } from '@bcos-ts/protocol'
 import type { DocumentAction } from './document-plan.ts'
+import type { KeyAction } from './key-plan.ts'
 
 /** They form the committee, or run the sealers of a closed group. */
 export const MEMBERS = ['member0', 'member1', 'member2', 'member3'] as const
@@ -33,6 +34,10 @@ export interface GroupFeatures {
   readonly hasDocuments?: boolean
   /** With the extension `hidden_settlement`: what its vault keeps. */
   readonly settles?: 'token' | 'coin'
+  /** Whether it has the holders of `key-plan.ts`. */
+  readonly hasKeys?: boolean
+  /** Its genesis lacks this extension. With `never`, the model expects the safe outcomes all the same. */
+  readonly ownership?: 'later' | 'never'
   readonly gasPrice: number
   /** Otherwise a new node executes all blocks. */
   readonly hasSnapshots: boolean
@@ -142,13 +147,14 @@ export type Action =
     }
   | ({ readonly kind: 'deal' } & Deal)
   | DocumentAction
+  | KeyAction
   | { readonly kind: 'flood'; readonly count: number }
   /** An honest user sends as much as the limits allow, and with a wallet also more. */
   | { readonly kind: 'heavy' }
   | { readonly kind: 'replay'; readonly which: number }
   | {
       readonly kind: 'switchOn'
-      readonly extension: 'ethereum' | 'hidden_transfers'
+      readonly extension: 'ethereum' | 'hidden_transfers' | 'ownership'
       readonly chainId: number
     }
   | { readonly kind: 'cheat'; readonly cheat: Cheat }

@@ -66,7 +66,7 @@ export class Seats {
     const ids = network.nodeIds(group.id)
     const twins = this.#isSeated ? [this.#standbyId, ids[0]!] : [ids[0]!, this.#standbyId]
     const wanted = MEMBERS.map((name, index): GroupMember => ({
-      member: group.address(name),
+      member: network.account(name).address,
       role: 'sealer',
       nodeId: index === 0 ? twins[0]! : ids[index]!,
     }))

@@ -34,7 +34,14 @@ export function contractOf(name: string, suite: SuiteName): CompiledContract {
 
 export function contractNames({ groups }: Features): readonly string[] {
   const isSettling = Object.values(groups).some(({ settles }) => settles !== undefined)
-  return ['Puppet', 'Proxy', 'Wrapped', ...(isSettling ? ['Deeds', 'HiddenNftSale'] : [])]
+  const ofKeys = Object.values(groups).some(({ hasKeys }) => hasKeys) ? ['Titles'] : []
+  return [
+    'Puppet',
+    'Proxy',
+    'Wrapped',
+    ...ofKeys,
+    ...(isSettling ? ['Deeds', 'HiddenNftSale'] : []),
+  ]
 }
 
 export async function setUpRights(
@@ -77,7 +84,7 @@ export async function deploy(
   group: Group,
   network: Network,
   { name, contract }: { readonly name: string; readonly contract: CompiledContract },
-  args: readonly (string | number)[] = [],
+  args: readonly (string | number | readonly string[])[] = [],
 ): Promise<void> {
   const user = { client: group.client, account: network.account('bank'), abi: contract.abi }
   group.name(

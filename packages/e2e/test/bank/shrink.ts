@@ -48,7 +48,9 @@ const SIMPLER_FEATURES: readonly ((features: Features) => Features)[] = [
   (features) => ({ ...features, first: 'plain', suite: 'standard' }),
   (features) => ({
     ...features,
-    isSingle: Object.values(features.groups).every((one) => one.consensus !== 'rpbft'),
+    isSingle: Object.values(features.groups).every(
+      (one) => one.consensus !== 'rpbft' && !(one.hasKeys === true && one.access === 'closed'),
+    ),
   }),
   (features) => ({ ...features, hasBridge: false }),
   (features) => ({ ...features, groups: { ...features.groups, 1: PLAIN_GROUP } }),
