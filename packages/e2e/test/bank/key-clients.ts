@@ -2,12 +2,15 @@
  * Sends the transactions of the steps with keys, once each, and says what has become of them.
  * @module
  */
-import { bytesToText, isBcosError, messageOf } from '@bcos-ts/common'
+import { bytesToText, isBcosError, sleep } from '@bcos-ts/common'
 import type { SigningAccount, TransactionReceipt } from '@bcos-ts/sdk'
 import type { Books } from './books.ts'
 import type { Clients } from './clients.ts'
 import type { Message } from './group.ts'
 import type { Network, NetworkInit } from './network.ts'
+import type { Time } from './time.ts'
+
+const PAUSE_MS = 5000
 
 export interface KeyParts extends Pick<NetworkInit, 'features' | 'time' | 'report'> {
   readonly books: Books
@@ -23,9 +26,9 @@ export interface Outcome {
   readonly text: string
 }
 
-async function outcomeOf(sent: Promise<TransactionReceipt>): Promise<Outcome> {
+async function outcomeOf(time: Time, send: () => Promise<TransactionReceipt>): Promise<Outcome> {
   try {
-    const receipt = await sent
+    const receipt = await send()
     const { status, output } = receipt
     const isError = output.length === 32 && output[0] === 0xff
     const code = new DataView(output.slice(-4).buffer)
@@ -35,12 +38,15 @@ async function outcomeOf(sent: Promise<TransactionReceipt>): Promise<Outcome> {
     const isRefusal =
       isBcosError(error, 'SDK_TRANSACTION_REFUSED') || isBcosError(error, 'SDK_RPC_ERROR')
     if (!isRefusal) throw error
-    return { isDone: false, text: messageOf(error) }
+    if (!error.message.includes('SenderPaused')) return { isDone: false, text: error.message }
+    // Another step of this member has needed too much work.
+    await sleep(time, PAUSE_MS)
+    return outcomeOf(time, send)
   }
 }
 
 export async function sendBySdk(
-  { books }: KeyParts,
+  { books, time }: KeyParts,
   account: SigningAccount,
   message: Message,
   isReplaced = false,
@@ -50,22 +56,24 @@ export async function sendBySdk(
     sign: (fields) => account.sign({ ...fields, value: message.value }),
   }
   const { client } = books.group
-  if (!isReplaced) return outcomeOf(client.transact(paying, message))
+  if (!isReplaced) return outcomeOf(time, () => client.transact(paying, message))
   // The first transaction never reaches a node.
-  return outcomeOf(client.replace(account, (await client.sign(paying, message)).raw))
+  const { raw } = await client.sign(paying, message)
+  return outcomeOf(time, () => client.replace(account, raw))
 }
 
 /** With `authority`, the transaction carries an authorization of that key for the code of the puppet. */
 export async function sendByWallet(
-  { books: { group }, clients }: KeyParts,
+  { books: { group }, clients, time }: KeyParts,
   key: string,
   message: Message,
   authority?: string,
 ): Promise<Outcome> {
   const delegate = authority === undefined ? undefined : group.address('puppet')
   const raw = await clients.signByWallet(group, key, message, { delegate, authority })
-  const hash = group.ethereum('eth_sendRawTransaction', raw)
-  return outcomeOf(hash.then((one) => group.client.waitForReceipt(String(one))))
+  return outcomeOf(time, async () =>
+    group.client.waitForReceipt(String(await group.ethereum('eth_sendRawTransaction', raw))),
+  )
 }
 
 /** The same call by several accounts. It is done when one of them has completed the vote. */

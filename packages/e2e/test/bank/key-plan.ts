@@ -103,8 +103,8 @@ export function withKeys(plan: Plan): Plan {
     .slice(0, isAlone ? OTHER_STEPS : undefined)
     .map((step): Step => (isClosed && step.kind === 'seat' ? { kind: 'seat', action: step.action, group } : step))
   const stories = new Stories(random)
-  const stepsOf = (all: readonly (readonly KeyAct[])[]): readonly Step[] =>
-    interleave(random, all).map((act) => Object.assign({ kind: 'key', group } as const, act))
+  const stepsOf = (acts: Story): readonly Step[] =>
+    acts.map((act) => Object.assign({ kind: 'key', group } as const, act))
   const adoption = { kind: 'switchOn', group, extension: 'ownership', chainId: 0 } as const
   const steps = [
     ...(isLater ? [...stepsOf(stories.beforeAdoption()), adoption] : []),
@@ -155,24 +155,24 @@ class Stories {
     this.#cast = random.shuffled(HOLDERS)
   }
 
-  ofClosedGroup(needsNewRoot: boolean): readonly Story[] {
-    const hasNewRoot = needsNewRoot || this.#random.chance(0.5)
-    return [
-      this.#theft(0),
-      this.#theft(1),
-      this.#cheat(),
-      this.#freeze(),
-      this.#random.pick([() => this.#list(), () => this.#table(), () => this.#managers()])(),
-      hasNewRoot ? this.#newRoot() : this.#freeze(),
-    ]
+  ofClosedGroup(needsNewRoot: boolean): Story {
+    const random = this.#random
+    const newRoot = needsNewRoot || random.chance(0.5) ? this.#newRoot() : []
+    const theft = this.#theft(0)
+    const main = random.chance(0.7) ? [...theft, ...newRoot] : interleave(random, [theft, newRoot])
+    const list = random.pick([() => this.#list(), () => this.#table(), () => this.#managers()])
+    const all = interleave(random, [main, this.#theft(1), this.#cheat(), list()])
+    // A long freeze would hide the refusals of the other stories.
+    return all.toSpliced(all.length - random.below(all.length >> 1), 0, ...this.#freeze())
   }
 
-  ofOpenGroup(): readonly Story[] {
-    return [this.#freeze(), this.#freeze(), this.#list(), this.#table(), this.#managers()]
+  ofOpenGroup(): Story {
+    const freezes = [...this.#freeze(), ...this.#freeze()]
+    return interleave(this.#random, [freezes, this.#list(), this.#table(), this.#managers()])
   }
 
   /** These leave rows of the old rules behind. */
-  beforeAdoption(): readonly Story[] {
+  beforeAdoption(): Story {
     const of = this.#cast[5]!
     const lost: Story = [
       { act: 'setOwner', of, member: homeOf(of) },
@@ -181,7 +181,7 @@ class Stories {
       this.#pay(of, 'delegation'),
       { act: 'receive', of },
     ]
-    return [lost, this.#freeze()]
+    return interleave(this.#random, [lost, this.#freeze()])
   }
 
   #theft(index: number): Story {
@@ -205,20 +205,21 @@ class Stories {
         { act: 'register', of: successor, member: RIVAL },
       ],
       retire(member),
-      [decide('releaseAccount', of), { act: 'register', of, member }, this.#pay(of, 'own key')],
       [{ act: 'register', of, member }],
     ]
+    const release = [decide('releaseAccount', of), { act: 'register', of, member } as const]
     return [
       ...this.#when(isOwned, { act: 'setOwner', of, member }),
       ...this.#when(random.chance(0.6), { act: 'delegate', of }),
       ...this.#when(random.chance(0.4), { ...this.#pay(of, 'own key'), holding: 'approval' }),
       ...this.#when(random.chance(0.3), { act: 'register', of, member: RIVAL }),
-      ...(isOwned && random.chance(0.8) ? retire(successor) : [unregister]),
+      ...(index === 0 || (isOwned && random.chance(0.5)) ? retire(successor) : [unregister]),
       ...this.#when(!isOwned && random.chance(0.8), decide('retireAccount', of)),
       ...this.#attempts(of, 5),
       this.#pay(of, 'successor'),
-      ...random.pick(sequels),
+      ...(index > 0 && random.chance(0.6) ? release : random.pick(sequels)),
       this.#pay(of, 'successor'),
+      this.#pay(of, 'own key'),
     ]
   }
 
@@ -257,6 +258,7 @@ class Stories {
     const of = this.#holder()
     const routes = ['own key', 'successor', 'permit', 'delegation'] as const
     return [
+      ...this.#when(this.#random.chance(0.4), { act: 'delegate', of }),
       decide('freezeAccount', of),
       ...this.#random.shuffled(routes.map((route) => this.#pay(of, route))).slice(0, 3),
       ...this.#when(this.#random.chance(0.3), decide('unfreezeAccount', of, this.#intruder())),
