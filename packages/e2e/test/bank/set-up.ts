@@ -40,7 +40,7 @@ export function contractNames({ groups }: Features): readonly string[] {
     'Proxy',
     'Wrapped',
     ...ofKeys,
-    ...(isSettling ? ['Deeds', 'HiddenNftSale'] : []),
+    ...(isSettling ? ['Deeds', 'HiddenNftSale', 'SlowMaker'] : []),
   ]
 }
 
