@@ -101,7 +101,9 @@ export function withKeys(plan: Plan): Plan {
   }
   const others = plan.steps
     .slice(0, isAlone ? OTHER_STEPS : undefined)
-    .map((step): Step => (isClosed && step.kind === 'seat' ? { kind: 'seat', action: step.action, group } : step))
+    .map((step): Step =>
+      isClosed && step.kind === 'seat' ? { kind: 'seat', action: step.action, group } : step,
+    )
   const stories = new Stories(random)
   const stepsOf = (acts: Story): readonly Step[] =>
     acts.map((act) => Object.assign({ kind: 'key', group } as const, act))
@@ -159,7 +161,9 @@ class Stories {
     const random = this.#random
     const newRoot = needsNewRoot || random.chance(0.5) ? this.#newRoot() : []
     const theft = this.#theft(0)
-    const main = random.chance(0.7) ? [...theft, ...newRoot] : interleave(random, [theft, newRoot])
+    const main = random.chance(needsNewRoot ? 0.3 : 0.7)
+      ? [...theft, ...newRoot]
+      : interleave(random, [theft, newRoot])
     const list = random.pick([() => this.#list(), () => this.#table(), () => this.#managers()])
     const all = interleave(random, [main, this.#theft(1), this.#cheat(), list()])
     // A long freeze would hide the refusals of the other stories.
