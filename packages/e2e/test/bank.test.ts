@@ -14,6 +14,7 @@ import {
 } from './bank/calls.ts'
 import { CALLED_IN_SEED, namesIn, NOT_CALLED } from './bank/coverage.ts'
 import { planOf } from './bank/generate.ts'
+import { withoutOwnership } from './bank/key-plan.ts'
 import type { Plan, Step } from './bank/plan.ts'
 import { Servers } from './bank/servers.ts'
 import { shrink } from './bank/shrink.ts'
@@ -78,6 +79,7 @@ describe('the bank', () => {
     [14, ['payment token', 'proof']],
     [34, ['payment hidden']],
     [42, ['payment bridged', 'relay']],
+    [2079, ['key freezeAccount', 'key freeze', 'key grantWrite', 'key insert']],
   ])('keeps every promise with seed %i', { tags: 'system' }, expectNoFault)
 
   it.each([
@@ -88,7 +90,24 @@ describe('the bank', () => {
     [1009, ['hidden sale', 'hidden auditor', 'hidden changed argument']],
     [1021, ['hidden withdrawal', 'hidden swap', 'hidden release', 'hidden recovery']],
     [1026, ['document send', 'document erase', 'node restore', 'seat newKey']],
+    [2151, ['key a payment by permit refused', 'key a payment by successor', 'key new root']],
+    [
+      2171,
+      ['switch ownership', 'key retire', 'key a payment by delegation refused', 'key new root'],
+    ],
   ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)
+
+  it('finds the faults of a group without the extension ownership', { tags: 'long' }, async () => {
+    const { findings } = await runPlan(withoutOwnership(planOf(2163)), servers)
+    expect(findings.map(({ fault }) => fault)).toEqual(
+      expect.arrayContaining([
+        'a payment by own key succeeds although the key is retired',
+        'a payment by delegation succeeds although the key is retired',
+        'a payment by successor is refused',
+        'a replaced root key pays after another member has registered it',
+      ]),
+    )
+  })
 
   const noServer = whyNoDatabaseServer('postgres')
   it.skipIf(noServer !== undefined)(

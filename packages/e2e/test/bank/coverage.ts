@@ -33,6 +33,16 @@ export const CALLED_IN_SEED: Readonly<Record<number, Functions>> = {
     Token: 'approve',
   },
   1026: { Documents: 'send erase acknowledge complain setRegulators setLimits waiveDelivery' },
+  2079: {
+    ChainGovernance: 'freezeAccount unfreezeAccount',
+    ContractLifeCycle: 'unfreeze grantManager revokeManager',
+    Permission: 'insert remove revokeWrite',
+  },
+  2171: {
+    GroupMembers: 'setOwner retireAccount releaseAccount replaceMember',
+    Successors: 'callAs',
+    Token: 'transferFrom',
+  },
 }
 
 /** The other functions, by the reason why no seed above calls them. */
@@ -52,7 +62,6 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
     HiddenVault: 'start',
     LightClient: 'configure update',
     Messenger: 'attempt settle',
-    Token: 'transferFrom',
   },
   'It is a function of 2.x that moves no money of the model. Recordings of the C++ node test it.': {
     CNS: 'insert',
@@ -69,10 +78,8 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
   'It belongs to version 1 of hidden assets, which no new group has.': {
     HiddenAsset: 'createAsset collect upgradeAsset upgradeGroup',
   },
-  'The model does not know access lists, frozen accounts, or weights of votes.': {
-    ChainGovernance: 'updateCommitteeMemberWeight updateThreshold freezeAccount unfreezeAccount',
-    ContractLifeCycle: 'unfreeze grantManager revokeManager',
-    Permission: 'insert remove revokeWrite',
+  'The model does not know weights of votes.': {
+    ChainGovernance: 'updateCommitteeMemberWeight updateThreshold',
   },
   'The model does not know these settings of a closed group.': {
     Documents: 'setRetention releaseRegulator',
