@@ -88,17 +88,8 @@ export function withKeys(plan: Plan): Plan {
   if (seed < 2000 || !(isAlone || seed % 8 === 6 || [2, 5].includes(seed % 16))) return plan
   const random = new Prng(seed + 3)
   const group: GroupId = features.groups[1].hasDocuments === true ? 1 : features.subscriber.group
-  const before = features.groups[group]
-  const isClosed = seed % 16 !== 15 || (before.access === 'closed' && !features.isSingle)
-  const isLater = seed % 16 === 11
-  const own: GroupFeatures = {
-    ...before,
-    hasKeys: true,
-    access: isClosed ? 'closed' : before.access === 'closed' ? 'open' : before.access,
-    consensus: isClosed && before.consensus === 'rpbft' ? 'pbft' : before.consensus,
-    hasEthereum: before.hasEthereum || (isAlone && features.suite === 'standard' && seed % 5 > 1),
-    ...(isLater && { ownership: 'later', hasHidden: false }),
-  }
+  const own = featuresOf(plan, group, isAlone)
+  const [isClosed, isLater] = [own.access === 'closed', own.ownership === 'later']
   const others = plan.steps
     .slice(0, isAlone ? OTHER_STEPS : undefined)
     .map((step): Step =>
@@ -118,6 +109,18 @@ export function withKeys(plan: Plan): Plan {
     features: { ...features, isSingle: features.isSingle && !isClosed, groups },
     steps: [...others.slice(0, 1), ...interleave(random, [others.slice(1), steps])],
   }
+}
+
+function featuresOf({ seed, features }: Plan, group: GroupId, isAlone: boolean): GroupFeatures {
+  const before = features.groups[group]
+  const needsEthereum = isAlone && features.suite === 'standard' && seed % 5 > 1
+  const own = { ...before, hasKeys: true, hasEthereum: before.hasEthereum || needsEthereum }
+  // A closed group needs four members, so that one can cheat.
+  if (seed % 16 === 15)
+    return before.access === 'closed' && features.isSingle ? { ...own, access: 'open' } : own
+  const consensus = before.consensus === 'rpbft' ? 'pbft' : before.consensus
+  const closed = { ...own, consensus, access: 'closed' } as const
+  return seed % 16 === 11 ? { ...closed, ownership: 'later', hasHidden: false } : closed
 }
 
 /** The same plan in groups that never get the extension `ownership`. The model still expects what is safe. */
