@@ -90,10 +90,11 @@ it('a successor recovers, issues, withdraws and takes over, and the payments can
     bcosTs(['index', 'payments', '--url', node.url, '--viewing-key', join(folder, 'auditor.pem')])
   await expect.poll(async () => (await listed()).out).toMatch(payment)
 
-  await register(next.address, 'none')
   const pay = ({ address }: typeof old) =>
     as(bank.secretKey, 'collectHidden gold @bank.pem', `payHidden gold ${address} 1 @bank.pem`)
   await expect(pay(old)).rejects.toThrow(`pay its successor 0x${next.address}`)
+  await register(next.address, 'none')
+  await expect(pay(old)).rejects.toThrow('it has no successor')
   await expect(pay(next)).rejects.toThrow('may no longer write')
   await as(bank.secretKey, `freezeAccount ${next.address}`)
   const genesis = await client.getBlockHashByNumber(0)
