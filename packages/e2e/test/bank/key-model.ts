@@ -45,7 +45,7 @@ const OF_MANAGERS: ReadonlySet<Decision> = new Set([
   'revokeManager',
 ])
 
-export const isHolder = (name: string): name is Holder => HOLDERS.some((one) => one === name)
+const isHolder = (name: string): name is Holder => HOLDERS.some((one) => one === name)
 
 /** Adds or removes a name, unless that changes nothing. */
 function change(names: Set<string>, name: string, isIn: boolean): Verdict {
