@@ -222,6 +222,14 @@ describe.each([false, true])('a closed group with ethereum=%s', (hasEthereum) =>
     expect([world.recovers(OLD), world.recovers(NEW)]).toEqual([0n, number(NEW.address)])
   })
 
+  it('voids the signatures of a key while it is frozen', async () => {
+    const world = await World.open(hasEthereum)
+    await world.decide(at(0x1008), 'freezeAccount(address)', CUSTOMER.address)
+    expect(world.recovers(CUSTOMER)).toBe(0n)
+    await world.decide(at(0x1008), 'unfreezeAccount(address)', CUSTOMER.address)
+    expect(world.recovers(CUSTOMER)).toBe(number(CUSTOMER.address))
+  })
+
   it('passes the accounts of a member to its new root key, and retires the old one', async () => {
     const world = await World.open(hasEthereum)
     const who = await world.group.deploy(WHO, CUSTOMER)
@@ -245,6 +253,42 @@ describe.each([false, true])('a closed group with ethereum=%s', (hasEthereum) =>
     expect(textOf(await world.callAs(NEW_ROOT, CUSTOMER, who))).toContain('no successor')
   })
 
+  it('lets no vote take an account or a contract by making it a member', async () => {
+    const world = await World.open(hasEthereum)
+    const who = await world.group.deploy(WHO, CUSTOMER)
+    for (const victim of [CUSTOMER, { ...CUSTOMER, address: who }]) {
+      const { address, nodeId } = victim
+      for (const role of ['observer', 'none'])
+        await world.decide(MEMBERS, 'setMember(address,string,string)', address, role, nodeId)
+      await world.decide(MEMBERS, 'replaceMember(address,address)', address, RIVAL.address)
+      expect(await world.retire(RIVAL, victim, RIVAL)).toContain('Only the owner')
+      expect(textOf(await world.callAs(RIVAL, victim, who))).toContain('no successor')
+    }
+  })
+
+  it('lets no other member keep a successor in power that the owner has unregistered', async () => {
+    const world = await World.open(hasEthereum)
+    const who = await world.group.deploy(WHO, CUSTOMER)
+    await world.retire(BANK, OLD, NEW)
+    await world.register(BANK, NEW, 'none')
+    for (const one of [NEW, partyOf(25)]) await world.register(RIVAL, one)
+    expect(textOf(await world.callAs(NEW, OLD, who))).toContain('the owner has registered it')
+    await world.ask(NEW, 'setOwner(address)', RIVAL.address)
+    await world.retire(RIVAL, NEW, RIVAL)
+    expect(textOf(await world.callAs(RIVAL, OLD, who))).toContain('the owner has registered it')
+    await world.retire(BANK, OLD, NEWER)
+    expect((await world.callAs(NEWER, OLD, who)).status).toBe(0)
+  })
+
+  it('retires by vote an account whose owner cannot write', async () => {
+    const world = await World.open(hasEthereum)
+    const { address, nodeId } = BANK
+    await world.register(RIVAL, OLD)
+    await world.decide(MEMBERS, 'setMember(address,string,string)', address, 'observer', nodeId)
+    await world.decide(MEMBERS, 'retireAccount(address,address)', OLD.address, ZERO_ADDRESS)
+    expect(await world.tries(OLD)).toContain(RETIRED)
+  })
+
   it('has none of these rules without the extension', async () => {
     const world = await World.open(hasEthereum, [])
     expect(await world.retire(BANK, OLD, NEW)).toBe(ResultCode.unknownFunction)
@@ -255,6 +299,16 @@ describe.each([false, true])('a closed group with ethereum=%s', (hasEthereum) =>
 })
 
 describe('the coin of a retired account', () => {
+  it('is not burnt as the fee of a transaction that a leader proposes', async () => {
+    const world = await World.open(true)
+    const { group } = world
+    await world.decide(at(0x4003), 'setGasPrice(uint256)', 1000)
+    await world.retire(BANK, OLD, NEW)
+    const receipt = await group.one(group.eth(OLD, { to: at(4), fee: 1000n }))
+    expect(textOf(receipt)).toContain(RETIRED)
+    expect([group.balanceOf(OLD.address), group.nonceOf(OLD.address)]).toEqual([ETHER, 0n])
+  })
+
   it('moves only by its successor, and nobody pays more to it', async () => {
     const world = await World.open(true)
     const { group } = world
@@ -309,7 +363,7 @@ describe.each([
   })
 })
 
-it('voids the SM2 signatures of a retired key', async () => {
+it('voids the SM2 signatures of a frozen or retired key', async () => {
   const { guomi } = suites
   const [bank, account] = [partyOf(1, guomi), partyOf(2, guomi)]
   const chain = await ClosedChain.open({ sealers: [bank], suite: guomi, extensions: ['ownership'] })
@@ -326,6 +380,9 @@ it('voids the SM2 signatures of a retired key', async () => {
     ])
   await chain.send(bank, setAccount(account, 'write'))
   await chain.send(account, [MEMBERS, 'setOwner(address)', bank.address])
+  await chain.send(bank, [at(0x1008), 'freezeAccount(address)', account.address])
+  expect(await verify()).toBe(0)
+  await chain.send(bank, [at(0x1008), 'unfreezeAccount(address)', account.address])
   expect(await verify()).toBe(1)
   await chain.send(bank, setAccount(account, 'none'))
   expect(await verify()).toBe(0)

@@ -29,6 +29,7 @@ import { hasOwnership, withOwnership } from '../ownership.ts'
 import {
   configOf,
   joinList,
+  listKey,
   readGroup,
   readValue,
   rightsIn,
@@ -67,6 +68,10 @@ function isMember(tables: StateTables, account: Address | undefined): boolean {
   return readGroup(tables).members.some(({ member }) => member === account)
 }
 
+function isWriting(tables: StateTables, account: Address | undefined): boolean {
+  return readGroup(tables).members.some((one) => one.member === account && mayWrite(one))
+}
+
 function isRegisteredBy(tables: StateTables, account: Address, member: Address): boolean {
   return (rightsIn(readValue(tables, rightsKey(account))).get(member) ?? 'none') !== 'none'
 }
@@ -85,10 +90,14 @@ export function afterNewRight(
     refuse(`${retirementOf(account, configOf(tables))} It cannot be registered.`)
 }
 
-/** Call it when a member is added or removed. The own account of a former member is retired, and no other member ever owns it. */
+/**
+ * Call it when a member is added or removed. The own account of a former member is retired, and no other member ever owns it.
+ * A vote can add any address, also that of a customer or a contract. So only a key that has signed as a member gets a successor.
+ */
 export function afterNewRole(tables: StateTables, member: Address, isRemoved: boolean): void {
   if (!hasOwnership(tables)) return
-  store(tables, member, isRemoved ? { owner: member, isRetired: true } : NOT_OWNED)
+  const owner = readValue(tables, listKey(member)) === '' ? undefined : member
+  store(tables, member, isRemoved ? { owner, isRetired: true } : NOT_OWNED)
 }
 
 /** Fails the call for a root key that has been replaced, which must not come back as a member. */
@@ -116,12 +125,12 @@ function retireAccount(call: NativeFrame, account: Address, named: Address): num
   const successor = named === ZERO_ADDRESS ? undefined : named
   if (isMember(tables, account)) refuse('This is the own account of a member.')
   if (owner !== origin) {
-    if (isMember(tables, owner)) refuse('Only the owner of this account can retire it.')
+    if (isWriting(tables, owner)) refuse('Only the owner of this account can retire it.')
     if (successor !== undefined) refuse('Only the owner of an account can name its successor.')
     if (isRetired) return ResultCode.unchangedValue
     return decide(call, account, { owner, isRetired: true })
   }
-  if (!readGroup(tables).members.some((one) => one.member === origin && mayWrite(one)))
+  if (!isWriting(tables, origin))
     refuse('Only the own account of a sealer or a writer may call this function.')
   const isUsable = (one: Address): boolean => one === origin || isRegisteredBy(tables, one, origin)
   if (successor !== undefined && (successor === account || !isUsable(successor)))
@@ -154,7 +163,7 @@ function replaceMember(call: NativeFrame, former: Address, member: Address): num
   if (code !== undefined) return code
   const replaced = [...splitList(replacedMembers(tables)), [former, member]]
   writeValue(tables, REPLACED_MEMBERS_KEY, joinList(replaced))
-  // Only a key that has left under these rules is known to have been a member. A vote must not take the property of any other address.
+  // Only a key that has left under these rules can own itself. A vote must not take the property of any other address.
   if (owner === former) store(tables, former, { owner, isRetired: true, successor: member })
   else if (owner === undefined) store(tables, former, { isRetired: true })
   return DECIDED
