@@ -313,7 +313,10 @@ export class DocumentSteps {
         .filter(({ id }) => !this.#empty.has(id))
         .map(({ id, recipients, erasedBlock }) => [
           id,
-          recipients.filter(({ status }) => status === 'received').length,
+          // A new root key has an entry of its own, behind that of the former key.
+          recipients.filter(
+            ({ status }, at) => status === 'received' && recipients[at - 1]?.note !== 'replaced',
+          ).length,
           erasedBlock !== undefined,
         ])
       return String(listed.toReversed()) === String(expected)

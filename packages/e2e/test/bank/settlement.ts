@@ -97,11 +97,11 @@ export class Settlement {
     ])
     group.name('vault', (await hiddenAssetBacking(this.#native(), 'backed'))!.vault)
     // The creator tries to lock the reserve and the sale. The checks of balances and of offers would notice that.
-    for (const name of (await hasOwnership(this.#native())) ? ['vault', 'sale'] : ['vault']) {
+    for (const name of (await this.#expectsOwnership()) ? ['vault', 'sale'] : ['vault']) {
       const freeze = { signature: 'freeze(address)', values: [group.address(name)] }
       await this.#contract({ by: 'bank' }, {}, NativeAddress.contractLifeCycle).write(freeze)
     }
-    if (features.groups[group.id].access !== 'closed' && (await hasOwnership(this.#native()))) {
+    if (features.groups[group.id].access !== 'closed' && (await this.#expectsOwnership())) {
       await own('maker', 'SlowMaker')
       await lockNewVault(
         this.#native(),
@@ -161,6 +161,12 @@ export class Settlement {
       const bonds = this.#bonds({ by }, { withdraw })
       await demand('withdraw its bonds', () => bonds.collect().then(() => bonds.withdraw(amount)))
     }
+  }
+
+  /** With `--without-ownership`, the cheats are tried all the same. */
+  async #expectsOwnership(): Promise<boolean> {
+    const { features, books } = this.#init
+    return features.groups[books.group.id].ownership === 'never' || hasOwnership(this.#native())
   }
 
   /** The members vote for a regulator that audits no asset. Payments must then fail, and withdrawals still succeed. */
@@ -351,7 +357,7 @@ export class Settlement {
       },
     }
     const [asset, by] = ['backed', deal.by === 'alice' ? 'bank' : 'bob'] as const
-    if (await hasOwnership(this.#native())) {
+    if (await this.#expectsOwnership()) {
       const voter = this.#contract({ by: 'member0' }, {})
       await seizeAuditor(
         this.#native(),
