@@ -142,7 +142,7 @@ const TEXTS = {
     'it lacks the extension ownership: any member can register a stolen key again, the assets of a lost key stay lost, a new root key loses its documents, and one party can lock a vault or erase a document before the regulator has it',
   noExtension: 'it lacks the extension {name}, which a new group would have',
   noExtensionRemedy:
-    'Update all nodes of the group. Then vote: bcos-ts extension propose {name} -g {group}',
+    'Update all nodes of the group. Then vote: bcos-ts extension propose {name} -g {group}. Add --folder with the folder of an organisation, or --rpc with the address of a node.',
   acceptsUnproven:
     'after {seconds} seconds it accepts a block without proof of its commit, so one dishonest sealer can lead it to a fork',
   acceptsUnprovenRemedy:

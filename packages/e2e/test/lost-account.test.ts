@@ -8,7 +8,16 @@ import { promisify } from 'node:util'
 import { standardSuite } from '@bcos-ts/crypto'
 import { connectAgent } from '@bcos-ts/provision/organisation'
 import { compiledContract } from '@bcos-ts/relay'
-import { accountFromPem, assertPayable, Client, Contract, httpTransport } from '@bcos-ts/sdk'
+import {
+  accountFromPem,
+  createEvidence,
+  describeEvidence,
+  inspectEvidence,
+  assertPayable,
+  Client,
+  Contract,
+  httpTransport,
+} from '@bcos-ts/sdk'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
@@ -76,6 +85,10 @@ it('moves the coin, tokens and NFTs of a stolen key to its successor', async () 
   const { abi, code } = await compiledContract('Token', 'standard')
   const token = await Contract.deploy({ client, account: old, abi }, code, ['Yuan', 1000])
 
+  expect((await rival.run('account', 'register', old.address)).err).toContain('another member owns')
+  expect((await rival.run('account', 'replace', old.address, voter.address)).err).toContain(
+    'bank owns',
+  )
   const replaced = await bank.run('account', 'replace', old.address, fresh.address)
   expect(replaced).toMatchObject({ exitCode: 0, err: expect.stringContaining('takeOverAssets') })
   await until('the rival has the block', async () =>
@@ -100,6 +113,15 @@ it('moves the coin, tokens and NFTs of a stolen key to its successor', async () 
   ).toEqual(
     ['coin', 'erc20', 'erc721'].map((kind) => `${kind} ${fresh.address0x} ${fresh.address0x}`),
   )
+  const { transactionHash } = (await moved()).find(({ standard }) => standard === 'coin')!
+  const shown = new Map(
+    describeEvidence(inspectEvidence(await createEvidence(client, transactionHash))),
+  )
+  expect(['as successor of', 'to'].map((name) => shown.get(name))).toEqual([
+    old.address0x,
+    fresh.address0x,
+  ])
+  expect(shown.get('value')).toContain(String(5n * 10n ** 18n))
   // The role of a minter follows too.
   const mint = (to: string) =>
     inConsole(bank, `loadAccount ${fresh.address0x}; actFor ${old.address0x}; mint ${to} 1`)

@@ -141,11 +141,24 @@ describe.each([false, true])('a closed group with ethereum=%s', (hasEthereum) =>
     await world.register(RIVAL, OLD)
     expect(await world.ask(OLD, 'setOwner(address)', RIVAL.address)).toContain('has an owner')
     expect(await world.ask(NEW, 'setOwner(address)', RIVAL.address)).toContain('has registered')
+    await world.register(RIVAL, NEW)
+    await world.register(BANK, NEW, 'none')
+    expect(await world.ask(NEW, 'setOwner(address)', RIVAL.address)).toContain('first')
     await world.register(RIVAL, BANK)
     expect(await world.ask(BANK, 'setOwner(address)', RIVAL.address)).toContain('no other owner')
     const wallet = await world.group.deploy(forwarder('call', MEMBERS), CUSTOMER)
     const data = callData('setOwner(address)', BANK.address)
     expect(await world.group.send(NEW, wallet, data)).toMatch(/Send the transaction directly/)
+  })
+
+  it('ends the open votes of an account with its right', async () => {
+    const world = await World.open(hasEthereum)
+    const data = callData('setValueByKey(string,string)', 'tx_count_limit', '5')
+    const votes = (by: Party) => world.group.send(by, at(0x1000), data)
+    for (const one of [OLD, NEW]) await world.register(BANK, one, 'vote')
+    expect(await votes(OLD)).toBe(ResultCode.voteCounted)
+    await world.retire(BANK, OLD, NEW)
+    expect([await votes(RIVAL), await votes(NEW)]).toEqual([ResultCode.voteCounted, 1])
   })
 
   it('retires an account without an owner by vote, and releases any by vote', async () => {

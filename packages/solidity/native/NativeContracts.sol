@@ -36,7 +36,7 @@ interface IGroupMembers {
     function setAccounts(string memory accounts, string memory right) external returns (int256);
     function rightsOf(address account) external view returns (string memory);
     function listAccounts(address member, uint256 from) external view returns (string memory);
-    // For: an account that the member has registered.
+    // For: an account that the member has registered first.
     function setOwner(address member) external returns (int256);
     // For: the own account of the owner; without an owner, the own accounts of the sealers, by vote.
     function retireAccount(address account, address successor) external returns (int256);

@@ -12,7 +12,7 @@ import type { Content } from '../log/content.ts'
 import { notesOf } from '../log/notes.ts'
 import { type ActualRoles, hasQuorum } from '../log/plan.ts'
 import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
-import { type NodeHost, rulesOf } from './ports.ts'
+import { type AccountPlace, type NodeHost, rulesOf } from './ports.ts'
 
 export interface Registrar {
   readonly state: AllianceState
@@ -48,16 +48,27 @@ export async function register(
   for (const [{ number, name }, { closed }] of checked) {
     const rules = rulesOf(host)
     const place = { group: number, isClosed: closed !== undefined }
-    const accounts: string[] = []
-    for (const account of all) {
-      const isOwned = state.members.has(account) || state.former.has(account)
-      const isKnown = isNewOnly && (isOwned || (await rules.knows(place, account)))
-      if (!isKnown) accounts.push(account)
-    }
+    const accounts = isNewOnly ? await newAccounts(registrar, place, all) : all
     if (accounts.length > 0) await rules.setAccounts(place, accounts, right)
     done.push(...accounts.map((account) => ({ group: name, account, right })))
   }
   return done
+}
+
+/** Those that are no root key, and whose right no member has set, apart from a former root key of their owner. */
+async function newAccounts(
+  registrar: Registrar,
+  place: AccountPlace,
+  all: readonly string[],
+): Promise<readonly string[]> {
+  const { state, host } = registrar
+  const accounts: string[] = []
+  for (const account of all) {
+    if (state.members.has(account) || state.former.has(account)) continue
+    const isKnown = await rulesOf(host).knows(place, account)
+    if (!isKnown || (await isInherited(registrar, place.group, account))) accounts.push(account)
+  }
+  return accounts
 }
 
 /** Claims and labels accounts in the log. A console must not wait for a first group that has stopped. */
@@ -99,22 +110,51 @@ async function note(
   })
 }
 
-/** The accounts that this organisation has registered in its closed groups. */
+/** The accounts that this organisation has registered in its closed groups. Those that it owns through a former root key have the right `none`. */
 export async function registeredAccounts({
   state,
   self,
   host,
 }: Registrar): Promise<readonly AccountView[]> {
   const all: AccountView[] = []
-  for (const { number, name } of agreedGroups(state)) {
+  for (const { number, name, formerKeys = [] } of agreedGroups(state)) {
     if ((await host.rolesOf(number))?.closed === undefined) continue
-    for (const [account, right] of await rulesOf(host).accountsOf(number)) {
+    const rules = rulesOf(host)
+    const rights = await rules.accountsOf(number)
+    for (const [account, right] of rights) {
       if (right === 'none' || account === GROUP_MEMBERS_ADDRESS) continue
-      const found = await rulesOf(host).ownerOf?.(number, account)
-      all.push({ group: name, account, right, ...(found && { isOwned: found.owner === self }) })
+      const found = await rules.ownerOf?.(number, account)
+      const owner = found?.owner === undefined ? 'none' : found.owner === self ? 'self' : 'other'
+      all.push({ group: name, account, right, ...(found && { owner }) })
     }
+    const former = formerKeys.flatMap(([key, member]) => (member === self ? key : []))
+    for (const account of await inheritedAccounts({ self, host }, number, former))
+      all.push({ group: name, account, right: 'none', owner: 'self' })
   }
   return all
+}
+
+async function inheritedAccounts(
+  registrar: Pick<Registrar, 'self' | 'host'>,
+  group: number,
+  formerKeys: readonly string[],
+): Promise<ReadonlySet<string>> {
+  const inherited = new Set<string>()
+  for (const key of formerKeys) {
+    for (const account of (await rulesOf(registrar.host).registeredBy?.(group, key, 0)) ?? [])
+      if (await isInherited(registrar, group, account)) inherited.add(account)
+  }
+  return inherited
+}
+
+/** Whether the organisation owns an account that only its former root key has registered. */
+async function isInherited(
+  { self, host }: Pick<Registrar, 'self' | 'host'>,
+  group: number,
+  account: string,
+): Promise<boolean> {
+  const found = await rulesOf(host).ownerOf?.(group, account)
+  return found?.owner === self && !found.isRetired && !found.registrars.includes(self)
 }
 
 /** Throws `ALLIANCE_REFUSED`. */

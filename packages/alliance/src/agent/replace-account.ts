@@ -6,7 +6,7 @@ import type { AccountRight } from '@bcos-ts/protocol'
 import type { Replacement } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
-import { notesOf } from '../log/notes.ts'
+import { nameOf, notesOf } from '../log/notes.ts'
 import { accountOf, register, type Registrar, runningGroup } from './accounts.ts'
 import { type GroupRules, rulesOf } from './ports.ts'
 
@@ -17,15 +17,21 @@ async function closedGroups({ state, host }: Registrar): Promise<readonly Agreed
   return closed
 }
 
-/** Whether an account has no owner, and the organisation is the first of the members that let it write. */
+/** Whether an account has no owner, and can accept the organisation as its owner. */
 export async function lacksOwner(
-  { self, host }: Pick<Registrar, 'self' | 'host'>,
+  { state, self, host }: Registrar,
   { account: given, group }: { readonly account: string; readonly group: number },
 ): Promise<boolean> {
   const [account, rules] = [accountOf(given), host.rules]
   const found = await rules?.ownerOf?.(group, account)
   if (found === undefined || found.owner !== undefined || account === self) return false
-  return found.registrars[0] === self
+  const { members, formerKeys = [] } = runningGroup(state, group)
+  const present = new Map([
+    ...formerKeys,
+    ...members.map(({ member }) => [member, member] as const),
+  ])
+  const first = (await rules?.registrarsOf?.(group, account))?.find((one) => present.has(one))
+  return found.registrars.includes(self) && present.get(first ?? '') === self
 }
 
 /** Resolves with the rights of the new account. It can be repeated after a failure. Throws `ALLIANCE_REFUSED`. */
@@ -36,10 +42,13 @@ export async function replaceAccount(
   const { state, self } = registrar
   const [account, by] = [accountOf(given.account), accountOf(given.by)]
   if (account === by) throw new RefusedError('the new account is the old one')
-  const done: Replacement[] = []
+  const planned: (readonly [AgreedGroup, AccountRight])[] = []
   for (const group of await closedGroups(registrar)) {
-    const right = await rightToPass(registrar, group.number, [account, by])
-    if (right === undefined) continue
+    const right = await rightToPass(registrar, group, [account, by])
+    if (right !== undefined) planned.push([group, right])
+  }
+  const done: Replacement[] = []
+  for (const [group, right] of planned) {
     await register(registrar, { accounts: [by], groups: [group.number], right })
     const old = await endAccount(registrar, group, [account, by])
     done.push({ group: group.name, account: by, right, ...(old && { old }) })
@@ -55,16 +64,20 @@ export async function replaceAccount(
 
 /** An owned account can still be replaced when it has no right: after `account unregister`, and after a new root key. */
 async function rightToPass(
-  { self, host }: Registrar,
-  group: number,
+  { state, self, host }: Registrar,
+  { number: group, name, members }: AgreedGroup,
   [account, by]: readonly [string, string],
 ): Promise<AccountRight | undefined> {
   const rules = rulesOf(host)
   const rights = await rules.accountsOf(group)
   const right = rights.get(account) ?? 'none'
-  if (right !== 'none') return right
-  if ((await rules.ownerOf?.(group, account))?.owner !== self) return undefined
-  return rights.get(by) === 'vote' ? 'vote' : 'write'
+  const { owner = '' } = (await rules.ownerOf?.(group, account)) ?? {}
+  if (right === 'none' && owner !== self) return undefined
+  if (owner !== self && members.some(({ member }) => member === owner))
+    throw new RefusedError(
+      `in ${name}, ${nameOf(state, owner)} owns 0x${account}, and only that member can replace it; "bcos-ts account unregister" ends your registration`,
+    )
+  return right === 'vote' || rights.get(by) === 'vote' ? 'vote' : 'write'
 }
 
 async function endAccount(
@@ -80,10 +93,9 @@ async function endAccount(
     return 'succeeded'
   }
   const isSealer = members.some(({ member, role }) => member === self && role === 'sealer')
-  const isOfOther = members.some(({ member }) => member === found?.owner)
-  if (found !== undefined && !isOfOther && isSealer) await rules.retire?.(number, account)
+  if (found !== undefined && isSealer) await rules.retire?.(number, account)
   await register(registrar, { accounts: [account], groups: [number], right: 'none' })
-  if (found === undefined || isOfOther) return undefined
+  if (found === undefined) return undefined
   return (await rules.ownerOf?.(number, account))?.isRetired === true ? 'retired' : 'needsVotes'
 }
 

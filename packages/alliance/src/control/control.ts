@@ -62,8 +62,8 @@ export interface AccountView {
   readonly group: string
   readonly account: string
   readonly right: AccountRight
-  /** Whether the account has accepted this organisation as its owner. Groups without the extension `ownership` do not say it. */
-  readonly isOwned?: boolean
+  /** Who owns the account. Groups without the extension `ownership` do not say it. */
+  readonly owner?: 'self' | 'other' | 'none'
 }
 
 /** A new account with its right in a group, and what has become of the old one there. */

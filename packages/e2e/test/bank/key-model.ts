@@ -200,6 +200,7 @@ export class KeyModel {
     if (account.owner !== undefined)
       return account.owner === member ? undefined : 'the account has another owner'
     if (!this.#isTrusted(of, member)) return 'the member has not registered the account'
+    if (member !== homeOf(of)) return 'another member has registered the account first'
     return () => void (account.owner = member)
   }
 

@@ -3,7 +3,7 @@
  * @module
  */
 import { bareHex, EMPTY_BYTES, isBcosError, recordOf } from '@bcos-ts/common'
-import { GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { errorCodeOf, GROUP_MEMBERS_ADDRESS, ResultCode, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { assertPayable, Governance, NativeAddress, ownershipOf, Tables } from '@bcos-ts/sdk'
 import type { Group, Message } from './group.ts'
 import { type KeyParts, type Outcome, sendBySdk, sendByWallet, sendVotes } from './key-clients.ts'
@@ -150,9 +150,19 @@ export class Keys {
     const verdict = this.model.decide(step)
     if (isOfOwners && this.#isOlder) return this.#imitate(verdict, of)
     const voters = this.#votersOf(step).map((name) => this.#account(name))
-    const outcome = await sendVotes(this.parts, voters, messageOf(this.#group, decision, of))
+    const message = messageOf(this.#group, decision, of)
+    const outcome = await sendVotes(this.parts, voters, message)
     this.#judge(decision, verdict, outcome, step)
     if (isOfOwners) await this.#compareOwner(of)
+    else if (this.model.isClosed && step.by === 'admin') await this.#expectNewVote(message)
+  }
+
+  /** A decision ends its votes, so the member outside the majority cannot repeat it alone. */
+  async #expectNewVote({ to, data }: Message): Promise<void> {
+    const from = this.#account('member3').address
+    const { status, output } = await this.#group.client.call(from, to, data)
+    if (status === 0 && errorCodeOf(to, output) !== ResultCode.voteCounted)
+      this.parts.report('rights', 'the votes of a decision count again')
   }
 
   #votersOf({ by, decision }: Order): readonly Signer[] {

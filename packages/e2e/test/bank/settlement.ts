@@ -149,6 +149,10 @@ export class Settlement {
       demand(`${act} at the end`, () => this.#perform({ act, by, amount, story: 0 }))
     for (const made of this.#offers.filter(({ offer }) => !this.model.hasEnded(offer)))
       await demand('release an offer', () => this.#release({ by: made.offer.to }, made))
+    for (const by of OWNERS) {
+      if (!(await canPauseBonds(this.#native(by))))
+        this.#init.report('access', 'an ended swap still binds the key of its sender', by)
+    }
     for (const act of ['loseKey', 'recover', 'pay', 'disclose', 'collect'] as const) {
       for (const by of OWNERS) await demandDeal(act, by)
     }

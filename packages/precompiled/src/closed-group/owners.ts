@@ -76,6 +76,13 @@ function isRegisteredBy(tables: StateTables, account: Address, member: Address):
   return (rightsIn(readValue(tables, rightsKey(account))).get(member) ?? 'none') !== 'none'
 }
 
+/** Audits attribute an account to this member. If any other could become its owner, a thief would choose its accomplice. */
+function firstMemberOf(tables: StateTables, account: Address): Address | undefined {
+  return [...rightsIn(readValue(tables, rightsKey(account))).keys()]
+    .map((member) => presentMember(member, replacedMembers(tables)))
+    .find((member) => isMember(tables, member))
+}
+
 /** Call it when the signer has set its right of an account. The owner retires its account with `none`, and revives it with another right. */
 export function afterNewRight(
   { tables, origin }: NativeFrame,
@@ -115,6 +122,8 @@ function setOwner(call: NativeFrame, member: Address): number {
   if (isMember(tables, origin)) refuse('The own account of a member has no other owner.')
   if (!isMember(tables, member) || !isRegisteredBy(tables, origin, member))
     refuse('The owner is a member that has registered the account.')
+  if (firstMemberOf(tables, origin) !== member)
+    refuse('Another member has registered the account first, and only that one can own it.')
   return store(tables, origin, { owner: member, isRetired: false })
 }
 
@@ -174,7 +183,7 @@ const BY_SEALERS = 'the own accounts of the sealers, by vote'
 const FUNCTIONS: readonly NativeFunction[] = [
   builtIn('setOwner(address member) returns (int256)', {
     administers: BY_OWN_RULES,
-    permission: 'an account that the member has registered',
+    permission: 'an account that the member has registered first',
     run: setOwner,
   }),
   builtIn('retireAccount(address account, address successor) returns (int256)', {

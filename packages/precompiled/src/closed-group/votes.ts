@@ -3,10 +3,19 @@
  * @module
  */
 import { type ByteText, textToBytes, toHex } from '@bcos-ts/common'
-import { type Address, type ClosedGroup, ResultCode } from '@bcos-ts/protocol'
+import { type Address, type ClosedGroup, ResultCode, rightsKey } from '@bcos-ts/protocol'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { joinList, readGroup, readValue, sealersOf, splitList, writeValue } from './stored.ts'
+import { hasOwnership } from '../ownership.ts'
+import {
+  joinList,
+  readGroup,
+  readValue,
+  rightsIn,
+  sealersOf,
+  splitList,
+  writeValue,
+} from './stored.ts'
 
 const VOTE_LIFETIME_BLOCKS = 10_000
 /** The result of the vote that completes a decision. */
@@ -44,7 +53,10 @@ export function vote(call: Frame, group: ClosedGroup, ballot: Ballot): number | 
   const proposal = hashOf(call, ballot.proposal)
   const votes = openVotes(call, group, key)
   const isRepeated = ballot.voters.every((voter) => votes.get(voter)?.proposal === proposal)
-  for (const voter of ballot.voters) votes.set(voter, { proposal, block: call.blockNumber })
+  for (const voter of ballot.voters) {
+    const account = voter !== call.origin && hasOwnership(call.tables) ? call.origin : undefined
+    votes.set(voter, { proposal, block: call.blockNumber, account })
+  }
   const count = [...votes.values()].filter((one) => one.proposal === proposal).length
   if (count >= votesNeeded(group, ballot.concerned)) {
     writeValue(call.tables, key, '')
@@ -73,22 +85,33 @@ function votesNeeded(group: ClosedGroup, concerned: Address | undefined): number
   return Math.max(majority, approvals === 'all' ? others : Math.min(approvals, others))
 }
 
-type Votes = Map<Address, { readonly proposal: string; readonly block: number }>
+interface Vote {
+  readonly proposal: string
+  readonly block: number
+  /** With the extension `ownership`: the registered account that has voted for the member. */
+  readonly account: Address | undefined
+}
 
-/** Without expired votes, and without those of members that no longer seal. */
+type Votes = Map<Address, Vote>
+
+/** Without expired votes, those of members that no longer seal, and those of accounts that may no longer vote. */
 function openVotes({ tables, blockNumber }: Frame, group: ClosedGroup, key: string): Votes {
   const sealers = sealersOf(group)
   const votes: Votes = new Map()
-  for (const [member = '', proposal = '', since] of splitList(readValue(tables, key))) {
+  for (const [member = '', proposal = '', since, account] of splitList(readValue(tables, key))) {
     const block = Number(since)
     const isOpen = sealers.includes(member) && blockNumber - block < VOTE_LIFETIME_BLOCKS
-    if (isOpen) votes.set(member, { proposal, block })
+    const right = account && rightsIn(readValue(tables, rightsKey(account))).get(member)
+    if (isOpen && (account === undefined || right === 'vote'))
+      votes.set(member, { proposal, block, account })
   }
   return votes
 }
 
 function writeVotes({ tables }: Frame, key: string, votes: Votes): void {
-  const items = Array.from(votes, ([member, { proposal, block }]) => [member, proposal, block])
+  const items = Array.from(votes, ([member, { proposal, block, account }]) =>
+    account === undefined ? [member, proposal, block] : [member, proposal, block, account],
+  )
   writeValue(tables, key, joinList(items))
 }
 

@@ -7,6 +7,7 @@ import { type AbiItem, decodeEvent, parseAbi, TOKEN_ABIS } from '@bcos-ts/protoc
 import { nativeAbi } from '@bcos-ts/protocol/abi'
 import { decodeInput } from '../contract/decode-input.ts'
 import type { EvidenceSummary } from './format.ts'
+import { successorCallOf } from './successor-call.ts'
 import type { EvidenceContents, ProvenEvidence } from './verify.ts'
 
 const SHOWN_MAX = 1000
@@ -77,9 +78,7 @@ export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): r
     ['time', summary.time],
     ['sender', summary.sender],
     ...nameOf(summary.sender),
-    [summary.isCreation ? 'created' : 'to', contract],
-    ...nameOf(contract),
-    ['value', valueLine(summary, proven?.movedValue)],
+    ...callLines(summary, nameOf, proven?.movedValue),
     ['input', shortened(input)],
     ...call,
     ...(summary.outcome === 'success' ? [] : [NOT_DONE]),
@@ -93,6 +92,24 @@ export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): r
     name,
     text.replaceAll(INVISIBLE, (one) => `\\u{${one.codePointAt(0)?.toString(16)}}`),
   ])
+}
+
+/** The call of a successor is shown as what it has done for the retired account. */
+function callLines(
+  summary: EvidenceSummary,
+  nameOf: (key: string) => readonly Line[],
+  moved: string | undefined,
+): readonly Line[] {
+  const inner = successorCallOf(summary)
+  const { to = summary.contract, value = summary.value } = inner ?? {}
+  const retired: readonly Line[] =
+    inner === undefined ? [] : [['as successor of', inner.account], ...nameOf(inner.account)]
+  return [
+    ...retired,
+    [summary.isCreation ? 'created' : 'to', to],
+    ...nameOf(to),
+    ['value', valueLine({ ...summary, value }, moved)],
+  ]
 }
 
 function valueLine({ value, status, group }: EvidenceSummary, moved: string | undefined): string {

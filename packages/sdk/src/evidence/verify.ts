@@ -39,6 +39,7 @@ import {
   readEvidence,
 } from './format.ts'
 import { type Descent, descentsOf, type Genesis, genesisOf, namesGroup } from './group.ts'
+import { successorCallOf } from './successor-call.ts'
 import { canHaveUndoneWrites, hasBurntItsGas, REBUILD } from './undone.ts'
 
 const UNDONE = 'a refused CREATE leaves the events of writes that it has undone'
@@ -84,7 +85,7 @@ export interface ProvenEvidence extends EvidenceContents {
   readonly isFinal: boolean
   /** The group of the block. Absent for an Ethereum transaction of which the evidence shows only the chain id or the block. */
   readonly group?: number | undefined
-  /** The coins that the transaction has paid to its receiver, as decimal text. Absent when the evidence cannot show it. */
+  /** The coins that the transaction has paid to its receiver, or a successor for a retired account, as decimal text. Absent when the evidence cannot show it. */
   readonly movedValue?: string | undefined
   /** Whether the rules exclude a refused CREATE. Otherwise the maker of the file can have concealed one. */
   readonly isAtomic?: boolean
@@ -145,7 +146,8 @@ export function verifyEvidence(evidence: unknown, anchor: EvidenceAnchor): Prove
 
 /** The value of a transaction of 2.x moves only with the extension `ethereum`. Some native contracts ignore it then too. */
 function movedValueOf(summary: EvidenceSummary, hasEthereum: boolean): string | undefined {
-  const { value, status, group, contract } = summary
+  const { status, group } = summary
+  const { value, to: contract } = successorCallOf(summary) ?? { ...summary, to: summary.contract }
   if (value === '0' || status !== 0) return '0'
   return (group === null || hasEthereum) && !NATIVE.test(contract) ? value : undefined
 }

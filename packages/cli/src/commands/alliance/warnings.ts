@@ -34,7 +34,11 @@ export function warnOfFewSealers(
 
 /** The assets of an account that has no owner are lost with its key. */
 export function warnOfUnowned(terminal: Terminal, accounts: readonly AccountView[]): void {
-  const unowned = accounts.filter(({ isOwned }) => isOwned === false)
+  for (const { group, account } of accounts.filter(({ owner }) => owner === 'other'))
+    terminal.say(
+      `${group}: another member owns 0x${account}, and can retire it and take its assets.`,
+    )
+  const unowned = accounts.filter(({ owner }) => owner === 'none')
   if (unowned.length === 0) return
   const count = new Set(unowned.map(({ account }) => account)).size
   terminal.say(

@@ -131,7 +131,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   noOwnership:
     '未启用 ownership 扩展：任何成员都能重新登记被盗的密钥，密钥丢失后资产无法找回，更换根密钥会丢失文档，单独一方即可锁住金库，或在监管方取得文档之前将其删除',
   noExtension: '缺少新群组会具有的扩展 {name}',
-  noExtensionRemedy: '请升级群组的所有节点，然后投票：bcos-ts extension propose {name} -g {group}',
+  noExtensionRemedy:
+    '请升级群组的所有节点，然后投票：bcos-ts extension propose {name} -g {group}。请用 --folder 指定机构的目录，或用 --rpc 指定节点的地址。',
   acceptsUnproven: '{seconds} 秒后会接受没有提交证明的区块，一个不诚实的共识节点就能使它分叉',
   acceptsUnprovenRemedy:
     '如果所有共识节点都运行 bcos-ts，请在 group.{group}.ini 的 [sync] 下设置 undecided_wait=0，然后重启节点。如果有 C++ 共识节点，请在该处设置 cpp_members=true。',
