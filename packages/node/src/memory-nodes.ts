@@ -65,7 +65,7 @@ export interface MemoryNodesInit extends ReplaceableParts {
 /** A node that can be created repeatedly on the same folder. */
 export interface MemoryNode {
   readonly nodeId: string
-  /** The private key of the node. */
+  /** The private key of the node. Reading it throws `CRYPTO_INVALID_KEY` for a key in a token. */
   readonly secretKey?: Uint8Array
   readonly folder: string
   create(): BcosNode
@@ -84,7 +84,9 @@ export function memoryNodes(init: MemoryNodesInit): readonly MemoryNode[] {
     writeGroups(init, { folder: join(folder, 'conf'), position, ids })
     return {
       nodeId,
-      secretKey: own.secretKey,
+      get secretKey() {
+        return own.secretKey
+      },
       folder,
       create: () => createOne(init, { hub, own, nodeId, folder, position }),
     }

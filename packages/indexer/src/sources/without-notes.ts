@@ -37,7 +37,8 @@ export function findGaps(
 ): NonNullable<SourceBlock['lacks']> {
   if (hasCoin) return transactions.some(({ to }) => to !== HEARTBEAT_ADDRESS) ? ['calls'] : []
   const hasRunCode = transactions.some(
-    ({ to = '' }, at) => receipts[at]!.status === 0 && (!NATIVE.test(to) || to === SUCCESSORS_ADDRESS),
+    ({ to = '' }, at) =>
+      receipts[at]!.status === 0 && (!NATIVE.test(to) || to === SUCCESSORS_ADDRESS),
   )
   if (!hasRunCode) return []
   return [
