@@ -108,7 +108,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       expect(await a.do('account', 'unregister', account)).toContain('loans')
       expect(await create('second')).toMatchObject({
         exitCode: 1,
-        err: expect.stringContaining(`bcos-ts account register ${account}`),
+        err: expect.stringContaining(`${account} is retired`),
       })
       expect(await a.do('group', 'list')).toMatch(/loans.*running.*closed.*bank-a, bank-/)
     },
