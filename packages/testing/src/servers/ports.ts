@@ -1,9 +1,15 @@
 import { createServer, type Server } from 'node:net'
 
-/** Above the ports that browsers refuse, and below those of default chains and of outgoing connections. */
-const FIRST_PORT = 11_008
 const BLOCK_PORTS = 64
-const BLOCKS = 142
+/**
+ * The first port of each block. The ranges avoid the ports that browsers refuse, and those of default chains, of MongoDB and
+ * of outgoing connections. A worker keeps its blocks for all its files, and the long tests together need about 140.
+ */
+const LOCK_PORTS = [...blocksFrom(11_008, 142), ...blocksFrom(20_544, 100)]
+
+function blocksFrom(first: number, length: number): readonly number[] {
+  return Array.from({ length }, (_, index) => first + BLOCK_PORTS * index)
+}
 
 /**
  * Reserves consecutive ports until this process ends, and returns the first. Use it for programs that cannot listen on
@@ -16,13 +22,13 @@ export async function reservePorts(count: number): Promise<number> {
   if (!Number.isInteger(count) || count < 1 || count >= BLOCK_PORTS) {
     throw new RangeError(`cannot reserve ${count} ports: ask for 1 to ${BLOCK_PORTS - 1}`)
   }
-  for (let step = 0; step < BLOCKS; step++) {
-    const lockPort = FIRST_PORT + BLOCK_PORTS * ((process.pid + step) % BLOCKS)
+  for (let step = 0; step < LOCK_PORTS.length; step++) {
+    const lockPort = LOCK_PORTS[(process.pid + step) % LOCK_PORTS.length]!
     if ((await listen(lockPort)) === undefined) continue
     if (!(await hasOtherProgram(lockPort + 1, count))) return lockPort + 1
   }
   throw new Error(
-    `all ${BLOCKS} blocks of ports from ${FIRST_PORT} are taken: end other test runs, or reuse reserved ports`,
+    `all ${LOCK_PORTS.length} blocks of ports are taken: end other test runs, or reuse reserved ports`,
   )
 }
 
