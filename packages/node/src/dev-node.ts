@@ -37,7 +37,7 @@ import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import type { ServerServices } from './create-node.ts'
-import { memoryNodes } from './memory-nodes.ts'
+import { type MemoryNode, memoryNodes } from './memory-nodes.ts'
 import { observation } from './observation.ts'
 import { checkAtStart, loadParts } from './parts/load-parts.ts'
 import type { StartOptions } from './start-node.ts'
@@ -155,7 +155,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
   return {
     url: `http://${inUrl(host)}:${http?.port ?? port}`,
     accounts: Array.from({ length: accountCount }, (_, index) => accountOf(suite, index)),
-    nodeKey: member?.secretKey,
+    nodeKey: secretKeyOf(member),
     failure,
     stop,
   }
@@ -175,6 +175,8 @@ function withExtensions(
     ...genesisKeysOf(extensions),
   })
 }
+
+const secretKeyOf = (node: MemoryNode | undefined) => node?.keys?.secretKey
 
 const inUrl = (host = HOST): string => (host.includes(':') ? `[${host}]` : host)
 

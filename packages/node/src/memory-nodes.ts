@@ -65,8 +65,8 @@ export interface MemoryNodesInit extends ReplaceableParts {
 /** A node that can be created repeatedly on the same folder. */
 export interface MemoryNode {
   readonly nodeId: string
-  /** The private key of the node. Reading it throws `CRYPTO_INVALID_KEY` for a key in a token. */
-  readonly secretKey?: Uint8Array
+  /** The key pair of the node. */
+  readonly keys?: KeyPair
   readonly folder: string
   create(): BcosNode
 }
@@ -84,9 +84,7 @@ export function memoryNodes(init: MemoryNodesInit): readonly MemoryNode[] {
     writeGroups(init, { folder: join(folder, 'conf'), position, ids })
     return {
       nodeId,
-      get secretKey() {
-        return own.secretKey
-      },
+      keys: own,
       folder,
       create: () => createOne(init, { hub, own, nodeId, folder, position }),
     }

@@ -42,7 +42,9 @@ describe('the built-in contracts', () => {
     const table = tables.find(({ name }) => name === contract.name)
     expect(table && 'address' in table ? table.address : null).toBe(contract.address)
     expect(table?.memory).toBe(contract.countsCalldata ? 'calldata' : 'output')
-    const functions = (table?.functions ?? []).map(({ selectorText, mutability }) => ({
+    // The extension `ownership` adds this function.
+    const of2x = table?.functions.filter(({ name }) => name !== 'renounceManagers')
+    const functions = (of2x ?? []).map(({ selectorText, mutability }) => ({
       signature: selectorText,
       keccak256: to0x(selectorOf(selectorText, standardSuite)),
       sm3: to0x(selectorOf(selectorText, guomiSuite)),
