@@ -14,7 +14,7 @@ import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, to0x } from '@bcos-ts
 import { standardSuite } from '@bcos-ts/crypto'
 import { startNode } from '@bcos-ts/node'
 import { compiledContract, connectChains } from '@bcos-ts/relay'
-import { accountOf, Client, Contract, httpTransport } from '@bcos-ts/sdk'
+import { accountOf, Client, Contract, httpTransport, NativeContract } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { always, callData } from '../../node/test/ethereum/code.ts'
 import {
@@ -104,6 +104,12 @@ it('a relay whose account runs code cannot deliver a message again while it deli
   const { raw } = ethereumTransaction(BOB, { to: BOB.address, authorizations })
   await ethereum.request('eth_sendRawTransaction', [to0x(raw)])
   await expect.poll(() => ethereum.request('eth_getCode', [account, 'latest'])).not.toBe('0x')
+  // Wallets pay a contract without a registration, but no such account.
+  const ofRelayer = new NativeContract(there, relayer.address)
+  expect([await ofRelayer.hasCode(), await ofRelayer.at(wallet.address).hasCode()]).toEqual([
+    false,
+    true,
+  ])
   expect(await relayAll([here, there])).toEqual([])
   expect((await inbox.call('progressOf', there.channel))[1]).toBe(1n)
 })

@@ -7,6 +7,7 @@ import {
   encodeAbi,
   selectorOf,
 } from '@bcos-ts/protocol/abi'
+import { delegateIn } from '@bcos-ts/protocol/ethereum'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import { codeOf } from '../client/failure.ts'
@@ -113,9 +114,9 @@ export class NativeContract {
     return isKnown ? undefined : `the contract has no function ${call.signature}`
   }
 
-  /** Whether code is deployed at this address. */
-  async hasCode(): Promise<boolean> {
-    return (await this.client.getCode(this.address)).length > 0
+  /** Whether a contract is deployed at this address. The delegation of an account does not count. */
+  hasCode(): Promise<boolean> {
+    return isContract(this.client, this.address)
   }
 
   /** The transactions of a block that have a log of this contract. */
@@ -147,6 +148,12 @@ export class NativeContract {
     const types = typesOf(signature)
     return concatBytes(selectorOf(signature, this.account.suite), encodeAbi(types, values))
   }
+}
+
+/** An account with a delegation of EIP-7702 has code too, but is no contract. */
+export async function isContract(client: Client, address: Address): Promise<boolean> {
+  const code = await client.getCode(address)
+  return code.length > 0 && delegateIn(code) === undefined
 }
 
 function paying(account: SigningAccount, value: bigint): SigningAccount {

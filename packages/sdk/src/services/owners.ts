@@ -17,10 +17,12 @@ import type { SigningAccount } from '../account.ts'
 import { addressOf, type WithAddress0x } from '../address.ts'
 import type { Client } from '../client/client.ts'
 import { SuccessorDeploysError, UnusableAccountError } from '../errors.ts'
-import { NativeContract, type NativeResult, type NativeUser } from './native-contract.ts'
-
-/** The code of an account with a delegation of EIP-7702 begins with it. Such an account is no contract. */
-const DELEGATION_BYTE = 0xef
+import {
+  isContract,
+  NativeContract,
+  type NativeResult,
+  type NativeUser,
+} from './native-contract.ts'
 
 /** Who owns an account, and whether it is retired. Addresses are `0x` text. */
 export interface AccountOwnership {
@@ -111,9 +113,7 @@ export async function assertPayable(client: Client, account: string): Promise<vo
     (await readIfPresent(client, [SUCCESSORS_ADDRESS, 'actingAccount', address], ['address'])) ?? []
   if (acting !== address) throw new UnusableAccountError(address, true, named(acting))
   // An account that was never registered may still be. A contract needs no registration.
-  if (rights === '') return
-  const code = await client.getCode(origin)
-  if (code.length === 0 || code[0] === DELEGATION_BYTE)
+  if (rights !== '' && !(await isContract(client, origin)))
     throw new UnusableAccountError(address, false)
 }
 
