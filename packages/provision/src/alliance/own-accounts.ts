@@ -44,9 +44,13 @@ export async function registerOwnAccount(
     )
     if (owner?.isSelf === false)
       say(`the transactions of this account are attributed to ${owner.name}, which had it first`)
-    // An agent of an earlier release refuses this request.
     const asked = control.ownerToAccept({ account: signer.address, group: signer.groupId })
-    return await asked.catch(() => ({}))
+    return await asked.catch((error: unknown) => {
+      // An agent of an earlier release refuses this request.
+      if (!isBcosError(error, 'ALLIANCE_REFUSED'))
+        say(`the account has no owner yet: ${messageOf(error)}`)
+      return {}
+    })
   } catch (error) {
     if (!isBcosError(error)) throw error
     say(`the account is not registered now: ${messageOf(error)}`)
