@@ -2,6 +2,7 @@
  * Formats results of native contracts.
  * @module
  */
+import { ResultCode } from '@bcos-ts/protocol'
 import { ContractRefusalError } from './errors.ts'
 import { type Json, json, type Output } from './output.ts'
 
@@ -42,5 +43,13 @@ export function voteOutput(command: string, result: Result): Output {
     command,
     isDecided ? result : { ...result, message: 'the vote counts; more votes are needed' },
     { isDecided },
+  )
+}
+
+/** {@link voteOutput} for a function that answers a counted vote with its own code, which is then no error. */
+export function countedVoteOutput(command: string, result: Result): Output {
+  return voteOutput(
+    command,
+    result.code === ResultCode.voteCounted ? { ...result, code: 0 } : result,
   )
 }

@@ -6,13 +6,11 @@ import { existsSync, openAsBlob } from 'node:fs'
 import { access, constants, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { isBcosError, systemRandom, toHex, withoutBidi } from '@bcos-ts/common'
-import { ResultCode } from '@bcos-ts/protocol'
 import {
   type DocumentRecipient,
   type DocumentRecord,
   Documents,
   type DocumentSource,
-  type NativeResult,
   type OpenDocument,
 } from '@bcos-ts/sdk'
 import { foldedName, ownersIn } from '@bcos-ts/sdk/audit'
@@ -25,8 +23,8 @@ import {
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError } from '../errors.ts'
-import { resultOutput, voteOutput } from '../native.ts'
-import { fields, message, type Output, table } from '../output.ts'
+import { countedVoteOutput, resultOutput } from '../native.ts'
+import { fields, message, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
 
@@ -166,9 +164,6 @@ async function save(
     throw isBcosError(error) ? error : new UnwritableFileError(file, systemReasonOf(error), error)
   }
 }
-
-const outputOfVote = (command: string, result: NativeResult): Output =>
-  voteOutput(command, result.code === ResultCode.voteCounted ? { ...result, code: 0 } : result)
 
 export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
   {
@@ -353,7 +348,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
         quotaBytes: args.number('quota') * MEBIBYTE,
         keepSeconds: args.number('days') * DAY_SECONDS,
       }
-      return outputOfVote(
+      return countedVoteOutput(
         'setDocumentLimits',
         await new Documents(await session.user()).voteLimits(limits),
       )
@@ -369,7 +364,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       const list = args.get(MEMBERS.name)
       const members = list === 'none' ? [] : await membersOf('setDocumentRegulators', session, list)
-      return outputOfVote(
+      return countedVoteOutput(
         'setDocumentRegulators',
         await new Documents(await session.user()).voteRegulators(members),
       )
@@ -391,7 +386,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
         retainedSeconds: args.number('days') * DAY_SECONDS,
       }
       const documents = new Documents(await session.user())
-      return outputOfVote('setDocumentRetention', await documents.voteRetention(retention))
+      return countedVoteOutput('setDocumentRetention', await documents.voteRetention(retention))
     },
   },
   {
@@ -405,7 +400,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
     example: 'releaseRegulator 0x2c7536e3605d9c16a7a3d7b1898e529396a65c23',
     run: async (session, args) => {
       const documents = new Documents(await session.user())
-      return outputOfVote('releaseRegulator', await documents.voteRelease(args.get('member')))
+      return countedVoteOutput('releaseRegulator', await documents.voteRelease(args.get('member')))
     },
   },
   {
@@ -417,7 +412,10 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
     example: 'waiveDocument 0',
     run: async (session, args) => {
       const id = await idOf('waiveDocument', session, args)
-      return outputOfVote('waiveDocument', await new Documents(await session.user()).voteWaiver(id))
+      return countedVoteOutput(
+        'waiveDocument',
+        await new Documents(await session.user()).voteWaiver(id),
+      )
     },
   },
 ]

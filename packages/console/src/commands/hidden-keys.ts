@@ -13,14 +13,11 @@ import {
   replaceHiddenAuditor,
   requireHiddenAuditor,
 } from '@bcos-ts/privacy'
-import { ResultCode } from '@bcos-ts/protocol'
-import type { NativeResult } from '@bcos-ts/sdk'
 import { readText } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'
-import { resultOutput, voteOutput } from '../native.ts'
-import type { Output } from '../output.ts'
+import { countedVoteOutput, resultOutput } from '../native.ts'
 import type { Parameter } from '../parameter.ts'
 import {
   AMOUNT,
@@ -52,13 +49,6 @@ async function bytesIn(args: Arguments, command: string): Promise<Uint8Array> {
   const digits = bareHex((await readText(args.get('file'))).replaceAll(/\s/g, ''))
   if (digits !== '' && isHex(digits)) return fromHex(digits)
   throw new ConsoleStateError(args.get('file'), `it is not a file of ${command}`)
-}
-
-function countedVote(command: string, result: NativeResult): Output {
-  return voteOutput(command, {
-    ...result,
-    code: result.code === ResultCode.voteCounted ? 0 : result.code,
-  })
 }
 
 export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
@@ -196,7 +186,7 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       const key = publicKeyIn(args, 'newKey')
       const result = await allowHiddenAuditor(await contract(session), args.get('asset'), key)
-      return countedVote('allowHiddenAuditor', result)
+      return countedVoteOutput('allowHiddenAuditor', result)
     },
   },
   {
@@ -238,7 +228,7 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
       const key =
         args.get('auditorKey') === 'none' ? new Uint8Array() : publicKeyIn(args, 'auditorKey')
       const options = { endsEarlierKeys: only !== undefined }
-      return countedVote(
+      return countedVoteOutput(
         'requireHiddenAuditor',
         await requireHiddenAuditor(await contract(session), key, options),
       )

@@ -78,7 +78,7 @@ export type KeyAct =
 
 export type KeyAction = { readonly kind: 'key' } & KeyAct
 
-/** A seed that has only these stories keeps so many of its other steps. */
+/** A seed that has only these stories keeps this many of its other steps. */
 const OTHER_STEPS = 16
 
 /** Adds stories that overlap. Their group is closed, except in every fourth seed without documents and settlement. */
