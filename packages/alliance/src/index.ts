@@ -57,7 +57,17 @@ export {
 } from './errors.ts'
 export { decodeInvitation, encodeInvitation, type Invitation, qrCodeOf } from './invitation.ts'
 export { applyAll, applyEntry, type Outcome } from './log/apply.ts'
-export type { Approvals, Content, Organisation, Place, Protection, Role } from './log/content.ts'
+export type {
+  Approvals,
+  Content,
+  Expected,
+  MemberKind,
+  Organisation,
+  Place,
+  Protection,
+  Role,
+  Standing,
+} from './log/content.ts'
 export { type HistoryAction, type HistoryEvent, historyText } from './log/history.ts'
 export { type AllianceState, NO_ALLIANCE } from './log/state.ts'
 export {

@@ -4,7 +4,7 @@ import { issueChainCa } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { applyEntry, type Outcome } from '../src/log/apply.ts'
-import type { Asked, Content, Founded, Organisation } from '../src/log/content.ts'
+import type { Asked, Content, Founded, Organisation, Standing } from '../src/log/content.ts'
 import { type AllianceState, NO_ALLIANCE } from '../src/log/state.ts'
 import { idOf, proofDigest, signStatement, statementId } from '../src/log/statement.ts'
 
@@ -47,7 +47,7 @@ export class TestLog {
   state: AllianceState = NO_ALLIANCE
   lastId = ''
   /** What candidates report. Earlier releases report nothing. */
-  release: Pick<Asked, 'revision'> = {}
+  release: Pick<Asked, 'revision' | 'viewingKey'> = {}
   nowMs = 1_800_000_000_000
   readonly entries: { readonly timeMs: number; readonly bytes: Uint8Array }[] = []
 
@@ -89,11 +89,18 @@ export class TestLog {
   }
 
   /** Invites and returns the key of the invitation. */
-  invite(by: TestOrganisation, name: string, hours = 24, isObserver = false): KeyPair {
+  invite(by: TestOrganisation, name: string, hours = 24, as: boolean | Standing = false): KeyPair {
     const keys = generateNodeKey(by.suite.name === 'guomi' ? 'sm2' : 'secp256k1')
     const invitation = idOf(keys.publicKey, by.suite)
     const untilMs = this.nowMs + hours * HOUR_MS
-    this.post(by, { kind: 'invite', invitation, name, untilMs, isObserver })
+    this.post(by, {
+      kind: 'invite',
+      invitation,
+      name,
+      untilMs,
+      isObserver: as !== false,
+      ...(typeof as === 'object' && as),
+    })
     return keys
   }
 
@@ -108,9 +115,9 @@ export class TestLog {
   admit(
     candidate: TestOrganisation,
     members: readonly TestOrganisation[],
-    isObserver = false,
+    as: boolean | Standing = false,
   ): void {
-    this.ask(candidate, this.invite(members[0]!, candidate.name, 24, isObserver))
+    this.ask(candidate, this.invite(members[0]!, candidate.name, 24, as))
     const request = this.lastId
     for (const member of members) this.post(member, { kind: 'vote', request, isFor: true })
   }

@@ -14,6 +14,7 @@ import {
   isExtensionName,
   type PrivateExtension,
 } from './extensions/table.ts'
+import { DOCUMENT_DAYS_MAX, type GroupTerms, keysOfTerms, VIEWING_KEY } from './extensions/terms.ts'
 import { GROUP_ID_MAX, TX_COUNT_LIMIT_DEFAULT, TX_GAS_LIMIT_DEFAULT } from './limits.ts'
 import { type Address, type NodeId, sortNodeIds, ZERO_ADDRESS, ZERO_HASH } from './primitives.ts'
 import { DEFAULT_RULES, type VersionRules } from './version.ts'
@@ -56,6 +57,8 @@ export interface GenesisParameters {
   readonly privateExtensions?: readonly PrivateExtension[]
   /** The extensions from block 0 on that have no field of their own. */
   readonly extensions?: readonly ExtensionName[]
+  /** Decisions of a closed group that hold from block 0 on. */
+  readonly terms?: GroupTerms
 }
 
 /** Defaults for optional values of a genesis file. */
@@ -110,6 +113,7 @@ export function genesisMark(genesis: GenesisParameters, suite?: CryptoSuite): st
     ...(rules.hasHiddenAssetsV2 === true ? ['hidden_assets_v2'] : []),
     ...(genesis.closed === undefined ? [] : ['closed_group', genesisMembers(genesis)]),
     ...plainExtensionsOf(genesis),
+    ...Object.entries(keysOfTerms(genesis.terms)).flat(),
     ...(genesis.engine === undefined ? [] : ['engine', genesis.engine]),
     ...(genesis.ethereum === undefined
       ? []
@@ -195,6 +199,7 @@ function checkGenesis(genesis: GenesisParameters): void {
   const problem = closingProblem(genesis)
   if (problem !== undefined) throw new InvalidGenesisError('closed group', problem)
   checkExtensions(genesis)
+  checkTerms(genesis)
   const flaw = genesis.ethereum && ethereumProblem(genesis, genesis.ethereum)
   if (flaw !== undefined) throw new InvalidGenesisError('ethereum', flaw)
 }
@@ -212,6 +217,23 @@ function checkExtensions(genesis: GenesisParameters): void {
     if (needs !== undefined && !extensions.has(needs))
       throw new InvalidGenesisError(name, `it needs ${needs}=true`)
   }
+}
+
+function checkTerms(genesis: GenesisParameters): void {
+  const { documentDays: days, auditor } = genesis.terms ?? {}
+  const extensions = extensionsOf(genesis)
+  const check = (key: string, isValid: boolean, needs: readonly ExtensionName[]): void => {
+    if (!isValid) throw new InvalidGenesisError(key, 'its value is invalid')
+    const missing = needs.find((name) => !extensions.has(name))
+    if (missing !== undefined) throw new InvalidGenesisError(key, `it needs ${missing}=true`)
+  }
+  if (days !== undefined) {
+    const isValid = Number.isInteger(days) && days >= 1 && days <= DOCUMENT_DAYS_MAX
+    check('document_days', isValid, ['documents'])
+  }
+  if (auditor === undefined) return
+  const needs = ['closed_group', 'hidden_transfers', 'ownership'] as const
+  check('required_auditor', VIEWING_KEY.test(auditor), needs)
 }
 
 function ethereumProblem(

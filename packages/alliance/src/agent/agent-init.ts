@@ -20,6 +20,8 @@ export interface AgentInit {
   readonly protection?: Protection | undefined
   /** For the agent of a further node: the id of its organisation. It only follows the log, and `keys` sign nothing. */
   readonly furtherNodeOf?: string | undefined
+  /** The public viewing key that it names if it is invited as a regulator, 66 hexadecimal digits. */
+  readonly viewingKey?: string | undefined
   readonly host: NodeHost
   readonly memory: MemoryStore
   /** Called when the organisation has a new node. This agent has ended then, and another one must start. */

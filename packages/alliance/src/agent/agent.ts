@@ -230,15 +230,18 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   }
 
   #requestOf(invitation: Invitation): Uint8Array {
-    const { suite, organisation } = this.#init
+    const { suite, organisation, viewingKey } = this.#init
     const keys = keysOfSecret(invitation)
+    const id = idOf(keys.publicKey, suite)
+    const isRegulator = this.state.invitations.get(id)?.memberKind === 'regulator'
     const proof = toHex(suite.sign(proofDigest(this.state.id, this.self, suite), keys))
     return this.#sign({
       kind: 'ask',
-      invitation: idOf(keys.publicKey, suite),
+      invitation: id,
       proof,
       organisation,
       revision: REVISION,
+      ...(isRegulator && viewingKey && { viewingKey }),
     })
   }
 

@@ -1,6 +1,6 @@
 import { type Clock, toHex, utf8 } from '@bcos-ts/common'
 import { InvitationError, RefusedError, UnreachableError, UntrustedError } from '../errors.ts'
-import { agreedGroups } from '../log/agreed-group.ts'
+import { agreedGroups, sealingMembers } from '../log/agreed-group.ts'
 import { applyAll } from '../log/apply.ts'
 import type { Content, Place } from '../log/content.ts'
 import { nextStatement } from '../log/next-statement.ts'
@@ -63,10 +63,10 @@ export class Recovery {
     const genesis = await this.#log.genesis()
     if (toHex(suite.hash(utf8(genesis))) !== state.genesis)
       throw new UntrustedError('the member sent the first block of another ledger')
-    const stopped = agreedGroups(state).flatMap(({ name, members }) => {
-      const sealers = members.filter(({ role }) => role === 'sealer')
+    const stopped = agreedGroups(state).flatMap((group) => {
+      const sealers = sealingMembers(group)
       return sealers.some((one) => one.member === member.id) && !canLoseOne(sealers.length)
-        ? [name]
+        ? [group.name]
         : []
     })
     const kept = notesOf(state).keyCopies?.get(member.id)

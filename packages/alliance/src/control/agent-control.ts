@@ -1,13 +1,5 @@
 import { type Clock, isBcosError, isHex, type RandomSource } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import {
-  extensionListsOf,
-  EXTENSIONS,
-  extensionsOf,
-  extensionsOfNewGroup,
-  isListedExtension,
-  optionalExtensions,
-} from '@bcos-ts/protocol/internal/groups'
 import { register, registeredAccounts, type Registrar, runningGroup } from '../agent/accounts.ts'
 import type { AllianceAgent } from '../agent/agent.ts'
 import { rulesOf } from '../agent/ports.ts'
@@ -19,17 +11,17 @@ import { findGroup } from '../log/apply-groups.ts'
 import type { ClosingVoted, Content, Invited, KeyCopied } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import {
-  furtherNodes,
   isUninvited,
   nameOf,
   notesOf,
   openInvitations,
   REVISION,
+  viewingKeyOf,
 } from '../log/notes.ts'
-import { NEEDS_CLOSED_ALLIANCE, obstacleTo } from '../log/revision.ts'
+import { obstacleTo } from '../log/revision.ts'
 import { isProtected } from '../log/state.ts'
 import { idOf } from '../log/statement.ts'
-import { endpointOf, NAME_RULE, isHost, isName, sameName } from '../names.ts'
+import { NAME_RULE, isHost, isName, sameName } from '../names.ts'
 import { digitsOf, isPhraseOf, phraseOf, publicIdOf } from '../phrase.ts'
 import { stopText } from './chain-view.ts'
 import type {
@@ -43,13 +35,14 @@ import type {
   Replacement,
 } from './control.ts'
 import { Directory } from './directory.ts'
-import { assertPossible, assertUpdated } from './ethereum-groups.ts'
+import { assertPossible } from './ethereum-groups.ts'
+import { furtherNodeOf, memberIdOf } from './find-by-name.ts'
+import { groupStatement, roleStatements } from './group-statements.ts'
 import { holdingsOf } from './holdings.ts'
 import { type AllianceView, listsOf } from './view.ts'
 
 const HOUR_MS = 3_600_000
 const NODE_ID_BYTES = 64
-const ID_START_MIN = 8
 
 /** The agent and the parts of an {@link AgentControl}. */
 export interface AgentControlInit {
@@ -108,10 +101,19 @@ export class AgentControl implements AllianceControl {
     )
   }
 
+  inviteAs(init: Parameters<Required<AllianceControl>['inviteAs']>[0]): Promise<NewInvitation> {
+    const { name, hours, memberKind, isWitness } = init
+    return this.#invite(name, hours, {
+      isObserver: true,
+      memberKind,
+      ...(isWitness && { isWitness }),
+    })
+  }
+
   async #invite(
     name: string,
     hours: number,
-    terms: Pick<Invited, 'isObserver' | 'replaces'>,
+    terms: Pick<Invited, 'isObserver' | 'replaces' | 'memberKind' | 'isWitness'>,
   ): Promise<NewInvitation> {
     if (!isName(name)) throw new RefusedError(`"${name}" is not a name: ${NAME_RULE}`)
     const { suite, clock, random } = this.#init
@@ -247,6 +249,15 @@ export class AgentControl implements AllianceControl {
       await this.#declare({ kind: 'keyCopy', nodeId, copy })
   }
 
+  /** Names the public viewing key of a regulator in the log, unless it is there. */
+  async keepViewingKey(viewingKey: string): Promise<void> {
+    const { state, self, phase } = this.#agent
+    const { isObserver, memberKind = 'regulator' } = state.members.get(self) ?? {}
+    const isRegulator = phase === 'member' && isObserver && memberKind === 'regulator'
+    if (isRegulator && viewingKeyOf(state, self) !== viewingKey && (await this.#isLogRunning()))
+      await this.#declare({ kind: 'viewingKey', viewingKey })
+  }
+
   /** A statement of the agent that waits for a block would hold up those of people. */
   async #isLogRunning(): Promise<boolean> {
     const chain = (await this.view()).ledger?.chain
@@ -273,26 +284,14 @@ export class AgentControl implements AllianceControl {
   }
 
   async removeNode({ node }: { node: string }): Promise<void> {
-    const { state, self } = this.#agent
-    const own = furtherNodes(state).filter(({ member }) => member === self)
-    const start = node.toLowerCase().replace(/…$/, '')
-    const [found, second] = own.filter(
-      (one) =>
-        endpointOf(one) === node || (start.length >= ID_START_MIN && one.nodeId.startsWith(start)),
-    )
-    if (found === undefined || second !== undefined) {
-      const all = own
-        .map((one) => `${one.nodeId.slice(0, ID_START_MIN)} at ${endpointOf(one)}`)
-        .join(', ')
-      throw new RefusedError(
-        `${node} does not name one further node of this organisation; it has ${all || 'none'}`,
-      )
-    }
+    const found = furtherNodeOf(this.#agent, node)
     if (
       [...this.#agent.statuses.values()].some(({ actual }) => actual.sealers.includes(found.nodeId))
     ) {
       throw new RefusedError(
-        'this standby seals at present; run "bcos-ts alliance hand-over first" before',
+        found.isStandby === true
+          ? 'this standby seals at present; run "bcos-ts alliance hand-over first" before, and assign its groups to another node'
+          : 'this node seals at present; run "bcos-ts group assign GROUP first" before',
       )
     }
     await this.#declare({ kind: 'removeNode', nodeId: found.nodeId })
@@ -335,34 +334,10 @@ export class AgentControl implements AllianceControl {
   }
 
   async proposeGroup(init: Parameters<AllianceControl['proposeGroup']>[0]): Promise<void> {
-    if (!isName(init.name)) throw new RefusedError(`"${init.name}" is not a name: ${NAME_RULE}`)
-    const others = init.sealers.map((name) => this.#idOf(name))
-    const sealers = [...new Set([this.#agent.self, ...others])]
-    const writers = (init.writers ?? []).map((name) => this.#idOf(name))
-    const observers = [...init.observers.map((name) => this.#idOf(name)), ...writers]
     const { name, ethereumChainId } = init
-    const { state } = this.#agent
-    const closed = state.protection === 'closed' ? {} : undefined
-    const extensions = extensionsOfNewGroup(extensionsOf({ ...init, closed }))
+    if (!isName(name)) throw new RefusedError(`"${name}" is not a name: ${NAME_RULE}`)
     if (ethereumChainId !== undefined) await this.#assertChainId(name, ethereumChainId)
-    if (optionalExtensions().some((one) => extensions.has(one)) && state.protection !== 'closed')
-      throw new RefusedError(NEEDS_CLOSED_ALLIANCE)
-    // The log leaves out an included extension that a member does not know. A chosen one must not get lost like that.
-    const chosen = [...extensions].filter(
-      (one) =>
-        one === 'ethereum' || (isListedExtension(one) && EXTENSIONS[one].includedIn === undefined),
-    )
-    assertUpdated(state, [...sealers.slice(1), ...observers], chosen)
-    await this.#declare({
-      kind: 'group',
-      name,
-      sealers,
-      observers,
-      ...(ethereumChainId !== undefined && { ethereumChainId }),
-      ...(extensions.has('hidden_transfers') && { hasHiddenTransfers: true }),
-      ...extensionListsOf(extensions),
-      ...(writers.length > 0 && { writers }),
-    })
+    await this.#declare(groupStatement(this.#agent, init))
   }
 
   async #assertChainId(name: string, chainId: number): Promise<void> {
@@ -380,11 +355,17 @@ export class AgentControl implements AllianceControl {
   }
 
   async changeRole(init: Parameters<AllianceControl['changeRole']>[0]): Promise<void> {
-    const { groups, role, isWriter } = init
-    const [{ state, self }, member] = [this.#agent, this.#idOf(init.member)]
-    for (const name of role !== 'none' && member !== self ? groups : [])
-      assertUpdated(state, [member], extensionsOf(findGroup(state, name) ?? {}))
-    await this.#declare({ kind: 'role', groups, member, role, ...(isWriter && { isWriter }) })
+    for (const content of roleStatements(this.#agent, init)) await this.#declare(content)
+  }
+
+  async assignGroup({ group, node }: { group: number; node: string }): Promise<void> {
+    const word = node.toLowerCase()
+    const isWord = word === 'first' || word === 'all'
+    await this.#declare({
+      kind: 'assign',
+      group,
+      node: isWord ? word : furtherNodeOf(this.#agent, node).nodeId,
+    })
   }
 
   async closeGroup({
@@ -444,11 +425,7 @@ export class AgentControl implements AllianceControl {
   }
 
   #idOf(name: string): string {
-    const members = [...this.#agent.state.members.values()]
-    const member = members.find((one) => sameName(one.name, name) || one.id === name)
-    if (member !== undefined) return member.id
-    const known = members.map((one) => one.name).join(', ')
-    throw new RefusedError(`there is no member ${name}; the members are ${known}`)
+    return memberIdOf(this.#agent.state, name)
   }
 }
 

@@ -34,6 +34,8 @@ export interface NodeView {
   readonly isStandby?: boolean
   /** Whether it observes, and the accounts of its organisation write. */
   readonly isWriter?: boolean
+  /** Whether it should seal for an organisation that neither writes nor votes. */
+  readonly isWitness?: boolean
 }
 
 /** A group as the chain has it, beside what the log says. */
@@ -66,7 +68,8 @@ export function chainView(
     return {
       name: nameOfNode(state, actual, nodeId),
       role: sealers.includes(nodeId) ? 'sealer' : observers.includes(nodeId) ? 'observer' : 'none',
-      agreedRole: goal === 'leaving' ? 'none' : goal,
+      agreedRole: goal === 'leaving' ? 'sealer' : goal,
+      ...(goal === 'leaving' && { isWitness: true }),
       isOnline: connected.has(nodeId),
       ...(!connected.has(nodeId) && running.has(nodeId) && { isUnreachable: true }),
       ...kindOfNode(state, actual, nodeId),

@@ -57,6 +57,8 @@ export function agentClient({ url, token, noAnswer }: ControlTarget): Required<A
     view: () => ask('view'),
     invite: (init) => ask('invite', init),
     inviteObserver: (init) => ask('inviteObserver', init),
+    inviteAs: (init) => ask('inviteAs', init),
+    assignGroup: act('assignGroup'),
     register: (init) => ask('register', init),
     accounts: () => ask('accounts'),
     directory: () => ask('directory'),

@@ -1,5 +1,5 @@
 import type { AccountRight, OptionalExtension } from '@bcos-ts/protocol'
-import type { Protection, Role } from '../log/content.ts'
+import type { Expected, MemberKind, Protection, Role } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import type { AllianceView } from './view.ts'
 
@@ -143,6 +143,15 @@ export interface AllianceControl {
     readonly privateExtensions?: readonly OptionalExtension[] | undefined
     /** Members that write without sealing. */
     readonly writers?: readonly string[] | undefined
+    /** Members that seal without writing or voting. */
+    readonly witnesses?: readonly string[] | undefined
+    /** For the first group of a founder: organisations that take part once they are members. */
+    readonly expected?: readonly Expected[] | undefined
+    /**
+     * With it, the group has documents, hidden settlement and table owners. It keeps documents for ten years, and its
+     * regulator audits every hidden asset.
+     */
+    readonly isBusiness?: boolean | undefined
   }): Promise<void>
   /** Accepts or declines to take part in groups. */
   answer(init: { readonly groups: readonly string[]; readonly isYes: boolean }): Promise<void>
@@ -153,7 +162,21 @@ export interface AllianceControl {
     readonly role: Role
     /** With the role `observer`: its accounts write. */
     readonly isWriter?: boolean | undefined
+    /** With the role `observer`: its node seals. Only this can change in group 1, which has the name `1`. */
+    readonly isWitness?: boolean | undefined
   }): Promise<void>
+  /** Invites an organisation that is no bank. With `isWitness`, it also seals group 1. */
+  inviteAs?(init: {
+    readonly name: string
+    readonly hours: number
+    readonly memberKind: MemberKind
+    readonly isWitness?: boolean | undefined
+  }): Promise<NewInvitation>
+  /**
+   * Chooses the node of this organisation that executes a group: `first`, `standby`, a further node by the start of its id
+   * or by `host:port`, or `all`. The group follows as soon as that node has its blocks.
+   */
+  assignGroup?(init: { readonly group: number; readonly node: string }): Promise<void>
   /** Invites an organisation that will only observe, such as a regulator. */
   inviteObserver?(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
   /** Votes to protect a running group, given by its number. All its sealers must do the same. */

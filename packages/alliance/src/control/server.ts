@@ -23,6 +23,7 @@ import {
   serveHttp,
 } from '@bcos-ts/secure-link/http'
 import { Fields } from '../log/fields.ts'
+import { readExpected } from '../log/statement.ts'
 import type { AllianceControl } from './control.ts'
 
 const HOST = '127.0.0.1'
@@ -66,6 +67,9 @@ const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
       sealers: fields.texts('sealers', isText),
       observers: fields.texts('observers', isText),
       ...(fields.has('writers') && { writers: fields.texts('writers', isText) }),
+      ...(fields.has('witnesses') && { witnesses: fields.texts('witnesses', isText) }),
+      ...(fields.has('expected') && { expected: readExpected(fields) }),
+      ...(fields.is('isBusiness', true) && { isBusiness: true }),
       ...(fields.is('hasHiddenTransfers', true) && { hasHiddenTransfers: true }),
       ...(fields.has('privateExtensions') && {
         privateExtensions: privateExtensionsIn(
@@ -84,6 +88,19 @@ const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
       member: fields.text('member', isText),
       role: fields.oneOf('role', ['sealer', 'observer', 'none']),
       ...(fields.is('isWriter', true) && { isWriter: true }),
+      ...(fields.is('isWitness', true) && { isWitness: true }),
+    }),
+  inviteAs: (control, fields) =>
+    control.inviteAs?.({
+      name: fields.text('name', isText),
+      hours: fields.number('hours', HOURS),
+      memberKind: fields.oneOf('memberKind', ['participant', 'regulator', 'witness']),
+      isWitness: fields.is('isWitness', true),
+    }),
+  assignGroup: (control, fields) =>
+    control.assignGroup?.({
+      group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
+      node: fields.text('node', isText),
     }),
   inviteObserver: (control, fields) =>
     control.inviteObserver?.({

@@ -3,8 +3,9 @@
  * @module
  */
 import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
-import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
-import type { Protection, Role } from '../log/content.ts'
+import { type AgreedGroup, agreedGroups, sealingMembers } from '../log/agreed-group.ts'
+import type { Expected, Protection, Role, Standing } from '../log/content.ts'
+import { fieldsOfRole, type FullRole, fullRoleOf, regulatorsOf } from '../log/group-roles.ts'
 import {
   displayNameOf,
   furtherNodes,
@@ -18,18 +19,18 @@ import {
   type AllianceGroup,
   type AllianceState,
   type JoinRequest,
+  type Member,
   removalVotesNeeded,
   roleVotesNeeded,
-  votersOf,
   admissionRule,
-  sealersOf,
+  standingOf,
 } from '../log/state.ts'
 import { endpointOf } from '../names.ts'
 import { publicIdOf } from '../phrase.ts'
 import { type ChainView, chainView, type GroupStatus } from './chain-view.ts'
 
 /** A member of the alliance. */
-export interface MemberView {
+export interface MemberView extends Standing {
   readonly id: string
   readonly name: string
   readonly nodeId: string
@@ -43,8 +44,10 @@ export interface MemberView {
   readonly revocationVotes: readonly string[]
   /** Whether the certificate of its node is revoked, and the next node is not announced yet. */
   readonly isRevoked: boolean
-  /** Whether it only observes the alliance. */
+  /** Whether it is no bank, and so has no vote. */
   readonly isObserver?: boolean
+  /** Names of the members that voted to change `isWitness`. As many votes are needed as for a removal. */
+  readonly witnessVotes?: readonly string[]
   /** Whether its node is connected to that of this organisation; `undefined` while the own node does not answer. */
   readonly isOnline?: boolean | undefined
   /** Whether its node runs, but is heard only through other members. Usually both are behind NAT or a firewall. */
@@ -58,7 +61,7 @@ export interface MemberView {
 }
 
 /** The request of a candidate to join, with the votes on it. */
-export interface RequestView {
+export interface RequestView extends Standing {
   readonly id: string
   readonly name: string
   readonly endpoint: string
@@ -91,6 +94,8 @@ export interface ParticipantView {
   readonly role: Role
   /** An observer whose accounts write. */
   readonly isWriter?: boolean
+  /** An observer whose node seals. */
+  readonly isWitness?: boolean
 }
 
 /** A proposed role of a member in a group, with the votes for it. */
@@ -118,6 +123,14 @@ export interface GroupView {
   readonly members: readonly ParticipantView[]
   /** Members that have not answered. */
   readonly waiting: readonly ParticipantView[]
+  /** The organisations of the first group that are not members yet. */
+  readonly expected?: readonly Expected[]
+  /** Names of the members that receive every document. */
+  readonly regulators?: readonly string[]
+  /** The days for which it starts to keep documents, if it was proposed with such terms. */
+  readonly documentDays?: number
+  /** Whether its genesis requires the auditor's key of its regulator. */
+  readonly isAudited?: boolean
   /** Whether this organisation is asked to take part. */
   readonly isWaitingForSelf: boolean
   readonly changes: readonly GroupChangeView[]
@@ -188,33 +201,14 @@ export function listsOf(
       chain: status && chainView(state, agreed, status, forwarded),
       protection: agreed.protection,
       closingVotes,
+      needsAllSealers: !canLoseOne(sealingMembers(agreed).length),
     }
   }
   const running = new Map(agreedGroups(state).map((one) => [one.number, runningView(one)]))
   return {
-    members: [...state.members.values()].map(({ id, name, place, isObserver = false }) => ({
-      id,
-      name,
-      nodeId: place.nodeId,
-      endpoint: endpointOf(place),
-      isSelf: id === self,
-      removalVotes: namesOf(state.removals.get(id) ?? []),
-      removalVotesNeeded: removalVotesNeeded(state, id),
-      revocationVotes: namesOf(state.revocations.get(place.nodeId) ?? []),
-      isRevoked: state.revoked.has(place.nodeId),
-      isObserver,
-      isOnline: connected?.has(place.nodeId),
-      isIndirect: forwarded?.has(place.nodeId) ?? false,
-      displayName: displayNameOf(state, id),
-      furtherNodes: furtherNodes(state)
-        .filter(({ member }) => member === id)
-        .map((node) => ({
-          nodeId: node.nodeId,
-          endpoint: endpointOf(node),
-          isOnline: connected?.has(node.nodeId),
-          isStandby: node.isStandby,
-        })),
-    })),
+    members: Array.from(state.members.values(), (member) =>
+      memberView(state, member, { self, namesOf, connected, forwarded }),
+    ),
     requests: [...state.requests.values()].map((request) =>
       requestView(state, request, { self, namesOf }),
     ),
@@ -227,21 +221,54 @@ export function listsOf(
       ...groupView(state, group, { self, nameOf }),
       ...running.get(group.number ?? 0),
     })),
-    ledger: {
-      ...running.get(ALLIANCE_GROUP),
-      needsAllSealers: !canLoseOne(votersOf(state).length),
-    },
+    ledger: { ...running.get(ALLIANCE_GROUP) },
   }
 }
 
-function requestView(
+interface Names {
+  readonly self: string
+  readonly namesOf: (ids: Iterable<string>) => readonly string[]
+}
+
+function memberView(
   state: AllianceState,
-  request: JoinRequest,
-  names: {
-    readonly self: string
-    readonly namesOf: (ids: Iterable<string>) => readonly string[]
-  },
-): RequestView {
+  member: Member,
+  {
+    self,
+    namesOf,
+    connected,
+    forwarded,
+  }: Names & Record<'connected' | 'forwarded', ReadonlySet<string> | undefined>,
+): MemberView {
+  const { id, name, place, isObserver = false } = member
+  return {
+    ...standingOf(member),
+    witnessVotes: namesOf(state.witnessVotes?.get(id) ?? []),
+    id,
+    name,
+    nodeId: place.nodeId,
+    endpoint: endpointOf(place),
+    isSelf: id === self,
+    removalVotes: namesOf(state.removals.get(id) ?? []),
+    removalVotesNeeded: removalVotesNeeded(state, id),
+    revocationVotes: namesOf(state.revocations.get(place.nodeId) ?? []),
+    isRevoked: state.revoked.has(place.nodeId),
+    isObserver,
+    isOnline: connected?.has(place.nodeId),
+    isIndirect: forwarded?.has(place.nodeId) ?? false,
+    displayName: displayNameOf(state, id),
+    furtherNodes: furtherNodes(state)
+      .filter((node) => node.member === id)
+      .map((node) => ({
+        nodeId: node.nodeId,
+        endpoint: endpointOf(node),
+        isOnline: connected?.has(node.nodeId),
+        isStandby: node.isStandby,
+      })),
+  }
+}
+
+function requestView(state: AllianceState, request: JoinRequest, names: Names): RequestView {
   const { id, candidate, invitedBy, votesFor, votesAgainst } = request
   const { self, namesOf } = names
   return {
@@ -256,12 +283,15 @@ function requestView(
     ...(candidate.replaces !== undefined && { isNewKey: true }),
     isApproved: votesFor.has(self),
     isObserver: candidate.isObserver ?? false,
+    ...standingOf(candidate),
     isWithdrawn: isUninvited(state, candidate),
   }
 }
 
+const FULL_ROLES: readonly FullRole[] = ['sealer', 'writer', 'witness', 'none']
+
 function groupView(
-  { approvals }: AllianceState,
+  state: AllianceState,
   group: AllianceGroup,
   { self, nameOf }: { readonly self: string; readonly nameOf: (id: string) => string },
 ): GroupView {
@@ -269,12 +299,13 @@ function groupView(
   const participants = (map: ReadonlyMap<string, Role>): readonly ParticipantView[] =>
     Array.from(map, ([id, role]) => ({
       name: nameOf(id),
-      role,
-      ...(role === 'observer' && group.writers?.has(id) && { isWriter: true }),
+      ...fieldsOfRole(fullRoleOf(group, id, role)),
     }))
-  const sealers = sealersOf({
-    roles: status === 'proposed' ? new Map([...roles, ...waiting]) : roles,
-  })
+  const { expected = [], documentDays } = group
+  const sealers = [
+    ...participants(new Map([...roles, ...waiting])).filter(seals),
+    ...expected.filter(({ memberKind, isWitness }) => memberKind === undefined || isWitness),
+  ]
   return {
     name,
     number,
@@ -287,18 +318,27 @@ function groupView(
     needsAllSealers: status !== 'ended' && !canLoseOne(sealers.length),
     members: participants(roles),
     waiting: participants(waiting),
+    ...(expected.length > 0 && { expected }),
+    regulators: regulatorsOf(state, { ...group, roles: new Map([...roles, ...waiting]) }).map(
+      nameOf,
+    ),
+    ...(documentDays && { documentDays }),
+    ...(group.genesis?.terms?.auditor && { isAudited: true }),
     isWaitingForSelf: waiting.has(self),
     changes: Array.from(votes, ([key, voters]) => {
       const [member = '', role] = key.split(' ')
       return {
         name: nameOf(member),
-        role: role === 'sealer' || role === 'none' ? role : 'observer',
-        ...(role === 'writer' && { isWriter: true }),
+        ...fieldsOfRole(FULL_ROLES.find((one) => one === role) ?? 'observer'),
         votes: Array.from(voters, nameOf),
-        votesNeeded: roleVotesNeeded(approvals, group, member),
+        votesNeeded: roleVotesNeeded(state.approvals, group, member),
       }
     }),
   }
+}
+
+function seals({ role, isWitness }: ParticipantView): boolean {
+  return role === 'sealer' || isWitness === true
 }
 
 /**
@@ -312,8 +352,7 @@ export function unreachableIn(
   const asked = [...members, ...(status === 'proposed' ? waiting : [])]
   if (![...members, ...waiting].some(({ name }) => name === view.self)) return []
   const sealers = view.members.filter(
-    ({ name, isSelf }) =>
-      !isSelf && asked.some((one) => one.name === name && one.role === 'sealer'),
+    ({ name, isSelf }) => !isSelf && asked.some((one) => one.name === name && seals(one)),
   )
   if (sealers.some(({ isOnline }) => isOnline)) return []
   return sealers.flatMap(({ name, isIndirect }) => (isIndirect === true ? [name] : []))

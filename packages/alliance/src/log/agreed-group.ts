@@ -6,14 +6,9 @@ import { toHex, utf8 } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
 import { type ClosedGroup, encodeClosedGroup, type GroupMember } from '@bcos-ts/protocol'
 import type { Protection, Role } from './content.ts'
+import { fullRoleOf, type GroupRoles, regulatorsOf } from './group-roles.ts'
 import { furtherNodes } from './notes.ts'
-import {
-  ALLIANCE_GROUP,
-  type AllianceState,
-  type AllianceGroup,
-  type ClosingVote,
-  type FurtherNode,
-} from './state.ts'
+import { ALLIANCE_GROUP, type AllianceState, type ClosingVote, type FurtherNode } from './state.ts'
 
 const NO_CONTRACT = '0'.repeat(40)
 
@@ -38,10 +33,13 @@ export interface AgreedGroup extends ClosedGroup {
 /** Every member takes part in the first group. Its observers reach only the log, to answer and to announce addresses. */
 export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
   const roles = new Map<string, Role>()
-  for (const { id, isObserver } of state.members.values()) {
+  const witnesses = new Set<string>()
+  for (const { id, isObserver, isWitness } of state.members.values()) {
     roles.set(id, isObserver === true ? 'observer' : 'sealer')
+    if (isWitness === true) witnesses.add(id)
   }
-  const ledger = { number: ALLIANCE_GROUP, name: 'group 1', roles, protection: state.protection }
+  const { protection: rule } = state
+  const ledger = { number: ALLIANCE_GROUP, name: 'group 1', roles, witnesses, protection: rule }
   const running = [...state.groups.values()].filter(({ status }) => status === 'running')
   return [ledger, ...running].map((group) => {
     const { number = 0, name, protection = 'open' } = group
@@ -74,20 +72,6 @@ export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
   })
 }
 
-/** Those who were invited only to observe. A sealer or a writer can step down alone, and must gain nothing by it. */
-function regulatorsOf(
-  { members }: AllianceState,
-  { roles, writers, formerWriters }: Pick<AllianceGroup, 'roles' | 'writers' | 'formerWriters'>,
-): readonly string[] {
-  return [...roles.keys()].filter(
-    (id) =>
-      roles.get(id) === 'observer' &&
-      members.get(id)?.isObserver === true &&
-      !writers?.has(id) &&
-      !formerWriters?.has(id),
-  )
-}
-
 function formerKeysOf({ members, former }: AllianceState, member: string) {
   const keys = new Set<string>()
   let key = members.get(member)?.replaces
@@ -99,6 +83,11 @@ function formerKeysOf({ members, former }: AllianceState, member: string) {
 
 function accountOfNode(nodeId: string): string {
   return toHex(sha256(utf8(`further node ${nodeId}`))).slice(0, NO_CONTRACT.length)
+}
+
+/** The members whose nodes seal: sealers and witnesses. */
+export function sealingMembers({ members }: ClosedGroup): readonly GroupMember[] {
+  return members.filter(({ role }) => role !== 'observer')
 }
 
 /** All nodes that a group should have. */
@@ -122,15 +111,13 @@ export function withSeats(agreed: AgreedGroup, sealing: readonly string[]): Agre
   return { ...agreed, members: members.map(seated), further: further.map(seated) }
 }
 
-function membersOf(
-  { members }: AllianceState,
-  { roles, writers }: Pick<AllianceGroup, 'roles' | 'writers'>,
-): readonly GroupMember[] {
-  return [...roles].flatMap(([member, role]) => {
+/** On the chain, a witness has the role of a sealer that leaves: its node seals, and it neither writes nor votes. */
+function membersOf({ members }: AllianceState, group: GroupRoles): readonly GroupMember[] {
+  return [...group.roles.keys()].flatMap((member): GroupMember[] => {
     const nodeId = members.get(member)?.place.nodeId
-    const isWriter = role === 'observer' && writers?.has(member) === true
-    return nodeId === undefined || role === 'none'
-      ? []
-      : [{ member, role, nodeId, ...(isWriter && { isWriter }) }]
+    const role = fullRoleOf(group, member)
+    if (nodeId === undefined || role === 'none') return []
+    if (role === 'writer') return [{ member, role: 'observer', nodeId, isWriter: true }]
+    return [{ member, role: role === 'witness' ? 'leaving' : role, nodeId }]
   })
 }

@@ -1,7 +1,18 @@
 import { sameName } from '../names.ts'
-import type { GroupProposed, GroupsAnswered, Role, RoleVoted } from './content.ts'
+import type { GroupProposed, GroupsAnswered, RoleVoted } from './content.ts'
 import { extensionFieldsOf } from './group-extensions.ts'
 import {
+  type FullRole,
+  fullRoleOf,
+  isStepDown,
+  roleOfNode,
+  roleOfVote,
+  setsAfter,
+  termsOf,
+} from './group-roles.ts'
+import { membersUnawareOf } from './revision.ts'
+import {
+  type Member,
   type AllianceGroup,
   type AllianceState,
   roleVotesNeeded,
@@ -16,11 +27,8 @@ type Change = AllianceState | string
 
 /** The first group contains the log of the alliance. */
 const FIRST_NUMBER = 2
-const OBSERVER_AS_SEALER = 'an observer of the alliance cannot be a sealer'
-
-/** The roles by their rights. A writer is an observer whose accounts write. */
-const RANKS = ['none', 'observer', 'writer', 'sealer'] as const
-type FullRole = Role | 'writer'
+const OBSERVER_AS_SEALER =
+  'an observer of the alliance cannot be a sealer; it can seal without a vote, with --witness'
 
 interface Signed {
   readonly by: string
@@ -32,13 +40,15 @@ export function applyGroupProposed(
   content: GroupProposed,
   { by, timeMs }: Signed,
 ): Change {
-  const { name, sealers, observers, writers } = content
+  const { name, sealers, observers, writers, witnesses, expected, documentDays } = content
   if (findGroup(state, name) !== undefined) return `there is a group ${name} already`
   const all = [...sealers, ...observers]
   if (new Set(all).size !== all.length) return 'a member has one role in a group'
   if (!sealers.includes(by)) return 'who proposes a group is one of its sealers'
   if (!all.every((id) => state.members.has(id))) return 'only members can take part in a group'
   if (sealers.some((id) => state.members.get(id)?.isObserver)) return OBSERVER_AS_SEALER
+  if (expected !== undefined && (state.members.size > 1 || state.groups.size > 0))
+    return 'only the first group of a founder can name organisations that are not members yet'
   const group: AllianceGroup = {
     name,
     number: undefined,
@@ -52,11 +62,53 @@ export function applyGroupProposed(
     votes: new Map(),
     ...extensionFieldsOf(content),
     ...(writers && { writers: new Set(writers.filter((id) => observers.includes(id))) }),
+    ...(witnesses && {
+      witnesses: new Set(
+        witnesses.filter((id) => observers.includes(id) && !writers?.includes(id)),
+      ),
+    }),
+    ...(expected && { expected }),
+    ...(documentDays && { documentDays }),
     ...(state.protection && { protection: state.protection }),
   }
   return {
     ...state,
     groups: withEntry(freeName(state, name), name, startIfReady(state, group, timeMs)),
+  }
+}
+
+/**
+ * Gives a new member its part in the first group, if the founder has named it with this kind. A bank must still accept.
+ * The others have accepted by joining, because they put nothing at stake.
+ */
+export function joinFirstGroup(
+  state: AllianceState,
+  member: Member,
+  timeMs: number,
+): AllianceState {
+  const { id, name, memberKind } = member
+  const isObserver = member.isObserver === true
+  const [group] = state.groups.values()
+  if (group?.status !== 'proposed') return state
+  const { extensions = [], expected = [] } = group
+  const named = expected.find((one) => sameName(one.name, name) && one.memberKind === memberKind)
+  if (named === undefined || isObserver !== (memberKind !== undefined)) return state
+  if (extensions.some((one) => membersUnawareOf(state, one, [id]).length > 0)) return state
+  const role = roleOfVote({
+    role: 'observer',
+    isWriter: memberKind === 'participant',
+    isWitness: named.isWitness,
+  })
+  const joined: AllianceGroup = {
+    ...group,
+    expected: expected.filter((one) => one !== named),
+    ...(isObserver
+      ? { roles: withEntry(group.roles, id, 'observer'), ...setsAfter(group, id, role) }
+      : { waiting: withEntry(group.waiting, id, 'sealer') }),
+  }
+  return {
+    ...state,
+    groups: withEntry(state.groups, group.name, startIfReady(state, joined, timeMs)),
   }
 }
 
@@ -74,7 +126,10 @@ export function applyGroupsAnswered(
   { by, timeMs }: Signed,
 ): Change {
   return eachGroup(state, groups, (current, group) => {
-    const role = group.waiting.get(by)
+    // The founder can give up the first group, for example when an organisation never joins.
+    const isGivenUp =
+      !isYes && group.status === 'proposed' && group.expected && group.proposedBy === by
+    const role = isGivenUp ? 'none' : group.waiting.get(by)
     if (role === undefined) return `there is no request to take part in ${group.name}`
     const waiting = without(group.waiting, by)
     if (!isYes) {
@@ -90,16 +145,15 @@ export function applyGroupsAnswered(
 /** A member changes its own role downwards alone. Other changes need votes of the other sealers. */
 export function applyRoleVoted(state: AllianceState, content: RoleVoted, { by }: Signed): Change {
   const { groups, member } = content
-  const role = content.role === 'observer' && content.isWriter === true ? 'writer' : content.role
+  const role = roleOfVote(content)
   return eachGroup(state, groups, (current, group) => {
     if (group.status !== 'running') return `${group.name} does not run`
     const now = fullRoleOf(group, member)
     if (!current.members.has(member)) return 'there is no such member'
     if (now === role) return `it is ${wordFor(role)} of ${group.name} already`
-    if (role === 'writer' && group.protection !== 'closed')
-      return `only closed groups have writers, and ${group.name} is not closed`
-    if (by === member && RANKS.indexOf(role) < RANKS.indexOf(now))
-      return withRole(group, member, role)
+    if (role !== roleOfNode(role) && group.protection !== 'closed')
+      return `only closed groups have ${role === 'writer' ? 'writers' : 'witnesses'}, and ${group.name} is not closed`
+    if (by === member && isStepDown(now, role)) return withRole(group, member, role)
     if (role === 'sealer' && current.members.get(member)?.isObserver) return OBSERVER_AS_SEALER
     return withVote(current, group, { by, member, role })
   })
@@ -123,29 +177,7 @@ function withVote(
   return {
     ...decided,
     waiting: withEntry(decided.waiting, member, roleOfNode(role)),
-    ...writersAfter(group, member, role),
-  }
-}
-
-export function fullRoleOf({ roles, writers }: AllianceGroup, member: string): FullRole {
-  const role = roles.get(member) ?? 'none'
-  return role === 'observer' && writers?.has(member) === true ? 'writer' : role
-}
-
-function roleOfNode(role: FullRole): Role {
-  return role === 'writer' ? 'observer' : role
-}
-
-function writersAfter(
-  { writers, formerWriters }: AllianceGroup,
-  member: string,
-  role: FullRole,
-): Pick<AllianceGroup, 'writers' | 'formerWriters'> {
-  if (role === 'writer') return { writers: new Set(writers).add(member) }
-  if (writers?.has(member) !== true) return {}
-  return {
-    writers: new Set([...writers].filter((id) => id !== member)),
-    formerWriters: new Set(formerWriters).add(member),
+    ...setsAfter(group, member, role),
   }
 }
 
@@ -169,7 +201,7 @@ export function passMembership(
     return {
       ...group,
       roles: withEntry(group.roles, to, roleOfNode(role)),
-      ...writersAfter(group, to, role),
+      ...setsAfter(group, to, role),
       ...(group.formerWriters?.has(from) && {
         formerWriters: new Set(group.formerWriters).add(to),
       }),
@@ -198,12 +230,13 @@ function withRole(group: AllianceGroup, member: string, role: FullRole): Allianc
       : withEntry(group.roles, member, roleOfNode(role))
   return sealersOf({ roles }).length === 0
     ? `${group.name} needs at least one sealer`
-    : { ...group, roles, ...writersAfter(group, member, role) }
+    : { ...group, roles, ...setsAfter(group, member, role) }
 }
 
 /** A group starts when all its members have accepted. The time of that block becomes the time of its first block. */
 function startIfReady(state: AllianceState, group: AllianceGroup, timeMs: number): AllianceGroup {
   if (group.status !== 'proposed' || group.waiting.size > 0) return group
+  if ((group.expected?.length ?? 0) > 0) return group
   const numbers = [...state.groups.values()].map(({ number = 1 }) => number)
   const members = sealersOf(group)
   const sealers = members.flatMap((id) => state.members.get(id)?.place.nodeId ?? [])
@@ -219,6 +252,7 @@ function startIfReady(state: AllianceState, group: AllianceGroup, timeMs: number
       timeMs,
       ...closed,
       ...extensionFieldsOf(group),
+      ...termsOf(state, group),
     },
   }
 }

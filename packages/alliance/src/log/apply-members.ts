@@ -2,7 +2,7 @@ import { equalBytes, fromHex, isBcosError } from '@bcos-ts/common'
 import { type CryptoSuite } from '@bcos-ts/crypto'
 import { type Certificate, encodeName, parseCertificate } from '@bcos-ts/crypto/certificate'
 import { sameName } from '../names.ts'
-import { endMembership, passMembership } from './apply-groups.ts'
+import { endMembership, joinFirstGroup, passMembership } from './apply-groups.ts'
 import type { Asked, Founded, Invited, Moved, Organisation, Removal, Voted } from './content.ts'
 import { notesOf } from './notes.ts'
 import {
@@ -14,6 +14,7 @@ import {
   votersOf,
   admissionRule,
   type OpenInvitation,
+  standingOf,
   withEntry,
   without,
 } from './state.ts'
@@ -56,14 +57,14 @@ export function applyInvited(state: AllianceState, content: Invited, { by }: Sta
   const problem =
     nameProblem(state, content) ?? (replaces && replacementProblem(state, replaces, by))
   if (problem !== undefined) return problem
-  const isObserver =
-    (state.members.get(replaces ?? '') ?? content).isObserver === true && isProtected(state)
+  const invited = state.members.get(replaces ?? '') ?? content
+  const isObserver = invited.isObserver === true && isProtected(state)
   const open = {
     by,
     name,
     untilMs,
     usedBy: undefined,
-    ...(isObserver && { isObserver }),
+    ...(isObserver && { isObserver, ...standingOf(invited) }),
     ...(replaces && { replaces }),
   }
   return { ...state, invitations: withEntry(state.invitations, invitation, open) }
@@ -119,13 +120,16 @@ export function applyAsked(
 
 function candidateOf(
   id: string,
-  { organisation, revision }: Asked,
-  { isObserver, replaces }: OpenInvitation,
+  { organisation, revision, viewingKey }: Asked,
+  invited: OpenInvitation,
 ): Member {
+  const { isObserver, replaces } = invited
   return {
     ...organisation,
     id,
     ...(isObserver && { isObserver }),
+    ...standingOf(invited),
+    ...(viewingKey && { viewingKey }),
     ...(revision !== undefined && { revision }),
     ...(replaces && { replaces }),
   }
@@ -143,7 +147,7 @@ function isTooOld({ revisionMin = 0 }: AllianceState, { revision = 0 }: Member):
   return revision < revisionMin
 }
 
-export function applyVoted(state: AllianceState, content: Voted, { by }: Stated): Change {
+export function applyVoted(state: AllianceState, content: Voted, { by, timeMs }: Stated): Change {
   const request = state.requests.get(content.request)
   if (request === undefined) return 'there is no such request, or it was decided'
   const { voters, needed } = admissionRule(state, request.candidate)
@@ -152,13 +156,17 @@ export function applyVoted(state: AllianceState, content: Voted, { by }: Stated)
     [...votes].filter((id) => id !== by && voters.includes(id))
   const votesFor = new Set([...others(request.votesFor), ...(content.isFor ? [by] : [])])
   const votesAgainst = new Set([...others(request.votesAgainst), ...(content.isFor ? [] : [by])])
-  if (votesFor.size >= needed) return admit(state, { ...request, votesFor })
+  if (votesFor.size >= needed) return admit(state, { ...request, votesFor }, timeMs)
   if (votesAgainst.size > voters.length - needed) return decide(state, request.id, false)
   const next = { ...request, votesFor, votesAgainst }
   return { ...state, requests: withEntry(state.requests, request.id, next) }
 }
 
-function admit(state: AllianceState, { id: request, candidate, votesFor }: JoinRequest): Change {
+function admit(
+  state: AllianceState,
+  { id: request, candidate, votesFor }: JoinRequest,
+  timeMs: number,
+): Change {
   // Another candidate may have been admitted in the meantime.
   const problem = nameProblem(state, candidate)
   if (
@@ -174,7 +182,7 @@ function admit(state: AllianceState, { id: request, candidate, votesFor }: JoinR
     members: withEntry(state.members, id, candidate),
     former: without(state.former, id),
   }
-  if (replaces === undefined) return admitted
+  if (replaces === undefined) return joinFirstGroup(admitted, candidate, timeMs)
   if (state.members.has(id)) return decide(state, request, false)
   return endMember(
     { ...admitted, groups: passMembership(state, [replaces, id], votesFor) },
@@ -227,6 +235,7 @@ function endMember(state: AllianceState, id: string): AllianceState {
     members: without(state.members, id),
     former: withEntry(state.former, id, member),
     removals: without(state.removals, id),
+    ...(state.witnessVotes && { witnessVotes: without(state.witnessVotes, id) }),
     groups: endMembership(state.groups, id),
   }
 }

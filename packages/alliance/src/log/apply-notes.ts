@@ -11,10 +11,12 @@ import type { Change, Stated } from './apply-members.ts'
 import type {
   AccountsNoted,
   Content,
+  GroupAssigned,
   HandedOver,
   NodeAdded,
   NodeRemoved,
   Note,
+  Upgraded,
   Withdrawn,
 } from './content.ts'
 import {
@@ -26,7 +28,7 @@ import {
   SINCE,
   standbyOf,
 } from './notes.ts'
-import { type AllianceState, type Notes, withEntry } from './state.ts'
+import { ALLIANCE_GROUP, type AllianceState, type Notes, withEntry } from './state.ts'
 import { nodeDigest } from './statement.ts'
 
 const FURTHER_NODES_MAX = 3
@@ -40,6 +42,8 @@ const KINDS: Readonly<Record<Note['kind'], true>> = {
   removeNode: true,
   handOver: true,
   keyCopy: true,
+  viewingKey: true,
+  assign: true,
 }
 
 export function isNote(content: Content): content is Note {
@@ -64,13 +68,10 @@ export function applyNote(
 type Changed = Partial<Notes> | string
 
 function change(state: AllianceState, note: Note, by: string, suite: CryptoSuite): Changed {
-  const { revisions, displayNames, keyCopies = new Map() } = notesOf(state)
+  const { displayNames, keyCopies = new Map() } = notesOf(state)
   switch (note.kind) {
     case 'revision':
-      // A member could otherwise veto the new root key of another one.
-      if (note.revision < SINCE.recovery && (revisions.get(by) ?? 0) >= SINCE.recovery)
-        return 'this organisation has reported a newer release'
-      return { revisions: withEntry(revisions, by, note.revision) }
+      return report(state, note, by)
     case 'name':
       return (
         posing(state, by, note.displayName) ?? {
@@ -89,9 +90,21 @@ function change(state: AllianceState, note: Note, by: string, suite: CryptoSuite
       return handOver(state, note, by)
     case 'keyCopy':
       return { keyCopies: withEntry(keyCopies, by, { nodeId: note.nodeId, copy: note.copy }) }
+    case 'viewingKey':
+      return { viewingKeys: new Map(notesOf(state).viewingKeys).set(by, note.viewingKey) }
+    case 'assign':
+      return assign(state, note, by)
     default:
       return unreachable(note)
   }
+}
+
+function report(state: AllianceState, { revision }: Upgraded, by: string): Changed {
+  const { revisions } = notesOf(state)
+  // A member could otherwise veto the new root key of another one.
+  if (revision < SINCE.recovery && (revisions.get(by) ?? 0) >= SINCE.recovery)
+    return 'this organisation has reported a newer release'
+  return { revisions: withEntry(revisions, by, revision) }
 }
 
 function withdraw(state: AllianceState, note: Withdrawn, by: string): Changed {
@@ -120,6 +133,19 @@ function handOver(state: AllianceState, { isToStandby }: HandedOver, by: string)
       isPreferred: isToStandby,
     }),
   }
+}
+
+function assign(state: AllianceState, { group, node }: GroupAssigned, by: string): Changed {
+  if (group === ALLIANCE_GROUP) return 'every node needs group 1, which has the list of members'
+  const agreed = agreedGroups(state).find(({ number }) => number === group)
+  if (!agreed?.members.some(({ member }) => member === by))
+    return `this organisation takes no part in group ${group}`
+  if (agreed.protection !== 'closed')
+    return `${agreed.name} is not closed; its sealers run "bcos-ts group close ${agreed.name}" first`
+  const isOwn = furtherNodes(state).some(({ member, nodeId }) => member === by && nodeId === node)
+  if (!isOwn && node !== 'first' && node !== 'all')
+    return 'this organisation has no such further node'
+  return { assignments: new Map(notesOf(state).assignments).set(`${by} ${group}`, node) }
 }
 
 /** Why a member may not show this text. */

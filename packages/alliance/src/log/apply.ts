@@ -15,8 +15,9 @@ import {
 } from './apply-members.ts'
 import { applyNote, isNote } from './apply-notes.ts'
 import { applyRevocation } from './apply-revocation.ts'
+import { applyWitnessVoted } from './apply-witness.ts'
 import type { Content, Note } from './content.ts'
-import { readingOf } from './revision.ts'
+import { obstacleToKind, readingOf } from './revision.ts'
 import { type AllianceState, type Member, NO_ALLIANCE, withEntry } from './state.ts'
 import { type LogEntry, readStatement, type Statement } from './statement.ts'
 
@@ -41,6 +42,8 @@ export function applyEntry(state: AllianceState, entry: LogEntry, suite: CryptoS
     if (!isBcosError(error)) throw error
     return { state, refusal: error.message }
   }
+  const obstacle = obstacleToKind(state, stated.content)
+  if (obstacle !== undefined) return { state, refusal: obstacle }
   const [before, content] = readingOf(state, stated.content, stated.by)
   stated = { ...stated, content }
   const next = isNote(content)
@@ -79,7 +82,7 @@ function refusalOf(
 
 function concernsOnlySelf({ id, place }: Member, content: Content): boolean {
   if (content.kind === 'revoke') return content.nodeId === place.nodeId
-  if (content.kind === 'role') return content.member === id
+  if (content.kind === 'role' || content.kind === 'witness') return content.member === id
   return content.kind === 'move' || content.kind === 'leave' || content.kind === 'answer'
 }
 
@@ -112,6 +115,8 @@ function change(
       return applyGroupsAnswered(state, content, stated)
     case 'role':
       return applyRoleVoted(state, content, stated)
+    case 'witness':
+      return applyWitnessVoted(state, content, stated)
     case 'close':
       return applyClosing(state, content, stated)
     default:

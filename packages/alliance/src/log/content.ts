@@ -36,6 +36,24 @@ export type Role = 'sealer' | 'observer' | 'none'
  */
 export type Protection = 'closed' | 'committee' | 'open'
 
+/**
+ * What a member does that is no bank, and so has no vote. A `participant` writes. A `regulator` receives every document,
+ * and audits hidden assets. A `witness` only seals.
+ */
+export type MemberKind = 'participant' | 'regulator' | 'witness'
+
+/** What an organisation is in the alliance. A bank has neither field. */
+export interface Standing {
+  readonly memberKind?: MemberKind
+  /** Whether it seals group 1 without a vote. A member of any kind can. */
+  readonly isWitness?: boolean
+}
+
+/** An organisation that takes part in the first group once it is a member. */
+export interface Expected extends Standing {
+  readonly name: string
+}
+
 /** The first statement. Its id is the id of the alliance. */
 export interface Founded {
   readonly kind: 'found'
@@ -50,7 +68,7 @@ export interface Founded {
   readonly organisation: Organisation
 }
 
-export interface Invited {
+export interface Invited extends Standing {
   readonly kind: 'invite'
   /** Address of the key that the secret of the invitation stands for. */
   readonly invitation: string
@@ -72,6 +90,8 @@ export interface Asked {
   readonly organisation: Organisation
   /** See {@link Upgraded}. */
   readonly revision?: number
+  /** See {@link ViewingKeyNoted}. */
+  readonly viewingKey?: string
 }
 
 /** A member approves or declines a request. */
@@ -123,6 +143,12 @@ export interface GroupProposed extends GroupExtensionFields {
   readonly observers: readonly string[]
   /** The observers whose accounts write. */
   readonly writers?: readonly string[]
+  /** The observers whose nodes seal. */
+  readonly witnesses?: readonly string[]
+  /** Only the first group can name organisations that are not members yet. */
+  readonly expected?: readonly Expected[]
+  /** With it, the group keeps documents for these days, and its first regulator audits every hidden asset. */
+  readonly documentDays?: number
 }
 
 /** Accepts or declines to take part in groups. */
@@ -140,6 +166,15 @@ export interface RoleVoted {
   readonly role: Role
   /** With the role `observer`: its accounts write. */
   readonly isWriter?: boolean
+  /** With the role `observer`: its node seals. */
+  readonly isWitness?: boolean
+}
+
+/** A vote on whether a member without a vote seals group 1. */
+export interface WitnessVoted {
+  readonly kind: 'witness'
+  readonly member: string
+  readonly isWitness: boolean
 }
 
 /** A vote to protect a running group. */
@@ -208,6 +243,22 @@ export interface KeyCopied {
   readonly copy: string
 }
 
+/** The public viewing key of a regulator, which new groups require as the auditor of their assets. */
+export interface ViewingKeyNoted {
+  readonly kind: 'viewingKey'
+  /** 66 hexadecimal digits. */
+  readonly viewingKey: string
+}
+
+/** Chooses which node of the organisation executes a group. */
+export interface GroupAssigned {
+  readonly kind: 'assign'
+  /** Its number. */
+  readonly group: number
+  /** The id of a further node, `first`, or `all`. */
+  readonly node: string
+}
+
 /** Statements that earlier releases ignore. They never change members, requests, votes or groups. */
 export type Note =
   | Upgraded
@@ -218,6 +269,8 @@ export type Note =
   | NodeRemoved
   | HandedOver
   | KeyCopied
+  | ViewingKeyNoted
+  | GroupAssigned
 
 /** What a statement says. */
 export type Content =
@@ -233,4 +286,5 @@ export type Content =
   | GroupProposed
   | GroupsAnswered
   | RoleVoted
+  | WitnessVoted
   | ClosingVoted

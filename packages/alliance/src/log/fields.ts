@@ -79,6 +79,14 @@ export class Fields {
       .filter(isValid)
   }
 
+  /** The objects of a list. Never throws, for the same reason. */
+  innersIfValid(name: string): readonly Fields[] {
+    return [this.#values[name]]
+      .flat()
+      .filter((one) => typeof one === 'object' && one !== null && !Array.isArray(one))
+      .map((one) => new Fields(one))
+  }
+
   isText(name: string): boolean {
     return typeof this.#values[name] === 'string'
   }

@@ -3,8 +3,8 @@
  * @module
  */
 import { endpointOf } from '../names.ts'
-import { fullRoleOf } from './apply-groups.ts'
 import type { Content } from './content.ts'
+import { fullRoleOf, roleOfVote } from './group-roles.ts'
 import { nameOf, notesOf, standbyOf } from './notes.ts'
 import type { AllianceState } from './state.ts'
 import type { Statement } from './statement.ts'
@@ -53,6 +53,13 @@ const DETAILS = {
   replacedRootKey: 'the root key of {subject} was replaced',
   votedForWriter: '{by} voted for {subject} as a writer of {group}',
   becameWriter: '{subject} became a writer of {group}',
+  invitedParticipant: '{by} invited {subject} as a participant',
+  invitedRegulator: '{by} invited {subject} as a regulator',
+  invitedWitness: '{by} invited {subject} as a witness',
+  votedForWitness: '{by} voted for {subject} as a witness of {group}',
+  becameWitness: '{subject} became a witness of {group}',
+  assignedGroup: '{by} assigned {group} to its node {subject}',
+  assignedToAll: '{by} assigned {group} to all its nodes',
   addedStandby: '{by} added the standby {subject}',
   handedOver: '{by} chose its node {subject} to seal',
 }
@@ -90,10 +97,22 @@ export function historyText(
 
 type Deed = Pick<HistoryEvent, 'action' | 'detail' | 'subject' | 'group'>
 
-const VOTES = { sealer: 'votedForSealer', observer: 'votedForObserver', none: 'votedOut' } as const
+const KINDS = {
+  participant: 'invitedParticipant',
+  regulator: 'invitedRegulator',
+  witness: 'invitedWitness',
+} as const
+const VOTES = {
+  sealer: { action: 'votedForSealer' },
+  writer: { action: 'votedForObserver', detail: 'votedForWriter' },
+  witness: { action: 'votedForObserver', detail: 'votedForWitness' },
+  observer: { action: 'votedForObserver' },
+  none: { action: 'votedOut' },
+} as const
 const ROLES = {
   sealer: { action: 'becameSealer' },
   writer: { action: 'becameObserver', detail: 'becameWriter' },
+  witness: { action: 'becameObserver', detail: 'becameWitness' },
   observer: { action: 'becameObserver' },
   none: { action: 'leftGroup' },
 } as const
@@ -126,10 +145,12 @@ type Describe<K extends Content['kind']> = (
 
 const DEEDS: { readonly [K in Content['kind']]: Describe<K> } = {
   found: ({ title }) => about(title, 'founded'),
-  invite: ({ name, invitation, replaces }, { after }) =>
-    replaces
-      ? [{ action: 'invited', detail: 'invitedNewKey', subject: name }]
-      : about(name, after.invitations.get(invitation)?.isObserver ? 'invitedObserver' : 'invited'),
+  invite: ({ name: subject, invitation, replaces }, { after }) => {
+    if (replaces) return [{ action: 'invited', detail: 'invitedNewKey', subject }]
+    const { isObserver, memberKind } = after.invitations.get(invitation) ?? {}
+    const action = isObserver ? 'invitedObserver' : 'invited'
+    return [{ action, ...(memberKind && { detail: KINDS[memberKind] }), subject }]
+  },
   withdraw: ({ invitation }, { before }) =>
     about(before.invitations.get(invitation)?.name ?? '', 'withdrew'),
   ask: () => [{ action: 'asked' }],
@@ -158,19 +179,24 @@ const DEEDS: { readonly [K in Content['kind']]: Describe<K> } = {
     return about(owner?.name ?? '', 'votedToRevoke', after.revoked.has(nodeId) && 'revoked')
   },
   leave: () => [{ action: 'left' }],
-  group: ({ name, sealers, observers }, { after }) => {
-    const subject = [...sealers, ...observers].map((id) => nameOf(after, id)).join(', ')
+  group: ({ name, sealers, observers, expected = [] }, { after }) => {
+    const members = [...sealers, ...observers].map((id) => nameOf(after, id))
+    const subject = [...members, ...expected.map((one) => one.name)].join(', ')
     return [{ action: 'proposedGroup', group: name, subject }]
   },
   answer: ({ groups, isYes }) =>
     groups.map((group) => ({ action: isYes ? 'acceptedGroup' : 'declinedGroup', group })),
-  role: ({ groups, role, member, isWriter }, { after }) =>
-    groups.map((group) => ({
-      action: VOTES[role],
-      detail: role === 'observer' && isWriter === true ? 'votedForWriter' : undefined,
-      group,
-      subject: nameOf(after, member),
-    })),
+  role: (vote, { after }) =>
+    vote.groups.map((group) =>
+      Object.assign({ group, subject: nameOf(after, vote.member) }, VOTES[roleOfVote(vote)]),
+    ),
+  witness: ({ member, isWitness }, { after }) => {
+    const role = isWitness ? 'witness' : 'observer'
+    const isDecided = after.members.get(member)?.isWitness === isWitness
+    return [VOTES[role], ...(isDecided ? [ROLES[role]] : [])].map((deed) =>
+      Object.assign({ group: 'group 1', subject: nameOf(after, member) }, deed),
+    )
+  },
   close: (content, { before, after }) => {
     const { name: group, protection } = groupOf(after, content.group)
     const vote: Deed = {
@@ -208,6 +234,15 @@ const DEEDS: { readonly [K in Content['kind']]: Describe<K> } = {
     return [{ action: 'replacedNode', detail: 'handedOver', subject: shortId(nodeId) }]
   },
   keyCopy: () => [],
+  viewingKey: () => [],
+  assign: ({ group, node }, { by, after }) => [
+    {
+      action: 'replacedNode',
+      detail: node === 'all' ? 'assignedToAll' : 'assignedGroup',
+      group: groupOf(after, group).name,
+      subject: shortId(node === 'first' ? (after.members.get(by)?.place.nodeId ?? '') : node),
+    },
+  ],
   removeNode: ({ nodeId }) => about(shortId(nodeId), 'removedNode'),
 }
 

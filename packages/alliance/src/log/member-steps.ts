@@ -67,10 +67,20 @@ function isFree({ present }: Comparison, { member, nodeId }: GroupMember): boole
   return !present.some((one) => one.nodeId === nodeId && one.member !== member)
 }
 
-/** Whether the node of a member should seal. */
+/** Whether the node of a member should seal, for a sealer or for a witness. */
 function stays(comparison: Comparison, one: GroupMember): boolean {
   const goal = goalOf(comparison, one)
-  return goal?.role === 'sealer' && goal.nodeId === one.nodeId
+  return goal?.nodeId === one.nodeId && goal.role !== 'observer'
+}
+
+function keepsVote(comparison: Comparison, one: GroupMember): boolean {
+  return one.role === 'sealer' && isSameEntry(one, goalOf(comparison, one))
+}
+
+/** Whether a node has the blocks that it needs to seal. */
+function isReady({ role, nodeId, isWriter }: GroupMember, actual: ActualRoles): boolean {
+  const ready = (isWriter === true ? actual.near : undefined) ?? actual.current
+  return role !== 'observer' || ready.has(nodeId)
 }
 
 /** The next entry of a sealer that only changes its node, and keeps its rights meanwhile. */
@@ -130,17 +140,16 @@ function isGoing(comparison: Comparison, one: GroupMember): boolean {
 function targetOf(comparison: Comparison, one: GroupMember): Entry {
   const { present, actual } = comparison
   const { member, nodeId } = one
-  if (stays(comparison, one)) {
-    const ready = (one.isWriter === true ? actual.near : undefined) ?? actual.current
-    const isReady = one.role !== 'observer' || ready.has(nodeId)
-    return isReady ? { member, role: 'sealer', nodeId } : one
+  const goal = goalOf(comparison, one)
+  if (keepsVote(comparison, one)) return one
+  if (stays(comparison, one) && one.role !== 'sealer') {
+    return isReady(one, actual) && goal ? { member, role: goal.role, nodeId } : one
   }
   const isRenewed = renewalOf(comparison, one) !== undefined
   if (one.role === 'sealer' && !isRenewed) {
-    const hasSealer = present.some((other) => other.role === 'sealer' && stays(comparison, other))
+    const hasSealer = present.some((other) => keepsVote(comparison, other))
     return hasSealer ? { member, role: 'leaving', nodeId } : one
   }
-  const goal = goalOf(comparison, one)
   if (goal && isFree(comparison, goal)) return observing(comparison, goal)
   return isRenewed ? one : { member, role: 'none', nodeId: '' }
 }

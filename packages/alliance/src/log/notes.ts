@@ -12,6 +12,7 @@ export const SINCE = {
   furtherNodes: 1,
   recovery: 3,
   privateExtensions: 4,
+  memberKinds: 7,
 } as const
 /** That of this release. */
 export const REVISION: number = /* @__PURE__ */ latestRevision()
@@ -71,6 +72,11 @@ export function furtherNodes(state: AllianceState): readonly FurtherNode[] {
 
 export function standbyOf(state: AllianceState, id: string): FurtherNode | undefined {
   return furtherNodes(state).find(({ member, isStandby }) => member === id && isStandby)
+}
+
+/** The latest public viewing key that a member has named. */
+export function viewingKeyOf(state: AllianceState, id: string): string | undefined {
+  return notesOf(state).viewingKeys?.get(id) ?? state.members.get(id)?.viewingKey
 }
 
 /** The invitations that a candidate can still use, with their ids. */

@@ -1,6 +1,6 @@
 /**
- * Parts of statements that earlier releases ignore: writers, standbys, new root keys and extensions. They count only
- * when all members know them, so that all compute the same state.
+ * Parts of statements that earlier releases ignore: writers, witnesses, standbys, new root keys and extensions. They
+ * count only when all members know them, so that all compute the same state.
  * @module
  */
 import type { ExtensionName } from '@bcos-ts/protocol'
@@ -32,8 +32,30 @@ function earlierReading(content: Content): Content {
   }
 }
 
+/** The fields and statements that came with `SINCE.memberKinds`. */
+const KIND_FIELDS: ReadonlySet<string> = new Set([
+  'memberKind',
+  'isWitness',
+  'witnesses',
+  'expected',
+  'documentDays',
+])
+const KIND_STATEMENTS: ReadonlySet<Content['kind']> = new Set(['witness', 'assign'])
+
+function needsMemberKinds(content: Content): boolean {
+  return (
+    KIND_STATEMENTS.has(content.kind) || Object.keys(content).some((key) => KIND_FIELDS.has(key))
+  )
+}
+
+/** Why a statement of a kind that earlier releases do not know is refused, as they refuse it. */
+export function obstacleToKind(state: AllianceState, content: Content): string | undefined {
+  return KIND_STATEMENTS.has(content.kind) ? obstacleTo(state, content) : undefined
+}
+
 /** Why the newer parts of a statement would not count. */
 export function obstacleTo(state: AllianceState, content: Content): string | undefined {
+  if (needsMemberKinds(content)) return obstacleIn(state, SINCE.memberKinds)
   if (content.kind === 'group' && content.privateExtensions !== undefined)
     return obstacleIn(state, SINCE.privateExtensions)
   return earlierReading(content) === content ? undefined : obstacleIn(state, SINCE.recovery)
@@ -48,12 +70,17 @@ function obstacleIn(state: AllianceState, revision: number): string | undefined 
   return `the agents of these members must run a newer release first: ${behind.map(({ name }) => name).join(', ')}`
 }
 
-/** The latest that a member has named, when it joined or since. */
+/**
+ * The latest that a member has named, when it joined or since. Once the log needs `SINCE.memberKinds`, no member can
+ * switch a feature off by reporting an earlier release.
+ */
 function revisionOf(
   state: AllianceState,
   { id, revision = 0 }: Pick<Member, 'id' | 'revision'>,
 ): number {
-  return Math.max(revision, notesOf(state).revisions.get(id) ?? 0)
+  const { revisionMin = 0 } = state
+  const least = revisionMin >= SINCE.memberKinds ? revisionMin : 0
+  return Math.max(least, revision, notesOf(state).revisions.get(id) ?? 0)
 }
 
 /** Those of the members whose agents have not reported a release that knows the extension. */
@@ -101,14 +128,24 @@ export function readingOf(
 
 /** Leaves out the parts that count only when all members of the alliance know them. */
 function readingByAll(state: AllianceState, content: Content): readonly [AllianceState, Content] {
+  const needing = (revision: number): AllianceState => ({
+    ...state,
+    revisionMin: Math.max(state.revisionMin ?? 0, revision),
+  })
+  if (needsMemberKinds(content)) {
+    if (obstacleTo(state, content) === undefined) return [needing(SINCE.memberKinds), content]
+    const kept = Object.entries(content).filter(([key]) => !KIND_FIELDS.has(key))
+    // The fields are optional in all statements that get here, because `obstacleToKind` has refused the others.
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+    return readingByAll(state, Object.fromEntries(kept) as Content)
+  }
   if (content.kind === 'group' && content.privateExtensions !== undefined) {
-    if (obstacleTo(state, content) === undefined)
-      return [{ ...state, revisionMin: SINCE.privateExtensions }, content]
+    if (obstacleTo(state, content) === undefined) return [needing(SINCE.privateExtensions), content]
     const { privateExtensions: _, ...rest } = content
     return readingByAll(state, rest)
   }
   const earlier = earlierReading(content)
   const isNewer = earlier !== content || content.kind === 'revoke'
   if (!isNewer || obstacleIn(state, SINCE.recovery) !== undefined) return [state, earlier]
-  return [{ ...state, revisionMin: state.revisionMin ?? SINCE.recovery }, content]
+  return [needing(SINCE.recovery), content]
 }

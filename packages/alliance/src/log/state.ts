@@ -2,31 +2,36 @@
  * What the log of an alliance means: members, invitations, requests and groups. All members compute the same state.
  * @module
  */
+import type { GroupTerms } from '@bcos-ts/protocol/internal/groups'
 import type {
   Approvals,
+  Expected,
   GroupExtensionFields,
   KeyCopied,
   Organisation,
   Place,
   Protection,
   Role,
+  Standing,
 } from './content.ts'
 
 /** The ledger with the log of the alliance. */
 export const ALLIANCE_GROUP = 1
 
-export interface Member extends Organisation {
+export interface Member extends Organisation, Standing {
   /** Address of its key, 40 digits. */
   readonly id: string
-  /** An observer of the alliance, such as a regulator. It never seals, invites or votes. */
+  /** A member that is no bank. It never invites or votes, and seals only as a witness. */
   readonly isObserver?: boolean
   /** The revision that it knew when it asked to join. */
   readonly revision?: number
   /** The id that it had with its previous root key. */
   readonly replaces?: string
+  /** The public viewing key that it named when it asked to join. */
+  readonly viewingKey?: string
 }
 
-export interface OpenInvitation {
+export interface OpenInvitation extends Standing {
   readonly by: string
   readonly name: string
   readonly untilMs: number
@@ -50,6 +55,7 @@ export interface GroupGenesis extends GroupExtensionFields {
   readonly timeMs: number
   /** For a closed group: its rule, and the member of each sealer. */
   readonly closed?: { readonly approvals: Approvals; readonly members: readonly string[] }
+  readonly terms?: GroupTerms
 }
 
 export interface ClosingVote {
@@ -72,6 +78,12 @@ export interface AllianceGroup extends GroupExtensionFields {
   readonly waiting: ReadonlyMap<string, Role>
   /** The observers whose accounts write, also those that have not answered. */
   readonly writers?: ReadonlySet<string>
+  /** The observers whose nodes seal, also those that have not answered. */
+  readonly witnesses?: ReadonlySet<string>
+  /** The organisations of the first group that are not members yet. Other groups lack this list. */
+  readonly expected?: readonly Expected[]
+  /** See `GroupProposed.documentDays`. */
+  readonly documentDays?: number
   /** Members that were writers once. They never become regulators. */
   readonly formerWriters?: ReadonlySet<string>
   /** Votes for changes that are not decided, by member and role. */
@@ -111,6 +123,8 @@ export interface AllianceState {
   readonly protection?: Protection
   /** Votes to protect a running group, by its number and the member. */
   readonly closings?: ReadonlyMap<number, ReadonlyMap<string, ClosingVote>>
+  /** Votes to make a member a witness of group 1, or to end that, by member. */
+  readonly witnessVotes?: ReadonlyMap<string, ReadonlySet<string>>
   readonly notes?: Notes
   /** The revision that a release must know to follow this log and its groups. */
   readonly revisionMin?: number
@@ -145,6 +159,10 @@ export interface Notes {
   readonly nodes: ReadonlyMap<string, FurtherNode>
   /** The latest one of each member. */
   readonly keyCopies?: ReadonlyMap<string, Omit<KeyCopied, 'kind'>>
+  /** The latest one of each member. */
+  readonly viewingKeys?: ReadonlyMap<string, string>
+  /** The node that executes a group for a member, by `member group`. */
+  readonly assignments?: ReadonlyMap<string, string>
 }
 
 /** The state before the first statement. */
@@ -230,6 +248,11 @@ export function sealersOf({ roles }: Pick<AllianceGroup, 'roles'>): readonly str
 /** Who decides about the role of a member: the other sealers. */
 export function votersAbout(group: AllianceGroup, member: string): readonly string[] {
   return sealersOf(group).filter((id) => id !== member)
+}
+
+/** Copies the fields that say what a member is. */
+export function standingOf({ memberKind, isWitness }: Standing): Standing {
+  return { ...(memberKind && { memberKind }), ...(isWitness === true && { isWitness }) }
 }
 
 export function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<K, V> {

@@ -5,10 +5,11 @@
 import { concatBytes, fromUtf8, isBcosError, parseJsonText, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { GROUP_ID_MAX } from '@bcos-ts/protocol'
+import { DOCUMENT_DAYS_MAX, VIEWING_KEY } from '@bcos-ts/protocol/internal/groups'
 import { isDisplayName } from '../display-names.ts'
 import { InvalidStatementError } from '../errors.ts'
 import { isHost, isName, isTitle } from '../names.ts'
-import type { Approvals, Content, Organisation, Place } from './content.ts'
+import type { Approvals, Content, Expected, Organisation, Place, Standing } from './content.ts'
 import { Fields } from './fields.ts'
 import { readGroupExtensions } from './group-extensions.ts'
 
@@ -41,6 +42,7 @@ const NODE_ID = /^[0-9a-f]{128}$/
 const TIME = { min: 0, max: Number.MAX_SAFE_INTEGER }
 const PORT = { min: 1, max: 65_535 }
 const MEMBERS = { min: 1, max: 1000 }
+const MEMBER_KINDS = ['participant', 'regulator', 'witness'] as const
 
 const isId = (text: string): boolean => ID.test(text)
 const isShown = (text: string): boolean => text === '' || isDisplayName(text)
@@ -125,18 +127,20 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
       invitation: fields.text('invitation', ID),
       name: fields.text('name', isName),
       untilMs: fields.number('untilMs', TIME),
-      ...(fields.is('isObserver', true) && { isObserver: true }),
+      ...(fields.is('isObserver', true) && { isObserver: true, ...readStanding(fields) }),
       ...(replaces !== undefined && { replaces }),
     }
   },
   ask: (fields) => {
     const revision = fields.countIfValid('revision', TIME.max)
+    const [viewingKey] = fields.textsIfValid('viewingKey', (text) => VIEWING_KEY.test(text))
     return {
       kind: 'ask',
       invitation: fields.text('invitation', ID),
       proof: fields.text('proof', /^(?:[0-9a-f]{2}){1,256}$/),
       organisation: readOrganisation(fields.inner('organisation')),
       ...(revision !== undefined && { revision }),
+      ...(viewingKey && { viewingKey }),
     }
   },
   vote: (fields) => ({
@@ -150,6 +154,9 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
   leave: () => ({ kind: 'leave' }),
   group: (fields) => {
     const writers = fields.textsIfValid('writers', isId)
+    const witnesses = fields.textsIfValid('witnesses', isId)
+    const expected = readExpected(fields)
+    const documentDays = fields.countIfValid('documentDays', DOCUMENT_DAYS_MAX)
     return {
       kind: 'group',
       name: fields.text('name', isName),
@@ -157,6 +164,9 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
       observers: fields.texts('observers', isId),
       ...readGroupExtensions(fields),
       ...(writers.length > 0 && { writers }),
+      ...(witnesses.length > 0 && { witnesses }),
+      ...(expected.length > 0 && { expected }),
+      ...(documentDays && { documentDays }),
     }
   },
   answer: (fields) => ({
@@ -170,6 +180,12 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     member: fields.text('member', ID),
     role: fields.oneOf('role', ['sealer', 'observer', 'none']),
     ...(fields.is('isWriter', true) && { isWriter: true }),
+    ...(fields.is('isWitness', true) && { isWitness: true }),
+  }),
+  witness: (fields) => ({
+    kind: 'witness',
+    member: fields.text('member', ID),
+    isWitness: fields.boolean('isWitness'),
   }),
   close: (fields) => ({
     kind: 'close',
@@ -200,6 +216,15 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     nodeId: fields.text('nodeId', NODE_ID),
     copy: fields.text('copy', /^(?:[0-9a-f]{2}){1,512}$/),
   }),
+  viewingKey: (fields) => ({
+    kind: 'viewingKey',
+    viewingKey: fields.text('viewingKey', VIEWING_KEY),
+  }),
+  assign: (fields) => ({
+    kind: 'assign',
+    group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
+    node: fields.text('node', /^(?:first|all|[0-9a-f]{128})$/),
+  }),
   removeNode: (fields) => ({ kind: 'removeNode', nodeId: fields.text('nodeId', NODE_ID) }),
 }
 
@@ -211,6 +236,22 @@ function readContent(fields: Fields): Content {
   const kind = fields.text('kind', /./)
   if (!isKind(kind)) throw new InvalidStatementError(`"${kind}" is unknown to this release`)
   return READERS[kind](fields)
+}
+
+/** Never throws, because earlier releases ignore these fields. */
+export function readStanding(fields: Fields): Standing {
+  const memberKind = MEMBER_KINDS.find((kind) => fields.is('memberKind', kind))
+  if (memberKind === undefined) return {}
+  const isWitness = memberKind === 'witness' || fields.is('isWitness', true)
+  return { memberKind, ...(isWitness && { isWitness }) }
+}
+
+/** Leaves out the entries without a valid name, for the same reason. */
+export function readExpected(fields: Fields): readonly Expected[] {
+  return fields.innersIfValid('expected').flatMap((one) => {
+    const [name] = one.textsIfValid('name', isName)
+    return name === undefined ? [] : [{ name, ...readStanding(one) }]
+  })
 }
 
 function readApprovals(fields: Fields): Approvals {

@@ -5,8 +5,8 @@ import {
   InvitationError,
   isName,
   NAME_RULE,
-  qrCodeOf,
 } from '@bcos-ts/alliance'
+import { invitePartner, invitePartners, partnersOf } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import type { OrganisationRequest } from '@bcos-ts/provision'
 import {
@@ -17,12 +17,21 @@ import {
   followAgent,
   readSettings,
 } from '@bcos-ts/provision/organisation'
-import { isTty, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
+import { parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import { addDecisions } from './alliance/decisions.ts'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
 import { addHistory } from './alliance/history.ts'
+import {
+  type FoundingFlags,
+  foundingOf,
+  INVITATION_HOURS,
+  type KindFlags,
+  partnerOf,
+  printInvitation,
+  withFoundingFlags,
+} from './alliance/invitations.ts'
 import { addNextKey, NODE_KEY_OPTION, ORGANISATION_KEY_OPTION } from './alliance/key-options.ts'
 import {
   addMemberCommands,
@@ -32,6 +41,7 @@ import {
 } from './alliance/member-commands.ts'
 import { requestReporter } from './alliance/print-view.ts'
 import { addRecovery } from './alliance/recovery.ts'
+import { assertNewAgent, warnOfFewSealers } from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
 import { printLogger } from './print-logger.ts'
 
@@ -43,7 +53,7 @@ interface NetworkFlags extends FolderFlag {
   readonly nodeKey?: string
 }
 
-interface CreateFlags extends NetworkFlags, EthereumFlags {
+interface CreateFlags extends NetworkFlags, EthereumFlags, FoundingFlags {
   readonly title: string
   readonly approvals: string
 }
@@ -60,6 +70,10 @@ const PORTS_OPTION = [
   '-p, --ports <p2p,channel,rpc,reception>',
   'ports (default: 30300,20200,8545,30400, or the next free ones)',
 ] as const
+const LACKS_GROUP =
+  'This alliance has no group for business yet. "alliance create --invite BANKS --regulator NAME" makes one with safe rules; so does "group create --business" later.'
+const LACKS_KIND =
+  'An observer receives every document of a group that it only observes. --participant, --regulator and --witness say what a member is in all groups.'
 const HOURS_MAX = 8760
 const MEMBERS_MAX = 1000
 
@@ -95,11 +109,12 @@ async function create(
   })
 }
 
-function addCreate({ alliance, terminal, clock }: Parts): void {
-  alliance
+function addCreate({ alliance, ...parts }: Parts): void {
+  const command = alliance
     .command('create')
     .description('create an alliance with this organisation as its first member')
     .argument('<organisation>', 'name of this organisation')
+  withFoundingFlags(command)
     .option('-t, --title <name>', 'name of the alliance', 'alliance')
     .option('-a, --approvals <majority|all|number>', 'votes that a new member needs', 'majority')
     .option('-g, --guomi', 'SM2, SM3 and SM4')
@@ -114,46 +129,52 @@ function addCreate({ alliance, terminal, clock }: Parts): void {
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
-    .action(async (name: string, flags: CreateFlags) => {
-      const {
-        folder,
-        displayName,
-        host,
-        ports,
-        organisationKey,
-        nodeKey,
-        title,
-        guomi = false,
-      } = flags
-      const origin = {
-        kind: 'founder',
-        title,
-        approvals: approvalsOf(flags.approvals),
-        ethereumChainId: chainIdOf(flags),
-      } as const
-      const protection = flags.cppNodes === true ? 'committee' : 'closed'
-      const request = {
-        folder,
-        name,
-        displayName,
-        host,
-        ports,
-        organisationKey,
-        nodeKey,
-        isGuomi: guomi,
-        origin,
-        protection,
-      } as const
-      const settings = await create(request, { terminal, clock })
-      terminal.status('creating the alliance')
-      await followAgent(folder, ({ phase }) => phase === 'member')
-      await showName(terminal, flags)
-      terminal.print(
-        `${name} has created the alliance${title === 'alliance' ? '' : ` "${title}"`}.`,
-      )
-      printPlaces(terminal, folder, settings)
-      terminal.print(`Invite others with: bcos-ts alliance invite NAME${folderHint(folder)}`)
-    })
+    .action((name: string, flags: CreateFlags) => createAlliance(name, flags, parts))
+}
+
+async function createAlliance(
+  name: string,
+  flags: CreateFlags,
+  { terminal, clock }: Pick<Parts, 'terminal' | 'clock'>,
+): Promise<void> {
+  const { folder, displayName, host, ports, organisationKey, nodeKey, title } = flags
+  const founding = foundingOf(name, flags)
+  // A wrong name must leave no folder behind.
+  if (founding !== undefined) partnersOf(founding)
+  const origin = {
+    kind: 'founder',
+    title,
+    approvals: approvalsOf(flags.approvals),
+    ethereumChainId: chainIdOf(flags),
+  } as const
+  const request = {
+    folder,
+    name,
+    displayName,
+    host,
+    ports,
+    organisationKey,
+    nodeKey,
+    isGuomi: flags.guomi === true,
+    origin,
+    protection: flags.cppNodes === true ? 'committee' : 'closed',
+  } as const
+  const settings = await create(request, { terminal, clock })
+  terminal.status('creating the alliance')
+  await followAgent(folder, ({ phase }) => phase === 'member')
+  await showName(terminal, flags)
+  terminal.print(`${name} has created the alliance${title === 'alliance' ? '' : ` "${title}"`}.`)
+  printPlaces(terminal, folder, settings)
+  if (founding === undefined) {
+    terminal.print(`Invite others with: bcos-ts alliance invite NAME${folderHint(folder)}`)
+    if (flags.cppNodes !== true) terminal.say(LACKS_GROUP)
+    return
+  }
+  const control = connectAgent(folder)
+  for (const invitation of await invitePartners(control, founding, INVITATION_HOURS))
+    printInvitation(terminal, invitation, { hours: INVITATION_HOURS, qr: false })
+  warnOfFewSealers(terminal, (await control.view()).groups)
+  terminal.print(`When they have their words, run: bcos-ts approve${folderHint(folder)}`)
 }
 
 /** The agent sets it too, but cannot tell anybody when it is refused. */
@@ -170,54 +191,58 @@ async function showName(terminal: Terminal, { folder, displayName }: NetworkFlag
   }
 }
 
+interface InviteFlags extends FolderFlag, KindFlags {
+  readonly hours: string
+  readonly qr?: boolean
+}
+
 function addInvite({ alliance, terminal }: Parts): void {
   alliance
     .command('invite')
-    .description('create an invitation for each organisation')
-    .argument('<organisations...>', 'their names')
-    .option('--hours <number>', 'how long the invitations are valid', '24')
-    .option(
-      '--observer',
-      'as observers, such as a regulator or a supplier: they never seal or vote',
+    .description(
+      'create an invitation for each organisation; by default as a bank, which seals and votes',
     )
+    .argument('<organisations...>', 'their names')
+    .option('--hours <number>', 'how long the invitations are valid', String(INVITATION_HOURS))
+    .option(
+      '--participant',
+      'as participants, such as a supplier: they write, and neither seal nor vote',
+    )
+    .option('--regulator', 'as regulators: they read every document, and neither write nor vote')
+    .option(
+      '--witness',
+      'as witnesses: they seal, and neither write nor vote; also with --regulator',
+    )
+    .option('--observer', 'without a vote; each group then makes them a regulator or a writer')
     .option('--new-key', 'for members whose root key is lost or stolen: they keep name and roles')
     .option('--qr', 'show QR codes (default: on a terminal)')
     .option(...FOLDER_OPTION)
-    .action(
-      async (
-        names: readonly string[],
-        flags: FolderFlag & {
-          readonly hours: string
-          readonly qr?: boolean
-          readonly observer?: boolean
-          readonly newKey?: boolean
-        },
-      ) => {
-        const hours = parseCount(flags.hours, '--hours', { min: 1, max: HOURS_MAX })
-        for (const name of names) if (!isName(name)) throw new UsageError(name, NAME_RULE)
-        const { invite, inviteObserver, inviteNewKey, view } = connectAgent(flags.folder)
-        const inviteAnew = flags.observer === true ? inviteObserver : invite
-        const { invitations, self } = await view()
-        for (const name of names) {
-          for (const { by } of invitations.filter(
-            (one) => one.name.toLowerCase() === name.toLowerCase(),
-          )) {
-            terminal.say(
-              by === self
-                ? `This replaces your earlier invitation of ${name}.`
-                : `${by} has invited ${name} too.`,
-            )
-          }
-          const { text } = await (flags.newKey === true ? inviteNewKey : inviteAnew)({
-            name,
-            hours,
-          })
-          terminal.say(`Send this to ${name}. It is valid once, for ${counted(hours, 'hour')}:`)
-          terminal.print(`bcos-ts alliance join ${text}`)
-          if (flags.qr ?? isTty(terminal.output)) terminal.print(qrCodeOf(text))
+    .action(async (names: readonly string[], flags: InviteFlags) => {
+      const hours = parseCount(flags.hours, '--hours', { min: 1, max: HOURS_MAX })
+      for (const name of names) if (!isName(name)) throw new UsageError(name, NAME_RULE)
+      const control = connectAgent(flags.folder)
+      const view = await control.view()
+      for (const name of names) {
+        const partner = partnerOf(name, flags, view)
+        if (partner.memberKind !== undefined)
+          await assertNewAgent(control, { hasMemberKinds: true })
+        for (const { by } of view.invitations.filter(
+          (one) => one.name.toLowerCase() === name.toLowerCase(),
+        )) {
+          terminal.say(
+            by === view.self
+              ? `This replaces your earlier invitation of ${name}.`
+              : `${by} has invited ${name} too.`,
+          )
         }
-      },
-    )
+        const method = flags.newKey ? 'inviteNewKey' : flags.observer ? 'inviteObserver' : undefined
+        const invitation = await (method === undefined
+          ? invitePartner(control, partner, hours)
+          : control[method]({ name, hours }))
+        printInvitation(terminal, invitation, { hours, qr: flags.qr })
+      }
+      if (flags.observer === true) terminal.say(LACKS_KIND)
+    })
 }
 
 function addWithdraw({ alliance, terminal }: Parts): void {
@@ -267,12 +292,17 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
         }
         await create(request, { terminal, clock })
       }
-      const { self, title, members } = await followRequest(folder, requestReporter(terminal))
+      const { self, title, members, groups } = await followRequest(
+        folder,
+        requestReporter(terminal),
+      )
       await showName(terminal, flags)
       terminal.print(
         `${self} is a member of ${title === 'alliance' ? 'the alliance' : title}, with ${counted(members.length - 1, 'other')}.`,
       )
       printPlaces(terminal, folder, readSettings(folder))
+      if (groups.some(({ isWaitingForSelf }) => isWaitingForSelf))
+        terminal.print(`Next, run: bcos-ts approve${folderHint(folder)}`)
     })
 }
 

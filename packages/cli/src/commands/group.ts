@@ -1,16 +1,12 @@
-import { type AllianceControl, type Role, stopText, unreachableIn } from '@bcos-ts/alliance'
+import { type AllianceControl, type AllianceView, type Role } from '@bcos-ts/alliance'
 import { requestFieldsOf } from '@bcos-ts/protocol/internal/groups'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
-import { askYesNo, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
+import { askYesNo, isTty, UsageError } from '@bcos-ts/shell'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
-import { extensionTitles, printGroups, roleText } from './alliance/print-view.ts'
-import {
-  assertNewAgent,
-  warnOfAssets,
-  warnOfFewSealers,
-  warnOfOmittedExtensions,
-} from './alliance/warnings.ts'
+import { printGroup } from './alliance/print-group.ts'
+import { printGroups } from './alliance/print-view.ts'
+import { assertNewAgent, warnOfAssets, warnOfMissingTerms } from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
 import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'
 
@@ -55,6 +51,9 @@ interface CreateFlags extends FolderFlag, EthereumFlags {
   readonly with: string
   readonly observers: string
   readonly writers: string
+  readonly regulator: string
+  readonly witness: string
+  readonly business?: boolean
 }
 
 function addCreate({ group, terminal }: Parts): void {
@@ -69,35 +68,68 @@ function addCreate({ group, terminal }: Parts): void {
       'members that write without sealing, separated by commas',
       '',
     )
+    .option(
+      '--regulator <organisations>',
+      'regulators; they seal too if they are witnesses of the alliance',
+      '',
+    )
+    .option('--witness <organisations>', 'members that seal without writing or voting', '')
+    .option(
+      '--business',
+      'documents that are kept for ten years, hidden settlement that the regulator audits, and table owners',
+    )
     .option(...ETHEREUM_OPTION)
   withExtensionFlags(command)
     .option(...FOLDER_OPTION)
     .action(async (name: string, flags: CreateFlags) => {
       const ethereumChainId = chainIdOf(flags)
       const control = connectAgent(flags.folder)
-      const observers = namesIn(flags.observers)
       const chosen = chosenExtensions(flags)
       const extensions = requestFieldsOf(chosen)
       const hasPrivateExtensions = extensions.privateExtensions !== undefined
-      if (flags.writers !== '' || chosen.length > 0)
-        await assertNewAgent(control, { hasPrivateExtensions })
+      const { observers, witnesses } = observersOf(flags, await control.view())
+      const isBusiness = flags.business === true
+      const hasMemberKinds = isBusiness || witnesses.length > 0 || chosen.includes('table_owners')
+      if (flags.writers !== '' || chosen.length > 0 || hasMemberKinds)
+        await assertNewAgent(control, { hasPrivateExtensions, hasMemberKinds })
       await control.proposeGroup({
         name,
         sealers: namesIn(flags.with),
         observers,
         writers: namesIn(flags.writers),
+        witnesses,
+        isBusiness,
         ...extensions,
         ethereumChainId,
       })
       await printGroup(terminal, control, name)
-      if (ethereumChainId === undefined) return
-      if ((await control.view()).groups.some((one) => one.ethereumChainId === ethereumChainId))
-        return
+      const proposed = (await control.view()).groups.findLast((one) => one.name === name)
+      if (proposed !== undefined) warnOfMissingTerms(terminal, proposed)
+      if (proposed?.ethereumChainId === ethereumChainId) return
       throw new UsageError(
         '--ethereum',
         'the running agent is of an earlier release, and has ignored it; restart the agent',
       )
     })
+}
+
+/** Throws `CLI_USAGE` for a regulator that would receive no documents. */
+function observersOf(flags: CreateFlags, { members }: AllianceView) {
+  const [observers, witnesses] = [[...namesIn(flags.observers)], [...namesIn(flags.witness)]]
+  for (const name of namesIn(flags.regulator)) {
+    const isNamed = (one: string): boolean => one.toLowerCase() === name.toLowerCase()
+    const member = members.find((one) => isNamed(one.name))
+    if (
+      member &&
+      (member.isObserver !== true || (member.memberKind ?? 'regulator') !== 'regulator')
+    )
+      throw new UsageError(
+        '--regulator',
+        `${member.name} has not joined the alliance as a regulator`,
+      )
+    if (!witnesses.some(isNamed)) (member?.isWitness === true ? witnesses : observers).push(name)
+  }
+  return { observers, witnesses }
 }
 
 function addAnswers({ group, terminal }: Parts): void {
@@ -127,13 +159,35 @@ const ROLE_COMMANDS: readonly RoleCommand[] = [
   { name: 'remove', description: 'vote to remove a member from groups', role: 'none' },
 ]
 
+const WITNESS_OPTION = [
+  '--witness',
+  'to seal without writing or voting; name the group 1 for the alliance itself',
+] as const
+
+interface RoleFlags extends FolderFlag {
+  readonly observer?: boolean
+  readonly writer?: boolean
+  readonly witness?: boolean
+}
+
+function roleOf(role: Role, { observer, writer, witness }: RoleFlags) {
+  if (writer === true && witness === true)
+    throw new UsageError(
+      '--witness',
+      'a witness does not write; leave out one of --witness and --writer',
+    )
+  const isObserver = (observer ?? writer ?? witness) === true
+  return { role: isObserver ? 'observer' : role, isWriter: writer, isWitness: witness } as const
+}
+
 function addRoles({ group, terminal }: Parts): void {
   const change = async (
     init: Parameters<AllianceControl['changeRole']>[0],
     { folder }: FolderFlag,
   ): Promise<void> => {
     const control = connectAgent(folder)
-    if (init.isWriter === true) await assertNewAgent(control)
+    const hasMemberKinds = init.isWitness === true
+    if (init.isWriter === true || hasMemberKinds) await assertNewAgent(control, { hasMemberKinds })
     await control.changeRole(init)
     for (const name of init.groups) await printGroup(terminal, control, name)
   }
@@ -147,32 +201,22 @@ function addRoles({ group, terminal }: Parts): void {
       '--writer',
       'to write without sealing, for example a supplier; also for a member that takes part',
     )
+    .option(...WITNESS_OPTION)
     .option(...FOLDER_OPTION)
-    .action(
-      async (
-        member: string,
-        groups: readonly string[],
-        flags: FolderFlag & { readonly observer?: boolean; readonly writer?: boolean },
-      ) =>
-        change(
-          {
-            member,
-            groups,
-            role: (flags.observer ?? flags.writer) === true ? 'observer' : 'sealer',
-            isWriter: flags.writer,
-          },
-          flags,
-        ),
+    .action(async (member: string, groups: readonly string[], flags: RoleFlags) =>
+      change({ member, groups, ...roleOf('sealer', flags) }, flags),
     )
   for (const { name, description, role } of ROLE_COMMANDS) {
-    group
+    const command = group
       .command(name)
       .description(description)
       .argument('<organisation>', 'its name')
       .argument('<groups...>', 'names of the groups')
+    if (role === 'sealer') command.option(...WITNESS_OPTION)
+    command
       .option(...FOLDER_OPTION)
-      .action(async (member: string, groups: readonly string[], flags: FolderFlag) =>
-        change({ member, groups, role }, flags),
+      .action(async (member: string, groups: readonly string[], flags: RoleFlags) =>
+        change({ member, groups, ...roleOf(role, flags) }, flags),
       )
   }
   group
@@ -227,41 +271,4 @@ function addClose({ group, terminal }: Parts): void {
         }
       },
     )
-}
-
-async function printGroup(
-  terminal: Terminal,
-  control: AllianceControl,
-  name: string,
-): Promise<void> {
-  const view = await control.view()
-  const group = view.groups.findLast((one) => one.name.toLowerCase() === name.toLowerCase())
-  if (group === undefined) return
-  const { status, number, members, waiting, changes, chain } = group
-  const open = changes.map(
-    (one) =>
-      `${one.votes.length} of ${one.votesNeeded} votes for ${one.name} as ${roleText(one.role, one.isWriter)}`,
-  )
-  const asked = waiting.map((one) => one.name).join(', ')
-  const roles = members
-    .map((one) => `${one.name} as ${roleText(one.role, one.isWriter)}`)
-    .join(', ')
-  const text = {
-    proposed: `${group.name} starts when they have accepted: ${asked}`,
-    running: `${group.name} is group ${number}, with ${roles}${asked === '' ? '' : `; asked to take part: ${asked}`}`,
-    ended: `${group.name} has ended.`,
-  }
-  const id =
-    group.ethereumChainId === undefined ? [] : [`Ethereum chain id ${group.ethereumChainId}`]
-  terminal.print([text[status], ...id, ...extensionTitles(group), ...open].join('; '))
-  warnOfFewSealers(terminal, [group])
-  warnOfOmittedExtensions(terminal, group)
-  const stop = chain && stopText(chain)
-  if (stop !== undefined) terminal.print(`${group.name} has stopped: ${stop}.`)
-  const cutOff = unreachableIn(view, group).join(', ')
-  if (cutOff !== '' && stop === undefined) {
-    terminal.say(
-      `Warning: this node has no direct connection to ${cutOff}, and no other sealer of ${group.name} could forward. The group makes no blocks until one side opens its P2P port, a tunnel connects them (p2p.enable_tunnels), or a member that both reach seals it too.`,
-    )
-  }
 }

@@ -14,7 +14,7 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { enableEthereum } from '@bcos-ts/protocol/ethereum'
-import { EXTENSIONS, plainExtensionsOf } from '@bcos-ts/protocol/internal/groups'
+import { EXTENSIONS, plainExtensionsOf, rowsOfTerms } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { writeAccounts } from './genesis-accounts.ts'
 import { workingSealersOfGenesis } from './genesis-sealers.ts'
@@ -87,5 +87,6 @@ function configOf(
       : []),
     ...(members === undefined ? [] : [[CLOSED_GROUP_KEY, members] as const]),
     ...plainExtensionsOf(genesis).map((name) => [EXTENSIONS[name].key, 1] as const),
+    ...rowsOfTerms(genesis.terms ?? {}, genesis.closed?.members ?? []),
   ]
 }

@@ -12,6 +12,7 @@ import { styledRows } from '../json/write.ts'
 import { readCondition, readEntry } from './crud-json.ts'
 import { checkKey, checkValues } from './limits.ts'
 import { fieldOf, systemTable } from './rows.ts'
+import { tableWriter } from './table-owners.ts'
 
 const permission = 'access list of the table'
 
@@ -30,7 +31,7 @@ function insert(call: NativeFrame, table: Table, key: ByteText, entryText: ByteT
   const entry = readEntry(call, entryText)
   if (entry === undefined) return ResultCode.invalidEntryJson
   checkValues(entry)
-  const count = table.insert(key, entry, call.origin)
+  const count = table.insert(key, entry, tableWriter(call, table))
   if (count > 0) chargeWrite(call, 'Insert', entry, count)
   return count
 }
@@ -50,7 +51,7 @@ function update(call: NativeFrame, table: Table, request: UpdateRequest): number
   const condition = readCondition(call, request.conditionText)
   if (typeof condition === 'number') return condition
   checkValues(entry)
-  const count = table.update(request.key, entry, { condition, writer: call.origin })
+  const count = table.update(request.key, entry, { condition, writer: tableWriter(call, table) })
   if (count > 0) chargeWrite(call, 'Update', entry, count)
   return count
 }
@@ -114,7 +115,7 @@ export const crud: NativeContract = {
       run: (call, name, key, text) =>
         withTable(call, userTable(name, call.rules), (table) =>
           withCondition(call, text, (condition) => {
-            const count = table.remove(key, { condition, writer: call.origin })
+            const count = table.remove(key, { condition, writer: tableWriter(call, table) })
             if (count > 0) call.gas.charge('Remove', count)
             return count
           }),

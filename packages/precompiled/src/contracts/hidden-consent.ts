@@ -5,6 +5,7 @@
  */
 import { type ByteText, fromHex, textToBytes, toHex } from '@bcos-ts/common'
 import { type Address, CLOSED_GROUP_KEY, ResultCode, rightsKey } from '@bcos-ts/protocol'
+import { giverOf, REQUIRED_AUDITORS_KEY } from '@bcos-ts/protocol/internal/groups'
 import { HIDDEN_ASSET_ADDRESS, POINT_BYTES } from '@bcos-ts/protocol/internal/hidden'
 import { runByVote } from '../closed-group/administration.ts'
 import { readGroup, readValue, rightsIn, sealersOf, writeValue } from '../closed-group/stored.ts'
@@ -17,8 +18,6 @@ import { assetNamed, type Tables } from './hidden-asset-rows.ts'
 import { assertPlainCall } from './hidden-asset-versions.ts'
 import { committedConfig } from './system-config.ts'
 
-/** The key in `_sys_config_`. Its value is `GIVER/KEYS`, or empty. */
-const REQUIRED_KEY = 'required_auditors'
 const KEYS_MAX = 64
 const GAS = 20_000
 
@@ -30,11 +29,9 @@ function decidersOf(call: Tables): readonly Address[] {
   return isClosed(call) ? sealersOf(readGroup(call.tables)) : committeeOf(call.tables)
 }
 
-/** Names those who decide now. A single decider is named by its address, so that its decision ends when others join it. */
+/** Names those who decide now. */
 export function presentGiver(call: Tables): string {
-  const deciders = decidersOf(call)
-  const body = isClosed(call) ? 'sealers' : 'committee'
-  return deciders.length > 1 ? body : `${body}:${deciders.join()}`
+  return giverOf(isClosed(call) ? 'sealers' : 'committee', decidersOf(call))
 }
 
 /** Whether a decision of the group can be that of this account's organisation alone. */
@@ -86,10 +83,10 @@ export function requireAuditor(
   for (let at = 0; at < keys.length; at += POINT_BYTES)
     if (!isKey(keys.subarray(at, at + POINT_BYTES)))
       refuse('a viewing key is a compressed point of 33 bytes')
-  const code = voteOfGroup(call, REQUIRED_KEY, keys)
+  const code = voteOfGroup(call, REQUIRED_AUDITORS_KEY, keys)
   if (code !== undefined) return code
   const value = keys.length === 0 ? '' : `${presentGiver(call)}/${toHex(keys)}`
-  writeValue(call.tables, REQUIRED_KEY, value)
+  writeValue(call.tables, REQUIRED_AUDITORS_KEY, value)
   return 1
 }
 
@@ -98,7 +95,9 @@ export function requirementOf({ tables }: Tables): {
   readonly giver: string
   readonly keys: readonly string[]
 } {
-  const [giver = '', keys = ''] = (committedConfig(tables, REQUIRED_KEY)?.value ?? '').split('/')
+  const [giver = '', keys = ''] = (
+    committedConfig(tables, REQUIRED_AUDITORS_KEY)?.value ?? ''
+  ).split('/')
   return { giver, keys: keys.match(/.{66}/g) ?? [] }
 }
 

@@ -10,6 +10,7 @@ import { type NativeContract } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { kvTableObject } from './kv-table.ts'
 import { acceptDefinition, type DefinitionTexts } from './table-definition.ts'
+import { recordTableOwner } from './table-owners.ts'
 import { checkCallerMayWrite } from './write-permission.ts'
 
 const TEXTS: DefinitionTexts = {
@@ -46,7 +47,9 @@ export const kvTableFactory: NativeContract = {
         if (code === NOT_AUTHORIZED) {
           refuse(`Permission denied. ${call.origin} can't create table ${definition.name}`)
         }
-        if (code === ResultCode.done) call.gas.charge('CreateTable')
+        if (code !== ResultCode.done) return code
+        call.gas.charge('CreateTable')
+        recordTableOwner(call, definition.name)
         return code
       },
     }),

@@ -9,6 +9,7 @@ import { refuse } from '../framework/refusal.ts'
 import { entryObject } from './entry.ts'
 import { checkKey, checkValues } from './limits.ts'
 import { capacityOf, passedRow } from './rows.ts'
+import { tableWriter } from './table-owners.ts'
 import { checkCallerMayWrite } from './write-permission.ts'
 
 const method = functionsOf<Table>()
@@ -41,10 +42,11 @@ export const kvTableObject: NativeObject<Table> = {
         const rows = table.select(key)
         gas.growMemory(capacityOf(rows))
         gas.charge('Select', rows.length)
+        const writer = tableWriter(call, table)
         const isNew = rows.length === 0
         const count = isNew
-          ? table.insert(key, passedRow(call, row, true), origin)
-          : table.update(key, row, { writer: origin })
+          ? table.insert(key, passedRow(call, row, true), writer)
+          : table.update(key, row, { writer })
         if (count === NOT_AUTHORIZED) {
           refuse(`Permission denied. ${origin} can't write ${table.name}`)
         }

@@ -9,6 +9,7 @@ import { entriesObject } from './entries.ts'
 import { entryObject } from './entry.ts'
 import { checkKey, checkValues } from './limits.ts'
 import { capacityOf, passedRow } from './rows.ts'
+import { tableWriter } from './table-owners.ts'
 import { checkCallerMayWrite } from './write-permission.ts'
 
 const method = functionsOf<Table>()
@@ -40,7 +41,7 @@ export const tableObject: NativeObject<Table> = {
         const row = call.objects.get(entryObject, entry)
         checkKey(key)
         checkValues(row)
-        const count = call.self.insert(key, passedRow(call, row), call.origin)
+        const count = call.self.insert(key, passedRow(call, row), tableWriter(call, call.self))
         if (count > 0) {
           call.gas.growMemory(row.capacity() * count)
           call.gas.charge('Insert', count)
@@ -55,7 +56,8 @@ export const tableObject: NativeObject<Table> = {
         const values = call.objects.get(entryObject, entry)
         const condition = call.objects.get(conditionObject, conditionAddress)
         checkValues(values)
-        const count = call.self.update(key, values, { condition, writer: call.origin })
+        const writer = tableWriter(call, call.self)
+        const count = call.self.update(key, values, { condition, writer })
         if (count > 0) {
           call.gas.setMemory(values.capacity() * count)
           call.gas.charge('Update', count)
@@ -68,7 +70,7 @@ export const tableObject: NativeObject<Table> = {
       run(call, key, conditionAddress) {
         checkCallerMayWrite(call)
         const condition = call.objects.get(conditionObject, conditionAddress)
-        const count = call.self.remove(key, { condition, writer: call.origin })
+        const count = call.self.remove(key, { condition, writer: tableWriter(call, call.self) })
         if (count > 0) call.gas.charge('Remove', count)
         return count
       },

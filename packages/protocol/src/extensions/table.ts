@@ -21,7 +21,7 @@ import type { VersionRules } from '../version.ts'
 export type PrivateExtension = 'hidden_settlement' | 'documents'
 
 /** The extensions that a flag without a value, or a checkbox, adds to a new group. */
-export type OptionalExtension = 'hidden_transfers' | PrivateExtension
+export type OptionalExtension = 'hidden_transfers' | 'table_owners' | PrivateExtension
 
 /** What a group can have beyond 2.x. */
 export type ExtensionName =
@@ -124,6 +124,13 @@ export const EXTENSIONS: Readonly<Table> = {
     value: '1',
     includedIn: ['closed_group', 'hidden_transfers'],
     allianceRevision: 6,
+  },
+  table_owners: {
+    key: 'table_owners',
+    value: '1',
+    needs: 'closed_group',
+    flagHelp: 'only the account or contract that has created a table writes it',
+    allianceRevision: 7,
   },
 }
 

@@ -3,6 +3,7 @@ import { ETHEREUM_CHAIN_ID_MAX, type GenesisAccount } from '../ethereum/extensio
 import { extensionListsOf } from '../extensions/fields.ts'
 import { isPlainExtension } from '../extensions/genesis.ts'
 import { type ExtensionName, extensionNames, EXTENSIONS } from '../extensions/table.ts'
+import { DOCUMENT_DAYS_MAX, VIEWING_KEY } from '../extensions/terms.ts'
 import {
   GENESIS_DEFAULTS,
   type GenesisParameters,
@@ -56,6 +57,7 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
     ...engineOf(ini),
     ...ethereumOf(ini),
     ...extensionListsOf(plainExtensionsIn(ini)),
+    ...termsOf(ini),
   }
   return {
     genesis,
@@ -76,6 +78,19 @@ function plainExtensionsIn(ini: IniFile): ReadonlySet<ExtensionName> {
       (name) => isPlainExtension(name) && isOn(name, name === 'ownership' && hasOwnership),
     ),
   )
+}
+
+function termsOf(ini: IniFile): Pick<GenesisParameters, 'terms'> {
+  const documentDays = ini.integer('extensions.document_days', 0, {
+    min: 0,
+    max: DOCUMENT_DAYS_MAX,
+  })
+  const entry = ini.entry('extensions.required_auditor')
+  const auditor = entry?.value.toLowerCase().replace(/^0x/, '')
+  if (entry !== undefined && !VIEWING_KEY.test(auditor ?? ''))
+    throw ini.invalid(entry, 'a public viewing key of 66 hexadecimal digits')
+  if (documentDays === 0 && auditor === undefined) return {}
+  return { terms: { ...(documentDays > 0 && { documentDays }), ...(auditor && { auditor }) } }
 }
 
 function withExtensions(ini: IniFile, rules: VersionRules | undefined): VersionRules | undefined {

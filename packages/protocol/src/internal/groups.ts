@@ -13,6 +13,15 @@ export {
 } from '../extensions/fields.ts'
 export { genesisKeysOf, plainExtensionsOf } from '../extensions/genesis.ts'
 export {
+  DOCUMENT_DAYS_MAX,
+  giverOf,
+  type GroupTerms,
+  keysOfTerms,
+  REQUIRED_AUDITORS_KEY,
+  rowsOfTerms,
+  VIEWING_KEY,
+} from '../extensions/terms.ts'
+export {
   extensionNames,
   EXTENSIONS,
   extensionsIncludedIn,

@@ -1,8 +1,8 @@
 import { type AllianceView, RefusedError } from '@bcos-ts/alliance'
 
-/** The items of a list with commas. */
+/** The items of a list with commas, also Chinese ones. */
 export function namesIn(list: string): readonly string[] {
-  return list.split(',').flatMap((name) => (name.trim() === '' ? [] : [name.trim()]))
+  return list.split(/[,，、;；]/).flatMap((name) => (name.trim() === '' ? [] : [name.trim()]))
 }
 
 /** The running group with this number, or else with this name. Throws `ALLIANCE_REFUSED`. */

@@ -25,6 +25,7 @@ import { startAgentScript, stopAgentScript } from './agent-scripts.ts'
 import { withTunnels } from './network-files.ts'
 import { type AllianceSettings, withHistory } from './settings.ts'
 import { keyTextOf, type TokenKeys } from './token-keys.ts'
+import { newViewingKeyFile } from './viewing-key.ts'
 
 export interface OrganisationPlan extends TokenKeys {
   readonly settings: AllianceSettings
@@ -79,6 +80,7 @@ export async function planOrganisation(
     ...own.filter(({ path }) => origin.kind === 'founder' || !path.endsWith('.genesis')),
     ...keyFile('cert/ca.key', standard),
     ...keyFile('gmcert/gmca.key', guomi),
+    ...(given === undefined ? [newViewingKeyFile()] : []),
     ...within('agent', [
       dataFile('settings.json', `${JSON.stringify(settings, undefined, 2)}\n`),
       programFile('start.sh', startAgentScript()),

@@ -45,6 +45,7 @@ import { readRootKey, rootFileOf } from './root-key.ts'
 import { type AllianceSettings, filesOf, readJson, readSettings } from './settings.ts'
 import { hasTwin } from './twin-files.ts'
 import { TwinHost } from './twin-host.ts'
+import { publicViewingKeyOf } from './viewing-key.ts'
 
 /** A signature in a token blocks the agent, which also answers commands and candidates. */
 const SIGNATURE_DEADLINE_MS = 5000
@@ -52,6 +53,7 @@ const POLL_MS = 200
 const INTRODUCTION_CHECK_MS = 2000
 const ADDRESS_CHECK_MS = 5000
 const CERTIFICATE_CHECK_MS = 3_600_000
+const VIEWING_KEY_CHECK_MS = 30_000
 const STATUS_MS = 5000
 const SECRET_MODE = 0o600
 
@@ -95,6 +97,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     origin,
     protection,
     furtherNodeOf,
+    viewingKey: memory.load().isMember === undefined ? publicViewingKeyOf(folder) : undefined,
     host,
     memory,
     onReplaced,
@@ -153,7 +156,12 @@ function dutiesOf(
     await control.introduce(settings.displayName)
     if (copy !== undefined) await control.keepKeyCopy({ nodeId, copy })
   })
-  return [renewal, address, introduction]
+  const auditor = repeated(VIEWING_KEY_CHECK_MS, logger, async () => {
+    const isObserver = agent.state.members.get(agent.self)?.isObserver === true
+    const viewingKey = isObserver ? publicViewingKeyOf(folder) : undefined
+    if (viewingKey !== undefined) await control.keepViewingKey(viewingKey)
+  })
+  return [renewal, address, introduction, auditor]
 }
 
 function controlServer(

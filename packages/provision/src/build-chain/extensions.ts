@@ -17,16 +17,19 @@ import {
   extensionsOfNewGroup,
   flagOfExtension,
   genesisKeysOf,
+  type GroupTerms,
+  keysOfTerms,
 } from '@bcos-ts/protocol/internal/groups'
 import { UsageError } from '@bcos-ts/shell'
 import { ethereumKeys, ethereumOfGroup } from './ethereum.ts'
 
 const ADDRESS_BYTES = 20
 
-/** The settings of the two extensions that have some. */
+/** The settings of the extensions that have some. */
 interface ExtensionSettings {
   readonly closed: GenesisParameters['closed']
   readonly ethereum: EthereumGenesis | undefined
+  readonly terms?: GroupTerms | undefined
 }
 
 /** The settings of `build-chain` that concern extensions. */
@@ -43,12 +46,13 @@ interface ChainChoices {
 /** The end of a genesis file. It is empty for a group without extensions. */
 export function extensionsSection(
   extensions: ReadonlySet<ExtensionName>,
-  { closed, ethereum }: ExtensionSettings,
+  { closed, ethereum, terms }: ExtensionSettings,
 ): string {
+  const keys = { ...genesisKeysOf(extensions), ...keysOfTerms(terms) }
   const lines = [
     closed === undefined ? '' : closedKeys(closed),
     ethereum === undefined ? '' : ethereumKeys(ethereum),
-    ...Object.entries(genesisKeysOf(extensions)).map(([key, value]) => `    ${key}=${value}\n`),
+    ...Object.entries(keys).map(([key, value]) => `    ${key}=${value}\n`),
   ].join('')
   return lines === '' ? '' : `\n[extensions]\n${lines}`
 }
@@ -66,9 +70,10 @@ ${members.map((member, index) => `    member.${index}=${member}`).join('\n')}
 export function settingsOfAllianceGroup(group: {
   readonly closed?: GenesisParameters['closed']
   readonly ethereumChainId?: number | undefined
+  readonly terms?: GroupTerms | undefined
 }): ExtensionSettings {
-  const { closed, ethereumChainId: chainId } = group
-  return { closed, ethereum: chainId === undefined ? undefined : { chainId, balances: [] } }
+  const { closed, ethereumChainId: chainId, terms } = group
+  return { closed, terms, ethereum: chainId === undefined ? undefined : { chainId, balances: [] } }
 }
 
 /** The section for one group of `build-chain`. In a closed group, `owners` has the account behind each of its sealers. */

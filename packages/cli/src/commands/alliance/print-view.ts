@@ -5,8 +5,8 @@ import {
   type MemberView,
   type ParticipantView,
   type RequestView,
-  type Role,
   type RunningView,
+  type Standing,
   stopText,
 } from '@bcos-ts/alliance'
 import { extensionsOf, optionalExtensions } from '@bcos-ts/protocol/internal/groups'
@@ -22,7 +22,7 @@ export function printMembers(terminal: Terminal, view: AllianceView): void {
     return [
       [
         title,
-        member.isObserver === true ? 'observer' : 'votes',
+        member.isObserver === true ? kindText(member) : 'votes',
         ...nodeCells(member),
         openVotes(member),
       ],
@@ -43,6 +43,11 @@ export function printMembers(terminal: Terminal, view: AllianceView): void {
   if (problem !== undefined) terminal.say(`Problem: ${problem}`)
 }
 
+/** What a member without a vote is. */
+function kindText({ memberKind, isWitness = false }: Standing): string {
+  return `${memberKind ?? 'observer'}${isWitness && memberKind !== 'witness' ? ' and witness' : ''}`
+}
+
 function nodeCells(
   node: Pick<MemberView, 'isOnline' | 'isIndirect' | 'endpoint' | 'nodeId'>,
 ): readonly string[] {
@@ -57,12 +62,16 @@ function nodeCells(
 
 function openVotes(member: MemberView): string {
   const { removalVotes, revocationVotes, removalVotesNeeded, isRevoked } = member
+  const { witnessVotes = [], isWitness = false } = member
   const votes = (names: readonly string[]): string =>
     `${names.join(', ')} (${names.length} of ${removalVotesNeeded} votes)`
   return [
     removalVotes.length === 0 ? '' : `to be removed: ${votes(removalVotes)}`,
     revocationVotes.length === 0 ? '' : `certificate to be revoked: ${votes(revocationVotes)}`,
     isRevoked ? 'certificate revoked' : '',
+    witnessVotes.length === 0
+      ? ''
+      : `to ${isWitness ? 'stop sealing' : 'seal'} group 1: ${votes(witnessVotes)}`,
   ]
     .filter(Boolean)
     .join('; ')
@@ -74,7 +83,7 @@ export function printRequests(terminal: Terminal, { requests }: AllianceView): v
 
 export function requestText(request: RequestView): string {
   const { name, invitedBy, endpoint, votesFor, votesAgainst, votesNeeded } = request
-  const role = request.isObserver === true ? ' as observer' : ''
+  const role = request.isObserver === true ? ` as ${kindText(request)}` : ''
   const wish = request.isNewKey === true ? 'to replace its root key' : `to join${role}`
   const declined = votesAgainst.length === 0 ? '' : `; declined by ${votesAgainst.join(', ')}`
   const withdrawn = request.isWithdrawn === true ? ', who has withdrawn the invitation' : ''
@@ -149,11 +158,19 @@ function protectionText({ chain, protection }: RunningView): string {
 
 function nodesText({ nodes }: ChainView): string {
   return nodes
-    .map(({ name, role, agreedRole, isOnline, isUnreachable, isFurther, isStandby, isWriter }) => {
+    .map((node) => {
+      const { name, role, agreedRole, isOnline, isUnreachable, isFurther, isStandby, isWitness } =
+        node
       const notes = [
         isFurther === true ? (isStandby === true ? 'standby' : 'further node') : '',
-        role === 'sealer' && agreedRole === role ? '' : roleText(role, isWriter),
-        agreedRole === role ? '' : `agreed: ${roleText(agreedRole)}`,
+        role === 'sealer' && agreedRole === role
+          ? isWitness
+            ? 'witness'
+            : ''
+          : roleText({ ...node, isWitness: false }),
+        agreedRole === role
+          ? ''
+          : `agreed: ${roleText({ role: agreedRole, isWitness: isWitness ?? false })}`,
         isOnline ? '' : isUnreachable === true ? 'no connection' : 'offline',
       ].filter(Boolean)
       return notes.length === 0 ? name : `${name} (${notes.join('; ')})`
@@ -161,17 +178,18 @@ function nodesText({ nodes }: ChainView): string {
     .join(', ')
 }
 
-export function roleText(role: Role, isWriter = false): string {
-  if (isWriter) return 'writer'
+export function roleText({ role, isWriter, isWitness }: Omit<ParticipantView, 'name'>): string {
+  if (isWriter === true) return 'writer'
+  if (isWitness === true) return 'witness'
   return role === 'none' ? 'no member' : role
 }
 
-function openChanges({ waiting, changes }: GroupView): readonly string[] {
+function openChanges({ waiting, changes, expected = [] }: GroupView): readonly string[] {
   return [
+    expected.length === 0 ? '' : `${expected.map(({ name }) => name).join(', ')} to join`,
     waiting.length === 0 ? '' : `${listText(waiting)} to accept`,
     ...changes.map(
-      ({ name, role, isWriter, votes, votesNeeded }) =>
-        `${name} as ${roleText(role, isWriter)}: ${votes.length} of ${votesNeeded} votes`,
+      (one) => `${one.name} as ${roleText(one)}: ${one.votes.length} of ${one.votesNeeded} votes`,
     ),
   ]
 }
@@ -183,9 +201,7 @@ function closingText({ closingVotes = [], chain, protection }: RunningView): str
 
 function listText(members: readonly ParticipantView[]): string {
   return members
-    .map(({ name, role, isWriter }) =>
-      role === 'observer' ? `${name} (${roleText(role, isWriter)})` : name,
-    )
+    .map((one) => (one.role === 'observer' ? `${one.name} (${roleText(one)})` : one.name))
     .join(', ')
 }
 

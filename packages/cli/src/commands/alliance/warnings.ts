@@ -11,6 +11,7 @@ import {
   type Replacement,
   type RunningView,
 } from '@bcos-ts/alliance'
+import { SINCE } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import {
   extensionsOf,
@@ -28,7 +29,7 @@ export function warnOfFewSealers(
   )
   if (names.length === 0) return
   terminal.say(
-    `Warning: ${names.join(', ')} cannot lose a sealer. With fewer than four, a group pauses whenever one of them is down or restarts.`,
+    `Warning: ${names.join(', ')} cannot lose a sealer. With fewer than four, a group pauses whenever one of them is down or restarts. A regulator or a neutral member can be the fourth: bcos-ts group promote NAME GROUP --witness`,
   )
 }
 
@@ -123,12 +124,44 @@ export function warnOfOmittedExtensions(terminal: Terminal, group: GroupView): v
   }
 }
 
-/** An agent of an earlier release would ignore options for writers, standbys and extensions. Throws `ALLIANCE_REFUSED`. */
+/** Says what a new group lacks for business. */
+export function warnOfMissingTerms(terminal: Terminal, group: GroupView): void {
+  const { name, status, documentDays, regulators = [], isAudited = false } = group
+  if (group.protection !== 'closed' || status === 'ended') return
+  if (documentDays === undefined) {
+    const extensions = extensionsOf(group)
+    const lacks = [
+      extensions.has('table_owners') ? [] : 'every member can write every table',
+      extensions.has('documents') ? 'a sender can erase its documents' : 'it has no documents',
+      extensions.has('hidden_transfers')
+        ? 'a hidden asset needs no auditor'
+        : 'it has no hidden payments',
+    ]
+    terminal.say(
+      `In ${name}, ${lacks.flat().join(', ')}. "group create --business" makes a group without these gaps.`,
+    )
+  } else if (regulators.length === 0) {
+    terminal.say(
+      `Warning: ${name} has no regulator, so nobody audits its hidden assets. Name one with --regulator.`,
+    )
+  } else if (status === 'running' && !isAudited) {
+    terminal.say(
+      `Warning: ${regulators.join(', ')} has named no viewing key, so the assets of ${name} need no auditor yet. Propose its key in the console with: requireHiddenAuditor KEY`,
+    )
+  }
+}
+
+/** An agent of an earlier release would ignore options for writers, witnesses, standbys and extensions. Throws `ALLIANCE_REFUSED`. */
 export async function assertNewAgent(
   control: AllianceControl,
-  { hasPrivateExtensions = false }: { readonly hasPrivateExtensions?: boolean } = {},
+  needs: { readonly hasPrivateExtensions?: boolean; readonly hasMemberKinds?: boolean } = {},
 ): Promise<void> {
-  const { revision, ledger } = await control.view()
-  if ((hasPrivateExtensions ? revision : ledger?.needsAllSealers) !== undefined) return
+  const { revision = 0, ledger } = await control.view()
+  const least = needs.hasMemberKinds
+    ? SINCE.memberKinds
+    : needs.hasPrivateExtensions
+      ? SINCE.privateExtensions
+      : 0
+  if (revision >= least && ledger?.needsAllSealers !== undefined) return
   throw new RefusedError('the running agent is of an earlier release; restart node and agent')
 }

@@ -1,0 +1,43 @@
+/**
+ * Finds members and nodes by what people type.
+ * @module
+ */
+import { RefusedError } from '../errors.ts'
+import { furtherNodes } from '../log/notes.ts'
+import type { AllianceState, FurtherNode } from '../log/state.ts'
+import { endpointOf, sameName } from '../names.ts'
+
+const ID_START_MIN = 8
+
+/** The log, and the id of the organisation that reads it. */
+export interface OwnState {
+  readonly state: AllianceState
+  readonly self: string
+}
+
+/** Throws `ALLIANCE_REFUSED`. */
+export function memberIdOf(state: AllianceState, name: string): string {
+  const members = [...state.members.values()]
+  const member = members.find((one) => sameName(one.name, name) || one.id === name)
+  if (member !== undefined) return member.id
+  const known = members.map((one) => one.name).join(', ')
+  throw new RefusedError(`there is no member ${name}; the members are ${known}`)
+}
+
+/** An own further node, by the start of its id, its host, `host:port`, or the word `standby`. Throws `ALLIANCE_REFUSED`. */
+export function furtherNodeOf({ state, self }: OwnState, node: string): FurtherNode {
+  const own = furtherNodes(state).filter(({ member }) => member === self)
+  const text = node.toLowerCase().replace(/…$/, '')
+  const [found, second] = own.filter(
+    (one) =>
+      [endpointOf(one), one.host, one.isStandby ? 'standby' : one.host].some((name) =>
+        sameName(name, text),
+      ) ||
+      (text.length >= ID_START_MIN && one.nodeId.startsWith(text)),
+  )
+  if (found !== undefined && second === undefined) return found
+  const all = own.map((one) => `${one.nodeId.slice(0, ID_START_MIN)} at ${endpointOf(one)}`)
+  throw new RefusedError(
+    `${node} does not name one further node of this organisation; it has ${all.join(', ') || 'none'}`,
+  )
+}
