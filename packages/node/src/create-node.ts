@@ -19,6 +19,7 @@ import {
 import { BINARY_VERSION } from '@bcos-ts/protocol'
 import type { GroupEntrance, NodeService, NodeVersion } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
+import { Forwarder } from '@bcos-ts/rpc/internal'
 import { retrySlowStart } from '@bcos-ts/storage-crud/internal/slow-start'
 import type { AboutNode } from '@bcos-ts/workers'
 import { buildInfo } from './build-info.ts'
@@ -79,6 +80,8 @@ export interface ServerServices {
   readonly groups: GroupManager
   readonly network: P2pHost
   readonly rpc: JsonRpc
+  /** Replaces the nodes to which requests are forwarded, after a reload of the configuration. */
+  readonly setForwarding?: (routes: NodeConfig['forwarding']) => void
   readonly flow: FlowControl
   /** Settings of a running group. */
   readonly settingsOf: (groupId: number) => GroupSettings | undefined
@@ -100,7 +103,7 @@ export function createNode(
   given: Omit<NodeInit, 'config'> & { readonly config: NodeConfigInit },
 ): BcosNode {
   const init: NodeInit = { ...given, config: completeConfig(given.config) }
-  const { config, suite, clock, timers, logger, metrics } = init
+  const { config, clock, timers, logger, metrics } = init
   const flow = createFlowControl(config.flow, clock)
   const network = networkOf(init, flow)
   const groups: GroupManager = new GroupManager({
@@ -135,23 +138,12 @@ export function createNode(
     logger,
   })
   const service: NodeService = serviceOf(init, network, groups)
-  const rpc = new JsonRpc(
-    {
-      node: service,
-      suite,
-      rules: config.rules,
-      signatures: init.signatures,
-      management: { groups, savePeers: init.savePeers },
-      isManagementOff: config.rpc.disableDynamicGroup,
-      peerLimits: { perCall: config.p2p.peersParamLimit, inAll: config.p2p.maxNodesLimit },
-    },
-    logger,
-    { metrics, methods: init.parts?.rpcMethods, ethereum: config.rpc.ethereum },
-  )
+  const { rpc, forwarder } = rpcOf(init, service, groups)
+  const setForwarding = (routes: NodeConfig['forwarding']): void => forwarder.setRoutes(routes)
   const settingsOf = (groupId: number) => groups.settingsOf(groupId)
   const services = { node: service, groups, network, rpc, flow, settingsOf, logger, metrics }
-  const servers = init.servers(services)
-  const order: readonly Startable[] = [network, groups, ...servers]
+  const servers = init.servers({ ...services, setForwarding })
+  const order: readonly Startable[] = [network, groups, forwarder, ...servers]
   return {
     service,
     groups,
@@ -163,6 +155,26 @@ export function createNode(
     },
     stop: () => stopAll(order),
   }
+}
+
+function rpcOf(init: NodeInit, service: NodeService, groups: GroupManager) {
+  const { config, suite, timers, logger, metrics } = init
+  const forwarder = new Forwarder(service.network, timers, (one) => rpc.answerForwarded(one))
+  forwarder.setRoutes(config.forwarding)
+  const rpc: JsonRpc = new JsonRpc(
+    {
+      node: service,
+      suite,
+      rules: config.rules,
+      signatures: init.signatures,
+      management: { groups, savePeers: init.savePeers },
+      isManagementOff: config.rpc.disableDynamicGroup,
+      peerLimits: { perCall: config.p2p.peersParamLimit, inAll: config.p2p.maxNodesLimit },
+    },
+    logger,
+    { metrics, methods: init.parts?.rpcMethods, ethereum: config.rpc.ethereum, forwarder },
+  )
+  return { rpc, forwarder }
 }
 
 function networkOf(init: NodeInit, flow: FlowControl): P2pHost {

@@ -227,7 +227,7 @@ interface ClientServers {
 /** Servers start last and stop first, because they depend on everything else. */
 function createServers(
   files: NodeFiles,
-  { node, groups, network, rpc, flow, settingsOf, logger, metrics }: ServerServices,
+  { node, groups, network, rpc, flow, settingsOf, setForwarding, logger, metrics }: ServerServices,
   reload: Pick<ReloadNetworkParts, 'transport' | 'unlock'>,
   encryption: DataEncryption | undefined,
 ): ClientServers {
@@ -285,6 +285,7 @@ function createServers(
       reload_network: async () => {
         const fresh = await reloadNetwork({ ...reload, configFile: config.file, network, logger })
         used.node = fresh.node
+        setForwarding?.(fresh.config.forwarding)
       },
       reset_allowlist: () => sdkLists.reload(logger),
       append_group: () => groups.startNew(),

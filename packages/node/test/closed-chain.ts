@@ -10,6 +10,7 @@ import {
   type ClosedGroup,
   type ExtensionName,
   GENESIS_DEFAULTS,
+  type GenesisParameters,
   GROUP_MEMBERS_ADDRESS,
   type Receipt,
   signTransaction,
@@ -72,6 +73,7 @@ export interface ClosedChainInit {
   readonly hasDocuments?: boolean
   readonly hasHiddenSettlement?: boolean
   readonly extensions?: readonly ExtensionName[]
+  readonly terms?: Required<GenesisParameters>['terms']
   readonly groupId?: number
   readonly suite?: CryptoSuite
   readonly rules?: VersionRules
@@ -106,6 +108,7 @@ export class ClosedChain {
       rules,
       ...(init.ethereum !== undefined && { ethereum: init.ethereum }),
       ...(init.extensions && { extensions: init.extensions }),
+      ...(init.terms && { terms: init.terms }),
       ...(init.isOpen !== true && { closed }),
       ...(init.hasHiddenSettlement && { privateExtensions: ['hidden_settlement' as const] }),
       ...(init.hasDocuments && { privateExtensions: ['documents' as const] }),

@@ -2,6 +2,7 @@
  * For the other packages of bcos-ts. It can change in any release.
  * @module
  */
+export { assignGroup } from './alliance/assign-group.ts'
 export { type ChainIdUse, usesOf } from './extension/chain-ids.ts'
 export { type GroupExtensions, readExtensions } from './extension/group-extensions.ts'
 export { allConnected } from './local-chain/node-process.ts'

@@ -173,6 +173,13 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
     remedy:
       'Send the same bytes again, to this node or another one. They are executed only once. `getTransactionReceipt` shows whether the transaction is in a block.',
   },
+  RPC_NOT_FORWARDED: {
+    cause:
+      'The group is assigned to another node of this organisation. That node is stopped, has no connection to this one, or has not answered within 60 s.',
+    evidence: 'Error -100004, which names the group and the node.',
+    remedy:
+      'Start that node, or take the group back with `bcos-ts group assign GROUP first`. A transaction may have arrived, so send the same bytes again.',
+  },
   RPC_TOKEN_REFUSED: {
     cause:
       'The node needs a token, or the token is unknown, revoked or expired. Each node has its own tokens.',

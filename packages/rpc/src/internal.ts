@@ -3,6 +3,7 @@
  * @module
  */
 export { backupDownloads } from './backup-downloads.ts'
+export { Forwarder, type ForwardingRoutes } from './dispatch/forwarder.ts'
 export { validateMethod } from './own-methods.ts'
 export { isAddressRange } from '@bcos-ts/secure-link/internal'
 export type { AccessRules } from './access/gate.ts'

@@ -12,13 +12,20 @@ import { isRepeatable } from './access/rights.ts'
 import { type ClientMetrics, clientMetrics } from './clients/client-metrics.ts'
 import { Registrations } from './clients/registrations.ts'
 import { AnswerBudget } from './dispatch/answer-budget.ts'
+import type { Forwarded, Forwarder } from './dispatch/forwarder.ts'
 import type { DispatchParts } from './dispatch/raw-submissions.ts'
 import { type Route, Router } from './dispatch/router.ts'
 import { type Run, Runner } from './dispatch/runner.ts'
 import { RpcError } from './errors.ts'
 import type { EthereumOptions } from './ethereum/context.ts'
 import { EthereumMethods } from './ethereum/methods.ts'
-import type { Call, CompleteServices, RpcCaller, RpcServices } from './method.ts'
+import {
+  type Call,
+  type CompleteServices,
+  isReadable,
+  type RpcCaller,
+  type RpcServices,
+} from './method.ts'
 import { backpressureMs } from './methods/backpressure.ts'
 import { Intake } from './methods/intake.ts'
 import type { OwnMethods } from './own-methods.ts'
@@ -42,6 +49,8 @@ export interface JsonRpcOptions {
   readonly methods?: OwnMethods | undefined
   /** Options of the methods of Ethereum, which callers with a `path` can use. */
   readonly ethereum?: EthereumOptions | undefined
+  /** For the node of this package; it can change in any release. Asks other nodes for the groups that are assigned to them. */
+  readonly forwarder?: Forwarder | undefined
 }
 
 /** For transactions that need no JSON parser. `undefined` when a program has replaced `handle` to see every request. */
@@ -62,6 +71,7 @@ export class JsonRpc {
   readonly #router: Router
   readonly #runner: Runner
   readonly #intake: Intake
+  readonly #forwarder: Forwarder | undefined
   readonly #entrances = new WeakMap<CompleteGroup, GroupEntrance>()
 
   constructor(given: RpcServices, logger: Logger, options: JsonRpcOptions = {}) {
@@ -80,7 +90,8 @@ export class JsonRpc {
       turns,
       registrations,
     })
-    this.#router = new Router(methods, this.#ethereum)
+    this.#forwarder = options.forwarder
+    this.#router = new Router(methods, this.#ethereum, () => this.#forwarder?.routes.groups)
     this.#runner = new Runner(turns, new AnswerBudget(clock), logger.child('RPC'))
     this.#intake = new Intake(services)
     this.dispatchParts = {
@@ -124,11 +135,7 @@ export class JsonRpc {
     }
     const routes = this.#router.route(Array.isArray(given) ? given : [given], caller)
     const first = routes[0]!
-    const call = this.#callOf(caller)
-    const run: Run<Route> = (route) => {
-      if (route.target === 'refused') throw route.refusal
-      return this.#run(route, route.groupId, call)
-    }
+    const run = this.#runFor(caller)
     const body = Array.isArray(given)
       ? `[${(await this.#answerBatch(routes, run, caller)).join(',')}]`
       : isImmediate(first)
@@ -137,6 +144,27 @@ export class JsonRpc {
     const answer = routes.some(({ dialect }) => dialect === '2.x') ? `${body}\n` : body
     this.#measure(first.groupId, text.length, answer, startMs)
     return answer
+  }
+
+  /** For the node of this package; it can change in any release. Answers what the first node of the organisation forwards. */
+  async answerForwarded(forwarded: Forwarded): Promise<readonly string[] | undefined> {
+    const { groupId, requests, client, mayUseDocuments } = forwarded
+    const group = this.#groupOf(groupId)
+    if (group === undefined || !isReadable(group)) return undefined
+    const caller = { refusals: 'now', client, mayUseDocuments, isForwarded: true } as const
+    const routes = this.#router.route(requests, caller)
+    // Only methods of this group are forwarded, so none can manage this node.
+    if (routes.some((one) => one.target === 'node' || (one.groupId ?? groupId) !== groupId))
+      return undefined
+    return this.#answerBatch(routes, this.#runFor(caller), caller)
+  }
+
+  #runFor(caller: RpcCaller): Run<Route> {
+    const call = this.#callOf(caller)
+    return (route) => {
+      if (route.target === 'refused') throw route.refusal
+      return this.#run(route, route.groupId, call)
+    }
   }
 
   #measure(groupId: number | undefined, bytes: number, answer: string, startMs: number): void {
@@ -191,17 +219,41 @@ export class JsonRpc {
   async #answerTogether(
     routes: readonly Route[],
     run: Run<Route>,
-    { client, rate, chargeAnswer }: RpcCaller,
+    caller: RpcCaller,
     answered = 0,
   ): Promise<readonly string[]> {
+    const { client, rate, chargeAnswer } = caller
     const answeredMax = chargeAnswer && RATED_ANSWERS_MAX
-    const answers = await this.#ask(routes, run, { client, rate, answered, answeredMax })
+    const answers = await (routes[0]?.target === 'forwarded'
+      ? this.#forward(routes, caller)
+      : this.#ask(routes, run, { client, rate, answered, answeredMax }))
     if (chargeAnswer === undefined) return answers
     return answers.map((answer, i) => {
       const route = routes[i]!
       if (chargeAnswer(answer.length, isRepeatable(route.method))) return answer
       return this.#runner.fail(route, new RpcError('RPC_OVER_LIMIT', TOO_MANY_BYTES))
     })
+  }
+
+  /** When no other node has the group, this one answers if it still runs it. */
+  async #forward(routes: readonly Route[], caller: RpcCaller): Promise<readonly string[]> {
+    const groupId = routes[0]?.groupId ?? 0
+    const { client, mayUseDocuments } = caller
+    const requests = routes.map(({ id, method, params }) => ({
+      jsonrpc: '2.0',
+      id,
+      method,
+      params,
+    }))
+    const forwarded = { groupId, client, mayUseDocuments, requests }
+    try {
+      const answers =
+        (await this.#forwarder?.ask(forwarded)) ?? (await this.answerForwarded(forwarded))
+      if (answers !== undefined) return answers
+      throw new RpcError('RPC_NOT_FORWARDED', `${groupId} is not connected to this one`)
+    } catch (error) {
+      return routes.map((one) => this.#runner.fail(one, error))
+    }
   }
 
   /** Without its group, a method gives the error itself. */
@@ -241,6 +293,8 @@ export class JsonRpc {
     return entrance
   }
 
+  readonly #forwardedFor = (caller: RpcCaller) => this.#router.forwardedFor(caller)
+
   #run(request: ParsedRequest, groupId: number | undefined, call: Call) {
     return request.dialect === '2.x'
       ? this.#router.methodOf(request.method).run(call, request.params)
@@ -255,6 +309,7 @@ export class JsonRpc {
       caller,
       submit: this.#intake.submit,
       entranceOf: this.#entranceOf,
+      forwardedFor: this.#forwardedFor,
       node,
       suite,
       rules,

@@ -69,6 +69,8 @@ export interface RpcCaller {
   readonly groups?: ReadonlySet<number> | undefined
   /** Who asks: a token or an address. The calls of different clients take turns. */
   readonly client?: string | undefined
+  /** Whether another node of the organisation has forwarded the request, which then goes no further. @default false */
+  readonly isForwarded?: boolean | undefined
   /** Receives the notifications of `eth_subscribe`. */
   readonly socket?: PushTarget | undefined
 }
@@ -93,6 +95,8 @@ export interface Call extends CompleteServices {
   /** Passes a transaction to its pool. Resolves with its hash. */
   readonly submit: (request: SubmissionRequest) => Promise<string>
   readonly entranceOf: (group: CompleteGroup) => GroupEntrance
+  /** The groups for which this node forwards the requests of a caller. */
+  readonly forwardedFor: (caller: RpcCaller) => ReadonlyMap<number, unknown> | undefined
 }
 
 /** Who answers a request. The intake and the node are on the thread of the connections. */

@@ -3,8 +3,9 @@ import type { GroupStatus } from '../control/chain-view.ts'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
 import type { Organisation } from '../log/content.ts'
 import { furtherNodes } from '../log/notes.ts'
-import { type ActualRoles, groupPlans, hasQuorum, networkPlan } from '../log/plan.ts'
+import { type ActualRoles, hasQuorum, networkPlan } from '../log/plan.ts'
 import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
+import { executedGroups, forwardingPlan } from './own-groups.ts'
 import type { NodeHost } from './ports.ts'
 import { RoleReconciler } from './role-reconciler.ts'
 
@@ -67,12 +68,14 @@ export class NodeReconciler {
   }
 
   async reconcile(state: AllianceState): Promise<void> {
-    const { host, self, clock } = this.#init
+    const { host, self, clock, organisation } = this.#init
     const { atMs, forMs } = this.#checked
     if (state === this.#state && Math.abs(clock.nowMs() - atMs) < forMs) return
     await this.reconcileRoles(state)
-    await host.applyNetwork(networkPlan(state, this.#leavingNodes(state)))
-    const plans = groupPlans(state, self)
+    const own = { self, nodeId: organisation.place.nodeId, statuses: this.#statuses }
+    const forwarding = forwardingPlan(state, own)
+    await host.applyNetwork({ ...networkPlan(state, this.#leavingNodes(state)), forwarding })
+    const plans = executedGroups(state, own)
     const kept = new Set(plans.map(({ number }) => number))
     const all = [...state.groups.values()].flatMap(({ number }) => number ?? [])
     await host.applyGroups(
@@ -174,13 +177,14 @@ export class NodeReconciler {
 
 /** Whether a node lacks its role, for example because it is not connected, or may have to take one over. */
 function needsWatching(
-  { members, standbys = [] }: AgreedGroup,
+  { members, standbys = [], assignments = [] }: AgreedGroup,
   actual: ActualRoles | undefined,
   self: string,
 ): boolean {
   if (actual === undefined) return members.some(({ member }) => member === self)
   return (
     standbys.length > 0 ||
+    assignments.some(({ node }) => !actual.closed?.members.some(({ nodeId }) => nodeId === node)) ||
     members.some(({ nodeId, role }) => {
       return !(role === 'observer' ? actual.observers : actual.sealers).includes(nodeId)
     })

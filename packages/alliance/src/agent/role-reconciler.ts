@@ -1,6 +1,7 @@
 import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { type AgreedGroup, nodesOf } from '../log/agreed-group.ts'
+import { towardsAssignments } from '../log/assignments.ts'
 import { isSameEntry, type MemberStep } from '../log/member-steps.ts'
 import type { ActualRoles } from '../log/plan.ts'
 import { type Step, stepsOf } from '../log/steps.ts'
@@ -53,7 +54,7 @@ export class RoleReconciler {
   reconcile(group: AgreedGroup, actual: ActualRoles): void {
     const { self, clock } = this.#init
     const nowMs = clock.nowMs()
-    const agreed = this.#seats.choose(group, actual, nowMs)
+    const agreed = towardsAssignments(this.#seats.choose(group, actual, nowMs), actual)
     const steps = stepsOf(agreed, actual, self)
     const entries = steps.map((step): [string, Attempts] => {
       const key = JSON.stringify(step)

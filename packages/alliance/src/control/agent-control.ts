@@ -358,14 +358,11 @@ export class AgentControl implements AllianceControl {
     for (const content of roleStatements(this.#agent, init)) await this.#declare(content)
   }
 
-  async assignGroup({ group, node }: { group: number; node: string }): Promise<void> {
-    const word = node.toLowerCase()
-    const isWord = word === 'first' || word === 'all'
-    await this.#declare({
-      kind: 'assign',
-      group,
-      node: isWord ? word : furtherNodeOf(this.#agent, node).nodeId,
-    })
+  async assignGroup(init: { group: number; node: string; isOnly: boolean }): Promise<void> {
+    const node = sameName(init.node, 'first')
+      ? 'first'
+      : furtherNodeOf(this.#agent, init.node).nodeId
+    await this.#declare({ kind: 'assign', group: init.group, node, isOnly: init.isOnly })
   }
 
   async closeGroup({

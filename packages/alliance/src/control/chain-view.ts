@@ -21,6 +21,9 @@ export interface GroupStatus {
 export interface NodeView {
   /** Its organisation, or the start of its id. */
   readonly name: string
+  readonly nodeId?: string
+  /** Whether the chain of a closed group names it as the node of its organisation. */
+  readonly isHolder?: boolean
   /** On the chain. */
   readonly role: Role
   readonly agreedRole: Role
@@ -67,6 +70,7 @@ export function chainView(
     const goal = wanted.find((one) => one.nodeId === nodeId)?.role ?? 'none'
     return {
       name: nameOfNode(state, actual, nodeId),
+      nodeId,
       role: sealers.includes(nodeId) ? 'sealer' : observers.includes(nodeId) ? 'observer' : 'none',
       agreedRole: goal === 'leaving' ? 'sealer' : goal,
       ...(goal === 'leaving' && { isWitness: true }),
@@ -84,12 +88,14 @@ function kindOfNode(
   state: AllianceState,
   { closed }: ActualRoles,
   nodeId: string,
-): Pick<NodeView, 'isFurther' | 'isStandby' | 'isWriter'> {
+): Pick<NodeView, 'isFurther' | 'isStandby' | 'isWriter' | 'isHolder'> {
+  const entry = closed?.members.find((one) => one.nodeId === nodeId)
   const further = notesOf(state).nodes.get(nodeId)
   return {
     ...(further && { isFurther: true }),
     ...(further?.isStandby && { isStandby: true }),
-    ...(closed?.members.some((one) => one.nodeId === nodeId && one.isWriter) && { isWriter: true }),
+    ...(entry?.isWriter && { isWriter: true }),
+    ...(entry && state.members.has(entry.member) && { isHolder: true }),
   }
 }
 

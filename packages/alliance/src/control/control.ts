@@ -174,9 +174,14 @@ export interface AllianceControl {
   }): Promise<NewInvitation>
   /**
    * Chooses the node of this organisation that executes a group: `first`, `standby`, a further node by the start of its id
-   * or by `host:port`, or `all`. The group follows as soon as that node has its blocks.
+   * or by `host:port`. It gets the role of the organisation as soon as it has the blocks. With `isOnly`, the other nodes
+   * then stop executing the group, except a standby.
    */
-  assignGroup?(init: { readonly group: number; readonly node: string }): Promise<void>
+  assignGroup?(init: {
+    readonly group: number
+    readonly node: string
+    readonly isOnly: boolean
+  }): Promise<void>
   /** Invites an organisation that will only observe, such as a regulator. */
   inviteObserver?(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
   /** Votes to protect a running group, given by its number. All its sealers must do the same. */

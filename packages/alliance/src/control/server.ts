@@ -101,6 +101,7 @@ const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
     control.assignGroup?.({
       group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
       node: fields.text('node', isText),
+      isOnly: fields.boolean('isOnly'),
     }),
   inviteObserver: (control, fields) =>
     control.inviteObserver?.({

@@ -4,6 +4,7 @@
  */
 import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
 import { type AgreedGroup, agreedGroups, sealingMembers } from '../log/agreed-group.ts'
+import { assignmentOf } from '../log/assignments.ts'
 import type { Expected, Protection, Role, Standing } from '../log/content.ts'
 import { fieldsOfRole, type FullRole, fullRoleOf, regulatorsOf } from '../log/group-roles.ts'
 import {
@@ -131,6 +132,8 @@ export interface GroupView {
   readonly documentDays?: number
   /** Whether its genesis requires the auditor's key of its regulator. */
   readonly isAudited?: boolean
+  /** The id of the node to which this organisation has assigned it. */
+  readonly assignedNode?: string | undefined
   /** Whether this organisation is asked to take part. */
   readonly isWaitingForSelf: boolean
   readonly changes: readonly GroupChangeView[]
@@ -324,6 +327,7 @@ function groupView(
     ),
     ...(documentDays && { documentDays }),
     ...(group.genesis?.terms?.auditor && { isAudited: true }),
+    assignedNode: assignmentOf(state, self, number ?? 0)?.node,
     isWaitingForSelf: waiting.has(self),
     changes: Array.from(votes, ([key, voters]) => {
       const [member = '', role] = key.split(' ')

@@ -2,9 +2,8 @@
  * The running groups as the log describes them, the first one included.
  * @module
  */
-import { toHex, utf8 } from '@bcos-ts/common'
-import { sha256 } from '@bcos-ts/crypto'
 import { type ClosedGroup, encodeClosedGroup, type GroupMember } from '@bcos-ts/protocol'
+import { type Assignment, assignmentOf, slotOf } from './assignments.ts'
 import type { Protection, Role } from './content.ts'
 import { fullRoleOf, type GroupRoles, regulatorsOf } from './group-roles.ts'
 import { furtherNodes } from './notes.ts'
@@ -26,6 +25,8 @@ export interface AgreedGroup extends ClosedGroup {
   readonly formerKeys?: readonly (readonly [former: string, member: string])[]
   /** The standbys of its sealers. */
   readonly standbys?: readonly FurtherNode[]
+  /** Of the members that have chosen a node for it. */
+  readonly assignments?: readonly Assignment[]
   /** Whether its chain should have version 2 of the rules of closed groups. */
   readonly isVersion2?: boolean
 }
@@ -43,28 +44,25 @@ export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
   const running = [...state.groups.values()].filter(({ status }) => status === 'running')
   return [ledger, ...running].map((group) => {
     const { number = 0, name, protection = 'open' } = group
+    const assignments = [...group.roles.keys()].flatMap(
+      (id) => assignmentOf(state, id, number) ?? [],
+    )
     const closed: ClosedGroup = {
       approvals: state.approvals,
       observerContract: number === ALLIANCE_GROUP ? state.log : NO_CONTRACT,
-      members: membersOf(state, group),
+      members: membersOf(state, group, assignments),
     }
     const text = encodeClosedGroup(closed)
     const votes = [...(state.closings?.get(number) ?? [])]
     const closingVotes = new Map(votes.filter(([, { members }]) => members === text))
-    const further = furtherNodes(state)
-      .filter(({ member }) => group.roles.has(member))
-      .map(({ nodeId }) => ({ member: accountOfNode(nodeId), role: 'observer', nodeId }) as const)
-    const standbys = furtherNodes(state).filter(
-      ({ member, isStandby }) => isStandby === true && group.roles.get(member) === 'sealer',
-    )
     const isVersion2 = state.revisionMin !== undefined
     return Object.assign(closed, {
       number,
       name,
       protection,
       closingVotes,
-      further,
-      standbys,
+      ...otherNodesOf(state, group, assignments),
+      assignments,
       formerKeys: [...group.roles.keys()].flatMap((member) => formerKeysOf(state, member)),
       regulators: number === ALLIANCE_GROUP ? [] : regulatorsOf(state, group),
       isVersion2,
@@ -81,8 +79,24 @@ function formerKeysOf({ members, former }: AllianceState, member: string) {
   return Array.from(keys, (one) => [one, member] as const)
 }
 
-function accountOfNode(nodeId: string): string {
-  return toHex(sha256(utf8(`further node ${nodeId}`))).slice(0, NO_CONTRACT.length)
+/** The nodes of a group beside those that have the roles of its members. */
+function otherNodesOf(
+  state: AllianceState,
+  { roles }: GroupRoles,
+  assignments: readonly Assignment[],
+): Pick<AgreedGroup, 'further' | 'standbys'> {
+  const all = furtherNodes(state).filter(({ member }) => roles.has(member))
+  const unassigned = all.filter((one) => !assignments.some(({ member }) => member === one.member))
+  const followers = assignments.flatMap((one) => one.followers)
+  return {
+    further: [...unassigned.map(({ nodeId }) => nodeId), ...followers].map((id) => slotOf(id)),
+    standbys: all.filter(
+      ({ member, nodeId, isStandby }) =>
+        isStandby === true &&
+        roles.get(member) === 'sealer' &&
+        !assignments.some(({ node }) => node === nodeId),
+    ),
+  }
 }
 
 /** The members whose nodes seal: sealers and witnesses. */
@@ -112,9 +126,14 @@ export function withSeats(agreed: AgreedGroup, sealing: readonly string[]): Agre
 }
 
 /** On the chain, a witness has the role of a sealer that leaves: its node seals, and it neither writes nor votes. */
-function membersOf({ members }: AllianceState, group: GroupRoles): readonly GroupMember[] {
+function membersOf(
+  { members }: AllianceState,
+  group: GroupRoles,
+  assignments: readonly Assignment[],
+): readonly GroupMember[] {
   return [...group.roles.keys()].flatMap((member): GroupMember[] => {
-    const nodeId = members.get(member)?.place.nodeId
+    const nodeId =
+      assignments.find((one) => one.member === member)?.node ?? members.get(member)?.place.nodeId
     const role = fullRoleOf(group, member)
     if (nodeId === undefined || role === 'none') return []
     if (role === 'writer') return [{ member, role: 'observer', nodeId, isWriter: true }]

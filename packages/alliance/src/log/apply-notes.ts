@@ -135,7 +135,7 @@ function handOver(state: AllianceState, { isToStandby }: HandedOver, by: string)
   }
 }
 
-function assign(state: AllianceState, { group, node }: GroupAssigned, by: string): Changed {
+function assign(state: AllianceState, { group, node, isOnly }: GroupAssigned, by: string): Changed {
   if (group === ALLIANCE_GROUP) return 'every node needs group 1, which has the list of members'
   const agreed = agreedGroups(state).find(({ number }) => number === group)
   if (!agreed?.members.some(({ member }) => member === by))
@@ -143,9 +143,10 @@ function assign(state: AllianceState, { group, node }: GroupAssigned, by: string
   if (agreed.protection !== 'closed')
     return `${agreed.name} is not closed; its sealers run "bcos-ts group close ${agreed.name}" first`
   const isOwn = furtherNodes(state).some(({ member, nodeId }) => member === by && nodeId === node)
-  if (!isOwn && node !== 'first' && node !== 'all')
-    return 'this organisation has no such further node'
-  return { assignments: new Map(notesOf(state).assignments).set(`${by} ${group}`, node) }
+  if (!isOwn && node !== 'first') return 'this organisation has no such further node'
+  return {
+    assignments: new Map(notesOf(state).assignments).set(`${by} ${group}`, { node, isOnly }),
+  }
 }
 
 /** Why a member may not show this text. */

@@ -255,8 +255,10 @@ export interface GroupAssigned {
   readonly kind: 'assign'
   /** Its number. */
   readonly group: number
-  /** The id of a further node, `first`, or `all`. */
+  /** The id of a further node, or `first`. It gets the role of the organisation. */
   readonly node: string
+  /** Whether the other nodes stop executing the group, except a standby. */
+  readonly isOnly: boolean
 }
 
 /** Statements that earlier releases ignore. They never change members, requests, votes or groups. */

@@ -59,7 +59,7 @@ const DETAILS = {
   votedForWitness: '{by} voted for {subject} as a witness of {group}',
   becameWitness: '{subject} became a witness of {group}',
   assignedGroup: '{by} assigned {group} to its node {subject}',
-  assignedToAll: '{by} assigned {group} to all its nodes',
+  assignedToAll: '{by} gave its role in {group} to its node {subject}',
   addedStandby: '{by} added the standby {subject}',
   handedOver: '{by} chose its node {subject} to seal',
 }
@@ -235,10 +235,10 @@ const DEEDS: { readonly [K in Content['kind']]: Describe<K> } = {
   },
   keyCopy: () => [],
   viewingKey: () => [],
-  assign: ({ group, node }, { by, after }) => [
+  assign: ({ group, node, isOnly }, { by, after }) => [
     {
       action: 'replacedNode',
-      detail: node === 'all' ? 'assignedToAll' : 'assignedGroup',
+      detail: isOnly ? 'assignedGroup' : 'assignedToAll',
       group: groupOf(after, group).name,
       subject: shortId(node === 'first' ? (after.members.get(by)?.place.nodeId ?? '') : node),
     },

@@ -17,6 +17,16 @@ export interface NetworkPlan {
   readonly revokedIds: readonly string[]
   /** P2P addresses. */
   readonly peers: readonly Pick<Place, 'host' | 'port'>[]
+  /** Without it, the node forwards as it did before. */
+  readonly forwarding?: ForwardingPlan
+}
+
+/** How the nodes of one organisation answer for each other. */
+export interface ForwardingPlan {
+  /** The nodes that this one asks for a group, in their order. */
+  readonly groups: ReadonlyMap<number, readonly string[]>
+  /** The node whose requests this one answers. */
+  readonly from: string | undefined
 }
 
 /**

@@ -6,6 +6,7 @@ import type { GroupTerms } from '@bcos-ts/protocol/internal/groups'
 import type {
   Approvals,
   Expected,
+  GroupAssigned,
   GroupExtensionFields,
   KeyCopied,
   Organisation,
@@ -162,7 +163,7 @@ export interface Notes {
   /** The latest one of each member. */
   readonly viewingKeys?: ReadonlyMap<string, string>
   /** The node that executes a group for a member, by `member group`. */
-  readonly assignments?: ReadonlyMap<string, string>
+  readonly assignments?: ReadonlyMap<string, Pick<GroupAssigned, 'node' | 'isOnly'>>
 }
 
 /** The state before the first statement. */

@@ -223,7 +223,8 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
   assign: (fields) => ({
     kind: 'assign',
     group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
-    node: fields.text('node', /^(?:first|all|[0-9a-f]{128})$/),
+    node: fields.text('node', /^(?:first|[0-9a-f]{128})$/),
+    isOnly: fields.boolean('isOnly'),
   }),
   removeNode: (fields) => ({ kind: 'removeNode', nodeId: fields.text('nodeId', NODE_ID) }),
 }

@@ -2,6 +2,7 @@ import { type AllianceControl, type AllianceView, type Role } from '@bcos-ts/all
 import { requestFieldsOf } from '@bcos-ts/protocol/internal/groups'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import { askYesNo, isTty, UsageError } from '@bcos-ts/shell'
+import { addAssign } from './alliance/assign.ts'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
 import { printGroup } from './alliance/print-group.ts'
@@ -14,7 +15,7 @@ type Parts = Pick<CommandContext, 'terminal'> & {
   readonly group: CommandContext['program']
 }
 
-export function addGroup({ program, terminal }: CommandContext): void {
+export function addGroup({ program, terminal, clock }: CommandContext): void {
   const group = program
     .command('group')
     .description('create groups with members of the alliance, and change who takes part')
@@ -23,6 +24,7 @@ export function addGroup({ program, terminal }: CommandContext): void {
   addAnswers(parts)
   addRoles(parts)
   addClose(parts)
+  addAssign(group, { terminal, clock })
   group
     .command('past')
     .description('let the node answer queries, audits and evidence of a group after leaving it')

@@ -3,9 +3,11 @@ import { configuredPath } from '@bcos-ts/chain-data'
 import type { LogLevel } from '@bcos-ts/common'
 import { type NodeId, versionRules, type VersionRules } from '@bcos-ts/protocol'
 import { type IniEntry, type IniFile, parseIni } from '@bcos-ts/protocol/ini'
+import type { ForwardingRoutes } from '@bcos-ts/rpc/internal'
 import type { KeptFiles } from '@bcos-ts/telemetry'
 import { LaterReleaseError } from '../errors.ts'
 import { type AccessConfig, originWarnings, readAccessConfig } from './access-config.ts'
+import { readForwarding } from './forwarding-config.ts'
 import { refuseMisplacedKeys } from './misplaced-keys.ts'
 import { configWarnings, type NoEffect } from './warnings.ts'
 
@@ -39,6 +41,8 @@ export interface NodeConfig {
   }
   readonly denied: readonly NodeId[]
   readonly allowed: readonly NodeId[]
+  /** The other nodes of the organisation that answer for a group, and the one for which this node answers. */
+  readonly forwarding?: ForwardingRoutes
   readonly group: { readonly dataPath: string; readonly configPath: string }
   readonly certificates: CertificateConfig
   readonly encryption: EncryptionConfig | undefined
@@ -145,6 +149,7 @@ export function parseNodeConfig(text: string, file: string, hasGuomiKey?: boolea
     rpc: readRpc(ini),
     p2p: readP2p(ini),
     ...readNodeLists(ini),
+    ...readForwarding(ini),
     group: {
       dataPath: readPath(ini, 'group.group_data_path', 'data/'),
       configPath: readPath(ini, 'group.group_config_path', 'conf/'),

@@ -11,6 +11,7 @@ export const P2pModule = {
   raft: 11,
   idle: 64,
   documents: 65,
+  forwarding: 66,
 } as const
 
 /** `(groupId << 16) | moduleId`. Modules of the node use group 0. */

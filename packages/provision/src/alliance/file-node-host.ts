@@ -108,16 +108,19 @@ export class FileNodeHost implements NodeHost {
         client.getPendingTxSize(),
         this.rules.protectionOf(group),
       ])
-      const { blockNumber, knownHighestNumber, peers } = sync
+      // Another node of the organisation answers for a group that is assigned to it.
+      const { blockNumber, knownHighestNumber, peers, nodeId: answering } = sync
       const current = peers.filter((peer) => peer.blockNumber >= blockNumber)
       const isCurrent = blockNumber >= knownHighestNumber
       const isComplete = sealers.every((id) => id === this.#init.nodeId || connected.includes(id))
       // A standby is an observer.
       const progress = isComplete && observers.length === 0 ? undefined : await progressOf(client)
       const near = peers.filter(
-        (peer) => peer.blockNumber >= blockNumber - NEAR_BLOCKS && connected.includes(peer.nodeId),
+        (peer) =>
+          peer.blockNumber >= blockNumber - NEAR_BLOCKS &&
+          (peer.nodeId === this.#init.nodeId || connected.includes(peer.nodeId)),
       )
-      const own = blockNumber >= knownHighestNumber - NEAR_BLOCKS ? [this.#init.nodeId] : []
+      const own = blockNumber >= knownHighestNumber - NEAR_BLOCKS ? [answering] : []
       return {
         sealers,
         ...(!isComplete && { forwarded: forwardedSealers(progress) }),
@@ -130,7 +133,7 @@ export class FileNodeHost implements NodeHost {
         connected: new Set([...connected, this.#init.nodeId]),
         current: new Set([
           ...current.map(({ nodeId }) => nodeId),
-          ...(isCurrent ? [this.#init.nodeId] : []),
+          ...(isCurrent ? [answering] : []),
         ]),
       }
     } catch (error) {

@@ -17,7 +17,7 @@ import { filesOf } from './settings.ts'
 /** Returns whether a file has changed. Then the node must read them again. */
 export function writeNetworkFiles(
   folder: string,
-  { authorities, nodeIds, revokedIds, peers }: NetworkPlan,
+  { authorities, nodeIds, revokedIds, peers, forwarding }: NetworkPlan,
   { isGuomi }: { readonly isGuomi: boolean },
 ): boolean {
   const { conf, config } = filesOf(folder)
@@ -29,11 +29,27 @@ export function writeNetworkFiles(
   const problem = savePeers(config, [...new Set(peers.map(endpointOf))])
   if (problem !== undefined) throw new UnwritableFileError(config, problem)
   const lists = [
-    { section: '[certificate_whitelist]', prefix: 'cal', nodeIds },
-    { section: '[certificate_blacklist]', prefix: 'crl', nodeIds: revokedIds },
+    { section: '[certificate_whitelist]', prefix: 'cal', values: nodeIds },
+    { section: '[certificate_blacklist]', prefix: 'crl', values: revokedIds },
+    ...(forwarding === undefined ? [] : forwardingLists(forwarding)),
   ]
   replaceIfNew(config, (text) => lists.reduce(withNodes, withTunnels(text)))
   return isRenewed || !equalBytes(readFileSync(config), before)
+}
+
+function forwardingLists({
+  groups,
+  from,
+}: Required<NetworkPlan>['forwarding']): readonly NodeSection[] {
+  const section = '[forwarding]'
+  return [
+    {
+      section,
+      prefix: 'group',
+      values: Array.from(groups, ([id, nodes]) => `${id}:${nodes.join()}`),
+    },
+    { section, prefix: 'from', values: from === undefined ? [] : [from] },
+  ]
 }
 
 /** The text of `config.ini` with tunnels, unless the operator has set the key. */
@@ -54,14 +70,14 @@ function replaceIfNew(file: string, edit: (text: string) => string): boolean {
 interface NodeSection {
   readonly section: string
   readonly prefix: string
-  readonly nodeIds: readonly string[]
+  readonly values: readonly string[]
 }
 
 /** The text with exactly these entries `PREFIX.N`. Comments and all other lines stay unchanged. */
-function withNodes(text: string, { section, prefix, nodeIds }: NodeSection): string {
+function withNodes(text: string, { section, prefix, values }: NodeSection): string {
   const isEntry = new RegExp(String.raw`^\s*${prefix}\.\d+\s*=`)
   const lines = text.split('\n').filter((line) => !isEntry.test(line))
-  const entries = nodeIds.map((id, index) => `    ${prefix}.${index}=${id}`)
+  const entries = values.map((value, index) => `    ${prefix}.${index}=${value}`)
   const place = lines.findIndex((line) => line.trim() === section)
   if (place >= 0) return lines.toSpliced(place + 1, 0, ...entries).join('\n')
   return entries.length === 0 ? text : [...lines, section, ...entries, ''].join('\n')

@@ -100,6 +100,8 @@ export function answerRawBody(
   const single = readRawRequest(body)
   const requests = single === undefined ? readRawBatch(body, parts.batchMax) : [single]
   if (requests === undefined) return undefined
+  const forwarded = parts.router.forwardedFor(caller)
+  if (forwarded?.size && requests.some(({ groupId }) => forwarded.has(groupId))) return undefined
   const call = parts.callOf(caller)
   const all = requests.map((request) => new BodySubmission(request, call, parts))
   return new Promise((resolve) => {

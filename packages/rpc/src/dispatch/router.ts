@@ -10,10 +10,13 @@ import { DIALECTS } from './dialects.ts'
 
 /** A request, and who answers it. */
 export interface Route extends ParsedRequest {
-  readonly target: Target | 'refused'
+  readonly target: Target | 'refused' | 'forwarded'
   readonly groupId: number | undefined
   readonly refusal?: unknown
 }
+
+/** The groups for which another node of the organisation answers at present. */
+export type ForwardedGroups = () => ReadonlyMap<number, unknown> | undefined
 
 const EMPTY: JsonObject = {}
 
@@ -21,8 +24,10 @@ const EMPTY: JsonObject = {}
 export class Router {
   readonly #methods: ReadonlyMap<string, RoutedMethod>
   readonly #ethereum: EthereumMethods
+  readonly #forwarded: ForwardedGroups
 
-  constructor(ownMethods: OwnMethods, ethereum: EthereumMethods) {
+  constructor(ownMethods: OwnMethods, ethereum: EthereumMethods, forwarded: ForwardedGroups) {
+    this.#forwarded = forwarded
     const own = Object.entries(ownMethods)
     this.#methods = new Map([
       ...own.map(([name, one]) => [name, methodOf(one)] as const),
@@ -61,6 +66,11 @@ export class Router {
   /** Whether the path of the caller leaves no choice of the dialect. */
   isAllEthereum({ path }: RpcCaller): boolean {
     return path !== undefined && isEthereumPath(path)
+  }
+
+  /** A forwarded transaction has no pushed receipt, so a caller that expects one must use the node that has the group. */
+  forwardedFor({ onReceipt, isForwarded }: RpcCaller): ReturnType<ForwardedGroups> {
+    return onReceipt === undefined && isForwarded !== true ? this.#forwarded() : undefined
   }
 
   /** Throws when the caller lacks the right, or has used up its rate. */
@@ -107,7 +117,15 @@ export class Router {
     this.admit(caller, method, groupId)
     const { target } = known ?? this.#find(method)
     if (id === undefined) throw new RpcError('RPC_NOTIFICATION')
-    return { dialect: '2.x', id, method, params, target, groupId }
+    const isForwarded = target !== 'node' && this.forwardedFor(caller)?.has(groupId ?? 0) === true
+    return {
+      dialect: '2.x',
+      id,
+      method,
+      params,
+      target: isForwarded ? 'forwarded' : target,
+      groupId,
+    }
   }
 
   #routeEthereum(request: JsonObject, caller: RpcCaller, groupId: number): Route {

@@ -45,13 +45,12 @@ export const getNodeIDList: Method = method(['i'], ({ node }) => [
   ...node.network.peers().map((peer) => peer.nodeId),
 ])
 
-export const getGroupList: Method = freeMethod(({ node, caller }) =>
-  node
-    .groups()
-    .filter((group) => isReadable(group) && caller.groups?.has(group.id) !== false)
-    .map((group) => group.id)
-    .toSorted((a, b) => a - b),
-)
+export const getGroupList: Method = freeMethod(({ node, caller, forwardedFor }) => {
+  const own = node.groups().flatMap((group) => (isReadable(group) ? group.id : []))
+  return [...new Set([...own, ...(forwardedFor(caller)?.keys() ?? [])])]
+    .filter((id) => caller.groups?.has(id) !== false)
+    .toSorted((a, b) => a - b)
+})
 
 export const queryPeers: Method = freeMethod(({ node }) =>
   node.network.configuredPeers().toSorted(),

@@ -161,7 +161,7 @@ export const HISTORY_ZH: Readonly<
   votedForWitness: '{by} 投票让 {subject} 成为 {group} 的见证方',
   becameWitness: '{subject} 成为 {group} 的见证方',
   assignedGroup: '{by} 把 {group} 分配给其节点 {subject}',
-  assignedToAll: '{by} 把 {group} 分配给其所有节点',
+  assignedToAll: '{by} 把自己在 {group} 的角色交给其节点 {subject}',
   votedForWriter: '{by} 投票让 {subject} 成为 {group} 的写入成员',
   becameWriter: '{subject} 成为 {group} 的写入成员',
   addedStandby: '{by} 添加了备用节点 {subject}',

@@ -1,0 +1,40 @@
+import { connectAgent } from '@bcos-ts/provision/organisation'
+import type { Command } from 'commander'
+import type { CommandContext } from '../context.ts'
+import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
+import { assertNewAgent } from './warnings.ts'
+
+/** The command that lets a further machine add capacity. */
+export function addAssign(
+  group: Command,
+  { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,
+): void {
+  group
+    .command('assign')
+    .description('let one node of this organisation execute a group, and no other but its standby')
+    .argument('<group>', 'its name or number')
+    .argument(
+      '<node>',
+      '"first", "all", "standby", or a further node by its host, host:port or the start of its id',
+    )
+    .option('--force', 'do not wait until the node has all documents')
+    .option(...FOLDER_OPTION)
+    .action(
+      async (name: string, node: string, flags: FolderFlag & { readonly force?: boolean }) => {
+        const { assignGroup } = await import('@bcos-ts/provision/internal')
+        await assertNewAgent(connectAgent(flags.folder), { hasMemberKinds: true })
+        const onProgress = (text: string): void => terminal.status(text)
+        const done = await assignGroup({ ...flags, group: name, node }, { clock, onProgress })
+        terminal.clearStatus()
+        terminal.print(
+          node.toLowerCase() === 'all'
+            ? `All nodes execute ${done.name} again.`
+            : `The node ${done.assignedNode?.slice(0, 8)}… executes ${done.name}. Give its address to the applications of that group.`,
+        )
+        if ((done.chain?.nodes.filter(({ role }) => role === 'sealer').length ?? 0) <= 2)
+          terminal.say(
+            `Warning: ${done.name} has at most two sealers, so after a change of its nodes, evidence of later blocks needs a later anchor.`,
+          )
+      },
+    )
+}

@@ -1,0 +1,121 @@
+/**
+ * Moves a group to one node of an organisation. The other nodes stop executing it only when that node has its role, its
+ * blocks and its documents, so the work can be interrupted and repeated at any point.
+ * @module
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type AllianceView, type GroupView, RefusedError, stopText } from '@bcos-ts/alliance'
+import { type Clock, isBcosError, recordOf } from '@bcos-ts/common'
+import { nodeTransport } from '@bcos-ts/shell'
+import { localTokenOf } from '@bcos-ts/shell/internal'
+import { connectAgent } from './connect-agent.ts'
+import { followAgent } from './follow-agent.ts'
+import { groupNumber } from './group-names.ts'
+import { filesOf, readSettings } from './settings.ts'
+
+/** A node counts a document as missing only when it is this old. */
+const DOCUMENT_AGE_MS = 30_000
+const DOCUMENT_CHECK_MS = 2000
+/** Documents that do not get fewer for this long are not coming. */
+const NO_PROGRESS_MS = 120_000
+
+/** The arguments of `bcos-ts group assign`. */
+export interface AssignRequest {
+  readonly folder: string
+  /** Its name or number. */
+  readonly group: string
+  /** `first`, `all`, `standby`, or a further node by its host, `host:port` or the start of its id. */
+  readonly node: string
+  /** Whether the other nodes stop even if this one lacks documents. */
+  readonly force?: boolean | undefined
+}
+
+interface AssignParts {
+  readonly clock: Clock
+  readonly onProgress: (text: string) => void
+}
+
+/** Resolves with the group when its chain has followed. Throws `ALLIANCE_REFUSED`. */
+export async function assignGroup(request: AssignRequest, parts: AssignParts): Promise<GroupView> {
+  const { folder } = request
+  const control = connectAgent(folder)
+  const group = groupNumber(await control.view(), request.group)
+  const isAll = request.node.toLowerCase() === 'all'
+  const node = isAll ? 'first' : request.node
+  await control.assignGroup({ group, node, isOnly: false })
+  const moved = await untilFollowed(folder, group, parts, false)
+  if (isAll) return moved
+  if (request.force !== true) await untilDocumentsAreThere(folder, group, parts)
+  await control.assignGroup({ group, node, isOnly: true })
+  return untilFollowed(folder, group, parts, true)
+}
+
+/** The fetching of blocks has no deadline, because it takes as long as the chain is long. */
+async function untilFollowed(
+  folder: string,
+  number: number,
+  { onProgress }: AssignParts,
+  needsAll: boolean,
+): Promise<GroupView> {
+  const groupIn = (view: AllianceView) => view.groups.find((one) => one.number === number)!
+  const reasonToWait = (view: AllianceView): string | undefined => {
+    const { name, chain, assignedNode } = groupIn(view)
+    if (chain === undefined) return `the node fetches ${name}`
+    const own = chain.nodes.filter((one) => one.name === view.self)
+    const assigned = own.find(({ nodeId }) => nodeId === assignedNode)
+    if (assigned?.isOnline === false)
+      throw new RefusedError(
+        `the node ${assignedNode?.slice(0, 8)}… is offline; start it, and repeat this`,
+      )
+    const hasRole = assigned?.isHolder === true && assigned.role === assigned.agreedRole
+    if (hasRole && !(needsAll && own.some(({ agreedRole }) => agreedRole === 'none')))
+      return undefined
+    return stopText(chain) ?? `the node fetches the blocks of ${name}, and the sealers vote on it`
+  }
+  let shown: string | undefined
+  const view = await followAgent(folder, (now) => {
+    const reason = reasonToWait(now)
+    if (reason !== undefined && reason !== shown) onProgress(`waiting: ${(shown = reason)}`)
+    return reason === undefined
+  })
+  return groupIn(view)
+}
+
+/** The first node forwards the question to the node that has the role. */
+async function untilDocumentsAreThere(
+  folder: string,
+  group: number,
+  { clock, onProgress }: AssignParts,
+): Promise<void> {
+  const url = `http://127.0.0.1:${readSettings(folder).ports.rpc}`
+  const transport = nodeTransport({ url, getToken: localTokenOf(filesOf(folder).node) })
+  const { documents } = recordOf(await transport.request('getExtensions', [group]))
+  const startMs = clock.nowMs()
+  let best = { lacking: Infinity, atMs: startMs }
+  while (recordOf(documents)['isOn'] === true) {
+    const lacking = await transport.request('checkDocuments', [group]).then(lackingIn, unknownCount)
+    const nowMs = clock.nowMs()
+    if (lacking === 0 && nowMs - startMs >= DOCUMENT_AGE_MS) break
+    if (lacking !== best.lacking || lacking === 0) best = { lacking, atMs: nowMs }
+    if (nowMs - best.atMs > NO_PROGRESS_MS) {
+      throw new RefusedError(
+        'the node has its role, but lacks documents, so the other nodes still execute the group; see "bcos-ts doctor", and repeat this, with --force if no party has them any more',
+      )
+    }
+    onProgress(
+      `waiting: the node fetches the documents${lacking > 0 && lacking < Infinity ? `, ${lacking} to go` : ''}`,
+    )
+    await sleep(DOCUMENT_CHECK_MS)
+  }
+  await transport.close()
+}
+
+function lackingIn(check: unknown): number {
+  const { missing, unread } = recordOf(check)
+  return (Array.isArray(missing) ? missing.length : 0) + Number(unread ?? 0)
+}
+
+function unknownCount(error: unknown): number {
+  if (!isBcosError(error)) throw error
+  return Infinity
+}
