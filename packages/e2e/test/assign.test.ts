@@ -1,0 +1,74 @@
+// @module-tag long
+/** A member gives a group to its further node, and goes on using the folder of its first node. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Client, httpTransport } from '@bcos-ts/sdk'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
+import type { Machine } from './alliance/machines.ts'
+import { startTwoNodes, type TwoNodes } from './alliance/two-nodes.ts'
+
+const LONG_MS = 600_000
+const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-assign-'))
+let machine: Machine
+let nodes: TwoNodes
+
+const clientAt = (node: 0 | 1) => new Client({ transport: httpTransport({ url: nodes.urls[node] }), groupId: 2 })
+const inConsole = (command: string) => machine.run('console', 'alliance', '-g', '2', '-c', command)
+const statusAt = async (node: 0 | 1, group: number) => (await clientAt(node).node.queryGroupStatus(group)).status
+
+beforeAll(async () => {
+  nodes = await startTwoNodes(parent, (one) => (machine = one))
+}, LONG_MS)
+
+afterAll(() => {
+  machine.stop()
+  rmSync(parent, { recursive: true, force: true })
+}, LONG_MS)
+
+describe('a group that is assigned to a further node', { timeout: LONG_MS }, () => {
+  it('runs only there, with its data', async () => {
+    await until('the group runs', async () => (await inConsole('getBlockNumber')).exitCode === 0)
+    await inConsole('create table t_loans(id varchar, amount varchar, primary key(id))')
+    await inConsole('insert into t_loans (id, amount) values (a, 500)')
+    expect(await machine.do('group', 'assign', 'loans', nodes.further)).toContain('executes loans')
+    await machine.do('group', 'assign', 'bonds', 'first')
+    await until('each node has one group', async () => {
+      const all = [await statusAt(0, 2), await statusAt(1, 2), await statusAt(0, 3), await statusAt(1, 3)]
+      return all.map((status) => status === 'RUNNING').join() === 'false,true,true,false'
+    })
+    expect((await inConsole('select * from t_loans where id = a')).out).toContain('500')
+  })
+
+  it('takes the commands of the first folder, also after a restart', async () => {
+    for (const script of ['stop_all.sh', 'start_all.sh']) machine.script(script)
+    await until('the first node answers', async () => (await inConsole('getBlockNumber')).exitCode === 0)
+    const account = '12'.repeat(20)
+    expect(await machine.do('account', 'register', account, '--groups', 'loans')).toContain(account)
+    expect(await inConsole('update t_loans set amount = 600 where id = a')).toMatchObject({ exitCode: 0 })
+    expect(await clientAt(0).node.getGroupList()).toEqual([1, 2, 3])
+    expect(await clientAt(1).node.getGroupList()).toEqual([1, 2])
+    expect(await statusAt(0, 2)).not.toBe('RUNNING')
+  })
+
+  it('says where its data are to a command that reads them from the disk', async () => {
+    expect(await machine.run('verify', 'alliance', '-g', '2')).toMatchObject({
+      exitCode: 1,
+      err: expect.stringContaining('is assigned to another node'),
+    })
+  })
+
+  it('names the cause while that node is down', async () => {
+    machine.script('../alliance-2/stop_all.sh')
+    await expect(clientAt(0).getBlockNumber()).rejects.toThrow(/The node that executes group 2/)
+    machine.script('../alliance-2/start_all.sh')
+    await until('the node is back', async () => (await inConsole('getBlockNumber')).exitCode === 0)
+  })
+
+  it('returns to all nodes', async () => {
+    await machine.do('group', 'assign', 'loans', 'all')
+    machine.script('../alliance-2/stop_all.sh')
+    expect(await inConsole('update t_loans set amount = 700 where id = a')).toMatchObject({ exitCode: 0 })
+  })
+})

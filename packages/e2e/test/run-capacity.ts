@@ -1,0 +1,78 @@
+/**
+ * Measures what a further node adds: two groups on one node, beside one group on each of two nodes. Each node has one core.
+ *
+ *     pnpm --filter @bcos-ts/e2e capacity [TRANSACTIONS OF EACH GROUP AND ROUND]
+ *
+ * It needs Linux, two cores and a build. The load generators share the cores of the nodes unless there are more.
+ * @module
+ */
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { monotonicClock, toHex, utf8 } from '@bcos-ts/common'
+import { sha256, standardSuite as suite } from '@bcos-ts/crypto'
+import type { Machine } from './alliance/machines.ts'
+import { startTwoNodes } from './alliance/two-nodes.ts'
+
+const TRANSACTIONS = Number(process.argv[2] ?? 20_000)
+const [ROUNDS, ACCOUNTS, MICROSECONDS_PER_TICK] = [3, 16, 10_000]
+const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-capacity-'))
+let started: Machine | undefined
+let runs = 0
+
+function ticksOf(pid: string): number {
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]!.split(' ')
+  return Number(fields[11]) + Number(fields[12])
+}
+
+const median = (values: readonly number[]): number => values.toSorted((x, y) => x - y)[values.length >> 1]!
+
+/** Loads both groups at once. The first round only warms up. */
+async function measure(machine: Machine, pids: readonly string[], urls: readonly string[]) {
+  const rounds = []
+  for (let round = 0; round <= ROUNDS; round++) {
+    const seed = `capacity ${runs++}`
+    // The benchmark derives its accounts like this.
+    const accounts = Array.from({ length: ACCOUNTS }, (_, index) =>
+      toHex(suite.address(suite.keyPair(sha256(utf8(`${seed} account ${index}`))).publicKey)),
+    )
+    await machine.do('account', 'register', ...accounts)
+    const [before, startMs] = [pids.map(ticksOf), monotonicClock.nowMs()]
+    const load = ['--seed', seed, '--warm-up', '0', '--workload', 'erc20', '-t', String(TRANSACTIONS)]
+    await Promise.all(urls.map((url, at) => machine.do('bench', '--rpc', url, '-g', String(2 + at), ...load)))
+    const ticks = Math.max(...pids.map((pid, at) => ticksOf(pid) - before[at]!))
+    rounds.push({
+      perSecond: (2000 * TRANSACTIONS) / (monotonicClock.nowMs() - startMs),
+      microseconds: (ticks * MICROSECONDS_PER_TICK) / (2 * TRANSACTIONS),
+    })
+  }
+  return {
+    perSecond: Math.round(median(rounds.slice(1).map((one) => one.perSecond))),
+    microseconds: Math.round(median(rounds.slice(1).map((one) => one.microseconds))),
+  }
+}
+
+try {
+  process.env['BCOS_TS_CORES'] = '1'
+  const { machine, urls, further } = await startTwoNodes(parent, (one) => (started = one))
+  const pids = ['alliance', 'alliance-2'].map((folder) =>
+    readFileSync(join(machine.folder, folder, 'node0', 'node.pid'), 'utf8').trim(),
+  )
+  for (const [core, pid] of pids.entries()) execFileSync('taskset', ['-a', '-p', '-c', String(core), pid])
+  for (const group of ['loans', 'bonds']) await machine.do('group', 'assign', group, 'first', '--force')
+  const one = await measure(machine, pids, [urls[0], urls[0]])
+  await machine.do('group', 'assign', 'bonds', further)
+  const two = await measure(machine, pids, urls)
+  console.table({
+    'both groups on one node': { 'tx/s': one.perSecond, 'CPU µs of the busiest node': one.microseconds },
+    'one group on each node': { 'tx/s': two.perSecond, 'CPU µs of the busiest node': two.microseconds },
+    ratio: {
+      'tx/s': Number((two.perSecond / one.perSecond).toFixed(2)),
+      'CPU µs of the busiest node': Number((two.microseconds / one.microseconds).toFixed(2)),
+    },
+  })
+} finally {
+  started?.stop()
+  rmSync(parent, { recursive: true, force: true })
+}
