@@ -42,6 +42,7 @@ import { contractNames, contractOf, setUpContracts, setUpRights } from './set-up
 import { Settlement } from './settlement.ts'
 import { flood, type FloodParts, sendHeavy } from './shares.ts'
 import { Subscriber } from './subscriber.ts'
+import { OwnedTables } from './tables.ts'
 import { realTime, SimulatedTime } from './time.ts'
 
 /** Longer than every wait of the bridge for a named relay. */
@@ -120,6 +121,7 @@ class Bank {
   #settlement: Settlement | undefined
   #seats: Seats | undefined
   #keys: Keys | undefined
+  #tables: OwnedTables | undefined
   #mayHavePausedSenders = false
 
   constructor(init: NetworkInit) {
@@ -286,6 +288,7 @@ class Bank {
     else if (step.kind === 'audit') await this.#audit(step.group, step.node)
     else if (step.kind === 'node') await this.#operate(step)
     else if (step.kind === 'seat') await this.#changeSeat(step)
+    else if (step.kind === 'table') await this.#useTable(step)
     else if (step.kind === 'switchOn') await this.#switchOn(step)
     else if (step.kind === 'relay') this.#note('relay', await this.#bridge?.relay())
     else if (step.kind === 'prove')
@@ -306,8 +309,8 @@ class Bank {
     const { isSingle, groups } = this.#init.features
     // A shrunk plan may have lost these features.
     if (isSingle || groups[id].access !== 'closed') return
-    // While a key is replaced, the other three sealers must all be honest.
-    if (action === 'newKey') this.#network.leaders[id].cheat = undefined
+    // While a key is replaced, the other three sealers must all be honest. So must the three that vote beside a witness.
+    if (action === 'newKey' || action === 'witness') this.#network.leaders[id].cheat = undefined
     this.#seats ??= new Seats({
       ...this.#init,
       group: this.#books[id].group,
@@ -315,6 +318,17 @@ class Bank {
     })
     await this.#seats.take(action)
     this.#note(`seat ${action}`, true)
+  }
+
+  async #useTable(step: Step & { readonly kind: 'table' }): Promise<void> {
+    const { access, hasTableOwners } = this.#init.features.groups[step.group]
+    // A shrunk plan may have lost these features.
+    if (access !== 'closed' || hasTableOwners !== true) return
+    const [{ group }, network] = [this.#books[step.group], this.#network]
+    // A transaction that a leader holds back could change the table behind the model.
+    network.leaders[step.group].cheat = undefined
+    this.#tables ??= new OwnedTables({ ...this.#init, group, network })
+    this.#note(`table ${await this.#tables.take(step)}`, true)
   }
 
   async #switchOn(step: Step & { readonly kind: 'switchOn' }): Promise<void> {

@@ -22,6 +22,7 @@ import {
   type Step,
 } from './plan.ts'
 import { withSettlement, withTampering } from './settlement-plan.ts'
+import { withTableOwners } from './tables.ts'
 
 const STEPS = 48
 const TOPICS = [
@@ -43,7 +44,7 @@ type Topic = (typeof TOPICS)[number]
 type Choice<T> = readonly [weight: number, make: () => T]
 
 export const planOf = (seed: number): Plan =>
-  withKeys(withTampering(withSettlement(withDocuments(drawPlan(seed)))))
+  withTableOwners(withKeys(withTampering(withSettlement(withDocuments(drawPlan(seed))))))
 
 function drawPlan(seed: number): Plan {
   const random = new Prng(seed)

@@ -86,6 +86,9 @@ export function genesisOf(
     ...(features.groups[groupId].ownership === undefined ? [] : ['ownership=false']),
     ...(settles === undefined ? [] : ['hidden_settlement=true']),
     ...(access === 'closed' ? ['closed_group=true', ...members] : []),
+    ...(access === 'closed' && features.groups[groupId].hasTableOwners
+      ? ['table_owners=true']
+      : []),
     ...(access === 'closed' && features.groups[groupId].hasDocuments ? ['documents=true'] : []),
   ]
   return [text, '[extensions]', ...extensions].join('\n')

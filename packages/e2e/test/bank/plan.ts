@@ -32,6 +32,7 @@ export interface GroupFeatures {
   readonly hasEthereum: boolean
   readonly hasHidden: boolean
   readonly hasDocuments?: boolean
+  readonly hasTableOwners?: boolean
   /** With the extension `hidden_settlement`: what its vault keeps. */
   readonly settles?: 'token' | 'coin'
   /** Whether it has the holders of `key-plan.ts`. */
@@ -94,7 +95,17 @@ export type Answer = 'true' | 'lost' | 'refusal'
 export type Cheat = 'omit' | 'displace' | 'repeat' | 'abandon'
 export type NodeAction = 'restart' | 'backup' | 'restore' | 'join' | 'standby'
 /** `exchange` moves a seat between a first node and its standby. `newKey` replaces the key of the standby while it seals. */
-export type SeatAction = 'exchange' | 'newKey' | 'newAccount'
+export type SeatAction = 'exchange' | 'newKey' | 'newAccount' | 'witness'
+/** `grant` is the vote that puts the direct caller on the access list of the table. */
+export interface TableAction {
+  readonly kind: 'table'
+  readonly act: 'create' | 'insert' | 'grant'
+  readonly table: string
+  readonly by: AccountName
+  /** The contract that makes the call. */
+  readonly through?: Party
+  readonly isDelegated?: boolean
+}
 /** The member of an evidence file that a forger takes from another one. */
 export type Forgery = 'anchors' | 'later' | 'changes' | 'receipt' | 'abandoned'
 
@@ -148,6 +159,7 @@ export type Action =
   | ({ readonly kind: 'deal' } & Deal)
   | DocumentAction
   | KeyAction
+  | TableAction
   | { readonly kind: 'flood'; readonly count: number }
   /** An honest user sends as much as the limits allow, and with a wallet also more. */
   | { readonly kind: 'heavy' }

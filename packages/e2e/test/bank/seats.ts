@@ -35,6 +35,7 @@ export class Seats {
 
   async take(action: SeatAction): Promise<void> {
     if (action === 'newAccount') return this.#replaceAccount()
+    if (action === 'witness') return this.#passThroughWitness()
     if (this.#standby === undefined) {
       await this.#send(MEMBERS, SET_ACCOUNTS, GROUP_MEMBERS_ADDRESS, 'write')
       await this.#replaceKey()
@@ -99,6 +100,22 @@ export class Seats {
       )
     }
     report('progress', 'the votes on a node have no effect')
+  }
+
+  /** `member3` seals as a witness for a while, as agents vote for one. It must neither write nor vote then. */
+  async #passThroughWitness(): Promise<void> {
+    const { network, group, report } = this.#init
+    const { address } = network.account('member3')
+    const { nodeId = '' } = (await this.#members()).find(({ member }) => member === address) ?? {}
+    const vote = (by: readonly AccountName[], role: string) =>
+      this.#send(by, 'setMember(address,string,string)', address, role, nodeId)
+    await vote(MEMBERS.slice(0, 3), 'leaving')
+    if (await this.#mayWrite(network.account('member3'))) report('rights', 'a witness writes')
+    if (!(await group.client.getSealerList()).includes(nodeId))
+      report('progress', 'a witness does not seal')
+    await vote(MEMBERS.slice(0, 2), 'sealer')
+    if (!(await this.#mayWrite(network.account('member3'))))
+      report('access', 'two of three banks cannot decide beside a witness')
   }
 
   async #replaceAccount(): Promise<void> {
