@@ -31,10 +31,13 @@ describe('the help of bcos-ts', () => {
     'groups all public commands by purpose with %s',
     async (flag) => {
       expect(groupsOf(await helpOf(flag))).toEqual([
-        ['Create and run a chain:', 'demo dev build-chain add-node start query-server'],
+        ['Create and run a chain:', 'demo dev build-chain add-node start autostart query-server'],
         ['Use a chain:', 'compile console web index evidence'],
         ['Work with other organisations and chains:', 'alliance group extension relay'],
-        ['Manage keys and certificates:', 'account cert token node-id encrypt key-manager'],
+        [
+          'Manage keys and certificates:',
+          'account cert token close-ports node-id encrypt key-manager',
+        ],
         ['Back up and export data:', 'backup restore verify export archive move'],
         ['Find problems:', 'doctor why-stuck difference explain'],
         ['Test and measure:', 'bench simulate replay'],

@@ -30,6 +30,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
     'build-chain': async () => (await import('./commands/build-chain.ts')).addBuildChain,
     'add-node': async () => (await import('./commands/add-node.ts')).addAddNode,
     start: async () => (await import('./commands/start.ts')).addStart,
+    autostart: async () => (await import('./commands/autostart.ts')).addAutostart,
     'query-server': async () => (await import('./commands/query-server.ts')).addQueryServer,
     'memory-chain': async () => (await import('./commands/memory-chain.ts')).addMemoryChain,
   },
@@ -50,6 +51,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
     account: async () => (await import('./commands/account.ts')).addAccount,
     cert: async () => (await import('./commands/cert.ts')).addCert,
     token: async () => (await import('./commands/token.ts')).addToken,
+    'close-ports': async () => (await import('./commands/close-ports.ts')).addClosePorts,
     'node-id': async () => (await import('./commands/node-id.ts')).addNodeId,
     encrypt: async () => (await import('./commands/encrypt.ts')).addEncrypt,
     'key-manager': async () => (await import('./commands/key-manager.ts')).addKeyManager,
@@ -121,6 +123,8 @@ export async function main(
   program.hook('preAction', async (_, command) => {
     outcome.isVerbose = command.optsWithGlobals<{ verbose?: boolean }>().verbose === true
     restoreOwners = await guardOwners(command, terminal)
+    if (command.options.some(({ long }) => long === '--group' || long === '--token-file'))
+      await (await import('./member-options.ts')).completeMemberOptions(command)
   })
   const context: CommandContext = {
     program,

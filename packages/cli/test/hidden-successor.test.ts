@@ -58,8 +58,9 @@ it('a successor recovers, issues, withdraws and takes over, and the payments can
   await as(
     old.secretKey,
     `setAccountOwner ${bank.address}`,
-    `createBackedAsset cny ${token} 1 ${auditor}`,
-    `createHiddenAsset gold ${auditor}`,
+    // Both get the auditor that the group requires.
+    `createBackedAsset cny ${token} 1`,
+    'createHiddenAsset gold',
     'openHiddenAccount cny @lost.pem',
     'openHiddenAccount gold @lost.pem',
     `depositHidden cny ${token} 900 @lost.pem`,

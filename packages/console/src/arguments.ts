@@ -17,8 +17,11 @@ export class Arguments implements TypedValues {
     this.#rest = rest
   }
 
-  /** Assigns the words after a command's name to its parameters. Throws `CONSOLE_ARGUMENT` or `CONSOLE_LINE_SYNTAX`. */
-  static of(command: CallForm, text: string): Arguments {
+  /**
+   * Assigns the words after a command's name to its parameters. With `takesNames`, a name may stand for a group or an
+   * account. Throws `CONSOLE_ARGUMENT` or `CONSOLE_LINE_SYNTAX`.
+   */
+  static of(command: CallForm, text: string, takesNames = false): Arguments {
     if (command.isText === true) return new Arguments(text, new Map(), [])
     const words = splitWords(text).slice(1)
     const values = new Map<string, string>()
@@ -29,7 +32,7 @@ export class Arguments implements TypedValues {
       const word = words[at]
       const isSkipped = parameter.isOptional === true && !isMeant(parameter, word)
       if (isSkipped || parameter.isContainedIn?.(before) === true) continue
-      before = read(command, parameter, word)
+      before = (takesNames ? nameIn(parameter, word) : undefined) ?? read(command, parameter, word)
       at += 1
       for (; parameter.isList === true && continuesList(text, words, at); at++)
         before += `,${words[at]!.text}`
@@ -38,6 +41,11 @@ export class Arguments implements TypedValues {
     const rest = restOf(command, text, words.slice(at))
     checkRest(command, rest)
     return new Arguments(text, values, rest)
+  }
+
+  /** The same arguments, with other values for some of them. */
+  with(values: ReadonlyMap<string, string>): Arguments {
+    return new Arguments(this.text, new Map([...this.#values, ...values]), this.#rest)
   }
 
   /** A required argument. */
@@ -75,6 +83,13 @@ export class Arguments implements TypedValues {
     const byCommas = splitAtCommas(this.text, first.start)
     return counts.includes(byCommas.length) ? byCommas : this.#rest
   }
+}
+
+/** The word, if it can be the name of a group or a member. A mistyped number or address is none. */
+function nameIn({ kind }: Parameter, word: Word | undefined): string | undefined {
+  if (word === undefined || !['group', 'address', 'member'].includes(kind)) return undefined
+  const isNumber = /^(?:0x|[0-9a-f]{33})/i.test(word.text) || !Number.isNaN(Number(word.text))
+  return isNumber ? undefined : word.text
 }
 
 /** A number after a comma is the next argument. */

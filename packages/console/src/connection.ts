@@ -11,12 +11,10 @@ import {
  * Connections of the console to a node.
  * @module
  */
-import { type AccessFiles, localTokenOf, readAccess, shownUrl } from '@bcos-ts/shell/internal'
+import { type AccessFiles, readAccess, shownUrl } from '@bcos-ts/shell/internal'
 import { formOf } from './forms.ts'
 
 export interface ConnectionOptions extends AccessFiles {
-  /** Folder of the node at `url`, whose token for local commands is used. */
-  readonly nodeFolder?: string | undefined
   readonly url?: string | undefined
   readonly websocket?: string | undefined
   /** `HOST:PORT`. */
@@ -39,7 +37,7 @@ const URL_DEFAULT = 'http://127.0.0.1:8545'
 
 /** Sends no request. Throws `CLI_USAGE` or `CLI_FILE_UNREADABLE`. */
 export async function openConnection(options: ConnectionOptions): Promise<Connection> {
-  const { url, websocket, channel, certs, nodeFolder } = options
+  const { url, websocket, channel, certs } = options
   if ([url, websocket, channel].filter((way) => way !== undefined).length > 1) {
     throw new UsageError('--url, --websocket, --channel', 'give one of them')
   }
@@ -64,8 +62,7 @@ export async function openConnection(options: ConnectionOptions): Promise<Connec
     return byUrl({ url: websocket, ...(await readAccess(options)) })
   }
   check('--url', url ?? URL_DEFAULT, /^https?:$/, URL_DEFAULT)
-  const getToken = nodeFolder === undefined ? undefined : localTokenOf(nodeFolder)
-  return byUrl({ url: url ?? URL_DEFAULT, getToken, ...(await readAccess(options)) })
+  return byUrl({ url: url ?? URL_DEFAULT, ...(await readAccess(options)) })
 }
 
 function check(option: string, url: string, protocol: RegExp, example: string): void {

@@ -76,6 +76,8 @@ const FORMS: Readonly<Record<ParameterKind, Form>> = {
   boolean: matching('true or false', /^(?:true|false)$/),
   hash: matching('a hash of 0x and 64 hexadecimal digits', /^(?:0x)?[0-9a-f]{64}$/i, with0x),
   address: ADDRESS,
+  member: ADDRESS,
+  asset: ANYTHING,
   contractAddress: CONTRACT_ADDRESS,
   deployed: {
     expected: `${CONTRACT_ADDRESS.expected}, or latest`,

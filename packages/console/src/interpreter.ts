@@ -3,6 +3,7 @@ import type { ConsoleCommand } from './command.ts'
 import { UnknownCommandError } from './errors.ts'
 import { helpOf } from './help.ts'
 import { nameOf } from './line.ts'
+import { resolveNames } from './names.ts'
 import type { Output } from './output.ts'
 import { assertReadable } from './readable-text.ts'
 import type { Session } from './session.ts'
@@ -39,7 +40,9 @@ export class Interpreter {
     const command = this.find(nameOf(text))
     const [first = ''] = text.slice(nameOf(text).length).trim().split(/\s/)
     if (HELP_FLAGS.has(first)) return helpOf(command)
-    return command.run(this.#session, Arguments.of(command, text))
+    const session = this.#session
+    const args = Arguments.of(command, text, session.isInAlliance)
+    return command.run(session, await resolveNames(session, command, args))
   }
 }
 

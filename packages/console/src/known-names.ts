@@ -26,6 +26,7 @@ const LOOKUPS: Readonly<Partial<Record<ParameterKind, Lookup>>> = {
   deployed: async (session, words) => ['latest', ...(await deployedAddresses(session, words[1]))],
   address: async (session) => (await session.accounts()).addresses(),
   callable: async (session, words) => ['latest', ...(await deployedAddresses(session, words[1]))],
+  member: async (session) => (await session.organisations()).map(({ name }) => name),
   contractAddress: async (session) => deployedAddresses(session, undefined),
   account: async (session) => (await session.accounts()).addresses(),
   table: async (session) => [...session.tables],

@@ -14,6 +14,10 @@ export type ParameterKind =
   | 'hash'
   /** Role of an address. */
   | 'address'
+  /** The own account of a member. */
+  | 'member'
+  /** A hidden asset that exists. */
+  | 'asset'
   | 'contractAddress'
   | 'deployed'
   /** The same, or an address on another chain. */

@@ -9,6 +9,7 @@ import { Repl } from './repl.ts'
 import { jsonReporter, type Reporter, textReporter } from './report.ts'
 import { runScript } from './script.ts'
 import { type BeforeFirstWrite, Session, type SessionInit } from './session.ts'
+import { UnsettledTransactions } from './unsettled.ts'
 import { welcome } from './welcome.ts'
 
 /** The flags of `bcos-ts console`, and what the program that runs the console adds to them. */
@@ -40,6 +41,8 @@ export interface ConsoleOptions extends ConnectionOptions {
   readonly beforeFirstWrite?: BeforeFirstWrite
   /** Lets commands take and show the names of members. */
   readonly organisations?: SessionInit['organisations']
+  /** Lets commands take the names of groups. */
+  readonly resolveGroup?: SessionInit['resolveGroup']
 }
 
 /** Runs the console, and resolves with its exit code. */
@@ -66,7 +69,9 @@ class ConsoleProgram {
     const { group, account, pin, accounts, contracts, state, json, verbose } = this.#options
     const terminal = this.#terminal
     const reporter =
-      json === true ? jsonReporter(terminal) : textReporter(terminal, verbose === true)
+      json === true
+        ? jsonReporter(terminal)
+        : textReporter(terminal, verbose === true, new UnsettledTransactions(state))
     const session = new Session({
       connection: await openConnection(this.#options),
       groupId: group,
@@ -80,6 +85,7 @@ class ConsoleProgram {
       clock,
       beforeFirstWrite: this.#options.beforeFirstWrite,
       organisations: this.#options.organisations,
+      resolveGroup: this.#options.resolveGroup,
       askPassword: async (what, isNew) => this.#askPassword(what, isNew),
       say: (line) => terminal.say(line),
       confirm: async (warning) => this.#confirm(warning),

@@ -7,13 +7,18 @@ import { isOutcomeUnknown } from '@bcos-ts/sdk'
 import { reportError, systemCodeOf, type Terminal } from '@bcos-ts/shell'
 import { type Output, toJson } from './output.ts'
 import { dataOf, render } from './render.ts'
+import type { UnsettledTransactions } from './unsettled.ts'
 
 export interface Reporter {
   result(command: string, output: Output): void
   failure(command: string, error: unknown): void
 }
 
-export function textReporter(terminal: Terminal, isVerbose: boolean): Reporter {
+export function textReporter(
+  terminal: Terminal,
+  isVerbose: boolean,
+  unsettled: UnsettledTransactions,
+): Reporter {
   return {
     result: (_, output) => {
       const text = render(output, terminal)
@@ -22,11 +27,17 @@ export function textReporter(terminal: Terminal, isVerbose: boolean): Reporter {
     failure: (_, error) => {
       reportError(terminal, error, isVerbose)
       if (!isOutcomeUnknown(error)) return
-      terminal.say(`to find out: getTransactionReceipt ${error.details.hash}`)
-      if (error.raw === undefined) return
+      const { hash, reason } = error.details
+      const isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
+      if (!isRefused) terminal.say(`to find out: getTransactionReceipt ${hash}`)
+      // A retired key can sign no replacement.
+      if (error.raw === undefined || (typeof reason === 'string' && /\bretired\b/.test(reason)))
+        return
       // A pool that has dropped a transaction refuses the same bytes.
-      const command = isBcosError(error, 'SDK_TRANSACTION_REFUSED') ? 'replace' : 'resend'
-      terminal.say(`to send it again safely: ${command}Transaction ${to0x(error.raw)}`)
+      const command = isRefused ? 'replace' : 'resend'
+      terminal.say(
+        `to send it again safely: ${command}Transaction ${unsettled.keep(hash, error.raw)}`,
+      )
     },
   }
 }

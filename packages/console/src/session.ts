@@ -25,6 +25,8 @@ import { type ChainGroup, Deployments } from './deployments.ts'
 import { ConsoleStateError } from './errors.ts'
 import type { Output } from './output.ts'
 import { readChains } from './read-chains.ts'
+import { presentAccount } from './successor-key.ts'
+import { UnsettledTransactions } from './unsettled.ts'
 
 export interface SessionInit {
   readonly connection: Connection
@@ -59,6 +61,8 @@ export interface SessionInit {
   readonly beforeFirstWrite?: BeforeFirstWrite | undefined
   /** The members of the alliance to which the node belongs. */
   readonly organisations?: (() => Promise<readonly Organisation[]>) | undefined
+  /** Gives the number of the group with a name, or throws. */
+  readonly resolveGroup?: ((name: string) => Promise<string>) | undefined
 }
 
 /**
@@ -76,6 +80,7 @@ export class Session {
   readonly connection: Connection
   readonly contracts: ContractFolder
   readonly deployments: Deployments
+  readonly unsettled: UnsettledTransactions
   readonly clock: Clock
   /** Recently used table names, for completion. */
   readonly tables: Set<string> = new Set()
@@ -86,6 +91,8 @@ export class Session {
   #account: LoadedAccount | undefined
   /** The retired account in whose name the commands run. */
   #retired: string | undefined
+  /** The account that the console has chosen by itself, and the group in which it was last checked. */
+  #default: { readonly loaded: LoadedAccount; groupId?: number } | undefined
   #genesis: { readonly groupId: number; readonly hash: string } | undefined
   #otherChains: Promise<Chains> | undefined
   readonly #background = new Map<string, () => void>()
@@ -105,6 +112,7 @@ export class Session {
     }
     this.contracts = new ContractFolder(init.contractFolder, compile, init.includedContracts)
     this.deployments = new Deployments(init.stateFolder)
+    this.unsettled = new UnsettledTransactions(init.stateFolder)
     this.#client = new Client({ transport: init.connection.transport, groupId: init.groupId })
   }
 
@@ -262,6 +270,7 @@ export class Session {
 
   /** The signing account: the selected one, otherwise the first of the folder, otherwise a new one. */
   async signer(): Promise<SigningAccount> {
+    await this.#avoidRetiredKey()
     if (this.#account !== undefined) return this.#announcing(this.#account.account)
     const store = await this.accounts()
     const { account: file } = this.#init
@@ -271,8 +280,18 @@ export class Session {
       const loaded = await store.loadAny()
       if (loaded.isNew) this.say(`created the account ${loaded.file}`)
       this.useAccount(loaded)
+      if (!loaded.isNew) this.#default = { loaded }
     }
     return this.signer()
+  }
+
+  /** Each group retires accounts by itself, so the choice is made again after a switch. */
+  async #avoidRetiredKey(): Promise<void> {
+    const chosen = this.#default
+    if (chosen === undefined || chosen.groupId === this.groupId) return
+    const parts = { client: this.#client, store: await this.accounts(), say: this.#init.say }
+    this.#account = await presentAccount(chosen.loaded, parts)
+    chosen.groupId = this.groupId
   }
 
   #announcing(account: SigningAccount): SigningAccount {
@@ -315,6 +334,18 @@ export class Session {
     return user
   }
 
+  /** Whether commands take the names of groups and members. */
+  get isInAlliance(): boolean {
+    return (this.#init.resolveGroup ?? this.#init.organisations) !== undefined
+  }
+
+  /** The number of the group with this name. Throws `CLI_USAGE` or `CONSOLE_STATE`. */
+  async resolveGroup(name: string): Promise<string> {
+    const number = await this.#init.resolveGroup?.(name)
+    if (number !== undefined) return number
+    throw new ConsoleStateError(`group ${name}`, 'a name needs the folder of an organisation')
+  }
+
   /** Empty outside of an alliance. */
   async organisations(): Promise<readonly Organisation[]> {
     return (await this.#init.organisations?.()) ?? []
@@ -333,6 +364,7 @@ export class Session {
 
   useAccount(account: LoadedAccount): void {
     this.#account = account
+    this.#default = undefined
     this.#retired = undefined
   }
 

@@ -2,8 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { withUnknownOutcome } from '../../sdk/src/client/unknown-outcome.ts'
+import { TransactionRefusedError } from '../../sdk/src/errors.ts'
 import { Terminal } from '../../shell/src/terminal.ts'
 import { Arguments } from '../src/arguments.ts'
 import { THEMES } from '../src/command.ts'
@@ -20,6 +21,7 @@ import { dataOf, render } from '../src/render.ts'
 import { jsonReporter, textReporter } from '../src/report.ts'
 import { parseSql } from '../src/sql/parse.ts'
 import { nearestNames } from '../src/suggest.ts'
+import { UnsettledTransactions } from '../src/unsettled.ts'
 
 /** Names of the console 2.9, and those of earlier releases of 2.x that it has no more. */
 const OF_2_9 = `help h switch s quit q exit addObserver addPeers addSealer call callByCNS chargeGas create deductGas delete
@@ -322,11 +324,24 @@ describe('the file of a new group', () => {
 it('a transaction with an unknown outcome is shown with the commands that settle it', () => {
   const [output, errors] = [new PassThrough(), new PassThrough()]
   const terminal = new Terminal({ input: new PassThrough(), output, errors, hasColors: false })
+  const state = mkdtempSync(join(tmpdir(), 'bcos-ts-unsettled-'))
+  onTestFinished(() => rmSync(state, { recursive: true }))
+  const shown = (failure: unknown): string => {
+    textReporter(terminal, false, new UnsettledTransactions(state)).failure('call', failure)
+    return String(errors.read(errors.readableLength))
+  }
   const error = withUnknownOutcome(new Error('cut'), { hash: '0x01', raw: Uint8Array.of(0xf8) })
-  textReporter(terminal, false).failure('call', error)
-  expect(String(errors.read(errors.readableLength))).toMatch(
-    /not known whether transaction 0x01[^]*getTransactionReceipt 0x01\n.*resendTransaction 0xf8\n/,
+  expect(shown(error)).toMatch(
+    /not known whether transaction 0x01[^]*getTransactionReceipt 0x01\n.*resendTransaction 0x01\n/,
   )
+  const long = { hash: `0x${'ab'.repeat(32)}`, raw: new Uint8Array(2000) }
+  const refusal = (reason: string) =>
+    shown(withUnknownOutcome(new TransactionRefusedError(long.hash, 25, reason), long))
+  expect(refusal('not registered')).toContain(`replaceTransaction ${long.hash}\n`)
+  expect(refusal('not registered')).not.toMatch(/not known|0{100}/)
+  expect(refusal('The account 0x01 is retired.')).not.toContain('replaceTransaction')
+  expect(new UnsettledTransactions(state).bytesOf(long.hash)).toBe(`0x${'00'.repeat(2000)}`)
+  expect(() => new UnsettledTransactions(state).bytesOf('cd'.repeat(32))).toThrow('--state')
   jsonReporter(terminal).failure('call', error)
   expect(JSON.parse(String(output.read()))).toMatchObject({
     error: { details: { hash: '0x01', isOutcomeUnknown: true }, raw: '0xf8' },

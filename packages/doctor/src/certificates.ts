@@ -62,7 +62,8 @@ function checkChain(check: Text, set: Credentials, clock: Clock): Finding {
     const [leaf, ...intermediates] = certificatesFromPem(set.certificate)
     const trust = certificatesFromPem(set.ca)
     const chain = verifyChain(leaf, { intermediates, trust, verifiers, atMs: clock.nowMs() })
-    return ok(check, say('chainValid', { count: chain.length, root: nameText(trust[0].subject) }))
+    const root = nameText((chain.at(-1) ?? leaf).subject)
+    return ok(check, say('chainValid', { count: chain.length, root }))
   } catch (error) {
     if (!isBcosError(error, 'CRYPTO_CERTIFICATE_CHAIN')) return failed(check, error)
     return wrong(check, error.message, say('chainRemedy'))

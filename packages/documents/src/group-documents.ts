@@ -44,6 +44,8 @@ const REFUSALS: Readonly<Record<Exclude<DocumentCopy, 'here'>, string>> = {
   restored: 'this node was restored, and shows documents when it has caught up with its group',
 }
 
+const NO_SEAT = `${REFUSALS.none}, or another of its nodes holds its seat, such as the standby; ask that one`
+
 /** Serves clients and peers, and follows the chain. It can be started and stopped once. */
 export class GroupDocuments implements DocumentService, Startable {
   readonly #init: DocumentsInit
@@ -125,6 +127,7 @@ export class GroupDocuments implements DocumentService, Startable {
   async piece(id: HashText, index: number): Promise<Uint8Array> {
     this.#requireOpen()
     const copy = this.copyOf(id)
+    if (copy === 'none' && this.member() === undefined) throw new DocumentError(NO_SEAT)
     if (copy !== 'here') throw new DocumentError(REFUSALS[copy])
     return this.#read(id, index)
   }

@@ -130,6 +130,19 @@ done
 `
 }
 
+const NOT_RUNNING = '    echo " $name does not run"\n'
+
+/** The file of a crashed process goes too, so that `bcos-ts autostart` does not start it after a stop. */
+function forgetCrash(pidFile: string): string {
+  return `    [ -n "$hidden" ] || rm -f ${pidFile} 2>/dev/null\n`
+}
+
+/** The text of a stop script of an earlier release, with the line that removes the file of a crashed process. */
+export function withForgottenCrash(script: string, pidFile: string): string {
+  const line = forgetCrash(pidFile)
+  return script.includes(line) ? script : script.replace(NOT_RUNNING, () => NOT_RUNNING + line)
+}
+
 /** `leftovers`: files that the process leaves behind. */
 export function stopProcessScript(
   stopped: BackgroundProcess,
@@ -144,8 +157,7 @@ if is_own; then
 elif find_other; then
     other="; another program started it, and may start it again"
 else
-    echo " $name does not run"
-    [ -z "$hidden" ] || echo " unless it is the process of another user, pid=$hidden: run this script as that user"
+${NOT_RUNNING}${forgetCrash(stopped.pidFile)}    [ -z "$hidden" ] || echo " unless it is the process of another user, pid=$hidden: run this script as that user"
     exit 0
 fi
 stopped=$pid

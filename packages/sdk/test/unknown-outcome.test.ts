@@ -59,7 +59,10 @@ function behind({ transport }: Client, fault: Fault): Client {
 async function unknownOf(sent: Promise<unknown>): Promise<UnknownOutcome> {
   const error: unknown = await sent.catch((thrown: unknown) => thrown)
   if (!isOutcomeUnknown(error)) throw new Error(`the outcome is known: ${String(error)}`)
-  expect(error.message).toContain(`not known whether transaction ${error.details.hash}`)
+  const isRefused = error.code === 'SDK_TRANSACTION_REFUSED'
+  expect(error.message).toContain(error.details.hash)
+  expect(error.message.includes('not known whether')).toBe(!isRefused)
+  expect(error.message.includes('replace it with the same nonce')).toBe(isRefused)
   return error
 }
 

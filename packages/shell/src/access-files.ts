@@ -9,15 +9,19 @@ import { tokenFileOf } from './token-file.ts'
 export interface AccessFiles {
   readonly tokenFile?: string | undefined
   readonly caFile?: string | undefined
+  /** Folder of the node, whose token for local commands is used without `tokenFile`. */
+  readonly nodeFolder?: string | undefined
 }
 
 /** A token file is read for each request, so that it can be renewed. Throws `CLI_FILE_UNREADABLE` or `CLI_USAGE`. */
 export async function readAccess({
   tokenFile,
   caFile,
+  nodeFolder,
 }: AccessFiles): Promise<Omit<NodeAddress, 'url'>> {
   const trust = caFile === undefined ? {} : { ca: await readAuthority(caFile) }
-  if (tokenFile === undefined) return trust
+  if (tokenFile === undefined)
+    return nodeFolder === undefined ? trust : { ...trust, getToken: localTokenOf(nodeFolder) }
   const first = await readToken(tokenFile)
   // A pipe can be read only once.
   if (!(await stat(tokenFile)).isFile()) return { ...trust, token: first }

@@ -164,7 +164,7 @@ describe.skipIf(reason !== undefined)(
       const dialog = page.getByRole('dialog')
       await dialog.getByLabel('day').fill('2026-02-02')
       await button('Sign and send').click()
-      await dialog.getByText('It is not known whether transaction 0x').waitFor()
+      await dialog.getByText('Only this node says so').waitFor()
       await page.unrouteAll()
       await button('Send again, at most one is executed').click()
       await dialog.locator('.notice.good').waitFor()

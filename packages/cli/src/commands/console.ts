@@ -3,17 +3,24 @@ import { isBcosError } from '@bcos-ts/common'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
 import {
   connectAgent,
-  isOrganisation,
+  knownGroups,
   nodeFolderOf,
   registerOwnAccount,
+  resolveGroup,
   urlOfNode,
 } from '@bcos-ts/provision/organisation'
 import { CONTRACT_FOLDER } from '@bcos-ts/relay'
-import { ACCOUNT_FOLDER_DEFAULT, UsageError } from '@bcos-ts/shell'
-import { InvalidArgumentError } from 'commander'
+import { ACCOUNT_FOLDER_DEFAULT, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
+import type { Command } from 'commander'
 import type { CommandContext } from './context.ts'
 import { append, CA_FILE, TOKEN_FILE } from './options.ts'
 import { tokenPin } from './token-pin.ts'
+
+interface Flags extends Omit<ConsoleOptions, 'group'> {
+  readonly group: string
+  /** The organisation that the command line names, or beside which it runs. */
+  readonly memberFolder?: string
+}
 
 export function addConsole({ program, terminal, clock, action }: CommandContext): void {
   program
@@ -29,7 +36,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .option('--websocket <url>', 'connect with WebSocket instead')
     .option(...TOKEN_FILE)
     .option(...CA_FILE)
-    .option('-g, --group <id>', 'group at the start', groupOf, 1)
+    .option('-g, --group <id>', 'group at the start; in an alliance also its name', '1')
     .option(
       '--account <file>',
       'account that signs: a file, an address in the accounts folder, or a PKCS#11 address of a key',
@@ -51,7 +58,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .option('-y, --yes', 'do not ask for confirmation')
     .option('--json', 'print one line of JSON per command')
     .action(
-      action(async (folder: string | undefined, options: ConsoleOptions) => {
+      action(async (folder: string | undefined, options: Flags, self: Command) => {
         if (
           folder !== undefined &&
           (options.url ?? options.channel ?? options.websocket) !== undefined
@@ -59,25 +66,30 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
           throw new UsageError(folder, 'name a folder or an address')
         }
         const pin = tokenPin()
+        const { memberFolder } = options
+        const isChosen = self.getOptionValueSource('group') !== 'default'
         return runConsole(terminal, clock, {
           ...options,
+          group: isChosen ? groupOf(options.group) : await defaultGroup(terminal, options),
           ...(folder !== undefined && {
             url: await readUrl(folder),
             nodeFolder: nodeFolderOf(folder),
           }),
           includedContracts: [CONTRACT_FOLDER],
           ...(pin !== undefined && { pin }),
-          organisations: () => organisationsOf(folder),
+          ...(memberFolder !== undefined && {
+            organisations: () => organisationsOf(memberFolder),
+            resolveGroup: (name) => resolveGroup(memberFolder, name, 'group'),
+          }),
           beforeFirstWrite: (signer) =>
-            registerOwnAccount(signer, (line) => terminal.say(line), folder),
+            registerOwnAccount(signer, (line) => terminal.say(line), memberFolder ?? folder),
         })
       }),
     )
 }
 
 /** Without an agent, commands show addresses. */
-async function organisationsOf(folder: string | undefined) {
-  if (folder === undefined || !isOrganisation(folder)) return []
+async function organisationsOf(folder: string) {
   try {
     return (await connectAgent(folder).directory()).organisations
   } catch (error) {
@@ -95,5 +107,25 @@ async function readUrl(folder: string): Promise<string> {
 function groupOf(text: string): number {
   const group = Number(text)
   if (Number.isSafeInteger(group) && group >= 1 && group <= 32_767) return group
-  throw new InvalidArgumentError('it is a number from 1 to 32767.')
+  throw new UsageError(
+    '--group',
+    'it is a number from 1 to 32767; a name needs the folder of an organisation',
+  )
+}
+
+/** A person starts in the first business group of an organisation. Scripts were written for group 1, so they stay there. */
+async function defaultGroup(terminal: Terminal, { memberFolder, command }: Flags): Promise<number> {
+  const groups = memberFolder === undefined ? [] : await knownGroups(memberFolder)
+  const first = groups.find(({ isOwn }) => isOwn)
+  if (first === undefined) return 1
+  if (command === undefined && isTty(terminal.input)) {
+    terminal.say(`This is the group ${first.name} (${first.number}); switch selects another one.`)
+    return first.number
+  }
+  if (!/^\s*s(?:witch)?\s/i.test(command?.[0] ?? '')) {
+    terminal.say(
+      `Note: a script starts in group 1, which contains only the list of members. Add --group ${first.name}, or --group 1.`,
+    )
+  }
+  return 1
 }

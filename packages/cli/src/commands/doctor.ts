@@ -1,7 +1,13 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Clock, Timers } from '@bcos-ts/common'
-import { checkRelayContracts, examineNode, examineSdk, type Finding } from '@bcos-ts/doctor'
+import {
+  checkRelayContracts,
+  examineNode,
+  examineProduction,
+  examineSdk,
+  type Finding,
+} from '@bcos-ts/doctor'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
   EXIT_FAILURE,
@@ -11,12 +17,14 @@ import {
   type Terminal,
   UsageError,
 } from '@bcos-ts/shell'
+import { organisationOf } from '../member-options.ts'
 import type { CommandContext } from './context.ts'
 
 interface DoctorOptions {
   readonly sdk?: string
   readonly connect?: string
   readonly relay?: string
+  readonly production?: boolean
 }
 
 export function addDoctor({ program, terminal, clock, timers, action }: CommandContext): void {
@@ -27,16 +35,23 @@ export function addDoctor({ program, terminal, clock, timers, action }: CommandC
     .option('--sdk <folder>', 'folder with ca.crt, sdk.crt and sdk.key: connect as an SDK')
     .option('--connect <host:port>', 'with --sdk: Channel port of a node')
     .option('--relay <file>', 'settings of a relay (default: relay.json in the folder, or here)')
+    .option('--production', 'also exit with 1 when an organisation is not ready for production')
     .action(
-      action(async (folder: string, { sdk, connect, relay }: DoctorOptions) => {
+      action(async (folder: string, { sdk, connect, relay, production }: DoctorOptions) => {
         if ((sdk === undefined) !== (connect === undefined)) {
           throw new UsageError('--sdk and --connect', 'use both or none of them')
         }
+        const organisation = sdk === undefined ? organisationOf(folder) : undefined
+        if (production === true && organisation === undefined)
+          throw new UsageError('--production', 'name the folder of an organisation, without --sdk')
         const findings =
           sdk === undefined || connect === undefined
             ? await examineFolder(folder, relay, clock, timers)
             : await examineSdk(sdk, parseEndpointText(connect, '--connect'), clock)
-        return report(terminal, findings)
+        const exitCode = report(terminal, findings)
+        if (organisation === undefined) return exitCode
+        const isReady = reportReadiness(terminal, await examineProduction(organisation, findings))
+        return production === true && !isReady ? EXIT_FAILURE : exitCode
       }),
     )
 }
@@ -77,6 +92,21 @@ function report(terminal: Terminal, findings: readonly Finding[]): number {
     if (remedy !== undefined) terminal.print(`\n${terminal.colors.bold(`${check}:`)} ${remedy}`)
   }
   return findings.some(({ state }) => state === 'wrong') ? EXIT_FAILURE : EXIT_OK
+}
+
+/** Prints the conditions that hold, and then the verdict with its reasons. Returns whether there is none. */
+function reportReadiness(terminal: Terminal, conditions: readonly Finding[]): boolean {
+  const { bold, green, yellow } = terminal.colors
+  const reasons = conditions.filter(({ state }) => state !== 'ok')
+  terminal.print('')
+  for (const { state, check, detail } of conditions)
+    if (state === 'ok') terminal.print(`OK ${check}: ${detail}`)
+  terminal.print(
+    reasons.length === 0 ? green('Ready for production.') : yellow('Not ready for production:'),
+  )
+  for (const [index, { check, detail, remedy = '' }] of reasons.entries())
+    terminal.print(`${index + 1}. ${bold(check)}: ${detail}\n   ${bold('What to do:')} ${remedy}`)
+  return reasons.length === 0
 }
 
 function nothingWrong(findings: readonly Finding[]): string {

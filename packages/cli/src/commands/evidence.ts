@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { textOfFile } from '@bcos-ts/common'
 import { parseAbi } from '@bcos-ts/protocol/abi'
+import { urlOfNode } from '@bcos-ts/provision/organisation'
 import {
   Client,
   createEvidence,
@@ -21,6 +22,7 @@ import {
   writeNew,
 } from '@bcos-ts/shell'
 import { type AccessFiles, readAccess } from '@bcos-ts/shell/internal'
+import { Option } from 'commander'
 import type { CommandContext } from './context.ts'
 import { CA_FILE, TOKEN_FILE } from './options.ts'
 
@@ -30,6 +32,7 @@ const GROUPS = { min: 1, max: 32_767 }
 
 interface ExportOptions extends AccessFiles {
   readonly url: string
+  readonly folder?: string
   readonly group: string
   readonly output?: string
   readonly abi?: string
@@ -54,9 +57,14 @@ export function addEvidence({ program, terminal, action }: CommandContext): void
     .description('write a file that proves a transaction, its result and its events')
     .argument('<hash>', 'hash of the transaction')
     .option('--url <url>', 'JSON-RPC address of a node', 'http://127.0.0.1:8545')
+    .addOption(
+      new Option('-d, --folder <folder>', 'folder of a node or of an organisation').conflicts(
+        'url',
+      ),
+    )
     .option(...TOKEN_FILE)
     .option(...CA_FILE)
-    .option('-g, --group <id>', 'group', '1')
+    .option('-g, --group <id>', 'number, or name in an alliance', '1')
     .option('-o, --output <file>', 'new file (default: evidence-HASH.json)')
     .option('--abi <file>', 'ABI of the called contract, if it is not registered')
     .option('--trusted-block <number>', 'a block whose hash the verifier knows', '0')
@@ -83,7 +91,7 @@ async function exportOne(terminal: Terminal, given: string, options: ExportOptio
   })
   const abi = options.abi === undefined ? undefined : parseAbi(await readText(options.abi))
   const client = new Client({
-    transport: httpTransport({ url: options.url, ...(await readAccess(options)) }),
+    transport: httpTransport(await addressOf(options)),
     groupId,
   })
   try {
@@ -99,6 +107,13 @@ async function exportOne(terminal: Terminal, given: string, options: ExportOptio
   } finally {
     await client.close()
   }
+}
+
+async function addressOf({ url, folder, ...access }: ExportOptions) {
+  if (folder === undefined) return { url, ...(await readAccess(access)) }
+  // The package of the node takes long to load, and only this needs it.
+  const files = (await import('../node-data/node-folder.ts')).openNodeFiles(folder)
+  return { url: urlOfNode(files), ...(await readAccess({ ...access, nodeFolder: files.folder })) }
 }
 
 async function verifyOne(

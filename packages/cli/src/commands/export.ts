@@ -24,7 +24,7 @@ export function addExport({ program, terminal }: CommandContext): void {
     .addOption(
       new Option('--format <format>', 'format').choices(['csv', 'jsonl', 'parquet']).default('csv'),
     )
-    .option('-g, --group <id>', 'group', '1')
+    .option('-g, --group <id>', 'number, or name in an alliance', '1')
     .option('-b, --backups <folder>', 'read the backups in this folder instead')
     .action(async (folder: string, options: ExportOptions, self: Command) => {
       if (isOrganisation(folder) && self.getOptionValueSource('group') === 'default') {

@@ -85,7 +85,7 @@ function addPreview({ program: extension, terminal }: CommandContext): void {
   extension
     .command('preview <folder>')
     .description('list the recent transactions of a node that ethereum would have changed')
-    .option('-g, --group <id>', 'group', '1')
+    .option('-g, --group <id>', 'number, or name in an alliance', '1')
     .option('--blocks <number>', 'how many of the latest blocks', '1000')
     .action(
       async (folder: string, options: { readonly group: string; readonly blocks: string }) => {

@@ -37,7 +37,7 @@ export function addMove({ program, terminal }: CommandContext): void {
     .description('move a group of a stopped node to another storage engine or database')
     .argument('<folder>', 'folder of the node')
     .requiredOption('-t, --to <type>', 'embedded, mysql, postgres or mongodb')
-    .option('-g, --group <id>', 'group', '1')
+    .option('-g, --group <id>', 'number, or name in an alliance', '1')
   for (const option of keyOptions) command.addOption(option)
   command.action(async (folder: string, options: MoveOptions) => {
     const choice = { type: options.to.toLowerCase(), keys: keysOf(keyOptions, options) }

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { readNodeFolder } from '@bcos-ts/node/internal'
-import { nodeFolderOf } from '@bcos-ts/provision/organisation'
+import { nodeFolderOf, resolveGroup } from '@bcos-ts/provision/organisation'
 import {
   lintRights,
   GROUPS_FORM,
@@ -11,6 +11,7 @@ import {
   TokenFolder,
 } from '@bcos-ts/rpc/internal'
 import { tableOf, type Terminal, UsageError, utcTime, wholeNumber } from '@bcos-ts/shell'
+import { organisationOf } from '../member-options.ts'
 import type { CommandContext } from './context.ts'
 
 interface CreateOptions {
@@ -38,11 +39,12 @@ export function addToken({ program, terminal, clock }: CommandContext): void {
     .argument(...FOLDER)
     .argument('<name>', 'small letters, digits and hyphens')
     .option('--methods <list>', METHODS_FORM, 'read,send')
-    .option('--groups <list>', GROUPS_FORM, 'all')
+    .option('--groups <list>', `${GROUPS_FORM}; in an alliance also names`, 'all')
     .option('--rate <number>', 'requests per second (default: no limit)')
     .option('--expires <time>', 'lifetime, such as 90d, 12h, 30m or 10s (default: never)')
-    .action((folder: string, name: string, options: CreateOptions) => {
-      const entry = { name, ...rightsOf(options, clock.nowMs()) }
+    .action(async (folder: string, name: string, options: CreateOptions) => {
+      const groups = await numbersOf(folder, options.groups)
+      const entry = { name, ...rightsOf({ ...options, groups }, clock.nowMs()) }
       terminal.print(tokensIn(folder, terminal).create(entry))
       for (const warning of lintRights(entry)) terminal.say(`warning: ${warning}`)
     })
@@ -65,6 +67,14 @@ export function addToken({ program, terminal, clock }: CommandContext): void {
       tokensIn(folder, terminal).revoke(name)
       terminal.print(`${name} is revoked.`)
     })
+}
+
+/** The list with numbers in place of the names of groups. */
+async function numbersOf(place: string, list: string): Promise<string> {
+  const folder = organisationOf(place)
+  if (folder === undefined || parseGroups(list) !== undefined) return list
+  const items = list.split(/[\s,，]+/).filter((item) => item !== '')
+  return (await Promise.all(items.map((item) => resolveGroup(folder, item, '--groups')))).join(',')
 }
 
 function tokensIn(place: string, terminal: Terminal): TokenFolder {

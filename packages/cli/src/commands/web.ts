@@ -139,10 +139,16 @@ async function changeUser(terminal: Terminal, options: WebOptions): Promise<void
     throw new UsageError('--role', `choose one of ${WEB_ROLES.join(', ')}`)
   }
   const password = await newPassword(terminal, addUser, passwordFile)
+  const before = existsSync(users) ? await listWebUsers(users) : []
   await setWebPassword(users, { name: addUser, password, role })
   const user = (await listWebUsers(users)).find(({ name }) => name === addUser)
   terminal.print(`${addUser} can log in with this password.`)
   terminal.say(`Role: ${user?.role}`)
+  if (role === undefined && !before.some(({ name }) => name === addUser)) {
+    terminal.say(
+      `Warning: without --role, a new user is an administrator, who decides for the organisation and manages its node and its users. For fewer rights, repeat this with --role ${WEB_ROLES.filter((one) => one !== 'administrator').join(' or ')}.`,
+    )
+  }
 }
 
 interface Target extends Pick<

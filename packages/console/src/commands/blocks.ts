@@ -94,9 +94,12 @@ const RESEND: ConsoleCommand = {
   name: 'resendTransaction',
   theme: 'blocks and transactions',
   summary: 'send a transaction with an unknown outcome again; it is executed at most once',
-  parameters: [{ name: 'signedBytes', kind: 'name', help: 'as the error has shown them' }],
+  parameters: [
+    { name: 'signedBytes', kind: 'name', help: 'the bytes, or the hash that the error has shown' },
+  ],
   example: 'resendTransaction 0xf8d3a003…',
-  run: async ({ client }, args) => outcome(client, await client.resend(args.get('signedBytes'))),
+  run: async ({ client, unsettled }, args) =>
+    outcome(client, await client.resend(unsettled.bytesOf(args.get('signedBytes')))),
 }
 
 const REPLACE: ConsoleCommand = {
@@ -107,7 +110,10 @@ const REPLACE: ConsoleCommand = {
   example: 'replaceTransaction 0xf8d3a003…',
   run: async (session, args) => {
     const { client, account } = await session.user()
-    return outcome(client, await client.replace(account, args.get('signedBytes')))
+    return outcome(
+      client,
+      await client.replace(account, session.unsettled.bytesOf(args.get('signedBytes'))),
+    )
   },
 }
 

@@ -13,7 +13,7 @@ import {
   type DocumentSource,
   type OpenDocument,
 } from '@bcos-ts/sdk'
-import { foldedName, ownersIn } from '@bcos-ts/sdk/audit'
+import { ownersIn } from '@bcos-ts/sdk/audit'
 import {
   OutputExistsError,
   systemReasonOf,
@@ -23,6 +23,7 @@ import {
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError } from '../errors.ts'
+import { memberNamed, ownAccountOf } from '../names.ts'
 import { countedVoteOutput, resultOutput } from '../native.ts'
 import { fields, message, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
@@ -64,27 +65,20 @@ async function idOf(command: string, session: Session, args: Arguments): Promise
   throw new ArgumentError(command, ID.name, `there is no document ${text}`)
 }
 
-/** Only the fixed names count, because a member can change its display name. */
 async function membersOf(
   command: string,
   session: Session,
   list: string,
 ): Promise<readonly string[]> {
-  const all = await session.organisations()
-  return list
-    .trim()
-    .split(/\s*[,，][\s,，]*(?=[^\s,，])/)
-    .map((word) => {
-      if (/^(?:0x)?[0-9a-f]{40}$/i.test(word.trim())) return word.trim()
-      const named = all.find(({ name }) => foldedName(name) === foldedName(word))
-      const own = named?.accounts.findLast(({ group }) => group === undefined)
-      if (own !== undefined) return own.address
-      const remedy =
-        all.length === 0
-          ? 'names need the folder of an organisation whose agent runs'
-          : `there are ${all.map(({ name }) => name).join(', ')}`
-      throw new ArgumentError(command, MEMBERS.name, `"${word}" is no member; ${remedy}`)
-    })
+  const fail = (reason: string): never => {
+    throw new ArgumentError(command, MEMBERS.name, reason)
+  }
+  const members: string[] = []
+  for (const word of list.trim().split(/\s*[,，][\s,，]*(?=[^\s,，])/)) {
+    const isAddress = /^(?:0x)?[0-9a-f]{40}$/i.test(word.trim())
+    members.push(isAddress ? word.trim() : ownAccountOf(await memberNamed(word, { session, fail })))
+  }
+  return members
 }
 
 async function namesOf(session: Session) {
@@ -394,7 +388,11 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
     theme,
     summary: 'vote that erasures no longer wait for a former regulator',
     parameters: [
-      { name: 'member', kind: 'address', help: 'its own account, which getDocument shows' },
+      {
+        name: 'member',
+        kind: 'member',
+        help: 'its name, or its own account, which getDocument shows',
+      },
     ],
     details: `${BY_VOTE} Do not release a regulator that only gets a new root key.`,
     example: 'releaseRegulator 0x2c7536e3605d9c16a7a3d7b1898e529396a65c23',

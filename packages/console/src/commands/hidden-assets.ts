@@ -28,7 +28,9 @@ import {
   BLOCKS,
   blocksOf,
   contract,
+  defaultAuditor,
   KEY_FILE,
+  NEW_ASSET,
   payingWallet,
   readOnly,
   THEME,
@@ -80,11 +82,11 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     theme: THEME,
     summary: 'create an asset with hidden balances and payments, and become its issuer',
     parameters: [
-      ASSET,
+      NEW_ASSET,
       {
         name: 'auditorKey',
         kind: 'name',
-        help: 'public viewing key of an auditor, who can read all payments',
+        help: 'public viewing key of an auditor, who can read all payments (default: the required one)',
         isOptional: true,
       },
     ],
@@ -92,7 +94,7 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     example: 'createHiddenAsset gold',
     run: async (session, args) => {
       const auditor = args.optional('auditorKey')
-      const key = auditor === undefined ? undefined : fromHex(auditor)
+      const key = auditor === undefined ? await defaultAuditor(session) : fromHex(auditor)
       const created = await createHiddenAsset(await contract(session), args.get('asset'), key)
       if (key !== undefined) await warnOfNoCommittee(session, false)
       return resultOutput('createHiddenAsset', created)

@@ -29,7 +29,9 @@ import {
   BLOCKS,
   blocksOf,
   contract,
+  defaultAuditor,
   KEY_FILE,
+  NEW_ASSET,
   payingWallet,
   publicKeyIn,
   readOnly,
@@ -52,7 +54,7 @@ const MINUTES: Parameter = {
   help: 'time until the offer expires, up to 29 days; you cannot take it back before',
 }
 const PRICE: readonly Parameter[] = [
-  { name: 'priceAsset', kind: 'name', help: 'the asset in which the receiver of the offer pays' },
+  { name: 'priceAsset', kind: 'asset', help: 'the asset in which the receiver of the offer pays' },
   { name: 'price', kind: 'amount', help: 'number of its units' },
 ]
 const DELIVERY: readonly Parameter[] = [
@@ -97,13 +99,13 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
     theme: THEME,
     summary: 'create a hidden asset whose units exist only for deposits of a token or the coin',
     parameters: [
-      ASSET,
+      NEW_ASSET,
       TOKEN,
       { name: 'unit', kind: 'amount', help: 'smallest units of the token in one hidden unit' },
       {
         name: 'auditorKey',
         kind: 'name',
-        help: 'public viewing key of an auditor, who can read all payments and recover balances',
+        help: 'public viewing key of an auditor, who can read all payments and recover balances (default: the required one)',
         isOptional: true,
       },
     ],
@@ -112,7 +114,9 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
     example: `createBackedAsset cny ${TOKEN_EXAMPLE} 1`,
     run: async (session, args) => {
       const auditor =
-        args.optional('auditorKey') === undefined ? undefined : publicKeyIn(args, 'auditorKey')
+        args.optional('auditorKey') === undefined
+          ? await defaultAuditor(session)
+          : publicKeyIn(args, 'auditorKey')
       const init = { token: args.get('token'), unit: amountIn(args, 'unit'), auditor }
       await warnOfNoCommittee(session, true)
       return resultOutput(

@@ -27,7 +27,8 @@ import { fields, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
 
-export const ASSET: Parameter = { name: 'asset', kind: 'name', help: 'name of the asset' }
+export const ASSET: Parameter = { name: 'asset', kind: 'asset', help: 'name of the asset' }
+export const NEW_ASSET: Parameter = { ...ASSET, kind: 'name' }
 export const AMOUNT: Parameter = { name: 'amount', kind: 'amount', help: 'number of units' }
 export const KEY_FILE: Parameter = {
   name: 'viewingKeyFile',
@@ -103,6 +104,14 @@ export function auditorWarning({
 export async function warnOfAuditor(session: Session, asset: string): Promise<void> {
   const warning = auditorWarning(await hiddenAssetAuditor(await readOnly(session), asset))
   if (warning !== undefined) session.say(`Warning about ${asset}: ${warning}.`)
+}
+
+/** The auditor of a new asset for which none is named: the one that the group requires, if any. */
+export async function defaultAuditor(session: Session): Promise<Uint8Array | undefined> {
+  const [required] = (await requiredHiddenAuditors(await readOnly(session))) ?? []
+  if (required !== undefined)
+    session.say(`The asset gets the auditor that the group requires: ${to0x(required)}`)
+  return required
 }
 
 /** Tells the creator of an asset what an open group without a committee lacks. */

@@ -7,7 +7,7 @@ import type { Parameter } from '../parameter.ts'
 export const ACCOUNT: Parameter = {
   name: 'account',
   kind: 'address',
-  help: 'address of the account',
+  help: 'address of the account; in an alliance also MEMBER or MEMBER/LABEL',
 }
 
 export const CONTRACT_ADDRESS: Parameter = {

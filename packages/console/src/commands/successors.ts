@@ -60,7 +60,7 @@ export const SUCCESSOR_COMMANDS: readonly ConsoleCommand[] = [
     name: 'setAccountOwner',
     theme: 'accounts',
     summary: 'let a member own your account, so that it can get the assets back without your key',
-    parameters: [{ name: 'member', kind: 'address', help: 'own account of the member' }],
+    parameters: [{ name: 'member', kind: 'member', help: 'name or own account of the member' }],
     details:
       "This cannot be undone, and the member can then take all assets of the account. A console beside an organisation's folder does it at the first transaction.",
     example: `setAccountOwner ${ACCOUNT_EXAMPLE}`,

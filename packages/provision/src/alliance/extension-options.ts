@@ -3,8 +3,7 @@
  * @module
  */
 import { UsageError } from '@bcos-ts/shell'
-import { connectAgent } from './connect-agent.ts'
-import { groupNumber } from './group-names.ts'
+import { resolveGroup } from './known-groups.ts'
 import { organisationAt } from './own-accounts.ts'
 import { rootFileOf } from './root-key.ts'
 import { readSettings } from './settings.ts'
@@ -43,11 +42,11 @@ export async function groupToVoteIn(
     warn(
       'Warning: this is for group 1, which keeps the list of members, and a switch is final. --group names another one.',
     )
-  if (!/^[a-z]/i.test(group)) return group
+  if (!/^\p{L}/u.test(group)) return group
   if (folder === undefined)
     throw new UsageError(
       '--group',
       `"${group}" is not a number; a name needs the --folder of an organisation`,
     )
-  return String(groupNumber(await connectAgent(folder).view(), group))
+  return resolveGroup(folder, group, '--group')
 }

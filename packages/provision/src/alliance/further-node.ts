@@ -18,6 +18,7 @@ import { isThisMachine } from '../add-node/neighbours.ts'
 import { readGivenAuthority } from '../build-chain/given-authority.ts'
 import { writeChain } from '../build-chain/write-chain.ts'
 import { choosePorts, parseAlliancePorts, USUAL_PORTS } from './choose-ports.ts'
+import { closePorts, hasClosedPorts } from './close-ports.ts'
 import { connectAgent } from './connect-agent.ts'
 import type { OrganisationParts } from './create-organisation.ts'
 import { writeNetworkFiles } from './network-files.ts'
@@ -74,6 +75,7 @@ export async function addFurtherNode(
     },
   )
   await writeChain({ files }, output)
+  if (hasClosedPorts(folder)) closePorts(output)
   const keys = openPrivateKey(readNodeFiles(filesOf(output).config).node.key)
   const nodeId = toHex(keys.publicKey)
   const suite = isGuomi ? guomiSuite : standardSuite

@@ -6,7 +6,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
 import { connectAgent } from './connect-agent.ts'
 import { localAddresses } from './own-address.ts'
-import { filesOf, readSettings } from './settings.ts'
+import { filesOf, isOrganisation, readSettings } from './settings.ts'
 
 interface Signer {
   readonly address: string
@@ -28,6 +28,10 @@ export async function registerOwnAccount(
   try {
     const folder = organisationAt(signer.endpoint, given)
     if (folder === undefined) return {}
+    if (readSettings(folder).furtherNodeOf !== undefined) {
+      await checkOnFurtherNode(folder, signer, say)
+      return {}
+    }
     const request = { accounts: [signer.address], groups: [signer.groupId], isNewOnly: true }
     const control = connectAgent(folder)
     for (const { account, group } of await control.register({
@@ -69,6 +73,47 @@ export function organisationAt(endpoint: string, given = '.'): string | undefine
     const { ports } = readSettings(folder)
     return [ports.rpc, ports.channel].includes(Number(port))
   })
+}
+
+/**
+ * The current folder, or one in it, if exactly this address is that of its node. One whose agent runs comes first. Only such
+ * an address may get the token of the node.
+ */
+export function organisationAtUrl(
+  url: string,
+  kind: 'rpc' | 'channel' = 'rpc',
+): string | undefined {
+  const { hostname = '', port = '' } = URL.canParse(url) ? new URL(url) : {}
+  if (hostname !== '127.0.0.1' && hostname !== 'localhost') return undefined
+  const found = ['.', ...entriesHere()].filter((folder) => portOf(folder, kind) === Number(port))
+  return found.find((folder) => existsSync(filesOf(folder).control)) ?? found[0]
+}
+
+function portOf(folder: string, kind: 'rpc' | 'channel'): number | undefined {
+  try {
+    return isOrganisation(folder) ? readSettings(folder).ports[kind] : undefined
+  } catch (error) {
+    // The folder of another user must not stop a command that does not name it.
+    if (!isBcosError(error)) throw error
+    return undefined
+  }
+}
+
+/** A further node cannot register, so it only speaks of an account that no member has registered. */
+async function checkOnFurtherNode(
+  folder: string,
+  { address, groupId }: Signer,
+  say: (line: string) => void,
+): Promise<void> {
+  const { organisations } = await connectAgent(folder).directory()
+  const account = `0x${bareHex(address)}`
+  const isKnown = organisations.some(({ accounts }) =>
+    accounts.some((one) => one.address === account && (one.group ?? groupId) === groupId),
+  )
+  if (isKnown) return
+  say(
+    `only the first node registers accounts; run there: bcos-ts account register ${account} --groups ${groupId}`,
+  )
 }
 
 function entriesHere(): readonly string[] {

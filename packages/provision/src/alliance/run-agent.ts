@@ -38,6 +38,7 @@ import { nodeTransport } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { FileNodeHost } from './file-node-host.ts'
 import { saveKeyCopy } from './key-copy.ts'
+import { saveGroups } from './known-groups.ts'
 import { renewIfDue } from './node-certificates.ts'
 import { openCredentials } from './node-credentials.ts'
 import { addressTowards, localAddresses, targetOf } from './own-address.ts'
@@ -118,7 +119,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     stop: () => reception.stop(),
   }
   const all = furtherNodeOf === undefined ? [desk, agent, ...duties, server] : [agent, server]
-  all.push(statusFile(folder, agent, logger))
+  all.push(statusFile(folder, agent, logger), groupsFile(folder, agent, logger))
   await startAll(all)
   for (const { token } of [keys, nodeKeys]) token?.setDeadline?.(SIGNATURE_DEADLINE_MS)
   return {
@@ -209,6 +210,27 @@ function statusFile(folder: string, agent: AllianceAgent, logger: Logger): Start
   return repeated(STATUS_MS, logger, () =>
     writeFile(file, agent.problem === undefined ? 'ok\n' : 'failing\n'),
   )
+}
+
+/** Commands take the names of groups from it while the agent is stopped. */
+function groupsFile(folder: string, agent: AllianceAgent, logger: Logger): Startable {
+  const save = (): void => {
+    const groups = [...agent.state.groups.values()].flatMap(({ number, name, status, roles }) => {
+      const isOwn = status === 'running' && roles.has(agent.self)
+      return number === undefined ? [] : [{ number, name, isOwn }]
+    })
+    saveGroups(folder, groups)
+  }
+  const regularly = repeated(STATUS_MS, logger, async () => save())
+  return {
+    start: () => regularly.start(),
+    stop: async () => {
+      await regularly.stop()
+      await Promise.resolve()
+        .then(save)
+        .catch((error: unknown) => logger.warn(messageOf(error)))
+    },
+  }
 }
 
 function memoryFile(folder: string): AgentInit['memory'] {

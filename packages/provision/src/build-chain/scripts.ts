@@ -25,7 +25,7 @@ config_text() {
 }`
 
 /** Quotes a word for the shell. */
-function quote(word: string): string {
+export function quote(word: string): string {
   return `'${word.replaceAll("'", String.raw`'\''`)}'`
 }
 

@@ -39,9 +39,13 @@ export function withUnknownOutcome(error: unknown, { raw, ...facts }: KnownTrans
   const failure = isBcosError(error)
     ? error
     : new NoConnectionError('the transport', messageOf(error), { wasSent: true, cause: error })
-  const message =
-    `${failure.message} - It is not known whether transaction ${facts.hash} is committed. ` +
-    'Ask for its receipt, send the same signed bytes again, or replace it; one with a new nonce can be executed in addition'
+  // A refusal is only the word of one node, so a new attempt must keep the nonce.
+  const advice =
+    failure.code === 'SDK_TRANSACTION_REFUSED'
+      ? 'Only this node says so. To try again, replace it with the same nonce, so that it cannot be executed twice'
+      : `It is not known whether transaction ${facts.hash} is committed. ` +
+        'Ask for its receipt, send the same signed bytes again, or replace it; one with a new nonce can be executed in addition'
+  const message = `${failure.message} - ${advice}`
   // The last request may not have been sent, but the transaction was.
   const sent = 'wasSent' in failure.details && { wasSent: true }
   const details = { ...failure.details, ...sent, ...facts, isOutcomeUnknown: true }

@@ -22,6 +22,8 @@ import type { TransactionReceipt } from '../receipt.ts'
 import { NativeContract, type NativeResult } from '../services/native-contract.ts'
 import { type DocumentContent, openContent, type OpenDocument, Upload } from './content.ts'
 
+const NO_SEAT =
+  'this node does not hold the seat of a member in the group; send it through the node that does, such as the standby while that seals'
 const SEND = 'send(address,bytes32,uint256,string,uint256)'
 const COPIES: readonly DocumentCopy[] = ['here', 'missing', 'damaged', 'erased', 'restored']
 
@@ -63,7 +65,9 @@ export class Documents {
     const upload = new Upload(this.#client, document)
     const contract = await this.#contract()
     const { address: account, suite } = contract.account
-    const sender = bareHex((await this.member()) ?? ZERO_ADDRESS)
+    const member = await this.member()
+    if (member === undefined) throw new DocumentError(NO_SEAT)
+    const sender = bareHex(member)
     const callOf = (hash: Uint8Array) => ({
       signature: SEND,
       values: [sender, hash, documentSpace(upload.size), to.map(bareHex).join(), seconds ?? 0],

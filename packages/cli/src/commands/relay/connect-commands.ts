@@ -1,4 +1,5 @@
 import { dirname, relative } from 'node:path'
+import { organisationAtUrl, resolveGroup } from '@bcos-ts/provision/organisation'
 import { type ConnectedChain, type DeployedMessenger, findUnsafeContracts } from '@bcos-ts/relay'
 import {
   connectAndSave,
@@ -52,7 +53,7 @@ export function addConnect({ relay, terminal }: RelayContext): void {
     const { file } = flags
     const trust = trustOptionsOf(flags)
     const known = (await readRelayFile(file))?.chains ?? []
-    const wanted = [chainOf(first, known), chainOf(second, known)] as const
+    const wanted = [await chainOf(first, known), await chainOf(second, known)] as const
     if (wanted[0].name === wanted[1].name) {
       throw new UsageError(shownUrl(second), 'name two different chains')
     }
@@ -86,7 +87,7 @@ export function addConnectEthereum({ relay, terminal }: RelayContext): void {
       const { file, key } = flags
       const trust = trustOptionsOf(flags)
       const chains = (await readRelayFile(file))?.chains ?? []
-      const wanted = chainOf(first, chains)
+      const wanted = await chainOf(first, chains)
       const [, name, url = ''] = NAME_AND_URL.exec(second) ?? []
       if (name === undefined || [wanted, ...chains].some((one) => one.name === name)) {
         throw new UsageError(
@@ -116,7 +117,7 @@ export async function warnOfOldContracts(
 }
 
 /** `bank=http://127.0.0.1:8545/1`, or the name of a chain in the settings. A new chain has no account yet. */
-function chainOf(text: string, known: readonly RelayChainSetting[]): NamedSetting {
+async function chainOf(text: string, known: readonly RelayChainSetting[]): Promise<NamedSetting> {
   const [, name = text, url] = NAME_AND_URL.exec(text) ?? []
   const found = known.find((chain) => chain.name === name)
   if (url === undefined) {
@@ -127,8 +128,16 @@ function chainOf(text: string, known: readonly RelayChainSetting[]): NamedSettin
     )
   }
   const [, address = url, group = '1', query = ''] =
-    /^(https?:\/\/[^/]+)\/(\d+)(\?.*)?$/.exec(url) ?? []
+    /^(https?:\/\/[^/]+)\/(\d+)(\?.*)?$/.exec(await withGroupNumber(url)) ?? []
   return { ...found, name, url: address.replace(/\/$/, '') + query, group: Number(group) }
+}
+
+/** Beside the folder of an organisation, the address of its node may end with the name of a group. */
+async function withGroupNumber(url: string): Promise<string> {
+  const [, address = '', name, query = ''] = /^(https?:\/\/[^/]+)\/([^/?]+)(\?.*)?$/.exec(url) ?? []
+  const folder = organisationAtUrl(address)
+  if (name === undefined || folder === undefined) return url
+  return `${address}/${await resolveGroup(folder, name, shownUrl(url))}${query}`
 }
 
 /** Adds to a chain the file that `--ca-file` names for it. */

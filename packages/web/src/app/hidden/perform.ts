@@ -12,6 +12,7 @@ import {
   HiddenWallet,
   publicViewingKey,
   releaseHiddenOffer,
+  requiredHiddenAuditors,
   replaceHiddenAuditor,
 } from '@bcos-ts/privacy'
 import type { Act, ActField, ActOrder, ActResult } from './acts.ts'
@@ -71,16 +72,22 @@ export async function perform(
         await contract.write({ signature: 'versionOf(string)', values: [asset] })
       return { disclosed }
     },
-    create: () =>
+    create: async () =>
       createBackedAsset(contract, asset, {
         token: text('token'),
         unit: number('unit'),
-        auditor: fromHex(text('auditorKey')),
+        auditor: await auditorOf(contract, text('auditorKey')),
       }),
     ...keyActs(contract, order, viewingKey, keyIn),
   }
   const result = await acts[act]()
   return typeof result === 'string' ? {} : result
+}
+
+/** Without a key, it is the auditor that the group requires, if any. */
+async function auditorOf(contract: HiddenAssetContract<string>, key: string): Promise<Uint8Array> {
+  const required = key === '' ? await requiredHiddenAuditors(contract) : undefined
+  return required?.[0] ?? fromHex(key)
 }
 
 function keyActs(

@@ -132,7 +132,7 @@ function ActFields({ act, isBusy }: { readonly act: Act; readonly isBusy: boolea
               <input
                 name={field}
                 pattern={PATTERNS[field]}
-                required
+                required={field !== 'auditorKey'}
                 autoComplete="off"
                 spellcheck={false}
               />

@@ -70,10 +70,11 @@ export function useAction(): Action {
     sent.catch((error: unknown) => {
       if (!isOutcomeUnknown(error) || error.raw === undefined) throw error
       const { raw, details, message } = error
-      const [cause = ''] = message.split(' - It is not known')
+      const [cause = ''] = message.split(/ - (?:It is not known|Only this node)/)
+      const isRefused = error.code === 'SDK_TRANSACTION_REFUSED'
       return {
         isGood: false,
-        text: t('outcomeUnknown', { hash: details.hash, cause }),
+        text: t(isRefused ? 'outcomeRefused' : 'outcomeUnknown', { hash: details.hash, cause }),
         again: () => task.run(() => settled(account, replace(account, raw))),
       }
     })

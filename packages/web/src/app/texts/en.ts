@@ -291,6 +291,8 @@ export const en = {
   voteFor: 'Vote for it',
   votesOf: '{n} of {needed} votes',
   votingMember: 'member with a vote',
+  outcomeRefused:
+    '{cause}. Only this node says so. To try again, use this button and not the form, so that it cannot be executed twice.',
   outcomeUnknown:
     'It is not known whether transaction {hash} is committed. Do not repeat it with the form, because both could be executed. Cause: {cause}',
   sendAgainSafely: 'Send again, at most one is executed',

@@ -6,7 +6,7 @@ export const en = {
   answerField: 'Answer of the auditor',
   answerNote:
     'Get the new key from the owner in person: a thief of the account can ask for recovery too.',
-  auditorKeyField: 'Public key of the auditor',
+  auditorKeyField: 'Public key of the auditor (default: the required one)',
   auditorRecord: 'New auditor key',
   backed: 'The vault has {reserve} and owes {owed} of the token',
   backedNot: 'No token backs this asset. Its issuer can create units at will.',
@@ -85,7 +85,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   answerAct: '以审计方身份答复恢复请求',
   answerField: '审计方的答复文件',
   answerNote: '请当面向持有人核实新公钥：盗用账户的人同样可以申请恢复。',
-  auditorKeyField: '审计方的公钥',
+  auditorKeyField: '审计方的公钥（默认为群组要求的审计方）',
   auditorRecord: '审计方更换密钥',
   backed: '金库持有 {reserve}，应付 {owed}，通证为',
   backedNot: '该资产没有通证作储备，发行方可以任意增发。',

@@ -285,6 +285,8 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   voteFor: '投赞成票',
   votesOf: '{n}/{needed} 票',
   votingMember: '有投票权的成员',
+  outcomeRefused:
+    '交易被拒绝：{cause}。这只是该节点的答复。如需重试，请使用此按钮而不是表单，以免重复执行。',
   outcomeUnknown:
     '尚不清楚交易 {hash} 是否已提交。请勿通过表单重复发送，否则两笔都可能执行。原因：{cause}',
   sendAgainSafely: '再次发送（至多执行一笔）',

@@ -1,0 +1,119 @@
+/**
+ * Says whether an organisation is ready for production. A healthy node need not be.
+ * @module
+ */
+import type { AllianceView, GroupView } from '@bcos-ts/alliance'
+import { isBcosError } from '@bcos-ts/common'
+import { readNodeFolder } from '@bcos-ts/node/internal'
+import { findAutostart, type Machine, thisMachine } from '@bcos-ts/provision/internal/autostart'
+import { connectAgent, filesOf, isEveryAddress } from '@bcos-ts/provision/organisation'
+import { isLoopback } from '@bcos-ts/secure-link/internal'
+import { type Finding, ok, warning } from './finding.ts'
+
+/**
+ * The conditions of production for the folder of an organisation. It is ready when all of them are `ok`. `health` is what
+ * `examineNode` has found.
+ */
+export async function examineProduction(
+  folder: string,
+  health: readonly Finding[],
+  machine: Machine = thisMachine(),
+): Promise<readonly Finding[]> {
+  return [
+    ...checkHealth(health),
+    ...(await checkSealers(folder)),
+    // The finding about backups belongs here.
+    checkAutostart(folder, machine),
+    ...checkOpenPorts(folder),
+  ]
+}
+
+function checkHealth(health: readonly Finding[]): readonly Finding[] {
+  const first = health.find(({ state }) => state === 'wrong')
+  if (first === undefined) return []
+  return [warning(first.check, first.detail, first.remedy ?? 'Repair this first.')]
+}
+
+async function checkSealers(folder: string): Promise<readonly Finding[]> {
+  const remedy = `Run sh ${filesOf(folder).startAll}, and repeat this.`
+  try {
+    const view = await connectAgent(folder).view()
+    if (view.phase !== 'member') {
+      const detail = `this organisation is not a member now (${view.phase})`
+      return [warning('sealers', detail, 'bcos-ts alliance members shows what it waits for.')]
+    }
+    if (view.members.length === 0)
+      return [warning('sealers', 'the agent has not read the list of members', remedy)]
+    return sealersIn(view)
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return [warning('sealers', 'they are not known, because the agent does not answer', remedy)]
+  }
+}
+
+function sealersIn({ ledger, groups, members, self }: AllianceView): readonly Finding[] {
+  const own = groups.filter(
+    (group) => group.status === 'running' && group.members.some(({ name }) => name === self),
+  )
+  const few = [{ name: '1', ...ledger, members: [] }, ...own].filter((one) => one.needsAllSealers)
+  if (few.length === 0) return [ok('sealers', 'every group continues without any one of them')]
+  const neutral = members.filter(({ isObserver }) => isObserver).map(({ name }) => name)
+  return few.map((group: Pick<GroupView, 'name' | 'members'>) => {
+    const isWriter = (name: string): boolean =>
+      group.members.some((one) => one.name === name && one.isWriter === true)
+    const [only, second] = neutral.filter((name) => !isWriter(name))
+    const name = second === undefined ? (only ?? 'NAME') : 'NAME'
+    return warning(
+      `sealers of group ${group.name}`,
+      'it stops while any one of them is down',
+      `A group needs four. Add members, or let a regulator or a neutral member seal: bcos-ts group promote ${name} ${group.name} --witness`,
+    )
+  })
+}
+
+const STARTERS = {
+  systemd: 'systemd starts node and agent, also after a crash',
+  cron: 'cron starts node and agent',
+  kubernetes: 'Kubernetes starts the pod',
+} as const
+
+function checkAutostart(folder: string, machine: Machine): Finding {
+  const check = 'start after a reboot'
+  const found = findAutostart(folder, machine)
+  if (found.kind === 'login') {
+    const detail = `the unit starts only when ${found.user} logs in`
+    return warning(check, detail, `loginctl enable-linger ${found.user}`)
+  }
+  return found.kind === 'none'
+    ? warning(check, 'nothing starts node and agent', `bcos-ts autostart ${folder}`)
+    : ok(check, STARTERS[found.kind])
+}
+
+/** The metrics are served at the JSON-RPC port, and follow its rules. */
+function checkOpenPorts(folder: string): readonly Finding[] {
+  const close = `bcos-ts close-ports ${folder}`
+  try {
+    const { http, channel, access, tls } = readNodeFolder(filesOf(folder).config).config.rpc
+    const found: Finding[] = []
+    const who = isLoopback(http.host) ? 'every user of this machine' : 'whoever reaches it'
+    const check = `JSON-RPC port ${http.port}`
+    if (access === undefined) {
+      found.push(warning(check, `${who} reads all groups and the metrics without a login`, close))
+    } else if (access.anonymous.methods.length > 0) {
+      const rights = access.anonymous.methods.join(',')
+      found.push(warning(check, `${who} has the rights ${rights} without a login`, close))
+    }
+    if (tls === undefined && !isLoopback(http.host)) {
+      const remedy = 'Set rpc.tls_cert and rpc.tls_key, or rpc.jsonrpc_listen_ip=127.0.0.1.'
+      found.push(warning(check, 'tokens and data cross the network without TLS', remedy))
+    }
+    if (isEveryAddress(channel.host)) {
+      const remedy = `${close}, or set rpc.channel_listen_ip to an internal address.`
+      found.push(warning(`Channel port ${channel.port}`, 'it is open to every network', remedy))
+    }
+    return found.length > 0 ? found : [ok('ports', 'every client must log in')]
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return [warning('ports', 'they are not known, because config.ini is unreadable', error.message)]
+  }
+}

@@ -1,0 +1,104 @@
+// @module-tag system
+/** One organisation on its way into production: closed ports, names, the doctor, and restarts after a crash. */
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { reservePorts } from '@bcos-ts/testing/servers'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
+import { Machine } from './alliance/machines.ts'
+import { COMMAND } from './chain-kit.ts'
+
+const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-operator-'))
+const first = await reservePorts(4)
+const ports = [0, 1, 2, 3].map((one) => first + one).join()
+const bank = new Machine(join(parent, 'bank'), undefined, ['--host', '127.0.0.1', '--ports', ports])
+const folder = join(bank.folder, 'alliance')
+const url = `http://127.0.0.1:${first + 2}`
+const stopAll = () => spawnSync('sh', [join(folder, 'stop_all.sh')])
+const pidOf = (file: string): string =>
+  existsSync(join(folder, file)) ? readFileSync(join(folder, file), 'utf8').trim() : ''
+const inGroup = (commands: string) => bank.run('console', 'alliance', '-g', 'TRADE', '-c', commands)
+const isUp = async (): Promise<boolean> =>
+  existsSync(join(folder, 'agent/control.json')) && (await inGroup('getBlockNumber')).exitCode === 0
+let watcher: ReturnType<typeof spawn> | undefined
+
+beforeAll(async () => {
+  await bank.create('bank-a')
+  await bank.do('group', 'create', 'Trade', '--hidden-transfers')
+})
+
+afterAll(() => {
+  watcher?.kill('SIGKILL')
+  stopAll()
+  rmSync(parent, { recursive: true })
+})
+
+it('says why a member is not ready, and fails only with --production', async () => {
+  const { exitCode, out } = await bank.run('doctor', 'alliance')
+  expect(exitCode).toBe(0)
+  expect(out).toMatch(/Not ready for production[^]*promote NAME Trade --witness/)
+  expect(out).toMatch(/without a login\n.*bcos-ts close-ports alliance/)
+})
+
+it('takes the names of groups while the agent is stopped', async () => {
+  stopAll()
+  expect(await bank.do('verify', 'alliance', '-g', 'tRADE')).toContain('group 2')
+  expect((await bank.run('export', 'alliance', '-g', 'loans', '-t', 'x')).err).toContain(
+    'Trade (2)',
+  )
+  await bank.do('token', 'create', 'alliance', 'shop', '--groups', '1,trade')
+  expect(await bank.do('token', 'list', 'alliance')).toContain('1,2')
+})
+
+it('serves only its own commands after close-ports', async () => {
+  expect(await bank.do('close-ports')).toContain('anonymous_methods=none')
+  watcher = spawn(process.execPath, [COMMAND, 'autostart', folder, '--watch'], { stdio: 'ignore' })
+  await until('node and agent run', isUp)
+  expect((await fetch(`${url}/metrics`)).status).toBe(401)
+  expect(await bank.ask('getBlockNumber', 2)).toBeUndefined()
+  expect(await bank.do('console', '--url', url, '-c', 'switch trade')).toContain('group 2')
+  expect(await bank.do('index', 'status', '--url', url, '-g', 'trade')).toContain('group 2')
+  expect((await bank.run('console', 'alliance', '-c', 'getBlockNumber')).err).toContain(
+    'a script starts in group 1',
+  )
+  expect(await bank.run('doctor', 'alliance', '--production')).toMatchObject({
+    exitCode: 1,
+    out: expect.stringContaining('OK ports'),
+  })
+})
+
+it('takes names of members and assets, and the successor of a retired key', async () => {
+  const issued = await inGroup(
+    'newViewingKey v.pem; createHiddenAsset gold; openHiddenAccount GOLD v.pem; issueHiddenAsset Gold BANK-A 5; getHiddenBalance gold v.pem',
+  )
+  expect(issued).toMatchObject({ exitCode: 0, out: expect.stringMatching(/pending\W+5/) })
+  const [, old = ''] = /BANK-A is (0x\w+)/.exec(issued.err) ?? []
+  const [, hash = ''] = /(0x[\da-f]{64})\b/.exec(issued.out) ?? []
+  await bank.do('evidence', 'export', hash, '--folder', 'alliance', '-g', 'trade')
+  await bank.do('account', 'new')
+  const names = readdirSync(join(bank.folder, 'account'), { recursive: true }).join()
+  const next = names.match(/0x[\da-f]{40}/g)?.find((one) => one !== old) ?? ''
+  await bank.do('account', 'register', next, '--label', 'payroll')
+  expect((await inGroup('getAccountOwner bank-a')).err).toContain('has 2 accounts')
+  expect((await inGroup('getAccountOwner bank-a/Payroll')).err).toContain(`is ${next}`)
+  await bank.do('account', 'replace', old, next)
+  expect(await inGroup('getCurrentAccount; createHiddenAsset silver')).toMatchObject({
+    exitCode: 0,
+    out: expect.stringContaining(next),
+  })
+})
+
+it('restarts what has crashed, and not what was stopped', async () => {
+  spawnSync('sh', [join(folder, 'agent/stop.sh')])
+  const crashed = pidOf('node0/node.pid')
+  process.kill(Number(crashed), 'SIGKILL')
+  await until('the node has a new process', () => pidOf('node0/node.pid') !== crashed)
+  await until('it answers', async () => (await inGroup('getBlockNumber')).exitCode === 0)
+  expect(pidOf('agent/agent.pid')).toBe('')
+  watcher?.kill('SIGTERM')
+  expect(await once(watcher!, 'exit')).toEqual([0, null])
+  expect(pidOf('node0/node.pid')).toBe('')
+})

@@ -1,0 +1,44 @@
+/**
+ * The settings with which the node of an organisation serves only clients that log in.
+ * @module
+ */
+import { readFileSync, statSync } from 'node:fs'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { editTextFile, textOfFile } from '@bcos-ts/common'
+import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
+import { filesOf } from './settings.ts'
+
+/** Whether a port at this address is open to every network of the machine. */
+export function isEveryAddress(host: string): boolean {
+  return /^\[?[0.:]*\]?$/.test(host)
+}
+
+/**
+ * Lets JSON-RPC and the metrics demand a token, and moves the Channel port from all addresses to the loopback address. An
+ * address that the operator has chosen stays. Returns the keys of `[rpc]` that have changed; the node reads them at its start.
+ */
+export function closePorts(folder: string): Readonly<Record<string, string>> {
+  const { config } = filesOf(folder)
+  const changes = missingKeys(folder)
+  if (Object.keys(changes).length === 0) return changes
+  const edited = editTextFile(readFileSync(config), (text) => withKeys(text, 'rpc', changes))
+  replaceFile(config, edited, statSync(config).mode)
+  return changes
+}
+
+/** Whether {@link closePorts} would change nothing. */
+export function hasClosedPorts(folder: string): boolean {
+  return Object.keys(missingKeys(folder)).length === 0
+}
+
+function missingKeys(folder: string): Readonly<Record<string, string>> {
+  const { config } = filesOf(folder)
+  const ini = parseIni(textOfFile(readFileSync(config)), config)
+  const channel = ini.entry('rpc.channel_listen_ip', 'rpc.listen_ip')?.value ?? ''
+  return {
+    ...(ini.text('rpc.anonymous_methods', '') !== 'none' && { anonymous_methods: 'none' }),
+    ...(isEveryAddress(channel) && {
+      channel_listen_ip: channel.includes(':') ? '::1' : '127.0.0.1',
+    }),
+  }
+}

@@ -1,0 +1,74 @@
+/**
+ * The names of the groups of an organisation. The agent keeps a copy in its folder, for the times when it is stopped.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { isBcosError } from '@bcos-ts/common'
+import { UsageError } from '@bcos-ts/shell'
+import { connectAgent } from './connect-agent.ts'
+import { readJson } from './settings.ts'
+
+/** A group of the alliance that has started, apart from group 1. */
+export interface KnownGroup {
+  readonly number: number
+  readonly name: string
+  /** Whether it runs, and this organisation takes part in it. */
+  readonly isOwn: boolean
+}
+
+const fileOf = (folder: string): string => join(folder, 'agent', 'groups.json')
+const folded = (name: string): string => name.normalize('NFKC').trim().toLowerCase()
+
+/** An agent that is still reading the log knows only some groups, so no saved name is dropped. */
+function withSaved(folder: string, groups: readonly KnownGroup[]): readonly KnownGroup[] {
+  const all = new Map([...savedGroups(folder), ...groups].map((one) => [one.number, one]))
+  return [...all.values()].toSorted((a, b) => a.number - b.number)
+}
+
+function savedGroups(folder: string): readonly KnownGroup[] {
+  try {
+    const saved = existsSync(fileOf(folder)) ? readJson<readonly KnownGroup[]>(fileOf(folder)) : []
+    return Array.isArray(saved) ? saved : []
+  } catch (error) {
+    // The agent writes a damaged copy again.
+    if (!isBcosError(error)) throw error
+    return []
+  }
+}
+
+/** Writes the copy if it has changed. */
+export function saveGroups(folder: string, groups: readonly KnownGroup[]): void {
+  const text = JSON.stringify(withSaved(folder, groups))
+  if (text !== JSON.stringify(savedGroups(folder))) replaceFile(fileOf(folder), `${text}\n`)
+}
+
+/** The groups by rising number: from the agent if it runs, and otherwise from its copy. */
+export async function knownGroups(folder: string): Promise<readonly KnownGroup[]> {
+  try {
+    const { groups, self } = await connectAgent(folder).view()
+    const started = groups.flatMap(({ number, name, status, members }) => {
+      const isOwn = status === 'running' && members.some((one) => one.name === self)
+      return number === undefined ? [] : [{ number, name, isOwn }]
+    })
+    return withSaved(folder, started)
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return savedGroups(folder)
+  }
+}
+
+/**
+ * Replaces the name of a group, in any letter case, by its number. A number is returned as it is, and a name that several
+ * groups have had means the latest one. `option` names the input in the error. Throws `CLI_USAGE`.
+ */
+export async function resolveGroup(folder: string, text: string, option: string): Promise<string> {
+  if (!Number.isNaN(Number(text))) return text
+  const groups = await knownGroups(folder)
+  const found = groups.findLast(({ name }) => folded(name) === folded(text))
+  if (found !== undefined) return String(found.number)
+  const known = ['1', ...groups.map(({ name, number }) => `${name} (${number})`)].join(', ')
+  const hint = groups.length === 0 ? '; its agent must have run since the group started' : ''
+  throw new UsageError(option, `there is no group ${text}; ${folder} knows ${known}${hint}`)
+}

@@ -1,0 +1,8 @@
+/**
+ * Starts an organisation with its machine. For the other packages of bcos-ts; it can change in any release.
+ * @module
+ */
+export { findAutostart } from './find.ts'
+export { installAutostart, planAutostart, removeAutostart } from './install.ts'
+export { type Machine, thisMachine } from './machine.ts'
+export { watchOrganisation } from './watch.ts'

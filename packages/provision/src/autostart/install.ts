@@ -1,0 +1,150 @@
+/**
+ * Writes, enables and removes the systemd unit of an organisation.
+ * @module
+ */
+import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { ProbeFailedError, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { LAUNCHER, quote } from '../build-chain/scripts.ts'
+import { withForgottenCrash } from '../process-scripts.ts'
+import { type Machine, unitFolderOf, userOf } from './machine.ts'
+import { unitNameOf, type UnitScope, unitText, watchCommand } from './unit.ts'
+import { PARTS } from './watch.ts'
+
+/** Variables that node and agent may need, and that a unit does not inherit. */
+const NEEDED_VARIABLE = /^(?:BCOS_TS(?:_|$)|SOFTHSM2_CONF$|AWS_|NODE_EXTRA_CA_CERTS$)/
+
+interface Unit {
+  readonly folder: string
+  readonly name: string
+  readonly file: string
+  readonly scope: UnitScope
+  readonly systemctl: readonly string[]
+}
+
+function unitOf(given: string, machine: Machine): Unit {
+  const folder = realpathSync(given)
+  const name = unitNameOf(folder)
+  const isRoot = machine.uid === 0
+  return {
+    folder,
+    name,
+    file: join(unitFolderOf(machine, isRoot ? undefined : machine.uid), name),
+    scope: isRoot ? 'system' : 'user',
+    systemctl: isRoot ? ['systemctl'] : ['systemctl', '--user'],
+  }
+}
+
+/** The unit that {@link installAutostart} would write, and its path. Throws `CLI_USAGE`. */
+export function planAutostart(
+  given: string,
+  machine: Machine,
+): { readonly file: string; readonly text: string } {
+  const { folder, file, scope } = unitOf(given, machine)
+  return { file, text: unitText(folder, scope, statSync(folder).uid) }
+}
+
+/** Enables and starts the unit, and returns the lines to show. Running processes are not restarted. Throws `CLI_…`. */
+export function installAutostart(given: string, machine: Machine): readonly string[] {
+  const { folder, name, file, scope, systemctl } = unitOf(given, machine)
+  const { text } = planAutostart(folder, machine)
+  assertPossible(folder, machine)
+  if (scope === 'user') {
+    const { name: user } = userOf(machine, machine.uid)
+    const remedy = `ask an administrator to run "loginctl enable-linger ${user}", or run this command as root`
+    if (!isLingering(machine, user)) run(machine, ['loginctl', 'enable-linger', user], remedy)
+  }
+  write(file, text, 0o644)
+  for (const [part, pidFile] of PARTS) updateStopScript(join(folder, part, 'stop.sh'), pidFile)
+  const remedy =
+    scope === 'user'
+      ? 'log in as this user directly, and not through su or sudo, or run this command as root'
+      : `see "journalctl -u ${name}"`
+  run(machine, [...systemctl, 'daemon-reload'], remedy)
+  run(machine, [...systemctl, 'enable', '--now', name], remedy)
+  const control = systemctl.join(' ')
+  const variables = Object.keys(machine.environment).filter((one) => NEEDED_VARIABLE.test(one))
+  return [
+    `Wrote and enabled ${file}.`,
+    'Node and agent now start with the machine, and again after a crash. stop_all.sh and start_all.sh work as before.',
+    `Its state: ${control} status ${name}`,
+    ...(variables.length === 0
+      ? []
+      : [
+          `Warning: the unit does not get ${variables.join(', ')}. If the node needs them, add them with: ${control} edit ${name}`,
+        ]),
+  ]
+}
+
+/** Leaves the processes running, because a small group stops without them. Returns the lines to show. Throws `CLI_…`. */
+export function removeAutostart(given: string, machine: Machine): readonly string[] {
+  const { folder, name, file, systemctl } = unitOf(given, machine)
+  if (!existsSync(file)) {
+    throw new ProbeFailedError(
+      `there is no ${file}; run this as the user who has run "bcos-ts autostart" for ${folder}`,
+    )
+  }
+  const remedy = `run "${systemctl.join(' ')} disable ${name}" yourself`
+  run(machine, [...systemctl, 'disable', name], remedy)
+  rmSync(file)
+  run(machine, [...systemctl, 'daemon-reload'], 'the unit is removed nevertheless')
+  return [
+    `Removed ${file}. Node and agent no longer start with the machine.`,
+    `They keep running until then. To stop them now: ${systemctl.join(' ')} stop ${name}`,
+  ]
+}
+
+/** Whether the units of a user start without a login. */
+export function isLingering(machine: Machine, user: string): boolean {
+  return existsSync(join(machine.root, 'var/lib/systemd/linger', user))
+}
+
+function assertPossible(folder: string, machine: Machine): void {
+  // The test of sd_booted(3).
+  if (!existsSync(join(machine.root, 'run/systemd/system'))) {
+    // In a crontab, a percent sign ends the command.
+    const line = watchCommand(folder)
+      .map((word) => (/^[\w/.-]+$/.test(word) ? word : quote(word)))
+      .join(' ')
+      .replaceAll('%', String.raw`'\%'`)
+    throw new ProbeFailedError(
+      `this machine does not run systemd. Give the command to your service manager, or add it with "crontab -e": @reboot ${line}`,
+    )
+  }
+  const { uid, gid } = statSync(folder)
+  if (machine.uid !== 0 && machine.uid !== uid)
+    throw new ProbeFailedError(
+      `${folder} belongs to another user; run this as that user, or as root`,
+    )
+  const launcher = join(folder, LAUNCHER)
+  const owner = machine.uid === uid ? undefined : { uid, gid }
+  if (
+    !machine.run(['/bin/sh', launcher, 'autostart', '--help'], owner).output.includes('--watch')
+  ) {
+    throw new ProbeFailedError(
+      `${launcher} does not call this release of bcos-ts for the owner of the folder; correct the path in that file`,
+    )
+  }
+}
+
+/** The script of an earlier release keeps the file of a crashed process, which would then be started after a stop. */
+function updateStopScript(script: string, pidFile: string): void {
+  const before = existsSync(script) ? readFileSync(script, 'utf8') : ''
+  const after = withForgottenCrash(before, pidFile)
+  if (after !== before) write(script, after, 0o755)
+}
+
+function write(file: string, text: string, mode: number): void {
+  try {
+    mkdirSync(dirname(file), { recursive: true })
+    replaceFile(file, text, mode)
+  } catch (error) {
+    throw new UnwritableFileError(file, systemReasonOf(error), error)
+  }
+}
+
+function run(machine: Machine, words: readonly string[], remedy: string): void {
+  const { isOk, output } = machine.run(words)
+  if (!isOk) throw new ProbeFailedError(`"${words.join(' ')}" failed: ${output}; ${remedy}`)
+}

@@ -1,0 +1,68 @@
+/**
+ * The systemd unit of an organisation. The rules of quoting are those of systemd.syntax(7) and systemd.service(5).
+ * @module
+ */
+import { createHash } from 'node:crypto'
+import { join } from 'node:path'
+import { UsageError } from '@bcos-ts/shell'
+import { LAUNCHER } from '../build-chain/scripts.ts'
+
+/** Who runs a unit: the service manager of the system, or that of one user. */
+export type UnitScope = 'system' | 'user'
+
+/** The target that starts the enabled units of each scope. */
+export const TARGETS: Readonly<Record<UnitScope, string>> = {
+  system: 'multi-user.target',
+  user: 'default.target',
+}
+
+/** The name differs for each folder, so that twins and further nodes can share a machine. `folder` is a real path. */
+export function unitNameOf(folder: string): string {
+  return `bcos-ts-${createHash('sha256').update(folder).digest('hex').slice(0, 8)}.service`
+}
+
+/** The command line that starts node and agent, and restarts them after a crash. */
+export function watchCommand(folder: string): readonly string[] {
+  return ['/bin/sh', join(folder, LAUNCHER), 'autostart', folder, '--watch']
+}
+
+/** `folder` is a real path, and `uid` that of its owner. Throws `CLI_USAGE`. */
+export function unitText(folder: string, scope: UnitScope, uid: number): string {
+  if (/\p{Cc}/u.test(folder))
+    throw new UsageError('autostart', 'the path has a control character; rename the folder')
+  // The manager of a user has no target for the network. There, a start that fails is repeated.
+  const order =
+    scope === 'system'
+      ? [
+          'Wants=network-online.target',
+          'After=network-online.target',
+          `RequiresMountsFor=${quoted(folder)}`,
+        ]
+      : []
+  const words = watchCommand(folder).map((word) => quoted(word).replaceAll('$', () => '$$'))
+  return [
+    '[Unit]',
+    `Description=bcos-ts node and agent in ${quoted(folder)}`,
+    ...order,
+    'StartLimitIntervalSec=0',
+    '',
+    '[Service]',
+    ...(scope === 'system' ? [`User=${uid}`] : []),
+    `ExecStart=${words.join(' ')}`,
+    'Restart=always',
+    'RestartSec=10',
+    '# Only the main process gets SIGTERM. It then runs stop_all.sh.',
+    'KillMode=mixed',
+    'TimeoutStopSec=120',
+    '# A process that runs out of memory is restarted alone.',
+    'OOMPolicy=continue',
+    '',
+    '[Install]',
+    `WantedBy=${TARGETS[scope]}`,
+    '',
+  ].join('\n')
+}
+
+function quoted(word: string): string {
+  return `"${word.replaceAll(/["\\]/g, String.raw`\$&`).replaceAll('%', '%%')}"`
+}
