@@ -3,9 +3,10 @@
  * @module
  */
 import type { AllianceView, GroupView } from '@bcos-ts/alliance'
-import { isBcosError } from '@bcos-ts/common'
+import { type Clock, isBcosError } from '@bcos-ts/common'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import { findAutostart, type Machine, thisMachine } from '@bcos-ts/provision/internal/autostart'
+import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { connectAgent, filesOf, isEveryAddress } from '@bcos-ts/provision/organisation'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { type Finding, ok, warning } from './finding.ts'
@@ -17,11 +18,14 @@ import { type Finding, ok, warning } from './finding.ts'
 export async function examineProduction(
   folder: string,
   health: readonly Finding[],
+  clock: Clock,
   machine: Machine = thisMachine(),
 ): Promise<readonly Finding[]> {
   return [
     ...checkHealth(health),
-    ...(await checkSealers(folder)),
+    ...(isWaiting(filesOf(folder).node, clock.nowMs())
+      ? [ok('sealers', 'the doctor of the twin that runs counts them')]
+      : await checkSealers(folder)),
     // The finding about backups belongs here.
     checkAutostart(folder, machine),
     ...checkOpenPorts(folder),

@@ -98,6 +98,7 @@ it('restarts what has crashed, and not what was stopped', async () => {
   await until('the node has a new process', () => pidOf('node0/node.pid') !== crashed)
   await until('it answers', async () => (await inGroup('getBlockNumber')).exitCode === 0)
   expect(pidOf('agent/agent.pid')).toBe('')
+  expect(await bank.do('index', 'status', 'alliance', '-g', 'trade')).toContain('group 2')
   watcher?.kill('SIGTERM')
   expect(await once(watcher!, 'exit')).toEqual([0, null])
   expect(pidOf('node0/node.pid')).toBe('')

@@ -46,6 +46,7 @@ it('adds users to a file', async () => {
   const typed = ['secret', 'secret']
   const added = await bcosTs(['web', '--users', users, '--add-user', 'ann'], { typed })
   expect(added).toMatchObject({ exitCode: 0, out: 'ann can log in with this password.\n' })
+  expect(added.err).toContain('without --role, a new user is an administrator')
 })
 
 it('gives users roles, and removes them', async () => {

@@ -1,6 +1,7 @@
 /** The unit of an organisation, on a machine whose files lie in a temporary folder and whose programs only take notes. */
 import { spawnSync } from 'node:child_process'
 import {
+  chownSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -100,6 +101,24 @@ describe('bcos-ts autostart', () => {
     expect(findAutostart(folder, machine)).toEqual({ kind: 'login', user: 'ops' })
     write(join(root, 'var/lib/systemd/linger/ops'))
     expect(findAutostart(folder, machine).kind).toBe('systemd')
+  })
+
+  it('switches lingering on for a user, and writes nothing when that is refused', () => {
+    const install = (failing: string) => {
+      const { folder, machine, calls } = setUp({ failing })
+      if (statSync(folder).uid === 0) chownSync(folder, 1000, 1000)
+      const user = { ...machine, uid: statSync(folder).uid }
+      return { run: () => installAutostart(folder, user), calls, ...planAutostart(folder, user) }
+    }
+    const [allowed, refused] = [install(''), install('loginctl')]
+    allowed.run()
+    expect(allowed.calls).toEqual([
+      'loginctl enable-linger ops',
+      'systemctl --user daemon-reload',
+      `systemctl --user enable --now ${basename(allowed.file)}`,
+    ])
+    expect(refused.run).toThrow('ask an administrator to run "loginctl enable-linger ops"')
+    expect(existsSync(refused.file)).toBe(false)
   })
 
   it('gives a line for cron that the doctor knows, on a machine without systemd', () => {

@@ -50,7 +50,10 @@ export function addDoctor({ program, terminal, clock, timers, action }: CommandC
             : await examineSdk(sdk, parseEndpointText(connect, '--connect'), clock)
         const exitCode = report(terminal, findings)
         if (organisation === undefined) return exitCode
-        const isReady = reportReadiness(terminal, await examineProduction(organisation, findings))
+        const isReady = reportReadiness(
+          terminal,
+          await examineProduction(organisation, findings, clock),
+        )
         return production === true && !isReady ? EXIT_FAILURE : exitCode
       }),
     )

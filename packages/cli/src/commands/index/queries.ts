@@ -1,4 +1,4 @@
-import type { AllianceControl, AllianceDirectory } from '@bcos-ts/alliance'
+import type { AllianceDirectory } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
 import { auditedAmounts, earlierAuditorKeys, HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import {
@@ -211,7 +211,7 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
       )
       .option('--limit <number>', 'at most so many (default on the terminal: the latest 20)')
       .action((folder: string | undefined, options: QueryOptions) =>
-        withGroup(folder, options, async (client, organisations) => {
+        withGroup(terminal, folder, options, async (client, organisations) => {
           const status = await client.index.status()
           assertComplete(status)
           if (name === 'rows' && status.rowsFrom === null)
@@ -242,7 +242,7 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
   }
   withPlace(parent.command('status').description('show how far the index has come')).action(
     (folder: string | undefined, options: PlaceOptions) =>
-      withGroup(folder, options, async ({ index, groupId }) => {
+      withGroup(terminal, folder, options, async ({ index, groupId }) => {
         const { indexedBlock, latestBlock, problem, rowsFrom, tablesProblem, ...counts } =
           await index.status()
         if (problem !== null)
@@ -308,6 +308,7 @@ function withPlace(command: Command): Command {
 }
 
 async function withGroup(
+  terminal: Terminal,
   folder: string | undefined,
   { url, group, ...access }: PlaceOptions,
   work: (client: Client, organisations: readonly Organisation[]) => Promise<void>,
@@ -315,8 +316,8 @@ async function withGroup(
   if (url !== undefined && folder !== undefined)
     throw new UsageError('--url', 'name a folder or an address')
   const place = folder ?? '.'
-  const agent = url === undefined && isOrganisation(place) ? connectAgent(place) : undefined
-  const { groupId, organisations } = await groupOf(agent, group)
+  const member = url === undefined && isOrganisation(place) ? place : undefined
+  const { groupId, organisations } = await groupOf(member, group, terminal)
   const transport = httpTransport({
     ...(url === undefined ? addressIn(place) : { url }),
     ...(await readAccess(access)),
@@ -331,11 +332,18 @@ async function withGroup(
   }
 }
 
-async function groupOf(agent: AllianceControl | undefined, group: string | undefined) {
-  if (agent === undefined)
+async function groupOf(folder: string | undefined, group: string | undefined, terminal: Terminal) {
+  if (folder === undefined)
     return { groupId: wholeNumber('--group', group ?? '1'), organisations: [] }
-  const { organisations = [], groups = [] } = (await agent.directory?.()) ?? {}
-  return { groupId: groupNumber(await agent.view(), group ?? onlyGroup(groups)), organisations }
+  try {
+    const agent = connectAgent(folder)
+    const { organisations, groups } = await agent.directory()
+    return { groupId: groupNumber(await agent.view(), group ?? onlyGroup(groups)), organisations }
+  } catch (error) {
+    if (group === undefined || !isBcosError(error, 'ALLIANCE_NO_AGENT')) throw error
+    terminal.say('Warning: the agent does not run, so the owners of accounts are not known.')
+    return { groupId: wholeNumber('--group', group), organisations: [] }
+  }
 }
 
 function explained(error: unknown): unknown {
