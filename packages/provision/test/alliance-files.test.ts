@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '@bcos-ts/common'
@@ -7,6 +7,8 @@ import { generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { readNodeFiles } from '@bcos-ts/node'
 import { secureLinks } from '@bcos-ts/secure-link'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { examineProduction } from '../../doctor/src/production.ts'
+import { closePorts } from '../src/alliance/close-ports.ts'
 import { writeNetworkFiles } from '../src/alliance/network-files.ts'
 import { prepareNodeKeys, usePreparedKeys } from '../src/alliance/next-node.ts'
 import { issueNodeCertificates, renewIfDue } from '../src/alliance/node-certificates.ts'
@@ -58,6 +60,30 @@ describe.each([false, true])(
       expect(await renew(251)).toBe(false)
       expect(leaf().notAfterMs).toBe(NOW_MS + 615 * DAY_MS)
       expect(leaf().key).toEqual(before.key)
+    })
+
+    it('is open until its ports are closed, and keeps a Channel address that was chosen', async () => {
+      await create(isGuomi)
+      const machine = {
+        root: parent,
+        uid: 0,
+        environment: {},
+        run: () => ({ isOk: false, output: '' }),
+      }
+      const ports = async () =>
+        (await examineProduction(folder, [], { nowMs: () => NOW_MS }, machine))
+          .filter(({ check }) => check.includes('port'))
+          .map(({ state, check }) => `${state} ${check}`)
+      expect(await ports()).toEqual(['warning JSON-RPC port 8545', 'warning Channel port 20200'])
+      closePorts(folder)
+      expect(await ports()).toEqual(['ok ports'])
+      const { config } = filesOf(folder)
+      const edit = (from: string, to: string) =>
+        writeFileSync(config, readFileSync(config, 'utf8').replace(from, to))
+      edit('channel_listen_ip=127.0.0.1', 'channel_listen_ip=10.0.0.1')
+      expect(closePorts(folder)).toEqual({})
+      edit('anonymous_methods=none', 'anonymous_methods=metrics')
+      expect(await ports()).toEqual(['warning JSON-RPC port 8545'])
     })
 
     it('takes the members into the files of 2.x, and changes nothing the second time', async () => {
