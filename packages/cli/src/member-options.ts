@@ -3,13 +3,8 @@
  * @module
  */
 import { basename, dirname, resolve } from 'node:path'
-import {
-  filesOf,
-  FOLDER_DEFAULT,
-  isOrganisation,
-  organisationAtUrl,
-  resolveGroup,
-} from '@bcos-ts/provision/organisation'
+import { organisationAtUrl, resolveGroup } from '@bcos-ts/provision/internal/organisation'
+import { filesOf, FOLDER_DEFAULT, isOrganisation } from '@bcos-ts/provision/organisation'
 import type { Command } from 'commander'
 
 const URL_DEFAULT = 'http://127.0.0.1:8545'

@@ -2,13 +2,11 @@
  * Reads the folder of an existing organisation, and talks to its agent. Loads faster than the main entry.
  * @module
  */
-export { closePorts, isEveryAddress } from './alliance/close-ports.ts'
 export { connectAgent } from './alliance/connect-agent.ts'
 export { followAgent } from './alliance/follow-agent.ts'
 export { forwardedSealers } from './alliance/forwarded-sealers.ts'
 export { groupNumber, namesIn } from './alliance/group-names.ts'
-export { knownGroups, resolveGroup } from './alliance/known-groups.ts'
-export { organisationAtUrl, registerOwnAccount } from './alliance/own-accounts.ts'
+export { registerOwnAccount } from './alliance/own-accounts.ts'
 export {
   type AllianceSettings,
   certificateFileOf,

@@ -1,4 +1,5 @@
-import { closePorts, filesOf } from '@bcos-ts/provision/organisation'
+import { closePorts } from '@bcos-ts/provision/internal/organisation'
+import { filesOf } from '@bcos-ts/provision/organisation'
 import type { CommandContext } from './context.ts'
 import { ORGANISATION_FOLDER, requireOrganisation } from './organisation-folder.ts'
 

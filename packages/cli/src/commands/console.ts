@@ -1,14 +1,8 @@
 import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
-import {
-  connectAgent,
-  knownGroups,
-  nodeFolderOf,
-  registerOwnAccount,
-  resolveGroup,
-  urlOfNode,
-} from '@bcos-ts/provision/organisation'
+import { knownGroups, resolveGroup } from '@bcos-ts/provision/internal/organisation'
+import { connectAgent, nodeFolderOf, registerOwnAccount, urlOfNode } from '@bcos-ts/provision/organisation'
 import { CONTRACT_FOLDER } from '@bcos-ts/relay'
 import { ACCOUNT_FOLDER_DEFAULT, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
 import type { Command } from 'commander'
@@ -17,7 +11,7 @@ import { append, CA_FILE, TOKEN_FILE } from './options.ts'
 import { tokenPin } from './token-pin.ts'
 
 interface Flags extends Omit<ConsoleOptions, 'group'> {
-  readonly group: string
+  readonly group: string | number
   /** The organisation that the command line names, or beside which it runs. */
   readonly memberFolder?: string
 }
@@ -36,7 +30,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .option('--websocket <url>', 'connect with WebSocket instead')
     .option(...TOKEN_FILE)
     .option(...CA_FILE)
-    .option('-g, --group <id>', 'group at the start; in an alliance also its name', '1')
+    .option('-g, --group <id>', 'group at the start; in an alliance also its name', (text: string): string | number => text, 1)
     .option(
       '--account <file>',
       'account that signs: a file, an address in the accounts folder, or a PKCS#11 address of a key',
@@ -104,7 +98,7 @@ async function readUrl(folder: string): Promise<string> {
   return urlOfNode(readNodeFiles(join(nodeFolderOf(folder), 'config.ini')))
 }
 
-function groupOf(text: string): number {
+function groupOf(text: string | number): number {
   const group = Number(text)
   if (Number.isSafeInteger(group) && group >= 1 && group <= 32_767) return group
   throw new UsageError(

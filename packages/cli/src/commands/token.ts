@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { readNodeFolder } from '@bcos-ts/node/internal'
-import { nodeFolderOf, resolveGroup } from '@bcos-ts/provision/organisation'
+import { resolveGroup } from '@bcos-ts/provision/internal/organisation'
+import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
   lintRights,
   GROUPS_FORM,

@@ -1,5 +1,5 @@
 import { dirname, relative } from 'node:path'
-import { organisationAtUrl, resolveGroup } from '@bcos-ts/provision/organisation'
+import { organisationAtUrl, resolveGroup } from '@bcos-ts/provision/internal/organisation'
 import { type ConnectedChain, type DeployedMessenger, findUnsafeContracts } from '@bcos-ts/relay'
 import {
   connectAndSave,
