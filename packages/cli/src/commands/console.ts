@@ -2,7 +2,12 @@ import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
 import { knownGroups, resolveGroup } from '@bcos-ts/provision/internal/organisation'
-import { connectAgent, nodeFolderOf, registerOwnAccount, urlOfNode } from '@bcos-ts/provision/organisation'
+import {
+  connectAgent,
+  nodeFolderOf,
+  registerOwnAccount,
+  urlOfNode,
+} from '@bcos-ts/provision/organisation'
 import { CONTRACT_FOLDER } from '@bcos-ts/relay'
 import { ACCOUNT_FOLDER_DEFAULT, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
 import type { Command } from 'commander'
@@ -30,7 +35,12 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .option('--websocket <url>', 'connect with WebSocket instead')
     .option(...TOKEN_FILE)
     .option(...CA_FILE)
-    .option('-g, --group <id>', 'group at the start; in an alliance also its name', (text: string): string | number => text, 1)
+    .option(
+      '-g, --group <id>',
+      'group at the start; in an alliance also its name',
+      (text: string): string | number => text,
+      1,
+    )
     .option(
       '--account <file>',
       'account that signs: a file, an address in the accounts folder, or a PKCS#11 address of a key',
