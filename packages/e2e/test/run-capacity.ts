@@ -26,7 +26,8 @@ function ticksOf(pid: string): number {
   return Number(fields[11]) + Number(fields[12])
 }
 
-const median = (values: readonly number[]): number => values.toSorted((x, y) => x - y)[values.length >> 1]!
+const median = (values: readonly number[]): number =>
+  values.toSorted((x, y) => x - y)[values.length >> 1]!
 
 /** Loads both groups at once. The first round only warms up. */
 async function measure(machine: Machine, pids: readonly string[], urls: readonly string[]) {
@@ -39,8 +40,19 @@ async function measure(machine: Machine, pids: readonly string[], urls: readonly
     )
     await machine.do('account', 'register', ...accounts)
     const [before, startMs] = [pids.map(ticksOf), monotonicClock.nowMs()]
-    const load = ['--seed', seed, '--warm-up', '0', '--workload', 'erc20', '-t', String(TRANSACTIONS)]
-    await Promise.all(urls.map((url, at) => machine.do('bench', '--rpc', url, '-g', String(2 + at), ...load)))
+    const load = [
+      '--seed',
+      seed,
+      '--warm-up',
+      '0',
+      '--workload',
+      'erc20',
+      '-t',
+      String(TRANSACTIONS),
+    ]
+    await Promise.all(
+      urls.map((url, at) => machine.do('bench', '--rpc', url, '-g', String(2 + at), ...load)),
+    )
     const ticks = Math.max(...pids.map((pid, at) => ticksOf(pid) - before[at]!))
     rounds.push({
       perSecond: (2000 * TRANSACTIONS) / (monotonicClock.nowMs() - startMs),
@@ -59,19 +71,20 @@ try {
   const pids = ['alliance', 'alliance-2'].map((folder) =>
     readFileSync(join(machine.folder, folder, 'node0', 'node.pid'), 'utf8').trim(),
   )
-  for (const [core, pid] of pids.entries()) execFileSync('taskset', ['-a', '-p', '-c', String(core), pid])
-  for (const group of ['loans', 'bonds']) await machine.do('group', 'assign', group, 'first', '--force')
+  for (const [core, pid] of pids.entries())
+    execFileSync('taskset', ['-a', '-p', '-c', String(core), pid])
+  for (const group of ['loans', 'bonds'])
+    await machine.do('group', 'assign', group, 'first', '--force')
   const one = await measure(machine, pids, [urls[0], urls[0]])
   await machine.do('group', 'assign', 'bonds', further)
   const two = await measure(machine, pids, urls)
-  console.table({
-    'both groups on one node': { 'tx/s': one.perSecond, 'CPU µs of the busiest node': one.microseconds },
-    'one group on each node': { 'tx/s': two.perSecond, 'CPU µs of the busiest node': two.microseconds },
-    ratio: {
-      'tx/s': Number((two.perSecond / one.perSecond).toFixed(2)),
-      'CPU µs of the busiest node': Number((two.microseconds / one.microseconds).toFixed(2)),
-    },
-  })
+  for (const [name, unit] of [
+    ['perSecond', 'tx/s'],
+    ['microseconds', 'CPU µs of the busiest node for each transaction'],
+  ] as const)
+    process.stdout.write(
+      `${unit}: ${one[name]} on one node, ${two[name]} on two, ratio ${(two[name] / one[name]).toFixed(2)}\n`,
+    )
 } finally {
   started?.stop()
   rmSync(parent, { recursive: true, force: true })

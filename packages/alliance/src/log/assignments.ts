@@ -8,7 +8,6 @@
 import { toHex, utf8 } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
 import type { GroupMember } from '@bcos-ts/protocol'
-import type { AgreedGroup } from './agreed-group.ts'
 import { furtherNodes, notesOf } from './notes.ts'
 import type { ActualRoles } from './plan.ts'
 import type { AllianceState } from './state.ts'
@@ -24,6 +23,12 @@ export interface Assignment {
   readonly followers: readonly string[]
   /** All its nodes that are not revoked. */
   readonly own: readonly string[]
+}
+
+interface GroupNodes {
+  readonly members: readonly GroupMember[]
+  readonly further?: readonly GroupMember[]
+  readonly assignments?: readonly Assignment[]
 }
 
 /** `undefined` while the member has never assigned the group. All nodes take over from one that is removed. */
@@ -59,7 +64,7 @@ export function slotOf(nodeId: string, attempt = 0): GroupMember {
  * The entries that the chain should have next. `goal` has the nodes that should hold the seats in the end. A sealer keeps
  * its node until the next one has the blocks, and then exchanges the two. Other members just change their node.
  */
-export function towardsAssignments(goal: AgreedGroup, actual: ActualRoles): AgreedGroup {
+export function towardsAssignments<T extends GroupNodes>(goal: T, actual: ActualRoles): T {
   const { assignments = [], further = [] } = goal
   const present = actual.closed?.members
   if (assignments.length === 0 || present === undefined) return goal

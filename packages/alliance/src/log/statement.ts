@@ -240,7 +240,7 @@ function readContent(fields: Fields): Content {
 }
 
 /** Never throws, because earlier releases ignore these fields. */
-export function readStanding(fields: Fields): Standing {
+function readStanding(fields: Fields): Standing {
   const memberKind = MEMBER_KINDS.find((kind) => fields.is('memberKind', kind))
   if (memberKind === undefined) return {}
   const isWitness = memberKind === 'witness' || fields.is('isWitness', true)

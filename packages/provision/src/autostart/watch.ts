@@ -56,7 +56,7 @@ class ProcessWatcher {
   readonly #pidFile: string
   readonly #logger: Logger
   #missed = 0
-  #patience = CHECKS_MIN
+  #checksNeeded = CHECKS_MIN
 
   constructor(folder: string, pidFile: string, logger: Logger) {
     this.#folder = folder
@@ -66,7 +66,7 @@ class ProcessWatcher {
 
   check(): void {
     this.#missed = this.launching === undefined && this.#hasCrashed() ? this.#missed + 1 : 0
-    if (this.#missed < this.#patience) return
+    if (this.#missed < this.#checksNeeded) return
     this.#logger.warn(`The process in ${this.#folder} has ended, and is started again`)
     void this.launch()
   }
@@ -79,10 +79,10 @@ class ProcessWatcher {
   async #runStart(): Promise<void> {
     try {
       await runScript(join(this.#folder, 'start.sh'))
-      this.#patience = CHECKS_MIN
+      this.#checksNeeded = CHECKS_MIN
     } catch (error) {
       this.#logger.warn(messageOf(error))
-      this.#patience = Math.min(2 * this.#patience, CHECKS_MAX)
+      this.#checksNeeded = Math.min(2 * this.#checksNeeded, CHECKS_MAX)
     }
   }
 
