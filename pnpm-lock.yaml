@@ -558,9 +558,6 @@ importers:
       '@bcos-ts/indexer':
         specifier: workspace:^
         version: link:../indexer
-      '@bcos-ts/ledger':
-        specifier: workspace:^
-        version: link:../ledger
       '@bcos-ts/light-client':
         specifier: workspace:^
         version: link:../light-client
@@ -576,6 +573,9 @@ importers:
       '@bcos-ts/provision':
         specifier: workspace:^
         version: link:../provision
+      '@bcos-ts/recovery':
+        specifier: workspace:^
+        version: link:../recovery
       '@bcos-ts/relay':
         specifier: workspace:^
         version: link:../relay
@@ -803,6 +803,9 @@ importers:
       '@bcos-ts/provision':
         specifier: workspace:^
         version: link:../provision
+      '@bcos-ts/recovery':
+        specifier: workspace:^
+        version: link:../recovery
       '@bcos-ts/relay':
         specifier: workspace:^
         version: link:../relay
@@ -1371,6 +1374,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/recovery':
+        specifier: workspace:^
+        version: link:../recovery
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
@@ -1390,6 +1396,46 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
+
+  packages/recovery:
+    dependencies:
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../chain-data
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/documents':
+        specifier: workspace:^
+        version: link:../documents
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../ledger
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../node
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@scure/bip39':
+        specifier: 'catalog:'
+        version: 2.4.0
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
   packages/relay:
     dependencies:

@@ -82,7 +82,19 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'solidity',
     'alliance',
   ],
+  recovery: [
+    'chain-data',
+    'common',
+    'crypto',
+    'documents',
+    'ledger',
+    'node',
+    'sdk',
+    'shell',
+    'storage-crud',
+  ],
   provision: [
+    'recovery',
     'alliance',
     'chain-data',
     'common',
@@ -106,6 +118,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   ],
   bench: ['common', 'crypto', 'protocol', 'provision', 'sdk', 'secure-link', 'shell', 'solidity'],
   doctor: [
+    'recovery',
     'alliance',
     'chain-data',
     'common',
@@ -120,6 +133,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'storage-crud',
   ],
   cli: [
+    'recovery',
     'documents',
     'indexer',
     'alliance',
@@ -130,7 +144,6 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'console',
     'crypto',
     'dev-chain',
-    'ledger',
     'light-client',
     'relay',
     'rpc',

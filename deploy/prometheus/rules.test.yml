@@ -127,6 +127,17 @@ tests:
               summary: The agent cannot do its work. Read agent/nohup.out.
   - interval: 30s
     input_series:
+      - { series: 'bcos_backup_failing', values: 0+0x20 1+0x20 }
+    alert_rule_test:
+      - { alertname: BcosBackupFailing, eval_time: 10m30s }
+      - alertname: BcosBackupFailing
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The backups fail, so no new key can be used. Run bcos-ts doctor.
+  - interval: 30s
+    input_series:
       - { series: 'bcos_clock_offset_seconds', values: 4+0x20 -6+0x20 }
     alert_rule_test:
       - { alertname: BcosClockWrong, eval_time: 10m30s }

@@ -64,6 +64,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The agent cannot do its work. Read agent/nohup.out.
+      - alert: BcosBackupFailing
+        expr: bcos_backup_failing == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The backups fail, so no new key can be used. Run bcos-ts doctor.
       - alert: BcosClockWrong
         expr: abs(bcos_clock_offset_seconds) > 5
         for: 5m

@@ -57,6 +57,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
     'key-manager': async () => (await import('./commands/key-manager.ts')).addKeyManager,
   },
   'Back up and export data:': {
+    recover: async () => (await import('./commands/recover.ts')).addRecover,
     backup: async () => (await import('./commands/backup.ts')).addBackup,
     restore: async () => (await import('./commands/restore.ts')).addRestore,
     verify: async () => (await import('./commands/verify.ts')).addVerify,

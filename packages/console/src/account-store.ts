@@ -20,9 +20,19 @@ import {
 } from '@bcos-ts/shell'
 import { ConsoleStateError } from './errors.ts'
 
+/** Where the new keys of an organisation go. */
+export interface OrganisationKeys {
+  /** The folder for new accounts. The usual folder is still searched first. */
+  readonly accounts?: string | undefined
+  /** Called with each new key file before the key is used. If it throws, the key is not used. */
+  readonly keep: (file: string) => Promise<void>
+}
+
 export interface AccountStoreInit {
   /** Folder of all accounts. */
   readonly folder: string
+  /** The organisation for which new accounts are created. */
+  readonly organisationKeys?: OrganisationKeys | undefined
   readonly suite: CryptoSuite
   readonly askPassword: (what: string, isNew: boolean) => Promise<string>
   /** PIN of hardware modules. Without it, `askPassword` is called. */
@@ -45,9 +55,11 @@ export class AccountStore {
 
   /** Account files of this suite, from its own folder and the common one. */
   async files(): Promise<readonly string[]> {
-    const { folder } = this.#init
-    const own = await accountFilesIn(join(folder, SUITE_FOLDERS[this.#suite]))
-    return [...(own ?? []), ...((await accountFilesIn(folder)) ?? [])]
+    const folders = this.#folders.flatMap((folder) => [
+      join(folder, SUITE_FOLDERS[this.#suite]),
+      folder,
+    ])
+    return (await Promise.all(folders.map(accountFilesIn))).flatMap((files) => files ?? [])
   }
 
   /** Addresses of {@link files}, according to their names. */
@@ -57,13 +69,14 @@ export class AccountStore {
   }
 
   async create(format: PrivateKeyFormat): Promise<LoadedAccount> {
-    const { folder, suite, askPassword } = this.#init
+    const { folder, suite, askPassword, organisationKeys } = this.#init
     const { file, key } = await createAccountFile({
-      folder,
+      folder: organisationKeys?.accounts ?? folder,
       suite: suite.name,
       format,
       askPassword: async (address) => askPassword(`the account ${address}`, true),
     })
+    await organisationKeys?.keep(file)
     return { account: accountOf(key.secretKey, suite), file }
   }
 
@@ -117,6 +130,11 @@ export class AccountStore {
     return { account: accountOfSigner(key, suite), file: uri }
   }
 
+  get #folders(): readonly string[] {
+    const { folder, organisationKeys } = this.#init
+    return organisationKeys?.accounts === undefined ? [folder] : [folder, organisationKeys.accounts]
+  }
+
   get #suite(): SuiteName {
     return this.#init.suite.name
   }
@@ -130,7 +148,7 @@ export class AccountStore {
     if (found !== undefined) return found
     throw new ConsoleStateError(
       address,
-      `no account of this address lies in ${this.#init.folder}; give the path of its file, or name another folder with --accounts`,
+      `no account of this address lies in ${this.#folders.join(' or ')}; give the path of its file, or name another folder with --accounts`,
     )
   }
 }

@@ -39,6 +39,8 @@ export interface ConsoleOptions extends ConnectionOptions {
   readonly verbose?: boolean
   /** For example to register the account in a closed group. */
   readonly beforeFirstWrite?: BeforeFirstWrite
+  /** Lets an organisation keep and back up the new keys. */
+  readonly organisationKeys?: SessionInit['organisationKeys']
   /** Lets commands take and show the names of members. */
   readonly organisations?: SessionInit['organisations']
   /** Lets commands take the names of groups. */
@@ -78,6 +80,7 @@ class ConsoleProgram {
       account,
       pin,
       accountFolder: accounts,
+      organisationKeys: this.#options.organisationKeys,
       contractFolder: contracts,
       includedContracts: this.#options.includedContracts,
       chainsFile: this.#options.chains,

@@ -18,7 +18,7 @@ import {
   type Verification,
   type VerifyRequest,
 } from '@bcos-ts/solidity'
-import { AccountStore, type LoadedAccount } from './account-store.ts'
+import { AccountStore, type LoadedAccount, type OrganisationKeys } from './account-store.ts'
 import type { Connection } from './connection.ts'
 import { type Compile, ContractFolder } from './contract-folder.ts'
 import { type ChainGroup, Deployments } from './deployments.ts'
@@ -37,6 +37,7 @@ export interface SessionInit {
   readonly pin?: string | undefined
   /** Folder of all accounts. */
   readonly accountFolder: string
+  readonly organisationKeys?: OrganisationKeys | undefined
   /** Folder with contracts. */
   readonly contractFolder: string
   /** Folders with further sources, which are searched last. */
@@ -246,9 +247,20 @@ export class Session {
     return this.#init.askPassword(file, false)
   }
 
+  /** Lets the organisation back up a new key file. If this throws, the key must not be used. */
+  async keepKey(file: string): Promise<void> {
+    await this.#init.organisationKeys?.keep(file)
+  }
+
   async accounts(): Promise<AccountStore> {
-    const { accountFolder: folder, askPassword, pin } = this.#init
-    this.#store ??= new AccountStore({ folder, suite: await this.suite(), askPassword, pin })
+    const { accountFolder: folder, askPassword, pin, organisationKeys } = this.#init
+    this.#store ??= new AccountStore({
+      folder,
+      suite: await this.suite(),
+      askPassword,
+      pin,
+      organisationKeys,
+    })
     return this.#store
   }
 

@@ -6,7 +6,7 @@ import { dirname, resolve } from 'node:path'
 import type { MemberView } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
 import { connectAgent, filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
-import { type Finding, ok, warning } from './finding.ts'
+import { type Finding, ok, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 
 /** A node of a member. */
@@ -66,4 +66,19 @@ export function withRecovery(nodeFolder: string, findings: readonly Finding[]): 
     ...findings,
     warning(say('agentCheck'), say('keyHasCopy'), `bcos-ts alliance recover --folder ${folder}`),
   ]
+}
+
+/** In an alliance the agents write the lists of nodes, so a refusal means that the key of this node is no longer its present one. */
+export function withMemberRemedy(
+  nodeFolder: string,
+  findings: readonly Finding[],
+): readonly Finding[] {
+  const folder = dirname(resolve(nodeFolder))
+  if (!isOrganisation(folder)) return findings
+  return findings.map((finding) => {
+    const { check = finding.check, detail } = finding.messages ?? {}
+    return detail?.code === 'peerRefuses'
+      ? wrong(check, detail, say('memberRefusesRemedy', { folder }))
+      : finding
+  })
 }

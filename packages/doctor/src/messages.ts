@@ -213,6 +213,34 @@ const TEXTS = {
   notAllowed: 'node id {id}… is not on the allow list of this node',
   listsRemedy:
     'Change certificate_blacklist or certificate_whitelist in config.ini, then run scripts/reload_whitelist.sh.',
+  backupsCheck: 'backups',
+  backupPlaceCheck: 'place of backups',
+  backupKeysCheck: 'keys in backups',
+  backupGroupsCheck: 'groups in backups',
+  backupsElsewhere:
+    'only a further node executes these groups, so their later blocks and documents are missing: {groups}',
+  backupsElsewhereRemedy:
+    'Other members have their blocks, and other parties their documents. For an own copy, run "bcos-ts backup FOLDER --to DIR" on that node regularly.',
+  backupsNone: 'none are set up, so the keys of this organisation are lost with this machine',
+  backupsNoneRemedy: 'Run: bcos-ts alliance backup --backup-to DIR --folder {folder}',
+  backupsFail: 'the last one has failed: {reason}',
+  backupsNotReadBack: 'the last one could not be read back: {reason}',
+  backupsNotYet: 'no complete one was written and read back yet',
+  backupsOld: 'the last complete one is {minutes} minutes old',
+  backupsRemedy:
+    'Check that node and agent run, and that the destination has room. Then run: bcos-ts alliance backup --folder {folder}',
+  backupsRecent: 'complete and read back {minutes} minutes ago, in {place}',
+  backupsSameDisk: '{place} is on the same disk as the organisation',
+  backupsSameDiskRemedy:
+    'Choose another machine or a bucket: bcos-ts alliance backup --backup-to DIR --folder {folder}',
+  backupsLost: 'missing or damaged on this machine: {files}',
+  backupsLostRemedy: 'The backups keep them. Run: bcos-ts recover FILE --folder {folder}',
+  backupsLeftOut: 'too large or unreadable, and in no backup: {files}',
+  backupsLeftOutRemedy: 'Let the agent read them, or move them out of the folder.',
+  backupsInHardware:
+    'missing, because they are in an HSM: {files}. Back them up with the tools of that HSM',
+  memberRefusesRemedy:
+    'If this folder comes from a backup, its node key may have been replaced since. Run "bcos-ts recover FILE", or "bcos-ts alliance recover --folder {folder}"; add --from with the address of a member if none answers. Otherwise another node runs with this key, or the organisation is no member any more.',
   peerSilent: 'TLS is fine, but it says nothing',
   peerSilentRemedy: 'Look at the log of that node.',
   peerRefuses: 'it closes the connection after TLS: it refuses this node',

@@ -5,7 +5,7 @@ import { isDenied } from '@bcos-ts/common/internal/files'
 import { type NodeFiles, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { checkAccess, checkIssuer, checkRulesInForce } from './access.ts'
-import { examineAlliance, withRecovery } from './alliance.ts'
+import { examineAlliance, withMemberRemedy, withRecovery } from './alliance.ts'
 import { checkCertificates, nodeIdOfPem } from './certificates.ts'
 import { checkDatabases } from './databases.ts'
 import { checkDisks } from './disk.ts'
@@ -63,7 +63,10 @@ async function examineProcess(
   // The peers know the twin that runs by the same key, so they would refuse a probe.
   if (isWaiting(folder, clock.nowMs()))
     return [...findings, ...alliance.findings, ok(say('runningCheck'), say('twinWaits'))]
-  findings.push(...alliance.findings, ...(await checkPeers(files, view, alliance.nodes)))
+  findings.push(
+    ...alliance.findings,
+    ...withMemberRemedy(folder, await checkPeers(files, view, alliance.nodes)),
+  )
   const nameOf = (nodeId: string): string =>
     alliance.nodes.find((one) => one.nodeId === nodeId)?.name ?? `${nodeId.slice(0, 8)}…`
   if (view !== undefined) {

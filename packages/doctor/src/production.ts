@@ -10,6 +10,7 @@ import { isEveryAddress } from '@bcos-ts/provision/internal/organisation'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { connectAgent, filesOf } from '@bcos-ts/provision/organisation'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
+import { checkBackups } from './backups.ts'
 import { type Finding, ok, warning } from './finding.ts'
 
 /**
@@ -27,7 +28,7 @@ export async function examineProduction(
     ...(isWaiting(filesOf(folder).node, clock.nowMs())
       ? [ok('sealers', 'the doctor of the twin that runs counts them')]
       : await checkSealers(folder)),
-    // The finding about backups belongs here.
+    ...checkBackups(folder, clock),
     checkAutostart(folder, machine),
     ...checkOpenPorts(folder),
   ]

@@ -3,6 +3,7 @@
  * @module
  */
 export { backUpDocuments, restoreDocuments } from './files/document-backup.ts'
-export { DocumentFolder, type DocumentPlace } from './files/document-folder.ts'
-export { assertDocumentKey, openDocumentKey } from './files/document-key.ts'
+export { DocumentFiles } from './files/document-file.ts'
+export { DocumentFolder, type DocumentPlace, idsIn, RESTORED } from './files/document-folder.ts'
+export { assertDocumentKey, openDocumentKey, writeDocumentKey } from './files/document-key.ts'
 export { GroupDocuments } from './group-documents.ts'

@@ -16,7 +16,7 @@ import {
   requestDataKey,
 } from '@bcos-ts/chain-data'
 import { editTextFile, fromUtf8, type RandomSource, toHex } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { openDocumentKey } from '@bcos-ts/documents'
 import { parseEndpoint } from '@bcos-ts/network'
@@ -106,7 +106,22 @@ async function enableEncryption(init: EncryptNodeInit): Promise<DataEncryption> 
   return createDataEncryption(suite, returned)
 }
 
-function writeSecurity(configFile: string, values: Readonly<Record<string, string>>): void {
+/** Encrypts the keys that an encrypted node has got since `bcos-ts encrypt`. Does nothing for another node. Throws `NODE_KEY_MANAGER`. */
+export async function encryptNewKeys(configFile: string): Promise<void> {
+  const files = readNodeFiles(configFile)
+  const { encryption, chain } = files.config
+  if (encryption === undefined) return
+  encryptKeys(
+    files,
+    createDataEncryption(
+      chain.isGuomi ? guomiSuite : standardSuite,
+      await requestDataKey(encryption),
+    ),
+  )
+}
+
+/** Sets keys of the section on disk encryption in `config.ini`. */
+export function writeSecurity(configFile: string, values: Readonly<Record<string, string>>): void {
   const file = resolve(configFile)
   const edit = (text: string): string =>
     withKeys(text, /^\s*\[data_secure\]/m.test(text) ? 'data_secure' : 'storage_security', values)

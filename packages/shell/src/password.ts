@@ -58,7 +58,7 @@ export async function newPassword(
 }
 
 /** Asks on a terminal without showing the input. Throws `CLI_NO_PASSWORD`. */
-async function askPassword(terminal: Terminal, question: string): Promise<string> {
+export async function askPassword(terminal: Terminal, question: string): Promise<string> {
   const { input } = terminal
   if (!isTty(input) || input.setRawMode === undefined) {
     throw new NoPasswordError('there is no terminal to ask for it; use --password-file')

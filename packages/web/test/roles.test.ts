@@ -11,6 +11,7 @@ const users = join(folder, 'users')
 const log = join(folder, 'actions.log')
 const password = 'correct horse'
 const cookies = new Map<string, string>()
+const backedUp: string[] = []
 let test: TestConsole
 
 const ask = (user: string, path: string, request?: unknown) =>
@@ -36,6 +37,7 @@ beforeAll(async () => {
   test = await startTestConsole({
     passwordFile: users,
     dataFolder: folder,
+    keyBackups: { hasBackups: () => true, keepText: async (_, text) => void backedUp.push(text) },
     alliance: () => {
       throw new Error('no agent runs')
     },
@@ -89,6 +91,17 @@ it('logs transactions, refusals and logins, and no secrets', async () => {
     { user: 'viewer', role: 'viewer', action: 'refused' },
   ])
   expect(readFileSync(log, 'utf8')).not.toContain(password)
+})
+
+it('backs up the new keys of those who may write, and does not log them', async () => {
+  const secret = '-----BEGIN PRIVATE KEY-----\nc2VjcmV0\n-----END PRIVATE KEY-----\n'
+  expect(JSON.parse((await ask('viewer', 'keys')).body)).toEqual({ isKept: false })
+  expect(JSON.parse((await ask('developer', 'keys')).body)).toEqual({ isKept: true })
+  expect(await status('viewer', 'keys', { label: 'viewing', secret })).toBe(403)
+  expect(await status('developer', 'keys', { label: '../viewing', secret })).toBe(403)
+  expect(await status('developer', 'keys', { label: 'viewing', secret })).toBe(200)
+  expect(backedUp).toEqual([secret])
+  expect(readFileSync(log, 'utf8')).not.toContain('c2VjcmV0')
 })
 
 it('refuses what it cannot log', async () => {

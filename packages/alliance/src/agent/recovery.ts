@@ -22,6 +22,10 @@ interface Membership {
   readonly memory: AgentMemory
   /** Names of the groups that make no block without its node. */
   readonly stopped: readonly string[]
+  /** Numbers of the groups in which it seals, and that make blocks without it. */
+  readonly continuing: readonly number[]
+  /** Numbers of its groups that another member runs too. */
+  readonly shared: readonly number[]
   /** The key of that node, encrypted for the root key. */
   readonly keyCopy: string | undefined
 }
@@ -63,18 +67,18 @@ export class Recovery {
     const genesis = await this.#log.genesis()
     if (toHex(suite.hash(utf8(genesis))) !== state.genesis)
       throw new UntrustedError('the member sent the first block of another ledger')
-    const stopped = agreedGroups(state).flatMap((group) => {
-      const sealers = sealingMembers(group)
-      return sealers.some((one) => one.member === member.id) && !canLoseOne(sealers.length)
-        ? [group.name]
-        : []
-    })
+    const isOwn = (one: { readonly member: string }): boolean => one.member === member.id
+    const groups = agreedGroups(state).filter(({ members }) => members.some(isOwn))
+    const sealed = groups.filter((group) => sealingMembers(group).some(isOwn))
+    const continuing = sealed.filter((group) => canLoseOne(sealingMembers(group).length))
     const kept = notesOf(state).keyCopies?.get(member.id)
     return {
       state,
       member,
       genesis,
-      stopped,
+      stopped: sealed.filter((group) => !continuing.includes(group)).map(({ name }) => name),
+      continuing: continuing.map(({ number }) => number),
+      shared: groups.filter(({ members }) => members.length > 1).map(({ number }) => number),
       network: networkPlan(state, new Set()),
       memory: { log: state.log, isMember: true, entriesMin: entries.length },
       keyCopy: kept?.nodeId === member.place.nodeId ? kept.copy : undefined,

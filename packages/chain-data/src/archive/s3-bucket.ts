@@ -30,8 +30,10 @@ const BYTES_PER_MS_MIN = 20
 /** S3 can take minutes to join the parts. */
 const COMPLETE_MS = 3_600_000
 
-/** All but the metrics are for tests. */
+/** All but the metrics and the variables are for tests. */
 export interface S3BucketOptions {
+  /** The variables of AWS. @default those of this process */
+  readonly env?: NodeJS.ProcessEnv | undefined
   readonly metrics?: Metrics | undefined
   readonly deadlines?: Timers
   readonly timers?: Timers
@@ -63,17 +65,23 @@ export class S3Bucket implements ArchiveBucket {
       type: 'counter',
     })
     countFailure(0)
-    this.#client = new S3Client(this.#address, { timers, deadlines, countFailure })
+    this.#client = new S3Client(this.#address, {
+      timers,
+      deadlines,
+      countFailure,
+      env: options.env ?? process.env,
+    })
     this.#partBytes = options.partBytes ?? PART_BYTES
   }
 
-  async names(): Promise<readonly string[]> {
+  /** The names that begin with `start`. */
+  async names(start = ''): Promise<readonly string[]> {
     const { prefix } = this.#address
     const names: string[] = []
     let token: string | undefined
     do {
       const next = token !== undefined && { 'continuation-token': token }
-      const query = { 'list-type': '2', prefix, ...next }
+      const query = { 'list-type': '2', prefix: prefix + start, ...next }
       const { bytes } = await this.#client.send({ method: 'GET', role: 'reader', query })
       const xml = fromUtf8(bytes)
       for (const key of textsOf(xml, 'Key')) names.push(key.slice(prefix.length))
@@ -85,6 +93,34 @@ export class S3Bucket implements ArchiveBucket {
 
   read(name: string, start: number, length: number): Promise<FilePart> {
     return this.#read({ name, role: 'reader' }, start, length)
+  }
+
+  /** Reads a small file. Resolves with `undefined` if the bucket has none of this name. */
+  async get(name: string, bytesMax: number): Promise<Uint8Array | undefined> {
+    const { bytes, code } = await this.#client.send({
+      method: 'GET',
+      role: 'reader',
+      name,
+      headers: { range: `bytes=0-${bytesMax}` },
+      extraMs: bytesMax / BYTES_PER_MS_MIN / 100,
+      acceptedCodes: ['NoSuchKey', 'InvalidRange'],
+    })
+    return code === 'NoSuchKey' ? undefined : bytes
+  }
+
+  /** Writes a small file. It gives up as early as a reader does, because its caller waits. */
+  async put(name: string, body: Uint8Array): Promise<void> {
+    const [headers, extraMs] = [this.#address.encryption, body.length / BYTES_PER_MS_MIN]
+    await this.#client.send({ method: 'PUT', role: 'reader', name, headers, body, extraMs })
+  }
+
+  async remove(name: string): Promise<void> {
+    await this.#client.send({
+      method: 'DELETE',
+      role: 'reader',
+      name,
+      acceptedCodes: ['NoSuchKey'],
+    })
   }
 
   /** Copies a file into the bucket, and reads it again to make sure that it is complete. */

@@ -4,7 +4,6 @@
  */
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
-import { env } from 'node:process'
 import {
   fromUtf8,
   randomBelow,
@@ -52,6 +51,8 @@ export interface S3Request {
   readonly result?: string
   /** A code that is no failure when an earlier attempt may have done the work. */
   readonly doneCode?: string
+  /** Codes that are answers, and no failures. */
+  readonly acceptedCodes?: readonly string[]
   /** Time for one attempt in addition to the usual. */
   readonly extraMs?: number
 }
@@ -59,6 +60,8 @@ export interface S3Request {
 export interface S3Answer {
   readonly headers: Headers
   readonly bytes: Uint8Array
+  /** One of the accepted codes of the request. The answer then has no bytes. */
+  readonly code?: string
 }
 
 interface Failure {
@@ -82,6 +85,8 @@ interface S3ClientParts {
   /** For the deadline of an attempt. */
   readonly deadlines: Timers
   readonly countFailure: Recorder
+  /** The variables of AWS. */
+  readonly env: NodeJS.ProcessEnv
 }
 
 /** Credentials come from the variables of AWS, and are in no message. */
@@ -100,9 +105,8 @@ export class S3Client {
       const outcome = await this.#attempt(request)
       if ('bytes' in outcome) return outcome
       const { reason, isTemporary, code, retryAfterMs = 0, cause } = outcome
-      if (attempt > 1 && code !== undefined && code === request.doneCode) {
-        return { headers: new Headers(), bytes: new Uint8Array() }
-      }
+      if (code !== undefined && isAccepted(request, code, attempt))
+        return { headers: new Headers(), bytes: new Uint8Array(), code }
       this.#parts.countFailure(1)
       if (outcome.isTimeout === true && request.role === 'reader') timeouts++
       if (!isTemporary || timeouts === READER_TIMEOUTS_MAX || attempt === ATTEMPTS[request.role]) {
@@ -162,7 +166,8 @@ export class S3Client {
     const pairs = Object.entries(query).map((pair) => pair.map(encodeURIComponent).join('='))
     // The server checks the body with it. Buckets with Object Lock refuse files and parts without a checksum.
     const checksum = body && { 'content-md5': createHash('md5').update(body).digest('base64') }
-    const credentials = credentialsFor(place)
+    const { env } = this.#parts
+    const credentials = credentialsFor(place, env)
     try {
       return await new AwsV4Signer({
         ...credentials,
@@ -196,7 +201,15 @@ function failureOf({ ok, status, headers }: Response, text: string): Failure {
   }
 }
 
-function credentialsFor(place: string): Credentials {
+function isAccepted(
+  { acceptedCodes = [], doneCode }: S3Request,
+  code: string,
+  attempt: number,
+): boolean {
+  return acceptedCodes.includes(code) || (attempt > 1 && code === doneCode)
+}
+
+function credentialsFor(place: string, env: NodeJS.ProcessEnv): Credentials {
   const { AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey } = env
   if (accessKeyId !== undefined && secretAccessKey !== undefined) {
     return { accessKeyId, secretAccessKey, sessionToken: env['AWS_SESSION_TOKEN'] ?? '' }

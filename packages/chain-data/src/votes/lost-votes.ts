@@ -28,7 +28,7 @@ export interface LostVotesInit {
 }
 
 /** File that preserves the wait over restarts. */
-const MARKER = 'votes.lost'
+export const MARKER = 'votes.lost'
 const FORMAT = 1
 
 /**

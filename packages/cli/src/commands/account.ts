@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs'
 import { toHex } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { curveOf } from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { ownKeysHere, ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import {
   ACCOUNT_FOLDER_DEFAULT,
   createAccountFile,
@@ -15,16 +17,17 @@ import {
   type Terminal,
   UsageError,
 } from '@bcos-ts/shell'
-import { Option } from 'commander'
+import { type Command, Option } from 'commander'
 import { addAccountCommands, addAccountReplacement } from './alliance/account-commands.ts'
 import type { CommandContext } from './context.ts'
 import { tokenPin } from './token-pin.ts'
 
 interface NewOptions {
-  readonly suite: SuiteName
+  readonly suite: SuiteName | undefined
   readonly format: PrivateKeyFormat
   readonly passwordFile?: string
-  readonly output: string
+  readonly output: string | undefined
+  readonly folder?: string
 }
 
 interface ShowOptions {
@@ -38,7 +41,7 @@ export function addAccount({ program, terminal }: CommandContext): void {
     .command('new')
     .description('create an account: a private key and its address')
     .addOption(
-      new Option('--suite <suite>', 'cryptography of the chain')
+      new Option('--suite <suite>', 'cryptography of the chain, if no organisation tells it')
         .choices(['standard', 'guomi'])
         .default('standard'),
     )
@@ -51,8 +54,23 @@ export function addAccount({ program, terminal }: CommandContext): void {
       '--password-file <file>',
       'read the password of a p12 file from the first line of this file',
     )
-    .option('-o, --output <folder>', 'folder with the accounts', ACCOUNT_FOLDER_DEFAULT)
-    .action(async (options: NewOptions) => makeAccount(terminal, options))
+    .option(
+      '-o, --output <folder>',
+      'folder with the accounts, without an organisation',
+      ACCOUNT_FOLDER_DEFAULT,
+    )
+    .option(
+      '-d, --folder <folder>',
+      'the organisation that backs it up (default: the one in the current folder)',
+    )
+    .action(async (options: NewOptions, command: Command) => {
+      const isGiven = (name: string): boolean => command.getOptionValueSource(name) !== 'default'
+      const [suite, output] = [
+        isGiven('suite') ? options.suite : undefined,
+        isGiven('output') ? options.output : undefined,
+      ]
+      await makeAccount(terminal, { ...options, suite, output })
+    })
   account
     .command('show')
     .description('show the address and the public key of an account')
@@ -71,23 +89,31 @@ export function addAccount({ program, terminal }: CommandContext): void {
   account
     .command('list')
     .description('list the accounts in a folder')
-    .argument('[folder]', 'folder with the accounts', ACCOUNT_FOLDER_DEFAULT)
-    .action(async (folder: string) => listAccounts(terminal, folder))
+    .argument(
+      '[folder]',
+      'folder with the accounts (default: "account", and that of the organisation)',
+    )
+    .action(async (folder: string | undefined) => listAccounts(terminal, folder))
   addAccountReplacement({ program: account, terminal })
   addAccountCommands({ program: account, terminal })
 }
 
 async function makeAccount(terminal: Terminal, options: NewOptions): Promise<void> {
-  const { suite, format, passwordFile, output } = options
+  const { format, passwordFile, output, folder } = options
+  const own = folder === undefined ? ownKeysHere() : ownKeysOf(folder)
+  if (folder !== undefined && own === undefined)
+    throw new UsageError('--folder', `${folder} is no organisation that this user can write`)
+  const suite = options.suite ?? (own?.isGuomi === true ? 'guomi' : 'standard')
   if (format === 'pem' && passwordFile !== undefined) {
     throw new UsageError('--password-file', 'PEM files have no password: add --format p12')
   }
   const { address, file } = await createAccountFile({
-    folder: output,
+    folder: output ?? own?.accounts ?? ACCOUNT_FOLDER_DEFAULT,
     suite,
     format,
     askPassword: async (owner) => newPassword(terminal, `the account ${owner}`, passwordFile),
   })
+  await own?.keep(file)
   terminal.print(
     fieldsOf(terminal, [
       ['address', address],
@@ -125,7 +151,12 @@ async function showAccount(
   }
 }
 
-async function listAccounts(terminal: Terminal, folder: string): Promise<void> {
-  const rows = await describeAccounts(folder)
+async function listAccounts(terminal: Terminal, given: string | undefined): Promise<void> {
+  const usual = [ACCOUNT_FOLDER_DEFAULT, ownKeysHere()?.accounts ?? ''].filter((one) =>
+    existsSync(one),
+  )
+  const folders =
+    given === undefined && usual.length > 0 ? usual : [given ?? ACCOUNT_FOLDER_DEFAULT]
+  const rows = (await Promise.all(folders.map((folder) => describeAccounts(folder)))).flat()
   terminal.print(tableOf(terminal, ['address', 'suite', 'format', 'file'], rows))
 }

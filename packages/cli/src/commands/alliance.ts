@@ -20,6 +20,15 @@ import {
 import { parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
+import {
+  addBackups,
+  backupCommandOf,
+  type BackupFlags,
+  backupRequestOf,
+  continueBackups,
+  printBackups,
+  withBackupFlags,
+} from './alliance/backups.ts'
 import { addDecisions } from './alliance/decisions.ts'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
 import { addHistory } from './alliance/history.ts'
@@ -45,7 +54,7 @@ import { assertNewAgent, warnOfFewSealers } from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
 import { printLogger } from './print-logger.ts'
 
-interface NetworkFlags extends FolderFlag {
+interface NetworkFlags extends FolderFlag, BackupFlags {
   readonly displayName?: string
   readonly host?: string
   readonly ports?: string
@@ -89,6 +98,7 @@ export function addAlliance({ program, ...context }: CommandContext): void {
   addDecisions(parts)
   addHistory(parts)
   addMemberCommands(parts)
+  addBackups(parts)
   addRecovery(parts)
   addNextKey(parts)
   addAgent(parts)
@@ -102,11 +112,19 @@ async function create(
 ): Promise<AllianceSettings> {
   const { createOrganisation } = await import('@bcos-ts/provision')
   const command = [process.execPath, MAIN_FILE]
-  return createOrganisation(request, {
+  const settings = await createOrganisation(request, {
     command,
     clock,
     onProgress: (text) => terminal.status(text),
+    onBackups: (started) => printBackups(terminal, started),
   })
+  if (request.backups === undefined) {
+    terminal.clearStatus()
+    terminal.say(
+      `This organisation has no backups, so its keys are lost with this machine. Start them with: ${backupCommandOf(request.folder)}`,
+    )
+  }
+  return settings
 }
 
 function addCreate({ alliance, ...parts }: Parts): void {
@@ -114,7 +132,7 @@ function addCreate({ alliance, ...parts }: Parts): void {
     .command('create')
     .description('create an alliance with this organisation as its first member')
     .argument('<organisation>', 'name of this organisation')
-  withFoundingFlags(command)
+  withBackupFlags(withFoundingFlags(command))
     .option('-t, --title <name>', 'name of the alliance', 'alliance')
     .option('-a, --approvals <majority|all|number>', 'votes that a new member needs', 'majority')
     .option('-g, --guomi', 'SM2, SM3 and SM4')
@@ -155,6 +173,7 @@ async function createAlliance(
     ports,
     organisationKey,
     nodeKey,
+    backups: await backupRequestOf(flags),
     isGuomi: flags.guomi === true,
     origin,
     protection: flags.cppNodes === true ? 'committee' : 'closed',
@@ -258,8 +277,7 @@ function addWithdraw({ alliance, terminal }: Parts): void {
 }
 
 function addJoin({ alliance, terminal, clock }: Parts): void {
-  alliance
-    .command('join')
+  withBackupFlags(alliance.command('join'))
     .description('join an alliance with an invitation')
     .argument('<invitation>', 'the text from a member')
     .argument('[rest...]', 'its other parts, if an e-mail has wrapped it')
@@ -287,11 +305,12 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
           ports,
           organisationKey,
           nodeKey,
+          backups: await backupRequestOf(flags),
           isGuomi,
           origin,
         }
         await create(request, { terminal, clock })
-      }
+      } else await continueBackups(flags, { terminal, clock })
       const { self, title, members, groups } = await followRequest(
         folder,
         requestReporter(terminal),

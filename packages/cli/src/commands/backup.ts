@@ -12,12 +12,14 @@ import {
   seriesOf,
 } from '@bcos-ts/chain-data'
 import type { NodeFolder } from '@bcos-ts/node'
+import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { isOrganisation } from '@bcos-ts/provision/organisation'
 import { type Terminal } from '@bcos-ts/shell'
 import { copyDocuments } from '../node-data/copy-documents.ts'
 import { groupsFor, openNode } from '../node-data/node-folder.ts'
 import { blockHashes, openBackup } from '../node-data/open-backup.ts'
 import { prepareTarget } from '../node-data/target-folder.ts'
+import { backupCommandOf } from './alliance/backups.ts'
 import type { CommandContext } from './context.ts'
 
 const MEGABYTE = 1_000_000
@@ -38,17 +40,22 @@ export function addBackup({ program, terminal }: CommandContext): void {
     .option('--full', 'everything again, not only the changes')
     .action(async (folder: string, { to, group, full = false }: BackupOptions) => {
       const node = await openNode(folder)
-      if (isOrganisation(folder))
-        terminal.say(
-          `Backups contain no keys. Also keep a secret copy of ${folder} without node0/data.`,
-        )
       const groups = groupsFor('backup', node, group)
       prepareTarget(to)
       for (const { genesis } of groups) {
         await backUp(terminal, { node, to, groupId: genesis.groupId, full })
       }
       for (const one of groups) await copyDocuments(terminal, 'backup', one, to)
+      if (isOrganisation(folder)) terminal.say(whatIsLacking(folder))
     })
+}
+
+function whatIsLacking(folder: string): string {
+  const lack =
+    'This backup is not complete: it has no settings and no keys, neither of the organisation nor of its accounts and their hidden money.'
+  return ownKeysOf(folder)?.hasBackups() === true
+    ? `${lack} The agent makes complete ones; "bcos-ts alliance backup --folder ${folder}" makes one now.`
+    : `${lack} For complete backups and one recovery file, run: ${backupCommandOf(folder)}`
 }
 
 interface BackupTask {

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
+import { ownKeysHere, ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { knownGroups, resolveGroup } from '@bcos-ts/provision/internal/organisation'
 import {
   connectAgent,
@@ -49,7 +50,11 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
       '--password-file <file>',
       'read the password of the account, or the PIN of its token, from the first line of this file',
     )
-    .option('--accounts <folder>', 'folder with the accounts', ACCOUNT_FOLDER_DEFAULT)
+    .option(
+      '--accounts <folder>',
+      'folder with the accounts; by default, those of an organisation are used too',
+      ACCOUNT_FOLDER_DEFAULT,
+    )
     .option('--contracts <folder>', 'folder with Solidity contracts', 'contracts')
     .option(
       '--chains <file>',
@@ -75,6 +80,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
         return runConsole(terminal, clock, {
           ...options,
           group: isChosen ? groupOf(options.group) : await defaultGroup(terminal, options),
+          organisationKeys: await organisationKeysOf(folder, options, self),
           ...(folder !== undefined && {
             url: await readUrl(folder),
             nodeFolder: nodeFolderOf(folder),
@@ -90,6 +96,20 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
         })
       }),
     )
+}
+
+/** New keys belong to the organisation whose node the console uses. A folder that the user names gets the new accounts. */
+async function organisationKeysOf(
+  folder: string | undefined,
+  { url, websocket, channel }: Flags,
+  command: Command,
+): Promise<ConsoleOptions['organisationKeys']> {
+  const address = url ?? websocket ?? 'http://127.0.0.1:8545'
+  const endpoint = channel ?? (URL.canParse(address) ? new URL(address).host : '')
+  const own = folder === undefined ? ownKeysHere(endpoint) : ownKeysOf(folder)
+  await own?.includeFormerAccounts()
+  const isUsual = command.getOptionValueSource('accounts') === 'default'
+  return own && { keep: own.keep, accounts: isUsual ? own.accounts : undefined }
 }
 
 /** Without an agent, commands show addresses. */

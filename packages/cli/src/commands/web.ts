@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { examineNode } from '@bcos-ts/doctor'
 import { readNodeFiles } from '@bcos-ts/node'
+import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { connectAgent, filesOf, FOLDER_DEFAULT, urlOfNode } from '@bcos-ts/provision/organisation'
 import { isAddressRange } from '@bcos-ts/secure-link/internal'
 import { newPassword, type Terminal, UsageError } from '@bcos-ts/shell'
@@ -153,7 +154,14 @@ async function changeUser(terminal: Terminal, options: WebOptions): Promise<void
 
 interface Target extends Pick<
   WebConsoleInit,
-  'nodeUrl' | 'nodeAccess' | 'otherNodes' | 'examine' | 'alliance' | 'setup' | 'dataFolder'
+  | 'nodeUrl'
+  | 'nodeAccess'
+  | 'otherNodes'
+  | 'examine'
+  | 'alliance'
+  | 'setup'
+  | 'dataFolder'
+  | 'keyBackups'
 > {
   readonly title: string
   /** Called at the end. */
@@ -198,6 +206,7 @@ function newOrganisation(folder: string, clock: Clock): Target {
     dataFolder: dataFolderOf(folder),
     examine: () => examineNode(filesOf(folder).node, clock),
     alliance: () => connectAgent(folder),
+    keyBackups: keyBackupsOf(folder),
     release: () => setup.release(),
   }
 }
@@ -221,6 +230,15 @@ function nodeIn(folder: string, clock: Clock): Target {
     otherNodes: neighboursOf(place),
     examine: () => examineNode(place, clock),
     alliance: isOrganisation ? () => connectAgent(organisation) : undefined,
+    keyBackups: keyBackupsOf(place),
+  }
+}
+
+/** The folder of a new organisation appears while the console runs. */
+function keyBackupsOf(folder: string): WebConsoleInit['keyBackups'] {
+  return {
+    hasBackups: () => ownKeysOf(folder)?.hasBackups() === true,
+    keepText: async (name, text) => ownKeysOf(folder)?.keepText(name, text),
   }
 }
 

@@ -1,6 +1,7 @@
 import { allianceErrorGuide } from '@bcos-ts/alliance'
 import { lightErrorGuide } from '@bcos-ts/light-client'
 import { type ErrorHelp, nodeErrorHelp, helpOf } from '@bcos-ts/node'
+import { recoveryErrorGuide } from '@bcos-ts/recovery'
 import { relayErrorGuide } from '@bcos-ts/relay'
 import { sdkErrorGuide } from '@bcos-ts/sdk'
 import { httpErrorGuide, secureLinkErrorGuide } from '@bcos-ts/secure-link'
@@ -15,6 +16,7 @@ export const errorHelp: readonly ErrorHelp[] = [
   ...helpOf('Light clients', lightErrorGuide),
   ...helpOf('Messages between chains', relayErrorGuide),
   ...helpOf('Alliances', allianceErrorGuide),
+  ...helpOf('Backups and recovery', recoveryErrorGuide),
   ...helpOf('The command line', cliErrorGuide),
 ]
 

@@ -67,10 +67,11 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     details:
       'Who has the file can read the amounts, but not spend. Without it, the balance is lost, unless requestHiddenRecovery can recover it.',
     example: 'newViewingKey viewing.pem',
-    run: async (_session, args) => {
+    run: async (session, args) => {
       const key = generateAccountKey('secp256k1')
       const file = args.get('viewingKeyFile')
       await writeNew(file, privateKeyToPem(key), 0o600)
+      await session.keepKey(file)
       return fields([
         ['file', file],
         ['public viewing key', to0x(publicViewingKey(key.secretKey))],

@@ -27,6 +27,7 @@ export interface DocumentPlace extends KeyPlace, DocumentCrypto {
   readonly folder: string
 }
 
+/** The ids of the files in a folder whose names have this ending. */
 export async function idsIn(folder: string, ending = ''): Promise<Set<HashText>> {
   const names = existsSync(folder) ? await readdir(folder) : []
   const fitting = names.filter((name) => /^[0-9a-f]{64}/.test(name) && name.slice(64) === ending)

@@ -59,6 +59,7 @@ function unwritableKey({ keyFile, cipher }: KeyPlace): DocumentError {
   )
 }
 
+/** Writes a key, by default a new one. Throws `PROTOCOL_DOCUMENT` if its folder is read-only. */
 export async function writeDocumentKey(
   { keyFile, cipher }: KeyPlace,
   key: Uint8Array = randomBytes(KEY_BYTES),

@@ -19,10 +19,12 @@ import {
 } from '@bcos-ts/alliance'
 import { checkInvitation } from '@bcos-ts/alliance/agent'
 import { type Clock, isBcosError, systemTimers } from '@bcos-ts/common'
+import type { BackupRequest } from '@bcos-ts/recovery'
 import { OutputExistsError, UsageError } from '@bcos-ts/shell'
 import { startScript } from '../add-node/join-groups.ts'
 import type { PlannedFile } from '../build-chain/planned-file.ts'
 import { writeChain } from '../build-chain/write-chain.ts'
+import { type BackupsStarted, prepareBackups } from './backups.ts'
 import { choosePorts, parseAlliancePorts } from './choose-ports.ts'
 import { followAgent } from './follow-agent.ts'
 import { issueNodeCertificates } from './node-certificates.ts'
@@ -45,6 +47,8 @@ export interface OrganisationRequest extends Pick<
   readonly nodeKey?: string | undefined
   readonly host: string | undefined
   readonly ports: string | undefined
+  /** With it, the organisation gets a recovery file, and its keys are backed up before it starts. */
+  readonly backups?: BackupRequest | undefined
 }
 
 /** What the creation of an organisation needs from its caller. */
@@ -53,6 +57,8 @@ export interface OrganisationParts {
   readonly command: readonly string[]
   readonly clock: Clock
   readonly onProgress: (text: string) => void
+  /** Called with the recovery file and its generated passphrase, which is stored nowhere. */
+  readonly onBackups?: (started: BackupsStarted) => void
 }
 
 /**
@@ -61,7 +67,7 @@ export interface OrganisationParts {
  */
 export async function createOrganisation(
   request: OrganisationRequest,
-  { command, clock, onProgress }: OrganisationParts,
+  { command, clock, onProgress, onBackups }: OrganisationParts,
 ): Promise<AllianceSettings> {
   const { folder, name, isGuomi, origin, protection } = request
   if (!isName(name)) throw new UsageError(name, `${NAME_RULE}. A display name may contain spaces`)
@@ -79,6 +85,7 @@ export async function createOrganisation(
     origin,
     protection,
   }
+  const startBackups = request.backups && (await prepareBackups(folder, settings, request.backups))
   onProgress('creating keys and certificates')
   const nowMs = clock.nowMs()
   const files = await planOrganisation({
@@ -95,6 +102,12 @@ export async function createOrganisation(
   }
   await writeChain({ files }, folder)
   await issueNodeCertificates(folder, { isGuomi, nowMs })
+  const started = await startBackups?.(clock).catch((error: unknown) => {
+    // No key has been used yet.
+    rmSync(folder, { recursive: true, force: true })
+    throw error
+  })
+  if (started !== undefined) onBackups?.(started)
   onProgress('starting the node and the agent')
   startOrganisation(folder)
   return settings

@@ -12,14 +12,18 @@ import type {
 import { replaceFile } from '@bcos-ts/chain-data'
 import { isBcosError, systemClock, textOfFile } from '@bcos-ts/common'
 import { genesisText, settingsText } from '@bcos-ts/node'
+import { encryptNewKeys } from '@bcos-ts/node/internal'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
+import { backUpNewKey } from '@bcos-ts/recovery'
 import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
 import { extensionsSection, settingsOfAllianceGroup } from '../build-chain/extensions.ts'
 import { type ChainIdUse, runningChainIds } from '../extension/chain-ids.ts'
+import { prepareDocumentKey } from './backups.ts'
 import { ChainLog, createChainLog } from './chain-log.ts'
 import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
 import { forwardedSealers, heardSealers } from './forwarded-sealers.ts'
 import { pastFileOf } from './group-past.ts'
+import { releaseVotes } from './held-votes.ts'
 import { hiddenAssetsOf } from './hidden-holdings.ts'
 import { writeNetworkFiles } from './network-files.ts'
 import { prepareNodeKeys, runScript, usePreparedKeys } from './next-node.ts'
@@ -172,8 +176,10 @@ export class FileNodeHost implements NodeHost {
     if (code < 0) throw new RefusedError(`in group ${group}, ${message} (${code})`)
   }
 
-  prepareNode(): Promise<string> {
-    return Promise.resolve(prepareNodeKeys(this.#init.folder, this.#init))
+  async prepareNode(): Promise<string> {
+    const nodeId = prepareNodeKeys(this.#init.folder, this.#init)
+    await backUpNewKey(this.#init.folder, systemClock)
+    return nodeId
   }
 
   async replaceNode(): Promise<void> {
@@ -182,6 +188,8 @@ export class FileNodeHost implements NodeHost {
     await runScript(join(node, 'stop.sh'))
     usePreparedKeys(folder, { isGuomi })
     await issueNodeCertificates(folder, { isGuomi, nowMs: systemClock.nowMs() })
+    await encryptNewKeys(this.#files.config)
+    releaseVotes(folder)
     await runScript(join(node, 'start.sh'))
   }
 
@@ -218,6 +226,7 @@ export class FileNodeHost implements NodeHost {
     if (!existsSync(file)) {
       const settings = join(this.#files.conf, `group.${group}.ini`)
       if (!existsSync(settings)) replaceFile(settings, this.settingsOf(group), this.#settingsMode())
+      if (group > 1) await prepareDocumentKey(this.#init.folder, group)
       replaceFile(file, genesis)
       this.signal('append_group')
       return

@@ -117,8 +117,10 @@ export function usePreparedKeys(folder: string, suite: Suite): void {
   if (existsSync(nextKeyFile(folder, suite))) {
     const keys = openPrivateKey(readFileSync(nextKeyFile(folder, suite), 'utf8'))
     const idFile = join(conf, `${names[0]}.nodeid`)
-    if (existsSync(idFile))
-      passFirstNodeId(conf, readFileSync(idFile, 'utf8').trim(), toHex(keys.publicKey))
+    const nodeId = toHex(keys.publicKey)
+    const former = existsSync(idFile) ? readFileSync(idFile, 'utf8').trim() : nodeId
+    if (former !== nodeId) passFirstNodeId(conf, former, nodeId)
+    replaceFile(idFile, `${nodeId}\n`)
     // A recovery would otherwise overwrite this key with the old one.
     saveKeyCopy(folder, keys)
   }
@@ -126,7 +128,6 @@ export function usePreparedKeys(folder: string, suite: Suite): void {
     const file = join(next, `${name}.key`)
     if (existsSync(file)) renameSync(file, join(conf, `${name}.key`))
   }
-  replaceFile(join(conf, `${names[0]}.nodeid`), `${nodeIdIn(join(conf, `${names[0]}.key`))}\n`)
   rmSync(next, { recursive: true, force: true })
 }
 
@@ -141,11 +142,16 @@ export async function runScript(file: string): Promise<void> {
   if (child.exitCode !== 0) throw new NodeNotAddedError(`${file}: ${output.trim()}`)
 }
 
+/** A key manager in the folder keeps running, because the keys of the node need it. */
+export async function stopNodeAndAgent(folder: string): Promise<void> {
+  for (const name of ['agent', 'node0']) await runScript(join(folder, name, 'stop.sh'))
+}
+
 /** Puts a recovered key in its place. The key of a next node stays prepared. */
 export function restoreNodeKey(folder: string, keys: EcKeyPair): void {
   const { conf } = filesOf(folder)
   const [name, second] = keyNames({ isGuomi: keys.curve === 'sm2' })
-  replaceFile(join(conf, `${name}.key`), privateKeyToPem(keys), SECRET_MODE)
+  replaceFile(join(conf, `${name}.key`), keyTextOf(keys), SECRET_MODE)
   replaceFile(join(conf, `${name}.nodeid`), `${toHex(keys.publicKey)}\n`)
   if (second === undefined || existsSync(join(conf, `${second}.key`))) return
   replaceFile(

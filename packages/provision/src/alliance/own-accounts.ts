@@ -116,7 +116,7 @@ async function checkOnFurtherNode(
   )
 }
 
-function entriesHere(): readonly string[] {
+export function entriesHere(): readonly string[] {
   try {
     return readdirSync('.')
   } catch {

@@ -4,27 +4,22 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { isHost, RefusedError } from '@bcos-ts/alliance'
-import { Recovery } from '@bcos-ts/alliance/agent'
+import { RefusedError } from '@bcos-ts/alliance'
 import { replaceFile } from '@bcos-ts/chain-data'
-import { fromHex, systemTimers } from '@bcos-ts/common'
-import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { fromHex, toHex } from '@bcos-ts/common'
 import { ecSigner, parseCertificate } from '@bcos-ts/crypto/certificate'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
-import { UsageError } from '@bcos-ts/shell'
+import { backUpNewKey } from '@bcos-ts/recovery'
 import { writeChain } from '../build-chain/write-chain.ts'
-import { USUAL_PORTS } from './choose-ports.ts'
-import { contentOf, type OrganisationParts, placeOnThisMachine } from './create-organisation.ts'
+import { connectorOf, type Membership, ORIGIN } from './ask-members.ts'
+import { type OrganisationParts, placeOnThisMachine } from './create-organisation.ts'
+import { holdLostVotes, releaseVotes } from './held-votes.ts'
 import { decryptNodeKey } from './key-copy.ts'
 import { writeNetworkFiles } from './network-files.ts'
 import { nameNextKey, prepareNodeKeys, restoreNodeKey, usePreparedKeys } from './next-node.ts'
-import { nodeCredentials } from './node-credentials.ts'
-import { targetOf } from './own-address.ts'
 import { newAuthority, planOrganisation } from './plan-organisation.ts'
 import { type AllianceSettings, filesOf, readSettings } from './settings.ts'
 import { openTokenKeys } from './token-keys.ts'
-
-type Membership = Awaited<ReturnType<Recovery['read']>>
 
 interface Request {
   readonly folder: string
@@ -35,10 +30,11 @@ interface Request {
   readonly nodeKey?: string | undefined
   readonly host?: string | undefined
   readonly ports?: string | undefined
+  /** Keys from a backup. One of them serves if the log has no copy of the key of the node. */
+  readonly knownKeys?: readonly EcKeyPair[]
+  /** The folder exists, but on another machine than the log says. */
+  readonly isMoved?: boolean
 }
-
-/** Never used, because the agent begins as a member. */
-const ORIGIN = { kind: 'founder', title: 'alliance', approvals: 'majority' } as const
 
 /** Creates the folder if it is lost too. Resolves with the old key if a stopped group needs it; otherwise the node has a new one. */
 export async function recoverFromMember(
@@ -47,16 +43,10 @@ export async function recoverFromMember(
 ): Promise<EcKeyPair | undefined> {
   const { folder, root } = request
   parts.onProgress('reading the log of the other member')
-  const recovery = await connect(request, parts)
+  const recovery = (await connectorOf(root.keys, parts))(request.from)
   try {
     const found = await recovery.read()
-    const old =
-      found.stopped.length === 0 ? undefined : decryptNodeKey(found.keyCopy ?? '', root.keys)
-    if (found.stopped.length > 0 && old === undefined) {
-      throw new RefusedError(
-        `${found.stopped.join(', ')} cannot make a block without the lost key, and the log has no copy of it; restore the key, or its token, from a backup`,
-      )
-    }
+    const old = keyForStoppedGroups(found, request)
     if (old !== undefined) await recovery.assertOffline()
     const isNew = !existsSync(folder)
     if (isNew) await createFolder(request, found, parts)
@@ -65,14 +55,21 @@ export async function recoverFromMember(
       parts.onProgress('announcing a new node')
       const { host, ports } = settings
       const nodeId = prepareNodeKeys(folder, settings)
+      await backUpNewKey(folder, parts.clock)
       await recovery.replaceNode({
         nodeId,
-        host: isNew ? host : found.member.place.host,
+        host: isNew || request.isMoved === true ? host : found.member.place.host,
         port: ports.p2p,
         reception: ports.reception,
       })
       usePreparedKeys(folder, settings)
-    } else restoreNodeKey(folder, old)
+      releaseVotes(folder)
+    } else {
+      restoreNodeKey(folder, old)
+      holdLostVotes(folder, found)
+    }
+    const genesis = join(filesOf(folder).conf, 'group.1.genesis')
+    if (!existsSync(genesis)) replaceFile(genesis, found.genesis)
     const { network, memory } = await recovery.read()
     writeNetworkFiles(folder, network, settings)
     replaceFile(filesOf(folder).memory, `${JSON.stringify(memory)}\n`)
@@ -82,27 +79,19 @@ export async function recoverFromMember(
   }
 }
 
-/** TLS needs some certificate. Only the signature of the root key proves who asks. */
-async function connect(
-  { from, root: { keys } }: Request,
-  { command, clock }: OrganisationParts,
-): Promise<Recovery> {
-  const target = targetOf(/:\d+$/.test(from) ? from : `${from}:${USUAL_PORTS.reception}`)
-  if (!isHost(target.host) || target.port < 1 || target.port > 0xff_ff)
-    throw new UsageError('--from', `"${from}" is not an address such as 10.0.0.5:30400`)
-  const isGuomi = keys.curve === 'sm2'
-  const settings = {
-    name: 'recovery',
-    host: '127.0.0.1',
-    isLocalHost: false,
-    ports: USUAL_PORTS,
-    isGuomi,
-    origin: ORIGIN,
-  }
-  const files = await planOrganisation({ settings, command, nowMs: clock.nowMs() })
-  const credentials = nodeCredentials((file) => contentOf(files, `node0/conf/${file}`), settings)
-  const suite = isGuomi ? guomiSuite : standardSuite
-  return new Recovery({ ...target, suite, keys, credentials, clock, timers: systemTimers })
+/** Returns `undefined` if every group can replace the node without its old key. */
+function keyForStoppedGroups(
+  { stopped, keyCopy, member }: Membership,
+  { root, knownKeys = [] }: Request,
+): EcKeyPair | undefined {
+  if (stopped.length === 0) return undefined
+  const old =
+    decryptNodeKey(keyCopy ?? '', root.keys) ??
+    knownKeys.find(({ publicKey }) => toHex(publicKey) === member.place.nodeId)
+  if (old !== undefined) return old
+  throw new RefusedError(
+    `${stopped.join(', ')} cannot make a block without the lost key, and the log has no copy of it; restore the key, or its token, from a backup`,
+  )
 }
 
 async function createFolder(

@@ -8,16 +8,29 @@ import { type AllianceView, stopText } from '@bcos-ts/alliance'
 import { replaceFile } from '@bcos-ts/chain-data'
 import { type Clock, equalBytes, isBcosError, monotonicClock, toHex } from '@bcos-ts/common'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
-import { UsageError } from '@bcos-ts/shell'
+import { encryptNewKeys } from '@bcos-ts/node/internal'
+import { Client } from '@bcos-ts/sdk'
+import { nodeTransport, UsageError } from '@bcos-ts/shell'
+import { localTokenOf } from '@bcos-ts/shell/internal'
 import { readCertificates } from '../build-chain/given-authority.ts'
+import { askMembers, type MembersAnswer } from './ask-members.ts'
 import { connectAgent } from './connect-agent.ts'
 import { type OrganisationParts, startOrganisation } from './create-organisation.ts'
+import { heldGroups, holdLostVotes, holdVotes } from './held-votes.ts'
 import { decryptNodeKey, keyCopyFile } from './key-copy.ts'
-import { nameNextKey, restoreNodeKey, runScript } from './next-node.ts'
+import { readKnownMembers } from './known-members.ts'
+import {
+  assertNextKey,
+  nameNextKey,
+  preparedNodeId,
+  restoreNodeKey,
+  stopNodeAndAgent,
+} from './next-node.ts'
 import { issueNodeCertificates } from './node-certificates.ts'
 import { recoverFromMember } from './recover-from-member.ts'
 import { readRootKey, rootFileOf } from './root-key.ts'
 import { filesOf, readSettings } from './settings.ts'
+import { hasTwin } from './twin-files.ts'
 
 const POLL_MS = 500
 /** An agent reports problems while its node starts. Only later ones are shown. */
@@ -42,14 +55,29 @@ export async function recoverOrganisation(
   parts: OrganisationParts,
 ): Promise<string | undefined> {
   const { folder } = request
-  const { clock, onProgress } = parts
-  const isNew = !existsSync(folder)
-  const old = await (isNew ? recoverFolder(request, parts) : recoverKey(request, parts))
+  const isMoved = !existsSync(folder)
+  const old = await (isMoved ? recoverFolder(request, parts) : recoverKey(request, parts))
+  return resumeNode({ folder, old, isMoved }, parts)
+}
+
+interface RecoveredNode {
+  readonly folder: string
+  /** The lost key, if the node starts with it. */
+  readonly old: EcKeyPair | undefined
+  readonly isMoved: boolean
+}
+
+/** Starts a node that has a key again, and replaces an old one. Resolves as {@link recoverOrganisation} does. */
+export async function resumeNode(
+  { folder, old, isMoved }: RecoveredNode,
+  { clock, onProgress }: OrganisationParts,
+): Promise<string | undefined> {
   const { isGuomi, furtherNodeOf, host, ports } = readSettings(folder)
   if (furtherNodeOf === undefined)
     await issueNodeCertificates(folder, { isGuomi, nowMs: clock.nowMs() })
+  await encryptNewKeys(filesOf(folder).config)
   onProgress('starting the node and the agent')
-  await runScript(filesOf(folder).stopAll)
+  await stopNodeAndAgent(folder)
   startOrganisation(folder)
   if (furtherNodeOf !== undefined)
     return 'a further node is replaced with "alliance remove-node" and "add-node"'
@@ -58,16 +86,46 @@ export async function recoverOrganisation(
   // The lost key may be stolen, so it is revoked.
   const node = toHex(old.publicKey)
   try {
-    if (isNew)
+    if (isMoved)
       await connectAgent(folder).move({ host, port: ports.p2p, reception: ports.reception })
     await connectAgent(folder).revoke({ node })
   } catch (error) {
     if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
     const { members } = await connectAgent(folder).view()
-    if (members.some(({ nodeId, isRevoked }) => nodeId === node && !isRevoked)) return error.message
+    if (members.some(({ nodeId, isRevoked }) => nodeId === node && !isRevoked)) {
+      await voteAfterNextBlock(folder, onProgress)
+      return error.message
+    }
   }
   await untilInGroups(folder, node, onProgress)
   return undefined
+}
+
+/** A node that keeps its old key cannot have voted beyond the block after the highest one of its group. */
+async function voteAfterNextBlock(
+  folder: string,
+  onProgress: (text: string) => void,
+): Promise<void> {
+  const groups = heldGroups(folder)
+  if (groups.length === 0) return
+  const { node } = filesOf(folder)
+  const url = `http://127.0.0.1:${readSettings(folder).ports.rpc}`
+  const client = new Client({ transport: nodeTransport({ url, getToken: localTokenOf(node) }) })
+  for (const group of groups) {
+    onProgress(`waiting: the sealers of group ${group} tell their heights`)
+    for (; ; await sleep(POLL_MS)) {
+      const sealers = await client.group(group).getSealerList()
+      const { peers, blockNumber, knownHighestNumber } = await client.group(group).getSyncStatus()
+      const heard = peers.filter(({ nodeId }) => sealers.includes(nodeId))
+      if (blockNumber < knownHighestNumber || heard.length < Math.floor((2 * sealers.length) / 3))
+        continue
+      holdVotes(folder, group, Math.max(blockNumber, ...heard.map((peer) => peer.blockNumber)) + 1)
+      break
+    }
+  }
+  await stopNodeAndAgent(folder)
+  startOrganisation(folder)
+  await untilInGroups(folder, undefined, onProgress)
 }
 
 async function recoverFolder(
@@ -102,19 +160,60 @@ async function recoverKey(
   const root = await ownRootKey(request)
   if (request.nodeKey !== undefined) nameNextKey(folder, request.nodeKey)
   if (from !== undefined) return recoverFromMember({ folder, from, root }, parts)
+  return recoverOwnCopy(folder, root, parts)
+}
+
+/** Uses the copy of the node key in the folder, unless the members know a later node. The folder may come from an old backup. */
+async function recoverOwnCopy(
+  folder: string,
+  root: Awaited<ReturnType<typeof readRootKey>>,
+  parts: OrganisationParts,
+): Promise<EcKeyPair | undefined> {
+  const settings = readSettings(folder)
   const file = keyCopyFile(folder)
   const open = () =>
     decryptNodeKey(existsSync(file) ? readFileSync(file, 'utf8').trim() : '', root.keys)
+  const members = await askKnownMembers(folder, root.keys, parts)
+  if (open() === undefined) assertNextKey(folder, settings)
   // A running agent could replace the key meanwhile.
-  if (open() !== undefined) await runScript(filesOf(folder).stopAll)
+  if ((members ?? open()) !== undefined) await stopNodeAndAgent(folder)
   const old = open()
+  if (members !== undefined) {
+    await members.untilOffline()
+    const own = old === undefined ? [] : [toHex(old.publicKey), preparedNodeId(folder, settings)]
+    if (!own.includes(members.found.member.place.nodeId))
+      return recoverFromMember({ folder, from: members.from, root }, parts)
+  }
   if (old === undefined)
     throw new UsageError(
       file,
       'it has no copy of the node key; add --from with the address of another member',
     )
   restoreNodeKey(folder, old)
+  if (members !== undefined) holdLostVotes(folder, members.found)
   return old
+}
+
+/** The log names neither a further node as the member, nor which of two twins is online. */
+async function askKnownMembers(
+  folder: string,
+  keys: EcKeyPair,
+  parts: OrganisationParts,
+): Promise<MembersAnswer | undefined> {
+  if (readSettings(folder).furtherNodeOf !== undefined || hasTwin(filesOf(folder).node))
+    return undefined
+  const members = await askMembers(readKnownMembers(folder).addresses, keys, parts).catch(
+    (error: unknown) => {
+      // A member with an earlier release refuses, and the copy in the folder may still serve.
+      if (!isBcosError(error)) throw error
+      return undefined
+    },
+  )
+  if (members === undefined)
+    parts.onProgress(
+      'no other member answers. If this folder comes from a backup, add --from with the address of one',
+    )
+  return members
 }
 
 /** A first node gets its root key back, if that is lost too. */

@@ -36,9 +36,11 @@ import { accountOfSigner, Client } from '@bcos-ts/sdk'
 import type { Credentials } from '@bcos-ts/secure-link'
 import { nodeTransport } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
+import { backupsOfAgent } from './backups.ts'
 import { FileNodeHost } from './file-node-host.ts'
 import { saveKeyCopy } from './key-copy.ts'
 import { saveGroups } from './known-groups.ts'
+import { saveKnownMembers } from './known-members.ts'
 import { renewIfDue } from './node-certificates.ts'
 import { openCredentials } from './node-credentials.ts'
 import { addressTowards, localAddresses, targetOf } from './own-address.ts'
@@ -162,7 +164,17 @@ function dutiesOf(
     const viewingKey = isObserver ? publicViewingKeyOf(folder) : undefined
     if (viewingKey !== undefined) await control.keepViewingKey(viewingKey)
   })
-  return [renewal, address, introduction, auditor]
+  const members = repeated(INTRODUCTION_CHECK_MS, logger, async () =>
+    saveKnownMembers(folder, agent),
+  )
+  return [
+    renewal,
+    address,
+    introduction,
+    auditor,
+    members,
+    backupsOfAgent(folder, agent, { clock, logger }),
+  ]
 }
 
 function controlServer(

@@ -115,11 +115,8 @@ export class TwinHost extends FileNodeHost {
   override async prepareNode(): Promise<string> {
     const { folder, nodeId } = this.#init
     if (this.#isWaiting) throw new RefusedError('the twin that runs announces the next key')
-    return prepareNodeKeys(
-      folder,
-      this.#init,
-      keyAfter(folder, this.#announced ?? nodeId, this.#init),
-    )
+    prepareNodeKeys(folder, this.#init, keyAfter(folder, this.#announced ?? nodeId, this.#init))
+    return super.prepareNode()
   }
 
   get #announced(): string | undefined {

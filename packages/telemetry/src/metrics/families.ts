@@ -47,6 +47,14 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
   bcos_jwt_issuer_up: { type: 'gauge', help: '0 while the keys of the issuer cannot be read.' },
   bcos_agent_up: { type: 'gauge', help: '1 while the agent of the node runs.' },
   bcos_agent_failing: { type: 'gauge', help: '1 while the agent reports a problem.' },
+  bcos_backup_failing: {
+    type: 'gauge',
+    help: '1 while the last backup of the organisation has failed.',
+  },
+  bcos_backup_timestamp_seconds: {
+    type: 'gauge',
+    help: 'When the last complete backup was read back.',
+  },
   bcos_clock_offset_seconds: {
     type: 'gauge',
     help: 'How far the clocks of the other members are ahead of this one.',

@@ -26,6 +26,7 @@ export async function samplesOfMachine({
   const found = await Promise.allSettled([
     ...(['data', 'log'] as const).map((folder) => samplesOfDisk(folder, folders[folder])),
     samplesOfAgent(join(folders.node, 'agent.status'), nowMs),
+    samplesOfBackups(join(folders.node, 'backup.status')),
   ])
   const certificates = Object.entries(expiriesMs)
     .filter(([, times]) => times.length > 0)
@@ -65,5 +66,14 @@ async function samplesOfAgent(file: string, nowMs: number): Promise<readonly Sam
   return [
     ['bcos_agent_up', Number(isUp)],
     ['bcos_agent_failing', Number(isUp && status.trim() === 'failing')],
+  ]
+}
+
+/** The file contains `ok` or `failing`, and the time of the last complete backup in seconds. */
+async function samplesOfBackups(file: string): Promise<readonly Sample[]> {
+  const [status, seconds] = (await readFile(file, 'utf8')).trim().split(' ')
+  return [
+    ['bcos_backup_failing', Number(status === 'failing')],
+    ['bcos_backup_timestamp_seconds', Number(seconds) || 0],
   ]
 }

@@ -29,6 +29,8 @@ export const PUBLIC_ROUTES: ReadonlySet<string> = new Set([
  */
 const LEAST_ROLES: ReadonlyMap<string, WebRole> = new Map<string, WebRole>([
   ['GET /api/history', 'viewer'],
+  ['GET /api/keys', 'viewer'],
+  ['POST /api/keys', 'developer'],
   ['GET /api/names', 'viewer'],
   ['GET /api/setup', 'viewer'],
   ['GET /api/sources', 'viewer'],

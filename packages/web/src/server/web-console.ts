@@ -26,6 +26,7 @@ import { type Exchange, sendJson } from './exchange.ts'
 import { History } from './history.ts'
 import { Login } from './login.ts'
 import { nameRoutes } from './names.ts'
+import { type KeyBackups, keyRoutes } from './new-keys.ts'
 import { NodeProxy } from './node-proxy.ts'
 import { OriginCheck } from './origin-check.ts'
 import { PasswordFile } from './password-file.ts'
@@ -67,6 +68,8 @@ export interface WebConsoleInit {
   readonly dataFolder?: string | undefined
   /** Folder in which the console keeps an index itself, for a node without one. */
   readonly indexFolder?: string | undefined
+  /** With it, the keys that browsers create are backed up by the organisation. */
+  readonly keyBackups?: KeyBackups | undefined
   /** Examines the node, such as `bcos-ts doctor`. */
   readonly examine?: (() => Promise<readonly Problem[]>) | undefined
   /**
@@ -120,6 +123,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const alerts = await Alerts.open({ file, node, alliance, examine, clock, random })
   const routes = new Map([
     ...routesOf({ node, others, history, login, compiler, verifier, init }),
+    ...keyRoutes(init.keyBackups),
     ...administrationRoutes(log, passwords),
     ...alertRoutes(alerts),
     ...(await nameRoutes(init.dataFolder, init.alliance)),

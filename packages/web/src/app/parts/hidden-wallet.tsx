@@ -7,6 +7,7 @@ import { callServer } from '../net/server.ts'
 import { type Outcome, OutcomeText, useAction, useTask } from '../state/action.tsx'
 import { type Chain, useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
+import { backUpKey } from '../state/key-backup.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { useMayWrite } from '../state/rights.tsx'
 import { useReader } from '../state/signer.tsx'
@@ -50,7 +51,7 @@ function useActs(): readonly Act[] {
 export function HiddenWalletPanel() {
   const t = useText()
   const [chain, reader, acts] = [useChain(), useReader(), useActs()]
-  const [action, task] = [useAction(), useTask()]
+  const [action, task, keyTask] = [useAction(), useTask(), useTask()]
   const [chosen, choose] = useState('')
   const [result, setResult] = useState<ActResult>({})
   const act = acts.find((one) => one === chosen) ?? acts[0]
@@ -73,7 +74,7 @@ export function HiddenWalletPanel() {
     <Panel
       title={t('wallet')}
       actions={
-        <button type="button" onClick={() => void saveNewKey()}>
+        <button type="button" onClick={() => void keyTask.run(saveNewKey)}>
           {t('walletNewKey')}
         </button>
       }
@@ -102,6 +103,7 @@ export function HiddenWalletPanel() {
         <ActFields act={act} isBusy={action.isBusy || task.isBusy} />
       </Form>
       <OutcomeText action={isLocal(act) ? task : action} />
+      {keyTask.outcome?.isGood === false && <OutcomeText action={keyTask} />}
       {result.text !== undefined && (
         <p>
           {t('walletPassOn')} <output class="code long">{result.text}</output>
@@ -228,7 +230,10 @@ async function run(
   return done
 }
 
-async function saveNewKey(): Promise<void> {
+async function saveNewKey(): Promise<Outcome> {
   const { newViewingKeyFile } = await import('../state/key-files.ts')
-  download(new Blob([newViewingKeyFile()]), 'viewing.pem')
+  const file = newViewingKeyFile()
+  await backUpKey('viewing', () => Promise.resolve(file))
+  download(new Blob([file]), 'viewing.pem')
+  return { isGood: true, text: '' }
 }

@@ -1,7 +1,8 @@
-import { isBcosError, messageOf, utf8 } from '@bcos-ts/common'
+import { fromUtf8, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
 import { accountOf } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
+import { backUpKey } from '../state/key-backup.ts'
 import { sealKey, storeKey } from '../state/keys.ts'
 import { useText } from '../state/language.ts'
 import { useSigner } from '../state/signer.tsx'
@@ -23,12 +24,17 @@ export function NewKeyForm() {
       const secretKey = await secretOf(values, suite.name)
       const { address } = accountOf(secretKey, suite)
       const owner = { name: text('name').trim(), address, suite: suite.name }
+      // The server gets the key only under the passphrase of its user.
+      const failure = await backUpKey(`0x${address}`, async () => {
+        const { writeKeyFile } = await import('../state/key-files.ts')
+        return fromUtf8(writeKeyFile(secretKey, text('passphrase'), suite.name, 'pem'))
+      }).catch(messageOf)
+      if (failure !== undefined) return setProblem(failure)
       const isKept = storeKey(await sealKey(secretKey, text('passphrase'), owner))
-      if (isKept) signer.open(secretKey)
-      else setProblem(t('notStored'))
+      return isKept ? signer.open(secretKey) : setProblem(t('notStored'))
     } catch (error) {
       if (!isBcosError(error)) throw error
-      setProblem(messageOf(error))
+      return setProblem(messageOf(error))
     }
   }
   return (

@@ -194,6 +194,32 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   notAllowed: '节点 ID {id}… 不在本节点的白名单中',
   listsRemedy:
     '请修改 config.ini 中的 certificate_blacklist 或 certificate_whitelist，然后运行 scripts/reload_whitelist.sh。',
+  backupsCheck: '备份',
+  backupPlaceCheck: '备份位置',
+  backupKeysCheck: '备份中的密钥',
+  backupGroupsCheck: '备份中的群组',
+  backupsElsewhere: '这些群组只由附加节点执行，备份中缺少它们之后的区块和文档：{groups}',
+  backupsElsewhereRemedy:
+    '其他成员持有这些区块，文档的其他参与方持有文档。如需自己的副本，请定期在该节点上运行“bcos-ts backup FOLDER --to DIR”。',
+  backupsNone: '尚未设置备份，这台机器一旦丢失，本机构的密钥也随之丢失',
+  backupsNoneRemedy: '请运行：bcos-ts alliance backup --backup-to DIR --folder {folder}',
+  backupsFail: '最近一次备份失败：{reason}',
+  backupsNotReadBack: '最近一次备份未通过回读校验：{reason}',
+  backupsNotYet: '还没有写入并回读过完整备份',
+  backupsOld: '最近一次完整备份是在 {minutes} 分钟之前',
+  backupsRemedy:
+    '请确认节点和代理程序都在运行，且备份位置仍有空间，然后运行：bcos-ts alliance backup --folder {folder}',
+  backupsRecent: '{minutes} 分钟前已完整备份并回读，位于 {place}',
+  backupsSameDisk: '{place} 与机构目录在同一块磁盘上',
+  backupsSameDiskRemedy:
+    '请改用另一台机器或存储桶：bcos-ts alliance backup --backup-to DIR --folder {folder}',
+  backupsLost: '本机上缺失或已损坏：{files}',
+  backupsLostRemedy: '备份中仍保留着这些文件。请运行：bcos-ts recover FILE --folder {folder}',
+  backupsLeftOut: '过大或无法读取，不在任何备份中：{files}',
+  backupsLeftOutRemedy: '请让代理程序能够读取它们，或将它们移出该目录。',
+  backupsInHardware: '存放在硬件密码模块中，因此不在备份里：{files}。请用该设备自带的工具备份',
+  memberRefusesRemedy:
+    '如果这个目录来自备份，其节点私钥可能已被更换。请运行“bcos-ts recover FILE”或“bcos-ts alliance recover --folder {folder}”；若没有成员应答，再用 --from 指定某个成员的地址。否则，可能有另一个节点在使用这把私钥，或本机构已不再是成员。',
   peerSilent: 'TLS 正常，但对方没有发送任何消息',
   peerSilentRemedy: '请查看该节点的日志。',
   peerRefuses: '对方在 TLS 握手后关闭连接：它拒绝本节点',

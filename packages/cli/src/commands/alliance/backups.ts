@@ -1,0 +1,146 @@
+import { textOfFile } from '@bcos-ts/common'
+import type { BackupsStarted } from '@bcos-ts/provision/internal'
+import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
+import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
+import type { BackupRequest } from '@bcos-ts/recovery'
+import { isTty, parseCount, readBytes, type Terminal, UsageError } from '@bcos-ts/shell'
+import { askPassword } from '@bcos-ts/shell/internal'
+import type { Command } from 'commander'
+import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
+
+const MINUTES_MAX = 10_080
+
+export interface BackupFlags {
+  readonly backupTo?: string
+  readonly recoveryFile?: string
+  readonly passphraseFile?: string
+  readonly backupMinutes?: string
+  readonly newRecoveryFile?: boolean
+}
+
+export function withBackupFlags(command: Command): Command {
+  return command
+    .option(
+      '--backup-to <folder|bucket>',
+      'back up all keys, settings, blocks and documents there, and write a recovery file',
+    )
+    .option(
+      '--recovery-file <file>',
+      'where to write it (default: NAME.recovery beside the folder)',
+    )
+    .option('--passphrase-file <file>', 'its passphrase (default: generated words, printed once)')
+    .option('--backup-minutes <number>', 'time between backups of new blocks (default: 15)')
+}
+
+/** Resolves with `undefined` without `--backup-to`. */
+export async function backupRequestOf(flags: BackupFlags): Promise<BackupRequest | undefined> {
+  const { backupTo, recoveryFile, passphraseFile, backupMinutes, newRecoveryFile } = flags
+  if (backupTo === undefined) {
+    if ((recoveryFile ?? passphraseFile ?? backupMinutes ?? newRecoveryFile) === undefined)
+      return undefined
+    throw new UsageError('--backup-to', 'the other options of backups need it')
+  }
+  return {
+    destination: backupTo,
+    recoveryFile,
+    passphrase:
+      passphraseFile === undefined ? undefined : textOfFile(await readBytes(passphraseFile)),
+    everyMinutes:
+      backupMinutes === undefined
+        ? undefined
+        : parseCount(backupMinutes, '--backup-minutes', { min: 1, max: MINUTES_MAX }),
+    isRenewing: newRecoveryFile,
+  }
+}
+
+/** The passphrase of an existing recovery file. All lines of a file count, because people also save one word in each. */
+export async function askPassphrase(terminal: Terminal, file: string | undefined): Promise<string> {
+  if (file !== undefined) return textOfFile(await readBytes(file))
+  if (!isTty(terminal.input))
+    throw new UsageError(
+      '--passphrase-file',
+      'there is no terminal to ask for the passphrase; name a file that contains it',
+    )
+  return askPassword(terminal, 'Passphrase of the recovery file: ')
+}
+
+export function printBackups(
+  terminal: Terminal,
+  { destination, recoveryFile, words, isNewFile }: BackupsStarted,
+): void {
+  terminal.clearStatus()
+  terminal.print(`Backups go to ${destination}`)
+  terminal.print(`Recovery file: ${recoveryFile}`)
+  if (words !== undefined) terminal.print(`Passphrase: ${words}`)
+  if (!isNewFile)
+    return terminal.print(
+      'Its passphrase stays the same. Replace your copies with this file, which names the present destination.',
+    )
+  const shown = words === undefined ? '' : 'Write the passphrase down now: it is stored nowhere. '
+  terminal.print(
+    `${shown}Keep the file and its passphrase away from this machine. After any loss, run: bcos-ts recover FILE`,
+  )
+}
+
+/** A repeated `join` may name the destination that the first one lacked. */
+export async function continueBackups(
+  flags: BackupFlags & FolderFlag,
+  { terminal, clock }: Pick<AllianceParts, 'terminal' | 'clock'>,
+): Promise<void> {
+  const request = await backupRequestOf(flags)
+  if (request === undefined) return
+  const { setUpBackups } = await import('@bcos-ts/provision/internal')
+  printBackups(terminal, await setUpBackups(flags.folder, request, clock))
+}
+
+/** The command that gives an organisation its backups. */
+export function backupCommandOf(folder: string): string {
+  return `bcos-ts alliance backup --backup-to DIR${folder === FOLDER_DEFAULT ? '' : ` --folder ${folder}`}`
+}
+
+export function addBackups({ alliance, terminal, clock }: AllianceParts): void {
+  withBackupFlags(
+    alliance
+      .command('backup')
+      .description(
+        'make a complete backup now; with --backup-to, also set up or move the regular ones',
+      ),
+  )
+    .option('--new-recovery-file', 'replace a lost or stolen recovery file or passphrase')
+    .option(...FOLDER_OPTION)
+    .action(async (flags: BackupFlags & FolderFlag) => {
+      const { folder } = flags
+      const { backUpNow, setUpBackups } = await import('@bcos-ts/provision/internal')
+      const { readBackupStatus } = await import('@bcos-ts/recovery')
+      const request = await backupRequestOf(flags)
+      if (request !== undefined) printBackups(terminal, await setUpBackups(folder, request, clock))
+      await ownKeysOf(folder)?.includeFormerAccounts()
+      terminal.status('backing up')
+      const { number, files, groups } = await backUpNow(folder, clock)
+      terminal.clearStatus()
+      terminal.print(
+        `Backup ${number} is written and read back: ${files.length} files with keys and settings.`,
+      )
+      for (const [groupId, { chain }] of Object.entries(groups)) {
+        const height = chain.at(-1)?.header.height
+        terminal.print(
+          `group ${groupId}: ${height === undefined ? 'no blocks yet' : `up to block ${height}, with its documents`}`,
+        )
+      }
+      const { inHardware = [], lost = [], leftOut = [], elsewhere = [] } = readBackupStatus(folder)
+      for (const path of inHardware)
+        terminal.say(
+          `Not in the backup: the key of ${path}, which is in an HSM. Back it up with the tools of that HSM.`,
+        )
+      for (const id of elsewhere)
+        terminal.say(
+          `Not in the backup: new blocks and documents of group ${id}, which a further node executes.`,
+        )
+      for (const path of leftOut)
+        terminal.say(`Not in the backup: ${path}, which is too large or cannot be read.`)
+      for (const path of lost)
+        terminal.say(
+          `Warning: ${path} is missing or damaged here. The backup keeps it, and "bcos-ts recover" restores it.`,
+        )
+    })
+}

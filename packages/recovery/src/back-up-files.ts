@@ -1,0 +1,104 @@
+/**
+ * Backs up the keys, tokens and settings of an organisation.
+ * @module
+ */
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { requestDataKey } from '@bcos-ts/chain-data'
+import { isBcosError, utf8 } from '@bcos-ts/common'
+import { readNodeFiles } from '@bcos-ts/node'
+import type { BackupIndex, FileEntry, Part } from './backup-index.ts'
+import {
+  CONFIG_PATH,
+  describeKey,
+  isDamaged,
+  isKey,
+  isMissed,
+  isOutside,
+  listFiles,
+} from './folder-files.ts'
+import type { Repository } from './repository.ts'
+
+const FILE_BYTES_MAX = 33_554_432
+
+/** Whether the destination still has these parts. */
+export type HasParts = (parts: readonly Part[]) => boolean
+
+interface Task {
+  readonly folder: string
+  readonly repository: Repository
+  readonly before: BackupIndex
+  readonly has: HasParts
+}
+
+export interface BackedUpFiles extends Pick<BackupIndex, 'files' | 'formerKeys'> {
+  readonly lost: readonly string[]
+  readonly leftOut: readonly string[]
+}
+
+/** Writes the files that have changed. A file that is missing or damaged keeps its earlier copy. */
+export async function backUpFiles({
+  folder,
+  repository,
+  before,
+  has,
+}: Task): Promise<BackedUpFiles> {
+  const earlier = new Map(before.files.map((entry) => [entry.path, entry]))
+  const files = new Map<string, FileEntry>()
+  const leftOut: string[] = []
+  for (const [path, stats] of listFiles(folder)) {
+    const bytes = stats.size > FILE_BYTES_MAX ? undefined : contentOf(resolve(folder, path))
+    if (bytes === undefined) {
+      leftOut.push(path)
+      continue
+    }
+    const [old, digest, mode] = [earlier.get(path), repository.digestOf(bytes), stats.mode & 0o777]
+    if (old?.digest === digest && has(old.parts)) files.set(path, { ...old, mode })
+    else if (old === undefined || old.digest === digest || !isDamaged(old, bytes)) {
+      const parts = [await repository.writePart(isKey(path) ? 'keys' : 'files', bytes)]
+      files.set(path, { path, mode, digest, ...(isKey(path) && describeKey(bytes)), parts })
+    }
+  }
+  const kept = before.files.filter(({ path }) => !files.has(path) && isMissed(path))
+  for (const entry of kept) files.set(entry.path, entry)
+  const known = new Set(Array.from(files.values(), ({ digest }) => digest))
+  // The copy of the node key is encrypted anew at each start, and the key itself is kept.
+  const formerKeys = [...before.formerKeys, ...before.files].filter(
+    ({ path, digest }) =>
+      isKey(path) && !path.endsWith('.copy') && !known.has(digest) && known.add(digest),
+  )
+  return {
+    files: [...files.values()].toSorted((a, b) => (a.path < b.path ? -1 : 1)),
+    formerKeys,
+    lost: kept.map(({ path }) => path).filter((path) => !isOutside(path)),
+    leftOut,
+  }
+}
+
+function contentOf(file: string): Uint8Array | undefined {
+  try {
+    return readFileSync(file)
+  } catch {
+    return undefined
+  }
+}
+
+/** With the data key, a backup is usable after the loss of the key manager. Throws `NODE_KEY_MANAGER` if the key is new. */
+export async function backUpDataKey({
+  folder,
+  repository,
+  before,
+  has,
+}: Task): Promise<BackupIndex['dataKey']> {
+  let encryption
+  try {
+    encryption = readNodeFiles(resolve(folder, CONFIG_PATH)).config.encryption
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+  }
+  if (encryption === undefined) return before.dataKey
+  const digest = repository.digestOf(utf8(encryption.cipherDataKey))
+  if (before.dataKey?.digest === digest && has(before.dataKey.parts)) return before.dataKey
+  const dataKey = await requestDataKey(encryption, { waitMs: 0 })
+  return { digest, parts: [await repository.writePart('keys', dataKey)] }
+}

@@ -1,0 +1,146 @@
+/**
+ * Reads the blocks of a node for a backup: from its process if that holds the data, and otherwise from its storage.
+ * @module
+ */
+import { existsSync, readFileSync } from 'node:fs'
+import { backupStream, downloadBackup, hasDatabase, readData } from '@bcos-ts/chain-data'
+import { bareHex, isBcosError, toHex } from '@bcos-ts/common'
+import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { openBlockStore } from '@bcos-ts/ledger'
+import { archiveOf, type NodeFiles, type NodeFolder } from '@bcos-ts/node'
+import { Client } from '@bcos-ts/sdk'
+import { nodeTransport, ProbeFailedError } from '@bcos-ts/shell'
+import { localTokenOf, tokenFileOf } from '@bcos-ts/shell/internal'
+import { archivedStorage } from '@bcos-ts/storage-crud/archive'
+
+/** The last block of a group, and the hash of an earlier one if the node has it. */
+export interface ChainHead {
+  readonly height: number
+  readonly hash: string | undefined
+}
+
+/** The blocks of the groups of a node. */
+export interface ChainSource {
+  /** `hash` is that of the block `number`. Resolves with `undefined` for a group that has no data, or that the running node has closed. */
+  head(groupId: number, number: number): Promise<ChainHead | undefined>
+  /** A backup with the changes after the block `since`. */
+  open(groupId: number, since: number): Promise<AsyncIterable<Uint8Array>>
+}
+
+/** A client of the node of these files, or `undefined` if that node does not answer at `url`. */
+export async function clientOfRunning(files: NodeFiles, url: string): Promise<Client | undefined> {
+  const client = new Client({
+    transport: nodeTransport({ url, getToken: localTokenOf(files.folder) }),
+  })
+  try {
+    const [{ key }] = certificatesFromPem(files.node.certificate)
+    const { nodeId } = await client.node.getNodeInfo()
+    return key.kind === 'ec' && key.nodeId === nodeId ? client : undefined
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return undefined
+  }
+}
+
+/** `running` is the process of the node. Without it, the source locks the data while it reads them. */
+export function chainSourceOf(
+  node: NodeFolder,
+  running: { readonly client: Client; readonly url: string } | undefined,
+): ChainSource {
+  const holderOf = (groupId: number) =>
+    node.group(groupId).storage.remote === undefined ? running : undefined
+  return {
+    head: async (groupId, number) => {
+      if (!hasDatabase(node.group(groupId, 'backup'))) return undefined
+      const client = holderOf(groupId)?.client.group(groupId)
+      if (client === undefined) return storedHead(node, groupId, number)
+      if ((await client.node.queryGroupStatus(groupId)).status !== 'RUNNING') return undefined
+      const height = await client.getBlockNumber()
+      return {
+        height,
+        hash: number > height ? undefined : bareHex(await client.getBlockHashByNumber(number)),
+      }
+    },
+    open: (groupId, since) => {
+      const holder = holderOf(groupId)
+      return holder === undefined
+        ? readStoredChain(node, groupId, since)
+        : downloadChain(node.files, holder.url, groupId, since)
+    },
+  }
+}
+
+async function storedHead(node: NodeFolder, groupId: number, number: number): Promise<ChainHead> {
+  const { openChain, stop } = await openStoredChain(node, groupId)
+  try {
+    const chain = openChain()
+    const hash = chain.hashOf(number)
+    return { height: chain.height(), hash: hash && toHex(hash) }
+  } finally {
+    await stop()
+  }
+}
+
+/** A backup of a group from the running node at `url`. Throws `CLI_PROBE_FAILED` and `NODE_BACKUP_FAILED`. */
+export async function downloadChain(
+  files: NodeFiles,
+  url: string,
+  groupId: number,
+  since: number,
+): Promise<AsyncIterable<Uint8Array>> {
+  const tokenFile = tokenFileOf(files.folder, 'management.token')
+  const { management, disableDynamicGroup } = files.config.rpc
+  const local =
+    management === 'token' && !disableDynamicGroup ? undefined : localTokenOf(files.folder)()
+  const token = local ?? (existsSync(tokenFile) ? readFileSync(tokenFile, 'utf8').trim() : '')
+  const answer = await downloadBackup({ url, token, groupId, since })
+  if ('bytes' in answer) return answer.bytes
+  throw new ProbeFailedError(
+    `the node does not return a backup of group ${groupId}: ${answer.refusal}`,
+  )
+}
+
+/** A backup of a group from its storage. */
+export async function readStoredChain(
+  node: NodeFolder,
+  groupId: number,
+  since: number,
+): Promise<AsyncIterable<Uint8Array>> {
+  const { storage, openChain, stop } = await openStoredChain(node, groupId)
+  const { encryption, dataFolder } = node.group(groupId)
+  return (async function* () {
+    try {
+      yield* (
+        backupStream({ groupId, storage, chain: openChain(), encryption, dataFolder }, since) ?? []
+      )
+    } finally {
+      await stop()
+    }
+  })()
+}
+
+interface StoredChain {
+  readonly storage: ReturnType<typeof archivedStorage>
+  readonly openChain: () => ReturnType<typeof openBlockStore>
+  readonly stop: () => Promise<void>
+}
+
+/** Opens the storage of a group for reading. Throws `CLI_PROBE_FAILED` if it has no block. */
+export async function openStoredChain(node: NodeFolder, groupId: number): Promise<StoredChain> {
+  const group = node.group(groupId)
+  const open = await readData(group)
+  if (open.storage.committedBlock() === undefined) {
+    await open.stop()
+    throw new ProbeFailedError(`group ${groupId} has no blocks yet: start the node first`)
+  }
+  const archive = archiveOf(group, node.encryption?.entries)
+  const storage = archivedStorage(open.storage, archive)
+  return {
+    storage,
+    openChain: () => openBlockStore({ storage, suite: node.suite, rules: group.genesis.rules }),
+    stop: async () => {
+      archive.close()
+      await open.stop()
+    },
+  }
+}

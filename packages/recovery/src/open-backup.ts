@@ -1,0 +1,197 @@
+/**
+ * Finds the backups of a recovery file, chooses one, and checks all of it before anything is restored.
+ * @module
+ */
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { basename, join, resolve } from 'node:path'
+import { isBucketAddress } from '@bcos-ts/chain-data'
+import { type Clock, isBcosError } from '@bcos-ts/common'
+import { systemReasonOf } from '@bcos-ts/shell'
+import { COPY_NAME } from './back-up.ts'
+import type { BackupIndex, Part } from './backup-index.ts'
+import { openDestination, placeWithin } from './destination.ts'
+import {
+  DamagedBackupError,
+  DestinationError,
+  PassphraseError,
+  RecoveryFileError,
+} from './errors.ts'
+import { contentOf, type Erasures, erasuresOf } from './prune.ts'
+import { parseRecoveryFile, type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
+import { folderNameOf, Repository } from './repository.ts'
+
+const MOVES_MAX = 20
+const NAMES_SHOWN = 3
+
+/** Which backup a user asks for. */
+export interface BackupChoice {
+  /** A recovery file, or a folder of backups that has a copy of it. */
+  readonly file: string
+  /** Called after the file was found. */
+  readonly askPassphrase: () => Promise<string>
+  /** The destination, if it is not the one that the file names. */
+  readonly backups?: string | undefined
+  /** @default the newest */
+  readonly number?: number | undefined
+  readonly skipsDamaged?: boolean | undefined
+  readonly onProgress?: ((text: string) => void) | undefined
+}
+
+/** A backup that was read completely. */
+export interface OpenBackup {
+  readonly keys: ReaderKeys
+  readonly repository: Repository
+  /** The folder or bucket in which the backups continue, unless they were found in a renamed copy. */
+  readonly destination: string | undefined
+  readonly index: BackupIndex
+  /** The newest intact index, which is another one if the user has chosen an older backup. */
+  readonly latest: BackupIndex
+  /** What `skipsDamaged` leaves out, in words for people. */
+  readonly damaged: readonly string[]
+  readonly isIntact: (parts: readonly Part[]) => boolean
+  /** According to the newest backup, even if an older one was chosen. */
+  readonly erased: Erasures
+}
+
+/** Changes nothing. Throws `RECOVERY_…`. */
+export async function openBackup(choice: BackupChoice, clock: Clock): Promise<OpenBackup> {
+  const { keys, beside } = await unlock(choice)
+  choice.onProgress?.('checking the backup')
+  return readBackup(keys, { ...choice, backups: choice.backups ?? beside }, clock)
+}
+
+/** The same with the keys of an opened recovery file. */
+export async function readBackup(
+  keys: ReaderKeys,
+  choice: Pick<BackupChoice, 'backups' | 'number' | 'skipsDamaged'>,
+  clock: Clock,
+): Promise<OpenBackup> {
+  const { repository, destination } = await locate(keys, choice.backups, clock)
+  const { place } = repository.destination
+  const numbers = await repository.numbers()
+  const latest = await repository.latest()
+  if (latest === undefined)
+    throw new DamagedBackupError(
+      place,
+      'no backup there has an intact index; name another copy with --backups',
+    )
+  const number = choice.number ?? (choice.skipsDamaged === true ? latest.number : (numbers[0] ?? 0))
+  if (!numbers.includes(number))
+    throw new DestinationError(place, `there is no backup ${number}, only ${numbers.join(', ')}`)
+  const erased = await erasuresOf(repository, latest)
+  const checked = new Map<string, boolean>()
+  const isIntact = (parts: readonly Part[]): boolean => parts.every(({ name }) => checked.get(name))
+  const damagedIn = async (index: BackupIndex): Promise<readonly string[]> => {
+    const content = await contentOf(repository, index, erased)
+    for (const part of content.flatMap(([, parts]) => parts))
+      if (!checked.has(part.name)) checked.set(part.name, await repository.isIntact(part))
+    return [...new Set(content.filter(([, parts]) => !isIntact(parts)).map(([what]) => what))]
+  }
+  const index = await repository.readIndex(number)
+  const damaged = index === undefined ? ['its index'] : await damagedIn(index)
+  if (index !== undefined && (damaged.length === 0 || choice.skipsDamaged === true))
+    return { keys, repository, destination, index, latest, damaged, isIntact, erased }
+  const more = damaged.length > NAMES_SHOWN ? ` and ${damaged.length - NAMES_SHOWN} more` : ''
+  const remedy = await remedyAmong(
+    numbers.filter((one) => one < number),
+    repository,
+    damagedIn,
+  )
+  throw new DamagedBackupError(
+    place,
+    `in backup ${number}, these are missing or were changed: ${damaged.slice(0, NAMES_SHOWN).join(', ')}${more}. Nothing was restored. ${remedy}`,
+  )
+}
+
+async function remedyAmong(
+  older: readonly number[],
+  repository: Repository,
+  damagedIn: (index: BackupIndex) => Promise<readonly string[]>,
+): Promise<string> {
+  const rest = '--skip-damaged restores all that is intact in the newest backup'
+  for (const number of older) {
+    const index = await repository.readIndex(number)
+    if (index !== undefined && (await damagedIn(index)).length === 0)
+      return `The older backup ${number} of ${new Date(index.timeMs).toISOString()} is intact, but lacks later keys and data: add --backup ${number} to use it. Or ${rest}`
+  }
+  return `No older backup is intact. Name another copy with --backups, or let ${rest.replace('restores', 'restore')}`
+}
+
+/** In a shared destination, the passphrase selects the member. */
+async function unlock({
+  file: given,
+  askPassphrase,
+}: BackupChoice): Promise<{ readonly keys: ReaderKeys; readonly beside: string | undefined }> {
+  const isFolder = statSync(given, { throwIfNoEntry: false })?.isDirectory() === true
+  if (!isFolder) {
+    const file = parseRecoveryFile(await bytesAt(given), given)
+    return { keys: unlockRecoveryFile(file, await askPassphrase(), given), beside: undefined }
+  }
+  const copies = ['.', ...readdirSync(given)]
+    .map((name) => join(given, name, COPY_NAME))
+    .filter((path) => existsSync(path))
+  if (copies.length === 0)
+    throw new RecoveryFileError(
+      given,
+      'this folder has no copy of one, which only a generated passphrase allows; name the recovery file',
+    )
+  const passphrase = await askPassphrase()
+  for (const path of copies) {
+    try {
+      return {
+        keys: unlockRecoveryFile(parseRecoveryFile(await bytesAt(path), path), passphrase, path),
+        beside: given,
+      }
+    } catch (error) {
+      if (!isBcosError(error) || copies.length === 1) throw error
+    }
+  }
+  throw new PassphraseError(
+    `it opens no recovery file in ${given}; check the words and their order, or name the recovery file`,
+  )
+}
+
+async function bytesAt(path: string): Promise<Uint8Array> {
+  if (isBucketAddress(path))
+    throw new RecoveryFileError('a bucket', `download its file NAME-…/${COPY_NAME}, and name that`)
+  try {
+    return await readFile(path)
+  } catch (error) {
+    throw new RecoveryFileError(path, systemReasonOf(error), error)
+  }
+}
+
+/** Follows the marks that a change of the destination has left, because an old recovery file would find old backups. */
+async function locate(
+  keys: ReaderKeys,
+  given: string | undefined,
+  clock: Clock,
+): Promise<Pick<OpenBackup, 'repository' | 'destination'>> {
+  const at = (place: string): Repository =>
+    new Repository(openDestination(place), keys, () => clock.nowMs())
+  const own = folderNameOf(keys.file)
+  let destination =
+    given === undefined || isBucketAddress(given)
+      ? (given ?? keys.file.destination)
+      : resolve(given)
+  if (basename(destination) === own) destination = destination.slice(0, -own.length - 1)
+  for (let moves = 0; moves < MOVES_MAX; moves++) {
+    const repository = at(placeWithin(destination, own))
+    if (!(await hasBackups(repository))) break
+    const next = given === undefined ? await repository.movedTo() : undefined
+    if (next === undefined) return { repository, destination }
+    destination = next
+  }
+  if (given !== undefined && (await hasBackups(at(destination))))
+    return { repository: at(destination), destination: undefined }
+  throw new DestinationError(
+    openDestination(destination).place,
+    `there is no folder ${own} with backups of ${keys.file.name}; mount its disk, or name its present place with --backups`,
+  )
+}
+
+async function hasBackups(repository: Repository): Promise<boolean> {
+  const { place } = repository.destination
+  return (isBucketAddress(place) || existsSync(place)) && (await repository.numbers()).length > 0
+}

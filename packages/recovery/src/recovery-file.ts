@@ -1,0 +1,152 @@
+/**
+ * The recovery file: the private key of the backups under a passphrase, and where the backups are (protocol/recovery §2).
+ * @module
+ */
+import { scryptSync } from 'node:crypto'
+import { fromHex, isHex, recordOf, systemRandom, textOfFile, toHex, utf8 } from '@bcos-ts/common'
+import type { SuiteName } from '@bcos-ts/crypto'
+import { curveOf, type EcKeyPair, ecKeyPair, generateAccountKey } from '@bcos-ts/crypto/key-file'
+import { derive, hashOf, seal, unseal } from './algorithms.ts'
+import { PassphraseError, RecoveryFileError } from './errors.ts'
+import { normalPassphrase } from './passphrase.ts'
+
+const FORMAT = 'bcos-ts recovery 1'
+const SCRYPT = { N: 2 ** 17, r: 8, p: 1, maxmem: 2 ** 28 }
+const BYTES = 32
+
+/** The content of a recovery file. Bytes are hexadecimal digits. */
+export interface RecoveryFile {
+  readonly name: string
+  readonly suite: SuiteName
+  readonly destination: string
+  readonly publicKey: string
+  readonly salt: string
+  readonly sealedKey: string
+  /** Authenticates the other members with the index key. */
+  readonly tag: string
+}
+
+/** What the machine of an organisation keeps. With it, one can write and list backups, but read none of their content. */
+export interface WriterKeys {
+  readonly file: RecoveryFile
+  readonly indexKey: string
+}
+
+/** What the passphrase gives. */
+export interface ReaderKeys extends WriterKeys {
+  readonly keys: EcKeyPair
+}
+
+type Owner = Pick<RecoveryFile, 'name' | 'suite' | 'destination'>
+
+export function createRecoveryFile(
+  { name, suite, destination }: Owner,
+  passphrase: string,
+): WriterKeys {
+  const { secretKey, publicKey } = generateAccountKey(curveOf(suite))
+  const salt = systemRandom.bytes(BYTES)
+  const sealedKey = toHex(seal(suite, stretched(passphrase, salt), secretKey))
+  const file = {
+    name,
+    suite,
+    destination,
+    publicKey: toHex(publicKey),
+    salt: toHex(salt),
+    sealedKey,
+    tag: '',
+  }
+  return withDestination({ file, indexKey: indexKeyOf(suite, secretKey) }, destination)
+}
+
+/** The same file for another destination. The passphrase is not needed, and stays the same. */
+export function withDestination({ file, indexKey }: WriterKeys, destination: string): WriterKeys {
+  const moved = { ...file, destination }
+  return { indexKey, file: { ...moved, tag: tagOf(moved, indexKey) } }
+}
+
+/** Whether the file and the index key belong together, and neither was changed. */
+export function isAuthentic({ file, indexKey }: WriterKeys): boolean {
+  return isHex(indexKey, BYTES) && file.tag === tagOf(file, indexKey)
+}
+
+export function recoveryText(file: RecoveryFile): string {
+  const use = 'Keep this file away from the machine. After a loss, run: bcos-ts recover FILE'
+  return `${JSON.stringify({ format: FORMAT, use, ...file, checksum: checksumOf(file) }, undefined, 2)}\n`
+}
+
+/** `path` is for messages. Throws `RECOVERY_FILE`. */
+export function parseRecoveryFile(bytes: Uint8Array, path: string): RecoveryFile {
+  let fields: Readonly<Record<string, unknown>>
+  try {
+    fields = recordOf(JSON.parse(textOfFile(bytes)))
+  } catch {
+    throw new RecoveryFileError(path, 'it is another kind of file, or it is damaged')
+  }
+  const text = (key: string): string => (typeof fields[key] === 'string' ? fields[key] : '')
+  if (text('format') !== FORMAT) {
+    const isNewer = /^bcos-ts recovery \d+$/.test(text('format'))
+    throw new RecoveryFileError(
+      path,
+      isNewer ? 'a newer release wrote it' : 'it is another kind of file',
+    )
+  }
+  const file: RecoveryFile = {
+    name: text('name'),
+    suite: text('suite') === 'guomi' ? 'guomi' : 'standard',
+    destination: text('destination'),
+    publicKey: text('publicKey'),
+    salt: text('salt'),
+    sealedKey: text('sealedKey'),
+    tag: text('tag'),
+  }
+  if (text('checksum') !== checksumOf(file) || !isHex(file.salt) || !isHex(file.sealedKey))
+    throw new RecoveryFileError(
+      path,
+      'it is damaged or was edited; use another copy, and name another place of the backups with --backups',
+    )
+  return file
+}
+
+/** `path` is for messages. Throws `RECOVERY_PASSPHRASE` and `RECOVERY_FILE`. */
+export function unlockRecoveryFile(
+  file: RecoveryFile,
+  passphrase: string,
+  path: string,
+): ReaderKeys {
+  const { suite } = file
+  const secretKey = unseal(
+    suite,
+    stretched(passphrase, fromHex(file.salt)),
+    fromHex(file.sealedKey),
+  )
+  if (secretKey === undefined)
+    throw new PassphraseError(`it does not open ${path}; check the words and their order`)
+  const writer = { file, indexKey: indexKeyOf(suite, secretKey) }
+  if (!isAuthentic(writer)) throw new RecoveryFileError(path, 'somebody has changed it')
+  return { ...writer, keys: ecKeyPair(curveOf(suite), secretKey) }
+}
+
+function stretched(passphrase: string, salt: Uint8Array): Uint8Array {
+  return new Uint8Array(scryptSync(utf8(normalPassphrase(passphrase)), salt, BYTES, SCRYPT))
+}
+
+const indexKeyOf = (suite: SuiteName, secretKey: Uint8Array): string =>
+  toHex(derive(suite, secretKey, 'index key'))
+
+function bytesOf({
+  name,
+  suite,
+  destination,
+  publicKey,
+  salt,
+  sealedKey,
+}: RecoveryFile): Uint8Array {
+  return utf8([name, suite, destination, publicKey, salt, sealedKey].join('\n'))
+}
+
+function tagOf(file: RecoveryFile, indexKey: string): string {
+  return toHex(derive(file.suite, fromHex(indexKey), 'recovery file', bytesOf(file)))
+}
+
+/** Tells a damaged file from a wrong passphrase. */
+const checksumOf = (file: RecoveryFile): string => hashOf(file.suite, bytesOf(file)).slice(0, 16)

@@ -1,0 +1,140 @@
+/**
+ * Brings back the blocks and documents of a group from a backup.
+ * @module
+ */
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import {
+  assertStopped,
+  type BackupFile,
+  hasDatabase,
+  restoreGroup,
+  settleLaterBlocks,
+} from '@bcos-ts/chain-data'
+import { setAside } from '@bcos-ts/chain-data/internal'
+import { isBcosError } from '@bcos-ts/common'
+import {
+  DocumentFiles,
+  DocumentFolder,
+  type DocumentPlace,
+  idsIn,
+  openDocumentKey,
+  RESTORED,
+} from '@bcos-ts/documents'
+import type { StoredGroup } from '@bcos-ts/node'
+import { documentPlaceOf } from '@bcos-ts/node/internal'
+import { type ChainEntry, NO_GROUP, type Part } from './backup-index.ts'
+import type { ChainSource } from './chain-source.ts'
+import type { OpenBackup } from './open-backup.ts'
+
+/** The series of a group up to its first damaged file. */
+function seriesIn({ index, isIntact }: OpenBackup, groupId: number): readonly ChainEntry[] {
+  const { chain } = index.groups[groupId] ?? NO_GROUP
+  const end = chain.findIndex(({ parts }) => !isIntact(parts))
+  return end < 0 ? chain : chain.slice(0, end)
+}
+
+/** How the blocks of a node fall short of its backup, or `undefined` if they do not. */
+export async function lossOfBlocks(
+  backup: OpenBackup,
+  source: ChainSource,
+  group: StoredGroup,
+): Promise<'missing' | 'damaged' | 'behind' | undefined> {
+  const { groupId } = group.genesis
+  const last = seriesIn(backup, groupId).at(-1)?.header
+  if (!hasDatabase(group))
+    return last === undefined && existsSync(group.dataFolder) ? undefined : 'missing'
+  if (last === undefined) return undefined
+  try {
+    const head = await source.head(groupId, last.height)
+    return head !== undefined && head.hash === undefined ? 'behind' : undefined
+  } catch (error) {
+    if (isBcosError(error, 'CLI_PROBE_FAILED')) return 'missing'
+    // Data on a server that does not answer, and those that a process holds, are not damaged.
+    if (!isBcosError(error) || group.storage.remote !== undefined) throw error
+    await assertStopped(group.dataFolder)
+    return 'damaged'
+  }
+}
+
+/** Replaces the data of a stopped group. Resolves with its height, or with `undefined` if the backup has no blocks of it. */
+export async function restoreBlocks(
+  backup: OpenBackup,
+  group: StoredGroup,
+  self: string,
+): Promise<number | undefined> {
+  const entries = seriesIn(backup, group.genesis.groupId)
+  if (entries.length === 0) return undefined
+  const drafts = join(group.dataFolder, 'recovering')
+  rmSync(drafts, { recursive: true, force: true })
+  mkdirSync(drafts, { recursive: true, mode: 0o700 })
+  try {
+    const series: BackupFile[] = []
+    for (const { header, parts } of entries) {
+      const path = join(drafts, String(series.length))
+      for (const part of parts) await appendFile(path, await backup.repository.readPart(part))
+      series.push({ path, header })
+    }
+    const height = await restoreGroup({ ...group, series })
+    await settleLaterBlocks({ ...group, self, isAbandoning: false })
+    return height
+  } finally {
+    rmSync(drafts, { recursive: true, force: true })
+  }
+}
+
+/** The documents of the backup that the node lacks or cannot read, without the erased ones. Changes no document. */
+export async function findLostDocuments(
+  backup: OpenBackup,
+  group: StoredGroup,
+): Promise<ReadonlyMap<string, readonly Part[]>> {
+  const groupId = String(group.genesis.groupId)
+  const place = documentPlaceOf(group, group)
+  const documents = await backup.repository.documentsOf(backup.index.groups[groupId] ?? NO_GROUP)
+  const lost = new Map<string, readonly Part[]>()
+  if (documents.size === 0) return lost
+  const [key, erased] = [await readableKey(place), await idsIn(place.folder, '.erased')]
+  const files = key && new DocumentFiles(key, place)
+  for (const [id, parts] of documents) {
+    if (
+      parts === null ||
+      erased.has(id) ||
+      backup.erased.get(groupId)?.has(id) === true ||
+      !backup.isIntact(parts)
+    )
+      continue
+    if ((await files?.isIntact(join(place.folder, id), id)) !== true) lost.set(id, parts)
+  }
+  return lost
+}
+
+async function readableKey(place: DocumentPlace): Promise<Uint8Array | undefined> {
+  try {
+    return await openDocumentKey(place)
+  } catch (error) {
+    if (!isBcosError(error, 'PROTOCOL_DOCUMENT')) throw error
+    return undefined
+  }
+}
+
+/** Writes lost documents into a stopped node. It shows none until it has caught up, because the chain may have erased more. */
+export async function restoreDocuments(backup: OpenBackup, group: StoredGroup): Promise<number> {
+  const groupId = String(group.genesis.groupId)
+  const lost = await findLostDocuments(backup, group)
+  const erased = [...(backup.erased.get(groupId) ?? [])]
+  if (lost.size === 0 && erased.length === 0) return 0
+  const place = documentPlaceOf(group, group)
+  if (existsSync(place.keyFile) && (await readableKey(place)) === undefined) setAside(place.keyFile)
+  const store = new DocumentFolder(place)
+  await store.open()
+  writeFileSync(join(place.folder, RESTORED), '')
+  for (const id of erased) if (!store.erased.has(id)) await store.erase(id)
+  for (const [id, [manifest, ...pieces]] of lost) {
+    const draft = await store.draft(id, await backup.repository.readPart(manifest!))
+    for (const [at, part] of pieces.entries())
+      await draft.write(at + 1, await backup.repository.readPart(part))
+    await draft.finish('held')
+  }
+  return lost.size
+}

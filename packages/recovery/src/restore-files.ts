@@ -1,0 +1,147 @@
+/**
+ * Compares the files of an organisation with a backup, and brings back those that are missing or damaged.
+ * @module
+ */
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { setAside } from '@bcos-ts/chain-data/internal'
+import { fromUtf8 } from '@bcos-ts/common'
+import type { FileEntry } from './backup-index.ts'
+import { readBackupSettings, saveBackupSettings, SETTINGS_PATH } from './backup-settings.ts'
+import { isDamaged, isKey, isMissed, isNodeKey, isOutside } from './folder-files.ts'
+import type { OpenBackup } from './open-backup.ts'
+import { withDestination } from './recovery-file.ts'
+import { variablesFor } from './set-up.ts'
+
+/** A file that a folder lacks, and where it goes. */
+export interface LostFile {
+  readonly entry: FileEntry
+  readonly file: string
+}
+
+/** Changes nothing. A file that is newer than its backup is not lost. */
+export function findLostFiles(
+  folder: string,
+  { index, repository, isIntact }: OpenBackup,
+): readonly LostFile[] {
+  const isEmpty = !existsSync(join(folder, 'agent', 'settings.json'))
+  const digestAt = (file: string) =>
+    existsSync(file) ? repository.digestOf(readFileSync(file)) : undefined
+  const aside = (entry: FileEntry): string => {
+    // The file of an account is named after its address, and the console finds it in this folder.
+    if (/0x[0-9a-f]{40}\.(?:pem|p12)(?:\.pub)?$/.test(entry.path))
+      return resolve(folder, 'accounts', basename(dirname(entry.path)), basename(entry.path))
+    return resolve(
+      folder,
+      'keys',
+      'recovered',
+      `${entry.digest.slice(0, 8)}-${basename(entry.path)}`,
+    )
+  }
+  const placeOf = (entry: FileEntry): string | undefined => {
+    const { path, digest } = entry
+    const file = resolve(folder, path)
+    // Folders elsewhere on the lost machine are not created on this one.
+    if (isAbsolute(path) && !existsSync(dirname(file))) return aside(entry)
+    if (!existsSync(file)) return isMissed(path) || (isEmpty && !isNodeKey(path)) ? file : undefined
+    if (digestAt(file) === digest) return undefined
+    if (isDamaged(entry, readFileSync(file)) || (path === SETTINGS_PATH && !hasSettings(folder)))
+      return isOutside(path) ? aside(entry) : file
+    return isOwnersKey(entry) ? aside(entry) : undefined
+  }
+  return [
+    ...index.files.map((entry) => ({ entry, file: placeOf(entry) })),
+    ...index.formerKeys.filter(isOwnersKey).map((entry) => ({ entry, file: aside(entry) })),
+  ].flatMap(({ entry, file }) =>
+    file === undefined || !isIntact(entry.parts) || digestAt(file) === entry.digest
+      ? []
+      : [{ entry, file }],
+  )
+}
+
+/** Such a key may still hold money after another one has taken its file. The node replaces its own keys itself. */
+const isOwnersKey = ({ path }: FileEntry): boolean =>
+  isKey(path) && !isNodeKey(path) && !/^(?:node0|sdk)\//.test(path)
+
+function hasSettings(folder: string): boolean {
+  try {
+    return readBackupSettings(folder) !== undefined
+  } catch {
+    return false
+  }
+}
+
+/**
+ * A damaged file stays beside the restored one, as `NAME.former`. The backups continue where they were found.
+ * The empty file `marker` is written first, so that a caller recognises an interrupted run.
+ */
+export async function restoreFiles(
+  folder: string,
+  backup: OpenBackup,
+  lost: readonly LostFile[],
+  marker?: string,
+): Promise<void> {
+  if (marker !== undefined) {
+    mkdirSync(dirname(marker), { recursive: true })
+    replaceFile(marker, '')
+  }
+  // Until these settings are back, a repeated run also restores the files that people may delete on purpose.
+  const isLast = ({ entry }: LostFile): number => Number(entry.path === 'agent/settings.json')
+  for (const { entry, file } of lost.toSorted((a, b) => isLast(a) - isLast(b))) {
+    const bytes = await backup.repository.readParts(entry.parts)
+    mkdirSync(dirname(file), { recursive: true })
+    setAside(file)
+    replaceFile(file, bytes, entry.mode)
+  }
+  const { destination, keys } = backup
+  const settings = lost.some(({ entry }) => entry.path === SETTINGS_PATH)
+    ? readBackupSettings(folder)
+    : undefined
+  if (settings?.indexKey !== keys.indexKey || destination === undefined) return
+  saveBackupSettings(folder, {
+    ...settings,
+    ...withDestination(settings, destination),
+    variables: variablesFor(destination, settings),
+  })
+}
+
+/** The text of a file in a backup, or `undefined` if it is absent or damaged. */
+export async function textIn(
+  { index, repository, isIntact }: OpenBackup,
+  path: string,
+): Promise<string | undefined> {
+  const entry = index.files.find((one) => one.path === path)
+  return entry && isIntact(entry.parts)
+    ? fromUtf8(await repository.readParts(entry.parts))
+    : undefined
+}
+
+/** The same from the newest backup that has an intact copy, which may be newer than the chosen one. */
+export async function newestTextIn(backup: OpenBackup, path: string): Promise<string | undefined> {
+  const { latest, repository } = backup
+  const [part] = latest.files.find((one) => one.path === path)?.parts ?? []
+  return part !== undefined && (await repository.isIntact(part))
+    ? fromUtf8(await repository.readPart(part))
+    : textIn(backup, path)
+}
+
+/** The texts of all keys that the node has had or prepared. Those of an encrypted node need its data key. */
+export async function nodeKeysIn({
+  index,
+  repository,
+  isIntact,
+}: OpenBackup): Promise<readonly string[]> {
+  const entries = [...index.files, ...index.formerKeys].filter(
+    ({ path, parts }) => /\/(?:gm)?node\.key$/.test(path) && isNodeKey(path) && isIntact(parts),
+  )
+  return Promise.all(entries.map(async ({ parts }) => fromUtf8(await repository.readParts(parts))))
+}
+
+/** The data key, if the node was encrypted. Throws `RECOVERY_DAMAGED`. */
+export async function dataKeyIn({
+  index,
+  repository,
+}: OpenBackup): Promise<Uint8Array | undefined> {
+  return index.dataKey && repository.readParts(index.dataKey.parts)
+}

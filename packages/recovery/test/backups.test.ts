@@ -1,0 +1,247 @@
+// @module-tag system
+import {
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { dirname, join } from 'node:path'
+import { silentLogger } from '@bcos-ts/common'
+import { afterAll, beforeEach, describe, expect, it } from 'vitest'
+import { checkBackups } from '../../doctor/src/backups.ts'
+import { ownKeysOf } from '../../provision/src/alliance/own-keys.ts'
+import {
+  backUpDocumentKey,
+  BackupSchedule,
+  openBackup,
+  planBackups,
+  readBackupStatus,
+  startBackups,
+  textIn,
+} from '../src/index.ts'
+import { readBackup } from '../src/open-backup.ts'
+import { ACCOUNT, idOf, Member, newKey, PASSPHRASE } from './member.ts'
+
+const DAY_MS = 86_400_000
+const member = await Member.create('standard')
+const { folder, clock, backups } = member
+const owner = { folder, name: 'bank', suite: 'standard' } as const
+const VIEWING = 'keys/viewing.pem'
+const newest = () => readBackup(member.keys, {}, clock)
+const findings = () =>
+  checkBackups(folder, clock)
+    .map(({ state, detail }) => `${state} ${detail}`)
+    .join('\n')
+
+function damage(file: string): void {
+  const bytes = readFileSync(file)
+  bytes[bytes.length - 20]! ^= 1
+  writeFileSync(file, bytes)
+}
+
+const fileOf = (name: string): string => member.stored().find((one) => one.endsWith(name))!
+
+beforeEach(() => member.reset())
+afterAll(() => member.dispose())
+
+describe('a backup', () => {
+  it('shows neither keys, nor names of files, nor documents', () => {
+    const all = member
+      .stored()
+      .map((file) => readFileSync(file, 'latin1'))
+      .join('')
+    expect(all).not.toMatch(/PRIVATE KEY|config\.ini|invoice|bcos-ts/)
+  })
+
+  it('costs nothing without a change, and otherwise only the change', async () => {
+    const before = member.stored()
+    await member.backUp()
+    expect(member.stored()).toEqual(before)
+    await member.addBlock()
+    const { groups } = await member.backUp()
+    expect(groups[1]?.chain.map(({ header }) => [header.since, header.height])).toEqual([
+      [-1, 1],
+      [1, 2],
+    ])
+    member.remove('node0/data')
+    await member.recover()
+    expect(await member.height()).toBe(2)
+  })
+
+  it('keeps keys that were deleted, damaged or replaced, also after all earlier backups are pruned', async () => {
+    const [root, account, viewing] = ['cert/ca.key', ACCOUNT, VIEWING].map((path) =>
+      member.read(path),
+    )
+    member.write('cert/ca.key', newKey())
+    member.remove(ACCOUNT)
+    member.write(VIEWING, newKey())
+    for (let day = 0; day < 12; day++) {
+      clock.advance(DAY_MS)
+      member.write('notes.txt', `day ${day}`)
+      await member.backUp()
+    }
+    expect(member.stored().filter((file) => /backups.\d+$/.test(file))).toHaveLength(10)
+    expect(findings()).toContain('warning missing or damaged on this machine: cert/ca.key')
+    rmSync(member.machine, { recursive: true })
+    await member.recover()
+    expect([member.read('cert/ca.key'), member.read(ACCOUNT), member.read('notes.txt')]).toEqual([
+      root,
+      account,
+      'day 11',
+    ])
+    expect(
+      readdirSync(join(folder, 'keys/recovered')).map((name) =>
+        member.read(`keys/recovered/${name}`),
+      ),
+    ).toEqual([viewing])
+  })
+
+  it('does not bring an erased document back, not even from an older backup or a saved file', async () => {
+    const { index } = await newest()
+    const saved = join(member.root, 'now', 'saved')
+    cpSync(backups, saved, { recursive: true })
+    await (await member.documents()).erase(idOf(1))
+    await member.backUp()
+    const parts =
+      (await (await newest()).repository.documentsOf(index.groups[1]!)).get(idOf(1)) ?? []
+    expect(parts.map(({ name }) => fileOf(name))).toEqual([undefined, undefined])
+    cpSync(saved, backups, { recursive: true })
+    rmSync(member.machine, { recursive: true })
+    await member.recover({ number: index.number })
+    expect(await member.document(1)).toBeUndefined()
+  })
+
+  it('is repaired by the next one when a part has been damaged', async () => {
+    for (const file of member.stored()) if (/[/\\](?:keys|data)[/\\]/.test(file)) damage(file)
+    await expect(newest()).rejects.toThrow('No older backup is intact')
+    await member.backUp()
+    expect((await newest()).damaged).toEqual([])
+  })
+
+  it('names a key in an HSM as missing', async () => {
+    member.write('keys/hsm.key', 'pkcs11:token=bank;object=key\n')
+    await member.backUp()
+    expect(findings()).toContain('missing, because they are in an HSM: keys/hsm.key')
+  })
+})
+
+describe('a damaged backup', () => {
+  it('names the older one that is intact, or gives what is intact', async () => {
+    const { number } = (await newest()).index
+    member.write('keys/new.pem', newKey())
+    const { files } = await member.backUp()
+    damage(fileOf(files.find(({ path }) => path === 'keys/new.pem')!.parts[0]!.name))
+    rmSync(member.machine, { recursive: true })
+    await expect(member.recover()).rejects.toMatchObject({
+      code: 'RECOVERY_DAMAGED',
+      message: expect.stringMatching(`keys/new.pem.*add --backup ${number} `),
+    })
+    expect(existsSync(member.machine)).toBe(false)
+    expect((await member.recover({ skipsDamaged: true })).damaged).toEqual(['keys/new.pem'])
+    expect(await member.document(1)).toBe('the first invoice')
+  })
+
+  it('is also an index that somebody has planted or given a later number', async () => {
+    const first = fileOf('0000000001')
+    cpSync(first, join(dirname(first), '9999999999'))
+    await expect(newest()).rejects.toThrow(/its index.*add --backup 2 /)
+    await member.backUp()
+    expect((await newest()).index.number).toBe(2)
+  })
+})
+
+describe('a destination that is gone', () => {
+  const away = `${backups}.away`
+
+  it('keeps new keys from being used, and says what to do', async () => {
+    const outside = join(member.machine, 'viewing.pem')
+    const own = ownKeysOf(folder)!
+    writeFileSync(outside, newKey())
+    renameSync(backups, away)
+    const failure = {
+      code: 'RECOVERY_KEY_NOT_BACKED_UP',
+      message: expect.stringContaining('--backup-to'),
+    }
+    await expect(own.keep(outside)).rejects.toMatchObject(failure)
+    await expect(
+      backUpDocumentKey(folder, clock, join(folder, 'node0/conf/documents.2.key')),
+    ).rejects.toMatchObject(failure)
+    expect([existsSync(outside), existsSync(backups)]).toEqual([false, false])
+    renameSync(away, backups)
+    const key = newKey()
+    writeFileSync(outside, key)
+    await own.keep(outside)
+    expect(await textIn(await newest(), '../viewing.pem')).toBe(key)
+  })
+
+  it('is visible, and the schedule goes on when it is back', async () => {
+    const schedule = new BackupSchedule({
+      folder,
+      clock,
+      timers: clock,
+      logger: silentLogger,
+      isActive: () => true,
+      isNodeReady: () => true,
+      open: () => member.open(),
+    })
+    await schedule.check()
+    expect(findings()).toMatch(
+      /^ok complete and read back 0 minutes ago.*\nwarning .* on the same disk/,
+    )
+    renameSync(backups, away)
+    clock.advance(DAY_MS)
+    expect(findings()).toContain('warning the last complete one is 1440 minutes old')
+    await member.addDocument(2, 'the second invoice')
+    await schedule.check()
+    expect(findings()).toContain('is its disk mounted?')
+    expect(member.read('node0/backup.status')).toMatch(/^failing/)
+    renameSync(away, backups)
+    clock.advance(60_000)
+    await schedule.check()
+    expect(readBackupStatus(folder).data).toEqual({ doneMs: clock.nowMs() })
+    member.remove('node0/data/group1/documents')
+    await member.recover()
+    expect(await member.document(2)).toBe('the second invoice')
+  })
+})
+
+describe('the set-up', () => {
+  it('moves the destination, and the old recovery file still finds the newest keys', async () => {
+    const account = member.read(ACCOUNT)
+    member.remove(ACCOUNT)
+    const destination = `${backups}-2`
+    await startBackups(await planBackups(owner, { destination }), clock)
+    member.write('keys/new.pem', 'a key')
+    await member.backUp()
+    rmSync(member.machine, { recursive: true })
+    expect((await member.recover()).destination).toBe(destination)
+    expect([member.read('keys/new.pem'), member.read(ACCOUNT)]).toEqual(['a key', account])
+  })
+
+  it('puts only a file with generated words beside the backups, which others may share', async () => {
+    const open = (words: string) =>
+      openBackup({ file: backups, askPassphrase: () => Promise.resolve(words) }, clock)
+    await expect(open(PASSPHRASE)).rejects.toMatchObject({ code: 'RECOVERY_FILE' })
+    const plan = await planBackups(owner, { destination: backups, isRenewing: true })
+    await startBackups(plan, clock)
+    expect(plan.settings.recoveryFile).toBe(join(member.machine, 'bank.recovery'))
+    expect((await open(plan.words!)).index.number).toBe(1)
+    expect((await newest()).index.number).toBe(2)
+  })
+
+  it.each([
+    [{ destination: join(folder, 'backups') }, 'RECOVERY_DESTINATION'],
+    [{ destination: join(folder, '..', ACCOUNT.slice(3), 'below-a-file') }, 'RECOVERY_DESTINATION'],
+    [{ destination: 's3://bucket' }, 'RECOVERY_DESTINATION'],
+    [{ destination: backups, recoveryFile: join(folder, 'own') }, 'RECOVERY_FILE'],
+    [{ destination: backups, recoveryFile: member.recoveryFile }, 'RECOVERY_FILE'],
+    [{ destination: backups, passphrase: 'a b c\r\n' }, 'RECOVERY_PASSPHRASE'],
+  ])('refuses a bad request (%#)', async (request, code) => {
+    await expect(planBackups(owner, { ...request, isRenewing: true })).rejects.toMatchObject({
+      code,
+    })
+  })
+})
