@@ -84,13 +84,8 @@ function checkPlace(
 
 function checkGroups({ elsewhere = [] }: BackupStatus): readonly Finding[] {
   if (elsewhere.length === 0) return []
-  return [
-    warning(
-      say('backupGroupsCheck'),
-      say('backupsElsewhere', { groups: elsewhere.join(', ') }),
-      say('backupsElsewhereRemedy'),
-    ),
-  ]
+  // Other members have their blocks and documents, so this is no warning.
+  return [ok(say('backupGroupsCheck'), say('backupsElsewhere', { groups: elsewhere.join(', ') }))]
 }
 
 function diskOf(path: string): number | undefined {

@@ -219,8 +219,6 @@ const TEXTS = {
   backupGroupsCheck: 'groups in backups',
   backupsElsewhere:
     'only a further node executes these groups, so their later blocks and documents are missing: {groups}',
-  backupsElsewhereRemedy:
-    'Other members have their blocks, and other parties their documents. For an own copy, run "bcos-ts backup FOLDER --to DIR" on that node regularly.',
   backupsNone: 'none are set up, so the keys of this organisation are lost with this machine',
   backupsNoneRemedy: 'Run: bcos-ts alliance backup --backup-to DIR --folder {folder}',
   backupsFail: 'the last one has failed: {reason}',

@@ -80,7 +80,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
         return runConsole(terminal, clock, {
           ...options,
           group: isChosen ? groupOf(options.group) : await defaultGroup(terminal, options),
-          organisationKeys: await organisationKeysOf(folder, options, self),
+          organisationKeys: await organisationKeysOf(memberFolder ?? folder, options, self),
           ...(folder !== undefined && {
             url: await readUrl(folder),
             nodeFolder: nodeFolderOf(folder),

@@ -17,6 +17,7 @@ export const PARTS: readonly (readonly [folder: string, pidFile: string])[] = [
   ['agent', 'agent.pid'],
 ]
 
+const KEY_MANAGER = ['key-manager', 'key-manager.pid'] as const
 const CHECK_MS = 2000
 /** `stop.sh` removes the file up to a second after the end of the process, so one check proves nothing. */
 const CHECKS_MIN = 2
@@ -26,7 +27,9 @@ const CHECKS_MAX = 16
 /** `start` returns at once, and a start that fails is repeated. `stop` stops node and agent. */
 export function watchOrganisation(given: string, timers: Timers, logger: Logger): Startable {
   const folder = realpathSync(given)
-  const watchers = PARTS.map(
+  // A recovery adds a key manager to the folder if the former one was lost with the machine.
+  const own = existsSync(join(folder, KEY_MANAGER[0], 'start.sh')) ? [KEY_MANAGER] : []
+  const watchers = [...own, ...PARTS].map(
     ([part, pidFile]) => new ProcessWatcher(join(folder, part), pidFile, logger),
   )
   let cancel: (() => void) | undefined

@@ -199,8 +199,6 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   backupKeysCheck: '备份中的密钥',
   backupGroupsCheck: '备份中的群组',
   backupsElsewhere: '这些群组只由附加节点执行，备份中缺少它们之后的区块和文档：{groups}',
-  backupsElsewhereRemedy:
-    '其他成员持有这些区块，文档的其他参与方持有文档。如需自己的副本，请定期在该节点上运行“bcos-ts backup FOLDER --to DIR”。',
   backupsNone: '尚未设置备份，这台机器一旦丢失，本机构的密钥也随之丢失',
   backupsNoneRemedy: '请运行：bcos-ts alliance backup --backup-to DIR --folder {folder}',
   backupsFail: '最近一次备份失败：{reason}',
