@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '@bcos-ts/common'
@@ -9,6 +9,7 @@ import { secureLinks } from '@bcos-ts/secure-link'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { examineProduction } from '../../doctor/src/production.ts'
 import { closePorts } from '../src/alliance/close-ports.ts'
+import { heldGroups, holdLostVotes, releaseVotes } from '../src/alliance/held-votes.ts'
 import { writeNetworkFiles } from '../src/alliance/network-files.ts'
 import { prepareNodeKeys, usePreparedKeys } from '../src/alliance/next-node.ts'
 import { issueNodeCertificates, renewIfDue } from '../src/alliance/node-certificates.ts'
@@ -84,6 +85,15 @@ describe.each([false, true])(
       expect(closePorts(folder)).toEqual({})
       edit('anonymous_methods=none', 'anonymous_methods=metrics')
       expect(await ports()).toEqual(['warning JSON-RPC port 8545'])
+    })
+
+    it('does not vote with a restored key in groups whose votes are lost, until it has a new key', async () => {
+      await create(isGuomi)
+      mkdirSync(join(filesOf(folder).node, 'data/group2/pbft'), { recursive: true })
+      holdLostVotes(folder, { continuing: [1, 2, 3] })
+      expect(heldGroups(folder)).toEqual([1, 3])
+      releaseVotes(folder)
+      expect(heldGroups(folder)).toEqual([])
     })
 
     it('takes the members into the files of 2.x, and changes nothing the second time', async () => {

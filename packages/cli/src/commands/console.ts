@@ -68,12 +68,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .option('--json', 'print one line of JSON per command')
     .action(
       action(async (folder: string | undefined, options: Flags, self: Command) => {
-        if (
-          folder !== undefined &&
-          (options.url ?? options.channel ?? options.websocket) !== undefined
-        ) {
-          throw new UsageError(folder, 'name a folder or an address')
-        }
+        assertOneTarget(folder, options)
         const pin = tokenPin()
         const { memberFolder } = options
         const isChosen = self.getOptionValueSource('group') !== 'default'
@@ -96,6 +91,11 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
         })
       }),
     )
+}
+
+function assertOneTarget(folder: string | undefined, { url, channel, websocket }: Flags): void {
+  if (folder !== undefined && (url ?? channel ?? websocket) !== undefined)
+    throw new UsageError(folder, 'name a folder or an address')
 }
 
 /** New keys belong to the organisation whose node the console uses. A folder that the user names gets the new accounts. */

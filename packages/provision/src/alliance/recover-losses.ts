@@ -42,6 +42,8 @@ export interface Losses {
   /** The file of the node key is lost, or the log names a later node. */
   readonly isNodeKeyLost: boolean
   readonly isFormerMember: boolean
+  /** Whether an agent has noted the other members, even if there are none. */
+  readonly knowsMembers: boolean
   /** The addresses that were asked. */
   readonly asked: readonly string[]
   readonly members: MembersAnswer | undefined
@@ -81,8 +83,9 @@ export async function findLosses(
   const known = [
     readKnownMembers(folder),
     parseKnownMembers(await newestTextIn(backup, MEMBERS_PATH)),
-  ].flatMap(({ addresses }) => addresses)
-  const asked = isFormerMember ? [] : from === undefined ? [...new Set(known)] : [from]
+  ]
+  const all = [...new Set(known.flatMap(({ addresses }) => addresses))]
+  const asked = isFormerMember ? [] : from === undefined ? all : [from]
   const members = await askMembers(asked, root.keys, parts)
   const isMachineLost = !existsSync(filesOf(folder).node) && !existsSync(filesOf(folder).settings)
   if (!(await isRunningHere(folder))) await members?.assertOffline()
@@ -98,6 +101,7 @@ export async function findLosses(
     files,
     isNodeKeyLost,
     isFormerMember,
+    knowsMembers: known.some(({ entries }) => entries > 0),
     asked,
     members,
   }

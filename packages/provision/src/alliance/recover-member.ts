@@ -118,10 +118,17 @@ async function usualFolder(backup: OpenBackup): Promise<string> {
 }
 
 /** Only the other members know whether the old node still runs, and which key it has. */
-function assertMembersAnswer({ losses: { members, asked }, request }: Run): void {
-  if (members !== undefined || asked.length === 0 || request.allLost === true) return
+function assertMembersAnswer({ losses, request }: Run): void {
+  const { members, asked, config, isFormerMember } = losses
+  // The agent of an earlier release has noted no addresses, but the allow list of its node shows that there are others.
+  const isAlone = asked.length === 0 && (losses.knowsMembers || !/^\s*cal\.1\s*=/m.test(config))
+  if (members !== undefined || isFormerMember || isAlone || request.allLost === true) return
+  const reason =
+    asked.length === 0
+      ? 'the backup has no address of another member'
+      : `no member answers at ${asked.join(', ')}`
   throw new RefusedError(
-    `no member answers at ${asked.join(', ')}, so the node could vote twice. Try again, or name the present address of a member with --from. Add --all-lost only if every member has lost its machine`,
+    `${reason}, so the node could vote twice. Try again, or name the present address of a member with --from. Add --all-lost only if every member has lost its machine`,
   )
 }
 
@@ -129,8 +136,8 @@ function assertMembersAnswer({ losses: { members, asked }, request }: Run): void
 async function restoreFolder(run: Run): Promise<boolean> {
   const { request, folder, backup, losses, onReport } = run
   const { isMachineLost, settings, files } = losses
-  if (isMachineLost) assertMembersAnswer(run)
   const isMoved = isMachineLost || existsSync(unfinishedFileOf(folder))
+  if (isMoved) assertMembersAnswer(run)
   if (!isMoved && (request.host ?? request.ports) !== undefined)
     throw new UsageError(
       '--host and --ports',
