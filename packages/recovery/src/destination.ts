@@ -70,7 +70,7 @@ function folderAt(place: string): Destination {
       const code = systemCodeOf(error)
       const reason =
         code === 'ENOENT'
-          ? 'the folder does not exist; is its disk mounted?'
+          ? 'the folder does not exist, or its disk is not mounted'
           : code
             ? systemReasonOf(error)
             : messageOf(error)

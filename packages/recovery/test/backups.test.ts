@@ -196,7 +196,7 @@ describe('a destination that is gone', () => {
     expect(findings()).toContain('warning the last complete one is 1440 minutes old')
     await member.addDocument(2, 'the second invoice')
     await schedule.check()
-    expect(findings()).toContain('is its disk mounted?')
+    expect(findings()).toContain('its disk is not mounted')
     expect(member.read('node0/backup.status')).toMatch(/^failing/)
     renameSync(away, backups)
     clock.advance(60_000)
