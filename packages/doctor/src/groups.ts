@@ -6,6 +6,8 @@ import { genesisHashOf, inspectGroup } from '@bcos-ts/chain-data'
 import { type Clock, recordOf, sleep, type Timers } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GroupSettings, type StoredGroup } from '@bcos-ts/node'
+import { type NodeFolder } from '@bcos-ts/node'
+import { isAssignedAway } from '@bcos-ts/node/internal'
 import type { ConsensusType } from '@bcos-ts/protocol'
 import { forwardedSealers } from '@bcos-ts/provision/organisation'
 import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
@@ -57,6 +59,25 @@ export async function checkGroups(
 ): Promise<Finding[]> {
   const findings = await Promise.all(groups.map((group) => checkGroup(group, running, terms)))
   return findings.flat()
+}
+
+/** Asks for the groups that the node forwards to another node of its organisation. */
+export async function checkAssignedGroups(
+  node: NodeFolder,
+  { ask }: RunningNodeView,
+): Promise<Finding[]> {
+  const findings: Finding[] = []
+  for (const group of node.files.config.forwarding?.groups.keys() ?? []) {
+    if (!isAssignedAway(node, group)) continue
+    const { result } = await ask('getBlockNumber', [group])
+    const check = say('groupRunning', { group })
+    findings.push(
+      result === undefined
+        ? wrong(check, say('assignedNodeSilent'), say('assignedNodeRemedy', { group }))
+        : ok(check, say('assignedNodeAnswers', { height: Number(result) })),
+    )
+  }
+  return findings
 }
 
 async function checkGroup(

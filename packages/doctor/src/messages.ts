@@ -71,6 +71,9 @@ const TEXTS = {
   genesisRemedy:
     'The file was changed after the chain began: put back the one that all members have.',
   isSealer: 'sealer, one of {count}',
+  assignedNodeAnswers: 'another node of this organisation executes it, and has block {height}',
+  assignedNodeSilent: 'it is assigned to another node of this organisation, which does not answer',
+  assignedNodeRemedy: 'Start that node, or take the group back: bcos-ts group assign {group} first',
   isObserver: 'observer of {count} sealers',
   sealersHeard: 'all {count} are heard; others forward the votes of {names}',
   sealersConnected: 'all {count} are connected',

@@ -11,7 +11,7 @@ import { checkDatabases } from './databases.ts'
 import { checkDisks } from './disk.ts'
 import { checkDocuments } from './documents.ts'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
-import { checkData, checkGroups } from './groups.ts'
+import { checkAssignedGroups, checkData, checkGroups } from './groups.ts'
 import { say } from './messages.ts'
 import { type RunningNodeView, textOf, TIMEOUT_MS, viewRunningNode } from './node-rpc.ts'
 import { checkHiddenAssets } from './old-hidden-assets.ts'
@@ -76,6 +76,7 @@ async function examineProcess(
       ...(await checkRulesInForce(files)),
       ...(await checkTlsInUse(found, clock)),
       ...(await checkGroups(groups, view, { clock, timers, suite, nameOf })),
+      ...(await checkAssignedGroups(found, view)),
       ...(await checkHiddenAssets(groups, view, suite)),
       ...(await checkDocuments(groups, view)),
       ...(isReadable(databases) ? await checkRules(groups, files) : []),
@@ -101,7 +102,11 @@ async function readFiles(file: string): Promise<FoundFiles | Finding> {
   }
   try {
     const node = await openNodeFolder(file)
-    return { ...node, groups: node.registry.ids().map((groupId) => node.group(groupId)) }
+    // The agent stops a group that another node of the organisation executes.
+    const isAssigned = (groupId: number): boolean =>
+      node.files.config.forwarding !== undefined && node.registry.status(groupId) === 'DELETED'
+    const own = node.registry.ids().filter((groupId) => !isAssigned(groupId))
+    return { ...node, groups: own.map((groupId) => node.group(groupId)) }
   } catch (error) {
     return failed(check, error)
   }

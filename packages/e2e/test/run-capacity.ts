@@ -76,7 +76,7 @@ try {
   for (const group of ['loans', 'bonds'])
     await machine.do('group', 'assign', group, 'first', '--force')
   const one = await measure(machine, pids, [urls[0], urls[0]])
-  await machine.do('group', 'assign', 'bonds', further)
+  await machine.do('group', 'assign', 'bonds', further, '--small-group')
   const two = await measure(machine, pids, urls)
   for (const [name, unit] of [
     ['perSecond', 'tx/s'],

@@ -59,6 +59,12 @@ export async function openNodeFolder(
   return { files, encryption, suite, registry, parts, group }
 }
 
+/** Whether the node forwards a group that it does not run, so that its own data of that group are old or missing. */
+export function isAssignedAway({ files, registry }: NodeFolder, groupId: number): boolean {
+  if (files.config.forwarding?.groups.has(groupId) !== true) return false
+  return !registry.has(groupId).genesis || registry.status(groupId) === 'DELETED'
+}
+
 /** The engine of a group with another text of `group.N.ini`. Throws the error with which its node would not start. */
 export function storageAfterMove(node: NodeFolder, groupId: number, text: string): StorageEngine {
   const before = node.registry.read(groupId)

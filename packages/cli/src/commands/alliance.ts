@@ -174,6 +174,7 @@ async function createAlliance(
     organisationKey,
     nodeKey,
     backups: await backupRequestOf(flags),
+    ...(founding && { hasClosedPorts: true }),
     isGuomi: flags.guomi === true,
     origin,
     protection: flags.cppNodes === true ? 'committee' : 'closed',
@@ -355,7 +356,9 @@ function printPlaces(terminal: Terminal, folder: string, { host, ports }: Allian
   terminal.print(
     `Other members must reach ${host} on the ports ${ports.p2p} and ${ports.reception}. JSON-RPC: http://127.0.0.1:${ports.rpc}`,
   )
-  terminal.print(`After a restart of the machine: sh ${filesOf(folder).startAll}`)
+  terminal.print(
+    `After a restart of the machine: sh ${filesOf(folder).startAll}. "bcos-ts autostart" does that for you.`,
+  )
 }
 
 function counted(count: number, noun: string): string {

@@ -27,7 +27,7 @@ export function addArchive({ program, terminal }: CommandContext): void {
     .option('-g, --group <id>', 'only this group')
     .action(async (folder: string, { before, to, group }: ArchiveOptions) => {
       const node = await openNode(folder)
-      const groups = groupsFor('archive', node, group)
+      const groups = groupsFor('archive', node, group, terminal)
       for (const one of groups) await assertNotServed(node, one)
       if (!isBucketAddress(to)) prepareTarget(to)
       for (const { settingsFile, ...settings } of groups) {

@@ -40,7 +40,7 @@ export function addBackup({ program, terminal }: CommandContext): void {
     .option('--full', 'everything again, not only the changes')
     .action(async (folder: string, { to, group, full = false }: BackupOptions) => {
       const node = await openNode(folder)
-      const groups = groupsFor('backup', node, group)
+      const groups = groupsFor('backup', node, group, terminal)
       prepareTarget(to)
       for (const { genesis } of groups) {
         await backUp(terminal, { node, to, groupId: genesis.groupId, full })

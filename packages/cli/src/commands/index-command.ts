@@ -89,7 +89,7 @@ async function rebuild(
   group: string | undefined,
 ): Promise<void> {
   const node = await openNode(folder)
-  for (const stored of groupsFor('verify', node, group)) {
+  for (const stored of groupsFor('verify', node, group, terminal)) {
     await assertStopped(stored.dataFolder)
     await assertNotServed(node, stored)
     const rows = await openRows('verify', folder, { group: String(stored.genesis.groupId) })

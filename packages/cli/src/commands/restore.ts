@@ -26,7 +26,7 @@ export function addRestore({ program, terminal }: CommandContext): void {
       const node = await openNode(folder)
       const self = nodeIdOfPem(node.files.node.certificate) ?? ''
       const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
-      for (const data of groupsFor('restore', node, group)) {
+      for (const data of groupsFor('restore', node, group, terminal)) {
         const { groupId } = data.genesis
         await assertNotServed(node, data)
         const restored = await restoreGroup({

@@ -3,7 +3,7 @@ import { executionOf } from '@bcos-ts/node'
 import { isOrganisation } from '@bcos-ts/provision/organisation'
 import type { Terminal } from '@bcos-ts/shell'
 import type { Command } from 'commander'
-import { openNode } from '../node-data/node-folder.ts'
+import { executedGroupIds, openNode } from '../node-data/node-folder.ts'
 import { openRows } from '../node-data/open-rows.ts'
 import type { CommandContext } from './context.ts'
 
@@ -39,7 +39,7 @@ export async function verifyAll(
   folder: string,
   options: Omit<VerifyOptions, 'group'>,
 ): Promise<void> {
-  for (const groupId of (await openNode(folder)).registry.ids()) {
+  for (const groupId of executedGroupIds(await openNode(folder), terminal)) {
     await verifyGroup(terminal, folder, { ...options, group: String(groupId) })
   }
 }

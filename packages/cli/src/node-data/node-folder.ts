@@ -9,8 +9,9 @@ import {
   readNodeFiles,
   type StoredGroup,
 } from '@bcos-ts/node'
+import { isAssignedAway } from '@bcos-ts/node/internal'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
-import { ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
+import { ProbeFailedError, type Terminal, wholeNumber } from '@bcos-ts/shell'
 
 /** Throws `CLI_PROBE_FAILED` for a folder without a node, and the errors of its files and its key manager. */
 export async function openNode(folder: string): Promise<NodeFolder> {
@@ -31,13 +32,31 @@ function configOf(folder: string): string {
   throw new ProbeFailedError(`there is no ${file}: name the folder of a node or of an organisation`)
 }
 
+const elsewhere = (groupId: number): string =>
+  `group ${groupId} is assigned to another node of this organisation; use the folder of that node`
+
+/** The groups of a node, without those whose data here are out of date because another node executes them. */
+export function executedGroupIds(
+  node: NodeFolder,
+  terminal?: Pick<Terminal, 'say'>,
+): readonly number[] {
+  const all = node.registry.ids()
+  const away = all.filter((groupId) => isAssignedAway(node, groupId))
+  for (const groupId of away) terminal?.say(`Left out: ${elsewhere(groupId)}.`)
+  return all.filter((groupId) => !away.includes(groupId))
+}
+
 /** The group of the option `--group`, or all groups of a node. Throws when one of them does not allow the feature. */
 export function groupsFor(
   feature: Feature,
   node: NodeFolder,
   option: string | undefined,
+  terminal?: Pick<Terminal, 'say'>,
 ): readonly StoredGroup[] {
-  const ids = option === undefined ? node.registry.ids() : [wholeNumber('--group', option)]
+  const ids =
+    option === undefined ? executedGroupIds(node, terminal) : [wholeNumber('--group', option)]
+  const away = ids.find((groupId) => isAssignedAway(node, groupId))
+  if (away !== undefined) throw new ProbeFailedError(elsewhere(away))
   if (ids.length === 0) throw new ProbeFailedError('the node has no group')
   return ids.map((groupId) => node.group(groupId, feature))
 }

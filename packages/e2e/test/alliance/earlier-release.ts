@@ -14,12 +14,12 @@ export const hasEarlierRelease: boolean =
   spawnSync('git', ['cat-file', '-e', EARLIER_RELEASE], { cwd: ROOT }).status === 0
 
 /** Returns its command. */
-export function buildEarlierRelease(folder: string): string {
+export function buildEarlierRelease(folder: string, commit: string = EARLIER_RELEASE): string {
   const cwd = join(folder, 'release')
   const scope = join(cwd, 'packages/node_modules/@bcos-ts')
   mkdirSync(scope, { recursive: true })
   const archive = join(folder, 'release.tar')
-  execFileSync('git', ['archive', '-o', archive, EARLIER_RELEASE, 'packages', 'package.json'], {
+  execFileSync('git', ['archive', '-o', archive, commit, 'packages', 'package.json'], {
     cwd: ROOT,
   })
   execFileSync('tar', ['-xf', archive], { cwd })

@@ -2,69 +2,15 @@
 /** The guides that need many processes. */
 import { join } from 'node:path'
 import { startDatabaseServer, whyNoDatabaseServer } from '@bcos-ts/testing/servers'
-import { describe, expect, it } from 'vitest'
-import { type Block, blocksOf, commandsOf } from './blocks.ts'
-import { ALLIANCE, ETHEREUM, QUICK_GUIDES, SLOW_GUIDES, SQL_STORAGE } from './pages.ts'
+import { describe, it } from 'vitest'
+import { type Block, blocksOf } from './blocks.ts'
+import { ETHEREUM, QUICK_GUIDES, SLOW_GUIDES, SQL_STORAGE } from './pages.ts'
 import { Reader } from './reader.ts'
 
 const slowBlocksOf = (page: string): readonly Block[] =>
   blocksOf(page).filter(({ marks }) => SLOW_GUIDES.includes(page) || marks.has('slow'))
 
-/** Three organisations, each in its own folder. The comment of a command says who types it. */
-function allianceIn(reader: Reader): (command: string) => Promise<void> {
-  const on = (name: string): Promise<string> =>
-    reader.type(`mkdir -p '${reader.shell.root}/${name}' && cd '${reader.shell.root}/${name}'`)
-  let invitations: readonly string[] = []
-  const ask = async (command: string, name: string, index: number) => {
-    await on(name)
-    const ports = [30_300, 20_200, 8545, 30_400].map((first) => first + index).join()
-    const job = reader.start(command.replace(/\w+…/, `${invitations[index - 1]} --ports ${ports}`))
-    const [, words = ''] = await job.printed(/Your words: (.*)\n/)
-    return { command, words, ended: job.ended }
-  }
-  let request: Awaited<ReturnType<typeof ask>>
-  return async (command) => {
-    if (command.includes('alliance join')) {
-      request = await ask(command, 'bank-b', 1)
-      return
-    }
-    const [typed = '', comment = ''] = command.split('#')
-    for (const name of comment.match(/bank-\w/g) ?? ['bank-a']) {
-      await on(name)
-      const output = await reader.type(
-        typed.replace('card tornado foil truly', () => request.words),
-      )
-      if (typed.includes('invite')) invitations = output.match(/(?<=alliance join )\S+/g) ?? []
-      if (typed.includes('group list')) expect(output).toMatch(/loans/)
-    }
-    if (!typed.includes('approve bank-b')) return
-    expect(await request.ended).toBe(0)
-    // "bank-c joins in the same way."
-    const { words, ended } = await ask(request.command, 'bank-c', 2)
-    for (const name of ['bank-a', 'bank-b']) {
-      await on(name)
-      await expect
-        .poll(() => reader.type('bcos-ts alliance approve'))
-        .toContain('bank-c asks to join')
-      await reader.type(`bcos-ts alliance approve bank-c ${words}`)
-    }
-    expect(await ended).toBe(0)
-  }
-}
-
 const IN_ORDER = { concurrent: false, timeout: 300_000 }
-
-// The alliance mostly waits for blocks, so the other guides run beside it.
-describe.concurrent('organisations', () => {
-  it(`follows ${ALLIANCE}`, IN_ORDER, async (test) => {
-    const reader = await Reader.during(test)
-    const type = allianceIn(reader)
-    await reader.follow(blocksOf(ALLIANCE), async (block) => {
-      for (const command of commandsOf(block)) await type(command)
-      return ''
-    })
-  })
-})
 
 describe.concurrent('guides', () => {
   const pages = [...SLOW_GUIDES, ...QUICK_GUIDES].filter((page) => slowBlocksOf(page).length > 0)

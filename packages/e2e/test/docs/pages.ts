@@ -14,7 +14,7 @@ export const GUIDES: readonly string[] = readdirSync(join(ROOT, 'docs/guides'))
   .filter((name) => name.endsWith('.md'))
   .map((name) => `docs/guides/${name}`)
 
-/** Need several machines or a database server, which `guides.test.ts` provides. */
+/** Need several machines or a database server, which `production.test.ts` and `guides.test.ts` provide. */
 export const [ALLIANCE, SQL_STORAGE] = [guide('alliance'), guide('sql-storage')]
 
 /** Needs Node.js 22, which `guides.test.ts` provides. */

@@ -28,6 +28,8 @@ export interface AssignRequest {
   readonly node: string
   /** Whether the other nodes stop even if this one lacks documents. */
   readonly force?: boolean | undefined
+  /** Whether a further node may seal a group that ends with the loss of that node. */
+  readonly smallGroup?: boolean | undefined
 }
 
 interface AssignParts {
@@ -39,15 +41,27 @@ interface AssignParts {
 export async function assignGroup(request: AssignRequest, parts: AssignParts): Promise<GroupView> {
   const { folder } = request
   const control = connectAgent(folder)
-  const group = groupNumber(await control.view(), request.group)
+  const view = await control.view()
+  const group = groupNumber(view, request.group)
   const isAll = request.node.toLowerCase() === 'all'
   const node = isAll ? 'first' : request.node
+  if (node.toLowerCase() !== 'first' && request.smallGroup !== true) assertCanLoseNode(view, group)
   await control.assignGroup({ group, node, isOnly: false })
   const moved = await untilFollowed(folder, group, parts, false)
   if (isAll) return moved
   if (request.force !== true) await untilDocumentsAreThere(folder, group, parts)
   await control.assignGroup({ group, node, isOnly: true })
   return untilFollowed(folder, group, parts, true)
+}
+
+/** Neither the log nor the backups have the key of a further node, so a group that needs it would stop for good. */
+function assertCanLoseNode({ groups, self }: AllianceView, number: number): void {
+  const { name, needsAllSealers, members = [] } = groups.find((one) => one.number === number) ?? {}
+  const own = members.find((one) => one.name === self)
+  if (needsAllSealers !== true || (own?.role !== 'sealer' && own?.isWitness !== true)) return
+  throw new RefusedError(
+    `${name} has fewer than four sealers, so it would end with the loss of that node, which the agent does not back up. Add sealers or a witness; or add --small-group, and back up the folder of that node yourself`,
+  )
 }
 
 /** The fetching of blocks has no deadline, because it takes as long as the chain is long. */

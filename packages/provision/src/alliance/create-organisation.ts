@@ -26,6 +26,7 @@ import type { PlannedFile } from '../build-chain/planned-file.ts'
 import { writeChain } from '../build-chain/write-chain.ts'
 import { type BackupsStarted, prepareBackups } from './backups.ts'
 import { choosePorts, parseAlliancePorts } from './choose-ports.ts'
+import { closePorts } from './close-ports.ts'
 import { followAgent } from './follow-agent.ts'
 import { issueNodeCertificates } from './node-certificates.ts'
 import { nodeCredentials } from './node-credentials.ts'
@@ -49,6 +50,8 @@ export interface OrganisationRequest extends Pick<
   readonly ports: string | undefined
   /** With it, the organisation gets a recovery file, and its keys are backed up before it starts. */
   readonly backups?: BackupRequest | undefined
+  /** Whether its node serves only clients that log in. @default whether it has backups */
+  readonly hasClosedPorts?: boolean | undefined
 }
 
 /** What the creation of an organisation needs from its caller. */
@@ -101,6 +104,7 @@ export async function createOrganisation(
     await checkInvitation({ invitation, credentials, timers: systemTimers })
   }
   await writeChain({ files }, folder)
+  if (request.hasClosedPorts ?? request.backups !== undefined) closePorts(folder)
   await issueNodeCertificates(folder, { isGuomi, nowMs })
   const started = await startBackups?.(clock).catch((error: unknown) => {
     // No key has been used yet.

@@ -18,9 +18,17 @@ export function addAssign(
       '"first", "all", "standby", or a further node by its host, host:port or the start of its id',
     )
     .option('--force', 'do not wait until the node has all documents')
+    .option(
+      '--small-group',
+      'also if the group has fewer than four sealers, and so ends with the loss of that node',
+    )
     .option(...FOLDER_OPTION)
     .action(
-      async (name: string, node: string, flags: FolderFlag & { readonly force?: boolean }) => {
+      async (
+        name: string,
+        node: string,
+        flags: FolderFlag & { readonly force?: boolean; readonly smallGroup?: boolean },
+      ) => {
         const { assignGroup } = await import('@bcos-ts/provision/internal')
         await assertNewAgent(connectAgent(flags.folder), { hasMemberKinds: true })
         const onProgress = (text: string): void => terminal.status(text)
