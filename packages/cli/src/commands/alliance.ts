@@ -174,7 +174,7 @@ async function createAlliance(
     organisationKey,
     nodeKey,
     backups: await backupRequestOf(flags),
-    ...(founding && { hasClosedPorts: true }),
+    hasClosedPorts: (founding ?? flags.backupTo) !== undefined,
     isGuomi: flags.guomi === true,
     origin,
     protection: flags.cppNodes === true ? 'committee' : 'closed',
@@ -308,6 +308,7 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
           nodeKey,
           backups: await backupRequestOf(flags),
           isGuomi,
+          hasClosedPorts: flags.backupTo !== undefined,
           origin,
         }
         await create(request, { terminal, clock })

@@ -5,7 +5,6 @@
  */
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { monotonicClock } from '@bcos-ts/common'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../../common/test/until.ts'
 import { type Block, blocksOf, commandsOf } from './blocks.ts'
@@ -17,6 +16,8 @@ import type { Job } from './shell.ts'
 const NAMES = ['bank-a', 'bank-b', 'bank-c', 'authority']
 const KEY = 'alliance/keys/viewing.pem'
 const LONG_MS = 900_000
+// oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
+const nowMs = (): number => performance.now()
 
 /** Follows the guide, and keeps what a careful reader keeps: the recovery file and its passphrase. */
 function guideOf(members: Members, flags: string): (block: Block) => Promise<string> {
@@ -60,13 +61,13 @@ function guideOf(members: Members, flags: string): (block: Block) => Promise<str
 
 /** bank-a pays bank-b 1, 2, 3 and so on, until it is stopped. */
 function steadyPayments(members: Members) {
-  const ends = [monotonicClock.nowMs()]
+  const ends = [nowMs()]
   const state = { isOn: true, sum: 0 }
   const running = (async () => {
     while (state.isOn) {
       await members.console('bank-a', `payHidden cny bank-b ${ends.length} ${KEY}`)
       state.sum += ends.length
-      ends.push(monotonicClock.nowMs())
+      ends.push(nowMs())
       await sleep(1000)
     }
   })()

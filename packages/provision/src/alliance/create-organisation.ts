@@ -50,7 +50,7 @@ export interface OrganisationRequest extends Pick<
   readonly ports: string | undefined
   /** With it, the organisation gets a recovery file, and its keys are backed up before it starts. */
   readonly backups?: BackupRequest | undefined
-  /** Whether its node serves only clients that log in. @default whether it has backups */
+  /** Whether its node serves only clients that log in. @default false */
   readonly hasClosedPorts?: boolean | undefined
 }
 
@@ -104,7 +104,7 @@ export async function createOrganisation(
     await checkInvitation({ invitation, credentials, timers: systemTimers })
   }
   await writeChain({ files }, folder)
-  if (request.hasClosedPorts ?? request.backups !== undefined) closePorts(folder)
+  if (request.hasClosedPorts === true) closePorts(folder)
   await issueNodeCertificates(folder, { isGuomi, nowMs })
   const started = await startBackups?.(clock).catch((error: unknown) => {
     // No key has been used yet.
