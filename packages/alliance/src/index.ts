@@ -55,6 +55,7 @@ export {
   UntrustedError,
   WaitingError,
 } from './errors.ts'
+export type { Inbox, InboxAnswer, InboxItem, InboxOutcome, VoteCount } from './inbox/item.ts'
 export { decodeInvitation, encodeInvitation, type Invitation, qrCodeOf } from './invitation.ts'
 export { applyAll, applyEntry, type Outcome } from './log/apply.ts'
 export type {

@@ -4,3 +4,15 @@
  */
 export { type Founding, invitePartner, invitePartners, partnersOf } from './control/founding.ts'
 export { SINCE } from './log/notes.ts'
+export { NO_BYTES, type PhraseName, sentenceOf } from './inbox/item.ts'
+export {
+  type ChainVotes,
+  type ExtensionBundle,
+  type ExtensionSwitch,
+  type InboxMemory,
+  type InboxParts,
+  ITEMS_PER_MEMBER,
+  type OpenVote,
+  type OpenVotes,
+  type VoteCall,
+} from './inbox/ports.ts'

@@ -33,12 +33,12 @@ describe('the help of bcos-ts', () => {
       expect(groupsOf(await helpOf(flag))).toEqual([
         ['Create and run a chain:', 'demo dev build-chain add-node start autostart query-server'],
         ['Use a chain:', 'compile console web index evidence'],
-        ['Work with other organisations and chains:', 'alliance group extension relay'],
+        ['Work with other organisations and chains:', 'alliance approve group extension relay'],
         [
           'Manage keys and certificates:',
           'account cert token close-ports node-id encrypt key-manager',
         ],
-        ['Back up and export data:', 'backup restore verify export archive move'],
+        ['Back up and export data:', 'recover backup restore verify export archive move'],
         ['Find problems:', 'doctor why-stuck difference explain'],
         ['Test and measure:', 'bench simulate replay'],
         ['About this program:', 'version help'],

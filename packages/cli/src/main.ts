@@ -43,6 +43,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
   },
   'Work with other organisations and chains:': {
     alliance: async () => (await import('./commands/alliance.ts')).addAlliance,
+    approve: async () => (await import('./commands/approve.ts')).addApprove,
     group: async () => (await import('./commands/group.ts')).addGroup,
     extension: async () => (await import('./commands/extension.ts')).addExtension,
     relay: async () => (await import('./commands/relay.ts')).addRelay,

@@ -42,7 +42,8 @@ export class Interpreter {
     if (HELP_FLAGS.has(first)) return helpOf(command)
     const session = this.#session
     const args = Arguments.of(command, text, session.isInAlliance)
-    return command.run(session, await resolveNames(session, command, args))
+    const output = await command.run(session, await resolveNames(session, command, args))
+    return session.votes?.withCount(output) ?? output
   }
 }
 

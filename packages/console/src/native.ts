@@ -12,21 +12,30 @@ interface Result {
   readonly receipt?: { readonly transactionHash: string } | undefined
 }
 
+const MORE_VOTES = 'the vote counts; more votes are needed'
+const UNDECIDED: ReadonlyMap<number, string> = new Map([
+  [ResultCode.voteCounted, MORE_VOTES],
+  [ResultCode.voteRepeated, 'this member has voted for it already; more votes are needed'],
+])
+
 /**
  * The result of a transaction to a native contract, in the form of 2.x, with the fields of `more`. Throws
- * `CONSOLE_CONTRACT_REFUSED` for an error code.
+ * `CONSOLE_CONTRACT_REFUSED` for an error code. A vote that needs more votes is no error.
  */
 export function resultOutput(
   command: string,
   result: Result,
   more: Readonly<Record<string, Json>> = {},
 ): Output {
-  const { code, message, receipt } = accepted(command, result)
+  const undecided = UNDECIDED.get(result.code)
+  const { code, message, receipt } =
+    undecided === undefined ? accepted(command, result) : { ...result, code: 0, message: undecided }
   return json({
     code,
     msg: message,
     ...(receipt && { transactionHash: receipt.transactionHash }),
     ...more,
+    ...(undecided !== undefined && { isDecided: false }),
   })
 }
 
@@ -39,17 +48,7 @@ export function accepted<T extends Result>(command: string, result: T): T {
 /** Whether a vote accepted the proposal or more votes are needed (protocol/system-contracts §9). */
 export function voteOutput(command: string, result: Result): Output {
   const isDecided = result.code !== 0
-  return resultOutput(
-    command,
-    isDecided ? result : { ...result, message: 'the vote counts; more votes are needed' },
-    { isDecided },
-  )
-}
-
-/** {@link voteOutput} for a function that answers a counted vote with its own code, which is then no error. */
-export function countedVoteOutput(command: string, result: Result): Output {
-  return voteOutput(
-    command,
-    result.code === ResultCode.voteCounted ? { ...result, code: 0 } : result,
-  )
+  return resultOutput(command, isDecided ? result : { ...result, message: MORE_VOTES }, {
+    isDecided,
+  })
 }

@@ -41,6 +41,8 @@ export interface ConsoleOptions extends ConnectionOptions {
   readonly beforeFirstWrite?: BeforeFirstWrite
   /** Lets an organisation keep and back up the new keys. */
   readonly organisationKeys?: SessionInit['organisationKeys']
+  /** Signs the votes of an account that has none, and counts them. */
+  readonly votingAgent?: SessionInit['votingAgent']
   /** Lets commands take and show the names of members. */
   readonly organisations?: SessionInit['organisations']
   /** Lets commands take the names of groups. */
@@ -87,6 +89,7 @@ class ConsoleProgram {
       stateFolder: state,
       clock,
       beforeFirstWrite: this.#options.beforeFirstWrite,
+      votingAgent: this.#options.votingAgent,
       organisations: this.#options.organisations,
       resolveGroup: this.#options.resolveGroup,
       askPassword: async (what, isNew) => this.#askPassword(what, isNew),

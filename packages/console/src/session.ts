@@ -19,6 +19,7 @@ import {
   type VerifyRequest,
 } from '@bcos-ts/solidity'
 import { AccountStore, type LoadedAccount, type OrganisationKeys } from './account-store.ts'
+import { AgentVotes, type VotingAgent } from './agent-votes.ts'
 import type { Connection } from './connection.ts'
 import { type Compile, ContractFolder } from './contract-folder.ts'
 import { type ChainGroup, Deployments } from './deployments.ts'
@@ -60,6 +61,7 @@ export interface SessionInit {
   /** Shows incoming data. `source` is the command that subscribed to them. */
   readonly announce: (source: string, output: Output) => void
   readonly beforeFirstWrite?: BeforeFirstWrite | undefined
+  readonly votingAgent?: VotingAgent | undefined
   /** The members of the alliance to which the node belongs. */
   readonly organisations?: (() => Promise<readonly Organisation[]>) | undefined
   /** Gives the number of the group with a name, or throws. */
@@ -85,6 +87,8 @@ export class Session {
   readonly clock: Clock
   /** Recently used table names, for completion. */
   readonly tables: Set<string> = new Set()
+  /** Only a console beside an organisation has it. */
+  readonly votes: AgentVotes | undefined
   readonly #init: SessionInit
   readonly #compiler: CompilerThread
   #client: Client
@@ -106,6 +110,7 @@ export class Session {
     this.#init = init
     this.connection = init.connection
     this.clock = init.clock
+    this.votes = init.votingAgent && new AgentVotes(init.votingAgent, init.connection.endpoint)
     this.#compiler = new CompilerThread(init.progress)
     const compile: Compile = async (request) => {
       const { supportedVersion } = await this.#client.node.getClientVersion()
@@ -307,10 +312,12 @@ export class Session {
   }
 
   #announcing(account: SigningAccount): SigningAccount {
-    if (this.#init.beforeFirstWrite === undefined) return account
+    if (this.#init.beforeFirstWrite === undefined && this.votes === undefined) return account
     return {
       ...account,
       sign: async (fields) => {
+        const vote = await this.votes?.sign(account, fields)
+        if (vote !== undefined) return vote
         await this.#announce(account, Number(fields.groupId))
         return account.sign(fields)
       },

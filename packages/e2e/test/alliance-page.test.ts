@@ -130,10 +130,12 @@ describe.skipIf(reason !== undefined)(`an alliance in a browser${note}`, () => {
       await panel('loans').getByText('Not answered yet').waitFor()
       await other.page
         .getByRole('listitem')
-        .filter({ hasText: 'invited to the group loans' })
+        .filter({ hasText: 'bank-a proposes the group loans' })
         .getByRole('link', { name: 'Decide' })
         .click()
       await other.page.getByRole('button', { name: 'Accept' }).click()
+      await other.page.getByText('It is decided.').waitFor()
+      await other.page.getByRole('link', { name: 'Alliance', exact: true }).click()
       await panel('loans').getByText('Group 2').waitFor()
       await panel('loans').getByText('cannot lose a sealer').waitFor()
       expect(await barriersOf(page)).toEqual([])

@@ -77,7 +77,7 @@ it('moves the coin, tokens and NFTs of a stolen key to its successor', async () 
   await rival.do('account', 'register', voter.address, '--vote')
   const asOld = `loadAccount ${old.address0x};`
   const vote = await inConsole(rival, `grantMinter ${old.address0x}`)
-  expect(vote.out + vote.err).toContain('the vote counts')
+  expect(vote).toMatchObject({ exitCode: 0, out: expect.stringContaining('1 of 2 votes') })
   await succeeds(
     bank,
     `${asOld} grantMinter ${old.address0x}; mint ${old.address0x} 5; deploy Receivables; call Receivables latest issue ${voter.address0x} 0x${'0'.repeat(64)}`,

@@ -11,6 +11,7 @@ import {
   type NativeContract,
   type NativeCrypto,
 } from '@bcos-ts/precompiled'
+import { type VotedFunction, votedFunctionsOf } from '@bcos-ts/precompiled/internal'
 import {
   createBn254Contracts,
   createHiddenTransferVerifier,
@@ -49,6 +50,15 @@ export function chainContracts(
   extensions: readonly NativeContract[] = [],
   laneEntry: URL | undefined = extensions.length === 0 ? THREAD_ENTRY : undefined,
 ): ChainContracts {
+  return {
+    native: createNativeContracts({ builtIn: builtInOf(suites), extensions }),
+    ethereum: ethereumContracts(ethereumCrypto(suites)),
+    extensions,
+    ...(laneEntry !== undefined && { laneEntry }),
+  }
+}
+
+function builtInOf(suites: NodeSuites): readonly NativeContract[] {
   const crypto: NativeCrypto = {
     keccak256: suites.standard.hash,
     sm3,
@@ -57,16 +67,15 @@ export function chainContracts(
     verifyVrf: ({ publicKey, input, proof }) =>
       vrfVerify(publicKey, input, proof) ? vrfProofToHash(proof) : undefined,
   }
-  const builtIn = [
+  return [
     ...builtInContracts(crypto, createPrivacyVerifier()),
     ...hiddenTransferContracts(createHiddenTransferVerifier()),
   ]
-  return {
-    native: createNativeContracts({ builtIn, extensions }),
-    ethereum: ethereumContracts(ethereumCrypto(suites)),
-    extensions,
-    ...(laneEntry !== undefined && { laneEntry }),
-  }
+}
+
+/** The functions on which the people of a closed group vote. */
+export function votedFunctions(suites: NodeSuites): readonly VotedFunction[] {
+  return votedFunctionsOf(builtInOf(suites))
 }
 
 /** Hash function of state roots (protocol/state §4). */

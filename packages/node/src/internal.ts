@@ -10,3 +10,9 @@ export { passFirstNodeId } from './parts/first-node-id.ts'
 export { documentPlaceOf } from './groups/document-place.ts'
 export { encryptNewKeys, writeSecurity } from './encrypt-node.ts'
 export { readableKey } from './unlock-files.ts'
+export { votedFunctions } from './chain-crypto.ts'
+export {
+  VOTE_LIFETIME_BLOCKS,
+  type VotedFunction,
+  votesNeeded,
+} from '@bcos-ts/precompiled/internal'

@@ -5,3 +5,4 @@
 export { closePorts, isEveryAddress } from './alliance/close-ports.ts'
 export { knownGroups, resolveGroup } from './alliance/known-groups.ts'
 export { organisationAtUrl } from './alliance/own-accounts.ts'
+export { votingAgent } from './alliance/inbox/voting-agent.ts'

@@ -120,6 +120,7 @@ describe('calls for the agent of an organisation', () => {
 describe('a console without a node', () => {
   const started: SetupRequest[] = []
   let stage: SetupState['stage'] = 'new'
+  let invitations: SetupState['invitations']
   let test: TestConsole
   let cookie = ''
   beforeAll(async () => {
@@ -128,7 +129,8 @@ describe('a console without a node', () => {
         get nodeUrl() {
           return stage === 'member' ? test.chain.url : ''
         },
-        state: () => Promise.resolve({ stage }),
+        state: () => Promise.resolve({ stage, invitations }),
+        forgetSecrets: () => (invitations = undefined),
         start: (request) => void started.push(request),
       },
     })
@@ -154,6 +156,11 @@ describe('a console without a node', () => {
     expect(started).toEqual([create])
     expect(JSON.parse((await ask('/api/session')).body)).toMatchObject({ isNew: true })
     stage = 'member'
+    invitations = [{ name: 'b', text: 'BAHJ' }]
+    expect(JSON.parse((await ask('/api/session')).body)).toMatchObject({ isNew: true })
+    expect((await ask('/api/setup')).body).toContain('BAHJ')
+    await ask('/api/setup', { kind: 'done' })
+    expect((await ask('/api/setup')).body).not.toContain('BAHJ')
     expect(JSON.parse((await ask('/api/session')).body)).toMatchObject({ isNew: false })
     expect(JSON.parse((await ask('/api/rpc', height)).body)).toMatchObject({ result: '0x0' })
     await ask('/api/setup', create)

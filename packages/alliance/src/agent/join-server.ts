@@ -18,7 +18,7 @@ import { type Credentials, secureLinks } from '@bcos-ts/secure-link'
 import type { GroupStatus } from '../control/chain-view.ts'
 import { RefusedError } from '../errors.ts'
 import { Fields } from '../log/fields.ts'
-import { notesOf } from '../log/notes.ts'
+import { furtherNodes, notesOf } from '../log/notes.ts'
 import { ALLIANCE_GROUP, type AllianceState, type Member } from '../log/state.ts'
 import { idOf, type LogEntry, readStatement } from '../log/statement.ts'
 import { assertKnowsExtensions } from './candidate-release.ts'
@@ -155,6 +155,14 @@ class CandidateSession {
     return this.#init.desk.state.members.get(this.#invitation ?? '')
   }
 
+  /** A further node greets with its own key, to hand in its signatures of extensions. */
+  #isFurtherNode(): boolean {
+    const { desk, suite } = this.#init
+    return furtherNodes(desk.state).some(
+      ({ nodeId }) => idOf(fromHex(nodeId), suite) === this.#invitation,
+    )
+  }
+
   #isOnline(): boolean {
     const { connected = [], forwarded = [] } =
       this.#init.desk.statuses?.get(ALLIANCE_GROUP)?.actual ?? {}
@@ -162,7 +170,7 @@ class CandidateSession {
   }
 
   #refusal(): string | undefined {
-    if (this.#recovering !== undefined) return undefined
+    if (this.#recovering !== undefined || this.#isFurtherNode()) return undefined
     const { desk, clock } = this.#init
     const invited = desk.state.invitations.get(this.#invitation ?? '')
     if (invited === undefined) return 'no member has sent this invitation'
@@ -190,6 +198,8 @@ class CandidateSession {
     const bytes = fromHex(fields.text('statement', /^(?:[0-9a-f]{2})+$/))
     const { content, by } = readStatement(bytes, suite)
     if (by === this.#recovering?.id && ['revoke', 'move'].includes(content.kind)) return bytes
+    if (by === this.#invitation && content.kind === 'extensionsSigned' && this.#isFurtherNode())
+      return bytes
     const isOwn =
       content.kind === 'ask' &&
       content.invitation === this.#invitation &&

@@ -6,6 +6,8 @@ import { rulesOf } from '../agent/ports.ts'
 import { lacksOwner, replaceAccount, setRetired } from '../agent/replace-account.ts'
 import { DISPLAY_NAME_RULE, isDisplayName, typedName } from '../display-names.ts'
 import { RefusedError, WaitingError } from '../errors.ts'
+import { type InboxControl, inboxControl } from '../inbox/inbox-control.ts'
+import type { InboxParts } from '../inbox/ports.ts'
 import { encodeInvitation, fingerprintOf, keysOfSecret, newSecret } from '../invitation.ts'
 import { findGroup } from '../log/apply-groups.ts'
 import type { ClosingVoted, Content, Invited, KeyCopied } from '../log/content.ts'
@@ -37,7 +39,7 @@ import type {
 import { Directory } from './directory.ts'
 import { assertPossible } from './ethereum-groups.ts'
 import { furtherNodeOf, memberIdOf } from './find-by-name.ts'
-import { groupStatement, roleStatements } from './group-statements.ts'
+import { answerStatement, groupStatement, roleStatements } from './group-statements.ts'
 import { holdingsOf } from './holdings.ts'
 import { type AllianceView, listsOf } from './view.ts'
 
@@ -51,10 +53,20 @@ export interface AgentControlInit {
   readonly suite: CryptoSuite
   readonly clock: Clock
   readonly random: RandomSource
+  /** Without it, the inbox has only the items of the log. */
+  readonly inbox?: InboxParts
+  /** For a further node, which cannot write to the log: how its signatures get there. */
+  readonly handIn?: ((note: Content) => Promise<void>) | undefined
 }
 
 /** {@link AllianceControl} of an agent in this process. */
 export class AgentControl implements AllianceControl {
+  readonly inbox: InboxControl['inbox']
+  readonly decide: InboxControl['decide']
+  readonly signVote: InboxControl['signVote']
+  readonly countVotes: InboxControl['countVotes']
+  readonly proposeExtensions: InboxControl['proposeExtensions']
+  readonly advanceExtensions: InboxControl['advanceExtensions']
   readonly #init: AgentControlInit
   readonly #agent: AllianceAgent
   readonly #directory: Directory
@@ -66,6 +78,14 @@ export class AgentControl implements AllianceControl {
     this.#init = init
     this.#agent = init.agent
     this.#directory = new Directory(init.agent)
+    const declare = init.handIn ?? ((note: Content) => this.#declare(note))
+    const calls = inboxControl({ ...init, control: this, declare, parts: init.inbox })
+    this.inbox = calls.inbox
+    this.decide = calls.decide
+    this.signVote = calls.signVote
+    this.countVotes = calls.countVotes
+    this.proposeExtensions = calls.proposeExtensions
+    this.advanceExtensions = calls.advanceExtensions
   }
 
   async view(): Promise<AllianceView> {
@@ -346,12 +366,13 @@ export class AgentControl implements AllianceControl {
   }
 
   async answer({ groups, isYes }: { groups: readonly string[]; isYes: boolean }): Promise<void> {
+    const statement = answerStatement(this.#agent.state, { groups, isYes })
     for (const name of isYes ? groups : []) {
       const group = findGroup(this.#agent.state, name)
       if (group?.ethereumChainId !== undefined)
         await this.#assertChainId(group.name, group.ethereumChainId)
     }
-    return this.#declare({ kind: 'answer', groups, isYes })
+    return this.#declare(statement)
   }
 
   async changeRole(init: Parameters<AllianceControl['changeRole']>[0]): Promise<void> {

@@ -55,6 +55,11 @@ export function agentClient({ url, token, noAnswer }: ControlTarget): Required<A
       void (await call(method, init))
   return {
     view: () => ask('view'),
+    inbox: () => ask('inbox'),
+    decide: (init) => ask('decide', init),
+    signVote: (init) => ask('signVote', init),
+    countVotes: (init) => ask('countVotes', init),
+    proposeExtensions: (init) => ask('proposeExtensions', init),
     invite: (init) => ask('invite', init),
     inviteObserver: (init) => ask('inviteObserver', init),
     inviteAs: (init) => ask('inviteAs', init),

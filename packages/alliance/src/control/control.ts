@@ -1,4 +1,7 @@
 import type { AccountRight, OptionalExtension } from '@bcos-ts/protocol'
+import type { ExtensionRequest } from '../inbox/extension-votes.ts'
+import type { Inbox, InboxAnswer, InboxOutcome, VoteCount } from '../inbox/item.ts'
+import type { VoteCall } from '../inbox/ports.ts'
 import type { Expected, MemberKind, Protection, Role } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import type { AllianceView } from './view.ts'
@@ -110,6 +113,19 @@ export interface AllianceDirectory {
  */
 export interface AllianceControl {
   view(): Promise<AllianceView>
+  /** Everything that waits for a decision of this organisation, in the log and on the chains of its closed groups. */
+  inbox?(): Promise<Inbox>
+  /** Approves or declines an item of the inbox. An item that has changed has another id. */
+  decide?(init: InboxAnswer): Promise<InboxOutcome>
+  /**
+   * If the call is a vote in a group that this organisation seals, and `account` has no vote there: the same call as a
+   * transaction of the organisation's own account, in hexadecimal digits. The caller sends it.
+   */
+  signVote?(init: VoteCall & { readonly account: string }): Promise<{ readonly raw?: string }>
+  /** The open votes for a call. Empty if it is no vote in a closed group. */
+  countVotes?(init: VoteCall): Promise<Partial<VoteCount>>
+  /** Puts proposals of extensions into the inboxes of the other sealers, with the approval of this organisation. */
+  proposeExtensions?(init: ExtensionRequest): Promise<InboxOutcome>
   invite(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
   /** Approves or declines a request, by its id. An approval needs the words or digits that the candidate has read out. */
   vote(init: {

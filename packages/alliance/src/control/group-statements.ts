@@ -11,8 +11,9 @@ import {
   optionalExtensions,
 } from '@bcos-ts/protocol/internal/groups'
 import { RefusedError } from '../errors.ts'
-import { findGroup } from '../log/apply-groups.ts'
-import type { Content, GroupProposed } from '../log/content.ts'
+import { findGroup, proposalsNamed } from '../log/apply-groups.ts'
+import type { Content, GroupProposed, GroupsAnswered } from '../log/content.ts'
+import { SINCE } from '../log/notes.ts'
 import { NEEDS_CLOSED_ALLIANCE } from '../log/revision.ts'
 import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
 import type { AllianceControl } from './control.ts'
@@ -65,6 +66,16 @@ function checkedExtensions(state: AllianceState, request: GroupRequest, others: 
   )
   assertUpdated(state, others, chosen)
   return extensions
+}
+
+/** Binds the answer to the groups that have these names now, if the log needs a release that knows this anyway. */
+export function answerStatement(
+  state: AllianceState,
+  { groups, isYes }: Omit<GroupsAnswered, 'kind'>,
+): GroupsAnswered {
+  const isKnown = (state.revisionMin ?? 0) >= SINCE.memberKinds
+  const proposalCount = isKnown ? proposalsNamed(state, groups) : 0
+  return { kind: 'answer', groups, isYes, ...(proposalCount > 0 && { proposalCount }) }
 }
 
 /** Group 1 has a statement of its own, because the banks of the whole alliance decide there. Throws `ALLIANCE_REFUSED`. */

@@ -22,6 +22,7 @@ import {
   sendJson,
   serveHttp,
 } from '@bcos-ts/secure-link/http'
+import type { VoteCall } from '../inbox/ports.ts'
 import { Fields } from '../log/fields.ts'
 import { readExpected } from '../log/statement.ts'
 import type { AllianceControl } from './control.ts'
@@ -32,6 +33,7 @@ const BODY_BYTES_MAX = 1_000_000
 const PORT = { min: 1, max: 65_535 }
 const HOURS = { min: 1, max: 8760 }
 const isText = (text: string): boolean => text.length > 0 && text.length <= 253
+const isAddress = (text: string): boolean => /^(?:0x)?[0-9a-f]{40}$/i.test(text)
 const isAny = (): boolean => true
 
 /** How programs reach an agent. Save it where only its user can read it. */
@@ -44,6 +46,22 @@ type Method = (control: AllianceControl, fields: Fields) => Promise<unknown> | u
 
 const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
   view: (control) => control.view(),
+  inbox: (control) => control.inbox?.(),
+  decide: (control, fields) =>
+    control.decide?.({
+      id: fields.text('id', isText),
+      isApproved: fields.boolean('isApproved'),
+      ...(fields.has('words') && { words: fields.text('words', isAny) }),
+    }),
+  signVote: (control, fields) =>
+    control.signVote?.({ ...readCall(fields), account: fields.text('account', isAddress) }),
+  countVotes: (control, fields) => control.countVotes?.(readCall(fields)),
+  proposeExtensions: (control, fields) =>
+    control.proposeExtensions?.({
+      group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
+      genesis: fields.text('genesis', isText),
+      proposals: fields.texts('proposals', isText),
+    }),
   invite: (control, fields) =>
     control.invite({ name: fields.text('name', isText), hours: fields.number('hours', HOURS) }),
   vote: (control, fields) =>
@@ -158,6 +176,14 @@ const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
     }),
   holdings: (control) => control.holdings?.(),
   removeNode: (control, fields) => control.removeNode?.({ node: fields.text('node', isText) }),
+}
+
+function readCall(fields: Fields): VoteCall {
+  return {
+    group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
+    to: fields.text('to', isAddress),
+    data: fields.text('data', (text) => isHex(text)),
+  }
 }
 
 function isMethod(name: string): name is keyof AllianceControl {

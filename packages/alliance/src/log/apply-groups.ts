@@ -122,9 +122,11 @@ function freeName({ groups, version }: AllianceState, name: string): Groups {
 
 export function applyGroupsAnswered(
   state: AllianceState,
-  { groups, isYes }: GroupsAnswered,
+  { groups, isYes, proposalCount }: GroupsAnswered,
   { by, timeMs }: Signed,
 ): Change {
+  if (proposalCount !== undefined && proposalCount !== proposalsNamed(state, groups))
+    return 'another group has taken the name since; look at it before you answer'
   return eachGroup(state, groups, (current, group) => {
     // The founder can give up the first group, for example when an organisation never joins.
     const isGivenUp =
@@ -274,6 +276,12 @@ function eachGroup(
     groups.set(group.name, next)
   }
   return { ...state, groups }
+}
+
+/** The number of groups, also ended ones, that have one of these names. */
+export function proposalsNamed({ groups }: AllianceState, names: readonly string[]): number {
+  return [...groups.values()].filter((group) => names.some((name) => sameName(group.name, name)))
+    .length
 }
 
 /** The group of this name that has not ended. */

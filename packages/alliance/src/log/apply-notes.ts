@@ -7,6 +7,7 @@ import { fromHex, toHex, unreachable } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { isConfusable } from '../display-names.ts'
 import { agreedGroups } from './agreed-group.ts'
+import { applyExtensionsProposed, applyExtensionsSigned } from './apply-extensions.ts'
 import type { Change, Stated } from './apply-members.ts'
 import type {
   AccountsNoted,
@@ -44,6 +45,8 @@ const KINDS: Readonly<Record<Note['kind'], true>> = {
   keyCopy: true,
   viewingKey: true,
   assign: true,
+  extensions: true,
+  extensionsSigned: true,
 }
 
 export function isNote(content: Content): content is Note {
@@ -53,11 +56,14 @@ export function isNote(content: Content): content is Note {
 export function applyNote(
   state: AllianceState,
   note: Note,
-  { alliance, at, by }: Stated,
+  stated: Stated,
   suite: CryptoSuite,
 ): Change {
+  const { alliance, at, by } = stated
   const notes = notesOf(state)
   if (alliance !== state.id) return 'it is for another alliance'
+  if (note.kind === 'extensions') return applyExtensionsProposed(state, note, stated, suite)
+  if (note.kind === 'extensionsSigned') return applyExtensionsSigned(state, note, stated, suite)
   if (!state.members.has(by)) return 'only members can state this'
   if (at <= (notes.lastAt.get(by) ?? -1)) return 'it is a repetition of an old statement'
   const changed = change(state, note, by, suite)
@@ -67,7 +73,9 @@ export function applyNote(
 
 type Changed = Partial<Notes> | string
 
-function change(state: AllianceState, note: Note, by: string, suite: CryptoSuite): Changed {
+type CountedNote = Exclude<Note, { kind: 'extensions' | 'extensionsSigned' }>
+
+function change(state: AllianceState, note: CountedNote, by: string, suite: CryptoSuite): Changed {
   const { displayNames, keyCopies = new Map() } = notesOf(state)
   switch (note.kind) {
     case 'revision':

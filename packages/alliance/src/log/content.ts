@@ -156,6 +156,8 @@ export interface GroupsAnswered {
   readonly kind: 'answer'
   readonly groups: readonly string[]
   readonly isYes: boolean
+  /** How many groups have had these names. With it, the answer does not count for a group that takes the name later. */
+  readonly proposalCount?: number
 }
 
 /** A vote for the role of a member in groups. */
@@ -261,6 +263,26 @@ export interface GroupAssigned {
   readonly isOnly: boolean
 }
 
+/** A sealer proposes to switch extensions of its group on, in this order, and approves that. */
+export interface ExtensionsProposed {
+  readonly kind: 'extensions'
+  /** Its number. */
+  readonly group: number
+  /** Hash of its block 0, 64 digits. */
+  readonly genesis: string
+  /** As `encodeExtensionProposal` writes them. */
+  readonly proposals: readonly string[]
+  /** One of the member's node for each proposal, as hexadecimal digits. */
+  readonly signatures: readonly string[]
+}
+
+/** The signatures of one more node. A further node signs this statement with its own key. */
+export interface ExtensionsSigned extends Pick<ExtensionsProposed, 'signatures'> {
+  readonly kind: 'extensionsSigned'
+  /** Id of the statement that has proposed them. */
+  readonly proposal: string
+}
+
 /** Statements that earlier releases ignore. They never change members, requests, votes or groups. */
 export type Note =
   | Upgraded
@@ -273,6 +295,8 @@ export type Note =
   | KeyCopied
   | ViewingKeyNoted
   | GroupAssigned
+  | ExtensionsProposed
+  | ExtensionsSigned
 
 /** What a statement says. */
 export type Content =

@@ -3,10 +3,11 @@
  * @module
  */
 import { endpointOf } from '../names.ts'
+import { proposedExtensions } from './apply-extensions.ts'
 import type { Content } from './content.ts'
 import { fullRoleOf, roleOfVote } from './group-roles.ts'
 import { nameOf, notesOf, standbyOf } from './notes.ts'
-import type { AllianceState } from './state.ts'
+import type { AllianceState, ProposedExtensions } from './state.ts'
 import type { Statement } from './statement.ts'
 
 const TEXTS = {
@@ -60,6 +61,8 @@ const DETAILS = {
   becameWitness: '{subject} became a witness of {group}',
   assignedGroup: '{by} assigned {group} to its node {subject}',
   assignedToAll: '{by} gave its role in {group} to its node {subject}',
+  proposedExtensions: '{by} proposed to switch {subject} on in {group}',
+  approvedExtensions: '{by} signed for {subject} in {group}',
   addedStandby: '{by} added the standby {subject}',
   handedOver: '{by} chose its node {subject} to seal',
 }
@@ -233,6 +236,12 @@ const DEEDS: { readonly [K in Content['kind']]: Describe<K> } = {
       (isToStandby ? standbyOf(after, by) : after.members.get(by)?.place) ?? {}
     return [{ action: 'replacedNode', detail: 'handedOver', subject: shortId(nodeId) }]
   },
+  extensions: ({ group }, { by, after }) =>
+    aboutExtensions(after, notesOf(after).extensions?.get(`${by} ${group}`), 'proposedExtensions'),
+  extensionsSigned: ({ proposal }, { by, after }) => {
+    const proposed = proposedExtensions(after).find(({ id }) => id === proposal)
+    return after.members.has(by) ? aboutExtensions(after, proposed, 'approvedExtensions') : []
+  },
   keyCopy: () => [],
   viewingKey: () => [],
   assign: ({ group, node, isOnly }, { by, after }) => [
@@ -256,6 +265,16 @@ function deedsOf<K extends Content['kind']>(
 
 function about(subject: string, ...actions: readonly (HistoryAction | false)[]): readonly Deed[] {
   return actions.flatMap((action) => (action === false ? [] : [{ action, subject }]))
+}
+
+function aboutExtensions(
+  state: AllianceState,
+  proposed: ProposedExtensions | undefined,
+  detail: Deed['detail'],
+): readonly Deed[] {
+  if (proposed === undefined) return []
+  const subject = proposed.proposals.map(({ name }) => name).join(', ')
+  return [{ action: 'approved', detail, subject, group: groupOf(state, proposed.group).name }]
 }
 
 function groupOf(state: AllianceState, number: number) {

@@ -39,6 +39,7 @@ const KIND_FIELDS: ReadonlySet<string> = new Set([
   'witnesses',
   'expected',
   'documentDays',
+  'proposalCount',
 ])
 const KIND_STATEMENTS: ReadonlySet<Content['kind']> = new Set(['witness', 'assign'])
 

@@ -2,6 +2,7 @@
  * What the log of an alliance means: members, invitations, requests and groups. All members compute the same state.
  * @module
  */
+import type { ExtensionProposal } from '@bcos-ts/protocol'
 import type { GroupTerms } from '@bcos-ts/protocol/internal/groups'
 import type {
   Approvals,
@@ -141,6 +142,21 @@ export interface FurtherNode extends Omit<Place, 'reception'> {
   readonly isPreferred?: boolean
 }
 
+/** Extensions that a sealer has proposed for a group, with the signatures so far. */
+export interface ProposedExtensions {
+  /** Those of its statement. */
+  readonly id: string
+  readonly by: string
+  readonly at: number
+  readonly group: number
+  readonly genesis: string
+  readonly proposals: readonly ExtensionProposal[]
+  /** The members that have stated a signature. */
+  readonly approvals: readonly string[]
+  /** One for each proposal, by node id. */
+  readonly signatures: ReadonlyMap<string, readonly string[]>
+}
+
 /** What the notes in the log say. Other rules read them only when all members know them. */
 export interface Notes {
   /** The last `at` of a note, by member. */
@@ -164,6 +180,8 @@ export interface Notes {
   readonly viewingKeys?: ReadonlyMap<string, string>
   /** The node that executes a group for a member, by `member group`. */
   readonly assignments?: ReadonlyMap<string, Pick<GroupAssigned, 'node' | 'isOnly'>>
+  /** By `member group`. */
+  readonly extensions?: ReadonlyMap<string, ProposedExtensions>
 }
 
 /** The state before the first statement. */

@@ -45,6 +45,7 @@ const MEMBERS = { min: 1, max: 1000 }
 const MEMBER_KINDS = ['participant', 'regulator', 'witness'] as const
 
 const isId = (text: string): boolean => ID.test(text)
+const isSignature = (text: string): boolean => /^(?:[0-9a-f]{2}){1,256}$/.test(text)
 const isShown = (text: string): boolean => text === '' || isDisplayName(text)
 
 /** The id of an organisation: the address of its key. */
@@ -169,11 +170,15 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
       ...(documentDays && { documentDays }),
     }
   },
-  answer: (fields) => ({
-    kind: 'answer',
-    groups: fields.texts('groups', isName),
-    isYes: fields.boolean('isYes'),
-  }),
+  answer: (fields) => {
+    const proposalCount = fields.countIfValid('proposalCount', TIME.max)
+    return {
+      kind: 'answer',
+      groups: fields.texts('groups', isName),
+      isYes: fields.boolean('isYes'),
+      ...(proposalCount && { proposalCount }),
+    }
+  },
   role: (fields) => ({
     kind: 'role',
     groups: fields.texts('groups', isName),
@@ -225,6 +230,18 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
     node: fields.text('node', /^(?:first|[0-9a-f]{128})$/),
     isOnly: fields.boolean('isOnly'),
+  }),
+  extensions: (fields) => ({
+    kind: 'extensions',
+    group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
+    genesis: fields.text('genesis', DIGITS_64),
+    proposals: fields.texts('proposals', (text) => text.length <= 256),
+    signatures: fields.texts('signatures', isSignature),
+  }),
+  extensionsSigned: (fields) => ({
+    kind: 'extensionsSigned',
+    proposal: fields.text('proposal', DIGITS_64),
+    signatures: fields.texts('signatures', isSignature),
   }),
   removeNode: (fields) => ({ kind: 'removeNode', nodeId: fields.text('nodeId', NODE_ID) }),
 }

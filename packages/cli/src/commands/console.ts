@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
 import { ownKeysHere, ownKeysOf } from '@bcos-ts/provision/internal/keys'
-import { knownGroups, resolveGroup } from '@bcos-ts/provision/internal/organisation'
+import { knownGroups, resolveGroup, votingAgent } from '@bcos-ts/provision/internal/organisation'
 import {
   connectAgent,
   nodeFolderOf,
@@ -69,7 +69,6 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .action(
       action(async (folder: string | undefined, options: Flags, self: Command) => {
         assertOneTarget(folder, options)
-        const pin = tokenPin()
         const { memberFolder } = options
         const isChosen = self.getOptionValueSource('group') !== 'default'
         return runConsole(terminal, clock, {
@@ -81,11 +80,12 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
             nodeFolder: nodeFolderOf(folder),
           }),
           includedContracts: [CONTRACT_FOLDER],
-          ...(pin !== undefined && { pin }),
+          ...pinOption(),
           ...(memberFolder !== undefined && {
             organisations: () => organisationsOf(memberFolder),
             resolveGroup: (name) => resolveGroup(memberFolder, name, 'group'),
           }),
+          votingAgent: votingAgent(memberFolder ?? folder),
           beforeFirstWrite: (signer) =>
             registerOwnAccount(signer, (line) => terminal.say(line), memberFolder ?? folder),
         })
@@ -110,6 +110,11 @@ async function organisationKeysOf(
   await own?.includeFormerAccounts()
   const isUsual = command.getOptionValueSource('accounts') === 'default'
   return own && { keep: own.keep, accounts: isUsual ? own.accounts : undefined }
+}
+
+function pinOption(): Pick<ConsoleOptions, 'pin'> {
+  const pin = tokenPin()
+  return pin === undefined ? {} : { pin }
 }
 
 /** Without an agent, commands show addresses. */

@@ -9,10 +9,12 @@ import {
   signProposal,
   type VoteOptions,
 } from '@bcos-ts/provision/extension'
-import { groupToVoteIn, withOrganisation } from '@bcos-ts/provision/internal'
+import { groupToVoteIn, proposeToMembers, withOrganisation } from '@bcos-ts/provision/internal'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
-import { EXIT_FAILURE, EXIT_OK, wholeNumber } from '@bcos-ts/shell'
+import { EXIT_FAILURE, EXIT_OK, type Terminal, UsageError, wholeNumber } from '@bcos-ts/shell'
+import type { Command } from 'commander'
 import { openRows } from '../node-data/open-rows.ts'
+import { countText } from './approve/decide.ts'
 import type { CommandContext } from './context.ts'
 import { append, CA_FILE, TOKEN_FILE } from './options.ts'
 
@@ -28,9 +30,13 @@ export function addExtension(context: CommandContext): void {
   const extension = program.command('extension')
   extension.description(`switch one of these on: ${extensionNames().join(', ')}`)
   extension
-    .command('propose <extension>')
-    .description('write the file that all nodes and the committee sign')
-    .option('-o, --output <file>', 'file to create', 'proposal.json')
+    .command('propose <extension> [others...]')
+    .description('ask the members of an alliance, or write the file that all nodes sign')
+    .option(
+      '-o, --output <file>',
+      'file to create; with it, the members are not asked',
+      'proposal.json',
+    )
     .option('-g, --group <id>', 'number, or name in an alliance', '1')
     .option(...FOLDER)
     .option('--chain-id <number>', 'for ethereum: an id that no other chain has')
@@ -40,11 +46,14 @@ export function addExtension(context: CommandContext): void {
     .option(...RPC)
     .option(...TOKEN_FILE)
     .option(...CA_FILE)
-    .action(async (name: string, options: ProposeOptions) => {
-      const group = await groupToVoteIn(options, (text) => terminal.say(text))
-      await proposeExtension(name, { ...withOrganisation(options), group })
-      terminal.print(`Made ${options.output}. Next: bcos-ts extension sign`)
-    })
+    .action((name: string, others: readonly string[], flags: ProposeOptions, self: Command) =>
+      propose(
+        terminal,
+        [name, ...others],
+        flags,
+        self.getOptionValueSource('output') !== 'default',
+      ),
+    )
   extension
     .command('sign <file>')
     .description('add the signature of a running node, or of a member of the committee')
@@ -79,6 +88,33 @@ export function addExtension(context: CommandContext): void {
       ),
     )
   }
+}
+
+async function propose(
+  terminal: Terminal,
+  names: readonly string[],
+  flags: ProposeOptions,
+  isFileWanted: boolean,
+): Promise<void> {
+  const group = await groupToVoteIn(flags, (text) => terminal.say(text))
+  const options = { ...withOrganisation(flags), group }
+  const proposed = isFileWanted ? undefined : await proposeToMembers(names, options)
+  if (proposed !== undefined) {
+    terminal.print(`You have proposed ${proposed.names.join(', ')} for ${proposed.group}.`)
+    terminal.print(countText(proposed))
+    if (proposed.hasFile)
+      terminal.say(`Nobody needs ${options.output}, unless a node signs by hand.`)
+    return
+  }
+  const [name = '', second] = names
+  if (second !== undefined) {
+    throw new UsageError(
+      second,
+      'a file has one extension; several need a closed group, the --folder of an organisation, and no --output',
+    )
+  }
+  await proposeExtension(name, options)
+  terminal.print(`Made ${options.output}. Next: bcos-ts extension sign`)
 }
 
 function addPreview({ program: extension, terminal }: CommandContext): void {

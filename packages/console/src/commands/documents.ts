@@ -24,7 +24,7 @@ import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError } from '../errors.ts'
 import { memberNamed, ownAccountOf } from '../names.ts'
-import { countedVoteOutput, resultOutput } from '../native.ts'
+import { resultOutput, voteOutput } from '../native.ts'
 import { fields, message, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
@@ -342,7 +342,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
         quotaBytes: args.number('quota') * MEBIBYTE,
         keepSeconds: args.number('days') * DAY_SECONDS,
       }
-      return countedVoteOutput(
+      return voteOutput(
         'setDocumentLimits',
         await new Documents(await session.user()).voteLimits(limits),
       )
@@ -358,7 +358,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       const list = args.get(MEMBERS.name)
       const members = list === 'none' ? [] : await membersOf('setDocumentRegulators', session, list)
-      return countedVoteOutput(
+      return voteOutput(
         'setDocumentRegulators',
         await new Documents(await session.user()).voteRegulators(members),
       )
@@ -380,7 +380,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
         retainedSeconds: args.number('days') * DAY_SECONDS,
       }
       const documents = new Documents(await session.user())
-      return countedVoteOutput('setDocumentRetention', await documents.voteRetention(retention))
+      return voteOutput('setDocumentRetention', await documents.voteRetention(retention))
     },
   },
   {
@@ -398,7 +398,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
     example: 'releaseRegulator 0x2c7536e3605d9c16a7a3d7b1898e529396a65c23',
     run: async (session, args) => {
       const documents = new Documents(await session.user())
-      return countedVoteOutput('releaseRegulator', await documents.voteRelease(args.get('member')))
+      return voteOutput('releaseRegulator', await documents.voteRelease(args.get('member')))
     },
   },
   {
@@ -410,10 +410,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
     example: 'waiveDocument 0',
     run: async (session, args) => {
       const id = await idOf('waiveDocument', session, args)
-      return countedVoteOutput(
-        'waiveDocument',
-        await new Documents(await session.user()).voteWaiver(id),
-      )
+      return voteOutput('waiveDocument', await new Documents(await session.user()).voteWaiver(id))
     },
   },
 ]

@@ -17,7 +17,7 @@ import { readText } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'
-import { countedVoteOutput, resultOutput } from '../native.ts'
+import { resultOutput, voteOutput } from '../native.ts'
 import type { Parameter } from '../parameter.ts'
 import {
   AMOUNT,
@@ -186,7 +186,7 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       const key = publicKeyIn(args, 'newKey')
       const result = await allowHiddenAuditor(await contract(session), args.get('asset'), key)
-      return countedVoteOutput('allowHiddenAuditor', result)
+      return voteOutput('allowHiddenAuditor', result)
     },
   },
   {
@@ -228,7 +228,7 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
       const key =
         args.get('auditorKey') === 'none' ? new Uint8Array() : publicKeyIn(args, 'auditorKey')
       const options = { endsEarlierKeys: only !== undefined }
-      return countedVoteOutput(
+      return voteOutput(
         'requireHiddenAuditor',
         await requireHiddenAuditor(await contract(session), key, options),
       )

@@ -21,7 +21,7 @@ import {
 } from '@bcos-ts/protocol/internal/documents'
 import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables } from '@bcos-ts/protocol/ports'
-import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import { builtIn, BY_OWN_RULES, BY_OWN_VOTE } from '../framework/built-in-function.ts'
 import type { NativeContract, NativeFrame, NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { hasOwnership, withOwnership } from '../ownership.ts'
@@ -230,17 +230,17 @@ const OF_SEALERS = 'the sealers, by vote'
 
 const OF_OWNERSHIP: readonly NativeFunction[] = [
   builtIn('setRetention(uint256 retainedBytes, uint256 retainedSeconds) returns (int256)', {
-    administers: BY_OWN_RULES,
+    administers: BY_OWN_VOTE,
     permission: OF_SEALERS,
     run: (call, bytes, seconds) => voteOnLimits(call, Key.retention, bytes, seconds),
   }),
   builtIn('releaseRegulator(address member) returns (int256)', {
-    administers: BY_OWN_RULES,
+    administers: BY_OWN_VOTE,
     permission: OF_SEALERS,
     run: releaseRegulator,
   }),
   builtIn('waiveDelivery(bytes32 id) returns (int256)', {
-    administers: BY_OWN_RULES,
+    administers: BY_OWN_VOTE,
     permission: OF_SEALERS,
     run: waiveDelivery,
   }),
@@ -302,7 +302,7 @@ export const documents: NativeContract = {
         voteOn(call, Key.regulators, list === 'none' ? list : membersIn(list).toSorted().join()),
     }),
     builtIn('setLimits(uint256 quotaBytes, uint256 keepSeconds) returns (int256)', {
-      administers: { ...BY_OWN_RULES, isGuardedBySealers: true },
+      administers: { ...BY_OWN_VOTE, isGuardedBySealers: true },
       permission: OF_SEALERS,
       run: (call, quota, keep) => voteOnLimits(call, Key.limits, quota, keep),
     }),

@@ -22,7 +22,7 @@ import {
   retirementOf,
 } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables } from '@bcos-ts/protocol/ports'
-import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import { builtIn, BY_OWN_RULES, BY_OWN_VOTE } from '../framework/built-in-function.ts'
 import type { NativeFrame, NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { hasOwnership, withOwnership } from '../ownership.ts'
@@ -187,12 +187,12 @@ const FUNCTIONS: readonly NativeFunction[] = [
     run: setOwner,
   }),
   builtIn('retireAccount(address account, address successor) returns (int256)', {
-    administers: BY_OWN_RULES,
+    administers: BY_OWN_VOTE,
     permission: `the own account of the owner; without an owner, ${BY_SEALERS}`,
     run: retireAccount,
   }),
   builtIn('releaseAccount(address account) returns (int256)', {
-    administers: BY_OWN_RULES,
+    administers: BY_OWN_VOTE,
     permission: BY_SEALERS,
     run: releaseAccount,
   }),

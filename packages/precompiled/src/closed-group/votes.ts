@@ -17,7 +17,8 @@ import {
   writeValue,
 } from './stored.ts'
 
-const VOTE_LIFETIME_BLOCKS = 10_000
+/** A vote ends after this many blocks. */
+export const VOTE_LIFETIME_BLOCKS = 10_000
 /** The result of the vote that completes a decision. */
 export const DECIDED = 1
 
@@ -76,7 +77,8 @@ export function withdrawVote(call: Frame, group: ClosedGroup, subject: ByteText)
   return true
 }
 
-function votesNeeded(group: ClosedGroup, concerned: Address | undefined): number {
+/** `concerned` is the member whose role is decided. */
+export function votesNeeded(group: ClosedGroup, concerned: Address | undefined): number {
   const { approvals } = group
   const sealers = sealersOf(group)
   const majority = Math.floor(sealers.length / 2) + 1

@@ -4,7 +4,7 @@
  * @module
  */
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
-import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import { builtIn, BY_OWN_RULES, BY_OWN_VOTE } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFunction } from '../framework/declaration.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
 import { withOwnership } from '../ownership.ts'
@@ -148,7 +148,7 @@ function version2Functions(book: AssetBook): readonly NativeFunction[] {
 function ownershipFunctions(proofs: NativeHiddenTransfers): readonly NativeFunction[] {
   return [
     builtIn('requireAuditor(bytes keys) returns (int256 code)', {
-      administers: BY_OWN_RULES,
+      administers: BY_OWN_VOTE,
       permission: 'the committee or the sealers, by vote',
       run: (call, keys) => requireAuditor(call, keys, (key) => proofs.isKey(key)),
     }),

@@ -5,7 +5,7 @@
 import { concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import { builtIn, BY_OWN_VOTE } from '../framework/built-in-function.ts'
 import { type NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenSettlement, NativeHiddenTransfers } from '../native-hidden-transfers.ts'
@@ -173,7 +173,7 @@ function keyFunctions(keys: KeyBook): readonly NativeFunction[] {
       },
     ),
     builtIn('allowAuditor(string asset, bytes auditor) returns (int256 code)', {
-      administers: BY_OWN_RULES,
+      administers: BY_OWN_VOTE,
       permission:
         'the committee or the sealers, by vote; without the extension ownership, the access list of _sys_config_',
       run: (call, asset, key) => keys.allowAuditor(call, asset, key),

@@ -21,6 +21,8 @@ export const IN_OPEN_GROUPS: Administration = { inClosedGroup: 'refuse' }
 export const BY_APPOINTEE: Administration = { inClosedGroup: 'direct' }
 /** The function checks rights and counts votes itself. */
 export const BY_OWN_RULES: Administration = { inClosedGroup: 'run' }
+/** The same for a function whose votes are cast by people, and not by the agents of an alliance. */
+export const BY_OWN_VOTE: Administration = { inClosedGroup: 'run', isVotedByPeople: true }
 
 type Declared<S extends string> = S extends `${string}) ${'view' | 'pure'}${string}`
   ? { readonly administers?: undefined }

@@ -114,6 +114,8 @@ export interface Administration {
    * `unfreeze` replaces that for `freeze`. @default all
    */
   readonly subjectArguments?: number
+  /** With `run`: whether the function counts votes that people cast, so that their inboxes show them. */
+  readonly isVotedByPeople?: true
   /** Whether the first argument is a contract, which the transaction that has created it may manage in an open group. */
   readonly managesContract?: true
   /** Whether the function administers in this state. @default always */

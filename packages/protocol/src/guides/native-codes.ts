@@ -335,11 +335,11 @@ export const nativeCodeGuide: Readonly<Record<keyof typeof ResultCode, ErrorGuid
   voteCounted: contractHelp(
     'The group is closed, so the call is a vote. It is stored, and the decision needs more votes.',
     'functions that change settings, permissions, frozen states or members of a closed group',
-    'Ask other sealers to send the same call within 10000 blocks. The last vote carries it out.',
+    'In an alliance, the other sealers find it with "bcos-ts approve". Elsewhere they send the same call. The last vote within 10000 blocks carries it out.',
   ),
   voteRepeated: contractHelp(
     'The group is closed, and the member of the signer has voted for this call already.',
     'functions that change settings, permissions, frozen states or members of a closed group',
-    'Ask other sealers to send the same call.',
+    'Ask other sealers to run "bcos-ts approve", or to send the same call.',
   ),
 }

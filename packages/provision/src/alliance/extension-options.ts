@@ -16,7 +16,8 @@ interface Options {
   readonly account?: string
 }
 
-function folderOf({ rpc, folder }: Options): string | undefined {
+/** The folder of the organisation that the options name. */
+export function folderOf({ rpc, folder }: Options): string | undefined {
   return folder ?? (URL.canParse(rpc) ? organisationAt(new URL(rpc).host) : undefined)
 }
 

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { type AllianceControl, decodeInvitation, type Organisation } from '@bcos-ts/alliance'
 import {
   AgentControl,
+  type AgentControlInit,
   type AgentInit,
   type AgentMemory,
   AllianceAgent,
@@ -15,6 +16,7 @@ import {
   InviterLog,
   JoinServer,
 } from '@bcos-ts/alliance/agent'
+import { declareThroughMember } from '@bcos-ts/alliance/internal/agent'
 import { replaceFile } from '@bcos-ts/chain-data'
 import {
   type Clock,
@@ -38,6 +40,7 @@ import { nodeTransport } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { backupsOfAgent } from './backups.ts'
 import { FileNodeHost } from './file-node-host.ts'
+import { inboxPartsOf } from './inbox/inbox-parts.ts'
 import { saveKeyCopy } from './key-copy.ts'
 import { saveGroups } from './known-groups.ts'
 import { saveKnownMembers } from './known-members.ts'
@@ -54,6 +57,7 @@ import { publicViewingKeyOf } from './viewing-key.ts'
 const SIGNATURE_DEADLINE_MS = 5000
 const POLL_MS = 200
 const INTRODUCTION_CHECK_MS = 2000
+const EXTENSION_CHECK_MS = 2000
 const ADDRESS_CHECK_MS = 5000
 const CERTIFICATE_CHECK_MS = 3_600_000
 const VIEWING_KEY_CHECK_MS = 30_000
@@ -105,7 +109,8 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     memory,
     onReplaced,
   })
-  const control = new AgentControl({ agent, name, suite, clock, random: systemRandom })
+  const signer = { ...common, agent, keys, credentials }
+  const control = controlOf({ name, inbox: inboxPartsOf(node, suites) }, signer, furtherNodeOf)
   const server = controlServer(folder, control, agent)
   const reception = new JoinServer({
     ...common,
@@ -122,12 +127,23 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   }
   const all = furtherNodeOf === undefined ? [desk, agent, ...duties, server] : [agent, server]
   all.push(statusFile(folder, agent, logger), groupsFile(folder, agent, logger))
+  all.push(repeated(EXTENSION_CHECK_MS, logger, control.advanceExtensions))
   await startAll(all)
   for (const { token } of [keys, nodeKeys]) token?.setDeadline?.(SIGNATURE_DEADLINE_MS)
   return {
     start: () => {},
     stop: () => stopAll([{ start: () => {}, stop: () => host.close() }, ...all]),
   }
+}
+
+function controlOf(
+  init: Pick<AgentControlInit, 'name' | 'inbox'>,
+  signer: Parameters<typeof declareThroughMember>[1] & Pick<AgentControlInit, 'agent'>,
+  furtherNodeOf: string | undefined,
+): AgentControl {
+  const handIn: AgentControlInit['handIn'] =
+    furtherNodeOf === undefined ? undefined : (note) => declareThroughMember(note, signer)
+  return new AgentControl({ ...signer, ...init, random: systemRandom, handIn })
 }
 
 interface FirstNode {

@@ -49,35 +49,54 @@ export async function proposeExtension(
   typedName: string,
   options: ProposeOptions,
 ): Promise<SignedProposal> {
-  const name = typedName.toLowerCase().replaceAll('-', '_')
-  if (!isExtensionName(name)) {
-    throw new UsageError(typedName, `the extensions are ${extensionNames().join(', ')}`)
-  }
+  const name = extensionNamed(typedName)
   const group = wholeNumber('--group', options.group, { min: 1, max: GROUP_ID_MAX })
   return withClient({ url: options.rpc, ...(await readAccess(options)) }, group, async (client) => {
-    const included = proposalFieldsOf(extensionsIncludedIn(name))
-    await assertPossible(client, { name, ...included })
-    const next = (await client.getBlockNumber()) + 1
-    const firstBlock = wholeNumber('--first-block', options.firstBlock ?? `${next}`, BLOCKS)
-    const from = Math.max(next, firstBlock)
-    const last = options.lastBlock ?? `${from + BLOCKS_DEFAULT}`
-    const lastBlock = wholeNumber('--last-block', last, { ...BLOCKS, min: from })
-    const proposal = {
-      name,
-      value: await valueOf(name, options, client),
-      firstBlock,
-      lastBlock,
-      ...included,
-    }
-    if (name === 'ethereum') assertOwnChainId({ group, proposal }, await runningChainIds(client))
-    if (decodeExtensionProposal(encodeExtensionProposal(proposal)) === undefined) {
-      throw new UsageError('--member', 'name every node and every account once')
-    }
+    await assertPossible(client, { name, ...proposalFieldsOf(extensionsIncludedIn(name)) })
+    const proposal = await proposalOf(name, options, client)
     const genesis = bareHex(await client.getBlockHashByNumber(0))
     const signed = { group, genesis, proposal, signatures: [] }
-    await writeNew(options.output, `${JSON.stringify(proposalJson(signed), undefined, 2)}\n`, 0o644)
+    await writeProposal(options.output, signed)
     return signed
   })
+}
+
+/** Throws `CLI_OUTPUT_EXISTS`. */
+export function writeProposal(file: string, signed: SignedProposal): Promise<void> {
+  return writeNew(file, `${JSON.stringify(proposalJson(signed), undefined, 2)}\n`, 0o644)
+}
+
+/** Throws `CLI_USAGE`. */
+export function extensionNamed(typedName: string): ExtensionName {
+  const name = typedName.toLowerCase().replaceAll('-', '_')
+  if (isExtensionName(name)) return name
+  throw new UsageError(typedName, `the extensions are ${extensionNames().join(', ')}`)
+}
+
+/** The proposal for the group of the client. Throws `CLI_USAGE` and `CLI_PROBE_FAILED`. */
+export async function proposalOf(
+  name: ExtensionName,
+  options: ProposeOptions,
+  client: Client,
+): Promise<ExtensionProposal> {
+  const next = (await client.getBlockNumber()) + 1
+  const firstBlock = wholeNumber('--first-block', options.firstBlock ?? `${next}`, BLOCKS)
+  const from = Math.max(next, firstBlock)
+  const last = options.lastBlock ?? `${from + BLOCKS_DEFAULT}`
+  const lastBlock = wholeNumber('--last-block', last, { ...BLOCKS, min: from })
+  const proposal = {
+    name,
+    value: await valueOf(name, options, client),
+    firstBlock,
+    lastBlock,
+    ...proposalFieldsOf(extensionsIncludedIn(name)),
+  }
+  if (name === 'ethereum')
+    assertOwnChainId({ group: client.groupId, proposal }, await runningChainIds(client))
+  if (decodeExtensionProposal(encodeExtensionProposal(proposal)) === undefined) {
+    throw new UsageError('--member', 'name every node and every account once')
+  }
+  return proposal
 }
 
 async function valueOf(

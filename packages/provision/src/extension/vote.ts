@@ -12,6 +12,7 @@ import {
   ENABLE_EXTENSION,
   encodeExtensionProposal,
   extensionDigest,
+  type ExtensionProposal,
   GROUP_MEMBERS_ADDRESS,
 } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
@@ -126,14 +127,7 @@ export async function applyProposal(
   return withGroup(address, signed, async (client, suite) => {
     const voters = await votersOf(client, signed)
     printVoters(terminal, signed, voters)
-    const values = [
-      encodeExtensionProposal(signed.proposal),
-      fromHex(signaturesOf(voters).join('')),
-    ]
-    const data = concatBytes(
-      selectorOf(ENABLE_EXTENSION, suite),
-      encodeAbi(['string', 'bytes'], values),
-    )
+    const data = enableData(signed.proposal, signaturesOf(voters), suite)
     const anybody = generateAccount(suite)
     if (!isAccepted(await client.call(anybody.address, GROUP_MEMBERS_ADDRESS, data))) {
       const isEarly = (await client.getBlockNumber()) + 1 < firstBlock
@@ -156,13 +150,32 @@ export async function applyProposal(
   })
 }
 
+/** The call of GroupMembers that switches an extension on. */
+export function enableData(
+  proposal: ExtensionProposal,
+  signatures: readonly string[],
+  suite: CryptoSuite,
+): Uint8Array {
+  const values = [encodeExtensionProposal(proposal), fromHex(signatures.join(''))]
+  return concatBytes(selectorOf(ENABLE_EXTENSION, suite), encodeAbi(['string', 'bytes'], values))
+}
+
+/** Makes the checks of `extension sign --node` for `ethereum`, and records the chain id as taken. Throws `CLI_PROBE_FAILED`. */
+export async function reserveChainId(
+  folder: string,
+  signed: SignedProposal,
+  client: Client,
+): Promise<void> {
+  await takeChainId(await openFitNode(folder, signed), signed, client)
+}
+
 const OLD_RELAY =
   'With ethereum, accounts can run code. A relay can then create bridged tokens through a Messenger before version 3. If this group carries one, replace it first: bcos-ts doctor --relay FILE'
 
 const MISSING =
   'Every node must sign, and members of the committee with more than its threshold: bcos-ts extension sign'
 
-const isAccepted = ({ status, output }: { status: number; output: Uint8Array }): boolean =>
+export const isAccepted = ({ status, output }: { status: number; output: Uint8Array }): boolean =>
   status === 0 && output.length === 0
 
 const signaturesOf = (voters: readonly Voter[]): readonly string[] => [
@@ -239,18 +252,24 @@ function printVoters(terminal: Terminal, signed: SignedProposal, voters: readonl
   if (signed.proposal.name === 'ethereum') terminal.print(OLD_RELAY)
 }
 
-async function openNodeKey(
-  folder: string,
-  { proposal }: SignedProposal,
-): Promise<NodeAddress & { keys: EcKeyPair; folder: NodeFolder }> {
+async function openFitNode(folder: string, { proposal }: SignedProposal): Promise<NodeFolder> {
   const node = await openNodeFolder(join(folder, 'config.ini'))
-  const { files, parts, suite } = node
+  const { parts, suite } = node
   const machine = parts?.virtualMachine?.({ hash: suite.hash })
   if (proposal.name === 'ethereum' && machine !== undefined && machine.ofEthereum === undefined) {
     throw new ProbeFailedError(
       `the node would stop: its virtual machine "${machine.name}" has no method ofEthereum`,
     )
   }
+  return node
+}
+
+async function openNodeKey(
+  folder: string,
+  signed: SignedProposal,
+): Promise<NodeAddress & { keys: EcKeyPair; folder: NodeFolder }> {
+  const node = await openFitNode(folder, signed)
+  const { files } = node
   return {
     url: urlOfNode(files),
     getToken: localTokenOf(files.folder),

@@ -10,6 +10,36 @@ type Call = (control: AllianceControl, input: Input) => Promise<unknown>
 /** What users can do. Changes that end a membership or move the node need the command line. */
 const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
   ['view', (control) => control.view()],
+  [
+    'inbox',
+    async (control) => (await control.inbox?.()) ?? { items: [], moreFrom: [], unread: [] },
+  ],
+  [
+    'decide',
+    async (control, input) =>
+      control.decide?.({
+        id: input.text('id'),
+        isApproved: input.boolean('isApproved'),
+        ...(input.has('words') && { words: input.text('words') }),
+      }),
+  ],
+  [
+    'signVote',
+    async (control, input) => {
+      const [to, data, account] = [input.text('to'), input.text('data'), input.text('account')]
+      return (await control.signVote?.({ group: input.number('group'), to, data, account })) ?? {}
+    },
+  ],
+  [
+    'inviteAs',
+    async (control, input) =>
+      control.inviteAs?.({
+        name: input.text('name'),
+        hours: input.number('hours'),
+        memberKind: input.oneOf('memberKind', ['participant', 'regulator', 'witness']),
+        isWitness: input.has('isWitness') && input.boolean('isWitness'),
+      }),
+  ],
   ['holdings', async (control) => control.holdings?.()],
   ['history', async (control) => (await control.history?.()) ?? []],
   [
@@ -53,6 +83,8 @@ const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
         sealers: input.texts('sealers'),
         observers: input.texts('observers'),
         ...(input.has('writers') && { writers: input.texts('writers') }),
+        ...(input.has('witnesses') && { witnesses: input.texts('witnesses') }),
+        ...(input.has('isBusiness') && { isBusiness: input.boolean('isBusiness') }),
         ...(input.has('ethereumChainId') && { ethereumChainId: input.number('ethereumChainId') }),
         ...(input.has('privateExtensions') && {
           privateExtensions: privateExtensionsIn(input.texts('privateExtensions')),
@@ -73,8 +105,9 @@ const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
       control.changeRole({
         groups: input.texts('groups'),
         member: input.text('member'),
-        role: input.role('role'),
+        role: input.oneOf('role', ['sealer', 'observer', 'none']),
         ...(input.has('isWriter') && { isWriter: input.boolean('isWriter') }),
+        ...(input.has('isWitness') && { isWitness: input.boolean('isWitness') }),
       }),
   ],
 ])

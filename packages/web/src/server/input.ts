@@ -42,11 +42,8 @@ export class Input {
     return this.#get(name, (value) => typeof value === 'boolean')
   }
 
-  role(name: string): 'sealer' | 'observer' | 'none' {
-    return this.#get(
-      name,
-      (value) => value === 'sealer' || value === 'observer' || value === 'none',
-    )
+  oneOf<const T extends string>(name: string, choices: readonly T[]): T {
+    return this.#get(name, (value): value is T => choices.some((one) => one === value))
   }
 
   #get<T>(name: string, isValid: (value: unknown) => value is T): T {

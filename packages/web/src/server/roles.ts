@@ -51,6 +51,7 @@ const LEAST_ROLES: ReadonlyMap<string, WebRole> = new Map<string, WebRole>([
   ['alliance directory', 'viewer'],
   ['alliance history', 'viewer'],
   ['alliance holdings', 'viewer'],
+  ['alliance inbox', 'viewer'],
   ['alliance view', 'viewer'],
   ['alliance registerKey', 'developer'],
 ])

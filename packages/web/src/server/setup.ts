@@ -5,6 +5,7 @@
 import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { answerInput, type Input } from './input.ts'
+import { mayDo } from './roles.ts'
 
 /** Either creates an alliance, or joins one with an invitation. */
 export type SetupRequest = {
@@ -12,6 +13,8 @@ export type SetupRequest = {
   readonly host: string
   /** Such as "Bank of China". */
   readonly displayName?: string
+  /** A folder or a bucket. With it, the organisation gets backups and a recovery file. */
+  readonly backupTo?: string
 } & (
   | {
       readonly kind: 'create'
@@ -19,6 +22,9 @@ export type SetupRequest = {
       /** Name of the alliance. */
       readonly title: string
       readonly isGuomi: boolean
+      /** The other banks and the regulator, separated by commas. With them, the alliance gets its first group. */
+      readonly banks?: string
+      readonly regulator?: string
     }
   | { readonly kind: 'join'; readonly invitation: string }
 )
@@ -31,6 +37,10 @@ export interface SetupState {
   readonly phrase?: string | undefined
   /** The same as digits. */
   readonly digits?: string | undefined
+  /** For the organisations that the founder has named. Only administrators see them. */
+  readonly invitations?: readonly { readonly name: string; readonly text: string }[] | undefined
+  /** The recovery file and its passphrase, which is stored nowhere. Only administrators see them. */
+  readonly recovery?: { readonly file: string; readonly passphrase: string } | undefined
   /** Why the last attempt failed, or why there is no progress. */
   readonly problem?: string | undefined
 }
@@ -42,11 +52,30 @@ export interface Setup {
   state(): Promise<SetupState>
   /** Begins, and reports progress and failure with the state. */
   start(request: SetupRequest): void
+  /** Drops the secrets of the state, which an administrator has taken down. */
+  forgetSecrets?(): void
 }
 
-/** Starts the setup unless it runs already. */
+/** The state as a user sees it. Its secrets are only for those who could have started the setup. */
+export async function setupStateFor(caller: Caller, setup: Setup): Promise<SetupState> {
+  const state = await setup.state()
+  const maySee = mayDo(caller.user?.role ?? 'viewer', 'POST /api/setup')
+  return maySee ? state : { ...state, invitations: undefined, recovery: undefined }
+}
+
+/** Whether the user gets the page of the setup. It stays until its secrets are taken down, also after a reload. */
+export async function isSetupShown(caller: Caller, setup: Setup): Promise<boolean> {
+  const { stage, invitations = [], recovery } = await setupStateFor(caller, setup)
+  return stage !== 'member' || invitations.length > 0 || recovery !== undefined
+}
+
+/** Starts the setup unless it runs already, or ends it. */
 export async function startSetup(exchange: Exchange, caller: Caller, setup: Setup): Promise<void> {
   await answerInput(exchange, async (input) => {
+    if (input.text('kind') === 'done') {
+      setup.forgetSecrets?.()
+      return sendJson(exchange, 200, {})
+    }
     const request = requestOf(input)
     await caller.note('setup', input.logged())
     if ((await setup.state()).stage === 'new') setup.start(request)
@@ -58,10 +87,15 @@ function requestOf(input: Input): SetupRequest {
   const common = {
     host: input.text('host'),
     ...(input.has('displayName') && { displayName: input.text('displayName') }),
+    ...(input.has('backupTo') && { backupTo: input.text('backupTo') }),
   }
   if (input.text('kind') === 'join') {
     return { kind: 'join', ...common, invitation: input.text('invitation') }
   }
   const [name, title] = [input.text('name'), input.text('title')]
-  return { kind: 'create', ...common, name, title, isGuomi: input.boolean('isGuomi') }
+  const partners = {
+    ...(input.has('banks') && { banks: input.text('banks') }),
+    ...(input.has('regulator') && { regulator: input.text('regulator') }),
+  }
+  return { kind: 'create', ...common, ...partners, name, title, isGuomi: input.boolean('isGuomi') }
 }

@@ -33,7 +33,7 @@ import { PasswordFile } from './password-file.ts'
 import type { Problem } from './problem.ts'
 import { forwardRequests } from './requests.ts'
 import { PUBLIC_ROUTES } from './roles.ts'
-import { type Setup, startSetup } from './setup.ts'
+import { isSetupShown, type Setup, setupStateFor, startSetup } from './setup.ts'
 import { SECURITY_HEADERS, StaticFiles } from './static-files.ts'
 import { sendTransactionTimes } from './transaction-times.ts'
 import { SourceVerifier } from './verification.ts'
@@ -235,14 +235,14 @@ function routesOf({
     ['POST /api/logout', (exchange, caller) => login.close(exchange, caller)],
     [
       'GET /api/session',
-      async (exchange, { user }) =>
+      async (exchange, caller) =>
         sendJson(exchange, 200, {
-          user: user?.name ?? null,
-          role: user?.role ?? null,
+          user: caller.user?.name ?? null,
+          role: caller.user?.role ?? null,
           hasPasswords: login.hasPasswords,
           canExamine: examine !== undefined,
           hasAlliance: alliance !== undefined,
-          isNew: setup !== undefined && (await setup.state()).stage !== 'member',
+          isNew: setup !== undefined && (await isSetupShown(caller, setup)),
         }),
     ],
     ['POST /api/rpc', (exchange, caller) => forwardRequests(exchange, caller, node)],
@@ -269,7 +269,11 @@ function routesOf({
       'POST /api/examine',
       async (exchange) => sendJson(exchange, 200, (await examineOnce?.()) ?? []),
     ],
-    ['GET /api/setup', async (exchange) => sendJson(exchange, 200, await setup?.state())],
+    [
+      'GET /api/setup',
+      async (exchange, caller) =>
+        sendJson(exchange, 200, setup && (await setupStateFor(caller, setup))),
+    ],
     [
       'POST /api/setup',
       (exchange, caller) =>

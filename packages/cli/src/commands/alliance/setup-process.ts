@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import type { AllianceView } from '@bcos-ts/alliance'
+import { resolve } from 'node:path'
+import { type AllianceView, decodeInvitation } from '@bcos-ts/alliance'
 import { messageOf, systemClock } from '@bcos-ts/common'
 import { readNodeFiles } from '@bcos-ts/node'
 import { connectAgent, filesOf, urlOfNode } from '@bcos-ts/provision/organisation'
@@ -9,6 +10,8 @@ import { MAIN_FILE } from '../../main-file.ts'
 
 const PATIENCE_MS = 180_000
 const FAILURE = /^error: (.*?)(?: \([A-Z_]+\))?$/m
+const INVITATION = /^bcos-ts alliance join (\S+)$/gm
+const RECOVERY = /^Recovery file: (.+)\nPassphrase: (.+)$/m
 const JOIN_COMMAND = /^\s*(?:npx\s+)?bcos-ts\s+alliance\s+join\s+/
 
 /**
@@ -19,8 +22,11 @@ export class SetupProcess implements Setup {
   readonly #folder: string
   #child: ChildProcess | undefined
   #problem: string | undefined
+  #failure: string | undefined
   #troubledSinceMs: number | undefined
   #isMember = false
+  /** What the command has printed. */
+  #printed = ''
   #url: string | undefined
 
   constructor(folder: string) {
@@ -35,15 +41,18 @@ export class SetupProcess implements Setup {
   /** Lets this process end. What has been created continues without it. */
   release(): void {
     this.#child?.unref()
+    this.#child?.stdout?.destroy()
     this.#child?.stderr?.destroy()
   }
 
   async state(): Promise<SetupState> {
-    if (this.#isMember) return { stage: 'member' }
+    if (this.#isMember) return this.#finalState()
     const view = await this.#view()
     if (this.#child === undefined && view?.phase === 'member') {
       this.#isMember = true
-      return { stage: 'member' }
+      // The agent has answered, so only a failure of the command is still a problem.
+      this.#problem = this.#failure
+      return this.#finalState()
     }
     return this.#child === undefined && view === undefined
       ? { stage: 'new', problem: this.#problem }
@@ -51,6 +60,7 @@ export class SetupProcess implements Setup {
           stage: 'working',
           phrase: view?.phrase,
           digits: view?.digits,
+          recovery: this.#recovery(),
           problem: this.#lasting(view?.problem),
         }
   }
@@ -60,17 +70,37 @@ export class SetupProcess implements Setup {
     const words = wordsOf(request, this.#folder)
     const child = spawn(process.execPath, [MAIN_FILE, ...words], {
       detached: true,
-      stdio: ['ignore', 'ignore', 'pipe'],
+      stdio: ['ignore', 'pipe', 'pipe'],
     })
     let messages = ''
+    this.#printed = ''
+    child.stdout.setEncoding('utf8').on('data', (piece: string) => (this.#printed += piece))
     child.stderr.setEncoding('utf8').on('data', (piece: string) => (messages += piece))
     const end = (problem: string | undefined): void => {
       this.#child = undefined
-      this.#problem = problem
+      this.#problem = this.#failure = problem
     }
     child.once('error', (error) => end(messageOf(error)))
     child.once('close', (code) => end(code === 0 ? undefined : reasonIn(messages)))
     this.#child = child
+  }
+
+  forgetSecrets(): void {
+    this.#printed = ''
+    this.#problem = undefined
+  }
+
+  #finalState(): SetupState {
+    const invitations = Array.from(this.#printed.matchAll(INVITATION), ([, text = '']) => ({
+      name: decodeInvitation(text).name,
+      text,
+    }))
+    return { stage: 'member', invitations, recovery: this.#recovery(), problem: this.#problem }
+  }
+
+  #recovery(): SetupState['recovery'] {
+    const [, file, passphrase = ''] = RECOVERY.exec(this.#printed) ?? []
+    return file === undefined ? undefined : { file: resolve(file), passphrase }
   }
 
   /** The agent starts before its node and reports that. Only a problem that lasts is one. */
@@ -96,12 +126,15 @@ export class SetupProcess implements Setup {
 function wordsOf(request: SetupRequest, folder: string): readonly string[] {
   const common = [`--folder=${folder}`, ...(request.host === '' ? [] : [`--host=${request.host}`])]
   if (request.displayName) common.push(`--display-name=${request.displayName}`)
+  if (request.backupTo?.trim()) common.push(`--backup-to=${request.backupTo.trim()}`)
   if (request.kind === 'join') {
     const invitation = request.invitation.replace(JOIN_COMMAND, '').replaceAll(/\s/g, '')
     return ['alliance', 'join', ...common, '--', invitation]
   }
-  const { name, title, isGuomi } = request
+  const { name, title, isGuomi, banks = '', regulator = '' } = request
   const own = [`--title=${title}`, ...(isGuomi ? ['--guomi'] : [])]
+  if (banks.trim() !== '') own.push(`--invite=${banks}`)
+  if (regulator.trim() !== '') own.push(`--regulator=${regulator}`)
   return ['alliance', 'create', ...common, ...own, '--', name]
 }
 

@@ -6,6 +6,10 @@ const OK = 200
 type Calls = Pick<
   Required<AllianceControl>,
   | 'view'
+  | 'inbox'
+  | 'decide'
+  | 'signVote'
+  | 'inviteAs'
   | 'history'
   | 'holdings'
   | 'rename'
@@ -28,6 +32,10 @@ type Calls = Pick<
 /** The agent of the organisation, through the server of the console. Throws an error with the reason of a refusal. */
 export const alliance: Calls = {
   view: () => call('view', {}),
+  inbox: () => call('inbox', {}),
+  decide: (input) => call('decide', input),
+  signVote: (input) => call('signVote', input),
+  inviteAs: (input) => call('inviteAs', input),
   history: () => call('history', {}),
   holdings: () => call('holdings', {}),
   rename: (input) => call('rename', input),

@@ -14,6 +14,7 @@ import {
 import { Form, type FormValues } from '../parts/form.tsx'
 import { InvitationsPanel } from '../parts/invitations.tsx'
 import { Badge, Facts, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { MemberKind } from '../parts/member-kind.tsx'
 import { Table } from '../parts/table.tsx'
 import { OutcomeText } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
@@ -103,13 +104,13 @@ function MembersPanel({ view, reload }: AlliancePartProps) {
 /** The name on which the members have voted always stands beside the one that it has chosen. */
 function MemberName({ member }: { readonly member: MemberView }) {
   const t = useText()
-  const { name, displayName = name, isSelf, isObserver } = member
+  const { name, displayName = name, isSelf } = member
   return (
     <span class="list">
       <bdi>{displayName}</bdi>
       {displayName !== name && <bdi class="note">{name}</bdi>}
       {isSelf && <Badge>{t('thisOrganisation')}</Badge>}
-      {isObserver === true && <Badge>{t('onlyObserves')}</Badge>}
+      <MemberKind of={member} />
     </span>
   )
 }
@@ -206,7 +207,12 @@ function RequestsPanel({ view, reload }: AlliancePartProps) {
           </strong>
           <Facts
             facts={[
-              [t('role'), t(request.isObserver === true ? 'onlyObserves' : 'votingMember')],
+              [
+                t('role'),
+                <span key="kind" class="list">
+                  <MemberKind of={request} />
+                </span>,
+              ],
               [t('invitedBy'), <bdi key="by">{request.invitedBy}</bdi>],
               [t('address'), request.endpoint],
               [

@@ -54,7 +54,7 @@ function AllianceNews() {
       {view.requests.some((one) => isAboutOwnKey(one, view)) && (
         <p class="notice bad">{t('ownKeyReplaced')}</p>
       )}
-      <DecisionsPanel view={view} />
+      <DecisionsPanel />
     </>
   )
 }

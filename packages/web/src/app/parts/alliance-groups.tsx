@@ -1,4 +1,10 @@
-import { type GroupView, type ParticipantView, type Role, unreachableIn } from '@bcos-ts/alliance'
+import {
+  type Expected,
+  type GroupView,
+  type ParticipantView,
+  type Role,
+  unreachableIn,
+} from '@bcos-ts/alliance'
 import {
   extensionsOf,
   optionalExtensions,
@@ -22,6 +28,7 @@ import {
 import { Form, type FormValues } from './form.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
 import { LeaveButton } from './leave-group.tsx'
+import { MemberKind } from './member-kind.tsx'
 import { MemberName } from './references.tsx'
 
 /** Groups of the alliance: who takes part, and what this organisation can decide. */
@@ -55,7 +62,7 @@ interface GroupProps {
 
 function Group({ group, view, decisions }: GroupProps) {
   const t = useText()
-  const { name, members, waiting, changes, chain } = group
+  const { name, members, waiting, changes, chain, expected = [], regulators = [] } = group
   const protection = chain?.protection ?? group.protection
   const ownRole = members.find((one) => one.name === view.self)?.role
   const isSealer = group.status === 'running' && ownRole === 'sealer'
@@ -74,13 +81,15 @@ function Group({ group, view, decisions }: GroupProps) {
           ],
           [t('access'), protection && t(PROTECTIONS[protection])],
           [t('notAnswered'), waiting.length > 0 && <Participants key="waiting" list={waiting} />],
+          [t('notJoined'), expected.length > 0 && <ExpectedList key="expected" list={expected} />],
+          [t('regulatorName'), regulators.join(', ') || undefined],
         ]}
       />
       {group.needsAllSealers === true && <p class="note">{t('needsAllSealers')}</p>}
       <NoConnection {...{ group, view }} />
       {changes.map((change) => (
         <OpenVote
-          key={`${change.name} ${change.role}`}
+          key={`${change.name} ${roleName(change)}`}
           {...{ change, isSealer, group, view, decisions }}
         />
       ))}
@@ -146,6 +155,18 @@ function Participants({ list }: { readonly list: readonly ParticipantView[] }) {
   )
 }
 
+function ExpectedList({ list }: { readonly list: readonly Expected[] }) {
+  return (
+    <span class="list">
+      {list.map((one) => (
+        <span key={one.name} class="list">
+          <bdi>{one.name}</bdi> <MemberKind of={one} />
+        </span>
+      ))}
+    </span>
+  )
+}
+
 /** A change of a role that needs more votes. */
 function OpenVote(
   props: GroupProps & {
@@ -156,11 +177,11 @@ function OpenVote(
   const t = useText()
   const { change, isSealer, group, view } = props
   const { task, decide } = props.decisions
-  const { name, role, isWriter, votes, votesNeeded } = change
+  const { name, role, isWriter, isWitness, votes, votesNeeded } = change
   const canVote =
     useHasRole('administrator') && isSealer && name !== view.self && !votes.includes(view.self)
   const vote = (): Promise<void> =>
-    alliance.changeRole({ groups: [group.name], member: name, role, isWriter })
+    alliance.changeRole({ groups: [group.name], member: name, role, isWriter, isWitness })
   return (
     <p class="list">
       <span>
@@ -258,6 +279,8 @@ function ProposalForm({ view, decisions }: Omit<GroupProps, 'group'>) {
         sealers,
         observers,
         ...(having('writer').length > 0 && { writers: having('writer') }),
+        ...(having('witness').length > 0 && { witnesses: having('witness') }),
+        ...(text('business') !== '' && { isBusiness: true }),
         ...(text('chainId') !== '' && { ethereumChainId: Number(text('chainId')) }),
         ...requestFieldsOf(chosen),
       })
@@ -269,11 +292,12 @@ function ProposalForm({ view, decisions }: Omit<GroupProps, 'group'>) {
       <Field label={t('groupName')}>
         <input name="name" required autoComplete="off" />
       </Field>
-      {others.map(({ id, name, isObserver }) => (
+      {others.map(({ id, name, isObserver, memberKind }) => (
         <RoleField
           key={id}
           name={id}
           label={name}
+          first={memberKind === 'regulator' ? 'observer' : 'none'}
           order={
             isObserver === true
               ? ['none', ...writerIn(view.ledger), 'observer']
@@ -281,7 +305,9 @@ function ProposalForm({ view, decisions }: Omit<GroupProps, 'group'>) {
           }
         />
       ))}
-      {view.ledger?.protection !== 'committee' && <ExtensionFields />}
+      {view.ledger?.protection !== 'committee' && (
+        <ExtensionFields isClosed={view.ledger?.protection === 'closed'} />
+      )}
       <button type="submit" class="main" disabled={task.isBusy}>
         {t('propose')}
       </button>
@@ -289,7 +315,7 @@ function ProposalForm({ view, decisions }: Omit<GroupProps, 'group'>) {
   )
 }
 
-function ExtensionFields() {
+function ExtensionFields({ isClosed }: { readonly isClosed: boolean }) {
   const t = useText()
   const { suite } = useChain()
   return (
@@ -298,6 +324,13 @@ function ExtensionFields() {
         <Field label={t('ethereumChainId')} hint={t('ethereumChainIdHint')}>
           <input name="chainId" type="number" min={1} />
         </Field>
+      )}
+      {isClosed && (
+        <div class="choices">
+          <label>
+            <input name="business" type="checkbox" defaultChecked /> {t('businessGroup')}
+          </label>
+        </div>
       )}
       <div class="choices">
         {optionalExtensions().map((one) => (
@@ -310,23 +343,25 @@ function ExtensionFields() {
   )
 }
 
-type Choice = Role | 'writer'
+type Choice = Role | 'writer' | 'witness'
 
-/** Only closed groups have writers. */
+/** Only closed groups have writers and witnesses. */
 const writerIn = (group: Pick<GroupView, 'protection'> | undefined): readonly Choice[] =>
-  group?.protection === 'closed' ? ['writer'] : []
+  group?.protection === 'closed' ? ['writer', 'witness'] : []
 
 function RoleField(props: {
   readonly name: string
   readonly label: string
   readonly order: readonly Choice[]
+  /** The choice at the start, if it is not the first one. */
+  readonly first?: Choice
 }) {
   const t = useText()
-  const { name, label, order } = props
+  const { name, label, order, first } = props
   return (
     <Field label={label}>
       <select name={name}>
-        {order.map((role) => (
+        {[...new Set([first ?? [], order].flat())].map((role) => (
           <option key={role} value={role}>
             {t(roleName(partOf(role)))}
           </option>
@@ -338,5 +373,6 @@ function RoleField(props: {
 
 function partOf(choice: string): Omit<ParticipantView, 'name'> {
   if (choice === 'writer') return { role: 'observer', isWriter: true }
+  if (choice === 'witness') return { role: 'observer', isWitness: true }
   return { role: choice === 'sealer' || choice === 'observer' ? choice : 'none' }
 }

@@ -1,8 +1,8 @@
-import type { NewInvitation } from '@bcos-ts/alliance'
+import type { AllianceView, NewInvitation, Standing } from '@bcos-ts/alliance'
 import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { OutcomeText } from '../state/action.tsx'
-import { useFormats, useText } from '../state/language.ts'
+import { type TextName, useFormats, useText } from '../state/language.ts'
 import { OnlyFor } from '../state/role.tsx'
 import { type AlliancePartProps, OnlyForVoters, useDecisions } from './alliance-part.tsx'
 import { Form, type FormValues } from './form.tsx'
@@ -13,6 +13,13 @@ import { Table } from './table.tsx'
 
 const HOURS_DEFAULT = 24
 const HOURS_MAX = 8760
+/** The choices beside a bank, by their texts. */
+const STANDINGS: ReadonlyMap<TextName, Standing> = new Map<TextName, Standing>([
+  ['inviteParticipant', { memberKind: 'participant' }],
+  ['inviteRegulator', { memberKind: 'regulator' }],
+  ['inviteSealingRegulator', { memberKind: 'regulator', isWitness: true }],
+  ['inviteWitness', { memberKind: 'witness', isWitness: true }],
+])
 
 /** Open invitations, and a form for new ones. */
 export function InvitationsPanel({ view, reload }: AlliancePartProps) {
@@ -23,8 +30,7 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
   const invite = ({ text, clear }: FormValues): void => {
     setCreated(undefined)
     void decide(async () => {
-      const create = text('role') === 'observer' ? alliance.inviteObserver : alliance.invite
-      setCreated(await create({ name: text('name'), hours: Number(text('hours')) }))
+      setCreated(await createInvitation(view, text))
       clear()
     })
   }
@@ -66,7 +72,11 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
         }))}
       />
       <OnlyForVoters view={view}>
-        <InvitationForm onSend={invite} isBusy={task.isBusy} />
+        <InvitationForm
+          onSend={invite}
+          isBusy={task.isBusy}
+          hasKinds={view.ledger?.protection === 'closed'}
+        />
       </OnlyForVoters>
       <OutcomeText action={task} />
       {created !== undefined && (
@@ -76,10 +86,26 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
   )
 }
 
+/** An organisation that the first group waits for is invited as what it was named, or it would never take part. */
+function createInvitation(view: AllianceView, text: FormValues['text']): Promise<NewInvitation> {
+  const [name, role, hours] = [text('name'), text('role'), Number(text('hours'))]
+  const expected = view.groups
+    .flatMap((group) => (group.status === 'proposed' ? (group.expected ?? []) : []))
+    .find((one) => one.name.toLowerCase() === name.toLowerCase())
+  const { memberKind, isWitness } =
+    expected ?? [...STANDINGS].find(([key]) => key === role)?.[1] ?? {}
+  if (memberKind !== undefined) return alliance.inviteAs({ name, hours, memberKind, isWitness })
+  const isObserver = role === 'observer' && expected === undefined
+  return (isObserver ? alliance.inviteObserver : alliance.invite)({ name, hours })
+}
+
 function InvitationForm({
   onSend,
   isBusy,
+  hasKinds,
 }: {
+  /** Only closed alliances have the kinds beside banks. */
+  readonly hasKinds: boolean
   readonly onSend: (values: FormValues) => void
   readonly isBusy: boolean
 }) {
@@ -91,8 +117,16 @@ function InvitationForm({
       </Field>
       <Field label={t('role')}>
         <select name="role">
-          <option value="member">{t('votingMember')}</option>
-          <option value="observer">{t('onlyObserves')}</option>
+          <option value="member">{t('inviteBank')}</option>
+          {hasKinds ? (
+            Array.from(STANDINGS.keys(), (key) => (
+              <option key={key} value={key}>
+                {t(key)}
+              </option>
+            ))
+          ) : (
+            <option value="observer">{t('onlyObserves')}</option>
+          )}
         </select>
       </Field>
       <Field label={t('validHours')}>
@@ -112,9 +146,10 @@ function InvitationForm({
   )
 }
 
-function InvitationText(props: {
-  readonly invitation: NewInvitation
-  readonly onClose: () => void
+/** The line for an invited organisation. */
+export function InvitationText(props: {
+  readonly invitation: Pick<NewInvitation, 'name' | 'text'>
+  readonly onClose?: () => void
 }) {
   const t = useText()
   const { invitation, onClose } = props
@@ -124,9 +159,11 @@ function InvitationText(props: {
       <p>{t('sendInvitation', { name })}</p>
       <Copyable text={`bcos-ts alliance join ${text}`} />
       <QrCode text={text} label={t('qrCode')} />
-      <button type="button" onClick={onClose}>
-        {t('close')}
-      </button>
+      {onClose && (
+        <button type="button" onClick={onClose}>
+          {t('close')}
+        </button>
+      )}
     </section>
   )
 }

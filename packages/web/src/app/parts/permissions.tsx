@@ -1,10 +1,4 @@
-import {
-  type Account,
-  Governance,
-  type GovernanceMember,
-  type NativeResult,
-  Permission,
-} from '@bcos-ts/sdk'
+import { Governance, type GovernanceMember, type NativeResult, Permission } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
@@ -18,7 +12,8 @@ import { Field, Loading, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
 import { Table } from './table.tsx'
 
-const VOTE_COUNTED = -54_000
+/** The vote counts, or has counted before. */
+const VOTE_COUNTED: ReadonlySet<number> = new Set([-54_000, -54_001])
 
 interface Services {
   readonly governance: Governance
@@ -80,12 +75,12 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
   const services = { governance: new Governance(user), permission: new Permission(user) }
   const members = useAnswer(() => role.list(services), [role])
   const change = (work: (signed: Services) => Promise<NativeResult>): void => {
-    void action.run(async (account: Account) => {
+    void action.run(async (account) => {
       const signer = { client, account }
       const signed = { governance: new Governance(signer), permission: new Permission(signer) }
       const result = await work(signed)
       members.reload()
-      if (result.code === VOTE_COUNTED) return { isGood: true, text: t('codeVoteCounted') }
+      if (VOTE_COUNTED.has(result.code)) return { isGood: true, text: t('codeVoteCounted') }
       return outcomeOf(result, t('done'))
     })
   }

@@ -10,7 +10,7 @@ import { type Language, useText } from '../state/language.ts'
 import { firstGroup, loadNames } from '../state/names.ts'
 import { useRoute } from '../state/route.ts'
 import { SignerProvider } from '../state/signer.tsx'
-import { LiveContext, useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { type Answer, LiveContext, useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { Header } from './header.tsx'
 import { CurrentPage, Navigation } from './navigation.tsx'
 
@@ -70,7 +70,8 @@ function Frame(props: FrameProps) {
   const groupId = asked ?? firstGroup(names, facts.groups) ?? 1
   const client = props.client.group(groupId)
   const { height, error } = useHeight(client)
-  const allianceView = useAllianceView(hasAlliance)
+  const allianceView = useAgent(hasAlliance, () => alliance.view())
+  const inbox = useAgent(hasAlliance, () => alliance.inbox())
   const chain: Chain = {
     ...facts,
     client,
@@ -79,6 +80,7 @@ function Frame(props: FrameProps) {
     canExamine,
     hasAlliance,
     allianceView,
+    inbox,
     names,
     reloadNames,
   }
@@ -109,8 +111,9 @@ function Frame(props: FrameProps) {
   )
 }
 
-function useAllianceView(hasAlliance: boolean): Chain['allianceView'] {
-  const answer = useAnswer(async () => (hasAlliance ? alliance.view() : undefined), [])
+/** Asks the agent regularly. */
+function useAgent<T>(hasAlliance: boolean, ask: () => Promise<T>): Answer<T | undefined> {
+  const answer = useAnswer(async () => (hasAlliance ? ask() : undefined), [])
   const isLoading = useRef(true)
   isLoading.current = answer.isLoading
   // A new question drops the open one, so a slow agent would never be heard.

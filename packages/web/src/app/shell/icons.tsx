@@ -5,6 +5,7 @@ const PATHS = {
   transactions: 'M2 5h12l-3-3M14 11H2l3 3',
   documentsPage: 'M1.5 3.5h13v9h-13zM1.5 4 8 9l6.5-5',
   audit: 'M7 2a5 5 0 1 0 .01 0M10.6 10.6 14 14M5 7l1.5 1.5L9 5.7',
+  inbox: 'M1.5 9l2-6.5h9l2 6.5v4.5h-13zM1.5 9h4l1 2h3l1-2h4',
   alliance: 'M2 6l6-4 6 4zM4 8.5v3M8 8.5v3M12 8.5v3M2 14h12',
   accounts: 'M8 2a2.8 2.8 0 1 0 .01 0M2.5 14c0-5.3 11-5.3 11 0',
   contracts: 'M3 1.5h7l3 3v10H3zM5.5 8h5M5.5 11h5',

@@ -10,6 +10,7 @@ import { ContractPage } from '../pages/contract.tsx'
 import { ContractsPage } from '../pages/contracts.tsx'
 import { DocumentsPage } from '../pages/documents.tsx'
 import { HiddenPage } from '../pages/hidden.tsx'
+import { InboxPage } from '../pages/inbox.tsx'
 import { NodesPage } from '../pages/nodes.tsx'
 import { OverviewPage } from '../pages/overview.tsx'
 import { PerformancePage } from '../pages/performance.tsx'
@@ -55,6 +56,7 @@ const PAGES: Readonly<Record<string, Page>> = {
   transactions: { view: TransactionsPage, title: 'transactions', section: 'sectionBusiness' },
   documents: { view: DocumentsPage, title: 'documentsPage', section: 'sectionBusiness' },
   audit: { view: AuditPage, title: 'audit', section: 'sectionBusiness' },
+  inbox: { view: InboxPage, title: 'inbox', section: 'sectionMembership', needsAlliance: true },
   alliance: {
     view: AlliancePage,
     title: 'alliance',

@@ -1,7 +1,9 @@
+import { recordOf } from '@bcos-ts/common'
 import type { ComponentChildren } from 'preact'
 import { useContext, useEffect, useState } from 'preact/hooks'
 import { askServer, memberOf } from '../net/server.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
+import { InvitationText } from '../parts/invitations.tsx'
 import { Field, Loading } from '../parts/layout.tsx'
 import { useText, WordingContext } from '../state/language.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
@@ -13,18 +15,21 @@ const REFRESH_MS = 1000
 export function SetupPage({ onEnd }: { readonly onEnd: () => void }) {
   const [refusal, setRefusal] = useState('')
   const { value, error, reload } = useAnswer(() => askServer('setup'), [])
+  const body = value?.body
   usePeriodic(async () => reload(), REFRESH_MS, [])
-  const stage = memberOf(value?.body, 'stage')
-  const isOver = value !== undefined && (value.status !== OK || stage === 'member')
+  const stage = memberOf(body, 'stage')
+  const invitations = invitationsIn(body)
+  const problem = refusal || memberOf(body, 'problem')
+  const isDone = stage === 'member' && !hasSecrets(body) && problem === ''
+  const isOver = value !== undefined && (value.status !== OK || isDone)
   useEffect(() => {
     if (isOver) onEnd()
   }, [isOver])
   const start = async (request: object): Promise<void> => {
-    const { status, body } = await askServer('setup', request)
-    setRefusal(status === OK ? '' : memberOf(body, 'reason'))
+    const answer = await askServer('setup', request)
+    setRefusal(answer.status === OK ? '' : memberOf(answer.body, 'reason'))
     reload()
   }
-  const problem = refusal || memberOf(value?.body, 'problem')
   return (
     <main class="login panel">
       <h1>bcos-ts</h1>
@@ -34,15 +39,62 @@ export function SetupPage({ onEnd }: { readonly onEnd: () => void }) {
           {problem}
         </p>
       )}
+      <Recovery state={body} />
       {stage === 'new' && <SetupForms start={start} />}
       {stage === 'working' && (
-        <Progress
-          phrase={memberOf(value?.body, 'phrase')}
-          digits={memberOf(value?.body, 'digits')}
-        />
+        <Progress phrase={memberOf(body, 'phrase')} digits={memberOf(body, 'digits')} />
       )}
+      {stage === 'member' && !isDone && <Invitations {...{ invitations, onEnd }} />}
     </main>
   )
+}
+
+function hasSecrets(state: unknown): boolean {
+  return invitationsIn(state).length > 0 || recordOf(state)['recovery'] !== undefined
+}
+
+function Recovery({ state }: { readonly state: unknown }) {
+  const t = useText()
+  const { recovery } = recordOf(state)
+  if (recovery === undefined) return null
+  return (
+    <section class="notice warning stack" aria-label={t('recoveryPassphrase')}>
+      <p class="sentence">{t('keepRecoveryFile', { file: memberOf(recovery, 'file') })}</p>
+      <strong>{memberOf(recovery, 'passphrase')}</strong>
+    </section>
+  )
+}
+
+function Invitations(props: {
+  readonly invitations: ReturnType<typeof invitationsIn>
+  readonly onEnd: () => void
+}) {
+  const t = useText()
+  return (
+    <div class="stack">
+      {props.invitations.map((one) => (
+        <InvitationText key={one.name} invitation={one} />
+      ))}
+      {props.invitations.length > 0 && <p>{t('afterInvitations')}</p>}
+      <button
+        type="button"
+        class="main"
+        onClick={() => void askServer('setup', { kind: 'done' }).then(props.onEnd)}
+      >
+        {t('toConsole')}
+      </button>
+    </div>
+  )
+}
+
+function invitationsIn(
+  state: unknown,
+): readonly { readonly name: string; readonly text: string }[] {
+  const { invitations } = recordOf(state)
+  return (Array.isArray(invitations) ? invitations : []).map((one: unknown) => ({
+    name: memberOf(one, 'name'),
+    text: memberOf(one, 'text'),
+  }))
 }
 
 function Progress({ phrase, digits }: { readonly phrase: string; readonly digits: string }) {
@@ -70,8 +122,11 @@ function SetupForms({ start }: { readonly start: (request: object) => Promise<vo
       kind: 'create',
       name: text('name'),
       title: text('title'),
+      banks: text('banks'),
+      regulator: text('regulator'),
       displayName: text('displayName'),
       host: text('host'),
+      backupTo: text('backupTo'),
       isGuomi: text('suite') === 'guomi',
     })
   const join = ({ text }: FormValues): Promise<void> =>
@@ -80,6 +135,7 @@ function SetupForms({ start }: { readonly start: (request: object) => Promise<vo
       invitation: text('invitation'),
       displayName: text('displayName'),
       host: text('host'),
+      backupTo: text('backupTo'),
     })
   return (
     <>
@@ -89,6 +145,12 @@ function SetupForms({ start }: { readonly start: (request: object) => Promise<vo
         </Field>
         <Field label={t('allianceName')}>
           <input name="title" required autoComplete="off" />
+        </Field>
+        <Field label={t('otherBanks')} hint={t('otherBanksHint')}>
+          <input name="banks" autoComplete="off" autoCapitalize="none" />
+        </Field>
+        <Field label={t('regulatorName')} hint={t('regulatorHint')}>
+          <input name="regulator" autoComplete="off" autoCapitalize="none" />
         </Field>
         <Field label={t('cryptography')}>
           <select name="suite">
@@ -121,6 +183,9 @@ function SetupForm(props: {
         {children}
         <Field label={t('displayName')} hint={t('displayNameHint')}>
           <input name="displayName" autoComplete="off" />
+        </Field>
+        <Field label={t('backupTo')} hint={t('backupToHint')}>
+          <input name="backupTo" autoComplete="off" autoCapitalize="none" />
         </Field>
         <Field label={t('ownAddress')} hint={t('ownAddressHint')}>
           <input name="host" autoComplete="off" />

@@ -1,10 +1,16 @@
-import { bareHex, messageOf } from '@bcos-ts/common'
-import { errorCodeOf, outcomeOf as outcomeOfReceipt, resultCodeMessage } from '@bcos-ts/protocol'
-import { acceptOwner, type Account, isOutcomeUnknown } from '@bcos-ts/sdk'
+import { bareHex, fromHex, messageOf, toHex } from '@bcos-ts/common'
+import {
+  errorCodeOf,
+  outcomeOf as outcomeOfReceipt,
+  resultCodeMessage,
+  Transaction,
+} from '@bcos-ts/protocol'
+import { acceptOwner, isOutcomeUnknown, type SigningAccount } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { useChain } from './chain.ts'
 import { useText } from './language.ts'
+import { useHasRole } from './role.tsx'
 import { useSigner } from './signer.tsx'
 
 export interface Outcome {
@@ -24,7 +30,7 @@ export interface Task {
 
 export interface Action extends Omit<Task, 'run'> {
   /** Signs with the account of the user. `work` returns what to show. */
-  run(work: (account: Account) => Promise<Outcome>): Promise<void>
+  run(work: (account: SigningAccount) => Promise<Outcome>): Promise<void>
 }
 
 /** One change at a time, with its outcome. Errors are outcomes too. */
@@ -55,18 +61,19 @@ export function useAction(): Action {
   const task = useTask()
   const t = useText()
   const { client, hasAlliance, groupId: group } = useChain()
-  const replace = async (account: Account, raw: Uint8Array): Promise<Outcome> => {
+  const mayVote = useHasRole('administrator') && hasAlliance
+  const replace = async (account: SigningAccount, raw: Uint8Array): Promise<Outcome> => {
     const receipt = await client.requireSuccess(await client.replace(account, raw))
     const code = errorCodeOf(bareHex(receipt.to), receipt.output)
     const isGood = outcomeOfReceipt(bareHex(receipt.to), receipt) === 'success'
     const result = code === undefined ? t('done') : `${resultCodeMessage(code)} (${code})`
     return { isGood, text: `${result} ${receipt.transactionHash}` }
   }
-  const register = async (account: Account): Promise<void> => {
+  const register = async (account: SigningAccount): Promise<void> => {
     const { owner } = await alliance.registerKey({ account: account.address, group })
     if (owner !== undefined) await acceptOwner({ client, account }, owner)
   }
-  const settled = (account: Account, sent: Promise<Outcome>): Promise<Outcome> =>
+  const settled = (account: SigningAccount, sent: Promise<Outcome>): Promise<Outcome> =>
     sent.catch((error: unknown) => {
       if (!isOutcomeUnknown(error) || error.raw === undefined) throw error
       const { raw, details, message } = error
@@ -86,8 +93,26 @@ export function useAction(): Action {
       await task.run(async () => {
         // After a failure the chain decides and gives its reason. Another member may have registered the account.
         if (hasAlliance) await register(account).catch(() => {})
-        return settled(account, work(account))
+        return settled(account, work(mayVote ? withAgentVotes(account) : account))
       })
+    },
+  }
+}
+
+/** Only native contracts count votes, and no vote is longer than this. */
+const NATIVE = /^0{36}/
+const VOTE_BYTES_MAX = 8192
+
+/** The agent signs the votes of an account that has none. If it does not answer, the chain gives its reason. */
+function withAgentVotes(account: SigningAccount): SigningAccount {
+  return {
+    ...account,
+    sign: async (fields) => {
+      const { to = '', data, groupId } = fields
+      if (!NATIVE.test(to) || data.length > VOTE_BYTES_MAX) return account.sign(fields)
+      const call = { group: Number(groupId), to, data: toHex(data), account: account.address }
+      const raw = (await alliance.signVote(call).catch(() => undefined))?.raw
+      return raw === undefined ? account.sign(fields) : new Transaction(fromHex(raw), account.suite)
     },
   }
 }

@@ -1,4 +1,4 @@
-import type { AllianceView, NamedOrganisation } from '@bcos-ts/alliance'
+import type { AllianceView, Inbox, NamedOrganisation } from '@bcos-ts/alliance'
 import { fromHex, to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
@@ -25,6 +25,7 @@ export interface Chain {
   readonly hasAlliance: boolean
   /** What its agent says. */
   readonly allianceView: Answer<AllianceView | undefined>
+  readonly inbox: Answer<Inbox | undefined>
   readonly names: Names
   readonly reloadNames: () => void
 }

@@ -20,14 +20,16 @@ export function participantsOf(
   groupId: number,
 ): readonly ParticipantView[] {
   if (groupId !== 1) return groups.find(({ number }) => number === groupId)?.members ?? []
-  return members.map(({ name, isObserver }) => ({
+  return members.map(({ name, isObserver, isWitness = false }) => ({
     name,
+    isWitness,
     role: isObserver === true ? 'observer' : 'sealer',
   }))
 }
 
-export function roleName({ role, isWriter }: Omit<ParticipantView, 'name'>): TextName {
+export function roleName({ role, isWriter, isWitness }: Omit<ParticipantView, 'name'>): TextName {
   if (role === 'none') return 'free'
+  if (isWitness === true) return 'kindWitness'
   return role === 'observer' && isWriter === true ? 'writer' : role
 }
 

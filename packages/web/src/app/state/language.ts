@@ -6,6 +6,7 @@ import * as audit from '../texts/audit.ts'
 import * as contracts from '../texts/contracts.ts'
 import * as documents from '../texts/documents.ts'
 import { en as sharedEn } from '../texts/en.ts'
+import * as inbox from '../texts/inbox.ts'
 import * as overview from '../texts/overview.ts'
 import { zh as sharedZh } from '../texts/zh.ts'
 import { isText, readStored } from './storage.ts'
@@ -17,6 +18,7 @@ const en = {
   ...audit.en,
   ...contracts.en,
   ...documents.en,
+  ...inbox.en,
   ...overview.en,
 }
 const zh = {
@@ -26,6 +28,7 @@ const zh = {
   ...audit.zh,
   ...contracts.zh,
   ...documents.zh,
+  ...inbox.zh,
   ...overview.zh,
 }
 

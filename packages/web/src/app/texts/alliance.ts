@@ -58,6 +58,31 @@ export const en = {
     'The other members vote on replacing the root key of this organisation. If you have not asked for that, call them at once.',
   standby: 'standby',
   writer: 'writer',
+  afterInvitations:
+    'When they have joined, they call you with their words. Type those in the inbox. The invitations are shown only here; the page Alliance makes new ones.',
+  businessGroup:
+    'Business group: documents kept for ten years, hidden settlement that the regulator audits, and tables that belong to their creators',
+  backupTo: 'Destination of backups',
+  backupToHint:
+    'a folder on another disk, or a bucket; without it, the keys are lost with this machine',
+  keepRecoveryFile:
+    'Write this passphrase down now: it is stored nowhere. Keep it and the file {file} away from this machine. After any loss, "bcos-ts recover" needs both.',
+  recoveryPassphrase: 'Passphrase of the recovery file',
+  inviteBank: 'bank: seals, writes and votes',
+  inviteParticipant: 'participant: writes',
+  inviteRegulator: 'regulator: reads everything',
+  inviteSealingRegulator: 'regulator that also seals',
+  inviteWitness: 'witness: only seals',
+  kindBank: 'bank',
+  kindParticipant: 'participant',
+  kindRegulator: 'regulator',
+  kindWitness: 'witness',
+  notJoined: 'Not joined yet',
+  otherBanks: 'Other banks',
+  otherBanksHint: 'their names, separated by commas; together you get a business group',
+  regulatorHint: 'reads every document; with fewer than four banks it also seals',
+  regulatorName: 'Regulator',
+  toConsole: 'Continue to the console',
 }
 
 export const zh: Readonly<Record<keyof typeof en, string>> = {
@@ -113,6 +138,29 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   ownKeyReplaced: '其他成员正在就更换本机构的根密钥投票。如果这不是本机构发起的，请立即联系他们。',
   standby: '备用节点',
   writer: '写入成员',
+  afterInvitations:
+    '对方加入后会来电读出数字或单词，请在“待办”中输入。邀请只在此处显示；可在“联盟”页面重新生成。',
+  businessGroup: '业务群组：文档保存十年，隐匿结算由监管方审计，表归其创建者所有',
+  backupTo: '备份位置',
+  backupToHint: '另一块磁盘上的目录，或存储桶；不填写则密钥会随本机一起丢失',
+  keepRecoveryFile:
+    '请立即抄下这个口令，它不会保存在任何地方。请把它和文件 {file} 保存在本机之外。发生任何丢失后，“bcos-ts recover”都需要这两样。',
+  recoveryPassphrase: '恢复文件的口令',
+  inviteBank: '银行：参与共识、写入和投票',
+  inviteParticipant: '参与方：可以写入',
+  inviteRegulator: '监管方：可以读取全部内容',
+  inviteSealingRegulator: '同时参与共识的监管方',
+  inviteWitness: '见证方：只参与共识',
+  kindBank: '银行',
+  kindParticipant: '参与方',
+  kindRegulator: '监管方',
+  kindWitness: '见证方',
+  notJoined: '尚未加入',
+  otherBanks: '其他银行',
+  otherBanksHint: '填写名称，用逗号分隔；将共同建立一个业务群组',
+  regulatorHint: '可以读取所有文档；银行少于四家时也参与共识',
+  regulatorName: '监管方',
+  toConsole: '进入控制台',
 }
 
 /** The English sentences are in `@bcos-ts/alliance`. */
@@ -164,6 +212,8 @@ export const HISTORY_ZH: Readonly<
   assignedToAll: '{by} 把自己在 {group} 的角色交给其节点 {subject}',
   votedForWriter: '{by} 投票让 {subject} 成为 {group} 的写入成员',
   becameWriter: '{subject} 成为 {group} 的写入成员',
+  proposedExtensions: '{by} 提议在 {group} 启用 {subject}',
+  approvedExtensions: '{by} 为 {group} 启用 {subject} 签名',
   addedStandby: '{by} 添加了备用节点 {subject}',
   handedOver: '{by} 指定其节点 {subject} 参与共识',
   removedNode: '{by} 移除了自己的节点 {subject}',

@@ -290,7 +290,6 @@ export const en = {
   vote: 'Vote',
   voteFor: 'Vote for it',
   votesOf: '{n} of {needed} votes',
-  votingMember: 'member with a vote',
   outcomeRefused:
     '{cause}. Only this node says so. To try again, use this button and not the form, so that it cannot be executed twice.',
   outcomeUnknown:

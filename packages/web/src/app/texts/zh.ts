@@ -284,7 +284,6 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   vote: '投票',
   voteFor: '投赞成票',
   votesOf: '{n}/{needed} 票',
-  votingMember: '有投票权的成员',
   outcomeRefused:
     '交易被拒绝：{cause}。这只是该节点的答复。如需重试，请使用此按钮而不是表单，以免重复执行。',
   outcomeUnknown:

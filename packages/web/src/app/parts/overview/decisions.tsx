@@ -1,40 +1,37 @@
-import type { AllianceView } from '@bcos-ts/alliance'
 import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
-import { displayNameOf } from '../../state/names.ts'
-import { openDecisions } from '../../state/open-decisions.ts'
 import { OnlyFor } from '../../state/role.tsx'
 import { linkTo } from '../../state/route.ts'
-import { Panel } from '../layout.tsx'
+import { InboxGaps, Sentence } from '../inbox-parts.tsx'
+import { Loading, Panel } from '../layout.tsx'
 
-export function DecisionsPanel({ view }: { readonly view: AllianceView }) {
+const LISTED = 3
+
+/** How many items wait in the inbox, and the first of them. */
+export function DecisionsPanel() {
   const t = useText()
-  const { groupId, names } = useChain()
-  const decisions = openDecisions(view)
-  if (decisions.length === 0) return <p class="note">{t('noDecisions')}</p>
+  const { groupId, inbox: answer } = useChain()
+  const { value: inbox, error } = answer
+  if (inbox === undefined || error !== undefined) return <Loading error={error} isQuiet />
+  const { items, unread } = inbox
+  if (items.length + unread.length === 0) return <p class="note">{t('noDecisions')}</p>
+  const link = linkTo(groupId, 'inbox')
   return (
-    <Panel title={t('needsDecision')}>
+    <Panel
+      title={t('waitingDecisions', { n: items.length })}
+      actions={<a href={link}>{t('openInbox')}</a>}
+    >
       <ul class="entries decisions">
-        {decisions.map(({ text, name = '', group = '', role = 'free', command }, at) => (
-          <li key={at}>
-            {/* A candidate can ask under the name of a former member. */}
-            <span>
-              {t(text, {
-                name: text === 'decideJoin' ? name : displayNameOf(names, name),
-                group,
-                role: t(role),
-              })}
-            </span>
+        {items.slice(0, LISTED).map((item) => (
+          <li key={item.id}>
+            <Sentence item={item} />
             <OnlyFor least="administrator">
-              {command === undefined ? (
-                <a href={linkTo(groupId, 'alliance', group)}>{t('decide')}</a>
-              ) : (
-                <code class="code">bcos-ts {command}</code>
-              )}
+              <a href={link}>{t('decide')}</a>
             </OnlyFor>
           </li>
         ))}
       </ul>
+      <InboxGaps inbox={inbox} />
     </Panel>
   )
 }

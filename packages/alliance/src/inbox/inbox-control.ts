@@ -1,0 +1,64 @@
+import type { RandomSource } from '@bcos-ts/common'
+import type { AllianceAgent } from '../agent/agent.ts'
+import type { AllianceControl } from '../control/control.ts'
+import { RefusedError } from '../errors.ts'
+import { agreedGroups } from '../log/agreed-group.ts'
+import { nameOf } from '../log/notes.ts'
+import { membersUnawareOf } from '../log/revision.ts'
+import { ExtensionVotes, type ExtensionVotesInit } from './extension-votes.ts'
+import { MemberInbox, type MemberInboxInit } from './member-inbox.ts'
+import type { InboxParts, VoteCall } from './ports.ts'
+
+/** The calls of the control interface that concern the inbox. */
+export interface InboxControl extends Pick<
+  Required<AllianceControl>,
+  'inbox' | 'decide' | 'signVote' | 'countVotes' | 'proposeExtensions'
+> {
+  /** Signs and sends the extensions that all sealers have approved. Call it regularly. */
+  readonly advanceExtensions: () => Promise<void>
+}
+
+interface Init extends Pick<ExtensionVotesInit, 'declare'>, Pick<MemberInboxInit, 'control'> {
+  readonly agent: Pick<AllianceAgent, 'state' | 'self' | 'assertCanSign'>
+  readonly random: RandomSource
+  readonly parts: InboxParts | undefined
+}
+
+/** Connects the inbox of an agent to its sources. */
+export function inboxControl({ agent, control, declare, random, parts }: Init): InboxControl {
+  const { votes, memory } = parts ?? {}
+  const extensions =
+    parts && new ExtensionVotes({ agent, declare, nodeId: parts.nodeId, chain: parts.extensions })
+  const inbox = new MemberInbox({ agent, control, random, votes, extensions, memory })
+  const groupOf = ({ group }: Pick<VoteCall, 'group'>) =>
+    agreedGroups(agent.state).find(({ number }) => number === group)
+  const votesFor = (call: VoteCall) => (groupOf(call)?.protection === 'closed' ? votes : undefined)
+  return {
+    inbox: () => inbox.list(),
+    decide: async (answer) => {
+      agent.assertCanSign()
+      return inbox.decide(answer)
+    },
+    signVote: async (call) => {
+      const raw = await votesFor(call)?.sign(call)
+      return raw === undefined ? {} : { raw }
+    },
+    countVotes: async (call) => (await votesFor(call)?.count(call)) ?? {},
+    proposeExtensions: async (request) => {
+      const { state, self } = agent
+      agent.assertCanSign()
+      if (extensions === undefined) throw new RefusedError('this agent cannot sign extensions')
+      const others = groupOf(request)?.members.flatMap(({ member }) =>
+        member === self ? [] : member,
+      )
+      // These notes came with the same release as this extension.
+      const behind = membersUnawareOf(state, 'table_owners', others ?? [])
+      if (behind.length === 0) return extensions.propose(request)
+      const names = behind.map((id) => nameOf(state, id)).join(', ')
+      throw new RefusedError(
+        `the agents of these members must run a newer release first: ${names}; or pass a file around, with --output`,
+      )
+    },
+    advanceExtensions: async () => extensions?.advanceAll(),
+  }
+}

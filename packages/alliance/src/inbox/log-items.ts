@@ -1,0 +1,298 @@
+/**
+ * The open decisions in the log of the alliance that this organisation takes part in.
+ * @module
+ */
+import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
+import type { AllianceControl } from '../control/control.ts'
+import type { OwnState } from '../control/find-by-name.ts'
+import { agreedGroups } from '../log/agreed-group.ts'
+import {
+  fieldsOfRole,
+  type FullRole,
+  fullRoleOf,
+  regulatorsOf,
+  roleOfVote,
+} from '../log/group-roles.ts'
+import { isUninvited, nameOf } from '../log/notes.ts'
+import {
+  admissionRule,
+  ALLIANCE_GROUP,
+  type AllianceGroup,
+  type AllianceState,
+  type Member,
+  removalVotesNeeded,
+  roleVotesNeeded,
+  votersAbout,
+  votersOf,
+} from '../log/state.ts'
+import { endpointOf } from '../names.ts'
+import { publicIdOf } from '../phrase.ts'
+import { type Phrase, phrase, type PhraseName } from './item.ts'
+import type { Pending } from './ports.ts'
+
+/** The calls with which the older commands decide the same things. */
+export type LogControl = Pick<
+  Required<AllianceControl>,
+  'vote' | 'answer' | 'changeRole' | 'remove' | 'revoke' | 'closeGroup'
+>
+
+interface Source extends OwnState {
+  readonly control: LogControl
+}
+
+const JOINS = {
+  participant: 'joinAsParticipant',
+  regulator: 'joinAsRegulator',
+  witness: 'joinAsWitness',
+} as const
+const ROLE_PHRASES: Readonly<Record<FullRole, PhraseName>> = {
+  sealer: 'toSealer',
+  writer: 'toWriter',
+  witness: 'toWitness',
+  observer: 'toObserver',
+  none: 'toNone',
+}
+const LISTS = [
+  ['sealer', 'sealers'],
+  ['witness', 'witnesses'],
+  ['writer', 'writers'],
+  ['observer', 'observers'],
+] as const
+const ROLES: readonly FullRole[] = ['sealer', 'writer', 'witness', 'observer', 'none']
+
+/** Also those that it has answered. Requests come first, because groups wait for their candidates. */
+export function logItems(source: Source): readonly Pending[] {
+  const { state, self } = source
+  const groups = [...state.groups.values()].filter(({ status }) => status !== 'ended')
+  const others = [...state.members.values()].filter(({ id }) => id !== self)
+  return [
+    ...requests(source),
+    ...groups.flatMap((group) => groupItem(source, group)),
+    ...groups.flatMap((group) => roleItems(source, group)),
+    ...others.flatMap((member) => memberItems(source, member)),
+    ...closings(source),
+  ]
+}
+
+/** In the order of their invitations, which does not depend on who has joined faster. */
+function requests({ state, self, control }: Source): readonly Pending[] {
+  const invited = Array.from(state.invitations.values(), ({ usedBy }) => usedBy)
+  const placeOf = ({ place }: Member): number => invited.lastIndexOf(place.nodeId)
+  return [...state.requests.values()]
+    .toSorted((a, b) => placeOf(a.candidate) - placeOf(b.candidate))
+    .flatMap(({ id, candidate, invitedBy, votesFor, votesAgainst }): Pending | [] => {
+      const { voters, needed } = admissionRule(state, candidate)
+      if (!voters.includes(self)) return []
+      const [request, by] = [publicIdOf(id), nameOf(state, invitedBy)]
+      const isWithdrawn = isUninvited(state, candidate)
+      return {
+        key: `request ${request}`,
+        kind: 'request',
+        phrases: [
+          ...candidatePhrases(candidate),
+          phrase('invitedBy', { by, endpoint: endpointOf(candidate.place) }),
+          ...(isWithdrawn ? [phrase('withdrawn')] : []),
+        ],
+        by,
+        name: candidate.name,
+        votes: voters.filter((one) => votesFor.has(one)).map((one) => nameOf(state, one)),
+        votesNeeded: needed,
+        isAnswered: votesFor.has(self) || votesAgainst.has(self),
+        isWithdrawn,
+        approve: (words) => control.vote({ request, isFor: true, words }),
+        decline: () => control.vote({ request, isFor: false }),
+      }
+    })
+}
+
+function candidatePhrases(candidate: Member): readonly Phrase[] {
+  const { name, replaces, isObserver, memberKind, isWitness } = candidate
+  if (replaces !== undefined) return [phrase('newKey', { name })]
+  if (isObserver !== true) return [phrase('joinAsBank', { name })]
+  const first = phrase(memberKind === undefined ? 'joinAsObserver' : JOINS[memberKind], { name })
+  return isWitness === true && memberKind !== 'witness' ? [first, phrase('alsoSeals')] : [first]
+}
+
+function groupItem({ state, self, control }: Source, group: AllianceGroup): readonly Pending[] {
+  const { name, status, roles, waiting, expected = [] } = group
+  const isNew = status === 'proposed'
+  if (!waiting.has(self) && !(isNew && roles.has(self))) return []
+  const by = nameOf(state, group.proposedBy)
+  const phrases = [
+    phrase(isNew ? 'newGroup' : 'runningGroup', { by, group: name }),
+    ...partPhrases(state, group),
+    ...termPhrases(group),
+  ]
+  return [
+    {
+      key: `group ${JSON.stringify(phrases)}`,
+      kind: 'group',
+      phrases,
+      by,
+      group: name,
+      votes: Array.from(roles.keys(), (id) => nameOf(state, id)),
+      votesNeeded: roles.size + (isNew ? waiting.size + expected.length : 1),
+      isAnswered: !waiting.has(self),
+      approve: () => control.answer({ groups: [name], isYes: true }),
+      decline: () => control.answer({ groups: [name], isYes: false }),
+    },
+  ]
+}
+
+/** An expected organisation is named as what it will be, so the sentence stays the same when it joins. */
+function partPhrases(state: AllianceState, group: AllianceGroup): readonly Phrase[] {
+  const { expected = [], documentDays } = group
+  const roles = new Map([...group.roles, ...group.waiting])
+  const parts = [
+    ...Array.from(roles, ([id, role]) => ({
+      name: nameOf(state, id),
+      role: fullRoleOf(group, id, role),
+    })),
+    ...expected.map(({ name, memberKind, isWitness }) => ({
+      name,
+      role: roleOfVote({
+        role: memberKind === undefined ? 'sealer' : 'observer',
+        isWriter: memberKind === 'participant',
+        isWitness,
+      }),
+    })),
+  ]
+  const regulators = [
+    ...regulatorsOf(state, { ...group, roles }).map((id) => nameOf(state, id)),
+    ...expected.flatMap(({ name, memberKind }) => (memberKind === 'regulator' ? name : [])),
+  ]
+  const has = extensionsOf(group)
+  const isAudited =
+    group.genesis === undefined
+      ? documentDays && regulators.length > 0 && has.has('hidden_transfers') && has.has('ownership')
+      : group.genesis.terms?.auditor
+  return [
+    ...LISTS.flatMap(([role, list]) =>
+      listPhrase(
+        list,
+        parts.flatMap((one) => (one.role === role ? one.name : [])),
+      ),
+    ),
+    ...listPhrase('regulators', has.has('documents') ? regulators : []),
+    ...(isAudited && has.has('documents') ? [phrase('audited')] : []),
+  ]
+}
+
+function termPhrases(group: AllianceGroup): readonly Phrase[] {
+  const { documentDays = 0, ethereumChainId, protection } = group
+  const has = extensionsOf(group)
+  return [
+    ...(has.has('documents') ? [phrase('documentDays', { days: String(documentDays) })] : []),
+    ...listPhrase('extensions', [...has]),
+    ...(ethereumChainId === undefined ? [] : [phrase('chainId', { id: String(ethereumChainId) })]),
+    ...(protection === 'closed' ? [] : [phrase('notClosed')]),
+  ]
+}
+
+function listPhrase(name: PhraseName, names: readonly string[]): readonly Phrase[] {
+  return names.length === 0 ? [] : [phrase(name, { names: names.toSorted().join(', ') })]
+}
+
+interface Ballot extends Pick<Pending, 'kind' | 'approve' | 'votesNeeded'> {
+  readonly phrase: PhraseName
+  readonly values: { readonly name?: string; readonly group?: string; readonly node?: string }
+  /** What it is about, where names are not exact. */
+  readonly subject: string
+  /** Ids, the earliest first. The log keeps the votes of members that have lost their vote. */
+  readonly cast: Iterable<string> | undefined
+  readonly voters: readonly string[]
+}
+
+function ballotItem({ state, self }: Source, ballot: Ballot): readonly Pending[] {
+  const { kind, values, subject, cast = [], voters, votesNeeded, approve } = ballot
+  const ids = [...cast].filter((id) => voters.includes(id))
+  const votes = ids.map((id) => nameOf(state, id))
+  const [by] = votes
+  if (by === undefined || !voters.includes(self)) return []
+  const { node: _, ...about } = values
+  const phrases = [phrase(ballot.phrase, { by, ...values })]
+  const key = `${kind} ${subject} ${JSON.stringify(phrases)}`
+  const isAnswered = ids.includes(self)
+  return [{ key, kind, phrases, by, ...about, votes, votesNeeded, isAnswered, approve }]
+}
+
+function roleItems(source: Source, group: AllianceGroup): readonly Pending[] {
+  const { state, control } = source
+  return [...group.votes].flatMap(([key, cast]) => {
+    const [member = '', word] = key.split(' ')
+    const role = ROLES.find((one) => one === word) ?? 'observer'
+    // The role of a member that has not answered is decided too.
+    const present = fullRoleOf(group, member, group.waiting.get(member) ?? group.roles.get(member))
+    if (!state.members.has(member) || present === role) return []
+    return ballotItem(source, {
+      kind: 'role',
+      phrase: ROLE_PHRASES[role],
+      values: { name: nameOf(state, member), group: group.name },
+      subject: `${group.number} ${member} ${present}`,
+      cast,
+      voters: votersAbout(group, member),
+      votesNeeded: roleVotesNeeded(state.approvals, group, member),
+      approve: () => control.changeRole({ groups: [group.name], member, ...fieldsOfRole(role) }),
+    })
+  })
+}
+
+function memberItems(source: Source, { id, name, place, isWitness }: Member): readonly Pending[] {
+  const { state, control } = source
+  const { nodeId } = place
+  const common = {
+    subject: id,
+    voters: votersOf(state).filter((one) => one !== id),
+    votesNeeded: removalVotesNeeded(state, id),
+  }
+  const seat = { groups: [String(ALLIANCE_GROUP)], member: id, isWitness: isWitness !== true }
+  const ballots: readonly Ballot[] = [
+    {
+      ...common,
+      kind: 'role',
+      phrase: seat.isWitness ? 'toWitness' : 'toObserver',
+      values: { name, group: 'group 1' },
+      cast: state.witnessVotes?.get(id),
+      approve: () => control.changeRole({ ...seat, role: 'observer' }),
+    },
+    {
+      ...common,
+      kind: 'removal',
+      phrase: 'removal',
+      values: { name },
+      cast: state.removals.get(id),
+      approve: () => control.remove({ member: id }),
+    },
+    {
+      ...common,
+      kind: 'revocation',
+      phrase: 'revocation',
+      values: { name, node: `${nodeId.slice(0, 8)}…` },
+      subject: nodeId,
+      cast: state.revocations.get(nodeId),
+      approve: () => control.revoke({ node: nodeId }),
+    },
+  ]
+  return ballots.flatMap((ballot) => ballotItem(source, ballot))
+}
+
+function closings(source: Source): readonly Pending[] {
+  return agreedGroups(source.state).flatMap((agreed) => {
+    const { number: group, name, members, closingVotes } = agreed
+    const voters = members.flatMap(({ member, role }) => (role === 'sealer' ? member : []))
+    return (['closed', 'committee'] as const)
+      .filter((protection) => agreed.protection !== protection && agreed.protection !== 'closed')
+      .flatMap((protection) =>
+        ballotItem(source, {
+          kind: 'closing',
+          phrase: protection === 'closed' ? 'closing' : 'committee',
+          values: { group: name },
+          subject: `${group} ${JSON.stringify(members)}`,
+          cast: [...closingVotes].flatMap(([id, one]) => (one.protection === protection ? id : [])),
+          voters,
+          votesNeeded: voters.length,
+          approve: () => source.control.closeGroup({ group, protection }),
+        }),
+      )
+  })
+}

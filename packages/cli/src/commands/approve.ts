@@ -1,0 +1,51 @@
+import { connectAgent, followAgent } from '@bcos-ts/provision/organisation'
+import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/shell'
+import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
+import { assertNewAgent } from './alliance/warnings.ts'
+import { Answers } from './approve/answers.ts'
+import { decideNamed, type Desk, printInbox } from './approve/decide.ts'
+import { walkThrough } from './approve/walk.ts'
+import type { CommandContext } from './context.ts'
+
+interface ApproveFlags extends FolderFlag {
+  readonly decline?: boolean
+  readonly json?: boolean
+}
+
+export function addApprove({ program, action, ...context }: CommandContext): void {
+  program
+    .command('approve')
+    .description('decide what waits for this member: members, groups, settings and extensions')
+    .argument('[item]', 'its id, or the name of an organisation that asks to join (default: all)')
+    .argument('[words...]', 'the words or digits that the organisation has read to you')
+    .option('--decline', 'decline the item')
+    .option('--json', 'print the items, or the outcome, as JSON')
+    .option(...FOLDER_OPTION)
+    .action(
+      action(async (item: string | undefined, words: readonly string[], flags: ApproveFlags) => {
+        const { folder, decline = false, json = false } = flags
+        if (decline && item === undefined) throw new UsageError('--decline', 'name the item')
+        const control = connectAgent(folder)
+        await assertNewAgent(control, { hasMemberKinds: true })
+        if ((await control.view()).phase === 'joining') {
+          context.terminal.status('approved; fetching the ledger')
+          await followAgent(folder, ({ phase }) => phase !== 'joining')
+          context.terminal.clearStatus()
+        }
+        const answers = new Answers(context)
+        const desk: Desk = { ...context, control, folder, isJson: json, answers }
+        try {
+          if (item !== undefined) return exitOf(await decideNamed(desk, item, words, !decline))
+          if (!json) return exitOf(await walkThrough(desk))
+          printInbox(desk, await control.inbox())
+          return EXIT_OK
+        } finally {
+          answers.close()
+        }
+      }),
+    )
+}
+
+function exitOf(isFine: boolean): number {
+  return isFine ? EXIT_OK : EXIT_FAILURE
+}

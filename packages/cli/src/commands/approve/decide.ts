@@ -1,0 +1,146 @@
+/**
+ * Lists the inbox, decides one item, and says what has become of it.
+ * @module
+ */
+import {
+  type AllianceControl,
+  type AllianceView,
+  type Inbox,
+  type InboxAnswer,
+  type InboxItem,
+  type InboxOutcome,
+  RefusedError,
+} from '@bcos-ts/alliance'
+import { isBcosError } from '@bcos-ts/common'
+import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
+import { UsageError, visible } from '@bcos-ts/shell'
+import type { CommandContext } from '../context.ts'
+import type { Answers } from './answers.ts'
+import { awaitGroup } from './await-group.ts'
+
+/** What the command works with. */
+export interface Desk extends Pick<CommandContext, 'terminal' | 'clock' | 'timers'> {
+  readonly control: Pick<Required<AllianceControl>, 'inbox' | 'decide' | 'view'>
+  readonly folder: string
+  readonly isJson: boolean
+  readonly answers: Answers
+}
+
+const NOTHING_WAITS = 'Nothing waits for a decision of this organisation.'
+
+export function printInbox(desk: Desk, inbox: Inbox): void {
+  const { terminal, folder, isJson } = desk
+  if (isJson) return terminal.print(JSON.stringify(inbox))
+  const place = folder === FOLDER_DEFAULT ? '' : ` --folder ${folder}`
+  for (const { id, kind, name, text, isWithdrawn } of inbox.items) {
+    terminal.print(text)
+    const what = kind === 'request' ? `${name} WORDS…` : id
+    if (isWithdrawn !== true) terminal.print(`  bcos-ts approve ${what}${place}`)
+    terminal.print(`  bcos-ts approve ${id} --decline${place}`)
+  }
+  if (inbox.items.length === 0 && inbox.unread.length === 0) terminal.print(NOTHING_WAITS)
+  printGaps(desk, inbox)
+}
+
+export function printGaps({ terminal }: Desk, { moreFrom, unread }: Inbox): void {
+  if (moreFrom.length > 0)
+    terminal.say(`More proposals of ${moreFrom.join(', ')} appear when these are decided.`)
+  for (const { group, reason } of unread)
+    terminal.say(`Warning: votes in ${group} may be missing: ${visible(reason)}`)
+}
+
+/** A name stands only for a request, whose words say exactly what is approved. Resolves with whether all went well. */
+export async function decideNamed(
+  desk: Desk,
+  name: string,
+  given: readonly string[],
+  isApproved: boolean,
+): Promise<boolean> {
+  const named = (await desk.control.inbox()).items.filter(
+    (one) =>
+      one.id === name.toLowerCase() ||
+      (one.kind === 'request' && one.name?.toLowerCase() === name.toLowerCase()),
+  )
+  const [first] = named
+  if (first === undefined) {
+    throw new RefusedError(
+      `no item with this id, and no request of this name, waits for this organisation: ${visible(name)}. It may be decided, changed or expired; "bcos-ts approve" shows what waits now`,
+    )
+  }
+  if (!isApproved && named.length > 1) {
+    const ids = named.map(({ id }) => id).join(', ')
+    throw new UsageError(name, `several requests have this name; name one of ${ids}`)
+  }
+  if (!desk.isJson) for (const { text } of named) desk.terminal.print(text)
+  const isAsked = isApproved && first.kind === 'request' && given.length === 0
+  const heard =
+    isAsked && (await desk.answers.exist()) && (await desk.answers.ask(wordsQuestion(first)))
+  const words = heard || given.join(' ')
+  for (const item of named.slice(1)) {
+    try {
+      return await decide(desk, item, { isApproved, words })
+    } catch (error) {
+      // Of several requests with one name, the words tell the right one.
+      if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
+    }
+  }
+  return decide(desk, first, { isApproved, words })
+}
+
+function wordsQuestion({ name }: InboxItem): string {
+  return `Call ${name}, and type the words or digits that it reads to you: `
+}
+
+/** Resolves with `false` if a group has started, and does not run in time. */
+export async function decide(
+  desk: Desk,
+  item: InboxItem,
+  answer: Omit<InboxAnswer, 'id'>,
+): Promise<boolean> {
+  const { control, terminal, isJson } = desk
+  const before = await control.view()
+  const outcome = await control.decide({ ...answer, id: item.id })
+  const after = await control.view()
+  terminal.print(isJson ? JSON.stringify(outcome) : outcomeText(item, outcome, [before, after]))
+  const started = after.groups.filter(
+    ({ name, status, members }) =>
+      status === 'running' &&
+      members.some((one) => one.name === after.self) &&
+      before.groups.some(
+        (old) => old.name === name && (old.status === 'proposed' || old.isWaitingForSelf),
+      ),
+  )
+  let isFine = true
+  for (const { name } of started) isFine = (await awaitGroup(desk, name)) && isFine
+  return isFine
+}
+
+function outcomeText(
+  item: InboxItem,
+  outcome: InboxOutcome,
+  [before, after]: readonly [AllianceView, AllianceView],
+): string {
+  const { kind, name, group } = item
+  const { status, votes, votesNeeded } = outcome
+  if (status === 'declined') return 'Declined.'
+  if (kind === 'group') {
+    return status === 'decided'
+      ? `You have accepted ${group}.`
+      : `You have accepted ${group}. It starts when all have: ${votes} of ${votesNeeded}.`
+  }
+  if (kind !== 'request' || status !== 'decided') return countText(outcome)
+  const member = after.members.find((one) => one.name === name)
+  if (member === undefined || before.members.some(({ id }) => id === member.id))
+    return `${name} is not admitted.`
+  const wasMember = before.members.some((one) => one.name === name)
+  return `${name} ${wasMember ? 'has its new root key' : 'is a member'}.`
+}
+
+/** How far a vote has come. */
+export function countText({ status, votes, votesNeeded, awaited = [] }: InboxOutcome): string {
+  const count = `${votes} of ${votesNeeded} votes`
+  if (status === 'counted') return `${count}; the others find it with bcos-ts approve.`
+  if (status === 'decided') return `${count}; it is decided.`
+  const nodes = awaited.length === 0 ? '' : `: ${awaited.join(', ')}`
+  return `${count}. It is switched on as soon as the agents of the other nodes have signed${nodes}.`
+}

@@ -1,0 +1,6 @@
+/**
+ * For the other packages of bcos-ts. It can change in any release.
+ * @module
+ */
+export { type VotedFunction, votedFunctionsOf } from './closed-group/voted-functions.ts'
+export { VOTE_LIFETIME_BLOCKS, votesNeeded } from './closed-group/votes.ts'

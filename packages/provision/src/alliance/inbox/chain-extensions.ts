@@ -1,0 +1,79 @@
+import { RefusedError } from '@bcos-ts/alliance'
+import type { ExtensionBundle, ExtensionSwitch } from '@bcos-ts/alliance/internal'
+import { bareHex, recordOf, toHex } from '@bcos-ts/common'
+import type { KeyPair } from '@bcos-ts/crypto'
+import { extensionDigest, type ExtensionProposal, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { EXTENSIONS } from '@bcos-ts/protocol/internal/groups'
+import type { Client, NativeUser } from '@bcos-ts/sdk'
+import { enableData, isAccepted, reserveChainId } from '../../extension/vote.ts'
+
+/** `client` is that of the node, and `account` that of the organisation. */
+export interface ChainExtensionsInit extends NativeUser {
+  readonly nodeKeys: KeyPair
+  readonly nodeFolder: string
+}
+
+/** Signs extensions with the key of the own node, and switches them on through its JSON-RPC. */
+export class ChainExtensions implements ExtensionSwitch {
+  readonly #init: ChainExtensionsInit
+
+  constructor(init: ChainExtensionsInit) {
+    this.#init = init
+  }
+
+  async signersOf(bundle: ExtensionBundle): Promise<readonly string[] | undefined> {
+    const client = this.#init.client.group(bundle.group)
+    if (bareHex(await client.getBlockHashByNumber(0)) !== bundle.genesis) return undefined
+    const [open, height] = [await stillOff(client, bundle), await client.getBlockNumber()]
+    if (open === undefined) return []
+    if (open.length === 0 || open.some(({ lastBlock }) => lastBlock <= height)) return undefined
+    return [...(await client.getSealerList()), ...(await client.getObserverList())]
+  }
+
+  async sign({ group, genesis, proposals }: ExtensionBundle): Promise<readonly string[]> {
+    const { client, account, nodeKeys, nodeFolder } = this.#init
+    const { suite } = account
+    for (const proposal of proposals.filter(({ name }) => name === 'ethereum')) {
+      const signed = { group, genesis, proposal, signatures: [] }
+      await reserveChainId(nodeFolder, signed, client.group(group))
+    }
+    return proposals.map((one) => toHex(suite.sign(extensionDigest(genesis, one, suite), nodeKeys)))
+  }
+
+  async send(bundle: ExtensionBundle, signatures: readonly (readonly string[])[]): Promise<void> {
+    const { account } = this.#init
+    const client = this.#init.client.group(bundle.group)
+    const isOff = async (proposal: ExtensionProposal): Promise<boolean> =>
+      (await stillOff(client, bundle))?.includes(proposal) ?? true
+    for (const [at, proposal] of bundle.proposals.entries()) {
+      if (!(await isOff(proposal))) continue
+      const own = signatures.map((list) => list[at] ?? '')
+      const [to, data] = [GROUP_MEMBERS_ADDRESS, enableData(proposal, own, account.suite)]
+      // A refused transaction would still make a block.
+      if (isAccepted(await client.call(account.address, to, data)))
+        await client.transact(account, { to, data })
+      // The agent of another member may have been faster, which is as good.
+      if (await isOff(proposal)) {
+        throw new RefusedError(
+          `group ${bundle.group} does not take ${proposal.name} yet; the agent tries again from block ${proposal.firstBlock} to ${proposal.lastBlock}`,
+        )
+      }
+    }
+  }
+}
+
+/** The proposals that are not on yet. `undefined` if one of them needs what neither the group nor an earlier one has. */
+async function stillOff(
+  client: Client,
+  { proposals }: ExtensionBundle,
+): Promise<readonly ExtensionProposal[] | undefined> {
+  const known = recordOf(await client.request('getExtensions'))
+  const off = proposals.filter(({ name }) => recordOf(known[name])['isOn'] !== true)
+  const isPossible = off.every(({ name }, at) => {
+    if (known[name] === undefined)
+      throw new RefusedError(`the node does not know ${name}; restart it with this release`)
+    const isPrepared = off.slice(0, at).some((one) => one.name === EXTENSIONS[name].needs)
+    return isPrepared || typeof recordOf(known[name])['obstacle'] !== 'string'
+  })
+  return isPossible ? off : undefined
+}

@@ -1,0 +1,56 @@
+import type { VoteCount } from '@bcos-ts/alliance'
+import type { ChainVotes, OpenVotes, VoteCall } from '@bcos-ts/alliance/internal'
+import { bareHex, fromHex, to0x, toHex } from '@bcos-ts/common'
+import type { NodeSuites } from '@bcos-ts/crypto/node'
+import { votedFunctions } from '@bcos-ts/node/internal'
+import { selectorOf } from '@bcos-ts/protocol/abi'
+import { type Call, GroupVotes, type Voter } from './group-votes.ts'
+import type { SelectedFunction } from './vote-transactions.ts'
+
+/** The votes of all closed groups of a node, cast with the own account of its organisation. */
+export class ClosedGroupVotes implements ChainVotes {
+  readonly #user: Voter
+  readonly #groups = new Map<number, GroupVotes>()
+  readonly #suites: NodeSuites
+  #functions: readonly SelectedFunction[] | undefined
+
+  constructor(user: Voter, suites: NodeSuites) {
+    this.#suites = suites
+    this.#user = user
+  }
+
+  open(group: number, isDeclined: (transaction: string) => boolean): Promise<OpenVotes> {
+    return this.#of(group).open(isDeclined)
+  }
+
+  async sign(request: VoteCall & { readonly account: string }): Promise<string | undefined> {
+    const { client, account } = this.#user
+    const [votes, call] = [this.#of(request.group), callOf(request)]
+    if (votes.functionOf(call) === undefined) return undefined
+    const sealers = await votes.sealers()
+    const own = await votes.membersOf(bareHex(request.account), sealers)
+    if (own.length > 0 || !sealers.ids.includes(account.address)) return undefined
+    return toHex((await client.group(request.group).sign(account, call)).raw)
+  }
+
+  async count(request: VoteCall): Promise<VoteCount | undefined> {
+    const [votes, call] = [this.#of(request.group), callOf(request)]
+    return votes.functionOf(call) && votes.count(call)
+  }
+
+  #of(group: number): GroupVotes {
+    const { client, account } = this.#user
+    this.#functions ??= votedFunctions(this.#suites).map((one) =>
+      Object.assign({ selector: to0x(selectorOf(one.selectorText, account.suite)) }, one),
+    )
+    const votes =
+      this.#groups.get(group) ??
+      new GroupVotes({ ...this.#user, client: client.group(group) }, this.#functions)
+    this.#groups.set(group, votes)
+    return votes
+  }
+}
+
+function callOf({ to, data }: VoteCall): Call {
+  return { to: bareHex(to), data: fromHex(data) }
+}

@@ -1,0 +1,261 @@
+/**
+ * The open votes of one closed group.
+ *
+ * The chain stores only hashes, so the calls come from its transactions. Whether one is open is never computed here: a
+ * read-only call in the name of a member answers "voted already" exactly while that member has a vote for these bytes.
+ * A decision, a replacement, an expiry and a lost right all end that.
+ * @module
+ */
+import { type InboxOutcome, RefusedError, type VoteCount } from '@bcos-ts/alliance'
+import { ITEMS_PER_MEMBER, type OpenVote, type OpenVotes } from '@bcos-ts/alliance/internal'
+import { bareHex, equalBytes, to0x, toHex, utf8 } from '@bcos-ts/common'
+import { VOTE_LIFETIME_BLOCKS, votesNeeded } from '@bcos-ts/node/internal'
+import {
+  decodeClosedGroup,
+  errorCodeOf,
+  GROUP_MEMBERS_ADDRESS,
+  ResultCode,
+  resultCodeMessage,
+} from '@bcos-ts/protocol'
+import { type Client, NativeContract, type NativeUser } from '@bcos-ts/sdk'
+import { shownValue } from './shown-value.ts'
+import { searchVotes, type SelectedFunction, type VoteTransaction } from './vote-transactions.ts'
+
+/**
+ * In the extra data of an approval. If it reaches a block after another member has decided the vote, the chain counts it
+ * for a new one. With this mark, no inbox shows that as a proposal.
+ */
+const APPROVAL = utf8('approval')
+/** The longest honest vote, with 64 keys of auditors, has less than a third of this. */
+const CALL_BYTES_MAX = 8192
+/** A listing waits this long for the search, which then continues without it. */
+const SEARCH_WAIT_MS = 5000
+/** A listing examines this many transactions of one member, and the agent remembers that many. */
+const EXAMINED_MAX = 200
+const REMEMBERED_MAX = 10_000
+
+/** `member` is the id of the organisation, if `account` is not its own. */
+export type Voter = NativeUser & { readonly member?: string | undefined }
+
+export interface Call {
+  readonly to: string
+  readonly data: Uint8Array
+}
+
+interface Entry extends VoteTransaction {
+  /** It is read when the entry is first examined. */
+  call?: (Call & { readonly key: string; readonly isApproval: boolean }) | undefined
+  /** The members with a vote for it, at a height. */
+  counted?: { readonly height: number; readonly voters: readonly string[] }
+}
+
+interface Sealers {
+  readonly ids: readonly string[]
+  readonly needed: number
+}
+
+interface Listing {
+  readonly height: number
+  readonly sealers: Sealers
+  readonly isDeclined: (transaction: string) => boolean
+}
+
+export class GroupVotes {
+  readonly #user: NativeUser
+  readonly #self: string
+  readonly #client: Client
+  readonly #functions: readonly SelectedFunction[]
+  /** The transactions of each other member, the oldest first. */
+  readonly #entries = new Map<string, Set<Entry>>()
+  #searchedUpTo = 0
+  #searching: Promise<void> | undefined
+
+  /** The client is that of the group, and the account that of the organisation. */
+  constructor(user: Voter, functions: readonly SelectedFunction[]) {
+    this.#user = user
+    this.#self = user.member ?? user.account.address
+    this.#client = user.client
+    this.#functions = functions
+  }
+
+  functionOf({ to, data }: Call): SelectedFunction | undefined {
+    const selector = to0x(data.subarray(0, 4))
+    return data.length > CALL_BYTES_MAX
+      ? undefined
+      : this.#functions.find((one) => one.address === to && one.selector === selector)
+  }
+
+  async open(isDeclined: Listing['isDeclined']): Promise<OpenVotes> {
+    const height = await this.#client.getBlockNumber()
+    await this.#searchInTime(height)
+    const listing = { height, sealers: await this.sealers(), isDeclined }
+    const lists = await Promise.all(
+      listing.sealers.ids.map((member) => this.#openOf(member, listing)),
+    )
+    const all = lists.flatMap(({ open }) => open).toSorted((a, b) => a.entry.block - b.entry.block)
+    // Several members can have typed the same call. It is listed once.
+    const keys = all.map(({ entry }) => entry.call?.key)
+    return {
+      votes: all.flatMap(({ entry, vote }, at) =>
+        keys.indexOf(entry.call?.key) === at ? vote : [],
+      ),
+      moreFrom: lists.flatMap(({ member, hasMore }) => (hasMore ? member : [])),
+      isComplete: this.#searchedUpTo >= height,
+    }
+  }
+
+  /** Without the sealers of a closed group, there are none. */
+  async sealers(): Promise<Sealers> {
+    const group = decodeClosedGroup(await this.#read('describe()'))
+    const ids =
+      group?.members.flatMap(({ member, role }) => (role === 'sealer' ? member : [])) ?? []
+    return { ids, needed: group === undefined ? 0 : votesNeeded(group, undefined) }
+  }
+
+  /** The members for which an account votes. */
+  async membersOf(account: string, { ids }: Sealers): Promise<readonly string[]> {
+    if (ids.includes(account)) return [account]
+    const rights = await this.#read('rightsOf(address)', `0x${account}`)
+    return ids.filter((id) => rights.includes(`${id}:vote`))
+  }
+
+  async count(call: Call): Promise<VoteCount> {
+    const sealers = await this.sealers()
+    return { votes: (await this.#votersFor(call, sealers)).length, votesNeeded: sealers.needed }
+  }
+
+  async #searchInTime(height: number): Promise<void> {
+    let cancel: (() => void) | undefined
+    const deadline = new Promise<'late'>((resolve) => {
+      cancel = this.#client.timers.after(SEARCH_WAIT_MS, () => resolve('late'))
+    })
+    try {
+      // A search that another listing has started may end at an earlier block.
+      while (this.#searchedUpTo < height) {
+        this.#searching ??= this.#search(height).finally(() => (this.#searching = undefined))
+        if ((await Promise.race([deadline, this.#searching])) === 'late') return
+      }
+    } finally {
+      cancel?.()
+    }
+  }
+
+  async #search(height: number): Promise<void> {
+    const sealers = await this.sealers()
+    const members = new Map<string, readonly string[]>()
+    this.#searchedUpTo = Math.max(this.#searchedUpTo, height - VOTE_LIFETIME_BLOCKS)
+    while (this.#searchedUpTo < height) {
+      const range = [this.#searchedUpTo + 1, height] as const
+      const { found, upTo } = await searchVotes(this.#client, this.#functions, range)
+      for (const { sender } of found)
+        if (!members.has(sender)) members.set(sender, await this.membersOf(sender, sealers))
+      for (const one of found) this.#remember(one, members.get(one.sender) ?? [])
+      this.#searchedUpTo = upTo
+    }
+  }
+
+  #remember(transaction: VoteTransaction, members: readonly string[]): void {
+    for (const member of members.filter((id) => id !== this.#self)) {
+      const entries = this.#entries.get(member) ?? new Set()
+      this.#entries.set(member, entries.add({ ...transaction }))
+      if (entries.size > REMEMBERED_MAX) entries.delete(entries.values().next().value!)
+    }
+  }
+
+  /** Examines the newest first, because only the latest transaction of a member with the same bytes says what its vote is. */
+  async #openOf(member: string, listing: Listing) {
+    const entries = this.#entries.get(member) ?? new Set<Entry>()
+    const open: { entry: Entry; vote: OpenVote }[] = []
+    const seen = new Set<string>()
+    let examined = 0
+    for (const entry of [...entries].toReversed()) {
+      if (open.length > ITEMS_PER_MEMBER || examined >= EXAMINED_MAX)
+        return { member, open: open.slice(0, ITEMS_PER_MEMBER).toReversed(), hasMore: true }
+      if (entry.call === undefined) examined += 1
+      const call = (entry.call ??= await this.#load(entry))
+      if (!call || seen.has(call.key) || entry.block + VOTE_LIFETIME_BLOCKS <= listing.height) {
+        entries.delete(entry)
+        continue
+      }
+      seen.add(call.key)
+      if (call.isApproval || this.#hasJoined(entry) || listing.isDeclined(entry.hash)) continue
+      const vote = await this.#examine({ entry, call, member }, listing)
+      if (vote !== undefined) open.push({ entry, vote })
+    }
+    const hasMore = open.length > ITEMS_PER_MEMBER
+    return { member, open: open.slice(0, ITEMS_PER_MEMBER).toReversed(), hasMore }
+  }
+
+  #hasJoined({ counted }: Entry): boolean {
+    return counted?.voters.includes(this.#self) === true
+  }
+
+  async #load({ hash }: Entry): Promise<Entry['call']> {
+    const transaction = await this.#client.getTransactionByHash(hash)
+    if (transaction === undefined) return undefined
+    const call = { to: bareHex(transaction.to ?? ''), data: transaction.input }
+    if (this.functionOf(call) === undefined) return undefined
+    const isApproval = equalBytes(transaction.extraData, APPROVAL)
+    return { ...call, key: call.to + toHex(call.data), isApproval }
+  }
+
+  /** Forgets a transaction whose vote has ended. */
+  async #examine(
+    { entry, call, member }: { entry: Entry; call: Call; member: string },
+    { height, sealers }: Listing,
+  ): Promise<OpenVote | undefined> {
+    if (entry.counted?.height !== height)
+      entry.counted = { height, voters: await this.#votersFor(call, sealers) }
+    const { voters } = entry.counted
+    if (!voters.includes(member)) this.#entries.get(member)?.delete(entry)
+    const called = this.functionOf(call)
+    if (called === undefined || !voters.includes(member) || this.#hasJoined(entry)) return undefined
+    const shown = called.argumentsOf(call.data).map((one) => [one.name, shownValue(one)] as const)
+    return {
+      transaction: entry.hash,
+      by: member,
+      voters,
+      votesNeeded: sealers.needed,
+      function: `${called.contract}.${called.name}`,
+      values: Object.fromEntries(shown),
+      approve: () => this.#approve(call, member),
+    }
+  }
+
+  async #votersFor(call: Call, { ids }: Sealers): Promise<readonly string[]> {
+    const answers = await Promise.all(ids.map((member) => this.#hasVote(member, call)))
+    return ids.filter((_, at) => answers[at])
+  }
+
+  async #hasVote(member: string, { to, data }: Call): Promise<boolean> {
+    const { status, output } = await this.#client.call(member, to, data)
+    return status === 0 && errorCodeOf(to, output) === ResultCode.voteRepeated
+  }
+
+  async #approve(call: Call, proposer: string): Promise<InboxOutcome> {
+    const { account } = this.#user
+    const { to, data } = call
+    // A last vote that the function refuses would use up all votes, and change nothing.
+    requireAccepted(errorCodeOf(to, await this.#client.read(account.address, to, data)))
+    if (!(await this.#hasVote(proposer, call)))
+      throw new RefusedError('the vote has just been decided or replaced')
+    const { output } = await this.#client.send(account, { to, data, extraData: APPROVAL })
+    const code = requireAccepted(errorCodeOf(to, output))
+    const count = await this.count(call)
+    if (code === undefined) return { ...count, status: 'decided', votes: count.votesNeeded }
+    if (await this.#hasVote(proposer, call)) return { ...count, status: 'counted' }
+    throw new RefusedError('the vote was decided or replaced while this approval was on its way')
+  }
+
+  async #read(signature: string, ...values: readonly string[]): Promise<string> {
+    const contract = new NativeContract(this.#user, GROUP_MEMBERS_ADDRESS)
+    const [text] = await contract.read({ signature, values, outputs: ['string'] })
+    return String(text)
+  }
+}
+
+function requireAccepted(code: number | undefined): number | undefined {
+  if (code === undefined || code === ResultCode.voteCounted || code === ResultCode.voteRepeated)
+    return code
+  throw new RefusedError(`the chain refuses this call: ${resultCodeMessage(code)} (${code})`)
+}

@@ -1,0 +1,29 @@
+import { NO_BYTES } from '@bcos-ts/alliance/internal'
+import { equalBytes, fromUtf8, isBcosError, textToBytes, to0x, utf8 } from '@bcos-ts/common'
+import type { VotedFunction } from '@bcos-ts/node/internal'
+
+type Argument = ReturnType<VotedFunction['argumentsOf']>[number]
+
+/** Everything but printable ASCII and Chinese characters, and the two characters that end or escape a quotation. */
+const ESCAPED = /[^ -~\p{Unified_Ideograph}]|["\\]/gu
+
+/** An argument as people read it. Different values have different texts, and no text can move the cursor or leave its quotes. */
+export function shownValue({ type, value }: Argument): string {
+  if (value instanceof Uint8Array) return value.length === 0 ? NO_BYTES : to0x(value)
+  if (typeof value !== 'string') return String(value)
+  if (type === 'address') return `0x${value}`
+  const bytes = textToBytes(value)
+  const text = unicodeOf(bytes)
+  // A decoder drops a byte order mark, and may replace invalid bytes.
+  if (text === undefined || !equalBytes(utf8(text), bytes)) return `the bytes ${to0x(bytes)}`
+  return `"${text.replaceAll(ESCAPED, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)}"`
+}
+
+function unicodeOf(bytes: Uint8Array): string | undefined {
+  try {
+    return fromUtf8(bytes)
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return undefined
+  }
+}

@@ -1,0 +1,176 @@
+// @module-tag system
+import type { AgentControl } from '@bcos-ts/alliance/agent'
+import { bareHex, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { votedFunctions } from '@bcos-ts/node/internal'
+import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { accountOf, generateAccount, NativeAddress } from '@bcos-ts/sdk'
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { REVISION } from '../../alliance/src/log/notes.ts'
+import { controlOf, memoryOfInbox } from '../../alliance/test/inboxes.ts'
+import { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
+import { ChainExtensions } from '../src/alliance/inbox/chain-extensions.ts'
+import { ClosedGroupVotes } from '../src/alliance/inbox/closed-group-votes.ts'
+import { Members, suite } from './alliance-members.ts'
+
+const suites = await createNodeSuites()
+const named = (name: string) => new TestOrganisation(name)
+const [a, b, c, authority] = [named('a'), named('b'), named('c'), named('authority')]
+const all = [a, b, c, authority]
+const memories = new Map(all.map((one) => [one, memoryOfInbox()]))
+const controls = new Map<TestOrganisation, AgentControl>()
+const log = new TestLog()
+let members: Members
+
+const accountAt = ({ keys }: TestOrganisation) => accountOf(keys.secretKey, suite)
+const at = (one: TestOrganisation): AgentControl => controls.get(one)!
+
+function startAgent(one: TestOrganisation): void {
+  const { client, host } = members.of(one)
+  const user = { client, account: accountAt(one) }
+  const inbox = {
+    nodeId: one.organisation.place.nodeId,
+    votes: new ClosedGroupVotes(user, suites),
+    extensions: new ChainExtensions({ ...user, nodeKeys: one.nodeKeys, nodeFolder: '' }),
+    memory: memories.get(one)!,
+  }
+  controls.set(one, controlOf(log, one, { host, inbox }))
+}
+
+async function settle(): Promise<void> {
+  const heights = () => Promise.all(all.map((one) => members.of(one).client.getBlockNumber()))
+  await expect.poll(async () => new Set(await heights()).size).toBe(1)
+}
+
+async function itemsOf(one: TestOrganisation) {
+  await settle()
+  return (await at(one).inbox()).items
+}
+
+const textsOf = async (one: TestOrganisation) => (await itemsOf(one)).map(({ text }) => text)
+const setting = (key: string, value: string) => ({
+  to: NativeAddress.systemConfig,
+  data: concatBytes(
+    selectorOf('setValueByKey(string,string)', suite),
+    encodeAbi(['string', 'string'], [key, value]),
+  ),
+})
+const vote = (
+  by: TestOrganisation,
+  key: string,
+  value: string,
+  extraData: Uint8Array = new Uint8Array(),
+) => members.of(by).client.send(accountAt(by), { ...setting(key, value), extraData })
+const approve = (by: TestOrganisation, id = '') => at(by).decide({ id, isApproved: true })
+
+beforeAll(async () => {
+  log.release = { revision: REVISION }
+  log.found(a, 'majority', { protection: 'closed' })
+  log.post(a, { kind: 'revision', revision: REVISION })
+  log.admit(b, [a])
+  log.admit(c, [a, b])
+  log.admit(authority, [a, b], true)
+  members = new Members(log, all)
+  await members.start()
+})
+
+beforeEach(async () => {
+  if (controls.size > 0) return
+  const nodes = ['sealer', 'sealer', 'sealer', 'observer'].map((role) => ({ role }))
+  for (const one of all) {
+    await members.until(() => members.listsAt(one).ledger?.chain, { nodes })
+    startAgent(one)
+  }
+})
+
+afterAll(() => members.dispose())
+
+it('knows the votes of people from the declarations, without those of agents', () => {
+  const names = votedFunctions(suites).map(({ name }) => name)
+  const ofPeople =
+    'setValueByKey insert freeze freezeAccount setLimits setRetention requireAuditor allowAuditor retireAccount releaseAccount'
+  expect(names).toEqual(expect.arrayContaining(ofPeople.split(' ')))
+  expect(
+    names.filter((name) => /^(?:set|replace)(?:Member|Regulators|Observer)/.test(name)),
+  ).toEqual([])
+})
+
+it('signs the vote of an account that has none, and nothing else', async () => {
+  const { to, data } = setting('tx_count_limit', '2000')
+  const call = { group: 1, to, data: toHex(data), account: generateAccount(suite).address }
+  const other = toHex(selectorOf('setAccounts(string,string)', suite))
+  expect(await at(a).signVote({ ...call, data: other })).toEqual({})
+  expect(await at(a).signVote({ ...call, account: b.id })).toEqual({})
+  expect(await at(authority).signVote(call)).toEqual({})
+  const { raw = '' } = await at(a).signVote(call)
+  await members.of(a).client.transactRaw(fromHex(raw))
+  expect(await at(a).countVotes(call)).toEqual({ votes: 1, votesNeeded: 2 })
+  expect(await textsOf(b)).toEqual([
+    'a proposes in group 1 to set "tx_count_limit" to "2000" (1 of 2 votes: a).',
+  ])
+  expect([await textsOf(a), await textsOf(authority)]).toEqual([[], []])
+})
+
+it('approves no replaced or decided vote, and shows no approval that came too late', async () => {
+  const [replaced] = await itemsOf(b)
+  await vote(a, 'tx_count_limit', '3000')
+  const [[ofB], [ofC]] = [await itemsOf(b), await itemsOf(c)]
+  await expect(approve(b, replaced?.id)).rejects.toThrow('no longer waits')
+  expect(await approve(b, ofB?.id)).toEqual({ status: 'decided', votes: 2, votesNeeded: 2 })
+  await settle()
+  expect(await members.of(c).client.getSystemConfigByKey('tx_count_limit')).toBe('3000')
+  await expect(approve(c, ofC?.id)).rejects.toThrow('no longer waits')
+  await vote(c, 'tx_count_limit', '3000', utf8('approval'))
+  startAgent(b)
+  expect([await textsOf(a), await textsOf(b)]).toEqual([[], []])
+})
+
+it('keeps hostile text in its quotes, and remembers what was declined', async () => {
+  await vote(a, 'x" to "1\u001b[2K\n\u202e', '{key}银行')
+  const [item] = await itemsOf(b)
+  expect(item?.text).toContain(
+    String.raw`set "x\u{22} to \u{22}1\u{1b}[2K\u{a}\u{202e}" to "{key}银行" (1 of`,
+  )
+  await expect(approve(b, item?.id)).rejects.toThrow('the chain refuses this call')
+  await at(b).decide({ id: item!.id, isApproved: false })
+  startAgent(b)
+  expect(await textsOf(b)).toEqual([])
+})
+
+it('shows the proposal of one member in the flood of another, and each of the flood in turn', async () => {
+  await vote(c, 'tx_gas_limit', '400000000')
+  await Promise.all(Array.from({ length: 22 }, (_, index) => vote(a, `key${index}`, '1')))
+  await settle()
+  const { items, moreFrom } = await at(b).inbox()
+  expect([items.length, items[0]?.by, moreFrom]).toEqual([21, 'c', ['a']])
+  for (const { id } of items) await at(b).decide({ id, isApproved: false })
+  expect(await at(b).inbox()).toMatchObject({ items: { length: 2 }, moreFrom: [] })
+})
+
+it('switches extensions on when all sealers have approved and the other nodes have signed', async () => {
+  const { client } = members.of(a)
+  const genesis = bareHex(await client.getBlockHashByNumber(0))
+  const proposals = ['hidden_transfers=2', 'hidden_settlement=1', 'documents=1'].map(
+    (text) => `${text} in a block from 1 to 100000`,
+  )
+  const request = { group: 1, genesis, proposals }
+  await expect(at(a).proposeExtensions({ ...request, genesis: 'ab'.repeat(32) })).rejects.toThrow(
+    'cannot switch',
+  )
+  expect(await at(a).proposeExtensions(request)).toMatchObject({ votes: 1, votesNeeded: 3 })
+  const idAt = async (one: TestOrganisation) =>
+    (await itemsOf(one)).find(({ kind }) => kind === 'extension')?.id
+  await approve(b, await idAt(b))
+  const { length } = log.entries
+  await at(authority).advanceExtensions()
+  expect(log.entries).toHaveLength(length)
+  expect(await approve(c, await idAt(c))).toMatchObject({
+    status: 'agreed',
+    awaited: [expect.stringContaining('of authority')],
+  })
+  for (const one of [authority, a]) await at(one).advanceExtensions()
+  expect(await client.request('getExtensions')).toMatchObject({
+    hidden_settlement: { isOn: true },
+    documents: { isOn: true },
+  })
+})

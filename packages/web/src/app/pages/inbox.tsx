@@ -1,0 +1,117 @@
+import type { InboxItem, InboxOutcome } from '@bcos-ts/alliance'
+import { messageOf } from '@bcos-ts/common'
+import { useEffect, useState } from 'preact/hooks'
+import { alliance } from '../net/alliance.ts'
+import { Form } from '../parts/form.tsx'
+import { InboxGaps, Sentence } from '../parts/inbox-parts.tsx'
+import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { OutcomeText, type Task, useTask } from '../state/action.tsx'
+import { useChain } from '../state/chain.ts'
+import { type Translate, useText } from '../state/language.ts'
+import { OnlyFor } from '../state/role.tsx'
+
+/** The buttons of an item that has appeared or moved work after this time. */
+const SETTLE_MS = 1000
+
+/** Everything that waits for a decision of this organisation, in all its groups. */
+export function InboxPage() {
+  const t = useText()
+  const { value: inbox, error } = useChain().inbox
+  const task = useTask()
+  return (
+    <>
+      <PageTitle title={t('inbox')} />
+      <Loading error={error} isQuiet={inbox !== undefined} />
+      <OutcomeText action={task} />
+      {inbox !== undefined && (
+        <Panel title={t('needsDecision')}>
+          {inbox.items.length + inbox.unread.length === 0 && (
+            <p class="empty">{t('noDecisions')}</p>
+          )}
+          {inbox.items.map((item, position) => (
+            <div key={item.id} class="decision" role="group" aria-labelledby={`item-${item.id}`}>
+              <p id={`item-${item.id}`}>
+                <Sentence item={item} />
+              </p>
+              <OnlyFor least="administrator">
+                <AnswerForm {...{ item, task, position }} />
+              </OnlyFor>
+            </div>
+          ))}
+          <InboxGaps inbox={inbox} />
+        </Panel>
+      )}
+    </>
+  )
+}
+
+/** Never shows the words of a request: the administrator types what the candidate reads out. */
+function AnswerForm(props: {
+  readonly item: InboxItem
+  readonly task: Task
+  readonly position: number
+}) {
+  const { item, task, position } = props
+  const isLocked = !useIsSettled(position) || task.isBusy
+  const t = useText()
+  const { inbox, allianceView } = useChain()
+  const { id, kind, name = '', isWithdrawn = false } = item
+  const needsWords = kind === 'request' && !isWithdrawn
+  const answer = (isApproved: boolean, words = ''): Promise<void> =>
+    task.run(async () => {
+      try {
+        return {
+          isGood: true,
+          text: outcomeText(await alliance.decide({ id, isApproved, words }), t),
+        }
+      } catch (error) {
+        throw messageOf(error).includes('not the words')
+          ? new Error(t('wordsDiffer', { name }))
+          : error
+      } finally {
+        inbox.reload()
+        allianceView.reload()
+      }
+    })
+  return (
+    <>
+      {needsWords && <p class="note">{t('compareWords')}</p>}
+      <Form class="row" onSend={({ text }) => answer(true, text('words'))}>
+        {needsWords && (
+          <Field label={t('words')}>
+            <input name="words" size={28} required autoComplete="off" autoCapitalize="none" />
+          </Field>
+        )}
+        {!isWithdrawn && (
+          <button type="submit" class="main" disabled={isLocked}>
+            {t(kind === 'group' ? 'accept' : 'approve')}
+          </button>
+        )}
+        <button type="button" disabled={isLocked} onClick={() => void answer(false)}>
+          {t('decline')}
+        </button>
+      </Form>
+    </>
+  )
+}
+
+/** A member could otherwise put another proposal under the pointer just before a click. */
+function useIsSettled(position: number): boolean {
+  const [settled, setSettled] = useState<number>()
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(position), SETTLE_MS)
+    return () => clearTimeout(timer)
+  }, [position])
+  return settled === position
+}
+
+const OUTCOMES = {
+  counted: 'outcomeCounted',
+  agreed: 'outcomeAgreed',
+  decided: 'outcomeDecided',
+  declined: 'outcomeDeclined',
+} as const
+
+function outcomeText({ status, votes, votesNeeded }: InboxOutcome, t: Translate): string {
+  return t(OUTCOMES[status], { n: votes, needed: votesNeeded })
+}
