@@ -11,3 +11,9 @@ export { documentPlaceOf } from './groups/document-place.ts'
 export { encryptNewKeys, writeSecurity } from './encrypt-node.ts'
 export { readableKey } from './unlock-files.ts'
 export { isAssignedAway } from './node-folder.ts'
+export { votedFunctions } from './chain-crypto.ts'
+export {
+  VOTE_LIFETIME_BLOCKS,
+  type VotedFunction,
+  votesNeeded,
+} from '@bcos-ts/precompiled/internal'
