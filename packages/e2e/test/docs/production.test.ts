@@ -125,7 +125,7 @@ describe.each([
     expect(
       await members.console('bank-a', 'insert into t_loans (id, amount) values (a, 1)', 1),
     ).toContain('t_loans belongs to')
-    expect(await members.console('bank-b', 'eraseDocument 0', 1)).toMatch(/until|keeps|kept/)
+    expect(await members.console('bank-b', 'eraseDocument 0', 1)).toMatch(/still keep this document/)
     expect(await members.console('authority', 'createHiddenAsset own', 1)).toMatch(
       /closed|only read|not registered/i,
     )
