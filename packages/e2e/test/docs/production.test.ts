@@ -89,12 +89,27 @@ function steadyPayments(members: Members) {
   }
 }
 
+/** Resolves with the key manager, which runs on the machine of the bank. */
+async function encryptBank(members: Members): Promise<Job> {
+  const keyManager = members.start(
+    'bank-b',
+    'bcos-ts key-manager --super-key super.key --new --guomi --port 20000',
+  )
+  await keyManager.printed(/127\.0\.0\.1:\d+/)
+  const encrypt = 'bcos-ts encrypt alliance --key-manager 127.0.0.1:20000'
+  await members.type('bank-b', `sh alliance/stop_all.sh && ${encrypt} && sh alliance/start_all.sh`)
+  await members.agree()
+  expect(await members.type('bank-b', 'bcos-ts alliance backup')).toContain(
+    'is written and read back',
+  )
+  return keyManager
+}
+
 describe.each([
   ['standard', ''],
   ['national and encrypted', '--guomi'],
 ])('three banks and their regulator, %s', { timeout: LONG_MS }, (_, flags) => {
   let members: Members
-  let keyManager: Job | undefined
   let paid = 2500
 
   const recover = (name: string, words = `../${name}.words`, exitCode = 0): Promise<string> =>
@@ -125,7 +140,9 @@ describe.each([
     expect(
       await members.console('bank-a', 'insert into t_loans (id, amount) values (a, 1)', 1),
     ).toContain('t_loans belongs to')
-    expect(await members.console('bank-b', 'eraseDocument 0', 1)).toMatch(/still keep this document/)
+    expect(await members.console('bank-b', 'eraseDocument 0', 1)).toMatch(
+      /still keep this document/,
+    )
     expect(await members.console('authority', 'createHiddenAsset own', 1)).toMatch(
       /closed|only read|not registered/i,
     )
@@ -134,24 +151,8 @@ describe.each([
     expect(doctor).toContain('OK ports')
   })
 
-  it.runIf(flags !== '')('encrypt the disk of a bank', async () => {
-    keyManager = members.start(
-      'bank-b',
-      'bcos-ts key-manager --super-key super.key --new --guomi --port 20000',
-    )
-    await keyManager.printed(/127\.0\.0\.1:\d+/)
-    const encrypt = 'bcos-ts encrypt alliance --key-manager 127.0.0.1:20000'
-    await members.type(
-      'bank-b',
-      `sh alliance/stop_all.sh && ${encrypt} && sh alliance/start_all.sh`,
-    )
-    await members.agree()
-    expect(await members.type('bank-b', 'bcos-ts alliance backup')).toContain(
-      'is written and read back',
-    )
-  })
-
   it('go on paying while a bank loses its machine, and comes back', async ({ annotate }) => {
+    const keyManager = flags === '' ? undefined : await encryptBank(members)
     const payments = steadyPayments(members)
     await payments.goOn()
     await keyManager?.stop()
