@@ -95,7 +95,7 @@ describe('the bank', () => {
       2171,
       ['switch ownership', 'key retire', 'key a payment by delegation refused', 'key new root'],
     ],
-    [3024, ['table written', 'table refused', 'table grant', 'seat witness']],
+    [3066, ['table written', 'table refused', 'table grant', 'seat witness']],
   ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)
 
   it('finds the faults of a group without the extension ownership', { tags: 'long' }, async () => {
