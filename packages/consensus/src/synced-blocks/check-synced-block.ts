@@ -11,7 +11,8 @@ export interface SyncedBlockTerms {
   /** Settings that apply to the block, taken from the chain below it. */
   readonly committee: Committee
   readonly txCountLimit: number
-  readonly suite: Pick<CryptoSuite, 'hash' | 'verify'>
+  /** `recover` finds the signers of a successor after a change of the sealers. */
+  readonly suite: Pick<CryptoSuite, 'hash' | 'verify'> & Partial<Pick<CryptoSuite, 'recover'>>
 }
 
 /** The settings for the next block of a chain. */

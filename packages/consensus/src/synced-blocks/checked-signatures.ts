@@ -26,4 +26,8 @@ export class CheckedSignatures {
     this.#known.set(place, isGood)
     return isGood
   }
+
+  recover(signature: Uint8Array, digest: Uint8Array): Uint8Array | undefined {
+    return this.#suite.recover(signature, digest)
+  }
 }

@@ -83,12 +83,23 @@ describe('a block that follows', () => {
     expect(decide(next(other, 1, 2, 5))).toBe('another')
   })
 
+  it.each([-1, 1, 4])('tells when a change of the sealers has shifted the indices by %i', (by) => {
+    const { next: good } = next(hash, 1, 2, 5)
+    const signatures = good.signatures.map((one) => ({ ...one, index: one.index + by }))
+    expect(decide({ next: { ...good, signatures } })).toBe('this')
+    expect(decide({ next: { ...good, signatures, parentHash: other } })).toBe('another')
+  })
+
   it('tells nothing by fewer, by doubled or foreign ones, or when it follows elsewhere', () => {
     expect(decide(next(hash, 1, 2))).toBe('open')
     expect(decide(next(hash, 1, 1, 1, 2))).toBe('open')
     const { next: good } = next(hash, 1, 2, 5)
-    const moved = good.signatures.map(({ signature }, i) => ({ index: i + 1, signature }))
-    expect(decide({ next: { ...good, signatures: moved } })).toBe('open')
+    const { signatures } = next(hash, 1, 1, 2).next
+    const doubled = signatures.map(({ signature }, index) => ({ index, signature }))
+    expect(decide({ next: { ...good, signatures: doubled } })).toBe('open')
+    const stranger = suite.sign(nextHash, suite.keyPair(new Uint8Array(32).fill(99)))
+    const foreign = [...signatures, { index: 5, signature: stranger }]
+    expect(decide({ next: { ...good, signatures: foreign } })).toBe('open')
     expect(decide({ next: { ...good, number: HEIGHT + 2 } })).toBe('open')
   })
 })

@@ -9,7 +9,7 @@
  * @module
  */
 import { equalBytes, fromHex, toHex } from '@bcos-ts/common'
-import type { HashText } from '@bcos-ts/protocol'
+import type { BlockSignature, HashText, NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, SuccessorClaim, SyncedBlockEvidence } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { provesCommit } from '../pbft/commit-proof.ts'
@@ -17,7 +17,8 @@ import { provesCommit } from '../pbft/commit-proof.ts'
 export interface DecisionTerms {
   /** Settings that apply to the block. */
   readonly committee: Committee
-  readonly suite: Pick<CryptoSuite, 'hash' | 'verify'>
+  /** Without `recover`, a successor proves nothing if the block has shifted the indices of its signers. */
+  readonly suite: Pick<CryptoSuite, 'hash' | 'verify'> & Partial<Pick<CryptoSuite, 'recover'>>
 }
 
 /** `another`: it is certain that another block of this height was committed. */
@@ -63,13 +64,24 @@ function decisionOfClaims(
  * to those that stay.
  */
 function isSignedByHonest({ hash, signatures }: SuccessorClaim, terms: DecisionTerms): boolean {
-  const { committee, suite } = terms
-  const signers = new Set<number>()
-  for (const { index, signature } of signatures) {
-    const signer = committee.sealers[index]
-    if (signer === undefined || signers.has(index) || !committee.working.includes(index)) continue
-    if (suite.verify(signature, hash, fromHex(signer))) signers.add(index)
-    if (signers.size > committee.maxFaulty) return true
+  const { workingIds, maxFaulty } = terms.committee
+  const signers = new Set<NodeId>()
+  for (const signed of signatures) {
+    const signer = signerOf(signed, hash, terms)
+    if (signer !== undefined && workingIds.includes(signer)) signers.add(signer)
+    if (signers.size > maxFaulty) return true
   }
   return false
+}
+
+/** The index of a signature refers to the sealers after the block, which are unknown until it is executed. */
+function signerOf(
+  { index, signature }: BlockSignature,
+  hash: Uint8Array,
+  { committee, suite }: DecisionTerms,
+): NodeId | undefined {
+  const likely = committee.sealers[index]
+  if (likely !== undefined && suite.verify(signature, hash, fromHex(likely))) return likely
+  const publicKey = suite.recover?.(signature, hash)
+  return publicKey && toHex(publicKey)
 }
