@@ -1417,6 +1417,9 @@ importers:
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../node
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk

@@ -89,6 +89,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'documents',
     'ledger',
     'node',
+    'protocol',
     'sdk',
     'shell',
     'storage-crud',

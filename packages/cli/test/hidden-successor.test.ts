@@ -84,7 +84,11 @@ it('a successor recovers, issues, withdraws and takes over, and the payments can
     `takeOverHidden cny ${old.address} @found.pem @next.pem`,
     'getHiddenBalance cny @next.pem',
     'openHiddenAccount gold @next.pem',
+    'createHiddenAsset GOLD',
+    'getHiddenAsset GOLD',
   )
+  expect(taken).toContain('GOLD and gold are different assets')
+  expect(taken).not.toContain('The viewing key stays the same')
   expect(taken).toMatch(/moved: 777\navailable: 777\npending: 0/)
   const payment = new RegExp(`${old.address}[^\\n]*${next.address}[^\\n]* 777 `)
   const listed = () =>

@@ -118,7 +118,13 @@ async function assetNamed(text: string, { session, fail }: Lookup): Promise<stri
   const reader = await readOnly(session).catch((error: unknown) => {
     if (!isBcosError(error, 'CONSOLE_STATE')) throw error
   })
-  if (reader === undefined || (await succeeds(reader, 'assetOf(string)', [text]))) return text
+  if (reader === undefined) return text
+  if (await succeeds(reader, 'assetOf(string)', [text])) {
+    for (const other of new Set([text.toLowerCase(), text.toUpperCase()]))
+      if (other !== text && (await succeeds(reader, 'assetOf(string)', [other])))
+        session.say(`Warning: ${text} and ${other} are different assets. This uses ${text}.`)
+    return text
+  }
   const similar = (await indexedAssets(session)).filter(
     (one) => one.toLowerCase() === text.toLowerCase(),
   )

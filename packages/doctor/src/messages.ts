@@ -221,7 +221,7 @@ const TEXTS = {
   backupKeysCheck: 'keys in backups',
   backupGroupsCheck: 'groups in backups',
   backupsElsewhere:
-    'only a further node executes these groups, so their later blocks and documents are missing: {groups}',
+    'a further node executes these groups, and after its loss the other members supply their blocks and documents: {groups}',
   backupsNone: 'none are set up, so the keys of this organisation are lost with this machine',
   backupsNoneRemedy: 'Run: bcos-ts alliance backup --backup-to DIR --folder {folder}',
   backupsFail: 'the last one has failed: {reason}',

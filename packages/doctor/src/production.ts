@@ -62,6 +62,11 @@ function sealersIn({ ledger, groups, members, self }: AllianceView): readonly Fi
     (group) => group.status === 'running' && group.members.some(({ name }) => name === self),
   )
   const few = [{ name: '1', ...ledger, members: [] }, ...own].filter((one) => one.needsAllSealers)
+  const unknown = own.filter(({ chain }) => chain === undefined).map(({ name }) => name)
+  if (few.length === 0 && unknown.length > 0) {
+    const detail = `they are not known, because this node does not answer for ${unknown.join(', ')}`
+    return [warning('sealers', detail, 'See "bcos-ts group list", and repeat this later.')]
+  }
   if (few.length === 0) return [ok('sealers', 'every group continues without any one of them')]
   const neutral = members.filter(({ isObserver }) => isObserver).map(({ name }) => name)
   return few.map((group: Pick<GroupView, 'name' | 'members'>) => {

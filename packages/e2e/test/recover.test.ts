@@ -5,13 +5,14 @@ import {
   cpSync,
   existsSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, expect, it } from 'vitest'
@@ -80,6 +81,11 @@ it('brings a member back from a backup that is older than its node key', async (
     expect.stringContaining('RECOVERY_PASSPHRASE'),
     false,
   ])
+  await spare.do('recover', backups, '--passphrase-file', words, '--keys-to', 'old-keys')
+  expect(readdirSync(spare.folder)).not.toContain('alliance')
+  expect(readFileSync(join(spare.folder, 'old-keys', basename(account)), 'utf8')).toBe(key)
+  expect(readdirSync(join(spare.folder, 'old-keys'))).toContain('viewing.pem')
+  expect(readdirSync(join(spare.folder, 'old-keys'))).not.toContain('node.key')
   const said = await spare.do('recover', backups, '--passphrase-file', words)
   expect(said).toMatch(/Lost: the whole machine[^]*The node has a new key and its roles/)
   expect([backedUp, next]).not.toContain(spare.nodeId())

@@ -10,6 +10,7 @@ import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { readNodeFiles } from '@bcos-ts/node'
 import type { FileEntry } from './backup-index.ts'
 import { outsidePaths } from './backup-settings.ts'
+import { configuredFiles } from './configured-files.ts'
 
 export const CONFIG_PATH = 'node0/config.ini'
 /** Symbolic links are followed, and may form a circle. */
@@ -52,7 +53,8 @@ export function listFiles(folder: string): ReadonlyMap<string, Stats> {
     for (const name of attempt(() => readdirSync(file).toSorted()) ?? [])
       visit(path === '' ? name : `${path}/${name}`, depth + 1)
   }
-  for (const path of ['', ...outsidePaths(folder)]) visit(path, 0)
+  const configured = attempt(() => configuredFiles(folder).map(({ path }) => path)) ?? []
+  for (const path of ['', ...outsidePaths(folder), ...configured]) visit(path, 0)
   return found
 }
 

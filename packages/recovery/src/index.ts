@@ -29,6 +29,7 @@ export {
   newestTextIn,
   nodeKeysIn,
   restoreFiles,
+  saveOwnersKeys,
   textIn,
 } from './restore-files.ts'
 export { BackupSchedule } from './schedule.ts'

@@ -3,12 +3,15 @@
  * @module
  */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { mkdir } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { replaceFile } from '@bcos-ts/chain-data'
 import { setAside } from '@bcos-ts/chain-data/internal'
 import { fromUtf8 } from '@bcos-ts/common'
+import { OutputExistsError, systemReasonOf, UnwritableFileError, writeNew } from '@bcos-ts/shell'
 import type { FileEntry } from './backup-index.ts'
 import { readBackupSettings, saveBackupSettings, SETTINGS_PATH } from './backup-settings.ts'
+import { followRestoredFiles } from './configured-files.ts'
 import { isDamaged, isKey, isMissed, isNodeKey, isOutside } from './folder-files.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { withDestination } from './recovery-file.ts'
@@ -94,6 +97,7 @@ export async function restoreFiles(
     setAside(file)
     replaceFile(file, bytes, entry.mode)
   }
+  followRestoredFiles(folder, new Map(lost.map(({ entry, file }) => [entry.path, file])))
   const { destination, keys } = backup
   const settings = lost.some(({ entry }) => entry.path === SETTINGS_PATH)
     ? readBackupSettings(folder)
@@ -104,6 +108,27 @@ export async function restoreFiles(
     ...withDestination(settings, destination),
     variables: variablesFor(destination, settings),
   })
+}
+
+/** Writes the accounts and other keys of the owner into a new folder, without those of the node. Throws `CLI_…`. */
+export async function saveOwnersKeys(
+  folder: string,
+  { index, repository, isIntact }: OpenBackup,
+): Promise<readonly string[]> {
+  const files = new Map<string, FileEntry>()
+  for (const entry of [...index.files, ...index.formerKeys]) {
+    if (!isOwnersKey(entry) || !isIntact(entry.parts)) continue
+    const name = basename(entry.path)
+    const isTaken = files.has(join(folder, name))
+    files.set(join(folder, isTaken ? `${entry.digest.slice(0, 8)}-${name}` : name), entry)
+  }
+  if (existsSync(folder)) throw new OutputExistsError(folder)
+  await mkdir(folder, { mode: 0o700 }).catch((error: unknown) => {
+    throw new UnwritableFileError(folder, systemReasonOf(error), error)
+  })
+  for (const [file, { parts }] of files)
+    await writeNew(file, await repository.readParts(parts), 0o600)
+  return [...files.keys()]
 }
 
 /** The text of a file in a backup, or `undefined` if it is absent or damaged. */

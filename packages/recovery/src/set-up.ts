@@ -239,9 +239,12 @@ export function variablesFor(
   return hasCredentials ? Object.fromEntries(found) : earlier?.variables
 }
 
+/** The folder above must exist. Otherwise its disk may not be mounted, and the backups would go to the disk below. */
 function makeFolder(place: string): void {
+  if (!existsSync(dirname(place)))
+    throw new DestinationError(place, `${dirname(place)} does not exist, or is not mounted`)
   try {
-    mkdirSync(place, { recursive: true })
+    if (!existsSync(place)) mkdirSync(place)
   } catch (error) {
     throw new DestinationError(place, systemReasonOf(error), error)
   }

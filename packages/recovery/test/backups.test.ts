@@ -2,6 +2,7 @@
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -97,6 +98,25 @@ describe('a backup', () => {
         member.read(`keys/recovered/${name}`),
       ),
     ).toEqual([viewing])
+  })
+
+  it('has the password file of a database, and lets the settings follow it on a new machine', async () => {
+    const [settings, secrets] = ['node0/conf/group.9.ini', join(member.root, 'secrets')]
+    mkdirSync(secrets)
+    writeFileSync(join(secrets, 'db.password'), 'the password')
+    member.write(settings, `[storage]\n  db_passwd_file=${join(secrets, 'db.password')}\n`)
+    await member.backUp()
+    for (const lost of [member.machine, secrets]) rmSync(lost, { recursive: true })
+    await member.recover()
+    const [, path] = /db_passwd_file=(.*)/.exec(member.read(settings)) ?? []
+    expect(member.read(`node0/conf/${path}`)).toBe('the password')
+  })
+
+  it('never begins below a folder that is missing, because its disk may not be mounted', async () => {
+    const destination = join(member.root, 'share', 'backups')
+    await expect(
+      planBackups({ folder, name: 'bank', suite: 'standard' }, { destination }),
+    ).rejects.toThrow('share does not exist, or is not mounted')
   })
 
   it('does not bring an erased document back, not even from an older backup or a saved file', async () => {

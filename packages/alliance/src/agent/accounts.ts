@@ -186,7 +186,9 @@ function requireWriter(
   const isWriterIn = (list: AgreedGroup['members']): boolean =>
     list.some((one) => one.member === self && mayWrite(one))
   if (!isWriterIn(members)) {
-    throw new RefusedError(`this organisation does not seal ${name}, so its accounts can only read`)
+    throw new RefusedError(
+      `this organisation may not write in ${name}, so its accounts can only read`,
+    )
   }
   if (closed === undefined ? committee?.includes(self) !== true : !isWriterIn(closed.members)) {
     throw new RefusedError(`the other sealers of ${name} have not added this organisation yet`)

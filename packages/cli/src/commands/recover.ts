@@ -26,6 +26,7 @@ export function addRecover({ program, terminal, clock }: CommandContext): void {
       'do not fetch all blocks from the other members; quicker, but without the history of state',
     )
     .option('-d, --folder <folder>', 'folder of the organisation (default: the name that it had)')
+    .option('--keys-to <folder>', 'only save the accounts and viewing keys into this new folder')
     .option('--from <host:port>', 'ask only this member (default: all that the backup knows)')
     .option('--all-lost', 'start although no member answers, because all have lost their machines')
     .option('--host <address>', 'on a new machine: address at which other members reach it')

@@ -2,8 +2,8 @@
  * The command with which a successor gets the hidden money of a retired account.
  * @module
  */
-import { isBcosError } from '@bcos-ts/common'
-import { HiddenWallet, releaseHiddenOffer } from '@bcos-ts/privacy'
+import { equalBytes, isBcosError } from '@bcos-ts/common'
+import { HiddenWallet, publicViewingKey, releaseHiddenOffer } from '@bcos-ts/privacy'
 import { accountOfSuccessor } from '@bcos-ts/sdk'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
@@ -25,6 +25,10 @@ async function takeOver(session: Session, args: Arguments): Promise<Output> {
   const oldKey = await viewingKeyIn(session, args.get('viewingKeyFile'))
   const newFile = args.optional('newKeyFile')
   const newKey = newFile === undefined ? oldKey : await viewingKeyIn(session, newFile)
+  if (equalBytes(publicViewingKey(newKey), publicViewingKey(oldKey)))
+    session.say(
+      'The viewing key stays the same. If somebody else may have it too, they read the new account: run replaceViewingKey.',
+    )
   const old = new HiddenWallet({ contract: inherited, asset, viewingKey: oldKey })
   const next = new HiddenWallet({ contract: own, asset, viewingKey: newKey })
   const before = await old.balance()

@@ -115,6 +115,7 @@ export const SUCCESSOR_COMMANDS: readonly ConsoleCommand[] = [
         }),
       )
       const failed = moves.filter(({ problem }) => problem !== undefined)
+      if (moves.length === 0) return message('the index lists no coin, token or NFT to move', [])
       if (failed.length === 0) return json(moves)
       const reasons = failed.map(({ token, problem }) => `${token}: ${problem}`).join('; ')
       throw new ConsoleStateError(

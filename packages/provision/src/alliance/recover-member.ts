@@ -24,6 +24,7 @@ import {
   restoreBlocks,
   restoreDocuments,
   restoreFiles,
+  saveOwnersKeys,
   textIn,
 } from '@bcos-ts/recovery'
 import { UsageError } from '@bcos-ts/shell'
@@ -54,6 +55,8 @@ export interface RecoverMemberRequest extends BackupChoice {
   readonly blocksFromBackup?: boolean | undefined
   /** Every member has lost its machine, so none can be asked. */
   readonly allLost?: boolean | undefined
+  /** A new folder that gets only the accounts and other keys of the owner. Nothing else is restored or started. */
+  readonly keysTo?: string | undefined
 }
 
 /** `onReport` gets the lines for the user. */
@@ -76,6 +79,17 @@ export async function recoverMember(
   const { clock, onProgress, onReport } = parts
   const backup = await openBackup({ ...request, onProgress }, clock)
   for (const line of describeBackup(backup)) onReport(line)
+  if (request.keysTo === undefined) return restoreMember(backup, request, parts)
+  for (const file of await saveOwnersKeys(request.keysTo, backup)) onReport(`Saved: ${file}`)
+  return undefined
+}
+
+async function restoreMember(
+  backup: OpenBackup,
+  request: RecoverMemberRequest,
+  parts: RecoverMemberParts,
+): Promise<void> {
+  const { onReport } = parts
   const folder = request.folder ?? (await usualFolder(backup))
   const losses = await findLosses(backup, { ...request, folder }, parts)
   const run = { ...parts, request, folder, backup, losses }
@@ -91,7 +105,12 @@ export async function recoverMember(
   if (needsKey && !losses.isFormerMember) await restoreSeat(run, data.node)
   else startOrganisation(folder)
   rmSync(unfinishedFileOf(folder), { force: true })
-  onReport(`${losses.settings.name} runs in ${folder}, and its backups continue.`)
+  const { name } = losses.settings
+  onReport(
+    losses.isFormerMember
+      ? `${name} runs in ${folder} as a former member, and only answers for the past. It has left, or its root key was replaced; then a later recovery file exists.`
+      : `${name} runs in ${folder}, and its backups continue.`,
+  )
 }
 
 /** A node that will get another key must be gone for the other members too. */

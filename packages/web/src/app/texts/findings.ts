@@ -201,7 +201,7 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   backupPlaceCheck: '备份位置',
   backupKeysCheck: '备份中的密钥',
   backupGroupsCheck: '备份中的群组',
-  backupsElsewhere: '这些群组只由附加节点执行，备份中缺少它们之后的区块和文档：{groups}',
+  backupsElsewhere: '这些群组由附加节点执行，该节点丢失后由其他成员提供区块和文档：{groups}',
   backupsNone: '尚未设置备份，这台机器一旦丢失，本机构的密钥也随之丢失',
   backupsNoneRemedy: '请运行：bcos-ts alliance backup --backup-to DIR --folder {folder}',
   backupsFail: '最近一次备份失败：{reason}',

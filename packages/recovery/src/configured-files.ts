@@ -1,0 +1,64 @@
+/**
+ * The passwords, keys and certificates that the settings of a node name, wherever they lie.
+ * @module
+ */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
+import { configuredPath, replaceFile } from '@bcos-ts/chain-data'
+import { editTextFile, isBcosError, textOfFile } from '@bcos-ts/common'
+import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
+
+const KEYS = {
+  rpc: ['tls_cert', 'tls_key', 'jwt_keys_ca'],
+  storage: ['db_passwd_file', 'db_ca', 'db_cert', 'db_key'],
+}
+
+interface ConfiguredFile {
+  /** The INI file that names it. */
+  readonly settings: string
+  readonly section: string
+  readonly key: string
+  /** Absolute if the setting is, and otherwise from the folder of the organisation. */
+  readonly path: string
+}
+
+/** Settings that cannot be read name nothing. */
+export function configuredFiles(folder: string): readonly ConfiguredFile[] {
+  const conf = join(folder, 'node0', 'conf')
+  const groups = (existsSync(conf) ? readdirSync(conf) : []).filter((name) =>
+    /^group\.\d+\.ini$/.test(name),
+  )
+  return [join(folder, 'node0', 'config.ini'), ...groups.map((name) => join(conf, name))]
+    .filter((settings) => existsSync(settings))
+    .flatMap((settings) => {
+      try {
+        return filesNamedIn(settings, folder)
+      } catch (error) {
+        if (!isBcosError(error)) throw error
+        return []
+      }
+    })
+}
+
+function filesNamedIn(settings: string, folder: string): readonly ConfiguredFile[] {
+  const ini = parseIni(textOfFile(readFileSync(settings)), settings)
+  return Object.entries(KEYS).flatMap(([section, keys]) =>
+    keys.flatMap((key) => {
+      const value = configuredPath(ini, ini.entry(`${section}.${key}`))
+      if (value === undefined) return []
+      const file = resolve(dirname(settings), value)
+      return [{ settings, section, key, path: isAbsolute(value) ? file : relative(folder, file) }]
+    }),
+  )
+}
+
+/** Lets each setting whose file is missing name the place that `restored` has for its path. */
+export function followRestoredFiles(folder: string, restored: ReadonlyMap<string, string>): void {
+  for (const { settings, section, key, path } of configuredFiles(folder)) {
+    const file = restored.get(path)
+    if (file === undefined || existsSync(resolve(folder, path))) continue
+    const edit = (text: string): string =>
+      withKeys(text, section, { [key]: relative(dirname(settings), file) })
+    replaceFile(settings, editTextFile(readFileSync(settings), edit), statSync(settings).mode)
+  }
+}
