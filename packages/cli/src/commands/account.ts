@@ -56,7 +56,7 @@ export function addAccount({ program, terminal }: CommandContext): void {
     )
     .option(
       '-o, --output <folder>',
-      'folder with the accounts, without an organisation',
+      'folder with the accounts, unless an organisation has backups',
       ACCOUNT_FOLDER_DEFAULT,
     )
     .option(

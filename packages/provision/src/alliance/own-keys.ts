@@ -11,8 +11,8 @@ import { type AllianceSettings, FOLDER_DEFAULT, isOrganisation, readSettings } f
 
 /** Where the new keys of an organisation go. */
 export interface OwnKeys {
-  /** The folder of its accounts. */
-  readonly accounts: string
+  /** The folder of its accounts. Without backups it has none, because scripts expect new accounts in `./account`. */
+  readonly accounts: string | undefined
   readonly isGuomi: boolean
   readonly hasBackups: () => boolean
   /** Backs up a new key file. If that fails, it removes the file and throws `RECOVERY_KEY_NOT_BACKED_UP`. */
@@ -37,8 +37,9 @@ export function ownKeysOf(given: string | undefined): OwnKeys | undefined {
       throw error
     })
   }
+  const accounts = join(folder, 'accounts')
   return {
-    accounts: join(folder, 'accounts'),
+    accounts: hasBackups() || existsSync(accounts) ? accounts : undefined,
     isGuomi: readSettings(folder).isGuomi,
     hasBackups,
     keep,
