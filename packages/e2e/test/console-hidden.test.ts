@@ -99,13 +99,13 @@ it(
       'collectHidden cny bank.pem',
       `offerHidden cny ${seller} 950 0 bank.pem ${sale}`,
       `offerHidden cny ${seller} 950 60 bank.pem HiddenNftSale ${nft} sell ${shop} 1`,
-      `offerHidden CNY ${seller} 950 60 bank.pem ${sale}`,
+      `offerHidden usd ${seller} 950 60 bank.pem ${sale}`,
       `offerHidden cny ${seller} 950 60 bank.pem ${sale}`,
       `offerHiddenSwap cny ${seller} 40 60 bank.pem gold 2`,
       'getHiddenBalance cny bank.pem',
     )
     expect(offered).toMatch(
-      /locked: 990[^]*an offer lasts from 1[^]*has no function sell[^]*opened none in "CNY"/,
+      /locked: 990[^]*an offer lasts from 1[^]*has no function sell[^]*opened none in "usd"/,
     )
     const [offer, swap] = offered.match(/(?<="offer": ")\w+/g) ?? []
     const take = `takeHiddenOffer cny ${offer} 950 seller.pem ${sale}`
