@@ -19,7 +19,7 @@ export interface TerminalInit {
   readonly errors: OutputStream
   /**
    * Whether results may be coloured.
-   * @default according to the platform and the variables NO_COLOR and FORCE_COLOR
+   * @default only on a terminal, unless the variable NO_COLOR or FORCE_COLOR decides
    */
   readonly hasColors?: boolean
 }
@@ -37,7 +37,7 @@ export class Terminal {
     this.input = input
     this.output = output
     this.errors = errors
-    this.colors = picocolors.createColors(hasColors ?? picocolors.isColorSupported)
+    this.colors = picocolors.createColors(hasColors ?? wantsColors(output))
     this.errorColors = picocolors.createColors(this.colors.isColorSupported && isTty(errors))
   }
 
@@ -69,6 +69,12 @@ export class Terminal {
 /** Whether a stream is an interactive terminal, not a pipe or a file. */
 export function isTty(stream: { readonly isTTY?: boolean }): boolean {
   return stream.isTTY === true
+}
+
+/** picocolors alone also colours pipes and files, on Windows and wherever the variable CI is set. Scripts read those. */
+function wantsColors(output: OutputStream): boolean {
+  const isForced = !['', '0', 'false'].includes(process.env['FORCE_COLOR'] ?? '')
+  return picocolors.isColorSupported && (isForced || isTty(output))
 }
 
 /** The streams of this process. */

@@ -22,7 +22,7 @@ import type { HistoryEvent } from '../log/history.ts'
 import { nextStatement } from '../log/next-statement.ts'
 import { furtherNodes, REVISION } from '../log/notes.ts'
 import { canLoseOne } from '../log/plan.ts'
-import { obstacleTo } from '../log/revision.ts'
+import { isReportExpected, obstacleTo } from '../log/revision.ts'
 import type { AllianceState } from '../log/state.ts'
 import { idOf, type LogEntry, proofDigest, statementId } from '../log/statement.ts'
 import { type AgentInit, firstPhase } from './agent-init.ts'
@@ -34,6 +34,7 @@ import { type AgentMemory, type NodeHost, readAll, type StatementLog } from './p
 
 const PERIOD_MS = 500
 const CATCH_UP_MS = 3000
+const REPORTS_MS = 30_000
 /** Others refuse a revoked certificate after this time, unless a group has no quorum without it. */
 const REPLACEMENT_MS = 60_000
 
@@ -153,6 +154,12 @@ export class AllianceAgent implements Startable, JoinEndpoint {
       const cancel = this.#init.timers.after(CATCH_UP_MS, () => resolve(undefined))
       this.#readToEnd().catch(emptyOnError).finally(cancel).then(resolve, reject)
     })
+  }
+
+  /** Waits for new members to report their release, which their agents do within seconds. It ends after a deadline too. */
+  async awaitReports(): Promise<void> {
+    for (let ms = 0; ms < REPORTS_MS && isReportExpected(this.state); ms += PERIOD_MS)
+      await sleep(this.#init.timers, PERIOD_MS)
   }
 
   async publish(statement: Uint8Array): Promise<void> {

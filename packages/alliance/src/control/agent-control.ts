@@ -243,6 +243,13 @@ export class AgentControl implements AllianceControl {
     return this.#reporting
   }
 
+  /** If the report is refused, the statement that needs it gives the better error. */
+  async #tryReport(): Promise<void> {
+    await this.#report().catch((error: unknown) => {
+      if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
+    })
+  }
+
   async #reportNow(): Promise<void> {
     if (!this.#isReportDue()) return
     const [{ state, self }, displayName] = [this.#agent, this.#displayName]
@@ -284,7 +291,10 @@ export class AgentControl implements AllianceControl {
     return chain !== undefined && chain.stop === undefined
   }
 
-  addNode({ nodeId, host, port, proof, isStandby }: NewNode): Promise<void> {
+  async addNode({ nodeId, host, port, proof, isStandby }: NewNode): Promise<void> {
+    // The log accepts a further node only after every member has reported its release.
+    await this.#tryReport()
+    await this.#agent.awaitReports()
     return this.#declare({
       kind: 'addNode',
       nodeId,
@@ -428,11 +438,7 @@ export class AgentControl implements AllianceControl {
 
   async #declare(content: Content): Promise<void> {
     // The statement may need the revision of every member, which a founder reports only some seconds after its start.
-    if (obstacleTo(this.#agent.state, content) !== undefined) {
-      await this.#report().catch((error: unknown) => {
-        if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
-      })
-    }
+    if (obstacleTo(this.#agent.state, content) !== undefined) await this.#tryReport()
     try {
       await this.#agent.declare(content)
     } catch (error) {

@@ -84,6 +84,14 @@ function revisionOf(
   return Math.max(least, revision, notesOf(state).revisions.get(id) ?? 0)
 }
 
+/** Whether a member has joined with a release that reports its revision, and has not done so yet. */
+export function isReportExpected(state: AllianceState): boolean {
+  const { revisions } = notesOf(state)
+  return [...state.members.values()].some(
+    ({ id, revision }) => revision !== undefined && !revisions.has(id),
+  )
+}
+
 /** Those of the members whose agents have not reported a release that knows the extension. */
 export function membersUnawareOf(
   state: AllianceState,

@@ -150,12 +150,19 @@ function addCreate({ alliance, ...parts }: Parts): void {
     .action((name: string, flags: CreateFlags) => createAlliance(name, flags, parts))
 }
 
+/** What the requests of a founder and of a candidate have in common. */
+async function machineOf(flags: NetworkFlags) {
+  const { folder, displayName, host, ports, organisationKey, nodeKey } = flags
+  const backups = await backupRequestOf(flags)
+  return { folder, displayName, host, ports, organisationKey, nodeKey, backups }
+}
+
 async function createAlliance(
   name: string,
   flags: CreateFlags,
   { terminal, clock }: Pick<Parts, 'terminal' | 'clock'>,
 ): Promise<void> {
-  const { folder, displayName, host, ports, organisationKey, nodeKey, title } = flags
+  const { folder, title } = flags
   const founding = foundingOf(name, flags)
   // A wrong name must leave no folder behind.
   if (founding !== undefined) partnersOf(founding)
@@ -166,14 +173,8 @@ async function createAlliance(
     ethereumChainId: chainIdOf(flags),
   } as const
   const request = {
-    folder,
+    ...(await machineOf(flags)),
     name,
-    displayName,
-    host,
-    ports,
-    organisationKey,
-    nodeKey,
-    backups: await backupRequestOf(flags),
     hasClosedPorts: (founding ?? flags.backupTo) !== undefined,
     isGuomi: flags.guomi === true,
     origin,
@@ -290,7 +291,7 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
     .option(...FOLDER_OPTION)
     .action(async (first: string, rest: readonly string[], flags: NetworkFlags) => {
       const text = [first, ...rest].join('')
-      const { folder, displayName, host, ports, organisationKey, nodeKey } = flags
+      const { folder } = flags
       const invitation = decodeInvitation(text)
       const origin = { kind: 'candidate', invitation: text } as const
       const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
@@ -299,14 +300,8 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
         const { name, suite } = invitation
         const isGuomi = suite.name === 'guomi'
         const request = {
-          folder,
+          ...(await machineOf(flags)),
           name,
-          displayName,
-          host,
-          ports,
-          organisationKey,
-          nodeKey,
-          backups: await backupRequestOf(flags),
           isGuomi,
           hasClosedPorts: flags.backupTo !== undefined,
           origin,
