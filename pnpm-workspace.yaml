@@ -44,6 +44,7 @@ catalog:
   '@ethereumjs/evm': 10.1.3
   '@ethereumjs/rlp': 10.1.3
   '@ethereumjs/util': 10.1.3
+  '@harperfast/rocksdb-js': 2.15.0
   '@lezer/highlight': 1.2.5
   '@noble/ciphers': 2.5.0
   '@noble/curves': 2.4.0
@@ -114,6 +115,8 @@ allowBuilds:
 overrides:
   'solc@0.4.25>yargs': '-'
   'solc@0.5.2>yargs': '-'
+  # RocksDB gets bytes from us, so its encoder needs no native code.
+  'msgpackr>msgpackr-extract': '-'
   # Its types of a newer Node.js would replace ours.
   'ethers>@types/node': '-'
 

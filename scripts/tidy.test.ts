@@ -117,7 +117,17 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'storage-crud',
     'workers',
   ],
-  bench: ['common', 'crypto', 'protocol', 'provision', 'sdk', 'secure-link', 'shell', 'solidity'],
+  bench: [
+    'common',
+    'crypto',
+    'privacy',
+    'protocol',
+    'provision',
+    'sdk',
+    'secure-link',
+    'shell',
+    'solidity',
+  ],
   doctor: [
     'recovery',
     'alliance',

@@ -4,6 +4,7 @@
  */
 export { bench, type BenchInit, type BenchResult } from './bench.ts'
 export type { ChannelSenderInit, ChannelTarget, ReceiptSender } from './channel-sender.ts'
+export { HIDDEN_WORKLOAD } from './hidden-workload.ts'
 export type { Measurement, ThreadTime } from './measurement.ts'
 export { printResult } from './print-result.ts'
 export type { LoadPlan } from './run.ts'

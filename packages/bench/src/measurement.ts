@@ -14,6 +14,8 @@ export interface Measurement {
   /** Offered transactions per second; `null` in a closed loop. */
   readonly ratePerSecond: number | null
   readonly conflicts: number
+  /** Holders or rows, if a number was given. */
+  readonly stateSize?: number
   /** Number of accepted transactions, and refusals by reason. */
   readonly accepted: number
   readonly refused: Readonly<Record<string, number>>
@@ -36,6 +38,8 @@ export interface Measurement {
     readonly after: number
     readonly most: number
   } | null
+  /** Bytes that a node writes to its disk per transaction; `null` for nodes that are not local processes on Linux. */
+  readonly writtenBytes?: number | null
   /** Tenths of the load, in block order. Fewer when a block is larger than a tenth. */
   readonly tenths: readonly Tenth[]
   /** CPU time of a node per transaction by stage, µs, largest first, including the rest of the process. */

@@ -33,6 +33,7 @@ export function printResult(
         'p99',
         'longest gap',
         'memory',
+        'written',
         'not good',
       ],
       measurements.map(rowOf),
@@ -69,6 +70,7 @@ function rowOf(one: Measurement): readonly string[] {
     `${latencyMs.p99} ms`,
     `${one.longestGapMs} ms`,
     memoryMiB === null ? '-' : `${memoryMiB.before} → ${memoryMiB.after} MiB`,
+    typeof one.writtenBytes === 'number' ? `${(one.writtenBytes / 1000).toFixed(1)} KB` : '-',
     bad.join(', '),
   ]
 }

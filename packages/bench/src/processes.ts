@@ -12,6 +12,8 @@ export interface ProcessUse {
   readonly mainCpuMs: number
   /** Resident memory, MiB. */
   readonly memoryMiB: number
+  /** Bytes that it has caused to be written to disks. */
+  readonly writtenBytes?: number | undefined
   /** By thread id. */
   readonly threads?: ReadonlyMap<string, ThreadUse>
 }
@@ -32,11 +34,33 @@ export function useOf(pid: number): ProcessUse | undefined {
       // The first thread has the number of its process.
       mainCpuMs: cpuMsIn(`/proc/${pid}/task/${pid}/stat`),
       memoryMiB: memoryKiB / KIB_A_MIB,
+      writtenBytes: writtenBytesOf(pid),
       threads: threadsOf(pid),
     }
   } catch {
     return undefined
   }
+}
+
+/** Some kernels and containers do not count them. */
+function writtenBytesOf(pid: number): number | undefined {
+  try {
+    return Number(/^write_bytes: (\d+)/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))?.[1] ?? 0)
+  } catch {
+    return undefined
+  }
+}
+
+/** Bytes per transaction, as the mean of the processes; `null` when they are not known. */
+export function writtenBytes(
+  before: readonly ProcessUse[],
+  after: readonly ProcessUse[],
+  transactions: number,
+): number | null {
+  const meanOf = (uses: readonly ProcessUse[]): number =>
+    uses.reduce((sum, use) => sum + (use.writtenBytes ?? Number.NaN), 0) / uses.length
+  const bytes = (meanOf(after) - meanOf(before)) / Math.max(1, transactions)
+  return Number.isNaN(bytes) ? null : Math.round(bytes)
 }
 
 function cpuMsIn(file: string): number {

@@ -10,7 +10,7 @@ import {
   type ReceiptSender,
 } from './channel-sender.ts'
 import { type Measurement, percentilesOf } from './measurement.ts'
-import { cpuUs, mostMemory, type ProcessUse } from './processes.ts'
+import { cpuUs, mostMemory, type ProcessUse, writtenBytes } from './processes.ts'
 import { RpcSender } from './rpc-sender.ts'
 import { Tenths } from './tenths.ts'
 import { threadTimes } from './threads.ts'
@@ -31,6 +31,8 @@ export interface LoadPlan {
   /** Maximum number of pending transactions in a closed loop. */
   readonly window: number
   readonly conflicts: number
+  /** The number of holders or rows, for the workloads that take one. @default 1000 */
+  readonly stateSize?: number | undefined
   /** Sets `tx_count_limit` of the chain before the load. */
   readonly blockSize?: number | undefined
 }
@@ -153,6 +155,8 @@ class Bench {
       ...this.#run,
       ...target,
       conflicts: plan.conflicts,
+      stateSize: plan.stateSize,
+      callCount: plan.warmUp + plan.transactions,
       sendAll: (calls) => this.#sendAll(calls, source),
     })
     const { warmUp, transactions } = plan
@@ -354,7 +358,8 @@ class Bench {
 
   #tell(): void {
     const nowMs = performance.now()
-    if (nowMs - this.#toldMs < PROGRESS_MS) return
+    // A workload reports its own preparation.
+    if (this.#toSend === 0 || nowMs - this.#toldMs < PROGRESS_MS) return
     this.#toldMs = nowMs
     for (const { memoryMiB } of this.#run.target.use()) {
       this.#memoryMost = Math.max(this.#memoryMost, memoryMiB)
@@ -390,6 +395,8 @@ class Bench {
       concurrency: plan.concurrency,
       ratePerSecond: plan.rate ?? null,
       conflicts: plan.conflicts,
+      ...(workload.hasStateSize === true &&
+        plan.stateSize !== undefined && { stateSize: plan.stateSize }),
       accepted: this.#accepted,
       refused: Object.fromEntries(this.#refused),
       failed: after.failed - before.failed,
@@ -412,6 +419,7 @@ class Bench {
               after: mostMemory(after.use),
               most: Math.round(Math.max(this.#memoryMost, mostMemory(after.use))),
             },
+      writtenBytes: writtenBytes(before.use, after.use, this.#mined),
       tenths: this.#tenths?.done ?? [],
       stagesUs: null,
       threads: threadTimes(before.use, after.use, this.#mined),

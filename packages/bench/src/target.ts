@@ -2,10 +2,12 @@
  * The chain under load: a new one, or a running one.
  * @module
  */
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import type { OptionalExtension } from '@bcos-ts/protocol'
+import { withKeys } from '@bcos-ts/protocol/ini'
 import { type NodeProcess, prepareChain, startNodes } from '@bcos-ts/provision'
 import { allConnected, freePorts } from '@bcos-ts/provision/internal'
 import { Client, httpTransport } from '@bcos-ts/sdk'
@@ -58,6 +60,10 @@ export interface OwnChainInit {
   readonly isOneProcess: boolean
   /** National cryptography. */
   readonly isGuomi: boolean
+  /** Not with `isOneProcess`. */
+  readonly extensions?: readonly OptionalExtension[] | undefined
+  /** The value of `storage.engine`. Not with `isOneProcess`. @default 'leveldb' */
+  readonly engine?: string | undefined
   /** The program of a C++ node, which runs instead of the command. */
   readonly program?: string | undefined
   /** Sends the load to the Channel ports. Not with `isOneProcess`. */
@@ -113,9 +119,19 @@ const USUAL_PORTS = 50
 
 async function startProcesses(
   folder: string,
-  { nodeCount, command, isGuomi, isGuomiChannel = false, program, cores }: OwnChainInit,
+  init: OwnChainInit,
   nodeFlags: readonly string[],
 ): Promise<StartedNodes> {
+  const {
+    nodeCount,
+    command,
+    isGuomi,
+    isGuomiChannel = false,
+    program,
+    cores,
+    extensions,
+    engine,
+  } = init
   const processors = cores === undefined ? [] : ownProcessors(nodeCount * cores)
   const reserved = new AbortController()
   // A node that starts at the same time also finds the usual ports free, and would get the load.
@@ -129,11 +145,12 @@ async function startProcesses(
     command,
     nodeCount,
     nodeFlags,
-    options: { isGuomi, isGuomiChannel, ports },
+    options: { isGuomi, isGuomiChannel, ports, ...(extensions && { extensions }) },
     programOf: () => program,
     print: () => {},
   })
   const { nodes, endpoints, sdkFolder } = chain
+  if (engine !== undefined) for (const node of nodes) setEngine(node.folder, engine)
   const stop = async (): Promise<void> => {
     await Promise.all(nodes.map((node) => node.stop()))
     reserved.abort()
@@ -152,6 +169,11 @@ async function startProcesses(
     sdkFolder,
   }
   return { urls, channel, use: () => usesOf(nodes), stop, startedMs }
+}
+
+function setEngine(folder: string, engine: string): void {
+  const file = join(folder, 'conf', 'group.1.ini')
+  writeFileSync(file, withKeys(readFileSync(file, 'utf8'), 'storage', { engine }))
 }
 
 /** A node inherits the processors that this process has at its start. */
@@ -187,6 +209,7 @@ function sharesOf(pid: number, nodeCount: number): readonly ProcessUse[] {
     cpuMs: whole.cpuMs / nodeCount,
     mainCpuMs: whole.mainCpuMs / nodeCount,
     memoryMiB: whole.memoryMiB / nodeCount,
+    writtenBytes: whole.writtenBytes && whole.writtenBytes / nodeCount,
   }
   return Array.from({ length: nodeCount }, () => share)
 }

@@ -35,9 +35,9 @@ export class TransactionSource {
     this.#nonceBase = bytesToBigInt(init.nonceSeed) << COUNTER_BITS
   }
 
-  sign({ to, data }: BenchCall): SignedCall {
+  sign({ to, data, account: own }: BenchCall): SignedCall {
     const { accounts, chainId, groupId, height } = this.#init
-    const account = accounts[this.#signed % accounts.length]
+    const account = own ?? accounts[this.#signed % accounts.length]
     if (account === undefined) throw new RangeError('a bench has an account')
     const nonce = this.#nonceBase + BigInt(this.#signed)
     this.#signed += 1

@@ -4,16 +4,18 @@
  */
 import { concatBytes } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import type { Address } from '@bcos-ts/protocol'
-import { type AbiItem, encodeAbi, encodeCall, selectorOf } from '@bcos-ts/protocol/abi'
-import { type Account, type Client, Contract, NativeAddress, Tables } from '@bcos-ts/sdk'
-import { compileText } from '@bcos-ts/solidity'
-import { BENCH_SOURCE } from './contracts.ts'
+import type { Address, OptionalExtension } from '@bcos-ts/protocol'
+import { encodeAbi, encodeCall, selectorOf } from '@bcos-ts/protocol/abi'
+import { type Account, type Client, NativeAddress, Tables } from '@bcos-ts/sdk'
+import { deploy, itemOf } from './deploy.ts'
+import { LARGE_WORKLOADS } from './large-workloads.ts'
 
 /** One unsigned transaction. */
 export interface BenchCall {
   readonly to: Address
   readonly data: Uint8Array
+  /** @default the next one of the accounts of the run */
+  readonly account?: Account
 }
 
 export interface WorkloadSetup {
@@ -25,6 +27,11 @@ export interface WorkloadSetup {
   readonly conflicts: number
   /** Distinguishes tables of different runs on the same chain. */
   readonly label: string
+  /** The number of holders or rows, for a workload that has `hasStateSize`. @default 1000 */
+  readonly stateSize?: number | undefined
+  /** The number of calls that the run will ask for. */
+  readonly callCount?: number
+  readonly onProgress?: (text: string) => void
   /** Sends transactions and waits until they are in blocks. */
   readonly sendAll: (calls: readonly BenchCall[]) => Promise<void>
 }
@@ -33,6 +40,12 @@ export interface WorkloadSetup {
 export interface Workload {
   readonly name: string
   readonly description: string
+  /** Whether it fills a state of `stateSize` first. @default false */
+  readonly hasStateSize?: boolean
+  /** The extensions that a new chain needs for it. */
+  readonly extensions?: readonly OptionalExtension[]
+  /** The default number of transactions, if preparing them is slow. */
+  readonly transactions?: number
   /** Prepares the chain and returns the function that creates call `i`. */
   readonly prepare: (setup: WorkloadSetup) => Promise<(index: number) => BenchCall>
 }
@@ -41,7 +54,7 @@ const USERS = 1000
 const RICH = 1_000_000_000n
 const HUNDRED = 100
 
-/** All workloads, in the order of the help. */
+/** The workloads that run on every chain of 2.x, in the order of the help. */
 export const WORKLOADS: readonly Workload[] = [
   {
     name: 'transfer',
@@ -120,6 +133,7 @@ export const WORKLOADS: readonly Workload[] = [
         insert([table, `key ${index}`, JSON.stringify({ item: 'apple', price: `${index}` }), ''])
     },
   },
+  ...LARGE_WORKLOADS,
 ]
 
 const range = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i)
@@ -150,21 +164,4 @@ function between(
     const receiver = half + (isConflicting ? 0 : sender)
     return transfer([userName(sender), userName(receiver), 1n])
   }
-}
-
-async function deploy(
-  name: string,
-  { client, accounts, suite }: WorkloadSetup,
-): Promise<{ readonly abi: readonly AbiItem[]; readonly address: Address }> {
-  const [account] = accounts
-  if (account === undefined) throw new RangeError('a bench has an account')
-  const { abi, code } = compileText(BENCH_SOURCE, name, suite.name)
-  const { address } = await Contract.deploy({ client, account, abi }, code)
-  return { abi, address }
-}
-
-function itemOf(abi: readonly AbiItem[], name: string): AbiItem {
-  const item = abi.find((one) => one.name === name)
-  if (item === undefined) throw new RangeError(`the contract has a function ${name}`)
-  return item
 }

@@ -9,7 +9,8 @@ import { describeDenial, isDenied } from '@bcos-ts/common/internal/files'
 import type { EngineStorage, StorageEngine, StoreCipher } from '@bcos-ts/protocol/ports'
 import { readOnlyStorage, StorageOpenError } from '@bcos-ts/storage-crud'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
-import { isInUse, levelEngine } from '@bcos-ts/storage-crud/level'
+import { isRocksFolder } from '@bcos-ts/storage-crud/internal/maintenance'
+import { isInUse, levelEngine, rocksEngine } from '@bcos-ts/storage-crud/level'
 import { replaceFile } from './durable-file.ts'
 import { OtherPartsError } from './errors.ts'
 import { assertOwnDatabase } from './file-owners.ts'
@@ -31,6 +32,17 @@ export const importedDatabaseOf = (dataFolder: string): string => join(dataFolde
 export const databaseOf = (dataFolder: string): string =>
   existsSync(importNoteOf(dataFolder)) ? importedDatabaseOf(dataFolder) : join(dataFolder, 'block')
 
+/** The copy in another engine, for the moment between its check and its use. */
+export const completeCopyOf = (dataFolder: string): string => `${databaseOf(dataFolder)}.moved`
+
+/** The engine of the embedded database that a group has; LevelDB if it has none. */
+export const embeddedEngineOf = (dataFolder: string): StorageEngine =>
+  isRocksFolder(databaseOf(dataFolder)) ? rocksEngine : levelEngine
+
+/** Whether a storage is LevelDB or RocksDB. Their files show which one they are, and both have a lock. */
+export const isEmbedded = (name: string | undefined): boolean =>
+  name === levelEngine.name || name === rocksEngine.name
+
 /** The folder with the history of state, which can always be removed. */
 export const historyOf = (dataFolder: string): string => join(dataFolder, 'history')
 
@@ -48,7 +60,7 @@ const lockOf = (dataFolder: string): string => join(dataFolder, 'lock')
 /** Keeps other processes out while it is started. Throws `STORAGE_OPEN_FAILED`. */
 export function lockData({ dataFolder, storage = levelEngine }: GroupData): Startable {
   // A server has its lease.
-  if (storage.name === levelEngine.name || storage.remote !== undefined)
+  if (isEmbedded(storage.name) || storage.remote !== undefined)
     return { start: () => {}, stop: () => {} }
   return createLevelByteStore({ path: lockOf(dataFolder) })
 }
@@ -87,7 +99,7 @@ export function recordedParts(dataFolder: string): RecordedParts {
 export function recordParts(dataFolder: string, change: RecordedParts): void {
   const before = recordedParts(dataFolder)
   const textOf = ({ storage, execution = [] }: RecordedParts): string =>
-    JSON.stringify({ storage: storage === levelEngine.name ? undefined : storage, execution })
+    JSON.stringify({ storage: isEmbedded(storage) ? undefined : storage, execution })
   const text = textOf({ ...before, ...change })
   if (text === textOf(before)) return
   mkdirSync(dataFolder, { recursive: true })
@@ -105,17 +117,25 @@ export function assertStorage({ dataFolder, storage = levelEngine }: GroupData):
       `are those of the storage "${own}", not of "${storage.name}"; ${remedy}`,
     )
   }
-  if (
-    own === undefined &&
-    storage.name !== levelEngine.name &&
-    existsSync(join(databaseOf(dataFolder), 'CURRENT'))
-  ) {
-    const remedy = 'back the group up without the parts, and restore it with them'
-    throw new OtherPartsError(
-      dataFolder,
-      `are those of LevelDB, not of the storage "${storage.name}"; ${remedy}`,
-    )
+  if (own === undefined) assertEmbedded(dataFolder, storage)
+}
+
+function assertEmbedded(dataFolder: string, { name }: StorageEngine): void {
+  const path = databaseOf(dataFolder)
+  const move = 'run "bcos-ts move FOLDER --to embedded --engine'
+  if (!existsSync(path) && existsSync(completeCopyOf(dataFolder))) {
+    const next = isRocksFolder(completeCopyOf(dataFolder)) ? rocksEngine : levelEngine
+    throw new OtherPartsError(dataFolder, `were being moved; ${move} ${next.name}" again`)
   }
+  const found = embeddedEngineOf(dataFolder)
+  if (found.name === name || !existsSync(join(path, 'CURRENT'))) return
+  const remedy = isEmbedded(name)
+    ? `${move} ${name}", or remove storage.engine`
+    : 'back the group up without the parts, and restore it with them'
+  throw new OtherPartsError(
+    dataFolder,
+    `are those of ${found === rocksEngine ? 'RocksDB' : 'LevelDB'}, not of the storage "${name}"; ${remedy}`,
+  )
 }
 
 /** Whether a group can have data. Those on a server are not in its folder. */

@@ -3,5 +3,11 @@
  * @module
  */
 export { S3Bucket } from './archive/s3-bucket.ts'
+export { tableBytesOf } from '@bcos-ts/storage-crud/internal/maintenance'
+export { Archiver, archiveStepOf } from './archive/archiver.ts'
+export { indexFilesIn, lastBlockIn } from './archive/index-files.ts'
+export { daysUntilFull, recordDiskUse } from './disk-growth.ts'
 export { setAside } from './durable-file.ts'
+export { embeddedEngineOf, isEmbedded } from './group-data.ts'
+export { changeEngine } from './move/change-engine.ts'
 export { MARKER as LOST_VOTES_FILE, waitFor } from './votes/lost-votes.ts'

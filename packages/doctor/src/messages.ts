@@ -52,7 +52,17 @@ const TEXTS = {
   diskFree: '{size} GiB free for data',
   diskFullRemedy:
     'Free space, or repair the file system and mount it for writing. A running node continues by itself; start a node that has ended.',
-  diskLowRemedy: 'Add room before it is full: the database grows with each block.',
+  diskFilling: '{size} GiB free for data; full in {days} days at the pace of the last weeks',
+  diskLowRemedy:
+    'Add room before it is full, or move old blocks away with storage.archive and storage.keep_blocks.',
+  groupEngine: 'group {group}: storage engine',
+  levelDbLarge: 'LevelDB has {size} GiB of rows, which makes each transaction slower',
+  levelDbRemedy:
+    'Stop the node, and run "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb" with Node.js 22.18 or later.',
+  groupArchive: 'group {group}: archive',
+  archivedUpTo: 'has {last} of {height} blocks',
+  archiveRemedy:
+    'Older blocks still fill the database. If the number does not rise, the log of the node says why they cannot be archived.',
   groupData: 'group {group}: data',
   dataNone: 'none yet',
   dataHeight: 'of this genesis, up to block {height}',

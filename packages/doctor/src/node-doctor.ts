@@ -12,6 +12,7 @@ import { checkDisks } from './disk.ts'
 import { checkDocuments } from './documents.ts'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { checkAssignedGroups, checkData, checkGroups } from './groups.ts'
+import { checkArchives, checkEngines } from './growth.ts'
 import { say } from './messages.ts'
 import { type RunningNodeView, textOf, TIMEOUT_MS, viewRunningNode } from './node-rpc.ts'
 import { checkHiddenAssets } from './old-hidden-assets.ts'
@@ -32,7 +33,8 @@ export async function examineNode(
   const own = [
     ...withRecovery(folder, await checkOwnFiles(found, clock)),
     ...(await checkIssuer(files, timers)),
-    ...(await checkDisks(groups)),
+    ...(await checkDisks(groups, clock.nowMs())),
+    ...checkEngines(groups),
   ]
   try {
     return [...own, ...(await examineProcess(folder, found, clock, timers))]
@@ -76,6 +78,7 @@ async function examineProcess(
       ...(await checkRulesInForce(files)),
       ...(await checkTlsInUse(found, clock)),
       ...(await checkGroups(groups, view, { clock, timers, suite, nameOf })),
+      ...(await checkArchives(groups, view)),
       ...(await checkAssignedGroups(found, view)),
       ...(await checkHiddenAssets(groups, view, suite)),
       ...(await checkDocuments(groups, view)),

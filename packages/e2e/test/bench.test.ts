@@ -74,6 +74,8 @@ describe('bcos-ts bench', () => {
       'erc20',
       'parallel',
       'table',
+      'holders',
+      'records',
     ])
     for (const one of measurements) {
       expect(one).toMatchObject({ accepted: 120, refused: {}, failed: 0, conflicts: 0.2 })

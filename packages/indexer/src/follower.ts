@@ -18,11 +18,13 @@ import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { ByteStore, ReportDatabase } from '@bcos-ts/protocol/ports'
 import type { BlockSource } from './block-source.ts'
 import { IndexUnavailableError, OtherChainError } from './errors.ts'
-import { FIRST_FORMAT, FORMAT, IndexData, readHead } from './index-data.ts'
+import { ARCHIVED_FORMAT, FIRST_FORMAT, FORMAT, IndexData, readHead } from './index-data.ts'
 import type { IndexPlace } from './index-place.ts'
 import { REBUILD } from './lists/gaps.ts'
 import { keepOnlyRows } from './migration.ts'
 import type { PreparedBlock } from './prepared-block.ts'
+import type { IndexArchive } from './store/archived-volumes.ts'
+import { VolumeArchiver } from './volume-archiver.ts'
 
 const POLL_MS = 500
 const RETRY_MS = 2000
@@ -52,6 +54,8 @@ export interface IndexerInit {
   readonly replacesOtherChain?: boolean
   /** With it, the index also writes plain tables for reporting tools. */
   readonly reports?: ReportDatabase | undefined
+  /** A node passes the archive of its group, which takes the older parts of the index. @default they stay in `place` */
+  readonly archive?: IndexArchive | undefined
   /** Receives progress and problems. @default silent */
   readonly logger?: Logger | undefined
   readonly clock?: Clock
@@ -75,6 +79,7 @@ export class Follower {
   readonly #init: FollowerInit
   readonly #logger: Logger
   readonly #clock: Clock
+  readonly #archiver: VolumeArchiver | undefined
   #store: ByteStore | undefined
   #running: Promise<void> | undefined
   #isStopping = false
@@ -88,6 +93,7 @@ export class Follower {
     this.#init = init
     this.#logger = init.logger ?? silentLogger
     this.#clock = init.clock ?? systemClock
+    this.#archiver = init.archive && new VolumeArchiver(init.archive, this.#clock, this.#logger)
   }
 
   get isRunning(): boolean {
@@ -199,7 +205,7 @@ export class Follower {
       this.#store = store
     }
     const { format, block, hash } = this.data?.head ?? readHead(this.#store)
-    if (format !== FORMAT && format !== FIRST_FORMAT) return false
+    if (![FIRST_FORMAT, FORMAT, ARCHIVED_FORMAT].includes(format)) return false
     if (block > this.latestBlock || (hash !== undefined && !(await source.has(block, hash)))) {
       throw new OtherChainError(block)
     }
@@ -208,7 +214,7 @@ export class Follower {
       this.#logger.info('The index has an earlier format; it keeps its rows, and is built again')
       await keepOnlyRows(this.#store)
     }
-    const data = new IndexData(this.#store, suite)
+    const data = new IndexData(this.#store, suite, this.#init.archive)
     if (data.head.block === 0) data.addGenesis(await source.genesis?.())
     this.#flushed = { block: data.head.block, atMs: this.#clock.nowMs() }
     this.data = data
@@ -233,6 +239,7 @@ export class Follower {
     if (data === undefined || data.head.block === this.#flushed.block) return
     this.#flushed = { block: data.head.block, atMs: this.#clock.nowMs() }
     await this.#guarded(() => data.flush())
+    if (!this.#isStopping) this.#archiver?.advance(data, () => this.data === data)
   }
 
   /** After a failed change, the memory differs from the store. */

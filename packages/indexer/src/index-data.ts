@@ -21,12 +21,15 @@ import { Rows } from './lists/rows.ts'
 import { Transactions } from './lists/transactions.ts'
 import { Transfers } from './lists/transfers.ts'
 import type { PreparedBlock } from './prepared-block.ts'
+import type { IndexArchive } from './store/archived-volumes.ts'
 import { Entries } from './store/entries.ts'
 import { type BlockTime, RecordList } from './store/record-list.ts'
 
 /** An index of another format is built again. One of the first format keeps its rows. */
 export const FORMAT = 2
 export const FIRST_FORMAT = 1
+/** The same with volumes in an archive. An older release could not read those, so it builds the index again. */
+export const ARCHIVED_FORMAT = 3
 
 export interface Head {
   readonly format: number
@@ -75,8 +78,8 @@ export class IndexData {
   readonly #entries: Entries
   readonly #payments: Payments
 
-  constructor(store: ByteStore, suite: CryptoSuite) {
-    const entries = new Entries(store)
+  constructor(store: ByteStore, suite: CryptoSuite, archive?: IndexArchive) {
+    const entries = new Entries(store, archive)
     this.#entries = entries
     this.suite = suite
     // One order of fields, whichever way the head was made.
@@ -95,6 +98,18 @@ export class IndexData {
 
   get pendingBytes(): number {
     return this.#entries.pendingBytes
+  }
+
+  /** The lists that grow with every transaction. Only searches read them. */
+  get growingLists(): readonly RecordList[] {
+    return [this.transactions.list, this.events, this.rows.list]
+  }
+
+  /** Moves the oldest volume of one of them into the archive. */
+  async archiveVolume(list: RecordList): Promise<void> {
+    const remove = await list.copyToArchive()
+    remove()
+    this.head.format = ARCHIVED_FORMAT
   }
 
   /** For an index without blocks. It is written with the first one. */

@@ -1,7 +1,9 @@
 /**
  * How the cost of a native transfer grows: executor and storage, in one process, without signatures.
  *
- *     pnpm --filter @bcos-ts/node bench:growth block|state|length|transactions|groups [largest]
+ *     pnpm --filter @bcos-ts/node bench:growth block|length|transactions|groups [largest]
+ *
+ * `bench:state` measures the size of the state.
  */
 import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -12,7 +14,7 @@ import type { WriteBatch } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { type BenchChain, benchChain } from './chain.ts'
-import { addUsers, fillUsers, type Transfer, transferMaker } from './transfers.ts'
+import { addUsers, type Transfer, transferMaker } from './transfers.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 const status = (text: string): void => void process.stderr.write(`\r\u001b[K${text}`)
@@ -20,8 +22,6 @@ const status = (text: string): void => void process.stderr.write(`\r\u001b[K${te
 const USERS = 20_000
 const BLOCK = 1000
 const MEASURED = 40_000
-/** Fills the write buffer of the database several times, so that compactions count. */
-const LONG = 100_000
 const THOUSAND = 1000
 const TENTHS = 10
 const HASH_BYTES = 32
@@ -110,17 +110,6 @@ const GROWTHS: Readonly<Record<string, (largest: number | undefined) => Promise<
     const subject = await openChain()
     for (const size of powersOfTen(1, largest)) {
       report(`blocks of ${size}`, await measure(subject, size, Math.min(MEASURED, THOUSAND * size)))
-    }
-  },
-  async state(largest = 10_000_000) {
-    const subject = await openChain()
-    let users = USERS
-    for (const rows of powersOfTen(THOUSAND, largest).filter((_, power) => power % 2 === 0)) {
-      if (rows > users) {
-        await fillUsers(subject.chain, { from: users, to: rows }, (done) => status(`${done} rows`))
-        users = rows
-      }
-      report(`${rows} rows`, await measure({ ...subject, users: rows }, BLOCK, LONG))
     }
   },
   async length(largest = 100_000) {

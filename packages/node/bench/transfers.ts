@@ -27,27 +27,6 @@ export async function addUsers(
   }
 }
 
-/** Far above the ids of the chain. */
-const FIRST_ID = 10 ** 12
-
-/** The same rows without transactions, ten times as fast. */
-export async function fillUsers(
-  { storage }: BenchChain,
-  { from, to }: { readonly from: number; readonly to: number },
-  onProgress: (done: number) => void,
-): Promise<void> {
-  for (let at = from; at < to; at += 10 * ADDED_AT_ONCE) {
-    const writes = Array.from({ length: Math.min(10 * ADDED_AT_ONCE, to - at) }, (_, i) => {
-      const key = nameOf(at + i)
-      const fields = new Map().set('user_balance', '1000000000').set('user_name', key)
-      const row = { id: FIRST_ID + at + i, blockNumber: 1, isRemoved: false, fields }
-      return { table: 'u_dag_transfer', key, rows: [row] }
-    })
-    await storage.rewrite!(writes)
-    onProgress(at + writes.length)
-  }
-}
-
 /** The place of a text in bytes. */
 function placeOf(text: string, bytes: Uint8Array): number {
   const wanted = textToBytes(text)

@@ -1,39 +1,22 @@
 // @module-tag system
 /** A member whose data lie on a disk of a few megabytes, which fills up and is emptied again. */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
+import {
+  canMount,
+  empty,
+  fill,
+  mount,
+  mountNote,
+  unmount,
+} from '../../storage-crud/test/small-disk.ts'
 import { Cluster, type ClusterNode } from './cluster.ts'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')
 const KIB = 1024
-
-function mount(folder: string, options: string): void {
-  mkdirSync(folder, { recursive: true })
-  execFileSync('mount', ['-t', 'tmpfs', '-o', options, 'none', folder], { stdio: 'ignore' })
-}
-
-const unmount = (folder: string): void => void execFileSync('umount', [folder])
-
-/** Only the administrator may do it, and not in every container. */
-const canMount = ((): boolean => {
-  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-disk-'))
-  try {
-    mount(folder, 'size=1m')
-    unmount(folder)
-    return true
-  } catch {
-    return false
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
-})()
-
-const note = canMount ? '' : ' (skipped: a small disk needs root on Linux)'
 
 let cluster: Cluster
 let victim: ClusterNode
@@ -60,32 +43,19 @@ async function mine(nodes: readonly ClusterNode[]): Promise<void> {
   await cluster.allReach(1, next, nodes)
 }
 
-/** Takes all the room that is left. */
-function fill(): void {
-  for (let size = 1024 * KIB; size >= KIB; size /= 2) {
-    try {
-      for (let i = 0; ; i++) writeFileSync(join(disk, `filler ${size} ${i}`), new Uint8Array(size))
-    } catch {
-      // Smaller ones may still fit.
-    }
-  }
-}
-
-const empty = (): void => void execFileSync('sh', ['-c', 'rm "$1"/filler*', 'sh', disk])
-
 it.runIf(canMount)(
-  `answers while its disk is full, and goes on when there is room${note}`,
+  `answers while its disk is full, and goes on when there is room${mountNote}`,
   async () => {
     const others = cluster.nodes.slice(0, 3)
     await mine(cluster.nodes)
-    fill()
+    fill(disk)
     const height = victim.heightOf(1)
     while (victim.heightOf(1) >= others[0]!.heightOf(1) - 2) await mine(others)
     const last = victim.heightOf(1)
     expect(last).toBeGreaterThanOrEqual(height)
     expect(await victim.result('getBlockNumber', 1)).toBe(`0x${last.toString(16)}`)
     expect(victim.hashAt(1, last)).toBe(others[0]?.hashAt(1, last))
-    empty()
+    empty(disk)
     await cluster.allReach(1, others[0]!.heightOf(1))
     // Without its vote there would be no block.
     await others[2]?.stop()
@@ -96,7 +66,7 @@ it.runIf(canMount)(
 )
 
 it.runIf(canMount)(
-  `says why it does not start on a disk that is read-only${note}`,
+  `says why it does not start on a disk that is read-only${mountNote}`,
   async () => {
     await mine(cluster.nodes)
     await victim.stop()

@@ -5,9 +5,14 @@ import { join } from 'node:path'
 import { Emitter, type Logger, systemRandom, toHex } from '@bcos-ts/common'
 import type { SnapshotPoint, SnapshotSource } from '@bcos-ts/ledger'
 import type { HashText } from '@bcos-ts/protocol'
-import type { TableStorage } from '@bcos-ts/protocol/ports'
+import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { BLOCK_TABLES, type SortInit, sortedRows } from '@bcos-ts/storage-crud/snapshot'
+import {
+  BLOCK_TABLES,
+  snapshotPieces,
+  type SortInit,
+  sortedRows,
+} from '@bcos-ts/storage-crud/snapshot'
 import { PieceFiles } from '../../chain-data/src/snapshot/piece-files.ts'
 import { FolderDraft } from '../../chain-data/src/snapshot/snapshot-draft.ts'
 import { writeSnapshot } from '../../chain-data/src/snapshot/write-snapshot.ts'
@@ -55,7 +60,11 @@ export async function snapshotOf(
   }
   const view = { select: storage.select.bind(storage), prefetch: () => {} }
   const place = { height: store.height(), hash: toHex(store.headHash()) }
-  return writeSnapshot(files, place, { view, state: sortedRows(rows(), sorting) })
+  const all = async function* (first: Iterable<RowsOfKey>) {
+    yield* first
+    yield* sortedRows(rows(), sorting)
+  }
+  return writeSnapshot(files, place, { view, piecesOf: (first) => snapshotPieces(all(first)) })
 }
 
 export type ChangePiece = (piece: Uint8Array, index: number) => Uint8Array

@@ -107,11 +107,14 @@ export async function readStoredChain(
   since: number,
 ): Promise<AsyncIterable<Uint8Array>> {
   const { storage, openChain, stop } = await openStoredChain(node, groupId)
-  const { encryption, dataFolder } = node.group(groupId)
+  const { encryption, dataFolder, suite } = node.group(groupId)
   return (async function* () {
     try {
       yield* (
-        backupStream({ groupId, storage, chain: openChain(), encryption, dataFolder }, since) ?? []
+        backupStream(
+          { groupId, storage, chain: openChain(), encryption, dataFolder, suite },
+          since,
+        ) ?? []
       )
     } finally {
       await stop()

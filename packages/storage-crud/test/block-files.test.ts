@@ -113,6 +113,30 @@ describe.each([
   { kind: 'plain', cipher: undefined },
   { kind: 'encrypted', cipher: createEntryCipher(suite, utf8('data key')) },
 ])('$kind blocks', ({ cipher }) => {
+  it('free a file while the storage runs, once all of its blocks are archived', async () => {
+    const storage = await start({ cipher })
+    await commitUpTo(storage, 8)
+    const archive = async (...numbers: readonly number[]): Promise<void> => {
+      await storage.rewrite(numbers.map((number) => archivedRows(blockOf(number))))
+      await storage.freeFiles!()
+    }
+    const earlier = storage.snapshot!()
+    await archive(0, 1, 1, 3)
+    await archive(0)
+    expect(files()).toHaveLength(3)
+    cpSync(join(path, '000001.blocks'), join(folder, 'copy'))
+    await archive(2, 6, 7)
+    expect(files()).toEqual(['000002.blocks'])
+    expect(earlier.select(BLOCKS, 'hash 0')).toEqual(archivedRows(blockOf(0)).rows)
+    await earlier.close()
+    await commitUpTo(storage, 9)
+    await storage.stop()
+    // As if the process had ended before it removed the file.
+    cpSync(join(folder, 'copy'), join(path, '000001.blocks'))
+    expectBlocks(await start({ cipher }), [4, 5, 8])
+    expect(files()).toEqual(['000002.blocks', '000004.blocks'])
+  })
+
   it('are in files and are read back, also after a restart', async () => {
     const first = await start({ cipher })
     await commitUpTo(first, 5)

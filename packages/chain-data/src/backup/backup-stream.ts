@@ -1,10 +1,11 @@
 import { assert, toHex } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
 import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
 import type { BlockStore, RowsOfKey, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
 import { type BackupCipher, encodeBackup } from '@bcos-ts/storage-crud/backup'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import { recordedParts } from '../group-data.ts'
+import { rowsSince } from './changed-rows.ts'
 
 /** The header of a backup has 4096 bytes at most. */
 const PARTS_MAX = 100
@@ -19,6 +20,8 @@ export interface BackupSource {
   readonly chain: Pick<BlockStore, 'hashOf' | 'genesisHash'>
   /** With it, the backup names the own parts that the folder has recorded. */
   readonly dataFolder?: string | undefined
+  /** With it, a later backup finds the rows of new blocks without reading older ones. */
+  readonly suite?: CryptoSuite | undefined
   /** Of an encrypted node. Its backups are encrypted too. */
   readonly encryption?: Pick<DataEncryption, 'entries'> | undefined
 }
@@ -28,13 +31,13 @@ export interface BackupSource {
  * the backup has the state of the block at its start. `undefined` when the storage has no snapshots.
  */
 export function backupStream(
-  { groupId, storage, chain, encryption, dataFolder }: BackupSource,
+  { groupId, storage, chain, encryption, dataFolder, suite }: BackupSource,
   since = -1,
 ): AsyncIterable<Uint8Array> | undefined {
   const snapshot = storage.snapshot?.()
   return (
     snapshot &&
-    backupOf(snapshot, { groupId, chain, dataFolder, cipher: encryption?.entries }, since)
+    backupOf(snapshot, { groupId, chain, dataFolder, suite, cipher: encryption?.entries }, since)
   )
 }
 
@@ -43,12 +46,13 @@ export interface BackupTerms {
   readonly chain: Pick<BlockStore, 'hashOf'>
   readonly cipher: BackupCipher | undefined
   readonly dataFolder: string | undefined
+  readonly suite: CryptoSuite | undefined
 }
 
 /** The same of an open snapshot, which is closed at the end. */
 export function backupOf(
   snapshot: StorageSnapshot,
-  { groupId, chain, cipher, dataFolder }: BackupTerms,
+  { groupId, chain, cipher, dataFolder, suite }: BackupTerms,
   since: number,
 ): AsyncIterable<Uint8Array> {
   const height = snapshot.committedBlock() ?? -1
@@ -66,12 +70,20 @@ export function backupOf(
   }
   return (async function* () {
     try {
-      const rows = since === WITHOUT_BLOCKS ? withoutBlocks(snapshot) : snapshot.scan()
-      yield* encodeBackup(header, rows, cipher)
+      yield* encodeBackup(header, rowsFor(snapshot, since, suite), cipher)
     } finally {
       await snapshot.close()
     }
   })()
+}
+
+function rowsFor(
+  snapshot: StorageSnapshot,
+  since: number,
+  suite: CryptoSuite | undefined,
+): AsyncIterable<RowsOfKey> {
+  if (since === WITHOUT_BLOCKS) return withoutBlocks(snapshot)
+  return since < 0 || suite === undefined ? snapshot.scan() : rowsSince(snapshot, since, suite)
 }
 
 async function* withoutBlocks(snapshot: StorageSnapshot): AsyncIterable<RowsOfKey> {

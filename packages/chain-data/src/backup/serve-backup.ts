@@ -5,7 +5,7 @@ import { SystemTableName } from '@bcos-ts/protocol'
 import type { StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
 import { archivedSnapshot } from '@bcos-ts/storage-crud/archive'
 import { openArchive } from '../archive/open-archive.ts'
-import { backupOf } from './backup-stream.ts'
+import { backupOf, type BackupTerms } from './backup-stream.ts'
 
 export interface BackupJob {
   readonly type: 'backup'
@@ -25,7 +25,7 @@ export interface BackupThread {
 export function serveBackup(
   job: BackupJob,
   reader: StorageReader,
-  { path, cipher }: StoragePlace,
+  { path, cipher, suite }: StoragePlace & Pick<BackupTerms, 'suite'>,
 ): Served<BackupThread> {
   const { groupId, since } = job
   const archive = openArchive(job.archive, { groupId, cipher })
@@ -36,7 +36,7 @@ export function serveBackup(
   }
   const parts = backupOf(
     snapshot,
-    { groupId, chain: { hashOf }, cipher, dataFolder: dirname(path) },
+    { groupId, chain: { hashOf }, cipher, suite, dataFolder: dirname(path) },
     since,
   )[Symbol.asyncIterator]()
   return {

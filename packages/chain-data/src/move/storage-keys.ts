@@ -22,6 +22,7 @@ export function withStorage(
 ): ByteText {
   const hasPassword = Object.keys(keys).some((key) => key.startsWith('db_passwd'))
   const isOutdated = (line: string): boolean => {
+    if (/^\s*engine\s*=/.test(line)) return type !== 'embedded'
     const [, key = '', value] = /^\s*(db_\w+)\s*=\s*(\S*)/.exec(line) ?? []
     if (key === '') return false
     if (system !== undefined && system !== type) return true

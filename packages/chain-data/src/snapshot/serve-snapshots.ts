@@ -3,9 +3,15 @@ import { mkdir, readdir, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Served } from '@bcos-ts/common/threads'
 import type { SnapshotPoint } from '@bcos-ts/ledger'
-import { type CompleteSnapshot, completeSnapshot } from '@bcos-ts/protocol/internal/parts'
-import type { StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
-import { BLOCK_TABLES, sortedRows } from '@bcos-ts/storage-crud/snapshot'
+import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
+import type {
+  RowsOfKey,
+  StoragePlace,
+  StorageReader,
+  StorageSnapshot,
+} from '@bcos-ts/protocol/ports'
+import { piecesOfEntries } from '@bcos-ts/storage-crud/internal/maintenance'
+import { BLOCK_TABLES, snapshotPieces, sortedRows } from '@bcos-ts/storage-crud/snapshot'
 import { PieceFiles } from './piece-files.ts'
 import { writeSnapshot } from './write-snapshot.ts'
 
@@ -33,22 +39,26 @@ export function serveSnapshots(
   const files = new PieceFiles(folder, cipher)
   let work: Promise<unknown> = Promise.resolve()
   const write = async (
-    view: CompleteSnapshot,
+    latest: StorageSnapshot,
     block: Omit<SnapshotPoint, 'digest'>,
   ): Promise<SnapshotPoint> => {
+    const view = completeSnapshot(latest)
+    const rows = async function* (first: Iterable<RowsOfKey>): AsyncIterable<RowsOfKey> {
+      yield* first
+      yield* (
+        view.scanInOrder(BLOCK_TABLES) ??
+          sortedRows(view.scanWithout(BLOCK_TABLES), { folder: `${folder}.sorting`, cipher })
+      )
+    }
+    const piecesOf = (first: Iterable<RowsOfKey>): AsyncIterable<Uint8Array> =>
+      piecesOfEntries(latest, first) ?? snapshotPieces(rows(first))
     try {
       if (view.committedBlock() !== block.height)
         throw new RangeError('the next block came too early')
       await mkdir(folder, { recursive: true })
       // For a database on a server, the former snapshots show the size.
       await assertRoom(existsSync(path) ? path : folder)
-      const state =
-        view.scanInOrder(BLOCK_TABLES) ??
-        sortedRows(view.scanWithout(BLOCK_TABLES), {
-          folder: `${folder}.sorting`,
-          cipher,
-        })
-      const point = await writeSnapshot(files, block, { view, state })
+      const point = await writeSnapshot(files, block, { view, piecesOf })
       await files.prune(KEPT)
       return point
     } finally {
@@ -58,7 +68,7 @@ export function serveSnapshots(
   return {
     write: (block) => {
       // The next block may be committed at any time.
-      const view = completeSnapshot(reader.latest())
+      const view = reader.latest()
       const point = work.then(() => write(view, block))
       work = point.catch(() => {})
       return point

@@ -2,11 +2,12 @@ import { type Clock, type Logger, messageOf, type Timers, toHex } from '@bcos-ts
 import { Thread } from '@bcos-ts/common/threads'
 import type { SnapshotPoint, SnapshotSource } from '@bcos-ts/ledger'
 import type { HashText } from '@bcos-ts/protocol'
-import type { BlockCommitted, BlockStore } from '@bcos-ts/protocol/ports'
+import type { BlockCommitted, BlockStore, TableStorage } from '@bcos-ts/protocol/ports'
 import type { BackupCipher } from '@bcos-ts/storage-crud/backup'
 import type { ThreadProgram } from '../thread-program.ts'
 import { PieceFiles } from './piece-files.ts'
 import type { SnapshotJob, SnapshotThread } from './serve-snapshots.ts'
+import { chainSizeOf, isSnapshotDue } from './snapshot-pace.ts'
 
 /** The thread starts this number of blocks before it is needed. */
 const LEAD_BLOCKS = 20
@@ -23,12 +24,14 @@ export interface SnapshotMakerInit {
 
 export interface SnapshotMakerComponents {
   readonly chain: Pick<BlockStore, 'onCommit'>
+  /** The state after the latest block. Without it, no interval is skipped. */
+  readonly rows?: Pick<TableStorage, 'select'> | undefined
   readonly clock: Clock
   readonly timers: Timers
   readonly logger: Logger
 }
 
-/** Keeps the state after every `interval`-th block for new members. */
+/** Keeps the state after every `interval`-th block for new members. A large state skips some of them. */
 export class SnapshotMaker implements SnapshotSource {
   readonly #init: SnapshotMakerInit
   readonly #components: SnapshotMakerComponents
@@ -67,10 +70,15 @@ export class SnapshotMaker implements SnapshotSource {
     const { number, timestamp } = block.header
     const missing = (interval - (number % interval)) % interval
     if (missing > LEAD_BLOCKS) return
-    const { clock, logger } = this.#components
+    const { clock, logger, rows } = this.#components
     if (clock.nowMs() - Number(timestamp) > RECENT_MS) return
     this.#thread ??= this.#startThread()
     if (missing > 0) return
+    if (rows !== undefined && !isSnapshotDue(chainSizeOf(rows, number), interval)) {
+      logger.info('No snapshot: little of the state has changed since the last one', { number })
+      void this.#endIdleThread()
+      return
+    }
     if (!this.#thread.isReady) {
       logger.info('No snapshot: its thread has not started yet', { number })
       return
@@ -110,6 +118,10 @@ export class SnapshotMaker implements SnapshotSource {
       logger.info('No snapshot', { number, reason: messageOf(error) })
     }
     this.#jobs -= 1
+    await this.#endIdleThread()
+  }
+
+  async #endIdleThread(): Promise<void> {
     // With a short interval, the thread is needed again at once.
     if (this.#jobs === 0 && this.#init.interval > LEAD_BLOCKS) await this.#endThread()
   }

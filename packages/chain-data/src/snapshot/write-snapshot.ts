@@ -3,34 +3,30 @@ import { encodeHeaderPiece, PIECE_HEADERS, type SnapshotPoint } from '@bcos-ts/l
 import { SystemTableName as Name } from '@bcos-ts/protocol'
 import { type CompleteSnapshot } from '@bcos-ts/protocol/internal/parts'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
-import { recentRows, snapshotPieces } from '@bcos-ts/storage-crud/snapshot'
+import { recentRows } from '@bcos-ts/storage-crud/snapshot'
 import type { PieceFiles } from './piece-files.ts'
 
 export interface SnapshotContent {
   /** The state after the snapshot's block. */
   readonly view: Pick<CompleteSnapshot, 'select' | 'prefetch'>
-  /** The rows outside of `BLOCK_TABLES`, in the order of a database without encryption. */
-  readonly state: AsyncIterable<RowsOfKey>
+  /** The pieces of these rows, followed by those outside of `BLOCK_TABLES` in the order of a database without encryption. */
+  readonly piecesOf: (first: Iterable<RowsOfKey>) => AsyncIterable<Uint8Array>
 }
 
 /** Writes the headers of all blocks, and the rows that a new node needs to take part. */
 export async function writeSnapshot(
   files: PieceFiles,
   place: Omit<SnapshotPoint, 'digest'>,
-  { view, state }: SnapshotContent,
+  { view, piecesOf }: SnapshotContent,
 ): Promise<SnapshotPoint> {
   const known = await files.completeHeaders()
-  const rows = async function* (): AsyncIterable<RowsOfKey> {
-    yield* recentRows(view, place.height)
-    yield* state
-  }
   const pieces = async function* (): AsyncIterable<Uint8Array> {
     for (let first = 1 + known.length * PIECE_HEADERS; first <= place.height;) {
       const last = Math.min(first + PIECE_HEADERS - 1, place.height)
       yield encodeHeaderPiece(headersOf(view, first, last))
       first = last + 1
     }
-    yield* snapshotPieces(rows())
+    yield* piecesOf(recentRows(view, place.height))
   }
   return files.write(place, pieces(), known)
 }

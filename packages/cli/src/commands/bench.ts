@@ -4,6 +4,7 @@ import {
   bench,
   type BenchInit,
   type ChannelTarget,
+  HIDDEN_WORKLOAD,
   ownChain,
   printResult,
   runningChain,
@@ -26,7 +27,9 @@ interface BenchOptions {
   readonly guomiChannel?: boolean
   readonly group: string
   readonly workload: string
-  readonly transactions: string
+  readonly transactions?: string
+  readonly state?: string
+  readonly engine?: string
   readonly warmUp?: string
   readonly batch: string
   readonly concurrency: string
@@ -50,6 +53,8 @@ const COUNT_MAX = 100_000_000
 const WARM_UP_MAX = 10_000
 const SEED_BYTES = 8
 const PERCENT = 100
+const TRANSACTIONS = 20_000
+const KNOWN = [...WORKLOADS, HIDDEN_WORKLOAD]
 
 export function addBench(context: CommandContext): void {
   context.program
@@ -73,10 +78,12 @@ export function addBench(context: CommandContext): void {
     .option('-g, --group <id>', 'group of a running chain', '1')
     .option(
       '-w, --workload <names>',
-      `${WORKLOADS.map(({ name }) => name).join(', ')} or all`,
+      `${KNOWN.map(({ name }) => name).join(', ')} or all`,
       'transfer',
     )
-    .option('-t, --transactions <count>', 'transactions per workload', '20000')
+    .option('-t, --transactions <count>', `transactions per workload (default: ${TRANSACTIONS})`)
+    .option('--state <count>', 'size of the state of "holders" and "records" (default: 1000)')
+    .option('--engine <name>', 'leveldb or rocksdb, for the new chain')
     .option(
       '--warm-up <count>',
       `transactions before these that are not measured; as many, at most ${WARM_UP_MAX}, if missing`,
@@ -125,7 +132,7 @@ async function run(options: BenchOptions, { terminal, clock }: CommandContext): 
 }
 
 function workloadHelp(): string {
-  return `\nWorkloads:\n${helpList(WORKLOADS.map(({ name, description }) => [name, description]))}`
+  return `\nWorkloads:\n${helpList(KNOWN.map(({ name, description }) => [name, description]))}`
 }
 
 function numberOf(option: string, text: string, max = COUNT_MAX): number {
@@ -133,13 +140,18 @@ function numberOf(option: string, text: string, max = COUNT_MAX): number {
 }
 
 function planOf(options: BenchOptions) {
-  const { conflicts, rate, blockSize } = options
+  const { conflicts, rate, blockSize, state } = options
   if (!/^\d+$/.test(conflicts) || Number(conflicts) > PERCENT) {
     throw new UsageError('--conflicts', `${conflicts} is not a percentage from 0 to 100`)
   }
-  const transactions = numberOf('--transactions', options.transactions)
+  const workloads = workloadsOf(options.workload)
+  if (state !== undefined && !workloads.some(({ hasStateSize }) => hasStateSize))
+    throw new UsageError('--state', 'it needs --workload holders or records')
+  const usual = Math.min(...workloads.map((one) => one.transactions ?? TRANSACTIONS))
+  const transactions = numberOf('--transactions', options.transactions ?? String(usual))
   return {
     transactions,
+    stateSize: state === undefined ? undefined : numberOf('--state', state),
     warmUp: warmUpOf(options.warmUp, transactions),
     batch: numberOf('--batch', options.batch, 1000),
     concurrency: numberOf('--concurrency', options.concurrency, 1000),
@@ -178,7 +190,7 @@ function warmUpOf(text: string | undefined, transactions: number): number {
 function workloadsOf(text: string): readonly Workload[] {
   if (text === 'all') return WORKLOADS
   return text.split(',').map((name) => {
-    const workload = WORKLOADS.find((one) => one.name === name)
+    const workload = KNOWN.find((one) => one.name === name)
     if (workload !== undefined) return workload
     throw new UsageError('--workload', `there is no ${name}; give one of the list, or all`)
   })
@@ -186,7 +198,7 @@ function workloadsOf(text: string): readonly Workload[] {
 
 function chainOpener(options: BenchOptions): BenchInit['openChain'] {
   const { rpc, group, nodes, profile, guomi: isGuomi = false } = options
-  const channel = channelOf(options)
+  const [channel, engine] = [channelOf(options), engineOf(options)]
   if (rpc === undefined) {
     const nodeCount = numberOf('--nodes', nodes, NODES_MAX)
     const kept = typeof profile === 'string' ? resolve(profile) : undefined
@@ -199,11 +211,13 @@ function chainOpener(options: BenchOptions): BenchInit['openChain'] {
         keptProfiles: kept === undefined ? undefined : join(kept, workload),
         isOneProcess: options.oneProcess === true,
         isGuomi,
+        engine,
+        extensions: workloadsOf(workload)[0]?.extensions,
         isChannel: options.channel === true,
         isGuomiChannel: options.guomiChannel,
       })
   }
-  for (const own of ['profile', 'oneProcess', 'guomi', 'blockSize'] as const) {
+  for (const own of ['profile', 'oneProcess', 'guomi', 'blockSize', 'engine'] as const) {
     if (options[own] !== undefined) {
       throw new UsageError(
         `--${own.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`,
@@ -214,6 +228,17 @@ function chainOpener(options: BenchOptions): BenchInit['openChain'] {
   const urls = rpc.split(',').map(urlOf)
   const groupId = numberOf('--group', group)
   return async () => ({ ...(await runningChain(urls, groupId)), channel })
+}
+
+/** Also checks that the nodes of one process need no other settings than theirs. */
+function engineOf({ engine, oneProcess, workload }: BenchOptions): string | undefined {
+  if (
+    oneProcess === true &&
+    (engine !== undefined || workloadsOf(workload).includes(HIDDEN_WORKLOAD))
+  )
+    throw new UsageError('--one-process', 'not together with --engine or the workload "hidden"')
+  if (engine === undefined || /^(?:leveldb|rocksdb)$/i.test(engine)) return engine?.toLowerCase()
+  throw new UsageError('--engine', `there is no ${engine}; give leveldb or rocksdb`)
 }
 
 /** Checks the options about Channel ports, and returns those of a running chain. */

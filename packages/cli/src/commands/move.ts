@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { databaseOf, moveGroup, replaceFile, withStorage } from '@bcos-ts/chain-data'
+import { changeEngine, isEmbedded } from '@bcos-ts/chain-data/internal'
 import { editTextFile, textOfFile, textToUtf8, utf8ToText } from '@bcos-ts/common'
 import { nodeIdOfPem } from '@bcos-ts/doctor'
 import { archivePlaceOf, storageAfterMove } from '@bcos-ts/node'
@@ -17,6 +18,7 @@ interface MoveOptions extends Readonly<Record<string, string | undefined>> {
 
 /** Each sets the key of `[storage]` with its name. */
 const KEY_OPTIONS: Readonly<Record<string, string>> = {
+  '--engine <name>': 'embedded: leveldb, or rocksdb for large states',
   '--db-ip <address>': 'address of the server',
   '--db-port <port>': 'its port',
   '--db-name <name>': 'a new database for this group of this node',
@@ -50,7 +52,22 @@ export function addMove({ program, terminal }: CommandContext): void {
       textToUtf8(withStorage(utf8ToText(text), config.storage.database?.system, choice))
     const changed = (): Uint8Array => editTextFile(read(), edit)
     const to = storageAfterMove(node, groupId, textOfFile(changed()))
+    const progress = (step: string, count: number): void =>
+      terminal.status(`group ${groupId}: ${count} keys ${step}`)
+    const onCopied = (): void => {
+      const mode = statSync(file, { throwIfNoEntry: false })?.mode
+      replaceFile(`${file}.former`, read(), mode)
+      replaceFile(file, changed(), mode)
+    }
     const [source, target] = [storage, to].map(({ remote }) => remote ?? databaseOf(dataFolder))
+    if (source === target && options['engine'] !== undefined) {
+      if (!isEmbedded(to.name)) throw new UsageError('--engine', 'this node has an own storage')
+      const keys = await changeEngine({ dataFolder, to, progress })
+      if (config.storage.engine !== to.name) onCopied()
+      terminal.clearStatus()
+      const copy = `: ${keys} keys are equal; delete ${source}.former when the node runs well`
+      return terminal.print(`group ${groupId}: uses ${to.name}${keys === 0 ? '' : copy}`)
+    }
     if (source === target) return terminal.print(`group ${groupId}: already in ${target}`)
     if (to.remote === undefined && hasTwin(node.files.folder))
       throw new UsageError(
@@ -64,12 +81,8 @@ export function addMove({ program, terminal }: CommandContext): void {
       to,
       self: nodeIdOfPem(node.files.node.certificate) ?? '',
       archive: archivePlaceOf(group),
-      progress: (step, count) => terminal.status(`group ${groupId}: ${count} keys ${step}`),
-      onCopied: () => {
-        const mode = statSync(file, { throwIfNoEntry: false })?.mode
-        replaceFile(`${file}.former`, read(), mode)
-        replaceFile(file, changed(), mode)
-      },
+      progress,
+      onCopied,
     })
     terminal.clearStatus()
     const removal =
@@ -93,7 +106,8 @@ function keysOf(keyOptions: readonly Option[], given: MoveOptions): Record<strin
     const value = given[option.attributeName()]
     if (value === undefined) continue
     const flag = `--${option.name()}`
-    if (given.to === 'embedded') throw new UsageError(flag, 'the embedded database has no server')
+    if (given.to.toLowerCase() === 'embedded' && flag !== '--engine')
+      throw new UsageError(flag, 'the embedded database has no server')
     if (/\p{Cc}/u.test(value)) throw new UsageError(flag, 'it contains a control character')
     keys[option.name().replaceAll('-', '_')] = option.flags.endsWith('<file>')
       ? resolve(value)

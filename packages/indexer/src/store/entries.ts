@@ -1,16 +1,22 @@
 import { type ByteText, fromUtf8, textToBytes, utf8 } from '@bcos-ts/common'
 import type { ByteStore } from '@bcos-ts/protocol/ports'
+import { ArchivedVolumes, type IndexArchive } from './archived-volumes.ts'
 
 /** A store whose writes are visible at once, and reach the disk together. It needs no order of keys. */
 export class Entries {
   readonly #store: ByteStore
-  #pending = new Map<ByteText, Uint8Array>()
-  #writing = new Map<ByteText, Uint8Array>()
+  /** `undefined` removes the key. */
+  #pending = new Map<ByteText, Uint8Array | undefined>()
+  #writing = new Map<ByteText, Uint8Array | undefined>()
   /** Size of the values that wait for {@link flush}. */
   pendingBytes = 0
 
-  constructor(store: ByteStore) {
+  /** The entries that have left the store. */
+  readonly archived: ArchivedVolumes
+
+  constructor(store: ByteStore, archive?: IndexArchive) {
     this.#store = store
+    this.archived = new ArchivedVolumes(archive)
   }
 
   get(key: ByteText): Uint8Array | undefined {
@@ -20,6 +26,11 @@ export class Entries {
   set(key: ByteText, value: Uint8Array): void {
     this.#pending.set(key, value)
     this.pendingBytes += key.length + value.length
+  }
+
+  /** The value may stay readable until the next flush has ended. */
+  remove(key: ByteText): void {
+    this.#pending.set(key, undefined)
   }
 
   getJson<T>(key: ByteText): NoInfer<T> | undefined {

@@ -4,8 +4,9 @@
  * @module
  */
 import { LruMap } from '@bcos-ts/common'
+import type { VolumeFile } from './archived-volumes.ts'
 import type { Entries } from './entries.ts'
-import { OpenVolume, storedVolume, type Volume, VOLUME_RECORDS } from './volume.ts'
+import { OpenVolume, pageKeysOf, storedVolume, type Volume, VOLUME_RECORDS } from './volume.ts'
 
 export const PAGE_RECORDS = 64
 const HEAD_BYTES = 16
@@ -13,6 +14,15 @@ const HEAD_BYTES = 16
 const INLINE_BYTES_MAX = 1024
 /** Directories in memory, about 4 KB each. */
 const VOLUMES_KEPT = 2048
+const FILES_KEPT = 256
+const VOLUME_PAGES = VOLUME_RECORDS / PAGE_RECORDS
+/** A search loads the whole file of a volume. Long bodies beyond this size stay in the index. */
+const ARCHIVED_BODY_BYTES = 16_777_216
+
+interface ArchivedVolume extends VolumeFile {
+  /** The block of the last record of each page. */
+  readonly lastBlocks: readonly number[]
+}
 
 export interface BlockTime {
   readonly number: number
@@ -20,6 +30,8 @@ export interface BlockTime {
 }
 
 export interface StoredRecord extends BlockTime {
+  /** Of the body. */
+  readonly length: number
   body(): Uint8Array
 }
 
@@ -37,6 +49,9 @@ export class RecordList {
   #open = new OpenVolume()
   #count: number
   #savedCount: number
+  /** The number of volumes that are in the archive. They are the oldest ones. */
+  #archived: number
+  readonly #files = new LruMap<number, ArchivedVolume>(FILES_KEPT)
 
   /** `name` starts the keys of its entries. */
   constructor(entries: Entries, name: string, keysOf: KeysOf) {
@@ -45,6 +60,7 @@ export class RecordList {
     this.#keysOf = keysOf
     this.#savedCount = entries.getJson<number>(name) ?? 0
     this.#count = this.#savedCount
+    this.#archived = entries.getJson<number>(`${name}/archived`) ?? 0
     if (this.#count % PAGE_RECORDS > 0) {
       const last = entries.get(this.#keyOf('page', Math.floor(this.#count / PAGE_RECORDS)))!
       this.#page.set(last)
@@ -88,11 +104,13 @@ export class RecordList {
     this.#savedCount = this.#count
   }
 
+  /** A page of an archived volume must have been loaded: see {@link loading}. */
   records(page: number): readonly StoredRecord[] {
+    const volume = Math.floor(page / VOLUME_PAGES)
     const isLast = page === Math.floor(this.#count / PAGE_RECORDS)
     const bytes = isLast
       ? this.#page.slice(0, this.#pageBytes)
-      : this.#entries.get(this.#keyOf('page', page))!
+      : this.#read(volume, this.#keyOf('page', page))
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
     const records: StoredRecord[] = []
     for (let at = 0; at < bytes.length;) {
@@ -102,10 +120,11 @@ export class RecordList {
       records.push({
         number: view.getUint32(at + 4),
         time: view.getFloat64(at + 8),
+        length,
         body: () =>
           isInline
             ? bytes.subarray(start, start + length)
-            : this.#entries.get(this.#keyOf('body', position))!,
+            : this.#read(volume, this.#keyOf('body', position)),
       })
       at = start + (isInline ? length : 0)
     }
@@ -117,7 +136,7 @@ export class RecordList {
     let [low, high] = [0, Math.ceil(this.#count / PAGE_RECORDS)]
     while (low < high) {
       const middle = Math.floor((low + high) / 2)
-      if (this.records(middle).at(-1)!.number < block) low = middle + 1
+      if (this.#lastBlockOf(middle) < block) low = middle + 1
       else high = middle
     }
     return low * PAGE_RECORDS
@@ -126,9 +145,71 @@ export class RecordList {
   volume(number: number): Volume {
     if (number === Math.floor(this.#count / VOLUME_RECORDS)) return this.#open
     const volume =
-      this.#volumes.get(number) ?? storedVolume(this.#entries, this.#keyOf('keys', number))
+      this.#volumes.get(number) ??
+      storedVolume(this.#entries, this.#keyOf('keys', number), (key) => this.#read(number, key))
     this.#volumes.set(number, volume)
     return volume
+  }
+
+  /** `undefined` when the volume with this position can be read now. Otherwise ask again when it has resolved. */
+  loading(position: number): Promise<void> | undefined {
+    const file = this.#fileOf(Math.floor(position / VOLUME_RECORDS))
+    const { archived } = this.#entries
+    return file === undefined || archived.entriesOf(file) !== undefined
+      ? undefined
+      : archived.load(file)
+  }
+
+  /** The last block of the oldest volume outside of the archive; `Infinity` while that volume is not full. */
+  nextToArchive(): number {
+    const isFull = (this.#archived + 1) * VOLUME_RECORDS <= this.#count
+    return isFull ? this.volume(this.#archived).extent.toBlock : Infinity
+  }
+
+  /** Writes that volume into the archive. The result removes it from the entries. */
+  async copyToArchive(): Promise<() => void> {
+    const number = this.#archived
+    const pages = Array.from({ length: VOLUME_PAGES }, (_, page) => number * VOLUME_PAGES + page)
+    const keys = [
+      ...pageKeysOf(this.#entries, this.#keyOf('keys', number)),
+      ...pages.map((page) => this.#keyOf('page', page)),
+    ]
+    const moved = new Map(keys.map((key) => [key, this.#read(number, key)]))
+    let room = ARCHIVED_BODY_BYTES
+    const lastBlocks = pages.map((page) => {
+      const records = this.records(page)
+      for (const [at, record] of records.entries()) {
+        if (room < 0 || record.length <= INLINE_BYTES_MAX) continue
+        moved.set(this.#keyOf('body', page * PAGE_RECORDS + at), record.body())
+        room -= record.length
+      }
+      return records.at(-1)!.number
+    })
+    const file: ArchivedVolume = { ...(await this.#entries.archived.add(moved)), lastBlocks }
+    return () => {
+      for (const key of moved.keys()) this.#entries.remove(key)
+      this.#entries.setJson(this.#keyOf('file', number), file)
+      this.#archived = number + 1
+      this.#entries.setJson(`${this.#name}/archived`, this.#archived)
+    }
+  }
+
+  #fileOf(volume: number): ArchivedVolume | undefined {
+    if (volume >= this.#archived) return undefined
+    const file =
+      this.#files.get(volume) ?? this.#entries.getJson<ArchivedVolume>(this.#keyOf('file', volume))!
+    this.#files.set(volume, file)
+    return file
+  }
+
+  #read(volume: number, key: string): Uint8Array {
+    const file = this.#fileOf(volume)
+    return (file && this.#entries.archived.entriesOf(file)?.get(key)) ?? this.#entries.get(key)!
+  }
+
+  #lastBlockOf(page: number): number {
+    const file = this.#fileOf(Math.floor(page / VOLUME_PAGES))
+    return file?.lastBlocks[page % VOLUME_PAGES] ?? this.records(page).at(-1)!.number
   }
 
   #addKeys({ number, time }: BlockTime, body: Uint8Array, keysOf = this.#keysOf): void {
@@ -142,7 +223,7 @@ export class RecordList {
   }
 
   /** Keys ascend, which saves LevelDB most of its compactions. */
-  #keyOf(kind: 'page' | 'body' | 'keys', number: number): string {
+  #keyOf(kind: 'page' | 'body' | 'keys' | 'file', number: number): string {
     return `${this.#name}/${kind}/${String(number).padStart(12, '0')}/`
   }
 }

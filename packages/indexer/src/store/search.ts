@@ -38,14 +38,16 @@ export async function search<T>(
   wanted: Search<T>,
   budget: Budget,
 ): Promise<{ readonly items: readonly T[]; readonly next: string | null }> {
-  const { scope, pick } = wanted
+  const { list, scope, pick } = wanted
   const items: T[] = []
   let bytes = 0
   let start: number | undefined
-  for (const [at, record] of candidates(wanted)) {
+  for (const [at, isRead, record] of candidates(wanted)) {
     start ??= at
     if (at !== start && budget.isDue() && !(await budget.pause()))
       return { items, next: String(at) }
+    if (isRead)
+      for (let wait = list.loading(at); wait !== undefined; wait = list.loading(at)) await wait
     const body = record?.body()
     const found = body === undefined ? [] : pick(body, record!)
     if (found.length === 0) continue
@@ -56,7 +58,8 @@ export async function search<T>(
   return { items, next: null }
 }
 
-type Step = readonly [position: number, record?: StoredRecord]
+/** `isRead`: the volume of the position is read next. */
+type Step = readonly [position: number, isRead: boolean, record?: StoredRecord]
 
 /** The records to check, in their order. Before each read of the store, the position alone is a chance to pause. */
 function* candidates({ list, scope, plan }: Omit<Search<unknown>, 'gaps'>): Generator<Step> {
@@ -68,10 +71,11 @@ function* candidates({ list, scope, plan }: Omit<Search<unknown>, 'gaps'>): Gene
   const step = scope.isNewestFirst ? -1 : 1
   let at = step < 0 ? Math.min(scope.cursor ?? end, end - 1) : Math.max(scope.cursor ?? 0, start)
   while (isInside(at)) {
-    yield [at]
     const first = at - (at % VOLUME_RECORDS)
     const volume = list.volume(first / VOLUME_RECORDS)
-    const marks = overlaps(volume.extent, scope) ? candidatesOf(volume, plan) : undefined
+    const isWanted = overlaps(volume.extent, scope)
+    yield [at, isWanted]
+    const marks = isWanted ? candidatesOf(volume, plan) : undefined
     let page = { number: -1, records: [] as readonly StoredRecord[] }
     at = nextMark(marks, { first, at, step })
     for (
@@ -81,11 +85,11 @@ function* candidates({ list, scope, plan }: Omit<Search<unknown>, 'gaps'>): Gene
     ) {
       const number = Math.floor(at / PAGE_RECORDS)
       if (number !== page.number) {
-        yield [at]
+        yield [at, true]
         page = { number, records: list.records(number) }
       }
       const record = page.records[at % PAGE_RECORDS]!
-      if (contains(scope, record)) yield [at, record]
+      if (contains(scope, record)) yield [at, true, record]
     }
   }
 }

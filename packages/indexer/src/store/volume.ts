@@ -93,13 +93,25 @@ export class OpenVolume implements Volume {
   }
 }
 
-export function storedVolume(entries: Entries, name: string): Volume {
+/** The keys of the pages of a stored volume. */
+export function pageKeysOf(entries: Entries, name: string): readonly string[] {
+  const { fields } = entries.getJson<{ fields: number[][] }>(name)!
+  return fields.flatMap((bounds, field) =>
+    bounds.slice(1).map((_, page) => `${name}${field}.${page}`),
+  )
+}
+
+/** The directory is always in `entries`. `read` returns a page. */
+export function storedVolume(
+  entries: Entries,
+  name: string,
+  read: (key: string) => Uint8Array,
+): Volume {
   const { extent, fields } = entries.getJson<{ extent: Extent; fields: number[][] }>(name)!
   return {
     extent,
     bounds: (field) => fields[field] ?? [],
-    page: (field, page) =>
-      new Float64Array(new Uint8Array(entries.get(`${name}${field}.${page}`)!).buffer),
+    page: (field, page) => new Float64Array(new Uint8Array(read(`${name}${field}.${page}`)).buffer),
   }
 }
 

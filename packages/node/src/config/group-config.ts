@@ -214,6 +214,7 @@ function requestedIn(
     'sync.snapshot_interval': sync.snapshotInterval !== 0,
     'sync.snapshot_from': sync.snapshotFrom !== 0,
     'storage.archive': true,
+    'storage.keep_blocks': true,
     // Also `false` is a request: it keeps the group on the thread of the node.
     'tx_execute.own_thread': true,
   }

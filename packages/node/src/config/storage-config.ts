@@ -15,10 +15,14 @@ export interface StorageConfig {
   readonly cacheBytes: number
   /** Folder with the old blocks, see `bcos-ts archive`. */
   readonly archive?: string | undefined
+  /** The recent blocks that stay in the database. The running group moves older ones to `archive`. @default all */
+  readonly keptBlocks?: number
   /** Whether the group writes the binary log of 2.x. @default false */
   readonly hasBinaryLog?: boolean
   /** Blocks before the latest whose state is kept; `Infinity` for all. @default 1024 */
   readonly historyBlocks?: number | undefined
+  /** Of the database inside the node. @default that of the present database, else `leveldb` */
+  readonly engine?: 'leveldb' | 'rocksdb'
   /** Absent for the database inside the node. */
   readonly database?: DatabaseConfig
 }
@@ -27,6 +31,7 @@ const MEGABYTE = 1024 * 1024
 const MEGABYTES = { min: 1, max: Number.MAX_SAFE_INTEGER / MEGABYTE }
 const PORTS = { mysql: 3306, postgres: 5432, mongodb: 27_017 } as const
 const RETRIES_DEFAULT = 60
+const HISTORY_DEFAULT = 1024
 
 /** RocksDB is the default in 2.x files and means an embedded store, as does `scalable`. */
 export function readStorage(ini: IniFile): StorageConfig {
@@ -38,9 +43,33 @@ export function readStorage(ini: IniFile): StorageConfig {
       ? undefined
       : configuredPath(ini, ini.entry('storage.archive'))
   const log = ini.boolean('storage.binary_log', false) && { hasBinaryLog: true }
-  const shared = { cacheBytes, archive, ...log, historyBlocks: ini.countOrAll('storage.history') }
-  if (type === 'rocksdb' || type === 'leveldb' || type === 'scalable') return shared
+  const shared = { cacheBytes, archive, ...log, ...readRetention(ini, archive) }
+  const engine = ini.entry('storage.engine')
+  if (type === 'rocksdb' || type === 'leveldb' || type === 'scalable') {
+    if (!engine?.value) return shared
+    return { ...shared, engine: ini.oneOf('storage.engine', 'leveldb', ['leveldb', 'rocksdb']) }
+  }
+  if (engine?.value)
+    throw ini.invalid(engine, 'no value while storage.type names a database server')
   return { ...shared, database: readDatabase(ini, type) }
+}
+
+/** The history of state ends where the blocks of the database do. */
+function readRetention(
+  ini: IniFile,
+  archive: string | undefined,
+): Pick<StorageConfig, 'keptBlocks' | 'historyBlocks'> {
+  const historyBlocks = ini.countOrAll('storage.history')
+  const entry = ini.entry('storage.keep_blocks')
+  const keptBlocks = ini.countOrAll('storage.keep_blocks') ?? Infinity
+  if (entry === undefined || keptBlocks === Infinity) return { historyBlocks }
+  if (keptBlocks < 1) throw ini.invalid(entry, 'an integer from 1 on, or all')
+  if (archive === undefined)
+    throw ini.invalid(
+      entry,
+      'all, until storage.archive names the folder or bucket for older blocks',
+    )
+  return { keptBlocks, historyBlocks: Math.min(historyBlocks ?? HISTORY_DEFAULT, keptBlocks) }
 }
 
 function readDatabase(ini: IniFile, system: DatabaseConfig['system']): DatabaseConfig {

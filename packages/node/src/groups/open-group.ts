@@ -54,6 +54,7 @@ import { documentPlaceOf } from './document-place.ts'
 import { allowFormerMemberReads } from './former-member.ts'
 import type { GroupComponents } from './group-components.ts'
 import { backupsInThreads, callsOf, lanesOf, threadProgramOf } from './group-threads.ts'
+import { startUpkeep } from './group-upkeep.ts'
 import { openIndex } from './open-index.ts'
 import { keepParts, openStorage, type OpenStorage, prefetchNonces } from './open-storage.ts'
 import { stopLimitOf } from './outage.ts'
@@ -98,9 +99,9 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     const calling = callsOf(init, parts, components)
     const calls = openCalls(calling, { ...components, ...chain, store, executor })
     const peerClock = createGroupClock({ clock, self, sealers: () => store.membership().sealers })
-    const base: Base = { init, components, parts, store, executor, peerClock }
-    const backups = openBackups(base, storage)
-    disk.push(calls, backups)
+    const base: Base = { init, components, parts, storage, store, executor, peerClock }
+    const backups = openBackups(base)
+    disk.push(calls, backups, startUpkeep(init, parts, components, { ...opened, chain: store }))
     components.traces?.watch(groupId, times)
     const { heartbeatMs } = init.config.consensus
     const standingOf = executor.standingOf.bind(executor)
@@ -180,10 +181,13 @@ async function openExecution(
 }
 
 /** Backups are read in threads, if those can open the storage. */
-function openBackups(
-  { init, components, parts, store }: Base,
-  storage: TableStorage,
-): Startable & Pick<GroupBackups, 'read'> {
+function openBackups({
+  init,
+  components,
+  parts,
+  storage,
+  store,
+}: Base): Startable & Pick<GroupBackups, 'read'> {
   if (parts.storage.openReader !== undefined) return backupsInThreads(init, components)
   const { groupId } = init.genesis
   const source = {
@@ -191,6 +195,7 @@ function openBackups(
     storage,
     chain: store,
     dataFolder: init.dataFolder,
+    suite: components.suite,
     encryption: components.encryption,
   }
   const backups = new GroupBackups(groupId, (since) => backupStream(source, since))
@@ -202,6 +207,7 @@ interface Base {
   readonly init: GroupSettings
   readonly components: GroupComponents
   readonly parts: GroupParts
+  readonly storage: TableStorage
   readonly store: BlockStore
   readonly executor: BlockExecutor
   /** The group's time: the clock, corrected by the median of the sealers. */
@@ -302,6 +308,7 @@ function snapshotsOf({
   init,
   components,
   parts,
+  storage,
   store,
 }: Base): Pick<SynchronizerComponents, 'snapshots' | 'join'> {
   const { snapshotInterval = 0, snapshotFrom = 0 } = init.config.sync
@@ -316,7 +323,7 @@ function snapshotsOf({
       blocksMin: whyNot('joining by snapshot', parts) === undefined ? snapshotFrom : 0,
       reopen,
     },
-    { ...components, chain: store, logger: logger.child('SYNC') },
+    { ...components, chain: store, rows: storage, logger: logger.child('SYNC') },
   )
 }
 

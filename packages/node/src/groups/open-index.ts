@@ -1,4 +1,5 @@
 import { indexOf } from '@bcos-ts/chain-data'
+import { indexFilesIn } from '@bcos-ts/chain-data/internal'
 import {
   chainSource,
   type ChainSourceInit,
@@ -12,6 +13,7 @@ import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { openChain } from '../execution.ts'
 import { reportsIn } from '../parts/database-storage.ts'
+import { archivePlaceOf } from './archive-of.ts'
 import type { GroupComponents } from './group-components.ts'
 import { stageOf } from './group-threads.ts'
 
@@ -40,11 +42,17 @@ export function openIndex(
 }
 
 export function indexPlaceOf(
-  { config, dataFolder }: GroupSettings,
+  settings: GroupSettings,
   cipher: StoreCipher | undefined,
 ): Omit<IndexerInit, 'source' | 'suite'> {
-  const { database } = config.storage
+  const { config, dataFolder, genesis } = settings
+  const { database, keptBlocks } = config.storage
+  const place = archivePlaceOf(settings)
   return {
+    archive:
+      place === undefined
+        ? undefined
+        : indexFilesIn({ groupId: genesis.groupId, place, keptBlocks, cipher }),
     place: indexFolder(indexOf(dataFolder), cipher),
     reports: database && config.index?.hasTables !== false ? reportsIn(database) : undefined,
     replacesOtherChain: true,

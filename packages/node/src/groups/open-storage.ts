@@ -15,15 +15,20 @@ import {
   rowsOf,
   withBinaryLog,
 } from '@bcos-ts/chain-data'
+import { isEmbedded } from '@bcos-ts/chain-data/internal'
 import type { Startable } from '@bcos-ts/common'
 import type { VoteStore } from '@bcos-ts/consensus'
 import { BLOCK_LIMIT_WINDOW, SystemTableName } from '@bcos-ts/protocol'
 import { cellsOf, withCells } from '@bcos-ts/protocol/internal/cells'
-import type { GroupService, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
+import type {
+  EngineStorage,
+  GroupService,
+  StorageEngine,
+  TableStorage,
+} from '@bcos-ts/protocol/ports'
 import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import { type StorageWithHistory, withHistory } from '@bcos-ts/storage-crud/history'
-import { levelEngine } from '@bcos-ts/storage-crud/level'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { GroupParts } from '../parts/group-parts.ts'
@@ -36,6 +41,8 @@ export interface OpenStorage {
   /** Started before the storage. */
   readonly lock: readonly Startable[]
   readonly storage: StorageWithHistory
+  /** The rows as the database has them, without cache and archive. */
+  readonly database: Pick<EngineStorage, 'select' | 'freeFiles'>
   readonly votes: VoteStore & Startable
   /** The highest block that it ever had, after its start; `undefined` for a new one. */
   readonly readKnownBlock: () => number | undefined
@@ -58,7 +65,7 @@ export function openStorage(
   const cipher = encryption?.entries
   const place = { path: databaseOf(dataFolder), cipher, logger, onWriteFailure, isShared: true }
   const writer = stageOf(settings, components, { role: 'storage' })
-  const open = () => engine.open({ ...place, ...(engine === levelEngine && { writer }) })
+  const open = () => engine.open({ ...place, ...(isEmbedded(engine.name) && { writer }) })
   const inner = storageKind === 'function' ? open() : ofPart(`the storage "${engine.name}"`, open)
   const missing = engine.can?.find(
     (ability) => ability !== 'encrypt' && inner[ability] === undefined,
@@ -70,6 +77,7 @@ export function openStorage(
     )
   }
   const shared = {
+    database: inner,
     lock: storageKind === 'folder' ? [lockData({ dataFolder, storage: engine })] : [],
     votes:
       parts.voteStore?.(settings) ??

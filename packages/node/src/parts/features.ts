@@ -57,6 +57,7 @@ export type Feature =
   | 'export'
   | 'restore'
   | 'archive'
+  | 'archiving while running'
   | 'move'
   | 'encrypt'
   | 'comparing data'
@@ -78,6 +79,7 @@ const NEEDS: Readonly<Record<Feature, readonly Need[]>> = {
   export: [ofStorage('snapshot')],
   restore: [ofStorage('load')],
   archive: [ofStorage('rewrite')],
+  'archiving while running': [ofStorage('rewrite'), ofStorage('openReader')],
   move: [ofStorage('load')],
   encrypt: [ofStorage('encrypt'), ofStorage('load')],
   'comparing data': [ofStorage('load')],
@@ -124,7 +126,7 @@ export function checkFeatures(
   parts: GroupParts,
   { isEncrypted, logger }: { readonly isEncrypted: boolean; readonly logger: Logger },
 ): void {
-  const { execution, sync, requested = [] } = settings.config
+  const { execution, sync, storage, requested = [] } = settings.config
   if (isEncrypted) assertOffered('encryption', parts, settings)
   const keys: readonly (readonly [key: string, feature: Feature, isOn: boolean])[] = [
     ['tx_execute.lanes', 'lanes', execution.lanes > 1],
@@ -132,6 +134,7 @@ export function checkFeatures(
     ['sync.snapshot_interval', 'offering snapshots', sync.snapshotInterval !== 0],
     ['sync.snapshot_from', 'joining by snapshot', sync.snapshotFrom !== 0],
     ['storage.archive', 'archive', requested.includes('storage.archive')],
+    ['storage.keep_blocks', 'archiving while running', storage.keptBlocks !== undefined],
   ]
   for (const [key, feature, isOn] of keys) {
     const reason = isOn ? whyOff(feature, parts, settings) : undefined

@@ -3,9 +3,10 @@ import { dirname } from 'node:path'
  * Chooses the parts of one group: the built-in ones, those of a module, or functions of the program.
  * @module
  */
+import { embeddedEngineOf } from '@bcos-ts/chain-data/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
-import { levelEngine } from '@bcos-ts/storage-crud/level'
+import { levelEngine, rocksEngine } from '@bcos-ts/storage-crud/level'
 import type { ChainContracts } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { InvalidPartsError } from '../errors.ts'
@@ -75,7 +76,7 @@ function storageOf(
     return { storageKind: 'function', storage: { name: 'function', open: () => storage(settings) } }
   }
   return database === undefined
-    ? { storageKind: 'folder', storage: parts?.storage ?? levelEngine }
+    ? { storageKind: 'folder', storage: parts?.storage ?? embeddedOf(settings) }
     : {
         storageKind: 'server',
         storage: databaseEngine(database, rules, {
@@ -83,6 +84,12 @@ function storageOf(
           groupId,
         }),
       }
+}
+
+function embeddedOf({ config, dataFolder }: GroupSettings): StorageEngine {
+  const { engine } = config.storage
+  if (engine === undefined) return embeddedEngineOf(dataFolder)
+  return engine === 'rocksdb' ? rocksEngine : levelEngine
 }
 
 /** The name of the engine that a group runs. */

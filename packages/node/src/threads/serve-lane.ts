@@ -45,7 +45,7 @@ async function open(
     }
     case 'job': {
       const storage = await engineOf(data, parts)
-      return serveDataJob(data.job, place, (at) => storage.openReader!(at))
+      return serveDataJob(data.job, place, (at) => storage.openReader!(at), suite)
     }
     case 'group': {
       // Lanes do not need the parts of a whole group.
@@ -75,6 +75,7 @@ async function engineOf(
   { database, rules = DEFAULT_RULES }: GroupData,
   parts: LoadedParts | undefined,
 ): Promise<StorageEngine> {
+  // The reader of either embedded engine opens both kinds of folder.
   if (database === undefined) return parts?.storage ?? levelEngine
   return (await import('../parts/database-storage.ts')).databaseEngine(database, rules)
 }

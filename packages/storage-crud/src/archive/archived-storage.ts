@@ -7,6 +7,9 @@ import type { BlockArchive } from './block-archive.ts'
 
 const BLOCKS = SystemTableName.hashToBlock
 
+/** The hash that an encoded block names, in hex digits. */
+export const blockHashOf = (block: Uint8Array): string => toHex(decodeList(block).bytes(2))
+
 /** The row of an archived block: everything but the block. */
 export function archivedRows({ table, key, rows }: RowsOfKey): RowsOfKey {
   const emptied = rows.map((row) => ({ ...row, fields: new Map([...row.fields, ['value', '']]) }))
@@ -43,7 +46,13 @@ export function archivedSnapshot(
     ...archivedReader(inner, archive, after),
     committedBlock: () => inner.committedBlock(),
     ...(inner.rowsOf && { rowsOf: inner.rowsOf.bind(inner) }),
+    ...(inner.prefetch && { prefetch: inner.prefetch.bind(inner) }),
     scanWithoutArchive: () => completeSnapshot(inner).scanWithoutArchive(),
+    scanWithout: (tables) => {
+      const scan = () => completeSnapshot(inner).scanWithout(tables)
+      if (tables.includes(BLOCKS)) return scan()
+      return archivedReader({ select: inner.select.bind(inner), scan }, archive, after).scan()
+    },
     close: () => inner.close(),
   }
 }
@@ -70,7 +79,7 @@ function archivedReader(
 function withBlock(row: StoredRow, hash: ByteText, archive: BlockArchive): StoredRow {
   if (row.fields.get('value') !== '') return row
   const block = archive.block(row.blockNumber)
-  if (toHex(decodeList(block).bytes(2)) !== hash) {
+  if (blockHashOf(block) !== hash) {
     throw new ArchiveError(`block ${row.blockNumber}`, 'the archive belongs to another chain')
   }
   return { ...row, fields: new Map([...row.fields, ['value', bytesToText(block)]]) }

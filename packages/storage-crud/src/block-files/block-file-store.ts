@@ -4,14 +4,14 @@
  * @module
  */
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import { type Logger, silentLogger } from '@bcos-ts/common'
+import { equalBytes, type Logger, silentLogger } from '@bcos-ts/common'
 import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
 import { asKey, asWrite } from '../bytes/store-arguments.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { BlockFolder, type Extent } from './block-folder.ts'
 import { type BlockRecord, BlockWriter, joined } from './block-writer.ts'
-import { filesOf, isBlockKey, isFileKey, recordOf } from './entries.ts'
+import { filesOf, isBlockKey, isFileKey, recordOf, validPartOf, WITHOUT_BLOCKS } from './entries.ts'
 
 /** Where large blocks are kept outside the database, and how. */
 export interface BlockFileStoreInit {
@@ -38,6 +38,8 @@ export interface BlockFileStore extends ByteStore {
    * them until then. Not during a write.
    */
   compact(): Promise<void>
+  /** Removes the files whose blocks have all been replaced. An older view then gets the replacements. */
+  freeFiles?(): Promise<void>
 }
 
 /** Smaller blocks stay in the database, where they need no second sync. About 45 transfers. */
@@ -83,6 +85,7 @@ class FiledBlocks implements BlockFileStore {
         const damage = this.#folder.damageOfSize(valid)
         if (damage !== undefined) throw new DamagedDatabaseError(this.#init.path, damage)
       }
+      await this.freeFiles()
       this.#checking = new AbortController()
       void this.#check(files.toReversed(), this.#checking.signal)
     } catch (error) {
@@ -97,7 +100,7 @@ class FiledBlocks implements BlockFileStore {
     for (const valid of files) {
       const damage = await this.#folder.damageOf(valid, signal)
       if (signal.aborted) return
-      if (damage === undefined) continue
+      if (damage === undefined || validPartOf(this.#inner, valid.file) === undefined) continue
       const { message, code } =
         typeof damage === 'string' ? new DamagedDatabaseError(path, damage) : damage
       logger.error(message, { code })
@@ -137,14 +140,23 @@ class FiledBlocks implements BlockFileStore {
 
   async *#range(reader: ByteReader, range: ByteRange | undefined) {
     for await (const [key, value] of reader.range(range)) {
-      if (!isFileKey(key)) yield [key, this.#resolved(key, value)] as const
+      if (isFileKey(key) || (range === WITHOUT_BLOCKS && isBlockKey(key))) continue
+      yield [key, this.#resolved(key, value)] as const
     }
   }
 
   #resolved(key: Uint8Array, value: Uint8Array): Uint8Array {
     const record = recordOf(key, value)
     if (record === undefined) return value
-    const bytes = this.#folder.read(record)
+    let bytes: Uint8Array
+    try {
+      bytes = this.#folder.read(record)
+    } catch (error) {
+      // A view can be older than the archiving of the block. It then gets the row that refers to the archive.
+      const present = this.#inner.get(key)
+      if (present === undefined || equalBytes(present, value)) throw error
+      return this.#resolved(key, present)
+    }
     return brotliDecompressSync(this.#init.cipher?.open(bytes).value ?? bytes)
   }
 
@@ -156,9 +168,10 @@ class FiledBlocks implements BlockFileStore {
       first.push(this.#taken(asWrite(next.value)))
     }
     // Its bytes stay valid until the next entry is requested.
-    if (next.done !== true) first.push(next.value)
-    const others = { [Symbol.iterator]: () => entries }
-    if (first.every(isInline)) await this.#inner.write(joined(first, others))
+    const others = joined(next.done === true ? [] : [next.value], {
+      [Symbol.iterator]: () => entries,
+    })
+    if (first.every(isInline)) await this.#writer.replace(first, others)
     else await this.#writer.write(first, others)
   }
 
@@ -174,6 +187,10 @@ class FiledBlocks implements BlockFileStore {
 
   compact(): Promise<void> {
     return this.#writer.compact()
+  }
+
+  freeFiles(): Promise<void> {
+    return this.#writer.removeUnused()
   }
 }
 

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import { concatBytes } from '@bcos-ts/common'
+import { bytesToText, concatBytes } from '@bcos-ts/common'
 import type { ByteStore, ByteWrite } from '@bcos-ts/protocol/ports'
 import { reasonOf } from '../drivers/disk-refusal.ts'
 import { StorageWriteError } from '../errors.ts'
@@ -8,12 +8,15 @@ import {
   BLOCK_RANGE,
   emptyFile,
   filesOf,
+  freedBytesOf,
+  freedEntry,
   fullFileEntry,
   lastFile,
   lastFileEntry,
   recordEntry,
   recordOf,
   removedFileEntry,
+  validPartOf,
 } from './entries.ts'
 
 /** A block in the form that it has in a file. */
@@ -85,14 +88,38 @@ export class BlockWriter {
     }
   }
 
+  /**
+   * Writes blocks that stay in the database, such as the empty rows of archived ones. The database stops using a file once all
+   * of its records have been replaced in this way.
+   */
+  async replace(blocks: readonly ByteWrite[], others: Iterable<ByteWrite>): Promise<void> {
+    const { store } = this.#init
+    const entries = [...blocks]
+    const emptied: number[] = []
+    for (const [file, freed] of freedBy(store, blocks)) {
+      entries.push(freedEntry(file, freed))
+      if (freed !== validPartOf(store, file)?.length) continue
+      emptied.push(file)
+      const isLast = file === lastFile(store).file
+      entries.push(isLast ? lastFileEntry(emptyFile(file + 1)) : removedFileEntry(file))
+    }
+    await store.write(joined(entries, others))
+    for (const file of emptied) this.#unused.add(file)
+  }
+
+  /** Removes the files that the database no longer uses, also if another thread or process has emptied them. */
+  async removeUnused(): Promise<void> {
+    const { store, folder } = this.#init
+    const last = lastFile(store)
+    for (const file of last.file > 1 ? folder.files() : [])
+      if (file < last.file && validPartOf(store, file) === undefined) await folder.remove(file)
+  }
+
   /** Moves the remaining records out of the files that contain replaced ones. */
   async compact(): Promise<void> {
     const { store, folder } = this.#init
     const files = filesOf(store)
     const last = lastFile(store)
-    // An interrupted call leaves files that the database does not list.
-    for (const file of folder.files()) if (file < last.file) this.#unused.add(file)
-    for (const { file } of files) this.#unused.delete(file)
     const used = await usedRecords(store)
     // The last file first, so that no record is moved twice.
     for (const valid of files.toReversed()) {
@@ -108,7 +135,7 @@ export class BlockWriter {
     }
   }
 
-  /** Waits for the write in progress, and removes the files that `compact` has emptied. */
+  /** Waits for the write in progress, and removes the files that this writer has emptied. */
   async stop(): Promise<void> {
     const { folder } = this.#init
     await this.#tail
@@ -117,6 +144,21 @@ export class BlockWriter {
     for (const file of this.#unused) await folder.remove(file)
     this.#unused.clear()
   }
+}
+
+/** By file: all its replaced bytes after these writes. Only files whose records they replace are listed. */
+function freedBy(store: ByteStore, blocks: readonly ByteWrite[]): ReadonlyMap<number, number> {
+  const freed = new Map<number, number>()
+  const seen = new Set<string>()
+  for (const { key } of blocks) {
+    const value = store.get(key)
+    const record = value && recordOf(key, value)
+    if (record === undefined || seen.has(bytesToText(key))) continue
+    seen.add(bytesToText(key))
+    const { file, length } = record
+    freed.set(file, (freed.get(file) ?? freedBytesOf(store, file)) + length)
+  }
+  return freed
 }
 
 interface UsedRecord {

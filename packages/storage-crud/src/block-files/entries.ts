@@ -1,16 +1,17 @@
 /**
- * What the database knows about block files. All three kinds of values are an extent: `3 | file | offset | length | CRC-32`.
+ * What the database knows about block files. All kinds of values are an extent: `3 | file | offset | length | CRC-32`.
  *
  * | key | extent |
  * | --- | --- |
  * | that of a block | its record |
  * | `file N` | the valid part of a full file |
  * | `last file` | the valid part of the file that grows |
+ * | `file N freed` | as its length, the bytes of the records that were replaced |
  * @module
  */
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { ByteRange, ByteReader, ByteWrite } from '@bcos-ts/protocol/ports'
-import { placeBytes, rangeOfTable } from '../drivers/places.ts'
+import { FIRST_TABLE, placeBytes, rangeOfTable } from '../drivers/places.ts'
 import { decodeIntegers, RowEncoder } from '../drivers/row-codec.ts'
 import type { Extent } from './block-folder.ts'
 
@@ -24,12 +25,17 @@ const LAST_FILE = placeBytes('', 'last file')
 
 export const BLOCK_RANGE: ByteRange = rangeOfTable(SystemTableName.hashToBlock)
 
+/** The range of all rows, for a reader that needs no block. The files are not read for this very object. */
+export const WITHOUT_BLOCKS: ByteRange = { from: FIRST_TABLE }
+
 export const emptyFile = (file: number): Extent => ({ file, offset: 0, length: 0, check: 0 })
 
 const startsWith = (key: Uint8Array, start: Uint8Array): boolean =>
   start.every((byte, i) => key[i] === byte)
 
 const keyOfFile = (file: number): Uint8Array => placeBytes('', `file ${file}`)
+
+const keyOfFreed = (file: number): Uint8Array => placeBytes('', `file ${file} freed`)
 
 export const isBlockKey = (key: Uint8Array): boolean => startsWith(key, BLOCKS)
 
@@ -46,6 +52,22 @@ export function lastFile(store: Pick<ByteReader, 'get'>): Extent {
   const value = store.get(LAST_FILE)
   return value === undefined ? emptyFile(1) : decodeExtent(value)
 }
+
+/** The valid part of a file; `undefined` when the database no longer uses the file. */
+export function validPartOf(store: Pick<ByteReader, 'get'>, file: number): Extent | undefined {
+  const last = lastFile(store)
+  if (file === last.file) return last
+  const value = store.get(keyOfFile(file))
+  return value && decodeExtent(value)
+}
+
+export function freedBytesOf(store: Pick<ByteReader, 'get'>, file: number): number {
+  const value = store.get(keyOfFreed(file))
+  return value === undefined ? 0 : decodeExtent(value).length
+}
+
+export const freedEntry = (file: number, length: number): ByteWrite =>
+  recordEntry(keyOfFreed(file), { ...emptyFile(file), length })
 
 /** The valid parts of all files with content, in ascending order. */
 export function filesOf(store: Pick<ByteReader, 'get'>): readonly Extent[] {

@@ -12,7 +12,8 @@ import {
   StorageWriteError,
 } from '../errors.ts'
 import { cutLogs, damageOfOpenTable, examineLevelFolder } from '../level-files/check-folder.ts'
-import { isInUse, isLockError, isOpenInProcess } from '../level-files/lock.ts'
+import { IN_USE, IN_USE_HERE, isInUse, isLockError, isOpenInProcess } from '../level-files/lock.ts'
+import { isRocksFolder } from '../level-files/rocks-folder.ts'
 import { assertKnownFiles } from '../level-files/unknown-files.ts'
 import { asKey, asRange, asWrite } from './store-arguments.ts'
 
@@ -48,6 +49,11 @@ export interface LevelByteStoreInit {
    * @default 64
    */
   readonly openFiles?: number
+  /**
+   * Size of the recent writes that are kept in memory. Up to two such buffers exist.
+   * @default 8_388_608
+   */
+  readonly writeBufferBytes?: number
   /** Receives messages about repaired damage. @default silent */
   readonly logger?: Logger | undefined
 }
@@ -59,8 +65,6 @@ const WRITE_BUFFER_BYTES = 8_388_608
 
 /** Pause between two tables of 2 MiB. */
 const TABLE_REST_MS = 100
-const IN_USE = 'another process uses it; stop that process first'
-const IN_USE_HERE = 'this process already uses it; stop that node or storage first'
 
 /** Folders that this thread is opening. Their lock files are not open yet. */
 const opening = new Set<string>()
@@ -122,7 +126,7 @@ class LevelFolder implements LevelByteStore {
       createIfMissing: !isSecondary,
       cacheSize: cacheBytes,
       maxOpenFiles: this.#init.openFiles ?? OPEN_FILES_DEFAULT,
-      writeBufferSize: WRITE_BUFFER_BYTES,
+      writeBufferSize: this.#init.writeBufferBytes ?? WRITE_BUFFER_BYTES,
       multithreading: isShared || isSecondary,
     })
     try {
@@ -138,6 +142,7 @@ class LevelFolder implements LevelByteStore {
   /** Repairs the files if possible. Returns the tables that still have to be checked. */
   async #examine(): Promise<readonly string[]> {
     const { path, logger = silentLogger } = this.#init
+    if (isRocksFolder(path)) throw new StorageOpenError(path, 'it is a RocksDB, not a LevelDB')
     assertKnownFiles(path)
     const { damage, cuts, unread } = examineLevelFolder(path)
     if (damage === undefined && cuts.length === 0) return unread

@@ -25,6 +25,7 @@ import { assertStrings } from '../tables/byte-text.ts'
 import { Cell } from '../tables/cell.ts'
 import { capacityOf } from '../tables/row.ts'
 import { CellCache } from './cell-cache.ts'
+import { type CacheEntry, LongLists } from './long-lists.ts'
 
 /** Memory overhead of an entry: maps, objects, the key. */
 const ENTRY_OVERHEAD_BYTES = 200
@@ -35,6 +36,8 @@ const BYTES_DEFAULT = 64 * 1024 * 1024
 const ENTRIES_MIN = 256
 /** The largest share of short rows in the memory. Other rows get what they do not use. */
 const CELLS_SHARE = 3 / 4
+/** The memory for keys with many rows, in addition to the rest. Decoding such a list again costs far more than any row. */
+const LISTS_SHARE = 1 / 2
 
 /** The size of the row cache, and what may enter it. */
 export interface CachedStorageInit {
@@ -44,8 +47,8 @@ export interface CachedStorageInit {
    */
   readonly bytesMax?: number
   /**
-   * Maximum size of a cached value. A large value, such as a requested block or a long list, would displace hundreds of
-   * frequently used ones.
+   * Maximum size of a cached value. A large value, such as a requested block, would displace hundreds of frequently used
+   * ones. Keys with many rows are not limited by it: they have another half of `bytesMax` to themselves.
    * @default a 256th of `bytesMax`
    */
   readonly entryBytesMax?: number
@@ -93,11 +96,6 @@ export function cachedStorage(
   })
 }
 
-interface CacheEntry {
-  readonly rows: readonly StoredRow[]
-  readonly bytes: number
-}
-
 /** Entries by table and key. */
 type Generation = Map<string, Map<ByteText, CacheEntry>>
 
@@ -122,6 +120,7 @@ class CachedStorage implements CachedTableStorage {
   #young: Generation = new Map()
   #old: Generation = new Map()
   #youngBytes = 0
+  readonly #lists: LongLists
   /**
    * Updates of the commit in progress. Applied at the moment when the driver shows the new state, so that readers see
    * one state.
@@ -147,6 +146,7 @@ class CachedStorage implements CachedTableStorage {
     this.#keepsWrites = keepsWrites
     this.#sharesRows = sharesRows
     this.#cells = this.#newCells()
+    this.#lists = new LongLists(LISTS_SHARE * bytesMax)
     withCells(this, {
       load: (cell: Cell) => this.#load(cell),
       lend: () => this.#lend(),
@@ -193,6 +193,7 @@ class CachedStorage implements CachedTableStorage {
     this.#young = new Map()
     this.#old = new Map()
     this.#youngBytes = 0
+    this.#lists.clear()
     this.#cells = this.#newCells()
     return this.#inner.stop()
   }
@@ -216,10 +217,10 @@ class CachedStorage implements CachedTableStorage {
       this.#keep(table, key, old)
       return old.rows
     }
-    const short = this.#cells.select(table, key)
-    if (short !== undefined) {
+    const other = this.#cells.select(table, key) ?? this.#lists.get(table, key)?.rows
+    if (other !== undefined) {
       this.#hits += 1
-      return short
+      return other
     }
     const rows = this.#inner.select(table, key)
     this.#misses += 1
@@ -311,7 +312,7 @@ class CachedStorage implements CachedTableStorage {
     const young = this.#young.get(table)
     const old = this.#old.get(table)
     const known = young?.get(key) ?? old?.get(key)
-    if (known === undefined) return undefined
+    if (known === undefined) return this.#lists.remove(table, key)
     old?.delete(key)
     if (young?.delete(key) === true) this.#youngBytes -= known.bytes
     return known
@@ -326,7 +327,10 @@ class CachedStorage implements CachedTableStorage {
   }
 
   #keep(table: string, key: ByteText, entry: CacheEntry): void {
-    if (entry.bytes > this.#entryBytesMax) return
+    if (entry.bytes > this.#entryBytesMax) {
+      if (entry.rows.length > 1) this.#lists.add(table, key, entry)
+      return
+    }
     const keys = this.#young.get(table)
     if (keys === undefined) this.#young.set(table, new Map([[key, entry]]))
     else keys.set(key, entry)

@@ -19,7 +19,7 @@ import { BlockGapError, StorageNotOpenError } from '../errors.ts'
 import { assertWrites } from '../tables/byte-text.ts'
 import { BlockEntries } from './packed-entries.ts'
 import { COMMITTED_KEY, PlaceWriter, readCommitted, writeCommitted } from './places.ts'
-import { scanTable, scanView, selectFrom } from './read-tables.ts'
+import { scanTable, scanUnordered, scanView, selectFrom } from './read-tables.ts'
 import { writeBlockRow } from './row-codec.ts'
 import { RowWriter } from './rows-at.ts'
 import { emptyPlace, packedPlace } from './transaction-places.ts'
@@ -114,7 +114,7 @@ export class ByteTables implements TableStorage {
   snapshot(): StorageSnapshot {
     const view = this.#store.view()
     return {
-      ...snapshotOf(view),
+      ...snapshotOf(view, this.#store),
       ...(this.#store.isUnordered !== true && {
         rowsOf: (table: string, from: ByteText) => scanTable(view, table, from),
       }),
@@ -203,11 +203,15 @@ export function committedIn(store: Pick<ByteReader, 'get'>): number | undefined 
   return committed === undefined ? undefined : readCommitted(committed)
 }
 
-export function snapshotOf(view: ByteView): StorageSnapshot {
+export function snapshotOf(
+  view: ByteView,
+  { isUnordered }: Pick<ByteStore, 'isUnordered'>,
+): StorageSnapshot & Required<Pick<StorageSnapshot, 'scanWithout'>> {
   return {
     committedBlock: () => committedIn(view),
     select: (table, key) => selectFrom(view, table, key),
     scan: () => scanView(view),
+    scanWithout: (tables) => (isUnordered === true ? scanUnordered : scanView)(view, tables),
     close: () => view.close(),
   }
 }

@@ -7,10 +7,10 @@ import type {
   TableStorage,
 } from '@bcos-ts/protocol/ports'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
-import { createLevelByteStore } from '../bytes/level-store.ts'
 import { committedIn, snapshotOf } from './byte-tables.ts'
+import { createSecondaryStore } from './embedded-store.ts'
 import { withLayers } from './layers.ts'
-import { scanInOrder, scanView } from './read-tables.ts'
+import { scanInOrder } from './read-tables.ts'
 
 /** The state after one block, unaffected by later commits. */
 export interface StateView extends Pick<TableStorage, 'select' | 'scan'> {
@@ -45,15 +45,16 @@ export function createLevelReader({
   cipher,
   cachesViews = true,
 }: LevelReaderInit): LevelReader {
-  const level = createLevelByteStore({ path, cachesViews, isSecondary: true })
+  const level = createSecondaryStore({ path, cachesViews })
   const store = withLayers(level, { path, cipher, isSecondary: true })
   return new ByteTablesReader(store)
 }
 
-/** Encrypted entries have no order, so a range would read all of them each time. */
-async function* scanAll(view: ByteReader, without: readonly string[]): AsyncIterable<RowsOfKey> {
-  for await (const one of scanView(view)) if (!without.includes(one.table)) yield one
-}
+const orderedEntries = new WeakMap<StorageSnapshot, ByteReader>()
+
+/** The entries behind a result of `latest`, unless they are encrypted. */
+export const orderedEntriesOf = (view: StorageSnapshot): ByteReader | undefined =>
+  orderedEntries.get(view)
 
 /** Reads the tables in a byte store that another thread writes. */
 export class ByteTablesReader implements LevelReader {
@@ -73,8 +74,14 @@ export class ByteTablesReader implements LevelReader {
 
   latest(): StorageSnapshot {
     const view = this.#store.view()
-    if (this.#store.isUnordered === true) return snapshotOf(view)
-    return { ...snapshotOf(view), scanInOrder: (without) => scanInOrder(view, without) }
+    const snapshot: StorageSnapshot = snapshotOf(view, this.#store)
+    if (this.#store.isUnordered === true) return snapshot
+    const ordered: StorageSnapshot = {
+      ...snapshot,
+      scanInOrder: (without) => scanInOrder(view, without),
+    }
+    orderedEntries.set(ordered, view)
+    return ordered
   }
 
   at(blockNumber: number): StateView | undefined {
@@ -83,10 +90,6 @@ export class ByteTablesReader implements LevelReader {
       void view.close()
       return undefined
     }
-    return {
-      ...snapshotOf(view),
-      scanWithout: (tables) =>
-        (this.#store.isUnordered === true ? scanAll : scanView)(view, tables),
-    }
+    return snapshotOf(view, this.#store)
   }
 }

@@ -1,6 +1,6 @@
 /**
- * {@link TableStorage} in LevelDB: one synced batch for each block, a checksum for each value. Large blocks are in files
- * in the same folder.
+ * {@link TableStorage} in LevelDB or RocksDB: one synced batch for each block, a checksum for each value. Large blocks
+ * are in files in the same folder.
  *
  * @example
  * ```ts
@@ -31,13 +31,10 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import type { BlockFileStore } from '../block-files/block-file-store.ts'
 import { ENCRYPTION_MARK, type StoreCipher } from '../bytes/encrypted-store.ts'
-import {
-  createOwningLevelStore,
-  type LevelByteStore,
-  type LevelByteStoreInit,
-} from '../bytes/level-store.ts'
+import type { LevelByteStore, LevelByteStoreInit } from '../bytes/level-store.ts'
 import { EncryptedDatabaseError, StorageWriteError, UnknownDataError } from '../errors.ts'
 import { ByteTables } from './byte-tables.ts'
+import { createOwningStore, type EmbeddedLibrary } from './embedded-store.ts'
 import { HeadFile } from './head-file.ts'
 import { withLayers } from './layers.ts'
 import { createLevelReader } from './level-reader.ts'
@@ -61,6 +58,11 @@ export {
 /** Options of the caller. */
 export interface LevelStorageInit
   extends Omit<LevelByteStoreInit, 'isSecondary' | 'isGuest'>, Pick<StoragePlace, 'writer'> {
+  /**
+   * RocksDB needs Node.js 22.18, and ignores the sizes of caches and buffers. A database keeps the library that has created it.
+   * @default 'leveldb'
+   */
+  readonly library?: 'leveldb' | 'rocksdb'
   /** Called after a failed write. Nothing can be written until the storage is opened again. */
   readonly onWriteFailure?: (error: StorageWriteError) => void
   /** Size from which the next large block starts a new file. @default 67_108_864 */
@@ -80,6 +82,8 @@ export interface LevelStorage extends TableStorage {
   rewrite(writes: readonly RowsOfKey[]): Promise<void>
   /** Frees the space of replaced values; that of large blocks at `stop`. */
   compact(): Promise<void>
+  /** Removes the files of large blocks that `rewrite` has emptied. An older view then gets the rewritten rows. */
+  freeFiles?(): Promise<void>
 }
 
 /** The default storage of a node: rows in LevelDB. `start` opens the database. */
@@ -88,20 +92,25 @@ export function createLevelStorage(init: LevelStorageInit): LevelStorage {
 }
 
 /** The embedded database, which a node uses by default. */
-export const levelEngine: StorageEngine = {
-  name: 'leveldb',
-  can: ['snapshot', 'load', 'rewrite', 'encrypt'],
-  open: ({ onWriteFailure = () => {}, ...place }) =>
-    createLevelStorage({ ...place, onWriteFailure }),
-  openReader: createLevelReader,
+export const levelEngine: StorageEngine = /* @__PURE__ */ embeddedEngine('leveldb')
+
+/** The embedded database for large states. It needs Node.js 22.18. */
+export const rocksEngine: StorageEngine = /* @__PURE__ */ embeddedEngine('rocksdb')
+
+function embeddedEngine(library: EmbeddedLibrary): StorageEngine {
+  return {
+    name: library,
+    can: ['snapshot', 'load', 'rewrite', 'encrypt'],
+    open: ({ onWriteFailure = () => {}, ...place }) =>
+      createLevelStorage({ ...place, library, onWriteFailure }),
+    openReader: createLevelReader,
+  }
 }
 
-/** Stored in the directory of LevelDB, which ignores unknown files. */
+/** Stored in the folder of the database. Both libraries ignore unknown files. */
 const HEAD_FILE = 'HEAD'
 /** See docs/operating/upgrade.md. Format 1 has no such file. */
 const FORMAT = 5
-/** Enough for ten million small rows. A read from a closed file costs three times as much. */
-const OPEN_FILES = 256
 
 class LevelTables extends ByteTables implements LevelStorage {
   readonly #path: string
@@ -115,7 +124,7 @@ class LevelTables extends ByteTables implements LevelStorage {
   readonly #reported = new Set<string>()
 
   constructor(init: LevelStorageInit) {
-    const level = createOwningLevelStore({ openFiles: OPEN_FILES, ...init })
+    const level = createOwningStore(init.library ?? 'leveldb', init)
     const { path, cipher, writer } = init
     const layers = withLayers(level, init)
     super(writer === undefined ? layers : withWriterThread(layers, { ...init, writer }))
@@ -229,6 +238,10 @@ class LevelTables extends ByteTables implements LevelStorage {
   async compact(): Promise<void> {
     await this.writes.run(() => this.#layers.compact())
     await this.#level.compact()
+  }
+
+  freeFiles(): Promise<void> {
+    return this.writes.run(async () => this.#layers.freeFiles?.())
   }
 
   knownBlock(): number | undefined {

@@ -3,7 +3,9 @@
  * @module
  */
 import { bytesToText, type ByteText, compareBytes } from '@bcos-ts/common'
+import { SystemTableName } from '@bcos-ts/protocol'
 import type { ByteRange, ByteReader, RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
+import { WITHOUT_BLOCKS } from '../block-files/entries.ts'
 import { CorruptStorageError } from '../errors.ts'
 import { isStorablePlace } from '../tables/byte-text.ts'
 import { placeOf, splitPlace } from './place.ts'
@@ -62,12 +64,28 @@ export async function* scanView(
   view: ByteReader,
   without: readonly string[] = [],
 ): AsyncIterable<RowsOfKey> {
+  for (const range of rangesWithout(without)) yield* rowsIn(view, range)
+}
+
+/** The places of all rows outside of these tables, in ascending order. */
+export function* rangesWithout(tables: readonly string[]): Iterable<ByteRange> {
   let from = FIRST_TABLE
-  for (const range of without.map(rangeOfTable).toSorted((a, b) => compareBytes(a.from, b.from))) {
-    yield* rowsIn(view, { from, to: range.from })
+  for (const range of tables.map(rangeOfTable).toSorted((a, b) => compareBytes(a.from, b.from))) {
+    yield { from, to: range.from }
     from = range.to
   }
-  yield* rowsIn(view, { from })
+  yield { from }
+}
+
+/** The rows outside of some tables, for a store without an order. Each range would read all of it, so there is only one. */
+export async function* scanUnordered(
+  view: ByteReader,
+  without: readonly string[],
+): AsyncIterable<RowsOfKey> {
+  const range = without.includes(SystemTableName.hashToBlock)
+    ? WITHOUT_BLOCKS
+    : { from: FIRST_TABLE }
+  for await (const one of rowsIn(view, range)) if (!without.includes(one.table)) yield one
 }
 
 /** The same by ascending table and key, for a store with an order. */

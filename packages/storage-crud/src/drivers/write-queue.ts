@@ -6,6 +6,10 @@ export class WriteQueue {
   /** The last write that was requested, until it has ended. */
   #last: Promise<void> | undefined
 
+  get isBusy(): boolean {
+    return this.#last !== undefined
+  }
+
   /** The write begins within this call, unless another one is in progress. */
   async run(write: () => Promise<void>): Promise<void> {
     const turn = this.#last === undefined ? write() : this.#last.then(write, write)

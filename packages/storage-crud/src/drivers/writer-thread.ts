@@ -1,5 +1,5 @@
 /**
- * Large batches are written on another thread. Checksums, encryption, the compression of blocks and the calls of LevelDB
+ * Large batches are written on another thread. Checksums, encryption, the compression of blocks and the calls of the database
  * then cost the thread of the group nothing. Reads stay on that thread, because execution is synchronous.
  * @module
  */
@@ -7,8 +7,8 @@ import { isBcosError, type Logger, messageOf, silentLogger } from '@bcos-ts/comm
 import { type Served, Thread } from '@bcos-ts/common/threads'
 import type { ByteStore, ByteWrite, StoragePlace } from '@bcos-ts/protocol/ports'
 import type { BlockFileStoreInit } from '../block-files/block-file-store.ts'
-import { createLevelByteStore } from '../bytes/level-store.ts'
 import { StorageWriteError } from '../errors.ts'
+import { createSecondaryStore } from './embedded-store.ts'
 import { withLayers } from './layers.ts'
 import { BlockEntries, type PackedRows } from './packed-entries.ts'
 
@@ -37,7 +37,7 @@ export interface LevelWriter {
 export async function serveLevelWriter(
   init: Omit<BlockFileStoreInit, 'isSecondary' | 'isGuest'>,
 ): Promise<Served<LevelWriter>> {
-  const level = createLevelByteStore({ path: init.path, isSecondary: true })
+  const level = createSecondaryStore({ path: init.path })
   const store = withLayers(level, { ...init, isSecondary: true })
   await store.start()
   return { write: (batch) => store.write(entriesOf(batch)), close: () => store.stop() }

@@ -13,6 +13,9 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 
+export const IN_USE = 'another process uses it; stop that process first'
+export const IN_USE_HERE = 'this process already uses it; stop that node or storage first'
+
 /** Lists the open files of this process. Windows has no such folder. */
 const DESCRIPTORS = '/dev/fd'
 

@@ -1,7 +1,8 @@
-import { concatBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { decodeRecords, encodeRecord } from '../backup/records.ts'
+import { ByteWriter } from '../bytes/byte-writer.ts'
+import { Scratch } from '../bytes/scratch.ts'
 import { RowEncoder } from '../drivers/row-codec.ts'
 import { canonicalRows } from './canonical.ts'
 
@@ -13,21 +14,44 @@ const PIECE_BYTES = 1_048_576
  * same state get the same pieces.
  */
 export async function* snapshotPieces(rows: AsyncIterable<RowsOfKey>): AsyncIterable<Uint8Array> {
-  const encoder = new RowEncoder()
-  let records: Uint8Array[] = []
-  let bytes = 0
+  const writer = new PieceWriter()
   for await (const one of rows) {
-    const canonical = canonicalRows(one)
-    if (canonical === undefined) continue
-    const record = encodeRecord(canonical, encoder)
-    records.push(record)
-    bytes += record.length
-    if (bytes < PIECE_BYTES) continue
-    yield concatBytes(...records)
-    records = []
-    bytes = 0
+    writer.add(one)
+    if (writer.isFull) yield writer.take()
   }
-  if (records.length > 0) yield concatBytes(...records)
+  if (!writer.isEmpty) yield writer.take()
+}
+
+/** Collects the records of one piece after the other. */
+export class PieceWriter {
+  readonly #encoder = new RowEncoder()
+  readonly #out = new ByteWriter(new Scratch())
+
+  get isEmpty(): boolean {
+    return this.#out.at === 0
+  }
+
+  get isFull(): boolean {
+    return this.#out.at >= PIECE_BYTES
+  }
+
+  add(one: RowsOfKey): void {
+    const canonical = canonicalRows(one)
+    if (canonical === undefined) return
+    const record = encodeRecord(canonical, this.#encoder)
+    this.room(record.length).set(record)
+  }
+
+  /** Memory for the next record, which the caller fills at once. */
+  room(length: number): Uint8Array {
+    return this.#out.room(length)
+  }
+
+  take(): Uint8Array {
+    const piece = new Uint8Array(this.#out.written())
+    this.#out.at = 0
+    return piece
+  }
 }
 
 /** Throws a RangeError for invalid bytes. */

@@ -46,7 +46,15 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   diskFree: '可用空间 {size} GiB',
   diskFullRemedy:
     '请释放空间，或修复文件系统并以可写方式挂载。运行中的节点会自动继续；已退出的节点需要重新启动。',
-  diskLowRemedy: '请在写满之前扩容：数据库随每个区块增长。',
+  diskFilling: '数据可用空间 {size} GiB；按最近几周的增速，{days} 天后写满',
+  diskLowRemedy: '请在写满之前扩容，或用 storage.archive 和 storage.keep_blocks 移走旧区块。',
+  groupEngine: '群组 {group}：存储引擎',
+  levelDbLarge: 'LevelDB 中的数据行已达 {size} GiB，每笔交易因此变慢',
+  levelDbRemedy:
+    '请停止节点，并用 Node.js 22.18 或更高版本运行 "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb"。',
+  groupArchive: '群组 {group}：归档',
+  archivedUpTo: '共 {height} 个区块，已归档 {last} 个',
+  archiveRemedy: '较旧的区块仍占用数据库。如果该数字不再增长，节点日志会说明无法归档的原因。',
   groupData: '群组 {group}：数据',
   dataNone: '尚无数据',
   dataHeight: '与创世块一致，已存到区块 {height}',

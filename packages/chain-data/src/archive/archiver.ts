@@ -1,0 +1,120 @@
+import { assert, type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
+import { Thread } from '@bcos-ts/common/threads'
+import type { BlockStore, EngineStorage, TableStorage } from '@bcos-ts/protocol/ports'
+import type { ThreadProgram } from '../thread-program.ts'
+import { FILE_BLOCKS, hasFirstBlock, lastArchived } from './copy-blocks.ts'
+import type { ArchiveJob, ArchiveThread } from './serve-archive.ts'
+
+const RETRY_MS = 60_000
+
+export interface ArchiverInit extends Omit<ArchiveJob, 'type'> {
+  /** The number of recent blocks that stay in the database, at least. */
+  readonly keptBlocks: number
+  readonly thread: ThreadProgram
+}
+
+export interface ArchiverComponents {
+  readonly chain: Pick<BlockStore, 'onCommit' | 'height'>
+  /** The rows as the database has them, without the archive. */
+  readonly database: Pick<EngineStorage, 'select' | 'freeFiles'>
+  /** The storage that the group writes, with its cache. */
+  readonly storage: Pick<TableStorage, 'rewrite'>
+  readonly timers: Timers
+  readonly logger: Logger
+}
+
+/** The blocks in each file of a group that keeps this many. */
+export const archiveStepOf = (keptBlocks: number): number => Math.min(keptBlocks, FILE_BLOCKS)
+
+/**
+ * Moves old blocks of a running group into its archive. Another thread writes a file, reads it back and compares it. Only
+ * then do its blocks leave the database, so a kill at any moment loses none. A failure never stops the group.
+ */
+export class Archiver implements Startable {
+  readonly #init: ArchiverInit
+  readonly #components: ArchiverComponents
+  /** The last block that has left the database; `undefined` until it has been looked up. */
+  #last: number | undefined
+  #thread: Thread<ArchiveThread> | undefined
+  #work: Promise<void> | undefined
+  #cancelRetry: (() => void) | undefined
+  #unsubscribe: (() => void) | undefined
+
+  constructor(init: ArchiverInit, components: ArchiverComponents) {
+    this.#init = init
+    this.#components = components
+  }
+
+  start(): void {
+    this.#unsubscribe = this.#components.chain.onCommit(() => this.#begin())
+    this.#begin()
+  }
+
+  async stop(): Promise<void> {
+    this.#unsubscribe?.()
+    this.#unsubscribe = undefined
+    this.#cancelRetry?.()
+    await this.#thread?.stop()
+    await this.#work
+  }
+
+  #isDue(last: number): boolean {
+    const { keptBlocks } = this.#init
+    const due = last + archiveStepOf(keptBlocks) + keptBlocks
+    return this.#unsubscribe !== undefined && this.#components.chain.height() >= due
+  }
+
+  #begin(): void {
+    if (this.#work !== undefined || this.#cancelRetry !== undefined) return
+    if (!this.#isDue(this.#last ?? 0)) return
+    this.#work = this.#run()
+  }
+
+  async #run(): Promise<void> {
+    const failure = await this.#archive().catch((error: unknown) => messageOf(error))
+    await this.#thread?.stop()
+    ;[this.#thread, this.#work] = [undefined, undefined]
+    if (failure !== undefined) this.#retry(failure)
+    else if (this.#last !== undefined) this.#begin()
+  }
+
+  async #archive(): Promise<void> {
+    const { chain, database, storage, logger } = this.#components
+    assert(storage.rewrite !== undefined, 'the engine has declared that it can rewrite')
+    if (this.#last === undefined && !hasFirstBlock(database)) return
+    this.#last ??= lastArchived(database, chain.height())
+    while (this.#isDue(this.#last)) {
+      const first = this.#last + 1
+      const range = { first, last: this.#last + archiveStepOf(this.#init.keptBlocks) }
+      this.#thread ??= this.#startThread()
+      for (const batch of await this.#thread.call('copy', range)) {
+        if (this.#unsubscribe === undefined) return
+        await storage.rewrite(batch)
+        this.#last += batch.length
+      }
+      await database.freeFiles?.()
+      logger.info('Blocks have moved into the archive', { first, last: this.#last })
+    }
+  }
+
+  #startThread(): Thread<ArchiveThread> {
+    const { thread, keptBlocks: _, ...rest } = this.#init
+    const job: ArchiveJob = { type: 'archive', ...rest }
+    const { timers } = this.#components
+    const data = { ...thread.data, role: 'job', job }
+    return new Thread({ entry: thread.entry, name: 'archive', data, timers })
+  }
+
+  #retry(reason: string): void {
+    const { timers, logger } = this.#components
+    this.#last = undefined
+    if (this.#unsubscribe === undefined) return
+    logger.warn('Old blocks cannot be archived, so they stay in the database for now', {
+      reason,
+    })
+    this.#cancelRetry = timers.after(RETRY_MS, () => {
+      this.#cancelRetry = undefined
+      this.#begin()
+    })
+  }
+}

@@ -1,0 +1,46 @@
+import { dirname } from 'node:path'
+import type { Served } from '@bcos-ts/common/threads'
+import type { RowsOfKey, StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
+import { archiveTarget, withClaim } from './archive-target.ts'
+import { assertContinued, type BlockRange, copyBlocks, removalsOf } from './copy-blocks.ts'
+import { openArchive } from './open-archive.ts'
+
+export interface ArchiveJob {
+  readonly type: 'archive'
+  readonly groupId: number
+  /** Folder or bucket. */
+  readonly place: string
+  /** The id of this node. */
+  readonly self: string
+}
+
+export interface ArchiveThread {
+  /** Copies and compares one file of these blocks. Returns the batches that remove its blocks from the database. */
+  copy(range: BlockRange): Promise<readonly (readonly RowsOfKey[])[]>
+}
+
+/** Runs on the thread that copies blocks of a running group into its archive. */
+export function serveArchive(
+  { groupId, place, self }: ArchiveJob,
+  reader: StorageReader,
+  { path, cipher }: StoragePlace,
+): Served<ArchiveThread> {
+  return {
+    copy: async (range) => {
+      const target = archiveTarget(place, dirname(path))
+      // A new archive has nothing in memory, so the comparison reads the file itself.
+      const archive = openArchive(place, { groupId, cipher })
+      const database = reader.latest()
+      try {
+        const copy = { groupId, database, place, target, archive, cipher }
+        await assertContinued(copy, range.first - 1)
+        const last = await withClaim(target, { groupId, self }, () => copyBlocks(copy, range))
+        return [...removalsOf(database, { ...range, last })]
+      } finally {
+        archive.close()
+        await database.close()
+      }
+    },
+    close: () => reader.stop(),
+  }
+}

@@ -1,0 +1,64 @@
+/**
+ * Loads `@harperfast/rocksdb-js`. It is an optional dependency, because it needs Node.js 22. Its types are not installed
+ * on Node.js 20 either, so this file declares the part that is used.
+ * @module
+ */
+import { createRequire } from 'node:module'
+import { messageOf } from '@bcos-ts/common'
+import { StorageOpenError } from '../errors.ts'
+
+const PACKAGE = '@harperfast/rocksdb-js'
+
+/** Bytes of which only those before `end` count. */
+export type KeyBuffer = Uint8Array & { start?: number; end?: number }
+
+export interface RocksReader {
+  getBinarySync(key: Uint8Array): Uint8Array | undefined
+  getRange(options: { readonly start: Uint8Array }): Iterable<{
+    readonly key: Uint8Array
+    readonly value: Uint8Array
+  }>
+}
+
+export interface RocksTransaction extends RocksReader {
+  putSync(key: Uint8Array, value: Uint8Array): void
+  removeSync(key: Uint8Array): void
+  commit(): Promise<unknown>
+  abort(): void
+}
+
+export interface RocksHandle {
+  /** Memory that the native code shares. It holds keys up to its length. */
+  readonly keyBuffer: KeyBuffer
+  encodeKey(key: Uint8Array): KeyBuffer
+}
+
+export interface RocksDatabase extends RocksReader {
+  readonly store: RocksHandle
+  open(): void
+  close(): void
+  syncWal(): Promise<void>
+  compact(): Promise<void>
+  flush(): Promise<void>
+  /** Throws unless the database accepts writes. After a full disk it does so again within five seconds. */
+  resume(): void
+  getLastError(): Error | null
+}
+
+export interface RocksLibrary {
+  readonly RocksDatabase: new (path: string, options: object) => RocksDatabase
+  readonly Transaction: new (store: RocksHandle) => RocksTransaction
+}
+
+/** Throws `STORAGE_OPEN_FAILED`, which names `path`. */
+export function loadRocksLibrary(path: string): RocksLibrary {
+  try {
+    const library: RocksLibrary = createRequire(import.meta.url)(PACKAGE)
+    return library
+  } catch (error) {
+    const [cause] = messageOf(error).split('\n')
+    const remedy =
+      'install bcos-ts again with Node.js 22.18 or later, and with optional dependencies'
+    throw new StorageOpenError(path, `RocksDB is not installed (${cause}); ${remedy}`, error)
+  }
+}

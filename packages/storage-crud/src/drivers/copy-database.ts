@@ -1,0 +1,91 @@
+/**
+ * Copies an embedded database from one library to the other. The entries stay as they are, with their checksums or
+ * their encryption, so the copy needs no key.
+ * @module
+ */
+import { createHash } from 'node:crypto'
+import { constants, copyFileSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { equalBytes, stopAll } from '@bcos-ts/common'
+import { syncFile, syncFolder } from '@bcos-ts/common/internal/files'
+import type { ByteReader, ByteWrite } from '@bcos-ts/protocol/ports'
+import { lengthBytes } from '../backup/records.ts'
+import { BLOCK_FILE } from '../block-files/block-folder.ts'
+import { checkedStore } from '../bytes/checked-store.ts'
+import { ENCRYPTION_MARK } from '../bytes/encrypted-store.ts'
+import { StorageWriteError } from '../errors.ts'
+import { isRocksFolder } from '../level-files/rocks-folder.ts'
+import { createOwningStore, type EmbeddedLibrary } from './embedded-store.ts'
+
+const BATCH_BYTES = 4_194_304
+
+/** A stopped embedded database, and its copy. */
+export interface DatabaseCopyInit {
+  readonly from: string
+  /** A folder that does not exist yet. */
+  readonly to: string
+  readonly library: EmbeddedLibrary
+  /** Called with the number of entries so far. */
+  readonly progress?: ((step: 'copied' | 'compared', keys: number) => void) | undefined
+}
+
+/** Reads the copy back and compares it. Returns the number of entries. Throws `STORAGE_WRITE_FAILED` and `STORAGE_CORRUPT`. */
+export async function copyDatabase(init: DatabaseCopyInit): Promise<number> {
+  const { from, to, library, progress } = init
+  const source = createOwningStore(isRocksFolder(from) ? 'rocksdb' : 'leveldb', { path: from })
+  const target = createOwningStore(library, { path: to })
+  await source.start()
+  try {
+    await target.start()
+    const copied = await digestOf(source, async (batch, keys) => {
+      await target.write(batch)
+      progress?.('copied', keys)
+    })
+    await target.stop()
+    await target.start()
+    // LevelDB hands out damaged values silently, so their own checksums are compared too.
+    const isPlain = target.get(ENCRYPTION_MARK) === undefined
+    const checked = checkedStore(target)
+    if (isPlain) for await (const _ of checked.range());
+    const read = await digestOf(target, (_, keys) => progress?.('compared', keys))
+    if (read.digest !== copied.digest)
+      throw new StorageWriteError(to, 'it returns other entries than it has got', undefined)
+    copyFiles(from, to)
+    return copied.keys
+  } finally {
+    await stopAll([source, target])
+  }
+}
+
+async function digestOf(
+  store: ByteReader,
+  onBatch: (batch: readonly ByteWrite[], keys: number) => void | Promise<void>,
+): Promise<{ readonly digest: string; readonly keys: number }> {
+  const digest = createHash('sha256')
+  let [batch, bytes, keys]: [ByteWrite[], number, number] = [[], 0, 0]
+  for await (const [key, value] of store.range()) {
+    digest.update(lengthBytes(key.length)).update(key)
+    digest.update(lengthBytes(value.length)).update(value)
+    batch.push({ key, value })
+    keys += 1
+    bytes += key.length + value.length
+    if (bytes < BATCH_BYTES) continue
+    await onBatch(batch, keys)
+    ;[batch, bytes] = [[], 0]
+  }
+  await onBatch(batch, keys)
+  return { digest: digest.digest('hex'), keys }
+}
+
+/** The files with large blocks, and the one with the format and the height. */
+function copyFiles(from: string, to: string): void {
+  for (const name of readdirSync(from)) {
+    if (name !== 'HEAD' && !BLOCK_FILE.test(name)) continue
+    const [original, copy] = [join(from, name), join(to, name)]
+    copyFileSync(original, copy, constants.COPYFILE_FICLONE)
+    syncFile(copy)
+    if (!equalBytes(readFileSync(original), readFileSync(copy)))
+      throw new StorageWriteError(to, `the copy of ${name} differs`, undefined)
+  }
+  syncFolder(to)
+}

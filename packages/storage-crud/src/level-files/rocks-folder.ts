@@ -1,0 +1,36 @@
+/**
+ * The folder of a database in RocksDB. A marker tells it from LevelDB, and from the RocksDB of a C++ node.
+ * @module
+ */
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { syncFolder } from '@bcos-ts/common/internal/files'
+import { DamagedDatabaseError, UnknownDataError } from '../errors.ts'
+import { readingFiles } from './system-failure.ts'
+
+const MARKER = 'USES-ROCKSDB'
+/** What file systems and file managers add. */
+const IGNORED = /^(?:\..*|lost\+found)$/
+const WITH_DATA = /^(?:HEAD|\d+\.(?:log|sst|blob|blocks))$/
+
+/** Whether this package has created a RocksDB in the folder. */
+export const isRocksFolder = (path: string): boolean => existsSync(join(path, MARKER))
+
+/**
+ * Marks a new folder. Throws `STORAGE_UNKNOWN_DATA` for other files, and `STORAGE_DAMAGED` where RocksDB would start an
+ * empty database and delete the files of the former one.
+ */
+export function prepareRocksFolder(path: string): void {
+  const names = readingFiles(path, () => {
+    mkdirSync(path, { recursive: true })
+    return readdirSync(path).filter((name) => !IGNORED.test(name))
+  })
+  if (names.length === 0) {
+    writeFileSync(join(path, MARKER), '')
+    syncFolder(path)
+  } else if (!names.includes(MARKER)) {
+    throw new UnknownDataError(path, `files that are not those of its RocksDB (${names[0]})`)
+  } else if (!names.includes('CURRENT') && names.some((name) => WITH_DATA.test(name))) {
+    throw new DamagedDatabaseError(path, 'the file CURRENT is missing')
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * What the other packages of bcos-ts need for work on a whole database. It can change in any release.
+ * @module
+ */
+export { blockHashOf } from './archive/archived-storage.ts'
+export { copyDatabase } from './drivers/copy-database.ts'
+export { isRocksFolder } from './level-files/rocks-folder.ts'
+export { tableBytesOf } from './level-files/settings.ts'
+export { piecesOfEntries } from './snapshot/entry-pieces.ts'
