@@ -19,11 +19,11 @@ const GUIDE = {
   },
   NODE_ARCHIVE_COPY: {
     cause:
-      'A file in the target of `bcos-ts archive` differs from the blocks of the node. It is incomplete or damaged, or it belongs to another node or chain.',
+      'A file in the archive differs from the blocks of the node. It is incomplete or damaged, or it belongs to another node or chain.',
     evidence:
-      'The command names the file and ends with exit code 1. The blocks stay in the database.',
+      'The command names the file and ends with exit code 1; a node with `storage.keep_blocks` logs it. The blocks stay in the database.',
     remedy:
-      'If the file belongs to another node, use another folder. Otherwise move it away and repeat the command.',
+      'If the file belongs to another node, or this node has downloaded its blocks again, use another folder. Otherwise move it away and repeat the command.',
   },
   NODE_OTHER_HISTORY: {
     cause:
@@ -91,7 +91,7 @@ const GUIDE = {
       'The data of a group were written by another storage, or with a virtual machine or native contracts that this node lacks. `parts.json` in the data folder of the group lists them.',
     evidence: `${NO_START} A command ends with exit code 1. Nothing was changed.`,
     remedy:
-      'Name the module as `parts.module` in `config.ini`, where the node and all commands find it. To move a group to another storage, back it up, stop the node, move `block` and `parts.json` out of that folder, and restore it with the new parts.',
+      'Name the module as `parts.module` in `config.ini`, where the node and all commands find it. Between LevelDB and RocksDB, use `bcos-ts move --to embedded --engine`. To move a group to another storage, back it up, stop the node, move `block` and `parts.json` out of that folder, and restore it with the new parts.',
   },
 }
 

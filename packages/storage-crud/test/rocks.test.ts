@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -96,6 +96,12 @@ describe.runIf(hasRocksDb)(`RocksDB${rocksDbNote}`, () => {
   describeStorageEngine(rocksEngine)
   const open = async () => createRocksByteStore({ path })
   describeByteStore('RocksDB', { create: open, reopen: open })
+
+  it('opens a database of format 5', async () => {
+    cpSync(new URL('vectors/rocksdb-5', import.meta.url), path, { recursive: true })
+    const storage = await start()
+    expect([storage.committedBlock(), await scanOf(storage)]).toEqual([1, [rowsOf('t', 'a', 0), rowsOf('t', 'b', 1)]])
+  })
 
   it('keeps keys that are longer than the buffer of its binding', async () => {
     const storage = await start()

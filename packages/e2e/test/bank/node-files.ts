@@ -19,6 +19,8 @@ export interface NodePlace {
   readonly database?: { readonly server: DatabaseServer; readonly name: string } | undefined
 }
 
+const KEPT_BLOCKS = 12
+
 /** The number of nodes in a group. rPBFT has one that rests. */
 export const nodesOf = ({ isSingle, groups }: Features, id: GroupId): number =>
   isSingle ? 1 : groups[id].consensus === 'rpbft' ? 5 : 4
@@ -114,7 +116,11 @@ export function settingsOf(
   }
   const { hasSnapshots } = features.groups[groupId]
   const snapshots = `[sync]\nsnapshot_interval=${SNAPSHOT_BLOCKS}\nsnapshot_from=${SNAPSHOT_BLOCKS}`
-  return (hasSnapshots ? settingsText().replace('[sync]', snapshots) : settingsText()) + execution
+  const text = hasSnapshots ? settingsText().replace('[sync]', snapshots) : settingsText()
+  // Audits, evidence and other nodes then get the older blocks of the first node from its archive.
+  const isArchiving = position === 0 && (first === 'encrypted' || (first === 'plain' && hasSnapshots))
+  const archive = `[storage]\narchive=../archive\nkeep_blocks=${KEPT_BLOCKS}`
+  return (isArchiving ? text.replace('[storage]', archive) : text) + execution
 }
 
 function withKeys(text: string, keys: Readonly<Record<string, string | number>>): string {
