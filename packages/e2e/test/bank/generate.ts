@@ -53,6 +53,7 @@ function drawPlan(seed: number): Plan {
     ...featuresOf(random, topics),
     isOlder: seed % 3 === 0,
     hasSmallEpochs: seed % 2 === 1,
+    isArchiving: seed % 8 === 1,
   }
   const writer = new StepWriter(random, topics, features)
   const steps = Array.from({ length: STEPS }, () => writer.step())

@@ -109,18 +109,17 @@ export function settingsOf(
     ...(features.isLenient ? ['refuse_undone_writes=false'] : []),
     features.setting ?? '',
   ].join('\n')
+  const archive = `[storage]\narchive=../archive\nkeep_blocks=${KEPT_BLOCKS}`
+  const complete = (text: string): string =>
+    (position === 0 && features.isArchiving ? text.replace('[storage]', archive) : text) + execution
   if ((first === 'postgres' || first === 'mysql') && database !== undefined) {
     const { port, user, password } = database.server
     const access = { db_port: port, db_username: user, db_passwd: encodeURIComponent(password) }
-    return withKeys(settingsText(first, `${database.name}_${groupId}`), access) + execution
+    return complete(withKeys(settingsText(first, `${database.name}_${groupId}`), access))
   }
   const { hasSnapshots } = features.groups[groupId]
   const snapshots = `[sync]\nsnapshot_interval=${SNAPSHOT_BLOCKS}\nsnapshot_from=${SNAPSHOT_BLOCKS}`
-  const text = hasSnapshots ? settingsText().replace('[sync]', snapshots) : settingsText()
-  // Audits, evidence and other nodes then get the older blocks of the first node from its archive.
-  const isArchiving = position === 0 && (first === 'encrypted' || (first === 'plain' && hasSnapshots))
-  const archive = `[storage]\narchive=../archive\nkeep_blocks=${KEPT_BLOCKS}`
-  return (isArchiving ? text.replace('[storage]', archive) : text) + execution
+  return complete(hasSnapshots ? settingsText().replace('[sync]', snapshots) : settingsText())
 }
 
 function withKeys(text: string, keys: Readonly<Record<string, string | number>>): string {

@@ -58,6 +58,8 @@ export interface Features {
   readonly hasSmallEpochs?: boolean
   /** A further line of `[tx_execute]`. No seed has one. */
   readonly setting?: string
+  /** The first node archives its older blocks, so that audits, evidence and other nodes get them from there. */
+  readonly isArchiving?: boolean
   /** How the first node runs. */
   readonly first: 'plain' | 'lanes' | 'own thread' | 'encrypted' | 'postgres' | 'mysql'
   /** The group whose token the subscriber follows, and how. */
