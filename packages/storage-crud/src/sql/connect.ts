@@ -59,9 +59,11 @@ export async function connect(
     return dialect.connect(address)
   }
   const connection = await dialect.connect(address).catch(create).catch(explain)
+  const { copy } = connection
   return {
     tryLock: connection.tryLock,
     run: (script, limitMs) => connection.run(script, limitMs).catch(explain),
+    copy: copy && ((statement, lines) => copy(statement, lines).catch(explain)),
     assertReadable: (tables) => connection.assertReadable(tables).catch(explain),
     destroy: () => connection.destroy(),
   }

@@ -31,6 +31,8 @@ export interface SqlConnection {
    * statements without a result.
    */
   run(script: string, limitMs?: number): Promise<readonly ResultRows[]>
+  /** Runs `COPY … FROM STDIN` with these lines, outside a transaction. `undefined` in MySQL. */
+  readonly copy: ((statement: string, lines: string) => Promise<void>) | undefined
   /** Throws when `columnsOf` hides one of these quoted tables, or some of its columns, from the user. */
   assertReadable(tables: readonly string[]): Promise<void>
   /**
@@ -50,6 +52,11 @@ export interface Column {
   /** Bytes as text with the prefix `0x`, as in databases of older releases. */
   readonly isHex: boolean
 }
+
+/** The values of one column in some rows. Text is valid UTF-8. */
+export type ColumnValues =
+  | { readonly holds: 'integer'; readonly values: readonly number[] }
+  | { readonly holds: Column['holds']; readonly values: readonly Cell[] }
 
 /** A chain table that exists as a table of the database. */
 export interface TableLayout {
@@ -88,6 +95,8 @@ export interface SqlDialect {
   bytes(value: ByteText): string
   /** A literal of text. The value is valid UTF-8. */
   text(value: ByteText): string
+  /** A query with these rows, which costs the server less than a `VALUES` list. `undefined` when it has no arrays. */
+  readonly selectFromArrays: ((columns: readonly ColumnValues[]) => string) | undefined
   /** Ends an `insert` that replaces rows with the same primary key. */
   replacing(primary: string, columns: readonly string[]): string
   /** Ends an `insert` that leaves rows with the same primary key as they are. */
@@ -111,7 +120,7 @@ export interface SqlDialect {
   /** Statements that give existing tables what they lack. */
   repairsOf(connection: SqlConnection): Promise<readonly string[]>
   /** `undefined` when the server would report its refusal as it reports an outage. */
-  createTable(table: NewTable, rules: VersionRules, traits: ServerTraits): string | undefined
+  createTable(table: NewTable, rules: VersionRules): string | undefined
   /** Table, column, type and maximum length of all columns, in their order. */
   columnsOf(tables: readonly string[]): string
   holds(type: string, charset: string): Column['holds']
@@ -127,7 +136,7 @@ export interface ServerTraits {
   readonly foldsTableNames: boolean
   /** The number of tables that one transaction may use. */
   readonly tablesMax: number
-  /** MySQL: whether tables can have the compressed format. */
+  /** MySQL: whether the tables of blocks can have the compressed format. */
   readonly compresses: boolean
 }
 

@@ -73,6 +73,7 @@ class MysqlConnection implements SqlConnection {
   /** The driver never ends the queries of a connection that is destroyed. */
   readonly #queries = new Set<(error: Error) => void>()
   #readsAll: boolean | undefined
+  readonly copy: undefined
   tryLock: string | undefined
 
   constructor(connection: Connection) {

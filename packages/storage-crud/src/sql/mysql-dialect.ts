@@ -49,6 +49,7 @@ export const mysqlDialect: SqlDialect = {
   quote,
   bytes,
   text,
+  selectFromArrays: undefined,
   replacing: (_primary, columns) =>
     ` ON DUPLICATE KEY UPDATE ${columns.map((column) => `${column}=VALUES(${column})`).join()}`,
   keeping: ' ON DUPLICATE KEY UPDATE _id_=_id_',
@@ -96,11 +97,8 @@ function text(value: ByteText): string {
   return plainLiteral(value) ?? `_utf8mb4 X'${toHex(textToBytes(value))}'`
 }
 
-function createTable(
-  { sql, name, key, values }: NewTable,
-  rules: VersionRules,
-  { compresses }: ServerTraits,
-): string | undefined {
+/** C++ nodes also compress these tables and index `_num_`. No query needs that, and each makes updates much slower. */
+function createTable({ sql, name, key, values }: NewTable, rules: VersionRules): string | undefined {
   if (sql.slice(1, -1).replaceAll(/\W/g, '@0000').length > FILE_NAME_LENGTH_MAX) return undefined
   const isAccount = name.startsWith('c_') || name.startsWith('_contract_data_')
   const isBlob = rules.storesSqlBytes || (isAccount && rules.storesSqlAccountBytes)
@@ -113,10 +111,9 @@ function createTable(
     `${key} VARCHAR(255) DEFAULT ''`,
     ...values.map((value) => `${value} ${type}`),
     // An index without a name gets that of its column, which can be a reserved one.
-    `PRIMARY KEY (\`_id_\`), KEY ${OWN}key (${key}(191)), KEY (\`_num_\`)`,
+    `PRIMARY KEY (\`_id_\`), KEY ${OWN}key (${key}(191))`,
   ]
-  const format = rules.storesSqlBytes && compresses ? ' ROW_FORMAT=COMPRESSED' : ''
-  return `CREATE TABLE IF NOT EXISTS ${sql} (${columns.join()}) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4${format}`
+  return `CREATE TABLE IF NOT EXISTS ${sql} (${columns.join()}) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 ROW_FORMAT=DYNAMIC`
 }
 
 async function inspect(connection: SqlConnection): Promise<ServerTraits> {

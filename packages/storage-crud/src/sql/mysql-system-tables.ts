@@ -77,7 +77,7 @@ function create(definition: Definition, { hasSqlHashColumn }: VersionRules): str
     "`_num_` BIGINT(11) DEFAULT '0'",
     "`_status_` INT(11) DEFAULT '0'",
     ...columns,
-    `PRIMARY KEY (\`_id_\`), ${key}, KEY (\`_num_\`)`,
+    `PRIMARY KEY (\`_id_\`), ${key}`,
   ]
   return (
     `CREATE TABLE IF NOT EXISTS \`${name}\` (${all.join()}) ENGINE=InnoDB AUTO_INCREMENT=${firstId} ` +

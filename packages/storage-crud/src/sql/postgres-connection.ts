@@ -9,6 +9,7 @@ import { credentialsOf } from './connect.ts'
 import type { Cell, Failure, ResultRows, SqlConnection } from './dialect.ts'
 import { codeOf, CONNECT_MS, isTlsRefusal, QUERY_MS } from './driver-help.ts'
 import { isAscii } from './names.ts'
+import { copyIn } from './postgres-copy.ts'
 
 /** The first query takes the snapshot. */
 export const BEGIN_SNAPSHOT = 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1'
@@ -132,12 +133,17 @@ class PostgresConnection implements SqlConnection {
     if (ENDS_TRANSACTION.test(script)) this.#isInSnapshot = false
     const around = this.#isInSnapshot ? AROUND_READ : ([this.#settings, []] as const)
     const [before, after] = STANDS_ALONE.test(script) ? [[], []] : around
-    const results = await this.#query([...before, script, ...after].join(';'), limitMs)
+    const text = [...before, script, ...after].join(';')
+    const query = this.#client.query<Cell[]>({ text, rowMode: 'array' })
+    const results = [await this.#within(limitMs, query)].flat().map(({ rows }) => rows)
     if (script === BEGIN_SNAPSHOT) this.#isInSnapshot = true
     return results.slice(before.length, results.length - after.length)
   }
 
-  async #query(text: string, limitMs: number): Promise<readonly ResultRows[]> {
+  readonly copy = (statement: string, lines: string): Promise<void> =>
+    this.#within(QUERY_MS, copyIn(this.#client, [...this.#settings, statement].join(';'), lines))
+
+  async #within<T>(limitMs: number, answer: Promise<T>): Promise<T> {
     let timer: NodeJS.Timeout | undefined
     const overdue = new Promise<never>((_, reject) => {
       timer = setTimeout(() => {
@@ -146,10 +152,7 @@ class PostgresConnection implements SqlConnection {
       }, limitMs)
     })
     try {
-      const query = this.#client.query<Cell[]>({ text, rowMode: 'array' })
-      const result = await Promise.race([query, overdue])
-      const results = Array.isArray(result) ? result : [result]
-      return results.map(({ rows }: { readonly rows: ResultRows }) => rows)
+      return await Promise.race([answer, overdue])
     } finally {
       clearTimeout(timer)
     }

@@ -8,9 +8,12 @@ import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
 import type { NewTable, ServerTraits, SqlConnection, SqlDialect } from './dialect.ts'
 import { plainLiteral } from './driver-help.ts'
 import { OWN } from './names.ts'
+import { selectFromArrays } from './postgres-arrays.ts'
 import { BEGIN_SNAPSHOT, failureOf, openPostgres } from './postgres-connection.ts'
 
 const NAME_BYTES_MAX = 63
+/** The new version of a row then usually fits into its page, and no index changes. */
+const ROOM_FOR_UPDATES = ' WITH (fillfactor = 85)'
 
 /** The condition for tables `c` of this chain. `information_schema` would hide those that the user cannot read. */
 const IS_OF_CHAIN =
@@ -43,6 +46,7 @@ export const postgresDialect: SqlDialect = {
   bytes: (value) => plainLiteral(value) ?? `'\\x${toHex(textToBytes(value))}'::bytea`,
   text: (value) =>
     plainLiteral(value) ?? `convert_from('\\x${toHex(textToBytes(value))}'::bytea,'UTF8')`,
+  selectFromArrays,
   replacing: (primary, columns) =>
     ` ON CONFLICT (${primary}) DO UPDATE SET ${columns.map((column) => `${column}=EXCLUDED.${column}`).join()}`,
   keeping: ' ON CONFLICT DO NOTHING',
@@ -111,10 +115,10 @@ function createSystemTable({
 /** Account tables contain code. */
 function createTable(table: NewTable): string {
   const isAccount = table.name.startsWith('c_') || table.name.startsWith('_contract_data_')
-  return createWith(table, isAccount ? 'bytea' : 'text')
+  return createWith(table, isAccount ? 'bytea' : 'text', ROOM_FOR_UPDATES)
 }
 
-function createWith({ sql, key, values }: NewTable, type: string): string {
+function createWith({ sql, key, values }: NewTable, type: string, options = ''): string {
   const columns = [
     `_id_ bigint CONSTRAINT ${indexName('id', sql)} PRIMARY KEY`,
     '_num_ bigint NOT NULL',
@@ -122,7 +126,7 @@ function createWith({ sql, key, values }: NewTable, type: string): string {
     `${key} varchar(255) COLLATE "C"`,
     ...values.map((value) => `${value} ${type}`),
   ]
-  return `CREATE TABLE ${sql} (${columns.join()}); ${createIndex(sql, key)}`
+  return `CREATE TABLE ${sql} (${columns.join()})${options}; ${createIndex(sql, key)}`
 }
 
 function createIndex(table: string, key: string): string {

@@ -36,7 +36,7 @@ export async function createTables(
   const { layouts, dialect } = tables
   const declared = writes.flatMap(({ table, rows }) => (table === Name.tables ? rows : []))
   const missing = await writer.use((connection) => layouts.declare(declared, connection))
-  const statements = missing.flatMap((table) => dialect.createTable(table, rules, traits) ?? [])
+  const statements = missing.flatMap((table) => dialect.createTable(table, rules) ?? [])
   const create = async (some: readonly string[]): Promise<void> => {
     try {
       for (const script of portions(some, ';')) await writer.use((one) => one.run(script))

@@ -5,12 +5,16 @@
 import { bytesToText, type ByteText, fromHex, textToBytes, to0x } from '@bcos-ts/common'
 import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
-import type { Cell, Column, ResultRows, SqlDialect, TableLayout } from './dialect.ts'
+import type { Cell, Column, ColumnValues, ResultRows, SqlDialect, TableLayout } from './dialect.ts'
 import { fits } from './layouts.ts'
 
 /** Keys have up to 255 bytes, and a statement has them twice in hexadecimal digits. */
 export const KEYS_PER_STATEMENT = 400
 const STATEMENT_LENGTH = 512 * 1024
+/** For fewer rows, arrays cost the server more than they save. */
+const ARRAY_ROWS_MIN = 16
+/** The length that a value adds to a statement besides its bytes. */
+const VALUE_WEIGHT = 8
 /** A statement has the name of a column three times. In the unit of values, which take two digits for a byte. */
 const NAME_WEIGHT = 5
 
@@ -151,8 +155,61 @@ function* inserts(
   layout: TableLayout,
   writes: readonly KeyRows[],
 ): Generator<string> {
-  const start = `INSERT INTO ${layout.sql} (_id_,${namesOf(layout).join()}) VALUES `
-  for (const rows of portions(literalRows(dialect, layout, writes))) yield start + rows
+  const start = `INSERT INTO ${layout.sql} (_id_,${namesOf(layout).join()}) `
+  const { selectFromArrays } = dialect
+  if (selectFromArrays === undefined || writes.length < ARRAY_ROWS_MIN) {
+    for (const rows of portions(literalRows(dialect, layout, writes))) yield `${start}VALUES ${rows}`
+    return
+  }
+  for (const rows of rowPortions(layout, writes)) {
+    yield start + selectFromArrays(columnValues(layout, rows))
+  }
+}
+
+/** `canHold` has checked that each row has its key as a field. */
+function* rowPortions(
+  { values }: TableLayout,
+  writes: readonly KeyRows[],
+): Generator<readonly StoredRow[]> {
+  let portion: StoredRow[] = []
+  let length = 0
+  for (const { rows } of writes) {
+    for (const row of rows) {
+      let own = VALUE_WEIGHT * values.length
+      for (const value of row.fields.values()) own += VALUE_WEIGHT + 2 * value.length
+      if (portion.length > 0 && length + own > STATEMENT_LENGTH) {
+        yield portion
+        portion = []
+        length = 0
+      }
+      portion.push(row)
+      length += own
+    }
+  }
+  if (portion.length > 0) yield portion
+}
+
+function columnValues(
+  { name, key, values }: TableLayout,
+  rows: readonly StoredRow[],
+): readonly ColumnValues[] {
+  const keys = rows.map(({ fields }) => fields.get(key.field) ?? '')
+  return [
+    { holds: 'integer', values: rows.map(({ id }) => id) },
+    { holds: 'integer', values: rows.map(({ blockNumber }) => blockNumber) },
+    { holds: 'integer', values: rows.map(({ isRemoved }) => (isRemoved ? 1 : 0)) },
+    { holds: key.holds, values: keys },
+    ...values.map((column) => ({
+      holds: column.holds,
+      values: rows.map((row, at) => cellOf(row, column, isCommitProof(name, keys[at]!))),
+    })),
+  ]
+}
+
+function cellOf({ fields }: StoredRow, { field, isHex }: Column, isProof: boolean): Cell {
+  const value = fields.get(field)
+  if (value === undefined) return null
+  return isHex || isProof ? to0x(textToBytes(value)) : value
 }
 
 function* literalRows(
@@ -163,15 +220,11 @@ function* literalRows(
   for (const { key, rows } of writes) {
     const isProof = isCommitProof(name, key)
     const keyLiteral = literal(dialect, keyColumn, key)
-    for (const { id, blockNumber, isRemoved, fields } of rows) {
-      let text = `(${id},${blockNumber},${isRemoved ? 1 : 0},${keyLiteral}`
+    for (const row of rows) {
+      let text = `(${row.id},${row.blockNumber},${row.isRemoved ? 1 : 0},${keyLiteral}`
       for (const column of values) {
-        const value = fields.get(column.field)
-        const isHex = column.isHex || isProof
-        text +=
-          value === undefined
-            ? ',NULL'
-            : `,${literal(dialect, column, isHex ? to0x(textToBytes(value)) : value)}`
+        const cell = cellOf(row, column, isProof)
+        text += cell === null ? ',NULL' : `,${literal(dialect, column, cell)}`
       }
       yield `${text})`
     }
