@@ -93,14 +93,17 @@ function commit(storage: SqlStorage, writesOf: (block: number) => RowsOfKey[]): 
   return storage.commit({ blockNumber, writes: writesOf(blockNumber) })
 }
 
-async function fill(storage: SqlStorage): Promise<void> {
+/** `analyze` renews the statistics. Without any, PostgreSQL reads the whole table to find some keys. */
+async function fill(storage: SqlStorage, analyze: () => Promise<unknown>): Promise<void> {
   const tables = createBlockTables({ storage, parentNumber: -1, hash: standardSuite.hash })
   tables.create({ name: TOKEN, keyField: 'key', valueFields: 'value' }, undefined)
   await storage.commit(tables.finish(0))
   for (let at = 0; at < holders; at += FILLED_AT_ONCE) {
     const some = range(at, Math.min(FILLED_AT_ONCE, holders - at))
     await commit(storage, (block) => some.map((holder) => balanceOf(holder, block)))
+    if (at === 10 * FILLED_AT_ONCE) await analyze()
   }
+  await analyze()
 }
 
 async function run({ name, system, release }: (typeof SERVERS)[number]): Promise<void> {
@@ -112,12 +115,12 @@ async function run({ name, system, release }: (typeof SERVERS)[number]): Promise
   try {
     await storage.start()
     await reports.create([TRANSACTIONS, ROWS])
-    await fill(storage)
     const session = await (await loadDialect(system, address)).connect(address)
     const tables = [TOKEN, SystemTableName.txHashToBlock, TRANSACTIONS.name, ROWS.name].join()
     const checkpoint =
       system === 'postgres' ? 'CHECKPOINT' : `FLUSH TABLES ${tables} FOR EXPORT; UNLOCK TABLES`
-    await session.run(system === 'postgres' ? 'VACUUM ANALYZE' : `ANALYZE TABLE ${TOKEN}`)
+    const analysis = system === 'postgres' ? 'VACUUM ANALYZE' : `ANALYZE TABLE ${TOKEN}`
+    await fill(storage, () => session.run(analysis))
     let step = 0
     const measure = async (rows: number, work: (step: number) => unknown): Promise<number> => {
       await session.run(checkpoint)

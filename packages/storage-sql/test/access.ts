@@ -12,6 +12,7 @@ import {
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { eventually } from '../../common/test/until.ts'
 import { runSql, sqlOfGuide, type TestDatabases, THREAD_FILE } from './databases.ts'
+import { expectExactReports } from './many-rows.ts'
 import { Twin } from './twin.ts'
 
 /** Makes a folder with the authority `ca`, certificates that it has signed, and `stranger`, which it has not. */
@@ -106,6 +107,7 @@ function itLogsIn({ databases, file, inspect, start }: Clients): void {
     const twin = await Twin.start(databases(), { ...user, tls: own })
     await twin.commit((block) => block.create('u_t', 'name', ['price']))
     await twin.expectSameRows()
+    await expectExactReports(databases(), { ...user, tls: own, database: twin.name })
   })
 
   it('takes the password from a file or a variable', async () => {
@@ -145,6 +147,7 @@ function itFollowsGuide({ databases, file, inspect, view, start }: Clients): voi
     })
     await twin.restart()
     await twin.expectSameRows()
+    await expectExactReports(databases(), NODE)
     expect((await view({ ...NODE, ...READER })).select('u_later', 'apple')).toHaveLength(1)
     expect(await inspect({ ...NODE, ...READER })).not.toHaveProperty('incompleteTables')
     await expect(start({ ...NODE, ...READER })).rejects.toMatchObject(refusal(/grant the rights/))

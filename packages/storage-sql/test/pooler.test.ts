@@ -9,6 +9,7 @@ import { type DatabaseServer, reservePorts } from '@bcos-ts/testing/servers'
 import { expect, it, onTestFinished } from 'vitest'
 import { eventually } from '../../common/test/until.ts'
 import { runSql, withEachDatabase } from './databases.ts'
+import { expectExactReports } from './many-rows.ts'
 import { Twin } from './twin.ts'
 
 const PROGRAM = ['/usr/sbin/pgbouncer', '/usr/bin/pgbouncer'].find((path) => existsSync(path))
@@ -74,6 +75,7 @@ withEachDatabase(
         await twin.commit((block) => block.insert('c_t', 'more', { value: '1' }))
         await twin.restart()
         await twin.expectSameRows()
+        await expectExactReports(databases(), { port, database })
       },
     )
 
