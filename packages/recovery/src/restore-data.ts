@@ -22,7 +22,7 @@ import {
   openDocumentKey,
   RESTORED,
 } from '@bcos-ts/documents'
-import type { StoredGroup } from '@bcos-ts/node'
+import { inspectDatabase, type StoredGroup } from '@bcos-ts/node'
 import { documentPlaceOf } from '@bcos-ts/node/internal'
 import { type ChainEntry, NO_GROUP, type Part } from './backup-index.ts'
 import type { ChainSource } from './chain-source.ts'
@@ -51,11 +51,20 @@ export async function lossOfBlocks(
     return head !== undefined && head.hash === undefined ? 'behind' : undefined
   } catch (error) {
     if (isBcosError(error, 'CLI_PROBE_FAILED')) return 'missing'
+    if (isBcosError(error, 'STORAGE_OPEN_FAILED') && (await isEmptyOnServer(group)))
+      return 'missing'
     // Data on a server that does not answer, and those that a process holds, are not damaged.
     if (!isBcosError(error) || group.storage.remote !== undefined) throw error
     await assertStopped(group.dataFolder)
     return 'damaged'
   }
+}
+
+/** A database that does not exist is empty too. Throws when the server does not answer or refuses the node. */
+async function isEmptyOnServer({ config, storage }: StoredGroup): Promise<boolean> {
+  const { database } = config.storage
+  if (database === undefined || storage.remote === undefined) return false
+  return (await inspectDatabase(database)).height === undefined
 }
 
 /** Replaces the data of a stopped group. Resolves with its height, or with `undefined` if the backup has no blocks of it. */

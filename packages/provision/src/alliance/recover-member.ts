@@ -281,8 +281,11 @@ async function findLostData({
     )
       groups.push({ group, blocks })
   }
+  // A database server loses the votes with the blocks. Votes in the folder are then from before a move.
   const hasLostVotes = groups.some(
-    ({ group, blocks }) => blocks !== 'intact' && !hasVotes(folder, group.genesis.groupId),
+    ({ group, blocks }) =>
+      blocks !== 'intact' &&
+      (group.storage.remote !== undefined || !hasVotes(folder, group.genesis.groupId)),
   )
   return { node, groups, hasLostVotes }
 }

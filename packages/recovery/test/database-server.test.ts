@@ -1,0 +1,23 @@
+// @module-tag system
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { startServer, useDatabase, whyNoServer } from '../../e2e/test/use-database.ts'
+import { Member } from './member.ts'
+
+const reason = whyNoServer('postgres')
+const note = reason === undefined ? '' : ` (skipped: ${reason})`
+
+describe.skipIf(reason !== undefined)(`a member on a database server${note}`, () => {
+  it('gets its blocks back when its database does not exist', { timeout: 300_000 }, async () => {
+    const server = await startServer('postgres')
+    onTestFinished(() => server.dispose())
+    const member = await Member.create('standard')
+    onTestFinished(() => member.dispose())
+    const node = join(member.folder, 'node0')
+    useDatabase(node, 'postgres', { ...server, password: 'wrong' })
+    await expect(member.recover()).rejects.toThrow(/check db_username and the password/)
+    useDatabase(node, 'postgres', server)
+    await member.recover()
+    expect(await member.height()).toBe(1)
+  })
+})
