@@ -148,8 +148,10 @@ async function run({ name, system, release }: (typeof SERVERS)[number]): Promise
     ] as const) {
       const rounds = []
       for (let round = 0; round < ROUNDS; round++) rounds.push(await measure(rows, work))
-      const median = rounds.toSorted((a, b) => a - b)[ROUNDS >> 1]!.toFixed(1).padStart(6)
-      process.stdout.write(`${name.padEnd(9)}${what.padEnd(31)}${median} µs of ${rounds.join(', ')}\n`)
+      const median = rounds.toSorted((a, b) => a - b)[ROUNDS >> 1]!
+      process.stdout.write(
+        `${name.padEnd(9)}${what.padEnd(31)}${median.toFixed(1).padStart(6)} µs of ${rounds.join(', ')}\n`,
+      )
     }
     session.destroy()
   } finally {

@@ -60,7 +60,8 @@ withEachDatabase('many rows at once', (databases) => {
       for (const key of keys) block.insert('u_t', key, { note: 'first' })
     })
     expect(await advice()).toEqual([])
-    const former = system === 'mysql' ? 'ADD KEY (_num_), ROW_FORMAT=COMPRESSED' : 'RESET (fillfactor)'
+    const former =
+      system === 'mysql' ? 'ADD KEY (_num_), ROW_FORMAT=COMPRESSED' : 'RESET (fillfactor)'
     await twin.query(`ALTER TABLE u_t ${former}`)
     await change('second')
     expect(await advice()).toHaveLength(1)

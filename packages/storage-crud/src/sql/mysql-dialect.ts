@@ -98,7 +98,10 @@ function text(value: ByteText): string {
 }
 
 /** C++ nodes also compress these tables and index `_num_`. No query needs that, and each makes updates much slower. */
-function createTable({ sql, name, key, values }: NewTable, rules: VersionRules): string | undefined {
+function createTable(
+  { sql, name, key, values }: NewTable,
+  rules: VersionRules,
+): string | undefined {
   if (sql.slice(1, -1).replaceAll(/\W/g, '@0000').length > FILE_NAME_LENGTH_MAX) return undefined
   const isAccount = name.startsWith('c_') || name.startsWith('_contract_data_')
   const isBlob = rules.storesSqlBytes || (isAccount && rules.storesSqlAccountBytes)

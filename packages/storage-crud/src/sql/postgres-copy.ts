@@ -2,6 +2,7 @@
  * `COPY … FROM STDIN` with the driver `pg`, whose own queries refuse to send data.
  * @module
  */
+import { Buffer } from 'node:buffer'
 import { type Client, Query } from 'pg'
 
 /** The methods of the driver's connection for `COPY`, which its types do not list. */

@@ -169,7 +169,8 @@ function textOf(system: DatabaseSystem, type: ReportType, value: ReportValue): s
     return `${new Date(value).toISOString().slice(0, -1)}${isMysql ? '' : 'Z'}`
   }
   if (typeof value === 'number') return String(value)
-  if (type === 'amount') return isMysql && value.length > MYSQL_DIGITS ? null : String(BigInt(value))
+  if (type === 'amount')
+    return isMysql && value.length > MYSQL_DIGITS ? null : String(BigInt(value))
   // PostgreSQL has no text with this character.
   return value.replaceAll('\0', '\uFFFD')
 }

@@ -158,7 +158,8 @@ function* inserts(
   const start = `INSERT INTO ${layout.sql} (_id_,${namesOf(layout).join()}) `
   const { selectFromArrays } = dialect
   if (selectFromArrays === undefined || writes.length < ARRAY_ROWS_MIN) {
-    for (const rows of portions(literalRows(dialect, layout, writes))) yield `${start}VALUES ${rows}`
+    for (const rows of portions(literalRows(dialect, layout, writes)))
+      yield `${start}VALUES ${rows}`
     return
   }
   for (const rows of rowPortions(layout, writes)) {
