@@ -5,7 +5,7 @@ import type { RowsOfKey, StorageSnapshot } from '@bcos-ts/protocol/ports'
 import { BLOCK_TABLES } from '@bcos-ts/storage-crud/snapshot'
 
 /**
- * The rows that a backup of the blocks after `since` may need: the whole state, and the rows of these blocks. Older blocks
+ * The rows that a backup of the blocks after `since` may need: the changes of the state, and the rows of these blocks. Older blocks
  * and the places of their transactions are not read.
  */
 export async function* rowsSince(
@@ -19,7 +19,7 @@ export async function* rowsSince(
     key,
     rows: view.select(table, key),
   })
-  yield* view.scanWithout(BLOCK_TABLES)
+  yield* view.scanWithout(BLOCK_TABLES, since)
   const height = view.committedBlock() ?? -1
   for (let number = since + 1; number <= height; number++) {
     const hashRows = rowsOf(Name.numberToHash, String(number))

@@ -119,7 +119,7 @@ export interface StorageSnapshot extends Pick<TableStorage, 'select' | 'committe
   scanInOrder?(without: readonly string[]): AsyncIterable<RowsOfKey>
   /** The same as `scan`, but archived blocks stay empty. Absent without an archive. */
   scanWithoutArchive?(): AsyncIterable<RowsOfKey>
-  /** The rows outside of some tables, in any order. For storages that can skip tables, and have no order. */
-  scanWithout?(tables: readonly string[]): AsyncIterable<RowsOfKey>
+  /** The rows outside of some tables, in any order. For storages that can skip tables, and have no order. Keys without a row of a block after `since` may be left out. */
+  scanWithout?(tables: readonly string[], since?: number): AsyncIterable<RowsOfKey>
   close(): Promise<void>
 }

@@ -48,8 +48,8 @@ export function archivedSnapshot(
     ...(inner.rowsOf && { rowsOf: inner.rowsOf.bind(inner) }),
     ...(inner.prefetch && { prefetch: inner.prefetch.bind(inner) }),
     scanWithoutArchive: () => completeSnapshot(inner).scanWithoutArchive(),
-    scanWithout: (tables) => {
-      const scan = () => completeSnapshot(inner).scanWithout(tables)
+    scanWithout: (tables, since) => {
+      const scan = () => completeSnapshot(inner).scanWithout(tables, since)
       if (tables.includes(BLOCKS)) return scan()
       return archivedReader({ select: inner.select.bind(inner), scan }, archive, after).scan()
     },

@@ -36,10 +36,10 @@ function checkedReader(inner: ByteReader): ByteReader {
     get(given) {
       const key = asKey(given)
       const value = inner.get(key)
-      return value === undefined ? undefined : opened(key, value)
+      return value === undefined ? undefined : checkedValue(key, value)
     },
     async *range(range?: ByteRange) {
-      for await (const [key, value] of inner.range(range)) yield [key, opened(key, value)] as const
+      for await (const [key, value] of inner.range(range)) yield [key, checkedValue(key, value)] as const
     },
   }
 }
@@ -66,7 +66,8 @@ function writeCheck(bytes: Uint8Array, check: number): void {
   for (let i = 0; i < CHECK_BYTES; i++) bytes[1 + i] = check >>> (8 * i)
 }
 
-function opened(key: Uint8Array, value: Uint8Array): Uint8Array {
+/** The value without its checksum. Throws `STORAGE_CORRUPT`. */
+export function checkedValue(key: Uint8Array, value: Uint8Array): Uint8Array {
   if (value[0] !== MARK) return value
   const check = crc32(key, 0, key.length, crc32(value, HEADER_BYTES, value.length))
   for (let i = 0; i < CHECK_BYTES; i++) {

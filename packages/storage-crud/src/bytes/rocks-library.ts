@@ -10,10 +10,11 @@ import { StorageOpenError } from '../errors.ts'
 const PACKAGE = '@harperfast/rocksdb-js'
 
 /** Bytes of which only those before `end` count. */
-export type KeyBuffer = Uint8Array & { start?: number; end?: number }
+export type SharedBytes = Uint8Array & { start?: number; end?: number }
 
 export interface RocksReader {
-  getBinarySync(key: Uint8Array): Uint8Array | undefined
+  /** A result with `end` is valid until the next read. */
+  getBinaryFastSync(key: Uint8Array): SharedBytes | undefined
   getRange(options: { readonly start: Uint8Array }): Iterable<{
     readonly key: Uint8Array
     readonly value: Uint8Array
@@ -29,8 +30,8 @@ export interface RocksTransaction extends RocksReader {
 
 export interface RocksHandle {
   /** Memory that the native code shares. It holds keys up to its length. */
-  readonly keyBuffer: KeyBuffer
-  encodeKey(key: Uint8Array): KeyBuffer
+  readonly keyBuffer: SharedBytes
+  encodeKey(key: Uint8Array): SharedBytes
 }
 
 export interface RocksDatabase extends RocksReader {

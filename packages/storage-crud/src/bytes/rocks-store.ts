@@ -5,7 +5,7 @@
  */
 import { resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { compareBytes, concatBytes, isBcosError, messageOf } from '@bcos-ts/common'
+import { allocBytes, compareBytes, concatBytes, isBcosError, messageOf } from '@bcos-ts/common'
 import type { ByteRange, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import { reasonOf } from '../drivers/disk-refusal.ts'
 import { WriteQueue } from '../drivers/write-queue.ts'
@@ -22,7 +22,7 @@ import { prepareRocksFolder } from '../level-files/rocks-folder.ts'
 import { assertKnownFiles } from '../level-files/unknown-files.ts'
 import type { LevelByteStore, LevelByteStoreInit } from './level-store.ts'
 import {
-  type KeyBuffer,
+  type SharedBytes,
   loadRocksLibrary,
   type RocksDatabase,
   type RocksHandle,
@@ -123,7 +123,11 @@ class RocksFolder implements LevelByteStore {
 
   #get(reader: RocksReader, key: Uint8Array): Uint8Array | undefined {
     try {
-      return reader.getBinarySync(key)
+      const value = reader.getBinaryFastSync(key)
+      if (value?.end === undefined) return value
+      const copy = allocBytes(value.end)
+      copy.set(value.subarray(0, value.end))
+      return copy
     } catch (error) {
       throw this.#open === undefined ? new StorageNotOpenError('rocksdb') : readFailure(error)
     }
@@ -215,11 +219,11 @@ async function closeStranded(folder: string): Promise<void> {
 }
 
 /** The encoder of the binding turns a `Uint8Array` into text, and fails for keys above 4 KiB. */
-function encodeKey(key: Uint8Array, { keyBuffer }: RocksHandle): KeyBuffer {
+function encodeKey(key: Uint8Array, { keyBuffer }: RocksHandle): SharedBytes {
   const start = key === END ? 0 : 1
   const end = start + key.length
   // oxlint-disable-next-line no-restricted-globals -- the binding demands a Buffer
-  const bytes: KeyBuffer = end <= keyBuffer.length ? keyBuffer : Buffer.alloc(end)
+  const bytes: SharedBytes = end <= keyBuffer.length ? keyBuffer : Buffer.alloc(end)
   bytes[0] = OF_ENTRY
   bytes.set(key, start)
   bytes.start = 0

@@ -211,7 +211,7 @@ export function snapshotOf(
     committedBlock: () => committedIn(view),
     select: (table, key) => selectFrom(view, table, key),
     scan: () => scanView(view),
-    scanWithout: (tables) => (isUnordered === true ? scanUnordered : scanView)(view, tables),
+    scanWithout: (tables, since) => (isUnordered === true ? scanUnordered : scanView)(view, tables, since),
     close: () => view.close(),
   }
 }

@@ -3,15 +3,14 @@
  * their encryption, so the copy needs no key.
  * @module
  */
-import { createHash } from 'node:crypto'
 import { constants, copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { equalBytes, stopAll } from '@bcos-ts/common'
 import { syncFile, syncFolder } from '@bcos-ts/common/internal/files'
 import type { ByteReader, ByteWrite } from '@bcos-ts/protocol/ports'
-import { lengthBytes } from '../backup/records.ts'
 import { BLOCK_FILE } from '../block-files/block-folder.ts'
-import { checkedStore } from '../bytes/checked-store.ts'
+import { checkedValue } from '../bytes/checked-store.ts'
+import { crc32 } from '../bytes/crc.ts'
 import { ENCRYPTION_MARK } from '../bytes/encrypted-store.ts'
 import { StorageWriteError } from '../errors.ts'
 import { isRocksFolder } from '../level-files/rocks-folder.ts'
@@ -37,18 +36,17 @@ export async function copyDatabase(init: DatabaseCopyInit): Promise<number> {
   await source.start()
   try {
     await target.start()
-    const copied = await digestOf(source, async (batch, keys) => {
+    const isPlain = source.get(ENCRYPTION_MARK) === undefined
+    const copied = await checkOf(source, async (batch, keys) => {
+      // LevelDB hands out damaged values silently.
+      if (isPlain) for (const { key, value } of batch) checkedValue(key, value!)
       await target.write(batch)
       progress?.('copied', keys)
     })
     await target.stop()
     await target.start()
-    // LevelDB hands out damaged values silently, so their own checksums are compared too.
-    const isPlain = target.get(ENCRYPTION_MARK) === undefined
-    const checked = checkedStore(target)
-    if (isPlain) for await (const _ of checked.range());
-    const read = await digestOf(target, (_, keys) => progress?.('compared', keys))
-    if (read.digest !== copied.digest)
+    const read = await checkOf(target, (_, keys) => progress?.('compared', keys))
+    if (read.check !== copied.check || read.keys !== copied.keys)
       throw new StorageWriteError(to, 'it returns other entries than it has got', undefined)
     copyFiles(from, to)
     return copied.keys
@@ -57,15 +55,14 @@ export async function copyDatabase(init: DatabaseCopyInit): Promise<number> {
   }
 }
 
-async function digestOf(
+async function checkOf(
   store: ByteReader,
   onBatch: (batch: readonly ByteWrite[], keys: number) => void | Promise<void>,
-): Promise<{ readonly digest: string; readonly keys: number }> {
-  const digest = createHash('sha256')
+): Promise<{ readonly check: number; readonly keys: number }> {
+  let check = 0
   let [batch, bytes, keys]: [ByteWrite[], number, number] = [[], 0, 0]
   for await (const [key, value] of store.range()) {
-    digest.update(lengthBytes(key.length)).update(key)
-    digest.update(lengthBytes(value.length)).update(value)
+    check = crc32(value, 0, value.length, crc32(key, 0, key.length, (check ^ key.length) >>> 0))
     batch.push({ key, value })
     keys += 1
     bytes += key.length + value.length
@@ -74,7 +71,7 @@ async function digestOf(
     ;[batch, bytes] = [[], 0]
   }
   await onBatch(batch, keys)
-  return { digest: digest.digest('hex'), keys }
+  return { check, keys }
 }
 
 /** The files with large blocks, and the one with the format and the height. */

@@ -10,6 +10,7 @@ import { CorruptStorageError } from '../errors.ts'
 import { isStorablePlace } from '../tables/byte-text.ts'
 import { placeOf, splitPlace } from './place.ts'
 import { FIRST_TABLE, placeBytes, PlaceWriter, rangeOfTable } from './places.ts'
+import { blockOfOnlyRow } from './row-codec.ts'
 import { readRows, rowsOfValue } from './rows-at.ts'
 import {
   FIRST_PACKED,
@@ -63,8 +64,9 @@ function withTable(error: unknown, table: string): unknown {
 export async function* scanView(
   view: ByteReader,
   without: readonly string[] = [],
+  since = -1,
 ): AsyncIterable<RowsOfKey> {
-  for (const range of rangesWithout(without)) yield* rowsIn(view, range)
+  for (const range of rangesWithout(without)) yield* rowsIn(view, range, since)
 }
 
 /** The places of all rows outside of these tables, in ascending order. */
@@ -81,11 +83,12 @@ export function* rangesWithout(tables: readonly string[]): Iterable<ByteRange> {
 export async function* scanUnordered(
   view: ByteReader,
   without: readonly string[],
+  since = -1,
 ): AsyncIterable<RowsOfKey> {
   const range = without.includes(SystemTableName.hashToBlock)
     ? WITHOUT_BLOCKS
     : { from: FIRST_TABLE }
-  for await (const one of rowsIn(view, range)) if (!without.includes(one.table)) yield one
+  for await (const one of rowsIn(view, range, since)) if (!without.includes(one.table)) yield one
 }
 
 /** The same by ascending table and key, for a store with an order. */
@@ -105,8 +108,10 @@ export async function* scanInOrder(
   if (isDue) yield* scanTable(view, TRANSACTIONS, '')
 }
 
-async function* rowsIn(view: ByteReader, range: ByteRange): AsyncGenerator<RowsOfKey, undefined> {
+/** It leaves out the keys whose only row is not newer than the block `since`, without decoding them. */
+async function* rowsIn(view: ByteReader, range: ByteRange, since = -1): AsyncGenerator<RowsOfKey, undefined> {
   for await (const [place, value] of view.range(range)) {
+    if (since >= 0 && blockOfOnlyRow(value) <= since) continue
     const { table, key: text } = splitPlace(bytesToText(place))
     const hash = table === TRANSACTIONS ? hashAt(place) : undefined
     const newer = packedPlace(table, text)

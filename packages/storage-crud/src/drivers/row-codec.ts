@@ -129,6 +129,15 @@ export function decodeIntegers(value: Uint8Array, count: number): readonly numbe
   return Array.from({ length: count }, () => cursor.varint())
 }
 
+/** `Infinity` for a value that is not exactly one row. */
+export function blockOfOnlyRow(value: Uint8Array): number {
+  if (value[0] !== VERSION || value[1] !== 1) return Infinity
+  const cursor = new ByteCursor(value, 2)
+  // The id comes first.
+  cursor.varint()
+  return cursor.varint()
+}
+
 export interface DecodeOptions {
   /** List to which the rows are added. @default a new list */
   readonly into?: StoredRow[]
