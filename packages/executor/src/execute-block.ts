@@ -71,12 +71,13 @@ class TableBlockExecutor implements BlockExecutor {
   }
 
   execute(block: Block, options?: ExecutionOptions): ExecutedBlock {
-    const run = this.#prepare(block, options)
-    let receipts: UnrootedReceipt[]
+    let run = this.#prepare(block, options)
+    let receipts: UnrootedReceipt[] | undefined
     try {
       // Lanes do not receive the mark of the header.
       const parallel = isMarked(block.header, run.world) ? undefined : this.#parallel
-      receipts = parallel?.execute(run) ?? executeInOrder(run)
+      receipts = parallel === undefined ? executeInOrder(run) : parallel.execute(run)
+      receipts ??= executeInOrder((run = this.#prepare(block, options)))
     } catch (error) {
       // The earlier transactions have passed the limits, so the second execution counts no work.
       return this.execute(markedAfter(error, block, run.world))

@@ -1,6 +1,6 @@
 /**
- * Blocks in lanes against blocks in order, in turns: how many times as fast, by the best block, by the median
- * one; and what lanes cost, in processor time of all threads.
+ * Blocks on two lanes against serial ones, in turns. It shows how many times as fast the median block is executed, and
+ * executed and stored, and what lanes cost in processor time of all threads.
  *
  *     pnpm --filter @bcos-ts/node bench:parallel [blocks] [workload]
  */
@@ -11,7 +11,9 @@ import { performance } from 'node:perf_hooks'
 import { silentLogger, systemTimers } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { chainContracts } from '@bcos-ts/node'
-import type { Transaction } from '@bcos-ts/protocol'
+import type { Block, Transaction } from '@bcos-ts/protocol'
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
+import type { BlockExecutor } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { createThreadLanes } from '@bcos-ts/workers'
@@ -30,8 +32,19 @@ const only = process.argv[3] ?? ''
 const { laneEntry } = chainContracts(await createNodeSuites())
 const now = () => 1000 * performance.now()
 
+let executedAtMs = 0
+const wrap = (executor: BlockExecutor): BlockExecutor =>
+  forwarding(executor, {
+    execute(block: Block) {
+      const executed = executor.execute(block)
+      executedAtMs = performance.now()
+      return executed
+    },
+  })
+
 interface Series {
-  readonly milliseconds: number[]
+  readonly executedMs: number[]
+  readonly storedMs: number[]
   /** Of all threads together. */
   processorMs: number
 }
@@ -43,11 +56,11 @@ async function compare(workload: Workload, folder: string): Promise<void> {
   }
   const [left, right] = [open('serial'), open('lanes')]
   const thread = { suiteName: 'standard', path: right.path, isFreeStorage: false } as const
-  const components = { timers: systemTimers, logger: silentLogger }
+  const components = { timers: systemTimers, logger: silentLogger, storage: right.storage }
   if (laneEntry === undefined) throw new Error('this chain has no contracts of its own')
   const pool = createThreadLanes({ count: 1, thread, entry: laneEntry }, components)
-  const serial = await benchChain(left.storage)
-  const lanes = await benchChain(right.storage, { parallel: { pool, now } })
+  const serial = await benchChain(left.storage, { wrap })
+  const lanes = await benchChain(right.storage, { wrap, parallel: { pool, now } })
   await workload.prepare(serial)
   await workload.prepare(lanes)
   for (let i = 0; i < WARM_UP; i++) {
@@ -61,8 +74,8 @@ async function compare(workload: Workload, folder: string): Promise<void> {
     await measure(lanes, workload.block(lanes, i), inLanes)
   }
   const columns = [
-    `best ${ratio(inOrder, inLanes, 0)}`,
-    `median ${ratio(inOrder, inLanes, Math.floor(blocks / 2))}`,
+    `executed ${ratio(inOrder.executedMs, inLanes.executedMs)}`,
+    `and stored ${ratio(inOrder.storedMs, inLanes.storedMs)}`,
     `processor time ${(inLanes.processorMs / inOrder.processorMs).toFixed(2)}x`,
   ]
   write(`${workload.name.padEnd(34)} ${columns.join('   ')}`)
@@ -72,7 +85,7 @@ async function compare(workload: Workload, folder: string): Promise<void> {
 }
 
 function series(): Series {
-  return { milliseconds: [], processorMs: 0 }
+  return { executedMs: [], storedMs: [], processorMs: 0 }
 }
 
 async function measure(
@@ -82,16 +95,17 @@ async function measure(
 ): Promise<void> {
   const before = process.cpuUsage()
   const start = performance.now()
-  await chain.mine(transactions)
-  to.milliseconds.push(performance.now() - start)
+  const mined = chain.mine(transactions)
+  to.executedMs.push(executedAtMs - start)
+  await mined
+  to.storedMs.push(performance.now() - start)
   const { user, system } = process.cpuUsage(before)
   to.processorMs += (user + system) / 1000
 }
 
-function ratio(inOrder: Series, inLanes: Series, rank: number): string {
-  const at = ({ milliseconds }: Series) =>
-    milliseconds.toSorted((a, b) => a - b)[rank] ?? Number.NaN
-  const [serial, lanes] = [at(inOrder), at(inLanes)]
+function ratio(inOrder: readonly number[], inLanes: readonly number[]): string {
+  const median = (all: readonly number[]) => all.toSorted((a, b) => a - b)[all.length >> 1]!
+  const [serial, lanes] = [median(inOrder), median(inLanes)]
   return `${(serial / lanes).toFixed(2)}x (${serial.toFixed(1)} / ${lanes.toFixed(1)} ms)`
 }
 

@@ -3,6 +3,7 @@ import { concatBytes } from '@bcos-ts/common'
 import type { Address, Transaction } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { compiled } from '../test/solidity.ts'
+import { TABLE_CONTRACTS } from '../test/table-contracts.ts'
 import { type BenchChain, suite } from './chain.ts'
 
 export const DAG_TRANSFER: Address = '5002'.padStart(40, '0')
@@ -205,6 +206,36 @@ function grindTogether(): Workload {
   }
 }
 
+/** Payments among random accounts in a table. Each of their `parts` selects and updates two rows. Nothing is declared. */
+function tablePayments(name: string, count: number, parts: bigint): Workload {
+  let accounts = ''
+  const user = (draw: number): string => `user${(Math.imul(draw ** 2, 0x9e3779b1) >>> 8) % USERS}`
+  return {
+    name,
+    async prepare(chain) {
+      accounts = await chain.deploy(compiled(TABLE_CONTRACTS).get('Accounts')!)
+      for (let at = 0; at < USERS; at += BLOCK)
+        await chain.mine(
+          many((i) => chain.transaction(accounts, call('open(string)', `user${at + i}`))),
+        )
+    },
+    block: (chain, number) =>
+      many((i) => {
+        const draw = 2 * (number * count + i)
+        const data = call('pay(string,string,int256,uint256)', user(draw), user(draw + 1), 1n, parts)
+        return chain.transaction(accounts, data)
+      }, count),
+  }
+}
+
 export function parallelWorkloads(): readonly Workload[] {
-  return [grind(), undeclared(), grindTogether(), nativeTransfers, tokenTransfers()]
+  return [
+    grind(),
+    undeclared(),
+    tablePayments('dear calls with tables', 2 * DEAR, 10n),
+    tablePayments('payments in a table', BLOCK, 1n),
+    grindTogether(),
+    nativeTransfers,
+    tokenTransfers(),
+  ]
 }

@@ -47,6 +47,7 @@ export interface MemoryChainInit {
   readonly rules?: VersionRules
   readonly ethereum?: EthereumGenesis | undefined
   readonly privateExtensions?: NonNullable<GenesisParameters['privateExtensions']>
+  readonly extensions?: NonNullable<GenesisParameters['extensions']>
   readonly timestamp?: bigint
   readonly contracts?: ChainContracts
 }

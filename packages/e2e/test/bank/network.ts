@@ -274,6 +274,7 @@ export class Network {
       registry: this.#registryOf(position),
       suite: this.suite,
       keys,
+      ...(position === 0 && this.#init.features.first === 'lanes' && { cores: 8 }),
       contracts: hasThreads ? contracts : withoutThreads,
       transport: memoryTransport({ hub: this.#hub, endpoint: `n${position}:30300`, self }),
       savePeers: async () => undefined,

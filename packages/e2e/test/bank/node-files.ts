@@ -104,7 +104,7 @@ export function settingsOf(
   const first = position === 0 ? features.first : 'plain'
   const execution = [
     '[tx_execute]',
-    ...(first === 'lanes' ? ['lanes=4'] : []),
+    ...(first === 'lanes' ? ['lanes=8'] : []),
     ...(first === 'own thread' ? ['own_thread=true'] : []),
     ...(features.isLenient ? ['refuse_undone_writes=false'] : []),
     features.setting ?? '',

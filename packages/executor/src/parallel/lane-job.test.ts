@@ -29,6 +29,8 @@ const transaction = fc.record({
   gasPrice: wide,
   isSigned: fc.constant(true),
 })
+const numbers = fc.float64Array({ noNaN: true })
+const batch = fc.record({ calls: repeating(transaction), objectsBefore: numbers })
 const receipt = fc
   .record({
     stateRoot: fc.constant(ZERO_HASH),
@@ -50,7 +52,8 @@ const receipt = fc
 const result = fc.record({
   batch: fc.nat(),
   receipts: repeating(receipt),
-  work: fc.float64Array({ noNaN: true }),
+  work: numbers,
+  objects: numbers,
   tips: wide,
   changes: bytes,
 })
@@ -72,7 +75,7 @@ describe('what travels between threads', () => {
       limitMs: fc.nat(2000),
     })
     fc.assert(
-      fc.property(job, fc.array(repeating(transaction), { maxLength: 3 }), (block, batches) => {
+      fc.property(job, fc.array(batch, { maxLength: 3 }), (block, batches) => {
         const unpacked = unpackJob(packJob(block, batches))
         expect(unpacked.block).toEqual(block)
         expect(batches.map((_, index) => unpacked.batchAt(index))).toEqual(batches)

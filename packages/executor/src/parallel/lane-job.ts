@@ -19,16 +19,20 @@ export interface LaneBlock {
 }
 
 /** Transactions that one lane executes, in the order of the block. */
-export type LaneBatch = readonly ExecutableTransaction[]
+export interface LaneBatch {
+  readonly calls: readonly ExecutableTransaction[]
+  /** For each call: how many objects of native contracts the block is expected to have before it. */
+  readonly objectsBefore: Float64Array
+}
 
 /** Usual sizes, without state and call data. */
 const BLOCK_BYTES = 1024
-const TRANSACTION_BYTES = 64
+const TRANSACTION_BYTES = 72
 
 export function packJob(block: LaneBlock, batches: readonly LaneBatch[]): Uint8Array<ArrayBuffer> {
   let bytes = BLOCK_BYTES + block.state.length
-  for (const batch of batches)
-    for (const { data } of batch) bytes += TRANSACTION_BYTES + data.length
+  for (const { calls } of batches)
+    for (const { data } of calls) bytes += TRANSACTION_BYTES + data.length
   const to = new Packer(bytes)
   to.integer(block.header.number)
   to.big(block.header.timestamp)
@@ -67,9 +71,10 @@ export function unpackJob(bytes: Uint8Array): {
   return { block, batchAt: (index) => unpackBatch(new Unpacker(new Uint8Array(batches[index]!))) }
 }
 
-function packBatch(batch: LaneBatch, to: Packer): void {
+function packBatch({ calls, objectsBefore }: LaneBatch, to: Packer): void {
   let last: ExecutableTransaction | undefined
-  to.list(batch, (one) => {
+  to.numbers(objectsBefore)
+  to.list(calls, (one) => {
     const isLikeLast =
       last !== undefined &&
       one.to === last.to &&
@@ -94,7 +99,8 @@ function packBatch(batch: LaneBatch, to: Packer): void {
 function unpackBatch(from: Unpacker): LaneBatch {
   let to: string | undefined
   let [value, gas, gasPrice] = [0n, 0n, 0n]
-  return from.list(() => {
+  const objectsBefore = new Float64Array(from.numbers())
+  const calls = from.list(() => {
     if (!from.flag()) {
       to = from.name() || undefined
       value = from.big()
@@ -106,6 +112,7 @@ function unpackBatch(from: Unpacker): LaneBatch {
     const ethereum = from.flag() ? unpackTerms(from) : undefined
     return { origin, to, value, data, gas, gasPrice, isSigned: true, ethereum }
   })
+  return { calls, objectsBefore }
 }
 
 function packTerms(terms: EthereumTerms, to: Packer): void {

@@ -13,6 +13,8 @@ export interface BatchResult {
   readonly receipts: readonly UnrootedReceipt[]
   /** For each transaction: its work, new tables and stored bytes. Zeros when work is not counted. */
   readonly work: Float64Array
+  /** For each transaction: the number of objects that it has created, or {@link NO_OBJECTS}. */
+  readonly objects: Float64Array
   /** What the sealer has earned, and is not in `changes`. */
   readonly tips: bigint
   /** Of `packShare` of the tables. */
@@ -22,8 +24,11 @@ export interface BatchResult {
 /** Numbers of a transaction in {@link BatchResult.work}. */
 export const WORK_NUMBERS = 3
 
+/** The transaction has neither created an object nor asked for one, so its result does not depend on their numbers. */
+export const NO_OBJECTS = -1
+
 /** Usual sizes. */
-const RECEIPT_BYTES = 48
+const RECEIPT_BYTES = 56
 const LOG_BYTES = 400
 const NO_LOGS: readonly LogEntry[] = []
 
@@ -34,10 +39,11 @@ export function packResults(results: readonly BatchResult[]): Uint8Array<ArrayBu
     for (const { logs } of receipts) bytes += RECEIPT_BYTES + LOG_BYTES * logs.length
   }
   const to = new Packer(bytes)
-  to.list(results, ({ batch, receipts, work, tips, changes }) => {
+  to.list(results, ({ batch, receipts, work, objects, tips, changes }) => {
     to.integer(batch)
     packReceipts(receipts, to)
     to.numbers(work)
+    to.numbers(objects)
     to.big(tips)
     to.bytes(changes)
   })
@@ -51,6 +57,7 @@ export function unpackResults(bytes: Uint8Array, emptyBloom: Uint8Array): BatchR
     batch: from.integer(),
     receipts: unpackReceipts(from, emptyBloom),
     work: new Float64Array(from.numbers()),
+    objects: new Float64Array(from.numbers()),
     tips: from.big(),
     changes: from.bytes(),
   }))

@@ -10,7 +10,7 @@ import { executeNext } from '../serial.ts'
 import { WorkMeter } from '../work.ts'
 import type { World } from '../world.ts'
 import { type LaneBlock, type LaneBatch, unpackJob } from './lane-job.ts'
-import { packResults, type BatchResult, WORK_NUMBERS } from './lane-result.ts'
+import { packResults, type BatchResult, NO_OBJECTS, WORK_NUMBERS } from './lane-result.ts'
 
 /** Parts of a lane. */
 export interface LaneComponents extends WorldComponents {
@@ -39,7 +39,7 @@ export function runBatches(
 }
 
 function runBatch(
-  calls: LaneBatch,
+  batch: LaneBatch,
   block: LaneBlock,
   components: LaneComponents,
   watch: WorkWatch | undefined,
@@ -60,24 +60,33 @@ function runBatch(
     tips += tip
     copies.sum(pay)
   })
-  const work = new Float64Array(WORK_NUMBERS * calls.length)
-  const receipts = executeWhilePossible(calls, world, tables, work)
-  const changes = receipts.length === calls.length ? copies.packShare() : EMPTY_BYTES
-  return { receipts, work, tips, changes }
+  const count = batch.calls.length
+  const work = new Float64Array(WORK_NUMBERS * count)
+  const objects = new Float64Array(count).fill(NO_OBJECTS)
+  const receipts = executeWhilePossible(batch, world, tables, { work, objects })
+  const changes = receipts.length === count ? copies.packShare() : EMPTY_BYTES
+  return { receipts, work, objects, tips, changes }
 }
 
 function executeWhilePossible(
-  calls: LaneBatch,
+  { calls, objectsBefore }: LaneBatch,
   world: World,
   tables: TrackedTables,
-  work: Float64Array,
+  { work, objects }: Pick<BatchResult, 'work' | 'objects'>,
 ): UnrootedReceipt[] {
+  const numbering = world.native.objects
   const receipts: UnrootedReceipt[] = []
   try {
     for (const call of calls) {
+      const before = objectsBefore[receipts.length]!
+      numbering?.restartAfter(before)
       const receipt = executeNext(call, world)
-      // The addresses of objects depend on all earlier transactions.
-      if (tables.isExact === false || world.native.usesObjects()) break
+      if (tables.isExact === false) break
+      if (world.native.usesObjects()) {
+        // A lane has only the objects of its current transaction.
+        if (numbering === undefined || numbering.hasMissed) break
+        objects[receipts.length] = numbering.count - before
+      }
       const at = WORK_NUMBERS * (receipts.push(receipt) - 1)
       if (world.work === undefined) continue
       work[at] = world.work.used

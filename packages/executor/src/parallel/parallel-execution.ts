@@ -4,14 +4,17 @@
  */
 import type { UnrootedReceipt } from '../executable.ts'
 import { executeInOrder, executeNext, openConflicts } from '../serial.ts'
+import { ArgumentKeys } from './argument-keys.ts'
 import { ConflictKeys } from './conflict-keys.ts'
 import { LanePayoff } from './lane-payoff.ts'
 import { LanePolicy, type Overhead } from './lane-policy.ts'
 import type { LanePool } from './lane-pool.ts'
 import type { LaneComponents } from './lane-runner.ts'
-import { planBlock, type PlannedCall, type Segment } from './planner.ts'
+import { LoadAhead } from './load-ahead.ts'
+import { ObjectCounts } from './object-counts.ts'
+import { type BatchPlan, planBlock, type PlannedCall, type Segment } from './planner.ts'
 import { ExecutionProfile, kindsOf, type Profile } from './profile.ts'
-import { type BlockRun, runInLanes } from './run-in-lanes.ts'
+import { type BlockRun, type LaneRun, type Rejection, runInLanes } from './run-in-lanes.ts'
 
 /** The lanes of an executor, and how it measures whether to use them. */
 export interface ParallelInit {
@@ -35,9 +38,8 @@ export interface ParallelInit {
 }
 
 /** A block with the kinds of its calls, and the receipts so far. */
-interface Progress extends BlockRun {
+interface Progress extends LaneRun {
   readonly kinds: readonly (string | undefined)[]
-  readonly receipts: UnrootedReceipt[]
 }
 
 /** Consecutive calls of one kind that are timed together. To read the clock costs half as much as a cheap call. */
@@ -54,7 +56,10 @@ export class ParallelExecution {
   readonly #spent: () => number
   readonly #profile: Profile
   readonly #policy: LanePolicy
+  readonly #loader: LoadAhead
   readonly #keys: ConflictKeys
+  readonly #learnedKeys = new ArgumentKeys()
+  readonly #objects = new ObjectCounts()
 
   constructor(init: ParallelInit, components: Omit<LaneComponents, 'hashOf'>) {
     this.#init = init
@@ -62,20 +67,41 @@ export class ParallelExecution {
     this.#spent = init.spent ?? init.now
     this.#profile = init.profile ?? new ExecutionProfile()
     this.#policy = new LanePolicy(init.pool, init.payoff ?? new LanePayoff(), init.overhead)
+    this.#loader = new LoadAhead(init.pool, init.now, init.payoff ?? new LanePayoff())
     this.#keys = new ConflictKeys(components.suite)
   }
 
-  execute(run: BlockRun): UnrootedReceipt[] {
+  /** `undefined` when a call has needed an object of a lane. The block must then be executed again, on new tables. */
+  execute(run: BlockRun): UnrootedReceipt[] | undefined {
     const { world, calls, place } = run
+    if (place.tables.copies === undefined || calls.length < 2) return executeInOrder(run)
     // With account gas, every transaction depends on earlier ones of the same sender. C++ nodes execute them serially.
-    const isSerial = world.charging.isOn || place.tables.copies === undefined
-    if (isSerial || calls.length < 2) return executeInOrder(run)
+    if (world.charging.isOn) return this.#executeInOrder(run)
     const start = this.#spent()
     const receipts = this.#policy.isWorthALook(place.header.number)
-      ? this.#executePlanned({ place, world, calls, kinds: kindsOf(calls), receipts: [] })
-      : executeInOrder(run)
+      ? this.#executeChecked(run)
+      : this.#executeInOrder(run)
     this.#policy.noteBlock(calls.length, this.#spent() - start)
     return receipts
+  }
+
+  #executeInOrder(run: BlockRun): UnrootedReceipt[] {
+    return this.#loader.during(run, () => executeInOrder(run))
+  }
+
+  #executeChecked({ place, world, calls }: BlockRun): UnrootedReceipt[] | undefined {
+    const kinds = kindsOf(calls)
+    const objects = this.#objects.of(kinds)
+    try {
+      const receipts = this.#executePlanned({ place, world, calls, kinds, objects, receipts: [] })
+      if (world.native.objects?.hasMissed !== true) return receipts
+    } catch (error) {
+      // Without that object, any error is possible.
+      if (world.native.objects?.hasMissed !== true) throw error
+    }
+    for (const [index, kind] of kinds.entries())
+      if (kind !== undefined && objects[index]! > 0) this.#profile.noteConflict(kind)
+    return undefined
   }
 
   #executePlanned(run: Progress): UnrootedReceipt[] {
@@ -86,7 +112,7 @@ export class ParallelExecution {
       costs.reduce((sum, cost) => sum + cost),
     )
     if (options === undefined) {
-      if (!this.#policy.isTimed(run.place.header.number)) return executeInOrder(run)
+      if (!this.#policy.isTimed(run.place.header.number)) return this.#executeInOrder(run)
       openConflicts(calls, world)
     } else {
       const startUs = this.#init.now()
@@ -100,7 +126,9 @@ export class ParallelExecution {
       if (lanes > 1)
         this.#executeInLanes(run, plan, { lanes, limitUs, planUs: this.#init.now() - startUs })
     }
-    this.#executeUntil(calls.length, run)
+    const executeRest = (): void => this.#executeUntil(calls.length, run)
+    if (run.receipts.length > 0) executeRest()
+    else this.#loader.during(run, executeRest)
     return run.receipts
   }
 
@@ -116,12 +144,17 @@ export class ParallelExecution {
 
   #describe({ calls, kinds, world }: Progress, costs: readonly number[]): PlannedCall[] {
     let admitted: string | undefined
+    this.#learnedKeys.noteBlock()
     return calls.map((call, index) => {
       const keys = this.#keys.of(call, world)
       const kind = kinds[index]
       if (kind !== admitted && kind !== undefined && this.#profile.mayRunBeside(kind))
         admitted = kind
-      return { keys: kind === admitted ? keys : undefined, cost: costs[index]! }
+      const cost = costs[index]!
+      if (keys === undefined || kind === undefined || kind !== admitted)
+        return { keys: undefined, cost }
+      const learned = this.#learnedKeys.of(call, kind)
+      return { keys: learned === undefined ? keys : keys.concat(learned), cost }
     })
   }
 
@@ -131,40 +164,55 @@ export class ParallelExecution {
     plan: readonly Segment[],
     { lanes, limitUs, planUs }: Readonly<Record<'lanes' | 'limitUs' | 'planUs', number>>,
   ): void {
-    const { pool, now } = this.#init
+    const { now } = this.#init
     let [savedUs, tookUs] = [0, 0]
     for (const segment of plan) {
       if (segment.type === 'serial') continue
       this.#executeUntil(segment.start, run)
       // Lanes receive the changes of the block, and not everything is contained in them.
       if (run.place.tables.isExact === false || tookUs >= limitUs) break
+      if (run.world.native.objects?.hasMissed === true) break
       const startUs = now()
       const ofLane = Math.min(BATCHES_OF_LANE_MAX, Math.floor(segment.cost / lanes / BATCH_US))
       const batches = segment.batches(lanes * Math.max(1, ofLane))
-      const limitMs = limitUs === Infinity ? 0 : Math.ceil((limitUs - tookUs) / 1000)
-      const causes = runInLanes(
-        run,
-        batches,
-        { pool, components: this.#components, limitMs },
-        run.receipts,
-      )
+      const rejection = this.#executeSegment(run, batches, limitUs - tookUs)
       tookUs += now() - startUs
-      if (causes === undefined) savedUs += segment.cost
+      if (rejection === undefined) savedUs += segment.cost
       // The end of the time is not the fault of a function.
-      else if (tookUs < limitUs) for (const indexes of causes) this.#penalize(run, indexes)
+      else if (tookUs < limitUs) this.#learnFrom(rejection, run)
     }
     this.#policy.noteLanes(savedUs, planUs + tookUs)
+  }
+
+  /** A second attempt has the numbers of objects that the first one has found. */
+  #executeSegment(run: Progress, batches: BatchPlan, leftUs: number): Rejection | undefined {
+    const { pool, now } = this.#init
+    const start = run.receipts.length
+    const attempt = (us: number): Rejection | undefined => {
+      const limitMs = us === Infinity ? 0 : Math.max(1, Math.ceil(us / 1000))
+      return runInLanes(run, batches, { pool, components: this.#components, limitMs })
+    }
+    const endUs = now() + leftUs
+    const first = attempt(leftUs)
+    const rejection = first?.type === 'miscounted' ? attempt(endUs - now()) : first
+    for (let index = start; index < run.receipts.length; index++)
+      this.#objects.note(run.kinds[index]!, run.objects[index]!)
+    return rejection
   }
 
   /** Executes the next calls serially, and measures them. */
   #executeUntil(end: number, { calls, kinds, world, receipts }: Progress): void {
     if (receipts.length === end) return
+    const { objects } = world.native
     for (let index = receipts.length, before = this.#spent(); index < end;) {
       const first = index
       const kind = kinds[first]
       const last = Math.min(end, first + TIMED_TOGETHER)
-      do receipts.push(executeNext(calls[index++]!, world))
-      while (index < last && kinds[index] === kind)
+      do {
+        const earlier = objects?.count ?? 0
+        receipts.push(executeNext(calls[index++]!, world))
+        if (kind !== undefined) this.#objects.note(kind, (objects?.count ?? 0) - earlier)
+      } while (index < last && kinds[index] === kind)
       const after = this.#spent()
       const cost = (after - before) / (index - first)
       before = after
@@ -173,6 +221,11 @@ export class ParallelExecution {
       const weight = 2 * cost > this.#profile.costOf(kind) ? 1 : index - first
       for (let i = 0; i < weight; i++) this.#profile.noteCost(kind, cost)
     }
+  }
+
+  #learnFrom({ type, causes }: Rejection, run: Progress): void {
+    if (type === 'conflicts' && this.#learnedKeys.learn(run, causes)) return
+    for (const indexes of causes) this.#penalize(run, indexes)
   }
 
   /** When a conflict contradicts the keys, calls without known keys are assumed to be the cause. */

@@ -1,6 +1,7 @@
 /**
  * Executes one segment of a block in lanes. Each batch runs in the order of the block on its own copy of the tables. If no
- * batch has written what another has used, every transaction has seen the same as in serial execution.
+ * batch has written what another has used, and each transaction was told the right number of earlier objects, every
+ * transaction has seen the same as in serial execution.
  * @module
  */
 import { logBloom } from '@bcos-ts/protocol'
@@ -11,7 +12,7 @@ import type { WorldPlace } from '../open-world.ts'
 import type { World } from '../world.ts'
 import { type LaneBlock, packJob } from './lane-job.ts'
 import type { LanePool } from './lane-pool.ts'
-import { type BatchResult, unpackResults, WORK_NUMBERS } from './lane-result.ts'
+import { type BatchResult, NO_OBJECTS, unpackResults, WORK_NUMBERS } from './lane-result.ts'
 import { type LaneComponents, runBatches } from './lane-runner.ts'
 import type { BatchPlan } from './planner.ts'
 
@@ -22,6 +23,14 @@ export interface BlockRun {
   readonly calls: readonly ExecutableTransaction[]
 }
 
+/** A block whose next segment goes to the lanes. */
+export interface LaneRun extends BlockRun {
+  /** Those of all calls before the segment. */
+  readonly receipts: UnrootedReceipt[]
+  /** For each call of the block: the number of objects that it creates. Lanes replace predictions with what they find. */
+  readonly objects: Float64Array
+}
+
 interface Lanes {
   readonly pool: LanePool
   readonly components: Omit<LaneComponents, 'hashOf'>
@@ -29,53 +38,67 @@ interface Lanes {
   readonly limitMs: number
 }
 
-/**
- * Adds the receipts of the segment. Otherwise it changes nothing, and returns the causes: for each, the indexes of its
- * transactions. A lane that is lost leaves none.
- */
-export function runInLanes(
-  run: BlockRun,
-  batches: BatchPlan,
-  lanes: Lanes,
-  receipts: UnrootedReceipt[],
-): readonly (readonly number[])[] | undefined {
+/** Why the results of a segment were not taken. */
+export interface Rejection {
+  /** After `miscounted`, the corrected numbers of objects allow another attempt. */
+  readonly type: 'refused' | 'miscounted' | 'conflicts'
+  /** For each cause, the indexes of its transactions. A lane that is lost leaves none. */
+  readonly causes: readonly (readonly number[])[]
+}
+
+/** Adds the receipts of the segment. Otherwise it changes neither receipts nor state. */
+export function runInLanes(run: LaneRun, batches: BatchPlan, lanes: Lanes): Rejection | undefined {
   const { indexes } = batches
   const results = resultsOf(run, batches, lanes).toSorted((a, b) => a.batch - b.batch)
   const refused = results.flatMap((one) => indexes[one.batch]![one.receipts.length] ?? [])
   const isComplete = indexes.every((_, batch) => results[batch]?.batch === batch)
-  if (refused.length > 0 || !isComplete) return refused.map((index) => [index])
+  if (refused.length > 0 || !isComplete)
+    return { type: 'refused', causes: refused.map((index) => [index]) }
+  const miscounted = correctObjects(results, batches, run)
+  if (miscounted !== undefined) return { type: 'miscounted', causes: [[miscounted]] }
   const conflicts = run.place.tables.copies!.merge(results.map(({ changes }) => changes))
   if (conflicts.length > 0) {
-    return conflicts.map((users) =>
+    const causes = conflicts.map((users) =>
       users.map(({ share: batch, position }) => indexes[batch]![position]!),
     )
+    return { type: 'conflicts', causes }
   }
-  adopt(results, batches, run.world, receipts)
+  adopt(results, batches, run)
   return undefined
 }
 
-function resultsOf(
-  { place, world, calls }: BlockRun,
-  { indexes }: BatchPlan,
-  lanes: Lanes,
-): BatchResult[] {
-  const { header, tables, parentHash, hashOf } = place
-  const block: LaneBlock = {
+/** The block as lanes get it, with its present state. */
+export function laneBlockOf({ place, world }: BlockRun, limitMs: number): LaneBlock {
+  const { header, tables, parentHash } = place
+  return {
     header,
     parentNumber: tables.parentNumber,
     parentHash,
     state: tables.copies!.packState(),
     isWorkLimited: world.work !== undefined,
-    limitMs: lanes.limitMs,
+    limitMs,
   }
-  const batches = indexes.map((batch) => batch.map((index) => calls[index]!))
+}
+
+function resultsOf(run: LaneRun, { indexes, batchOf }: BatchPlan, lanes: Lanes): BatchResult[] {
+  const { place, world, calls, objects } = run
+  const block = laneBlockOf(run, lanes.limitMs)
+  const batches = indexes.map((batch) => ({
+    calls: batch.map((index) => calls[index]!),
+    objectsBefore: new Float64Array(batch.length),
+  }))
+  const positions = new Int32Array(batches.length)
+  for (let i = 0, count = world.native.objects?.count ?? 0; i < batchOf.length; i++) {
+    batches[batchOf[i]!]!.objectsBefore[positions[batchOf[i]!]!++] = count
+    count += objects[run.receipts.length + i]!
+  }
   const job = lanes.pool.begin({ bytes: packJob(block, batches), unitCount: batches.length })
   let own: BatchResult[]
   let reports: readonly Uint8Array[]
   try {
     own = runBatches(
       { block, batchAt: (index) => batches[index]! },
-      { ...lanes.components, hashOf },
+      { ...lanes.components, hashOf: place.hashOf },
       () => job.take(),
     )
   } finally {
@@ -84,21 +107,46 @@ function resultsOf(
   return own.concat(reports.flatMap((one) => unpackResults(one, logBloom([], world.suite))))
 }
 
+/**
+ * Replaces the predicted numbers of objects. If a transaction has used objects after a wrong number of earlier ones,
+ * returns the index of the first call that was predicted wrongly.
+ */
+function correctObjects(
+  results: readonly BatchResult[],
+  { batchOf }: BatchPlan,
+  { objects, receipts }: LaneRun,
+): number | undefined {
+  const positions = new Int32Array(results.length)
+  let first: number | undefined
+  let isWrong = false
+  for (let i = 0, index = receipts.length, error = 0; i < batchOf.length; i++, index++) {
+    const found = results[batchOf[i]!]!.objects[positions[batchOf[i]!]!++]!
+    if (found !== NO_OBJECTS && error !== 0) isWrong = true
+    const created = found === NO_OBJECTS ? 0 : found
+    if (created !== objects[index]) first ??= index
+    error += created - objects[index]!
+    objects[index] = created
+  }
+  return isWrong ? first : undefined
+}
+
 /** Counts the work in the order of the block, which may end it. */
 function adopt(
   results: readonly BatchResult[],
   { batchOf }: BatchPlan,
-  world: World,
-  receipts: UnrootedReceipt[],
+  { world, receipts, objects }: LaneRun,
 ): void {
   const positions = new Int32Array(results.length)
+  let created = 0
   for (let i = 0; i < batchOf.length; i++) {
     const { work, receipts: ofBatch } = results[batchOf[i]!]!
     const position = positions[batchOf[i]!]!++
     const at = WORK_NUMBERS * position
     world.work?.adopt(work[at]!, work[at + 1]!, work[at + 2]!)
+    created += objects[receipts.length]!
     receipts.push(ofBatch[position]!)
   }
+  world.native.objects?.skip(created)
   const tips = results.reduce((sum, one) => sum + one.tips, 0n)
   if (tips === 0n) return
   payTip(world, world.extension!.coinbase, tips)

@@ -14,6 +14,8 @@ export interface GroupComponents extends ReplaceableParts {
   readonly suite: CryptoSuite
   /** Verifies signatures on other cores, if available. */
   readonly signatures?: SignatureBatches | undefined
+  /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
+  readonly cores?: number | undefined
   /** Whether the storage writes, and the index runs, on threads of their own. @default false */
   readonly hasStages?: boolean
   readonly keys: KeyPair

@@ -42,7 +42,7 @@ export function lanesOf(
   if (entry === undefined || count < 1 || whyOff('lanes', parts, settings) !== undefined)
     return undefined
   return createThreadLanes(
-    { count, entry, thread: threadProgramOf(settings, components).data },
+    { count, cores: components.cores, entry, thread: threadProgramOf(settings, components).data },
     { ...components, storage },
   )
 }

@@ -48,6 +48,7 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
     ...host,
     ...system,
     suite,
+    cores: init.cores,
     hasStages: (init.cores ?? plannedCores()) >= 4,
     keys,
     parts,

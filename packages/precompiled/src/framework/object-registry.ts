@@ -30,6 +30,17 @@ export class ObjectRegistry implements NativeObjects {
   #instances: Map<Address, Instance> | undefined
   #counter = COUNTER_START
   #isUsed = false
+  #hasMissed = false
+
+  /** Includes the objects of other threads. */
+  get count(): number {
+    return this.#counter - COUNTER_START
+  }
+
+  /** Whether a call has asked for an object that only another thread had. */
+  get hasMissed(): boolean {
+    return this.#hasMissed
+  }
 
   /** Whether objects were created or accessed. Their addresses depend on every object created before. */
   get isUsed(): boolean {
@@ -47,7 +58,7 @@ export class ObjectRegistry implements NativeObjects {
 
   get<TSelf>(kind: NativeObject<TSelf>, address: Address): TSelf {
     this.#isUsed = true
-    const instance = this.#instances?.get(address)
+    const instance = this.#instanceAt(address)
     if (instance?.kind !== kind) {
       this.onWrongKind?.()
       refuse()
@@ -59,7 +70,25 @@ export class ObjectRegistry implements NativeObjects {
 
   find(address: Address): CallTarget | undefined {
     // Addresses of accounts and contracts practically never start like this.
-    if (address >= FIRST_OBJECT && address.startsWith(OBJECT_PREFIX)) this.#isUsed = true
-    return this.#instances?.get(address)
+    if (address < FIRST_OBJECT || !address.startsWith(OBJECT_PREFIX)) return undefined
+    this.#isUsed = true
+    return this.#instanceAt(address)
+  }
+
+  skip(count: number): void {
+    this.#counter += count
+  }
+
+  restartAfter(count: number): void {
+    this.#counter = COUNTER_START + count
+    this.#instances = undefined
+    this.#isUsed = false
+  }
+
+  #instanceAt(address: Address): Instance | undefined {
+    const instance = this.#instances?.get(address)
+    if (instance === undefined && address >= FIRST_OBJECT && address <= nativeAddress(this.#counter))
+      this.#hasMissed = true
+    return instance
   }
 }

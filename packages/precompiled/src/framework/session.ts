@@ -53,12 +53,12 @@ export interface SessionInit {
 /** The native contracts of one block, or of one read-only call. */
 export class Session implements NativeSession {
   readonly gate: Gate
+  readonly objects: ObjectRegistry = new ObjectRegistry()
   readonly #context: NativeContext
   readonly #rules: VersionRules
   readonly #contracts: ReadonlyMap<Address, NativeContract>
   readonly #dispatcher: Dispatcher
   readonly #guard: TableGuard | undefined
-  readonly #objects = new ObjectRegistry()
   #functions: ParallelFunctions | undefined
 
   constructor(init: SessionInit) {
@@ -76,7 +76,7 @@ export class Session implements NativeSession {
   }
 
   isNative(address: Address): boolean {
-    return this.#contractAt(address) !== undefined || this.#objects.find(address) !== undefined
+    return this.#contractAt(address) !== undefined || this.objects.find(address) !== undefined
   }
 
   administers(address: Address, data: Uint8Array, isNew: (contract: Address) => boolean): boolean {
@@ -132,12 +132,12 @@ export class Session implements NativeSession {
       const fields = this.#declaredFields(contract, input)
       return isShort ? fields : fields?.map((field) => field + address)
     }
-    if (this.#objects.find(address) !== undefined) return undefined
+    if (this.objects.find(address) !== undefined) return undefined
     return this.#parallelFunctions.criticalFields(address, input)
   }
 
   usesObjects(): boolean {
-    return this.#objects.isUsed
+    return this.objects.isUsed
   }
 
   openConflicts(address: Address, input: Uint8Array): void {
@@ -166,7 +166,7 @@ export class Session implements NativeSession {
   }
 
   #callObject(call: NativeCall): NativeOutcome {
-    const instance = this.#objects.find(call.address)
+    const instance = this.objects.find(call.address)
     assert(instance !== undefined, `no native contract at ${call.address}: ask isNative first`)
     return instance.visit((table, self) => this.#run(table, self, call))
   }
@@ -177,7 +177,7 @@ export class Session implements NativeSession {
     const gas = new GasMeter(isFreeStorage ? FREE_STORAGE_PRICES : STANDARD_PRICES)
     if (table.memory === 'calldata') gas.setMemory(input.length)
     const blockNumber = tables.parentNumber + 1
-    const objects = this.#objects
+    const { objects } = this
     const rules = this.#rules
     const frame: NativeFrame<TSelf> = {
       self,

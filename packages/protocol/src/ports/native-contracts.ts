@@ -128,10 +128,24 @@ export interface NativeSession {
   /** Opens only the tables that {@link criticalFields} reads (protocol/parallel-execution §1). */
   openConflicts(address: Address, input: Uint8Array): void
   /**
-   * Whether objects were created or accessed. Their addresses depend on all earlier calls, so such a call cannot run in
-   * parallel.
+   * Whether objects were created or accessed. Their addresses depend on all earlier calls, so such a call runs in a lane
+   * only with {@link objects}.
    */
   usesObjects(): boolean
+  /** Lets lanes number objects as serial execution does. */
+  readonly objects?: ObjectNumbering
+}
+
+/** Objects have consecutive addresses through a whole block, and each exists only on the thread that has created it. */
+interface ObjectNumbering {
+  /** Number of objects in the block so far, including those of other threads. */
+  readonly count: number
+  /** Whether a call has asked for an object that is counted, but is not here. Its result is then wrong. */
+  readonly hasMissed: boolean
+  /** Counts so many objects that lanes have created. */
+  skip(count: number): void
+  /** In a lane, before each transaction: forgets all objects and their use, and continues after this number of them. */
+  restartAfter(count: number): void
 }
 
 /** The native contracts of a chain. */

@@ -145,7 +145,12 @@ class BlockTables implements EditableTables {
     assertPlace(table, key)
     try {
       if (this.#storage.committedBlock) this.#readAt ??= this.#storage.committedBlock() ?? -1
-      return this.#storage.select(table, key)
+      const timer = this.#log.readTimer
+      if (timer === undefined) return this.#storage.select(table, key)
+      const start = timer.now()
+      const rows = this.#storage.select(table, key)
+      timer.total += timer.now() - start
+      return rows
     } catch (error) {
       // Native contracts turn unknown errors into receipts, which no other node would have.
       const isKnown = isBcosError(error) && error.code.startsWith('STORAGE_')

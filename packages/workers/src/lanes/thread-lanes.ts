@@ -12,7 +12,7 @@ import {
   type Startable,
   type Timers,
 } from '@bcos-ts/common'
-import { type BlockingCall, Thread } from '@bcos-ts/common/threads'
+import { type BlockingCall, plannedCores, Thread } from '@bcos-ts/common/threads'
 import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor'
 import { cellsOf } from '@bcos-ts/protocol/internal/cells'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
@@ -22,6 +22,11 @@ import { type Lane, type LaneThreadData, sharedUnits, takeUnit } from './lane.ts
 export interface ThreadLanesInit {
   /** Number of lanes in addition to the thread that executes blocks. */
   readonly count: number
+  /**
+   * The cores for which the node plans. Plans count on one lane for each, or for each processor if there are more.
+   * @default `BCOS_TS_CORES`, or all
+   */
+  readonly cores?: number | undefined
   readonly thread: LaneThreadData
   /** Module of the threads, which calls `serveLane`. */
   readonly entry: URL
@@ -81,7 +86,8 @@ class ThreadLanes implements LanePool, Startable {
 
   constructor(init: ThreadLanesInit, components: ThreadLanesComponents) {
     // Threads without a processor would only cost memory.
-    this.size = Math.min(init.count, Math.max(1, availableParallelism() - 1))
+    const processors = Math.max(init.cores ?? plannedCores(), availableParallelism())
+    this.size = Math.min(init.count, Math.max(1, processors - 1))
     this.#init = init
     this.#clock = components.workClock ?? monotonicClock
     this.#components = components
