@@ -88,3 +88,34 @@ jobs:
       - run: >-
           .ci/run ${{ matrix.tier }} --shard=${{ matrix.shard }}
           ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '--all' || '' }}
+
+  cores:
+    name: speed by cores
+    # The figures depend on the machine, so they decide nothing about a change.
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    # The variable can name a Linux runner with more cores.
+    runs-on: ${{ vars.BENCH_RUNNER || 'ubuntu-latest' }}
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: '24'
+          package-manager-cache: false
+      # It installs and builds.
+      - run: npm start -- --once
+      - name: Draw the chart of bench --cores
+        run: |
+          counts=1
+          for ((count = 2; count <= $(nproc); count *= 2)); do counts+=",$count"; done
+          npx bcos-ts bench --nodes 1 --cores "$counts" --output cores.json | tee cores.txt
+          { echo '```text'; cat cores.txt; echo '```'; } >> "$GITHUB_STEP_SUMMARY"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: speed-by-cores
+          path: cores.*

@@ -23,9 +23,11 @@ import { parallelWorkloads, type Workload } from './workloads.ts'
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 
 const BLOCKS_DEFAULT = 30
-/** Until costs are learnt and the thread is there. */
-const WARM_UP = 20
-const WARM_UP_PAUSE_MS = 100
+/** Until costs are learned, and the thread has started and compiled its code. */
+const WARM_UP = 40
+/** Both chains run on this thread, so the serial one finds its code compiled. */
+const SERIAL_WARM_UP = 3
+const WARM_UP_PAUSE_MS = 10
 
 const blocks = Number(process.argv[2] ?? BLOCKS_DEFAULT)
 const only = process.argv[3] ?? ''
@@ -64,7 +66,7 @@ async function compare(workload: Workload, folder: string): Promise<void> {
   await workload.prepare(serial)
   await workload.prepare(lanes)
   for (let i = 0; i < WARM_UP; i++) {
-    await serial.mine(workload.block(serial, i))
+    if (i < SERIAL_WARM_UP) await serial.mine(workload.block(serial, i))
     await lanes.mine(workload.block(lanes, i))
     await new Promise((resolve) => setTimeout(resolve, WARM_UP_PAUSE_MS))
   }
@@ -103,8 +105,9 @@ async function measure(
   to.processorMs += (user + system) / 1000
 }
 
+const median = (all: readonly number[]) => all.toSorted((a, b) => a - b)[all.length >> 1]!
+
 function ratio(inOrder: readonly number[], inLanes: readonly number[]): string {
-  const median = (all: readonly number[]) => all.toSorted((a, b) => a - b)[all.length >> 1]!
   const [serial, lanes] = [median(inOrder), median(inLanes)]
   return `${(serial / lanes).toFixed(2)}x (${serial.toFixed(1)} / ${lanes.toFixed(1)} ms)`
 }

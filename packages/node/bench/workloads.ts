@@ -206,15 +206,19 @@ function grindTogether(): Workload {
   }
 }
 
+const TABLE_USERS = 5000
+
+const user = (draw: number): string =>
+    `user${(Math.imul(draw ** 2, 0x9e3779b1) >>> 8) % TABLE_USERS}`
+
 /** Payments among random accounts in a table. Each of their `parts` selects and updates two rows. Nothing is declared. */
 function tablePayments(name: string, count: number, parts: bigint): Workload {
   let accounts = ''
-  const user = (draw: number): string => `user${(Math.imul(draw ** 2, 0x9e3779b1) >>> 8) % USERS}`
   return {
     name,
     async prepare(chain) {
       accounts = await chain.deploy(compiled(TABLE_CONTRACTS).get('Accounts')!)
-      for (let at = 0; at < USERS; at += BLOCK)
+      for (let at = 0; at < TABLE_USERS; at += BLOCK)
         await chain.mine(
           many((i) => chain.transaction(accounts, call('open(string)', `user${at + i}`))),
         )
@@ -222,7 +226,13 @@ function tablePayments(name: string, count: number, parts: bigint): Workload {
     block: (chain, number) =>
       many((i) => {
         const draw = 2 * (number * count + i)
-        const data = call('pay(string,string,int256,uint256)', user(draw), user(draw + 1), 1n, parts)
+        const data = call(
+          'pay(string,string,int256,uint256)',
+          user(draw),
+          user(draw + 1),
+          1n,
+          parts,
+        )
         return chain.transaction(accounts, data)
       }, count),
   }
@@ -232,8 +242,8 @@ export function parallelWorkloads(): readonly Workload[] {
   return [
     grind(),
     undeclared(),
-    tablePayments('dear calls with tables', 2 * DEAR, 10n),
-    tablePayments('payments in a table', BLOCK, 1n),
+    tablePayments('dear calls with tables', DEAR, 10n),
+    tablePayments('payments in a table', 10 * DEAR, 1n),
     grindTogether(),
     nativeTransfers,
     tokenTransfers(),

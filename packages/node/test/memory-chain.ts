@@ -48,6 +48,8 @@ export interface MemoryChainInit {
   readonly ethereum?: EthereumGenesis | undefined
   readonly privateExtensions?: NonNullable<GenesisParameters['privateExtensions']>
   readonly extensions?: NonNullable<GenesisParameters['extensions']>
+  readonly closed?: NonNullable<GenesisParameters['closed']>
+  readonly sealers?: GenesisParameters['sealers']
   readonly timestamp?: bigint
   readonly contracts?: ChainContracts
 }

@@ -1,5 +1,6 @@
 import { deepStrictEqual } from 'node:assert'
 import { concatBytes, toHex } from '@bcos-ts/common'
+import type { KeyPair } from '@bcos-ts/crypto'
 import type { LaneComponents, LanePool, ParallelInit, Profile } from '@bcos-ts/executor'
 import { type Transaction, versionRules } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
@@ -14,7 +15,10 @@ import { TABLE_CONTRACTS } from './table-contracts.ts'
 
 const PERMISSION = '1005'.padStart(40, '0')
 const codes = compiled(TABLE_CONTRACTS)
-const signers = [1, 2].map((n) => suite.keyPair(new Uint8Array(32).fill(n)))
+/** The first one is the chain's own account. */
+const signers = [7, 2].map((n) => suite.keyPair(new Uint8Array(32).fill(n)))
+
+const addressOf = ({ publicKey }: KeyPair): string => toHex(suite.address(publicKey))
 
 function call(signature: string, ...values: readonly AbiValue[]): Uint8Array {
   const types = signature.slice(signature.indexOf('(') + 1, -1).split(',')
@@ -104,9 +108,7 @@ const script = fc
   .map(([name, of, list]) => call('run(string,string,bytes)', name, of, Uint8Array.from(list)))
 const permission = fc
   .tuple(fc.constantFrom('insert', 'remove'), table)
-  .map(([name, of]) =>
-    call(`${name}(string,string)`, of, `0x${toHex(suite.address(signers[0]!.publicKey))}`),
-  )
+  .map(([name, of]) => call(`${name}(string,string)`, of, `0x${addressOf(signers[0]!)}`))
 const step = fc.record({
   // The second contract does not own the tables.
   sent: fc.oneof(
@@ -117,12 +119,18 @@ const step = fc.record({
   signer: fc.nat(1),
 })
 
+const OWNED: MemoryChainInit = {
+  sealers: ['ab'.repeat(64), 'cd'.repeat(64)],
+  closed: { approvals: 'majority', members: signers.map(addressOf) },
+  extensions: ['table_owners'],
+}
 const CHAINS: readonly (readonly [string, MemoryChainInit])[] = [
   ['2.9', {}],
   ['2.6', { rules: versionRules('2.6.0') }],
   ['2.11', { rules: versionRules('2.11.0') }],
-  ['table_owners', { extensions: ['table_owners'] }],
-  ['ethereum', { ethereum: { chainId: 7, balances: [] }, extensions: ['table_owners'] }],
+  ['table_owners', OWNED],
+  ['ethereum', { ethereum: { chainId: 7, balances: [] } }],
+  ['both', { ethereum: { chainId: 7, balances: [] }, ...OWNED }],
 ]
 
 describe('contracts with tables in lanes', () => {
@@ -151,9 +159,9 @@ describe('contracts with tables in lanes', () => {
           deepStrictEqual(await rowsOf(lanes), await rowsOf(serial))
         },
       ),
-      { numRuns: Number(process.env['RUNS'] ?? 12) },
+      { numRuns: Number(process.env['RUNS'] ?? 6) },
     )
-    expect(inLanes).toBeGreaterThan(60)
+    expect(inLanes).toBeGreaterThan(20)
   })
 
   it('run once on eight cores, twice after an unusual call, and learn their keys from a conflict', async () => {

@@ -22,6 +22,8 @@ import { withEachDatabase } from '../../storage-sql/test/databases.ts'
 import { benchChain } from '../bench/chain.ts'
 import { LANE_THREAD } from './lane-thread.ts'
 import { memoryChain, type MemoryChain, suite } from './memory-chain.ts'
+import { compiled } from './solidity.ts'
+import { TABLE_CONTRACTS } from './table-contracts.ts'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')
 
@@ -133,6 +135,92 @@ async function transferOnBoth(serial: MemoryChain, lanes: MemoryChain): Promise<
     expect(toHex((await lanes.mine(...block)).hash)).toBe(toHex(expected.hash))
   }
 }
+
+/** The cache and the seven threads of a node with eight cores. They take all batches before the block goes on. */
+async function openEightCores(profile: Profile) {
+  const path = join(folder, 'block')
+  const storage = cachedStorage(createLevelStorage({ path, isShared: true }))
+  const thread = { suiteName: 'standard', path, isFreeStorage: false } as const
+  const lanes = createThreadLanes(
+    { count: 7, cores: 8, entry: LANE_THREAD, thread },
+    { timers: systemTimers, logger: silentLogger, storage, workClock: new ManualClock() },
+  )
+  await storage.start()
+  cleanUp.push(
+    async () => storage.stop(),
+    async () => lanes.stop(),
+  )
+  const batches: number[] = []
+  const pool: LanePool = {
+    size: lanes.size!,
+    ready: (wanted) => lanes.ready(wanted),
+    begin: (job) => {
+      batches.push(job.unitCount)
+      const results = lanes.begin(job).finish()
+      return { take: () => undefined, finish: () => results }
+    },
+  }
+  // Each read seems to take a second, so no real time limit of a lane passes.
+  let microseconds = 0
+  const overhead = { segment: 0, transaction: 0 }
+  const parallel = { pool, now: () => (microseconds += 1e6), overhead, payoff: ALWAYS, profile }
+  const [chain, serial] = [
+    await benchChain(storage, { parallel }),
+    await benchChain(createMemoryStorage()),
+  ]
+  const mine = async (to: string | undefined, data: readonly Uint8Array[]) => {
+    const block = data.map((one) => serial.transaction(to, one))
+    const expected = await serial.mine(block)
+    expect((await chain.mine(block)).hash).toEqual(expected.hash)
+    return expected.block.receipts
+  }
+  return { storage, lanes, batches, mine }
+}
+
+describe('the lanes of eight cores', () => {
+  it('execute a contract with tables as one thread does', async () => {
+    const { lanes, batches, mine } = await openEightCores({ ...trusting, costOf: () => 1000 })
+    const [created] = await mine(undefined, [compiled(TABLE_CONTRACTS).get('Accounts')!])
+    await until('the lanes are ready', () => lanes.ready() === 7)
+    const names = Array.from({ length: 32 }, (_, i) => `user${i}`)
+    const pay = (from: string, i: number): Uint8Array =>
+      call('pay(string,string,int256,uint256)', from, names[16 + i]!, 5n, 1n)
+    const accounts = created!.contractAddress
+    await mine(
+      accounts,
+      names.map((name) => call('open(string)', name)),
+    )
+    for (let round = 0; round < 2; round++) await mine(accounts, names.slice(0, 16).map(pay))
+    // The first block with a function finds out how many objects it creates.
+    expect(batches).toEqual([8, 8, 8, 8, 8])
+  })
+
+  it('load the rows of serial blocks ahead, once reads are slow', async () => {
+    const { storage, lanes, mine } = await openEightCores({
+      ...trusting,
+      mayRunBeside: () => false,
+    })
+    await until('the lanes are ready', () => lanes.ready(3) === 3)
+    const misses: number[] = []
+    for (let number = 1; number <= 21; number++) {
+      const before = storage.counts().misses
+      const users = Array.from({ length: number < 16 ? 2 : 256 }, (_, i) => `user${number}-${i}`)
+      await mine(
+        DAG_TRANSFER,
+        users.map((user) => call('userSave(string,uint256)', user, 1n)),
+      )
+      misses.push(storage.counts().misses - before)
+    }
+    expect(misses.slice(15).map((count) => count < 64)).toEqual([
+      false,
+      false,
+      false,
+      false,
+      true,
+      true,
+    ])
+  })
+})
 
 describe('lanes in threads', () => {
   it('read the state of the node’s database and give the blocks of serial execution', async () => {

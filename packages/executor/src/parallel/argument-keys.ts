@@ -50,9 +50,9 @@ export class ArgumentKeys {
     const usersMax = Math.max(2, COMMON * calls.length)
     let isNew = false
     for (const [first = 0, second = first] of conflicts) {
-      const [rarest] = values[first]!
-        .filter((value) => value !== undefined && values[second]!.includes(value))
-        .toSorted((a, b) => users.get(a)! - users.get(b)!)
+      const [rarest] = values[first]!.filter(
+        (value) => value !== undefined && values[second]!.includes(value),
+      ).toSorted((a, b) => users.get(a)! - users.get(b)!)
       if (first === second || rarest === undefined || users.get(rarest)! > usersMax) continue
       for (const index of [first, second])
         isNew = this.#add(kinds[index]!, values[index]!.indexOf(rarest)) || isNew
@@ -75,7 +75,8 @@ function valueAt({ origin, data }: ExecutableTransaction, position: number): str
   if (at + WORD > data.length) return undefined
   const offset = smallNumberAt(data, at)
   const start = SELECTOR_BYTES + offset + WORD
-  const length = offset >= WORD * position && offset % WORD === 0 ? smallNumberAt(data, start - WORD) : Infinity
+  const length =
+    offset >= WORD * position && offset % WORD === 0 ? smallNumberAt(data, start - WORD) : Infinity
   return start + length <= data.length
     ? rangeToHex(data, start, start + Math.min(length, TEXT_BYTES_MAX))
     : rangeToHex(data, at, at + WORD)

@@ -28,10 +28,10 @@ describe('lanes', () => {
       payoff.note(100, 99)
       rests.push(restOf(payoff))
     }
-    expect(rests).toEqual([16, 32, 64])
+    expect(rests).toEqual([2, 4, 8])
     payoff.note(100, 50)
     restOf(payoff)
     payoff.note(100, 120)
-    expect(restOf(payoff)).toBe(16)
+    expect(restOf(payoff)).toBe(2)
   })
 })

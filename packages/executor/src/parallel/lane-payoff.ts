@@ -1,9 +1,9 @@
 /** A block in lanes must take at most this fraction of its serial time. Otherwise the other cores are busy. */
-const PAYS_BELOW = 0.85
+export const PAYS_BELOW = 0.85
 /** Executes every n-th parallelisable block serially, to keep the serial cost up to date. */
 const SAMPLED = 16
-/** Number of serial blocks after a block that did not benefit. Doubles every time. */
-const REST_FIRST = 16
+/** Number of serial blocks after a block that did not benefit. It starts low, because the serial cost may be outdated, and doubles every time. */
+const REST_FIRST = 2
 const REST_MAX = 4096
 
 /**

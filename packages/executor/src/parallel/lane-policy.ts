@@ -2,7 +2,7 @@
  * Decides which blocks are measured and planned, and when threads start. Results do not depend on it.
  * @module
  */
-import type { LanePayoff } from './lane-payoff.ts'
+import { type LanePayoff, PAYS_BELOW } from './lane-payoff.ts'
 import type { LanePool } from './lane-pool.ts'
 import { isWorthIt, type PlanOptions } from './planner.ts'
 
@@ -30,7 +30,9 @@ const WARM_CALLS = 20_000
 const PLANS_BEFORE_START = 4
 const FULL_BLOCK = 1000
 /** New threads compile their code first. Their speed counts after this many microseconds of jobs. */
-const COLD_THREADS = 1_000_000
+const COLD_THREADS = 3_000_000
+/** Gains of earlier blocks count up to this many times the duration of a block. */
+const GAINS_KEPT = 3
 /** Measures every n-th block although the last ones were cheap. */
 const SAMPLED = 16
 
@@ -50,6 +52,8 @@ export class LanePolicy {
   #refusals = 0
   #hasThreads = false
   #coldUs = 0
+  /** What recent blocks in lanes have saved beyond the required part. */
+  #gainedUs = 0
 
   constructor(pool: LanePool, payoff: Pick<LanePayoff, 'mayTry' | 'note'>, overhead?: Overhead) {
     this.#pool = pool
@@ -116,6 +120,10 @@ export class LanePolicy {
   /** Reports a block in lanes: its expected serial time and its actual time. */
   noteLanes(serialUs: number, tookUs: number): void {
     this.#coldUs -= tookUs
-    if (this.#coldUs <= 0) this.#payoff.note(serialUs, tookUs)
+    if (this.#coldUs > 0) return
+    // Earlier gains excuse a single pause or conflict, which would otherwise keep many blocks from the lanes.
+    this.#payoff.note(serialUs + this.#gainedUs, tookUs)
+    const gainedUs = this.#gainedUs + serialUs - tookUs / PAYS_BELOW
+    this.#gainedUs = Math.max(0, Math.min(gainedUs, GAINS_KEPT * tookUs))
   }
 }

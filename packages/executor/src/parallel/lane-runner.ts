@@ -81,12 +81,10 @@ function executeWhilePossible(
       const before = objectsBefore[receipts.length]!
       numbering?.restartAfter(before)
       const receipt = executeNext(call, world)
-      if (tables.isExact === false) break
-      if (world.native.usesObjects()) {
-        // A lane has only the objects of its current transaction.
-        if (numbering === undefined || numbering.hasMissed) break
-        objects[receipts.length] = numbering.count - before
-      }
+      const usesObjects = world.native.usesObjects()
+      // A lane has only the objects of its current transaction.
+      if (tables.isExact === false || (usesObjects && numbering?.hasMissed !== false)) break
+      if (usesObjects) objects[receipts.length] = numbering!.count - before
       const at = WORK_NUMBERS * (receipts.push(receipt) - 1)
       if (world.work === undefined) continue
       work[at] = world.work.used

@@ -3,6 +3,7 @@
  * rows into the shared cache. Their results are discarded, so the result of the block does not depend on them.
  * @module
  */
+import type { ExecutableTransaction } from '../executable.ts'
 import { type LaneBatch, packJob } from './lane-job.ts'
 import type { LanePayoff } from './lane-payoff.ts'
 import type { LanePool } from './lane-pool.ts'
@@ -76,15 +77,16 @@ export class LoadAhead {
 }
 
 /** Leaves out the first calls, which the block reaches before any lane. */
-function batchesFromEnd(calls: BlockRun['calls']): LaneBatch[] {
+function batchesFromEnd(calls: readonly ExecutableTransaction[]): LaneBatch[] {
   const batches: LaneBatch[] = []
   const objectsBefore = new Float64Array(BATCH_CALLS)
   for (let end = calls.length; end >= 2 * BATCH_CALLS; end -= BATCH_CALLS) {
-    // The nonce of an Ethereum transaction would not fit the state before the block.
-    const batch = calls
-      .slice(end - BATCH_CALLS, end)
-      .map((call) => (call.ethereum === undefined ? call : { ...call, ethereum: undefined }))
-    batches.push({ calls: batch, objectsBefore })
+    batches.push({ calls: calls.slice(end - BATCH_CALLS, end).map(withoutNonce), objectsBefore })
   }
   return batches
+}
+
+/** The nonce of an Ethereum transaction would not fit the state before the block. */
+function withoutNonce(call: ExecutableTransaction): ExecutableTransaction {
+  return call.ethereum === undefined ? call : { ...call, ethereum: undefined }
 }

@@ -44,9 +44,11 @@ interface Progress extends LaneRun {
 
 /** Consecutive calls of one kind that are timed together. To read the clock costs half as much as a cheap call. */
 const TIMED_TOGETHER = 16
-/** A lane gets several batches when each takes this many microseconds, so that a fast lane can help a slow one. */
-const BATCH_US = 10_000
-const BATCHES_OF_LANE_MAX = 4
+/** From this many microseconds of work on, a lane gets several batches, so that a fast lane can help a slow one. */
+const SEVERAL_BATCHES_US = 20_000
+/** Each batch opens its own tables, so the shortest one takes at least this long. */
+const BATCH_US_MIN = 2000
+const ROUNDS_MAX = 6
 /** A segment that exceeds the time limit of the lanes is lost, so it is planned for this part of it. */
 const SEGMENT_OF_LIMIT = 1 / 4
 
@@ -166,6 +168,7 @@ export class ParallelExecution {
   ): void {
     const { now } = this.#init
     let [savedUs, tookUs] = [0, 0]
+    let hasLearned = false
     for (const segment of plan) {
       if (segment.type === 'serial') continue
       this.#executeUntil(segment.start, run)
@@ -173,15 +176,15 @@ export class ParallelExecution {
       if (run.place.tables.isExact === false || tookUs >= limitUs) break
       if (run.world.native.objects?.hasMissed === true) break
       const startUs = now()
-      const ofLane = Math.min(BATCHES_OF_LANE_MAX, Math.floor(segment.cost / lanes / BATCH_US))
-      const batches = segment.batches(lanes * Math.max(1, ofLane))
+      const batches = segment.batches(lanes, roundsOf(segment.cost / lanes))
       const rejection = this.#executeSegment(run, batches, limitUs - tookUs)
       tookUs += now() - startUs
       if (rejection === undefined) savedUs += segment.cost
       // The end of the time is not the fault of a function.
-      else if (tookUs < limitUs) this.#learnFrom(rejection, run)
+      else if (tookUs < limitUs) hasLearned = this.#learnFrom(rejection, run) || hasLearned
     }
-    this.#policy.noteLanes(savedUs, planUs + tookUs)
+    // With new keys, this block says nothing about the next one.
+    if (!hasLearned) this.#policy.noteLanes(savedUs, planUs + tookUs)
   }
 
   /** A second attempt has the numbers of objects that the first one has found. */
@@ -223,9 +226,11 @@ export class ParallelExecution {
     }
   }
 
-  #learnFrom({ type, causes }: Rejection, run: Progress): void {
-    if (type === 'conflicts' && this.#learnedKeys.learn(run, causes)) return
+  /** Returns whether the causes have shown new keys. Otherwise their functions are kept from lanes. */
+  #learnFrom({ type, causes }: Rejection, run: Progress): boolean {
+    if (type === 'conflicts' && this.#learnedKeys.learn(run, causes)) return true
     for (const indexes of causes) this.#penalize(run, indexes)
+    return false
   }
 
   /** When a conflict contradicts the keys, calls without known keys are assumed to be the cause. */
@@ -236,4 +241,9 @@ export class ParallelExecution {
     for (const index of unknown.length === 0 ? indexes : unknown)
       this.#profile.noteConflict(kinds[index]!)
   }
+}
+
+function roundsOf(laneUs: number): number {
+  if (laneUs < SEVERAL_BATCHES_US) return 1
+  return Math.min(ROUNDS_MAX, 1 + Math.floor(Math.log2(laneUs / BATCH_US_MIN)))
 }

@@ -118,13 +118,18 @@ class ParallelSegment implements Load {
     return this.#deal(0, () => next++).indexes
   }
 
-  /** At most `count` batches of similar cost. */
-  batches(count: number): BatchPlan {
+  /**
+   * At most one batch for each lane in each round. A round has half the cost of the one before it, and the last two are
+   * equal, so that lanes of different speeds end at about the same time.
+   */
+  batches(lanes: number, rounds = 1): BatchPlan {
+    const count = lanes * rounds
     const costs = new Float64Array(count)
+    const factors = costs.map((_, batch) => 2 ** Math.min(Math.floor(batch / lanes), rounds - 2))
     return this.#deal((SMALL * this.cost) / count, (unit) => {
       let least = 0
       for (let batch = 1; batch < count; batch++) if (costs[batch]! < costs[least]!) least = batch
-      costs[least]! += this.#costs[unit]!
+      costs[least]! += factors[least]! * this.#costs[unit]!
       return least
     })
   }

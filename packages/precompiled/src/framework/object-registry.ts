@@ -87,7 +87,11 @@ export class ObjectRegistry implements NativeObjects {
 
   #instanceAt(address: Address): Instance | undefined {
     const instance = this.#instances?.get(address)
-    if (instance === undefined && address >= FIRST_OBJECT && address <= nativeAddress(this.#counter))
+    if (
+      instance === undefined &&
+      address >= FIRST_OBJECT &&
+      address <= nativeAddress(this.#counter)
+    )
       this.#hasMissed = true
     return instance
   }
