@@ -137,7 +137,8 @@ async function transferOnBoth(serial: MemoryChain, lanes: MemoryChain): Promise<
 }
 
 /** The cache and the seven threads of a node with eight cores. They take all batches before the block goes on. */
-async function openEightCores(profile: Profile) {
+async function openEightCores() {
+  const profile = { ...trusting, costOf: () => 1000 }
   const path = join(folder, 'block')
   const storage = cachedStorage(createLevelStorage({ path, isShared: true }))
   const thread = { suiteName: 'standard', path, isFreeStorage: false } as const
@@ -160,10 +161,9 @@ async function openEightCores(profile: Profile) {
       return { take: () => undefined, finish: () => results }
     },
   }
-  // Each read seems to take a second, so no real time limit of a lane passes.
   let microseconds = 0
   const overhead = { segment: 0, transaction: 0 }
-  const parallel = { pool, now: () => (microseconds += 1e6), overhead, payoff: ALWAYS, profile }
+  const parallel = { pool, now: () => (microseconds += 100), overhead, payoff: ALWAYS, profile }
   const [chain, serial] = [
     await benchChain(storage, { parallel }),
     await benchChain(createMemoryStorage()),
@@ -174,12 +174,12 @@ async function openEightCores(profile: Profile) {
     expect((await chain.mine(block)).hash).toEqual(expected.hash)
     return expected.block.receipts
   }
-  return { storage, lanes, batches, mine }
+  return { lanes, batches, mine }
 }
 
 describe('the lanes of eight cores', () => {
   it('execute a contract with tables as one thread does', async () => {
-    const { lanes, batches, mine } = await openEightCores({ ...trusting, costOf: () => 1000 })
+    const { lanes, batches, mine } = await openEightCores()
     const [created] = await mine(undefined, [compiled(TABLE_CONTRACTS).get('Accounts')!])
     await until('the lanes are ready', () => lanes.ready() === 7)
     const names = Array.from({ length: 32 }, (_, i) => `user${i}`)
@@ -193,32 +193,6 @@ describe('the lanes of eight cores', () => {
     for (let round = 0; round < 2; round++) await mine(accounts, names.slice(0, 16).map(pay))
     // The first block with a function finds out how many objects it creates.
     expect(batches).toEqual([8, 8, 8, 8, 8])
-  })
-
-  it('load the rows of serial blocks ahead, once reads are slow', async () => {
-    const { storage, lanes, mine } = await openEightCores({
-      ...trusting,
-      mayRunBeside: () => false,
-    })
-    await until('the lanes are ready', () => lanes.ready(3) === 3)
-    const misses: number[] = []
-    for (let number = 1; number <= 21; number++) {
-      const before = storage.counts().misses
-      const users = Array.from({ length: number < 16 ? 2 : 256 }, (_, i) => `user${number}-${i}`)
-      await mine(
-        DAG_TRANSFER,
-        users.map((user) => call('userSave(string,uint256)', user, 1n)),
-      )
-      misses.push(storage.counts().misses - before)
-    }
-    expect(misses.slice(15).map((count) => count < 64)).toEqual([
-      false,
-      false,
-      false,
-      false,
-      true,
-      true,
-    ])
   })
 })
 

@@ -10,7 +10,6 @@ import { LanePayoff } from './lane-payoff.ts'
 import { LanePolicy, type Overhead } from './lane-policy.ts'
 import type { LanePool } from './lane-pool.ts'
 import type { LaneComponents } from './lane-runner.ts'
-import { LoadAhead } from './load-ahead.ts'
 import { ObjectCounts } from './object-counts.ts'
 import { type BatchPlan, planBlock, type PlannedCall, type Segment } from './planner.ts'
 import { ExecutionProfile, kindsOf, type Profile } from './profile.ts'
@@ -58,7 +57,6 @@ export class ParallelExecution {
   readonly #spent: () => number
   readonly #profile: Profile
   readonly #policy: LanePolicy
-  readonly #loader: LoadAhead
   readonly #keys: ConflictKeys
   readonly #learnedKeys = new ArgumentKeys()
   readonly #objects = new ObjectCounts()
@@ -69,26 +67,21 @@ export class ParallelExecution {
     this.#spent = init.spent ?? init.now
     this.#profile = init.profile ?? new ExecutionProfile()
     this.#policy = new LanePolicy(init.pool, init.payoff ?? new LanePayoff(), init.overhead)
-    this.#loader = new LoadAhead(init.pool, init.now, init.payoff ?? new LanePayoff())
     this.#keys = new ConflictKeys(components.suite)
   }
 
   /** `undefined` when a call has needed an object of a lane. The block must then be executed again, on new tables. */
   execute(run: BlockRun): UnrootedReceipt[] | undefined {
     const { world, calls, place } = run
-    if (place.tables.copies === undefined || calls.length < 2) return executeInOrder(run)
     // With account gas, every transaction depends on earlier ones of the same sender. C++ nodes execute them serially.
-    if (world.charging.isOn) return this.#executeInOrder(run)
+    const isSerial = world.charging.isOn || place.tables.copies === undefined
+    if (isSerial || calls.length < 2) return executeInOrder(run)
     const start = this.#spent()
     const receipts = this.#policy.isWorthALook(place.header.number)
       ? this.#executeChecked(run)
-      : this.#executeInOrder(run)
+      : executeInOrder(run)
     this.#policy.noteBlock(calls.length, this.#spent() - start)
     return receipts
-  }
-
-  #executeInOrder(run: BlockRun): UnrootedReceipt[] {
-    return this.#loader.during(run, () => executeInOrder(run))
   }
 
   #executeChecked({ place, world, calls }: BlockRun): UnrootedReceipt[] | undefined {
@@ -114,7 +107,7 @@ export class ParallelExecution {
       costs.reduce((sum, cost) => sum + cost),
     )
     if (options === undefined) {
-      if (!this.#policy.isTimed(run.place.header.number)) return this.#executeInOrder(run)
+      if (!this.#policy.isTimed(run.place.header.number)) return executeInOrder(run)
       openConflicts(calls, world)
     } else {
       const startUs = this.#init.now()
@@ -128,9 +121,7 @@ export class ParallelExecution {
       if (lanes > 1)
         this.#executeInLanes(run, plan, { lanes, limitUs, planUs: this.#init.now() - startUs })
     }
-    const executeRest = (): void => this.#executeUntil(calls.length, run)
-    if (run.receipts.length > 0) executeRest()
-    else this.#loader.during(run, executeRest)
+    this.#executeUntil(calls.length, run)
     return run.receipts
   }
 

@@ -68,7 +68,7 @@ export function runInLanes(run: LaneRun, batches: BatchPlan, lanes: Lanes): Reje
 }
 
 /** The block as lanes get it, with its present state. */
-export function laneBlockOf({ place, world }: BlockRun, limitMs: number): LaneBlock {
+function laneBlockOf({ place, world }: BlockRun, limitMs: number): LaneBlock {
   const { header, tables, parentHash } = place
   return {
     header,

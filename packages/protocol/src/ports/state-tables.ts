@@ -233,8 +233,6 @@ interface TableCopies {
    * returns pairs of conflicting transactions.
    */
   merge(shares: readonly Uint8Array[]): readonly (readonly { share: number; position: number }[])[]
-  /** Measures the reads of committed rows with this clock. The function that it returns stops that, and gives their sum. */
-  timeReads?(now: () => number): () => number
 }
 
 /** Learns of work in tables that gas does not cover. The reports do not depend on caches. Its methods do not throw. */

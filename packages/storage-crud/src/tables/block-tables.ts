@@ -145,12 +145,7 @@ class BlockTables implements EditableTables {
     assertPlace(table, key)
     try {
       if (this.#storage.committedBlock) this.#readAt ??= this.#storage.committedBlock() ?? -1
-      const timer = this.#log.readTimer
-      if (timer === undefined) return this.#storage.select(table, key)
-      const start = timer.now()
-      const rows = this.#storage.select(table, key)
-      timer.total += timer.now() - start
-      return rows
+      return this.#storage.select(table, key)
     } catch (error) {
       // Native contracts turn unknown errors into receipts, which no other node would have.
       const isKnown = isBcosError(error) && error.code.startsWith('STORAGE_')

@@ -29,8 +29,6 @@ export class ChangeLog {
   /** One row is in several places, or a committed row is among the new ones. Recorded changes cannot describe that. */
   hasSharedRows = false
   meter: CompleteMeter | undefined
-  /** While reads of committed rows are timed: the clock, and their time so far. */
-  readTimer: { readonly now: () => number; total: number } | undefined
   /** Number of rollbacks so far. */
   rollbacks = 0
   /** Whether the current accesses only add to a sum. */

@@ -54,14 +54,6 @@ export class TableCopies implements Port {
     this.#log.isSumming = false
   }
 
-  timeReads(now: () => number): () => number {
-    const timer = (this.#log.readTimer = { now, total: 0 })
-    return () => {
-      this.#log.readTimer = undefined
-      return timer.total
-    }
-  }
-
   packShare(): Uint8Array {
     const tables = [...this.#tables.values()]
     const count = tables.reduce((sum, { cells }) => sum + cells.known.size, 0)
