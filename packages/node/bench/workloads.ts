@@ -209,7 +209,7 @@ function grindTogether(): Workload {
 const TABLE_USERS = 5000
 
 const user = (draw: number): string =>
-    `user${(Math.imul(draw ** 2, 0x9e3779b1) >>> 8) % TABLE_USERS}`
+  `user${(Math.imul(draw ** 2, 0x9e3779b1) >>> 8) % TABLE_USERS}`
 
 /** Payments among random accounts in a table. Each of their `parts` selects and updates two rows. Nothing is declared. */
 function tablePayments(name: string, count: number, parts: bigint): Workload {
