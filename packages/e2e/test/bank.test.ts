@@ -86,6 +86,8 @@ describe('the bank', () => {
     [1, ['node restore', 'seat exchange', 'seat newKey', 'seat newAccount']],
     [8, ['heavy']],
     [11, ['switch ethereum']],
+    // Its first node has the lanes of eight cores.
+    [13, []],
     [49, ['node restart']],
     [1009, ['hidden sale', 'hidden auditor', 'hidden changed argument']],
     [1021, ['hidden withdrawal', 'hidden swap', 'hidden release', 'hidden recovery']],
