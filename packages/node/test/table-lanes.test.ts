@@ -197,5 +197,11 @@ describe('contracts with tables in lanes', () => {
     expect(await mine(...block)).toMatchObject({ inLanes: 0, passes: 2 })
     const [row] = serial.storage.select('u_wide', 'k0')
     expect(row?.fields.get('a')).toBe('7')
+    // Without the barrier, a lane meets the object of an earlier transaction.
+    const together = [run('k2', 0x10, 0x09), run('k3', 0x10), run('k2', 0x7d)]
+    expect(await mine(...together)).toMatchObject({ inLanes: 0, passes: 1 })
+    expect(await mine(run('k4', 0x10), run('k5', 0x10), run('k6', 0x0e))).toMatchObject({
+      inLanes: 0,
+    })
   })
 })
