@@ -47,6 +47,9 @@ export interface MemoryChainInit {
   readonly rules?: VersionRules
   readonly ethereum?: EthereumGenesis | undefined
   readonly privateExtensions?: NonNullable<GenesisParameters['privateExtensions']>
+  readonly extensions?: NonNullable<GenesisParameters['extensions']>
+  readonly closed?: NonNullable<GenesisParameters['closed']>
+  readonly sealers?: GenesisParameters['sealers']
   readonly timestamp?: bigint
   readonly contracts?: ChainContracts
 }

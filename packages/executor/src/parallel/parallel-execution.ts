@@ -4,14 +4,16 @@
  */
 import type { UnrootedReceipt } from '../executable.ts'
 import { executeInOrder, executeNext, openConflicts } from '../serial.ts'
+import { ArgumentKeys } from './argument-keys.ts'
 import { ConflictKeys } from './conflict-keys.ts'
 import { LanePayoff } from './lane-payoff.ts'
 import { LanePolicy, type Overhead } from './lane-policy.ts'
 import type { LanePool } from './lane-pool.ts'
 import type { LaneComponents } from './lane-runner.ts'
-import { planBlock, type PlannedCall, type Segment } from './planner.ts'
+import { ObjectCounts } from './object-counts.ts'
+import { type BatchPlan, planBlock, type PlannedCall, type Segment } from './planner.ts'
 import { ExecutionProfile, kindsOf, type Profile } from './profile.ts'
-import { type BlockRun, runInLanes } from './run-in-lanes.ts'
+import { type BlockRun, type LaneRun, type Rejection, runInLanes } from './run-in-lanes.ts'
 
 /** The lanes of an executor, and how it measures whether to use them. */
 export interface ParallelInit {
@@ -35,16 +37,17 @@ export interface ParallelInit {
 }
 
 /** A block with the kinds of its calls, and the receipts so far. */
-interface Progress extends BlockRun {
+interface Progress extends LaneRun {
   readonly kinds: readonly (string | undefined)[]
-  readonly receipts: UnrootedReceipt[]
 }
 
 /** Consecutive calls of one kind that are timed together. To read the clock costs half as much as a cheap call. */
 const TIMED_TOGETHER = 16
-/** A lane gets several batches when each takes this many microseconds, so that a fast lane can help a slow one. */
-const BATCH_US = 10_000
-const BATCHES_OF_LANE_MAX = 4
+/** From this many microseconds of work on, a lane gets several batches, so that a fast lane can help a slow one. */
+const SEVERAL_BATCHES_US = 20_000
+/** Each batch opens its own tables, so the shortest one takes at least this long. */
+const BATCH_US_MIN = 2000
+const ROUNDS_MAX = 6
 /** A segment that exceeds the time limit of the lanes is lost, so it is planned for this part of it. */
 const SEGMENT_OF_LIMIT = 1 / 4
 
@@ -55,6 +58,8 @@ export class ParallelExecution {
   readonly #profile: Profile
   readonly #policy: LanePolicy
   readonly #keys: ConflictKeys
+  readonly #learnedKeys = new ArgumentKeys()
+  readonly #objects = new ObjectCounts()
 
   constructor(init: ParallelInit, components: Omit<LaneComponents, 'hashOf'>) {
     this.#init = init
@@ -65,17 +70,33 @@ export class ParallelExecution {
     this.#keys = new ConflictKeys(components.suite)
   }
 
-  execute(run: BlockRun): UnrootedReceipt[] {
+  /** `undefined` when a call has needed an object of a lane. The block must then be executed again, on new tables. */
+  execute(run: BlockRun): UnrootedReceipt[] | undefined {
     const { world, calls, place } = run
     // With account gas, every transaction depends on earlier ones of the same sender. C++ nodes execute them serially.
     const isSerial = world.charging.isOn || place.tables.copies === undefined
     if (isSerial || calls.length < 2) return executeInOrder(run)
     const start = this.#spent()
     const receipts = this.#policy.isWorthALook(place.header.number)
-      ? this.#executePlanned({ place, world, calls, kinds: kindsOf(calls), receipts: [] })
+      ? this.#executeChecked(run)
       : executeInOrder(run)
     this.#policy.noteBlock(calls.length, this.#spent() - start)
     return receipts
+  }
+
+  #executeChecked({ place, world, calls }: BlockRun): UnrootedReceipt[] | undefined {
+    const kinds = kindsOf(calls)
+    const objects = this.#objects.of(kinds)
+    try {
+      const receipts = this.#executePlanned({ place, world, calls, kinds, objects, receipts: [] })
+      if (world.native.objects?.hasMissed !== true) return receipts
+    } catch (error) {
+      // Without that object, any error is possible.
+      if (world.native.objects?.hasMissed !== true) throw error
+    }
+    for (const [index, kind] of kinds.entries())
+      if (kind !== undefined && objects[index]! > 0) this.#profile.noteConflict(kind)
+    return undefined
   }
 
   #executePlanned(run: Progress): UnrootedReceipt[] {
@@ -116,12 +137,17 @@ export class ParallelExecution {
 
   #describe({ calls, kinds, world }: Progress, costs: readonly number[]): PlannedCall[] {
     let admitted: string | undefined
+    this.#learnedKeys.noteBlock()
     return calls.map((call, index) => {
       const keys = this.#keys.of(call, world)
       const kind = kinds[index]
       if (kind !== admitted && kind !== undefined && this.#profile.mayRunBeside(kind))
         admitted = kind
-      return { keys: kind === admitted ? keys : undefined, cost: costs[index]! }
+      const cost = costs[index]!
+      if (keys === undefined || kind === undefined || kind !== admitted)
+        return { keys: undefined, cost }
+      const learned = this.#learnedKeys.of(call, kind)
+      return { keys: learned === undefined ? keys : keys.concat(learned), cost }
     })
   }
 
@@ -131,40 +157,56 @@ export class ParallelExecution {
     plan: readonly Segment[],
     { lanes, limitUs, planUs }: Readonly<Record<'lanes' | 'limitUs' | 'planUs', number>>,
   ): void {
-    const { pool, now } = this.#init
+    const { now } = this.#init
     let [savedUs, tookUs] = [0, 0]
+    let hasLearned = false
     for (const segment of plan) {
       if (segment.type === 'serial') continue
       this.#executeUntil(segment.start, run)
       // Lanes receive the changes of the block, and not everything is contained in them.
       if (run.place.tables.isExact === false || tookUs >= limitUs) break
+      if (run.world.native.objects?.hasMissed === true) break
       const startUs = now()
-      const ofLane = Math.min(BATCHES_OF_LANE_MAX, Math.floor(segment.cost / lanes / BATCH_US))
-      const batches = segment.batches(lanes * Math.max(1, ofLane))
-      const limitMs = limitUs === Infinity ? 0 : Math.ceil((limitUs - tookUs) / 1000)
-      const causes = runInLanes(
-        run,
-        batches,
-        { pool, components: this.#components, limitMs },
-        run.receipts,
-      )
+      const batches = segment.batches(lanes, roundsOf(segment.cost / lanes))
+      const rejection = this.#executeSegment(run, batches, limitUs - tookUs)
       tookUs += now() - startUs
-      if (causes === undefined) savedUs += segment.cost
+      if (rejection === undefined) savedUs += segment.cost
       // The end of the time is not the fault of a function.
-      else if (tookUs < limitUs) for (const indexes of causes) this.#penalize(run, indexes)
+      else if (tookUs < limitUs) hasLearned = this.#learnFrom(rejection, run) || hasLearned
     }
-    this.#policy.noteLanes(savedUs, planUs + tookUs)
+    // With new keys, this block says nothing about the next one.
+    if (!hasLearned) this.#policy.noteLanes(savedUs, planUs + tookUs)
+  }
+
+  /** A second attempt has the numbers of objects that the first one has found. */
+  #executeSegment(run: Progress, batches: BatchPlan, leftUs: number): Rejection | undefined {
+    const { pool, now } = this.#init
+    const start = run.receipts.length
+    const attempt = (us: number): Rejection | undefined => {
+      const limitMs = us === Infinity ? 0 : Math.max(1, Math.ceil(us / 1000))
+      return runInLanes(run, batches, { pool, components: this.#components, limitMs })
+    }
+    const endUs = now() + leftUs
+    const first = attempt(leftUs)
+    const rejection = first?.type === 'miscounted' ? attempt(endUs - now()) : first
+    for (let index = start; index < run.receipts.length; index++)
+      this.#objects.note(run.kinds[index]!, run.objects[index]!)
+    return rejection
   }
 
   /** Executes the next calls serially, and measures them. */
   #executeUntil(end: number, { calls, kinds, world, receipts }: Progress): void {
     if (receipts.length === end) return
+    const { objects } = world.native
     for (let index = receipts.length, before = this.#spent(); index < end;) {
       const first = index
       const kind = kinds[first]
       const last = Math.min(end, first + TIMED_TOGETHER)
-      do receipts.push(executeNext(calls[index++]!, world))
-      while (index < last && kinds[index] === kind)
+      do {
+        const earlier = objects?.count ?? 0
+        receipts.push(executeNext(calls[index++]!, world))
+        if (kind !== undefined) this.#objects.note(kind, (objects?.count ?? 0) - earlier)
+      } while (index < last && kinds[index] === kind)
       const after = this.#spent()
       const cost = (after - before) / (index - first)
       before = after
@@ -175,6 +217,13 @@ export class ParallelExecution {
     }
   }
 
+  /** Returns whether the causes have shown new keys. Otherwise their functions are kept from lanes. */
+  #learnFrom({ type, causes }: Rejection, run: Progress): boolean {
+    if (type === 'conflicts' && this.#learnedKeys.learn(run, causes)) return true
+    for (const indexes of causes) this.#penalize(run, indexes)
+    return false
+  }
+
   /** When a conflict contradicts the keys, calls without known keys are assumed to be the cause. */
   #penalize({ calls, kinds, world }: Progress, indexes: readonly number[]): void {
     const unknown = indexes.filter(
@@ -183,4 +232,9 @@ export class ParallelExecution {
     for (const index of unknown.length === 0 ? indexes : unknown)
       this.#profile.noteConflict(kinds[index]!)
   }
+}
+
+function roundsOf(laneUs: number): number {
+  if (laneUs < SEVERAL_BATCHES_US) return 1
+  return Math.min(ROUNDS_MAX, 1 + Math.floor(Math.log2(laneUs / BATCH_US_MIN)))
 }
