@@ -11,14 +11,20 @@ import {
   type NativeContract,
   type NativeCrypto,
 } from '@bcos-ts/precompiled'
-import { type VotedFunction, votedFunctionsOf } from '@bcos-ts/precompiled/internal'
+import {
+  hiddenClaimReader,
+  type VotedFunction,
+  votedFunctionsOf,
+} from '@bcos-ts/precompiled/internal'
 import {
   createBn254Contracts,
   createHiddenTransferVerifier,
   createPrivacyVerifier,
+  type HiddenTransferVerifier,
 } from '@bcos-ts/privacy'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { EthereumContracts, NativeContracts } from '@bcos-ts/protocol/ports'
+import type { ProofVerifier } from '@bcos-ts/workers'
 
 /** The native contracts of a chain. */
 export interface ChainContracts {
@@ -31,6 +37,8 @@ export interface ChainContracts {
   readonly laneEntry?: URL
   /** The custom contracts among `native`. */
   readonly extensions?: readonly NativeContract[]
+  /** The verifier of the hidden payments of `native`. Without it, each proof is verified alone when it is executed. */
+  readonly proofs?: ProofVerifier
 }
 
 /** The program of all threads of a node. It imports the module of parts. */
@@ -50,15 +58,25 @@ export function chainContracts(
   extensions: readonly NativeContract[] = [],
   laneEntry: URL | undefined = extensions.length === 0 ? THREAD_ENTRY : undefined,
 ): ChainContracts {
+  return { ...threadContracts(suites, extensions), ...(laneEntry !== undefined && { laneEntry }) }
+}
+
+/** The contracts of one thread. A lane passes the `verdicts` of its group, so that it verifies no proof again. */
+export function threadContracts(
+  suites: NodeSuites,
+  extensions: readonly NativeContract[],
+  verdicts?: SharedArrayBuffer,
+): ChainContracts {
+  const hidden = createHiddenTransferVerifier(verdicts)
   return {
-    native: createNativeContracts({ builtIn: builtInOf(suites), extensions }),
+    native: createNativeContracts({ builtIn: builtInOf(suites, hidden), extensions }),
     ethereum: ethereumContracts(ethereumCrypto(suites)),
     extensions,
-    ...(laneEntry !== undefined && { laneEntry }),
+    proofs: { ...hidden, claimReader: (suite) => hiddenClaimReader(hidden, suite) },
   }
 }
 
-function builtInOf(suites: NodeSuites): readonly NativeContract[] {
+function builtInOf(suites: NodeSuites, hidden: HiddenTransferVerifier): readonly NativeContract[] {
   const crypto: NativeCrypto = {
     keccak256: suites.standard.hash,
     sm3,
@@ -67,15 +85,12 @@ function builtInOf(suites: NodeSuites): readonly NativeContract[] {
     verifyVrf: ({ publicKey, input, proof }) =>
       vrfVerify(publicKey, input, proof) ? vrfProofToHash(proof) : undefined,
   }
-  return [
-    ...builtInContracts(crypto, createPrivacyVerifier()),
-    ...hiddenTransferContracts(createHiddenTransferVerifier()),
-  ]
+  return [...builtInContracts(crypto, createPrivacyVerifier()), ...hiddenTransferContracts(hidden)]
 }
 
 /** The functions on which the people of a closed group vote. */
 export function votedFunctions(suites: NodeSuites): readonly VotedFunction[] {
-  return votedFunctionsOf(builtInOf(suites))
+  return votedFunctionsOf(builtInOf(suites, createHiddenTransferVerifier()))
 }
 
 /** Hash function of state roots (protocol/state §4). */

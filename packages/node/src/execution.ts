@@ -29,7 +29,12 @@ import type {
   VirtualMachine,
 } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
-import type { InspectedChain } from '@bcos-ts/workers'
+import {
+  type BatchingExecutor,
+  type InspectedChain,
+  type ProofVerifier,
+  withProofBatches,
+} from '@bcos-ts/workers'
 import { stateHashOf } from './chain-crypto.ts'
 import { InvalidPartsError } from './errors.ts'
 
@@ -43,6 +48,8 @@ export interface ChainInit {
   readonly genesis: GenesisParameters
   readonly native: NativeContracts
   readonly ethereum: EthereumContracts
+  /** The verifier of the hidden payments of `native`. With it, those of a block are verified together. */
+  readonly proofs?: ProofVerifier | undefined
   /** @default `createInterpreter` of `@bcos-ts/evm-adapter` */
   readonly virtualMachine?: ((chain: InterpreterInit) => VirtualMachine) | undefined
   /** `tx_execute.evm`. @default 'built-in' */
@@ -61,6 +68,8 @@ export interface Chain {
   readonly executor: BlockExecutor
   /** For `openInspector` of `@bcos-ts/workers`. */
   readonly inspected?: InspectedChain
+  /** For `createProofThread` of `@bcos-ts/workers`. */
+  readonly batching?: BatchingExecutor | undefined
 }
 
 /** Parts that execute transactions, on the node's thread and in lanes. */
@@ -116,8 +125,14 @@ export async function openChain(init: ChainInit): Promise<Chain> {
   }
   assertMachine(world.vm, store, init.evm)
   const options = { tolerated: init.tolerated, ...(init.parallel && { parallel: init.parallel }) }
-  const executor = createBlockExecutor({ chain: store, openTables, ...world, ...options })
-  return { store, executor, inspected: { store, executor, world, storage, stateHash: hash } }
+  const plain = createBlockExecutor({ chain: store, openTables, ...world, ...options })
+  const { proofs } = init
+  const batching =
+    proofs &&
+    withProofBatches(plain, { suite, proofs, openTables: () => openTables(store.height()) })
+  const executor = batching?.executor ?? plain
+  const inspected = { store, executor, world, storage, stateHash: hash }
+  return { store, executor, inspected, batching }
 }
 
 /** A program may have written the file of an older group again, from today's template. Only the state says which rules it has. */

@@ -13,6 +13,8 @@ import type { DatabaseConfig } from './storage-config.ts'
 /** How a thread finds the parts and the data of its group. */
 export interface GroupData extends LaneThreadData {
   readonly database?: DatabaseConfig | undefined
+  /** For a lane: which proofs of hidden payments the group has verified. */
+  readonly verdicts?: SharedArrayBuffer | undefined
 }
 
 /** What the thread of a group needs to open it. */
@@ -40,6 +42,12 @@ export interface Probe {
   readonly parts: string
 }
 
+/** Verifies hidden payments ahead of their block. */
+interface ProofData {
+  readonly role: 'proofs'
+  readonly verdicts: SharedArrayBuffer
+}
+
 type Role =
   /** A lane, or the thread of long calls. Programs pass its data to `createThreadLanes`, so it has no tag. */
   | { readonly role?: undefined }
@@ -47,4 +55,4 @@ type Role =
   | { readonly role: 'group'; readonly group: GroupThreadData; readonly own: OwnThreadData }
   | Stage
 
-export type ThreadData = Probe | (GroupData & Role)
+export type ThreadData = Probe | ProofData | (GroupData & Role)

@@ -1,11 +1,12 @@
 import { BackupThreads, databaseOf, GroupBackups, type ThreadProgram } from '@bcos-ts/chain-data'
 import type { Startable } from '@bcos-ts/common'
 import type { LanePool } from '@bcos-ts/executor'
-import type { TableStorage } from '@bcos-ts/protocol/ports'
-import { type CallsInit, createThreadLanes } from '@bcos-ts/workers'
+import type { TableStorage, TxPool } from '@bcos-ts/protocol/ports'
+import { type CallsInit, createProofThread, createThreadLanes } from '@bcos-ts/workers'
 import { THREAD_ENTRY } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
-import type { GroupData, Stage } from '../config/thread-data.ts'
+import type { GroupData, Stage, ThreadData } from '../config/thread-data.ts'
+import type { Chain } from '../execution.ts'
 import { whyNot, whyOff } from '../parts/features.ts'
 import type { GroupParts } from '../parts/group-parts.ts'
 import { archivePlaceOf } from './archive-of.ts'
@@ -41,10 +42,21 @@ export function lanesOf(
   const count = settings.config.execution.lanes - 1
   if (entry === undefined || count < 1 || whyOff('lanes', parts, settings) !== undefined)
     return undefined
-  return createThreadLanes(
-    { count, entry, thread: threadProgramOf(settings, components).data },
-    { ...components, storage },
-  )
+  const verdicts = components.contracts.proofs?.shareVerdicts()
+  const thread: GroupData = { ...threadProgramOf(settings, components).data, verdicts }
+  return createThreadLanes({ count, entry, thread }, { ...components, storage })
+}
+
+/** The thread that verifies hidden payments while they wait in the pool, if the node has cores for it. */
+export function proofThreadsOf(
+  { batching }: Pick<Chain, 'batching'>,
+  pool: TxPool,
+  components: GroupComponents,
+): readonly Startable[] {
+  const { proofs } = components.contracts
+  if (components.hasStages !== true || proofs === undefined || batching === undefined) return []
+  const data: ThreadData = { role: 'proofs', verdicts: proofs.shareVerdicts() }
+  return [createProofThread({ ...components, ...batching, pool, entry: THREAD_ENTRY, data })]
 }
 
 /** The threads and the limits of read-only calls. */

@@ -53,7 +53,13 @@ import { ofPart } from '../parts/load-parts.ts'
 import { documentPlaceOf } from './document-place.ts'
 import { allowFormerMemberReads } from './former-member.ts'
 import type { GroupComponents } from './group-components.ts'
-import { backupsInThreads, callsOf, lanesOf, threadProgramOf } from './group-threads.ts'
+import {
+  backupsInThreads,
+  callsOf,
+  lanesOf,
+  proofThreadsOf,
+  threadProgramOf,
+} from './group-threads.ts'
 import { startUpkeep } from './group-upkeep.ts'
 import { openIndex } from './open-index.ts'
 import { keepParts, openStorage, type OpenStorage, prefetchNonces } from './open-storage.ts'
@@ -104,8 +110,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     disk.push(calls, backups, startUpkeep(init, parts, components, { ...opened, chain: store }))
     components.traces?.watch(groupId, times)
     const { heartbeatMs } = init.config.consensus
-    const standingOf = executor.standingOf.bind(executor)
-    const rules = { standingOf, ...questionsOfPool((): Group => group) }
+    const rules = questionsOfPool(executor, (): Group => group)
     const group = createGroup({
       id: groupId,
       self,
@@ -134,6 +139,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       },
     })
     times.watch(group)
+    disk.push(...proofThreadsOf(chain, group.pool, components))
     opened.prefetcher?.follow({ ...components, ...chain, pool: group.pool }, storage)
     if (metrics !== undefined) recordBlocks(group, { metrics, clock, times, reads: opened.counts })
     return allowFormerMemberReads(group, init)
@@ -143,9 +149,13 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
   }
 }
 
-/** What a pool asks of the synchronisation, which is created after it. */
-function questionsOfPool(group: () => Group): Pick<TxPoolComponents, 'hasCppMembers' | 'isBehind'> {
+/** What a pool asks of the executor, and of the synchronisation, which is created after it. */
+function questionsOfPool(
+  executor: ReturnType<typeof completeExecutor>,
+  group: () => Group,
+): Pick<TxPoolComponents, 'standingOf' | 'hasCppMembers' | 'isBehind'> {
   return {
+    standingOf: executor.standingOf.bind(executor),
     hasCppMembers: () => completeSync(group().sync).hasCppMembers(),
     isBehind: () => {
       const { peers, knownHighestNumber } = group().sync.status()

@@ -5,11 +5,12 @@ import { type Served, serveThread } from '@bcos-ts/common/threads'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { type IndexOwner, serveIndexThread } from '@bcos-ts/indexer'
 import type { NativeContract } from '@bcos-ts/precompiled'
+import { createHiddenTransferVerifier } from '@bcos-ts/privacy'
 import { DEFAULT_RULES } from '@bcos-ts/protocol'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
 import { levelEngine, serveLevelWriter } from '@bcos-ts/storage-crud/level'
 import { type GroupOwner, openLane } from '@bcos-ts/workers'
-import { chainContracts, stateHashOf } from '../chain-crypto.ts'
+import { chainContracts, stateHashOf, threadContracts } from '../chain-crypto.ts'
 import type { GroupData, ThreadData } from '../config/thread-data.ts'
 import { worldOf } from '../execution.ts'
 import { type LoadedParts, loadParts } from '../parts/load-parts.ts'
@@ -29,6 +30,7 @@ async function open(
   extensions: readonly NativeContract[],
   owner: WorkerChannel<GroupOwner & IndexOwner>,
 ): Promise<Served<object>> {
+  if (data.role === 'proofs') return createHiddenTransferVerifier(data.verdicts)
   const parts = data.parts === undefined ? undefined : await loadParts(new URL(data.parts))
   if (data.role === 'probe') return {}
   const { path, dataKey, isFreeStorage, rules = DEFAULT_RULES, evm } = data
@@ -55,7 +57,7 @@ async function open(
     }
     case undefined: {
       const execution = {
-        ...chainContracts(suites, custom),
+        ...threadContracts(suites, custom, data.verdicts),
         virtualMachine: parts?.virtualMachine,
         evm,
       }

@@ -49,6 +49,7 @@ import {
   putAccount,
   setSupply,
   supplyOf,
+  type Tables,
 } from './hidden-asset-rows.ts'
 import {
   assertPlainCall,
@@ -80,6 +81,9 @@ export interface Order {
   readonly proof: Uint8Array
   readonly note: Uint8Array
 }
+
+/** The arguments of the verification of a payment. */
+export type PaymentClaim = Parameters<NativeHiddenTransfers['verifyTransfer']>[0]
 
 interface Taking {
   /** Who may ask for it. */
@@ -270,18 +274,14 @@ export class AssetBook {
     { caller = order.from, prefix = EMPTY_BYTES }: Taking = {},
   ): Uint8Array {
     chargeTransfer(call)
-    const { asset, from, to, amounts, proof, note } = order
+    const { asset, from, amounts, note } = order
     assertOwner(call, caller)
     assertNotPaused(call, [asset, from])
     assertNote(note)
     if (amounts.length !== AMOUNTS_BYTES) refuse('the proof is invalid')
-    const { auditor } = assetNamed(call, asset)
-    const sender = accountOf(call, asset, from)
-    const receiver = accountOf(call, asset, to)
-    const keys = [sender.viewingKey, receiver.viewingKey, auditor]
-    const statement = concatBytes(...keys, sender.balance, amounts)
-    const context = concatBytes(prefix, contextOf(order, sender))
-    if (!this.#proofs.verifyTransfer({ context, statement, proof })) refuse('the proof is invalid')
+    const { claim, sender } = claimOf(call, order, prefix)
+    const { statement } = claim
+    if (!this.#proofs.verifyTransfer(claim)) refuse('the proof is invalid')
     putAccount(call, [asset, from], {
       ...sender,
       balance: this.#proofs.balanceAfter(statement),
@@ -355,8 +355,27 @@ function negated(points: Uint8Array): Uint8Array {
   return points.map((byte, at) => (at % POINT_BYTES === 0 && byte !== 0 ? byte ^ 1 : byte))
 }
 
+/** What the proof of an order must show in this state, and the account that pays. Fails for an unknown asset or account. */
+export function claimOf(
+  state: Tables,
+  order: Omit<Order, 'note'>,
+  prefix: Uint8Array,
+): { readonly claim: PaymentClaim; readonly sender: HiddenAccount } {
+  const { asset, from, to, amounts, proof } = order
+  const { auditor } = assetNamed(state, asset)
+  const sender = accountOf(state, asset, from)
+  const receiver = accountOf(state, asset, to)
+  const keys = [sender.viewingKey, receiver.viewingKey, auditor]
+  const statement = concatBytes(...keys, sender.balance, amounts)
+  const context = concatBytes(prefix, contextOf(order, sender))
+  return { claim: { context, statement, proof }, sender }
+}
+
 /** What a proof is bound to: contract, accounts, the number of changes of the balance, memo and asset. */
-function contextOf({ asset, from, to, memo }: Order, { counter }: HiddenAccount): Uint8Array {
+function contextOf(
+  { asset, from, to, memo }: Omit<Order, 'note'>,
+  { counter }: HiddenAccount,
+): Uint8Array {
   return concatBytes(
     ...[HIDDEN_ASSET_ADDRESS, from, to].map(fromHex),
     bigIntToBytes(counter, 8),

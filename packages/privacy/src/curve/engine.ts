@@ -1,10 +1,23 @@
+import { keccak256 } from '@bcos-ts/crypto/keccak256'
 import { type PointSums, portablePointSums } from '@bcos-ts/crypto/point-sums'
-import { wasmPointSums } from '@bcos-ts/crypto/wasm'
+import { wasmKeccak256, wasmPointSums } from '@bcos-ts/crypto/wasm'
 
 let engine: PointSums | undefined
+let hash: ((message: Uint8Array) => Uint8Array) | undefined
 
 /** The fastest engine of this platform. One for each thread, because it keeps tables of a megabyte. */
 export function ownPointSums(): PointSums {
-  engine ??= wasmPointSums() ?? portablePointSums()
+  engine ??= createPointSums()
   return engine
+}
+
+/** A further engine, with slots of its own. */
+export function createPointSums(): PointSums {
+  return wasmPointSums() ?? portablePointSums()
+}
+
+/** The same result as `keccak256`, from the fastest engine of this platform. */
+export function fastKeccak256(message: Uint8Array): Uint8Array {
+  hash ??= wasmKeccak256()?.hash ?? keccak256
+  return hash(message)
 }

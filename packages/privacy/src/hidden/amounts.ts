@@ -23,9 +23,9 @@ import { secretOf } from './keys.ts'
 export const LIMB: bigint = 2n ** 32n
 
 /** An encrypted balance: two points. */
-const BALANCE_BYTES: number = 2 * POINT_BYTES
+export const BALANCE_BYTES: number = 2 * POINT_BYTES
 /** Encrypted payments: two points for the low half, and two for the high one. */
-const CREDIT_BYTES: number = 4 * POINT_BYTES
+export const CREDIT_BYTES: number = 4 * POINT_BYTES
 
 /** The balance of a new account. */
 export const NO_BALANCE: Uint8Array = new Uint8Array(BALANCE_BYTES)

@@ -1,6 +1,6 @@
 import { concatBytes, textToBytes, utf8 } from '@bcos-ts/common'
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
-import { BASE, type CurvePoint, hashToPoint, pointBytes, scalarBytes } from '../curve/points.ts'
+import { BASE, type CurvePoint, hashToPoint, pointBytes, SCALAR_BYTES } from '../curve/points.ts'
 import { readBase64 } from '../texts.ts'
 import { GENERATORS } from './generators-data.ts'
 
@@ -36,7 +36,17 @@ export function computeGenerators(): Uint8Array {
 
 /** The sum of the points from `slot` on, each times its factor. */
 export function sumOf(sums: PointSums, slot: number, factors: readonly bigint[]): Uint8Array {
-  const sum = sums.sum(slot, concatBytes(...factors.map(scalarBytes)))
+  const sum = sums.sum(slot, bytesOf(factors))
   if (sum === undefined) throw new RangeError('a factor is not below the order')
   return sum
+}
+
+/** The scalars, one after the other. */
+function bytesOf(factors: readonly bigint[]): Uint8Array {
+  const view = new DataView(new ArrayBuffer(SCALAR_BYTES * factors.length))
+  factors.forEach((factor, i) => {
+    for (let word = 1, rest = factor; word <= SCALAR_BYTES / 8 && rest !== 0n; word++, rest >>= 64n)
+      view.setBigUint64(SCALAR_BYTES * (i + 1) - 8 * word, rest)
+  })
+  return new Uint8Array(view.buffer)
 }

@@ -21,9 +21,8 @@ export function bitWeights(z: bigint): readonly bigint[] {
   return weights
 }
 
-/** The constant term that a valid range gives. */
-export function deltaOf(z: bigint, powersOfY: readonly bigint[]): bigint {
+/** The constant term that a valid range gives. `ofY` is the sum of the first 128 powers of y. */
+export function deltaOf(z: bigint, ofY: bigint): bigint {
   const [, , z2 = 0n, z3 = 0n, z4 = 0n, z5 = 0n, z6 = 0n] = powersOf(z, 7)
-  const ofY = powersOfY.reduce((sum, power) => sum + power, 0n)
   return modulo((z - z2) * ofY - (z3 + z4 + z5 + z6) * (2n ** BigInt(LIMB_BITS) - 1n))
 }
