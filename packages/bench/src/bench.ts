@@ -10,7 +10,7 @@ import { accountOf, NodeApi } from '@bcos-ts/sdk'
 import type { Measurement } from './measurement.ts'
 import { type BenchRun, type LoadPlan, runBench, type TimedMeasurement } from './run.ts'
 import type { BenchChain } from './target.ts'
-import type { Workload } from './workload.ts'
+import type { Workload } from './workload-types.ts'
 
 /** What to measure, and on which chain. */
 export interface BenchInit {

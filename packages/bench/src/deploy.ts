@@ -3,7 +3,7 @@ import type { AbiItem } from '@bcos-ts/protocol/abi'
 import { Contract } from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
 import { BENCH_SOURCE } from './contracts.ts'
-import type { WorkloadSetup } from './workload.ts'
+import type { WorkloadSetup } from './workload-types.ts'
 
 /** Compiles one of the contracts of the workloads, and deploys it. */
 export async function deploy(

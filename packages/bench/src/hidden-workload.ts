@@ -18,7 +18,7 @@ import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { type Account, accountOf, NativeContract } from '@bcos-ts/sdk'
 import { BenchFailedError } from '@bcos-ts/shell'
 import { progressBar } from './progress-bar.ts'
-import type { BenchCall, Workload, WorkloadSetup } from './workload.ts'
+import type { BenchCall, Workload, WorkloadSetup } from './workload-types.ts'
 
 const RECEIVERS = 16
 

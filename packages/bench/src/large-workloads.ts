@@ -5,7 +5,7 @@
 import { encodeCall } from '@bcos-ts/protocol/abi'
 import { deploy, itemOf } from './deploy.ts'
 import { progressBar } from './progress-bar.ts'
-import type { BenchCall, Workload, WorkloadSetup } from './workload.ts'
+import type { BenchCall, Workload, WorkloadSetup } from './workload-types.ts'
 
 const STATE_DEFAULT = 1000
 /** Transactions that fill the state at once. */

@@ -15,7 +15,7 @@ import { RpcSender } from './rpc-sender.ts'
 import { Tenths } from './tenths.ts'
 import { threadTimes } from './threads.ts'
 import { type SignedCall, TransactionSource } from './transaction-source.ts'
-import type { BenchCall, Workload } from './workload.ts'
+import type { BenchCall, Workload } from './workload-types.ts'
 
 /** How many transactions are sent, and how fast. */
 export interface LoadPlan {

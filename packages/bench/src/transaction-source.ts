@@ -1,6 +1,6 @@
 import { bytesToBigInt, to0x } from '@bcos-ts/common'
 import type { Account } from '@bcos-ts/sdk'
-import type { BenchCall } from './workload.ts'
+import type { BenchCall } from './workload-types.ts'
 
 /** A signed transaction. */
 export interface SignedCall {

@@ -14,6 +14,7 @@ import {
 import { systemRandom, toHex } from '@bcos-ts/common'
 import { parseEndpointText, UsageError, wholeNumber, writeJson } from '@bcos-ts/shell'
 import { shownUrl } from '@bcos-ts/shell/internal'
+import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
 import { helpList } from './options.ts'
@@ -27,7 +28,7 @@ interface BenchOptions {
   readonly guomiChannel?: boolean
   readonly group: string
   readonly workload: string
-  readonly transactions?: string
+  readonly transactions: string
   readonly state?: string
   readonly engine?: string
   readonly warmUp?: string
@@ -53,7 +54,6 @@ const COUNT_MAX = 100_000_000
 const WARM_UP_MAX = 10_000
 const SEED_BYTES = 8
 const PERCENT = 100
-const TRANSACTIONS = 20_000
 const KNOWN = [...WORKLOADS, HIDDEN_WORKLOAD]
 
 export function addBench(context: CommandContext): void {
@@ -81,7 +81,7 @@ export function addBench(context: CommandContext): void {
       `${KNOWN.map(({ name }) => name).join(', ')} or all`,
       'transfer',
     )
-    .option('-t, --transactions <count>', `transactions per workload (default: ${TRANSACTIONS})`)
+    .option('-t, --transactions <count>', 'transactions per workload', '20000')
     .option('--state <count>', 'size of the state of "holders" and "records" (default: 1000)')
     .option('--engine <name>', 'leveldb or rocksdb, for the new chain')
     .option(
@@ -109,16 +109,20 @@ export function addBench(context: CommandContext): void {
     )
     .option('-o, --output <file>', 'write the result as JSON')
     .addHelpText('after', workloadHelp())
-    .action((options: BenchOptions) => run(options, context))
+    .action((options: BenchOptions, command: Command) => run(options, command, context))
 }
 
-async function run(options: BenchOptions, { terminal, clock }: CommandContext): Promise<void> {
+async function run(
+  options: BenchOptions,
+  command: Command,
+  { terminal, clock }: CommandContext,
+): Promise<void> {
   const result = await bench(
     {
       openChain: chainOpener(options),
       workloads: workloadsOf(options.workload),
       cores: coresOf(options),
-      plan: planOf(options),
+      plan: planOf(options, command.getOptionValueSource('transactions') !== 'default'),
       accountCount: numberOf('--accounts', options.accounts, 1000),
       seed: options.seed ?? toHex(systemRandom.bytes(SEED_BYTES)),
       command: `bcos-ts ${process.argv.slice(2).join(' ')}`,
@@ -139,7 +143,7 @@ function numberOf(option: string, text: string, max = COUNT_MAX): number {
   return wholeNumber(option, text, { max })
 }
 
-function planOf(options: BenchOptions) {
+function planOf(options: BenchOptions, isCountGiven: boolean) {
   const { conflicts, rate, blockSize, state } = options
   if (!/^\d+$/.test(conflicts) || Number(conflicts) > PERCENT) {
     throw new UsageError('--conflicts', `${conflicts} is not a percentage from 0 to 100`)
@@ -147,8 +151,10 @@ function planOf(options: BenchOptions) {
   const workloads = workloadsOf(options.workload)
   if (state !== undefined && !workloads.some(({ hasStateSize }) => hasStateSize))
     throw new UsageError('--state', 'it needs --workload holders or records')
-  const usual = Math.min(...workloads.map((one) => one.transactions ?? TRANSACTIONS))
-  const transactions = numberOf('--transactions', options.transactions ?? String(usual))
+  const given = numberOf('--transactions', options.transactions)
+  const transactions = isCountGiven
+    ? given
+    : Math.min(...workloads.map((one) => one.transactions ?? given))
   return {
     transactions,
     stateSize: state === undefined ? undefined : numberOf('--state', state),
