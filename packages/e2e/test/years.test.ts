@@ -50,12 +50,15 @@ it.runIf(hasRocksDb && rclone !== undefined)(
     const proof = await node.client.getTransactionReceiptByHashWithProof(hash)
     await node.stop()
 
-    const move = (engine: string) => run('move', node.folder, '--to', 'embedded', '--engine', engine)
+    const move = (engine: string) =>
+      run('move', node.folder, '--to', 'embedded', '--engine', engine)
     expect(await move('rocksdb')).toMatch(/uses rocksdb: \d+ keys are equal/)
     // As if the command had ended between its two last steps.
     const database = join(node.folder, 'data/group1/block')
     renameSync(database, `${database}.moved`)
-    expect((await bcosTs(['start', '-c', join(node.folder, 'config.ini')])).err).toContain('were being moved')
+    expect((await bcosTs(['start', '-c', join(node.folder, 'config.ini')])).err).toContain(
+      'were being moved',
+    )
     await move('rocksdb')
 
     const file = join(node.folder, 'conf/group.1.ini')
@@ -77,7 +80,9 @@ it.runIf(hasRocksDb && rclone !== undefined)(
     await node.stop()
 
     await move('leveldb')
-    expect(await run('verify', node.folder, '--execute', '--backups', at('backups'))).toContain('22')
+    expect(await run('verify', node.folder, '--execute', '--backups', at('backups'))).toContain(
+      '22',
+    )
   },
   300_000,
 )

@@ -100,7 +100,10 @@ describe.runIf(hasRocksDb)(`RocksDB${rocksDbNote}`, () => {
   it('opens a database of format 5', async () => {
     cpSync(new URL('vectors/rocksdb-5', import.meta.url), path, { recursive: true })
     const storage = await start()
-    expect([storage.committedBlock(), await scanOf(storage)]).toEqual([1, [rowsOf('t', 'a', 0), rowsOf('t', 'b', 1)]])
+    expect([storage.committedBlock(), await scanOf(storage)]).toEqual([
+      1,
+      [rowsOf('t', 'a', 0), rowsOf('t', 'b', 1)],
+    ])
   })
 
   it('keeps keys that are longer than the buffer of its binding', async () => {

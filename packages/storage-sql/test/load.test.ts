@@ -55,6 +55,7 @@ withEachDatabase(
       const read = { rows: 0, bytesMax: 0, keys: 0 }
       const connection: typeof session = {
         assertReadable: (tables) => session.assertReadable(tables),
+        copy: undefined,
         tryLock: session.tryLock,
         destroy: () => session.destroy(),
         run: async (script: string) => {

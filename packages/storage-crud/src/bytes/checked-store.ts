@@ -39,7 +39,8 @@ function checkedReader(inner: ByteReader): ByteReader {
       return value === undefined ? undefined : checkedValue(key, value)
     },
     async *range(range?: ByteRange) {
-      for await (const [key, value] of inner.range(range)) yield [key, checkedValue(key, value)] as const
+      for await (const [key, value] of inner.range(range))
+        yield [key, checkedValue(key, value)] as const
     },
   }
 }

@@ -211,7 +211,8 @@ export function snapshotOf(
     committedBlock: () => committedIn(view),
     select: (table, key) => selectFrom(view, table, key),
     scan: () => scanView(view),
-    scanWithout: (tables, since) => (isUnordered === true ? scanUnordered : scanView)(view, tables, since),
+    scanWithout: (tables, since) =>
+      (isUnordered === true ? scanUnordered : scanView)(view, tables, since),
     close: () => view.close(),
   }
 }

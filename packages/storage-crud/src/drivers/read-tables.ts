@@ -109,7 +109,11 @@ export async function* scanInOrder(
 }
 
 /** It leaves out the keys whose only row is not newer than the block `since`, without decoding them. */
-async function* rowsIn(view: ByteReader, range: ByteRange, since = -1): AsyncGenerator<RowsOfKey, undefined> {
+async function* rowsIn(
+  view: ByteReader,
+  range: ByteRange,
+  since = -1,
+): AsyncGenerator<RowsOfKey, undefined> {
   for await (const [place, value] of view.range(range)) {
     if (since >= 0 && blockOfOnlyRow(value) <= since) continue
     const { table, key: text } = splitPlace(bytesToText(place))
