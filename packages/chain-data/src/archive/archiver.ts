@@ -1,6 +1,7 @@
 import { assert, type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
-import type { BlockStore, EngineStorage, TableStorage } from '@bcos-ts/protocol/ports'
+import type { BlockStore, TableStorage } from '@bcos-ts/protocol/ports'
+import type { LevelStorage } from '@bcos-ts/storage-crud/level'
 import type { ThreadProgram } from '../thread-program.ts'
 import { FILE_BLOCKS, hasFirstBlock, lastArchived } from './copy-blocks.ts'
 import type { ArchiveJob, ArchiveThread } from './serve-archive.ts'
@@ -15,8 +16,8 @@ export interface ArchiverInit extends Omit<ArchiveJob, 'type'> {
 
 export interface ArchiverComponents {
   readonly chain: Pick<BlockStore, 'onCommit' | 'height'>
-  /** The rows as the database has them, without the archive. */
-  readonly database: Pick<EngineStorage, 'select' | 'freeFiles'>
+  /** The rows as the database has them, without the archive. Only the embedded one has files to free. */
+  readonly database: Pick<LevelStorage, 'select' | 'freeFiles'>
   /** The storage that the group writes, with its cache. */
   readonly storage: Pick<TableStorage, 'rewrite'>
   readonly timers: Timers

@@ -72,8 +72,6 @@ export interface EngineStorage extends TableStorage {
   rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey>
   /** Frees the space of replaced values. */
   compact?(): Promise<void>
-  /** Frees space after a `rewrite`, quickly and while blocks are committed. Older views may then show the rewritten rows. */
-  freeFiles?(): Promise<void>
 }
 
 /** Reads a storage from another thread than the one that writes it. */
