@@ -11,6 +11,7 @@ import { withKeys } from '@bcos-ts/protocol/ini'
 import { type NodeProcess, prepareChain, startNodes } from '@bcos-ts/provision'
 import { allConnected, freePorts } from '@bcos-ts/provision/internal'
 import { Client, httpTransport } from '@bcos-ts/sdk'
+import { BenchFailedError } from '@bcos-ts/shell'
 import type { ChannelTarget } from './channel-sender.ts'
 import { ownProcessors, pinProcess } from './cores.ts'
 import { startMemoryChainProcess } from './memory-chain-process.ts'
@@ -160,8 +161,12 @@ async function startProcesses(
   try {
     await (cores === undefined ? startNodes(nodes) : startPinned(nodes, cores, processors))
   } catch (error) {
+    const ended = nodes.find((node) => !node.isRunning)
     await stop()
-    throw error
+    if (ended === undefined) throw error
+    // The folder is removed next.
+    const output = readFileSync(join(ended.folder, 'nohup.out'), 'utf8').trim()
+    throw new BenchFailedError(`${ended.name} does not start: ${output}`)
   }
   const urls = endpoints.map(({ rpc }) => `http://127.0.0.1:${rpc}`)
   const channel = {

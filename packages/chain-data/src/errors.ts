@@ -68,7 +68,8 @@ export class ArchiveCopyError extends NodeError<
     super(
       'NODE_ARCHIVE_COPY',
       `${file} does not have block ${block} of this node (${reason}); the block stays in the database. ` +
-        'Use a folder of its own for each node, or move the file away and repeat the command',
+        'If another node archives there, leave its files alone and give this node its own place. Otherwise move the file away; ' +
+        'a running node then continues by itself, and a command must be repeated',
       { details: { file, block, reason } },
     )
   }

@@ -4,8 +4,9 @@
  */
 export { S3Bucket } from './archive/s3-bucket.ts'
 export { tableBytesOf } from '@bcos-ts/storage-crud/internal/maintenance'
-export { Archiver, archiveStepOf } from './archive/archiver.ts'
-export { indexFilesIn, lastBlockIn } from './archive/index-files.ts'
+export { Archiver } from './archive/archiver.ts'
+export { archiveProblemOf, lastBlockIn, lostBlockIn } from './archive/archive-state.ts'
+export { indexFilesIn } from './archive/index-files.ts'
 export { daysUntilFull, recordDiskUse } from './disk-growth.ts'
 export { setAside } from './durable-file.ts'
 export { embeddedEngineOf, isEmbedded } from './group-data.ts'

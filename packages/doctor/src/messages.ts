@@ -61,8 +61,13 @@ const TEXTS = {
     'Stop the node, and run "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb" with Node.js 22.18 or later.',
   groupArchive: 'group {group}: archive',
   archivedUpTo: 'has {last} of {height} blocks',
-  archiveRemedy:
-    'Older blocks still fill the database. If the number does not rise, the log of the node says why they cannot be archived.',
+  archiveLost: 'block {block} has left the database, and {place} has no file with it',
+  archiveLostRemedy:
+    'Bring the files of the archive back, or restore a backup. Until then, their blocks cannot be read.',
+  archiveStuck: 'takes no further blocks: {reason}',
+  archiveRemedy: 'Older blocks fill the database meanwhile. The node tries again each minute.',
+  archiveForeignRemedy:
+    'It has blocks that this node lacks. If they are abandoned or of another node, name a new, empty archive.',
   groupData: 'group {group}: data',
   dataNone: 'none yet',
   dataHeight: 'of this genesis, up to block {height}',

@@ -2,6 +2,7 @@
 /** A node that moves to RocksDB and archives into a bucket, with all its threads, while it is killed and backed up. */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { S3Bucket } from '@bcos-ts/chain-data/internal'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { parseHostList } from '@bcos-ts/provision'
 import { Tables } from '@bcos-ts/sdk'
@@ -77,6 +78,16 @@ it.runIf(hasRocksDb && rclone !== undefined)(
     )
     expect(await node.client.getTransactionReceiptByHashWithProof(hash)).toEqual(proof)
     await run('backup', node.folder, '--to', at('backups'))
+    const [bucket, name] = [new S3Bucket(keys.archive), 'group1-0000000005-0000000006.archive']
+    const lost = await bucket.get(name, 1_000_000)
+    await bucket.remove(name)
+    await node.stop()
+    await start()
+    expect(await bcosTs(['doctor', node.folder])).toMatchObject({
+      exitCode: 1,
+      out: expect.stringContaining('block 5 has left the database'),
+    })
+    await bucket.put(name, lost!)
     await node.stop()
 
     await move('leveldb')

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { backupStream, downloadBackup, hasDatabase, readData } from '@bcos-ts/chain-data'
-import { bareHex, isBcosError, toHex } from '@bcos-ts/common'
+import { bareHex, isBcosError, toHex, whenLoaded } from '@bcos-ts/common'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { archiveOf, type NodeFiles, type NodeFolder } from '@bcos-ts/node'
@@ -23,6 +23,8 @@ export interface ChainHead {
 export interface ChainSource {
   /** `hash` is that of the block `number`. Resolves with `undefined` for a group that has no data, or that the running node has closed. */
   head(groupId: number, number: number): Promise<ChainHead | undefined>
+  /** `false` for a block that has left the database, and cannot be read from its archive. */
+  canRead(groupId: number, number: number): Promise<boolean>
   /** A backup with the changes after the block `since`. */
   open(groupId: number, since: number): Promise<AsyncIterable<Uint8Array>>
 }
@@ -61,12 +63,31 @@ export function chainSourceOf(
         hash: number > height ? undefined : bareHex(await client.getBlockHashByNumber(number)),
       }
     },
+    canRead: async (groupId, number) => {
+      const client = holderOf(groupId)?.client.group(groupId)
+      try {
+        await (client?.getBlockByNumber(number) ?? readStoredBlock(node, groupId, number))
+        return true
+      } catch (error) {
+        if (!isBcosError(error)) throw error
+        return !error.message.includes('the archive cannot be read')
+      }
+    },
     open: (groupId, since) => {
       const holder = holderOf(groupId)
       return holder === undefined
         ? readStoredChain(node, groupId, since)
         : downloadChain(node.files, holder.url, groupId, since)
     },
+  }
+}
+
+async function readStoredBlock(node: NodeFolder, groupId: number, number: number): Promise<void> {
+  const { openChain, stop } = await openStoredChain(node, groupId)
+  try {
+    await whenLoaded(() => openChain().encodedBlock(number))
+  } finally {
+    await stop()
   }
 }
 

@@ -13,6 +13,7 @@ import {
   settleLaterBlocks,
 } from '@bcos-ts/chain-data'
 import { setAside } from '@bcos-ts/chain-data/internal'
+import { lostBlockIn } from '@bcos-ts/chain-data/internal'
 import { isBcosError } from '@bcos-ts/common'
 import {
   DocumentFiles,
@@ -22,10 +23,11 @@ import {
   openDocumentKey,
   RESTORED,
 } from '@bcos-ts/documents'
-import { inspectDatabase, type StoredGroup } from '@bcos-ts/node'
+import { archivePlaceOf, inspectDatabase, type StoredGroup } from '@bcos-ts/node'
 import { documentPlaceOf } from '@bcos-ts/node/internal'
+import { ProbeFailedError } from '@bcos-ts/shell'
 import { type ChainEntry, NO_GROUP, type Part } from './backup-index.ts'
-import type { ChainSource } from './chain-source.ts'
+import type { ChainHead, ChainSource } from './chain-source.ts'
 import type { OpenBackup } from './open-backup.ts'
 
 /** The series of a group up to its first damaged file. */
@@ -35,29 +37,62 @@ function seriesIn({ index, isIntact }: OpenBackup, groupId: number): readonly Ch
   return end < 0 ? chain : chain.slice(0, end)
 }
 
-/** How the blocks of a node fall short of its backup, or `undefined` if they do not. */
+/** How the blocks of a node fall short of its backup, or `undefined` if they do not. `isShared`: other members run the group too. */
 export async function lossOfBlocks(
   backup: OpenBackup,
   source: ChainSource,
   group: StoredGroup,
+  isShared = false,
 ): Promise<'missing' | 'damaged' | 'behind' | undefined> {
   const { groupId } = group.genesis
   const last = seriesIn(backup, groupId).at(-1)?.header
   if (!hasDatabase(group))
     return last === undefined && existsSync(group.dataFolder) ? undefined : 'missing'
   if (last === undefined) return undefined
+  let head: ChainHead | undefined
   try {
-    const head = await source.head(groupId, last.height)
-    return head !== undefined && head.hash === undefined ? 'behind' : undefined
+    head = await source.head(groupId, last.height)
   } catch (error) {
-    if (isBcosError(error, 'CLI_PROBE_FAILED')) return 'missing'
-    if (isBcosError(error, 'STORAGE_OPEN_FAILED') && (await isEmptyOnServer(group)))
-      return 'missing'
-    // Data on a server that does not answer, and those that a process holds, are not damaged.
-    if (!isBcosError(error) || group.storage.remote !== undefined) throw error
-    await assertStopped(group.dataFolder)
-    return 'damaged'
+    return lossAfter(error, group)
   }
+  if (head?.hash === undefined) return head && 'behind'
+  const heights = { height: head.height, backedUp: last.height }
+  return (await hasLostArchive(source, group, { ...heights, isShared })) ? 'damaged' : undefined
+}
+
+/** What an error of reading the latest block says about the data. Throws it if it says nothing. */
+async function lossAfter(error: unknown, group: StoredGroup): Promise<'missing' | 'damaged'> {
+  if (isBcosError(error, 'CLI_PROBE_FAILED')) return 'missing'
+  if (isBcosError(error, 'STORAGE_OPEN_FAILED') && (await isEmptyOnServer(group))) return 'missing'
+  // Data on a server that does not answer, and those that a process holds, are not damaged.
+  if (!isBcosError(error) || group.storage.remote !== undefined) throw error
+  await assertStopped(group.dataFolder)
+  return 'damaged'
+}
+
+/** Throws when a restore would give up blocks that no other member has. */
+async function hasLostArchive(
+  source: ChainSource,
+  group: StoredGroup,
+  {
+    height,
+    backedUp,
+    isShared,
+  }: { readonly height: number; readonly backedUp: number; readonly isShared: boolean },
+): Promise<boolean> {
+  const [place, { groupId }] = [archivePlaceOf(group), group.genesis]
+  if (place === undefined) return false
+  const canRead = (block: number): Promise<boolean> => source.canRead(groupId, block)
+  const lost = await lostBlockIn(place, { groupId, height, canRead })
+  if (lost === undefined || isShared) return lost !== undefined
+  if (height > backedUp) {
+    const remedy = 'run "bcos-ts alliance backup", stop the node, and recover again'
+    throw new ProbeFailedError(
+      `the archive of group ${groupId} lacks block ${lost}, and the backup lacks the blocks after ${backedUp}; bring the archive back, or ${remedy}`,
+    )
+  }
+  await assertStopped(group.dataFolder)
+  return true
 }
 
 /** A database that does not exist is empty too. Throws when the server does not answer or refuses the node. */

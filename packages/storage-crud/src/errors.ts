@@ -240,7 +240,7 @@ export class ArchiveError extends StorageError<
   constructor(place: string, reason: string, cause?: unknown) {
     super(
       'STORAGE_ARCHIVE',
-      `the archive cannot be read (${place}): ${reason}; restore the file, or correct storage.archive in group.N.ini`,
+      `the archive cannot be read (${place}): ${reason}; check storage.archive in group.N.ini and the access to it, and restore any missing file`,
       { details: { place, reason }, cause },
     )
   }

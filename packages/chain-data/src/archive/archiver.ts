@@ -3,6 +3,7 @@ import { Thread } from '@bcos-ts/common/threads'
 import type { BlockStore, TableStorage } from '@bcos-ts/protocol/ports'
 import type { LevelStorage } from '@bcos-ts/storage-crud/level'
 import type { ThreadProgram } from '../thread-program.ts'
+import { noteArchiveProblem } from './archive-state.ts'
 import { FILE_BLOCKS, hasFirstBlock, lastArchived } from './copy-blocks.ts'
 import type { ArchiveJob, ArchiveThread } from './serve-archive.ts'
 
@@ -12,6 +13,7 @@ export interface ArchiverInit extends Omit<ArchiveJob, 'type'> {
   /** The number of recent blocks that stay in the database, at least. */
   readonly keptBlocks: number
   readonly thread: ThreadProgram
+  readonly dataFolder: string
 }
 
 export interface ArchiverComponents {
@@ -47,6 +49,7 @@ export class Archiver implements Startable {
   }
 
   start(): void {
+    noteArchiveProblem(this.#init.dataFolder, undefined)
     this.#unsubscribe = this.#components.chain.onCommit(() => this.#begin())
     this.#begin()
   }
@@ -94,13 +97,14 @@ export class Archiver implements Startable {
         this.#last += batch.length
       }
       await database.freeFiles?.()
+      noteArchiveProblem(this.#init.dataFolder, undefined)
       logger.info('Blocks have moved into the archive', { first, last: this.#last })
     }
   }
 
   #startThread(): Thread<ArchiveThread> {
-    const { thread, keptBlocks: _, ...rest } = this.#init
-    const job: ArchiveJob = { type: 'archive', ...rest }
+    const { thread, groupId, place, self } = this.#init
+    const job: ArchiveJob = { type: 'archive', groupId, place, self }
     const { timers } = this.#components
     const data = { ...thread.data, role: 'job', job }
     return new Thread({ entry: thread.entry, name: 'archive', data, timers })
@@ -110,6 +114,7 @@ export class Archiver implements Startable {
     const { timers, logger } = this.#components
     this.#last = undefined
     if (this.#unsubscribe === undefined) return
+    noteArchiveProblem(this.#init.dataFolder, reason)
     logger.warn('Old blocks cannot be archived, so they stay in the database for now', {
       reason,
     })

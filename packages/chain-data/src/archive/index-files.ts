@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { ArchiveError } from '@bcos-ts/storage-crud'
-import { archivesAmong, archivesIn } from '@bcos-ts/storage-crud/archive'
 import { replaceFile } from '../durable-file.ts'
+import { lastBlockIn } from './archive-state.ts'
 import { archiveStepOf } from './archiver.ts'
 import { isBucketAddress } from './s3-address.ts'
 import { S3Bucket } from './s3-bucket.ts'
@@ -23,14 +23,6 @@ export interface IndexFiles extends Pick<GroupArchive, 'cipher'> {
   lastBlock(): Promise<number>
   write(name: string, bytes: Uint8Array): Promise<void>
   read(name: string, length: number): Promise<Uint8Array>
-}
-
-/** The last block that has a file in the archive; 0 for none. It creates no folder. */
-export async function lastBlockIn(place: string, groupId: number): Promise<number> {
-  const files = isBucketAddress(place)
-    ? archivesAmong(await new S3Bucket(place).names(`group${groupId}-0`), groupId)
-    : archivesIn(place, groupId)
-  return files.at(-1)?.last ?? 0
 }
 
 /** The files of the index beside the archived blocks. */

@@ -65,7 +65,7 @@ export function addEncrypt({ program, terminal }: CommandContext): void {
         const { archive } = ofGroup.storage
         if (archive === undefined) continue
         terminal.say(
-          `group ${groupId}: blocks that were archived without encryption stay readable in ${archive}`,
+          `group ${groupId}: any blocks that were archived without encryption stay readable in ${archive}`,
         )
       }
     })

@@ -1,6 +1,8 @@
 import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/chain-data'
+import { lastBlockIn } from '@bcos-ts/chain-data/internal'
 import { nodeIdOfPem } from '@bcos-ts/doctor'
-import { wholeNumber } from '@bcos-ts/shell'
+import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
+import { type Terminal, wholeNumber } from '@bcos-ts/shell'
 import { copyDocuments } from '../node-data/copy-documents.ts'
 import { assertNotServed, backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
 import type { CommandContext } from './context.ts'
@@ -40,9 +42,23 @@ export function addRestore({ program, terminal }: CommandContext): void {
         terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)
         for (const path of later.movedTo ?? [])
           terminal.print(`group ${groupId}: data with abandoned blocks are now in ${path}`)
+        if (later.isAbandoned) await warnOfArchive(terminal, data, restored)
         await copyDocuments(terminal, 'restore', data, from)
       }
     })
+}
+
+async function warnOfArchive(
+  terminal: Terminal,
+  group: StoredGroup,
+  restored: number,
+): Promise<void> {
+  const [place, { groupId }] = [archivePlaceOf(group), group.genesis]
+  // The restored database needs no archive, so one that does not answer is no error here.
+  if (place === undefined || (await lastBlockIn(place, groupId).catch(() => 0)) <= restored) return
+  terminal.say(
+    `Warning: ${place} has abandoned blocks of group ${groupId}. Set storage.archive to a new, empty place before you start the node.`,
+  )
 }
 
 function whatFollows(restored: number, { votedUpTo, isAbandoned }: LaterBlocks): string {

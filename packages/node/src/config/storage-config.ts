@@ -61,8 +61,8 @@ function readRetention(
 ): Pick<StorageConfig, 'keptBlocks' | 'historyBlocks'> {
   const historyBlocks = ini.countOrAll('storage.history')
   const entry = ini.entry('storage.keep_blocks')
-  const keptBlocks = ini.countOrAll('storage.keep_blocks') ?? Infinity
-  if (entry === undefined || keptBlocks === Infinity) return { historyBlocks }
+  if (entry === undefined || /^(?:all)?$/i.test(entry.value)) return { historyBlocks }
+  const keptBlocks = /^\+?\d+$/.test(entry.value) ? Number(entry.value) : 0
   if (keptBlocks < 1) throw ini.invalid(entry, 'an integer from 1 on, or all')
   if (archive === undefined)
     throw ini.invalid(

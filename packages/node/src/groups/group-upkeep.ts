@@ -23,7 +23,7 @@ export function startUpkeep(
   if (keptBlocks !== undefined && place !== undefined && isOffered) {
     const { groupId } = settings.genesis
     const thread = threadProgramOf(settings, components)
-    const init = { groupId, place, keptBlocks, thread, self: components.self }
+    const init = { ...settings, groupId, place, keptBlocks, thread, self: components.self }
     all.push(new Archiver(init, { ...components, ...data }))
   }
   // Both start synchronously.

@@ -260,13 +260,14 @@ async function findLostData({
 }: Run): Promise<LostData> {
   onProgress('checking blocks and documents')
   const { node, source } = await openNodeData(folder)
-  const shared = request.blocksFromBackup === true ? [] : (losses.members?.found.shared ?? [])
+  const shared = losses.members?.found.shared ?? []
+  const fetched = request.blocksFromBackup === true ? [] : shared
   const groups: LostData['groups'][number][] = []
   for (const groupId of node.registry.ids()) {
     const group = node.group(groupId)
-    const loss = await lossOfBlocks(backup, source, group)
+    const loss = await lossOfBlocks(backup, source, group, shared.includes(groupId))
     const isFetched =
-      shared.includes(groupId) &&
+      fetched.includes(groupId) &&
       (loss === 'behind' || (loss === 'missing' && !existsSync(historyOf(group.dataFolder))))
     const blocks =
       loss === undefined || (isFetched && loss === 'behind')
