@@ -41,7 +41,8 @@ find_other() {
         '') continue ;;
         /*) [ -e "$process/root/." ] && config=$process/root$config ;;
         *)
-            [ -e "$process/cwd/." ] || hidden=$(basename "$process")
+            # A process that has just ended has no folder either, and no command line any more.
+            [ -e "$process/cwd/." ] || ! grep -q . "$line" 2>/dev/null || hidden=$(basename "$process")
             config=$process/cwd/$config
             ;;
         esac
