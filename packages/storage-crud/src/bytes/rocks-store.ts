@@ -170,12 +170,14 @@ class RocksFolder implements LevelByteStore {
       if (this.#failure !== undefined) throw this.#failure
       const transaction = filled(open.begin(), entries)
       try {
-        await transaction.commit()
+        await transaction.commit().catch((error: unknown) => {
+          transaction.abort()
+          throw error
+        })
         // The binding never syncs a commit.
         await open.database.syncWal()
       } catch (error) {
         this.#failure = new StorageWriteError(this.#path, reasonOf(error), error)
-        transaction.abort()
         throw this.#failure
       }
     })
