@@ -27,7 +27,7 @@ const OPTIONS: Readonly<Record<DatabaseSystem, readonly string[]>> = {
 const TOKEN = `c_${'7'.repeat(40)}`
 const ROUNDS = 3
 const BLOCKS = 20
-/** A block of 1,000 transfers changes so many balances. */
+/** The number of balances that a block of 1,000 transfers changes. */
 const BLOCK_ROWS = 2000
 const PAGE_ROWS = 1000
 const FILLED_AT_ONCE = 10_000

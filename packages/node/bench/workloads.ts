@@ -152,7 +152,7 @@ export function serialWorkloads(): readonly Workload[] {
 
 const PARALLEL_CONFIG: Address = '1006'.padStart(40, '0')
 /** Calls in a block of dear ones, and keccak256 rounds in each: a millisecond or two. */
-const DEAR = 40
+const EXPENSIVE = 40
 const ROUNDS = 2000n
 
 async function deployWork(chain: BenchChain): Promise<Address> {
@@ -171,13 +171,13 @@ async function deployWork(chain: BenchChain): Promise<Address> {
 function grind(): Workload {
   let work = ''
   return {
-    name: 'dear calls, declared',
+    name: 'expensive calls, declared',
     prepare: async (chain) => void (work = await deployWork(chain)),
     block: (chain, number) =>
       many((i) => {
-        const data = call('grind(uint256,uint256)', BigInt(number * DEAR + i), ROUNDS)
+        const data = call('grind(uint256,uint256)', BigInt(number * EXPENSIVE + i), ROUNDS)
         return chain.transaction(work, data)
-      }, DEAR),
+      }, EXPENSIVE),
   }
 }
 
@@ -185,13 +185,13 @@ function grind(): Workload {
 function undeclared(): Workload {
   let work = ''
   return {
-    name: 'dear calls, undeclared',
+    name: 'expensive calls, undeclared',
     prepare: deploying('Work', (deployed) => (work = deployed)),
     block: (chain, number) =>
       many((i) => {
-        const data = call('grind(uint256,uint256)', BigInt(number * DEAR + i), ROUNDS)
+        const data = call('grind(uint256,uint256)', BigInt(number * EXPENSIVE + i), ROUNDS)
         return chain.transaction(work, data)
-      }, DEAR),
+      }, EXPENSIVE),
   }
 }
 
@@ -199,10 +199,10 @@ function undeclared(): Workload {
 function grindTogether(): Workload {
   let work = ''
   return {
-    name: 'dear calls, none beside another',
+    name: 'expensive calls, none beside another',
     prepare: async (chain) => void (work = await deployWork(chain)),
     block: (chain) =>
-      many(() => chain.transaction(work, call('grindTogether(uint256)', ROUNDS)), DEAR),
+      many(() => chain.transaction(work, call('grindTogether(uint256)', ROUNDS)), EXPENSIVE),
   }
 }
 
@@ -242,8 +242,8 @@ export function parallelWorkloads(): readonly Workload[] {
   return [
     grind(),
     undeclared(),
-    tablePayments('dear calls with tables', DEAR, 10n),
-    tablePayments('payments in a table', 10 * DEAR, 1n),
+    tablePayments('expensive calls with tables', EXPENSIVE, 10n),
+    tablePayments('payments in a table', 10 * EXPENSIVE, 1n),
     grindTogether(),
     nativeTransfers,
     tokenTransfers(),

@@ -32,7 +32,7 @@ const trusting: Profile = {
   noteConflict: () => {},
 }
 
-/** The same chain twice: one executes serially, the other with the lanes of so many cores. */
+/** The same chain twice: one executes serially, the other with the lanes of the given number of cores. */
 async function pairOf(init: MemoryChainInit, cores: number, profile = trusting) {
   const storage = createMemoryStorage()
   const opened: { pool?: ReturnType<typeof inlineLanes> } = {}

@@ -28,7 +28,7 @@ export interface HiddenTransferVerifier {
    * `false` if it has found a new invalid one.
    */
   verifyAhead?(claims: readonly TransferClaim[]): boolean
-  /** The memory of the verdicts, for verifiers on other threads. Whoever can write it decides which proofs are valid. */
+  /** The memory of the verdicts, for verifiers on other threads. Any code that can write it decides which proofs are valid. */
   shareVerdicts?(): SharedArrayBuffer
   balanceAfter(statement: Uint8Array): Uint8Array
   creditOf(statement: Uint8Array): Uint8Array

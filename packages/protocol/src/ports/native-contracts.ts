@@ -142,7 +142,7 @@ interface ObjectNumbering {
   readonly count: number
   /** Whether a call has asked for an object that is counted, but is not here. Its result is then wrong. */
   readonly hasMissed: boolean
-  /** Counts so many objects that lanes have created. */
+  /** Adds the number of objects that lanes have created. */
   skip(count: number): void
   /** In a lane, before each transaction: forgets all objects and their use, and continues after this number of them. */
   restartAfter(count: number): void

@@ -25,7 +25,7 @@ import { damageOfTable } from './table-file.ts'
 const CHECKED_FIRST_BYTES = 32 * 1024 * 1024
 
 const LOG = /^\d+\.log$/
-const TABLE = /^\d+\.(?:ldb|sst)$/
+export const TABLE: RegExp = /^\d+\.(?:ldb|sst)$/
 
 /** A log that must be truncated. */
 export interface LogCut {

@@ -4,8 +4,8 @@
  */
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { TABLE } from './check-folder.ts'
 
-const TABLE = /^\d+\.(?:ldb|sst)$/
 const MIB = 1_048_576
 /**
  * LevelDB maps this many files in a process, without a descriptor, and keeps its other files within a fifth of the

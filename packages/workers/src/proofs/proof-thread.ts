@@ -35,7 +35,7 @@ export function createProofThread(init: ProofThreadInit): Startable {
 
 class ProofThread implements Startable {
   readonly #init: ProofThreadInit
-  /** Each sender has one place, so nobody can crowd out the others with one account. */
+  /** Each sender has one place, so one account cannot crowd out the others. */
   readonly #waiting = new Map<Address, Transaction>()
   #thread: Thread<Pick<ProofVerifier, 'verifyAhead'>> | undefined
   #state: 'idle' | 'busy' | 'stopped' = 'idle'
