@@ -151,7 +151,7 @@ export function serialWorkloads(): readonly Workload[] {
 }
 
 const PARALLEL_CONFIG: Address = '1006'.padStart(40, '0')
-/** Calls in a block of dear ones, and keccak256 rounds in each: a millisecond or two. */
+/** Calls in a block of expensive ones, and keccak256 rounds in each: a millisecond or two. */
 const EXPENSIVE = 40
 const ROUNDS = 2000n
 
@@ -167,7 +167,7 @@ async function deployWork(chain: BenchChain): Promise<Address> {
   return work
 }
 
-/** Dear calls that have declared what they conflict on, and conflict on nothing. */
+/** Expensive calls that have declared what they conflict on, and conflict on nothing. */
 function grind(): Workload {
   let work = ''
   return {
@@ -181,7 +181,7 @@ function grind(): Workload {
   }
 }
 
-/** Dear calls of a contract that has declared nothing, and that do not conflict. */
+/** Expensive calls of a contract that has declared nothing, and that do not conflict. */
 function undeclared(): Workload {
   let work = ''
   return {
@@ -195,7 +195,7 @@ function undeclared(): Workload {
   }
 }
 
-/** Dear calls of which every one needs what the one before it has written. */
+/** Expensive calls of which every one needs what the one before it has written. */
 function grindTogether(): Workload {
   let work = ''
   return {
