@@ -199,7 +199,7 @@ describe.skipIf(rclone === undefined)(
     ])('aborts the upload when %s is refused with status %i', async (kind, status) => {
       faults = { [kind]: [answer(status, 'AccessDenied')] }
       const bucket = bucketAt('aborted', 1000)
-      await expect(bucket.write('a', file)).rejects.toThrow(`${status} AccessDenied; restore`)
+      await expect(bucket.write('a', file)).rejects.toThrow(`${status} AccessDenied; check`)
       expect(of('DELETE upload')).toHaveLength(1)
       expect(await bucket.names()).toEqual([])
       faults = { [kind]: [answer(status, 'AccessDenied')], 'DELETE upload': [answer(403, '')] }
