@@ -1,5 +1,5 @@
 import { appendFileSync } from 'node:fs'
-import type { Reporter, TestCase, TestModule } from 'vitest/node'
+import type { Reporter, TestCase, TestModule, TestSuite } from 'vitest/node'
 import { tierOf } from './tiers.ts'
 
 /** The end of the title of a skipped test, or of one of its suites. */
@@ -38,8 +38,12 @@ export class SummaryReporter implements Reporter {
       process.exitCode = 1
     }
     const failures = process.env['BCOS_TS_FAILURES']
-    if (failures !== undefined)
-      appendFileSync(failures, withState('failed').map(failureOf).join(''))
+    if (failures !== undefined) {
+      // A failed hook or import is an error of its suite or file, whose tests are only skipped.
+      const suites = modules.flatMap((module) => [module, ...module.children.allSuites()])
+      const failed = [...suites.filter((one) => one.errors().length > 0), ...withState('failed')]
+      appendFileSync(failures, failed.map(failureOf).join(''))
+    }
     const counts = process.env['BCOS_TS_COUNTS']
     if (counts === undefined) return
     appendFileSync(
@@ -49,10 +53,15 @@ export class SummaryReporter implements Reporter {
   }
 }
 
-function failureOf(test: TestCase): string {
-  const [error] = test.result().errors ?? []
-  const cause = (error?.stack ?? error?.message ?? '').slice(0, CAUSE_LENGTH_MAX)
-  return `FAILED ${test.module.relativeModuleId} > ${test.fullName}\n${cause}\n`
+function failureOf(failed: TestCase | TestSuite | TestModule): string {
+  const [error] = (failed.type === 'test' ? failed.result().errors : failed.errors()) ?? []
+  const text = error?.stack ?? error?.message ?? ''
+  const cause = error?.cause === undefined ? '' : `Caused by: ${error.cause.message}\n`
+  const name =
+    failed.type === 'module'
+      ? failed.relativeModuleId
+      : `${failed.module.relativeModuleId} > ${failed.fullName}`
+  return `FAILED ${name}\n${text.slice(0, CAUSE_LENGTH_MAX)}\n${cause.slice(0, CAUSE_LENGTH_MAX)}`
 }
 
 function maySkip(test: TestCase): boolean {
