@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { standardSuite } from '@bcos-ts/crypto'
 import { generateAccount } from '@bcos-ts/sdk'
-import { startNodes, until } from '../../../provision/src/local-chain/node-process.ts'
+import { allConnected, startNodes, until } from '../../../provision/src/local-chain/node-process.ts'
 import { AbusiveClients } from './abusive-clients.ts'
 import { HeightMonitor } from './height-monitor.ts'
 import { Load } from './load.ts'
@@ -104,6 +104,8 @@ export class ChaosRun {
         const said = victims.map((victim, index) => `node${index}:\n${victim.lastProblems()}`)
         throw new Error(`heights ${watch.heights.join(' ')}\n${said.join('\n')}`, { cause })
       })
+      for (const victim of victims) await victim.repairBlockFiles()
+      await allConnected(victims.map(({ node }) => node))
       load.endSending()
       const height = await this.#even(watch)
       await until('the application has all receipts', EVEN_MS, () => load.collectedHeight >= height)

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { messageOf } from '@bcos-ts/common'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import type { NodeProcess } from '../../../provision/src/local-chain/node-process.ts'
 
@@ -111,6 +112,20 @@ export class Victim {
     this.node.start()
     this.bornMs = performance.now()
     return true
+  }
+
+  /** A start does not read old block files, so their damage shows only in an answer. This follows the remedy in that answer. */
+  async repairBlockFiles(): Promise<void> {
+    const height = await this.patient.getBlockNumber()
+    try {
+      for (let number = 0; number <= height; number++) await this.patient.getBlockByNumber(number)
+    } catch (error) {
+      if (!messageOf(error).includes('rename its folder "block"')) throw error
+      await this.kill()
+      rmSync(join(this.node.folder, 'data', 'group1', 'block'), { recursive: true })
+      this.repairs += 1
+      this.revive()
+    }
   }
 
   /** The end of its output, and its latest warnings and errors. */
