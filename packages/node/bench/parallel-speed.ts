@@ -8,6 +8,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
+import { setFlagsFromString } from 'node:v8'
 import { silentLogger, systemTimers } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { chainContracts } from '@bcos-ts/node'
@@ -17,14 +18,23 @@ import type { BlockExecutor } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { createThreadLanes } from '@bcos-ts/workers'
+import {
+  HEAP_GROWTH,
+  LESS_INLINING,
+  STAY_YOUNG,
+  YOUNG_ALONE,
+} from '../../provision/src/process-options.ts'
 import { type BenchChain, benchChain } from './chain.ts'
 import { parallelWorkloads, type Workload } from './workloads.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 
-const BLOCKS_DEFAULT = 30
+// As in a node. By default, the garbage collector of the serial chain would use the second core.
+for (const flags of [HEAP_GROWTH, YOUNG_ALONE, STAY_YOUNG, LESS_INLINING]) setFlagsFromString(flags)
+
+const BLOCKS_DEFAULT = 40
 /** Until costs are learned, and the thread has started and compiled its code. */
-const WARM_UP = 40
+const WARM_UP = 60
 /** Both chains run on this thread, so the serial one finds its code compiled. */
 const SERIAL_WARM_UP = 3
 const WARM_UP_PAUSE_MS = 10

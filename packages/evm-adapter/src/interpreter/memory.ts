@@ -1,4 +1,4 @@
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { allocBytes, EMPTY_BYTES } from '@bcos-ts/common'
 import { loadWord, storeWord, type Word } from './words.ts'
 
 const WORD = 32
@@ -65,6 +65,14 @@ export class Memory {
     return length === 0 ? EMPTY_BYTES : this.#bytes.slice(at, at + length)
   }
 
+  /** A copy for the duration of a call. It may share its buffer, which spares the garbage collector one for each call. */
+  callData(at: number, length: number): Uint8Array {
+    if (length === 0) return EMPTY_BYTES
+    const data = allocBytes(length)
+    data.set(this.read(at, length))
+    return data
+  }
+
   /** The ranges may overlap. */
   move(to: number, from: number, length: number): void {
     this.#bytes.copyWithin(to, from, from + length)
@@ -79,7 +87,9 @@ export class Memory {
     if (length === 0) return
     const { bytes, from } = source
     const available = Math.max(0, Math.min(length, bytes.length - from))
-    if (available > 0) this.#bytes.set(bytes.subarray(from, from + available), at)
+    // A view of a short array would move its bytes from the heap into a buffer of their own.
+    if (available === bytes.length) this.#bytes.set(bytes, at)
+    else if (available > 0) this.#bytes.set(bytes.subarray(from, from + available), at)
     if (available < length) this.#bytes.fill(0, at + available, at + length)
   }
 }

@@ -1,9 +1,10 @@
-import { bigIntToBytes, EMPTY_BYTES, textToBytes } from '@bcos-ts/common'
+import { bigIntToBytes, EMPTY_BYTES, textToBytes, writeHex } from '@bcos-ts/common'
 import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { CodeWord, type NativeFunction, type NativeResult } from './declaration.ts'
 import type { ResultValue } from './signature.ts'
 
 const WORD = 32
+const ADDRESS_BYTES = 20
 /** The code of success, which most receipts share. */
 const ZERO_WORD = new Uint8Array(WORD)
 const TRUE: ReadonlySet<NativeResult> = new Set([true, 'true', 1, 1n])
@@ -22,11 +23,20 @@ export function encodeResult(
   if (result === undefined || outputs.length === 0) return EMPTY_BYTES
   // A fast path for the most frequent case.
   if (typeof result === 'number' || typeof result === 'bigint') return encodeWord(result)
+  const address = outputs.length === 1 && outputs[0]!.type === 'address' && addressWord(result)
+  if (address !== false) return address
   const values = outputs.length === 1 ? [result] : asTuple(result)
   return encodeAbi(
     outputs.map(({ type }) => type),
     outputs.map(({ type }, index) => toAbi(type, values[index])),
   )
+}
+
+/** Tables answer most calls with the address of an object. Returns `false` for anything but 40 hexadecimal digits. */
+function addressWord(result: NativeResult): Uint8Array | false {
+  if (typeof result !== 'string' || result.length !== 2 * ADDRESS_BYTES) return false
+  const word = new Uint8Array(WORD)
+  return writeHex(word, WORD - ADDRESS_BYTES, result) === ADDRESS_BYTES && word
 }
 
 function asTuple(result: NativeResult): readonly NativeResult[] {

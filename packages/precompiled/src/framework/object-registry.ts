@@ -10,7 +10,21 @@ export interface CallTarget {
 
 type TargetVisitor<TResult> = <TSelf>(table: FunctionTable<TSelf>, self: TSelf) => TResult
 
-interface Instance extends CallTarget {
+class Instance<TSelf> implements CallTarget {
+  readonly kind: NativeObject<TSelf>
+  readonly self: TSelf
+
+  constructor(kind: NativeObject<TSelf>, self: TSelf) {
+    this.kind = kind
+    this.self = self
+  }
+
+  visit<TResult>(visitor: TargetVisitor<TResult>): TResult {
+    return visitor(this.kind, this.self)
+  }
+}
+
+interface StoredInstance extends CallTarget {
   readonly kind: NativeObject<never>
   readonly self: unknown
 }
@@ -27,7 +41,7 @@ const OBJECT_PREFIX = '0'.repeat(26)
 export class ObjectRegistry implements NativeObjects {
   /** Called before `get` refuses an address. A C++ node ends there. */
   onWrongKind: (() => void) | undefined
-  #instances: Map<Address, Instance> | undefined
+  #instances: Map<Address, StoredInstance> | undefined
   #counter = COUNTER_START
   #isUsed = false
   #hasMissed = false
@@ -52,7 +66,7 @@ export class ObjectRegistry implements NativeObjects {
     this.#counter += 1
     const address = nativeAddress(this.#counter)
     this.#instances ??= new Map()
-    this.#instances.set(address, { kind, self, visit: (visitor) => visitor(kind, self) })
+    this.#instances.set(address, new Instance(kind, self))
     return address
   }
 
@@ -85,7 +99,7 @@ export class ObjectRegistry implements NativeObjects {
     this.#isUsed = false
   }
 
-  #instanceAt(address: Address): Instance | undefined {
+  #instanceAt(address: Address): StoredInstance | undefined {
     const instance = this.#instances?.get(address)
     if (
       instance === undefined &&

@@ -29,6 +29,7 @@ import { type CallLimits, runWithin, selectWithin } from '../calls/call-limits.t
 import { withGuessedReads } from '../calls/guessed-reads.ts'
 import { inspectUntil, sourceOf } from './inspected-state.ts'
 import { type CallAnswer, type CallJob, type InspectingLane, type Lane, takeUnit } from './lane.ts'
+import { withCachedSystemRows } from './system-rows.ts'
 
 /** The parts of a lane. They must be the same as those of the node's own thread. */
 export interface LaneInit {
@@ -70,9 +71,11 @@ class LaneServer implements InspectingLane {
   }
 
   run(job: Uint8Array, units: Int32Array, cells?: LentCells): Uint8Array {
+    let rows: Pick<StorageSnapshot, 'select'> | undefined
+    const rowsOf = (view: StorageSnapshot) => (rows ??= withCachedSystemRows(view))
     const components: LaneComponents = {
       ...this.#init.world,
-      openTables: (parentNumber) => this.#openTables(parentNumber, (view) => view, cells),
+      openTables: (parentNumber) => this.#openTables(parentNumber, rowsOf, cells),
       hashOf: (number) => this.#hashOf(number),
     }
     try {

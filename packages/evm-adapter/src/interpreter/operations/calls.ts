@@ -136,7 +136,7 @@ function calleeOf(frame: Frame, call: CallOperands, forwarded: Forwarded): VmMes
     recipient: keepsRecipient ? message.recipient : call.target,
     codeAddress: call.target,
     value: isDelegate ? message.value : fromWord(call.value),
-    data: frame.memory.copy(Number(call.input[0]), Number(call.input[1])),
+    data: frame.memory.callData(Number(call.input[0]), Number(call.input[1])),
   }
 }
 

@@ -6,10 +6,16 @@ import type { Address } from '@bcos-ts/protocol'
 import type { Frame } from '../machine.ts'
 import { fromWord, toWord, type Word, wordOfBytes } from '../words.ts'
 
+/** Solidity asks for the size of a contract's code before each call, so the same word comes twice. */
+let lastWord: Word | undefined
+let lastAddress: Address = ''
+
 /** The address in the low 160 bits. */
 export function toAddress(word: Word): Address {
+  if (word === lastWord) return lastAddress
   const low = typeof word === 'number' ? word : BigInt.asUintN(160, word)
-  return low.toString(16).padStart(40, '0')
+  lastWord = word
+  return (lastAddress = low.toString(16).padStart(40, '0'))
 }
 
 function fromHash(hash: Uint8Array | undefined): Word {
