@@ -98,9 +98,20 @@ export function assertSameHistory(
   }
 }
 
-/** Reads a whole file, and returns its header. Throws `STORAGE_INVALID_BACKUP`. */
-export async function checkBackup(path: string, cipher?: BackupCipher): Promise<BackupHeader> {
-  const { header, rows } = await decodeBackup(createReadStream(path), path, cipher)
+/** Reads a whole file, and returns its header. `progress` gets the bytes read so far. Throws `STORAGE_INVALID_BACKUP`. */
+export async function checkBackup(
+  path: string,
+  cipher?: BackupCipher,
+  progress?: (bytes: number) => void,
+): Promise<BackupHeader> {
+  const counted = async function* (): AsyncIterable<Uint8Array> {
+    const file = createReadStream(path)
+    for await (const piece of file) {
+      progress?.(file.bytesRead)
+      yield piece
+    }
+  }
+  const { header, rows } = await decodeBackup(counted(), path, cipher)
   for await (const _ of rows) {
     // The checksum is compared after the last row.
   }

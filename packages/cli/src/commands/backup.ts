@@ -65,6 +65,15 @@ interface BackupTask {
   readonly full: boolean
 }
 
+/** Returns a function that takes a count of bytes, and shows each further megabyte. */
+function progressOf(terminal: Terminal, textOf: (megabytes: number) => string) {
+  let shown = 0
+  return (bytes: number): void => {
+    const megabytes = Math.floor(bytes / MEGABYTE)
+    if (megabytes > shown) terminal.status(textOf((shown = megabytes)))
+  }
+}
+
 async function backUp(terminal: Terminal, { node, to, groupId, full }: BackupTask): Promise<void> {
   const files = backupsIn(to, groupId)
   const heights = files.map(({ header }) => header.height)
@@ -73,19 +82,18 @@ async function backUp(terminal: Terminal, { node, to, groupId, full }: BackupTas
   const draft = join(to, `group${groupId}.partial`)
   try {
     const source = await openBackup(node, groupId, last?.header.height)
+    const written = progressOf(terminal, (count) => `group ${groupId}: ${count} MB`)
     let bytes = 0
     const counted = async function* (): AsyncIterable<Uint8Array> {
       for await (const piece of source) {
-        bytes += piece.length
-        const before = Math.floor((bytes - piece.length) / MEGABYTE)
-        const now = Math.floor(bytes / MEGABYTE)
-        if (now > before) terminal.status(`group ${groupId}: ${now} MB`)
+        written((bytes += piece.length))
         yield piece
       }
     }
     await pipeline(Readable.from(counted()), createWriteStream(draft, { mode: 0o600 }))
+    const checked = progressOf(terminal, (count) => `group ${groupId}: ${count} MB read back`)
+    const header = await checkBackup(draft, node.encryption?.entries, checked)
     terminal.clearStatus()
-    const header = await checkBackup(draft, node.encryption?.entries)
     if (last !== undefined && header.height === last.header.height) {
       terminal.print(`group ${groupId}: no new block since ${last.path}`)
       return

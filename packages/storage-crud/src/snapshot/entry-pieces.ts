@@ -6,7 +6,7 @@
 import { bytesToText, compareBytes } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { ByteReader, RowsOfKey, StorageSnapshot } from '@bcos-ts/protocol/ports'
-import { LENGTH_BYTES } from '../backup/records.ts'
+import { recordLength, writeRecord } from '../backup/records.ts'
 import { ByteCursor } from '../bytes/byte-cursor.ts'
 import { orderedEntriesOf } from '../drivers/level-reader.ts'
 import { splitPlace } from '../drivers/place.ts'
@@ -67,21 +67,10 @@ function addSingleRow(writer: PieceWriter, place: Uint8Array, value: Uint8Array)
   cursor.skip(cursor.varint())
   const secondAt = cursor.at
   const isSorted = compareBytes(firstName, cursor.slice()) < 0
-  const record = writer.room(2 * LENGTH_BYTES + place.length + value.length)
-  const valueAt = addLength(record, addBytes(record, addLength(record, 0, place), place), value)
-  addBytes(record, valueAt, value)
+  const record = writer.room(recordLength(place, value))
+  const valueAt = writeRecord(record, place, value)
   if (isSorted) return true
   record.set(value.subarray(secondAt), valueAt + firstAt)
   record.set(value.subarray(firstAt, secondAt), valueAt + firstAt + value.length - secondAt)
   return true
-}
-
-function addLength(record: Uint8Array, at: number, { length }: Uint8Array): number {
-  for (let byte = 0; byte < LENGTH_BYTES; byte++) record[at + byte] = length >>> (24 - 8 * byte)
-  return at + LENGTH_BYTES
-}
-
-function addBytes(record: Uint8Array, at: number, bytes: Uint8Array): number {
-  record.set(bytes, at)
-  return at + bytes.length
 }
