@@ -19,11 +19,11 @@ const GUIDE = {
   },
   NODE_ARCHIVE_COPY: {
     cause:
-      'A file in the archive differs from the blocks of the node. It is incomplete or damaged, or it belongs to another node or chain.',
+      'A file in the archive differs from the blocks of the node. It is incomplete or damaged, or it belongs to another chain or has another data key.',
     evidence:
       'The command names the file and ends with exit code 1; a node with `storage.keep_blocks` logs it. The blocks stay in the database.',
     remedy:
-      'If the file belongs to another node, or this node has downloaded its blocks again, use another folder. Otherwise move it away and repeat the command.',
+      'If the file belongs to another node, use another folder. Otherwise move it away and repeat the command.',
   },
   NODE_OTHER_HISTORY: {
     cause:

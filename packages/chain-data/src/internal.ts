@@ -5,7 +5,13 @@
 export { S3Bucket } from './archive/s3-bucket.ts'
 export { tableBytesOf } from '@bcos-ts/storage-crud/internal/maintenance'
 export { Archiver } from './archive/archiver.ts'
-export { archiveProblemOf, lastBlockIn, lostBlockIn } from './archive/archive-state.ts'
+export {
+  archiveProblemOf,
+  type ArchiveReader,
+  lastBlockIn,
+  lostBlockIn,
+  readerOfStopped,
+} from './archive/archive-state.ts'
 export { indexFilesIn } from './archive/index-files.ts'
 export { daysUntilFull, recordDiskUse } from './disk-growth.ts'
 export { setAside } from './durable-file.ts'

@@ -13,7 +13,10 @@ import { serveSnapshots, type SnapshotJob } from './snapshot/serve-snapshots.ts'
 /** What a thread is started for. Its program finds it as `job` in its data. */
 export type DataJob = ArchiveJob | BackupJob | SnapshotJob
 
-/** The functions of a thread. `open` returns a reader of the group's storage. Without `suite`, a later backup reads all blocks. */
+/**
+ * The functions of a thread. `open` returns a reader of the group's storage. Without `suite`, a later backup reads all
+ * blocks, and an archive refuses files with other signatures.
+ */
 export async function serveDataJob(
   job: DataJob,
   place: StoragePlace,
@@ -23,7 +26,7 @@ export async function serveDataJob(
   // A snapshot reads the nonces of a thousand blocks once. They would fill the group's cache and displace its state.
   const reader = open({ ...place, cachesViews: job.type === 'backup' })
   await reader.start()
-  if (job.type === 'archive') return serveArchive(job, reader, place)
+  if (job.type === 'archive') return serveArchive(job, reader, { ...place, suite })
   return job.type === 'backup'
     ? serveBackup(job, reader, { ...place, suite })
     : serveSnapshots(job, reader, place)

@@ -2,11 +2,13 @@
  * Checks whether the storage of a group still suits its size.
  * @module
  */
-import { databaseOf } from '@bcos-ts/chain-data'
+import { databaseOf, hasDatabase } from '@bcos-ts/chain-data'
 import {
   archiveProblemOf,
+  type ArchiveReader,
   lastBlockIn,
   lostBlockIn,
+  readerOfStopped,
   tableBytesOf,
 } from '@bcos-ts/chain-data/internal'
 import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
@@ -31,31 +33,42 @@ export function checkEngines(groups: readonly StoredGroup[]): Finding[] {
 /** Whether the archives of the groups have all blocks that have left their databases, and take further ones. */
 export async function checkArchives(
   groups: readonly StoredGroup[],
-  { ask }: RunningNodeView,
+  running: RunningNodeView | undefined,
 ): Promise<Finding[]> {
   const findings: Finding[] = []
   for (const settings of groups) {
     const place = archivePlaceOf(settings)
-    if (place === undefined) continue
+    if (place === undefined || (running === undefined && !hasDatabase(settings))) continue
     const check = say('groupArchive', { group: settings.genesis.groupId })
-    const finding = checkArchive(check, { ...settings, place }, ask)
+    const finding = checkArchive(check, { ...settings, place }, running)
     findings.push(await finding.catch((error: unknown) => failed(check, error)))
   }
   return findings
 }
 
-async function checkArchive(
-  check: Text,
-  { place, dataFolder, config, genesis: { groupId } }: StoredGroup & { readonly place: string },
-  ask: Ask,
-): Promise<Finding> {
+/** `undefined` when the node does not tell the height of the group. */
+async function readerOfRunning(groupId: number, ask: Ask): Promise<ArchiveReader | undefined> {
   const height = numberOf((await ask('getBlockNumber', [groupId])).result)
-  if (height === undefined) return skipped(check, say('notReported'))
+  if (height === undefined) return undefined
   // A node that has joined from a snapshot may lack an older block, but then also its hash.
   const canRead = async (block: number): Promise<boolean> =>
     (await ask('getBlockByNumber', [groupId, String(block), false])).result !== undefined ||
     (await ask('getBlockHashByNumber', [groupId, String(block)])).result === undefined
-  const block = await lostBlockIn(place, { groupId, height, canRead })
+  return { groupId, height, canRead }
+}
+
+async function checkArchive(
+  check: Text,
+  group: StoredGroup & { readonly place: string },
+  running: RunningNodeView | undefined,
+): Promise<Finding> {
+  const { place, dataFolder, config, genesis } = group
+  const reader = await (running === undefined
+    ? readerOfStopped(group, genesis.groupId)
+    : readerOfRunning(genesis.groupId, running.ask))
+  if (reader === undefined) return skipped(check, say('notReported'))
+  const { groupId, height } = reader
+  const block = await lostBlockIn(place, reader)
   if (block !== undefined)
     return wrong(check, say('archiveLost', { block, place }), say('archiveLostRemedy'))
   const reason = config.storage.keptBlocks === undefined ? undefined : archiveProblemOf(dataFolder)

@@ -86,8 +86,10 @@ async function examineProcess(
     ]
   }
   const data = await checkData(groups)
-  const rules = isReadable([...databases, ...data]) ? await checkRules(groups, undefined) : []
-  return [...findings, ...data, ...rules, ...notRunning(folder, process.isOther)]
+  const stored = isReadable([...databases, ...data])
+    ? [...(await checkArchives(groups, undefined)), ...(await checkRules(groups, undefined))]
+    : []
+  return [...findings, ...data, ...stored, ...notRunning(folder, process.isOther)]
 }
 
 const isReadable = (data: readonly Finding[]): boolean =>

@@ -15,14 +15,19 @@ import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startNode } from '@bcos-ts/node'
+import { decodeList, encodeList, encodeSignatures, decodeSignatures } from '@bcos-ts/protocol'
+import { withKeys } from '@bcos-ts/protocol/ini'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
+import { BlockArchive, writeArchive } from '@bcos-ts/storage-crud/archive'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { until } from '../../common/test/until.ts'
 import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
 import { writeChain } from '../../provision/src/build-chain/write-chain.ts'
 import { planChain } from '../../provision/test/support.ts'
+import { hasRocksDb, rocksDbNote } from '../../storage-crud/test/rocks-library.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'bcos-ts-data-'))
 const blank = join(root, 'nodes', '127.0.0.1', 'node0')
@@ -63,6 +68,10 @@ function newNode() {
     at,
     run,
     command: (name: string, ...args: string[]) => bcosTs([name, folder, ...args]),
+    setStorage: (keys: Record<string, string>): void => {
+      const file = at('conf', 'group.1.ini')
+      writeFileSync(file, withKeys(readFileSync(file, 'utf8'), 'storage', keys))
+    },
     /** One block for each table. Returns the height. */
     create: (...names: string[]) =>
       run(async (tables, client) => {
@@ -166,6 +175,95 @@ describe('an archive', () => {
     expect((await production.command('verify')).out).toContain('blocks 0 to 4')
   })
 })
+
+describe('an archive that has the blocks of the database', () => {
+  it('takes them again only with valid signatures', async () => {
+    const node = newNode()
+    await node.create('a', 'b', 'c')
+    await node.command('backup', '--to', node.at('backups'))
+    const folder = node.at('archive')
+    const archive = () => node.command('archive', '--before', '3', '--to', folder)
+    await archive()
+    await node.command('restore', '--from', node.at('backups'))
+    const files = new BlockArchive({ folder, groupId: 1 })
+    const blocks = [1, 2].map((number) => decodeList(files.block(number)))
+    files.close()
+    const path = join(folder, readdirSync(folder)[0]!)
+    const stranger = { index: 1, signature: new Uint8Array(65).fill(1) }
+    const sign = (count: number): void => {
+      rmSync(path)
+      const blockOf = (number: number): Uint8Array => {
+        const block = blocks[number - 1]!
+        const own = decodeSignatures(block.list(3)).slice(0, count)
+        const items = block.items.map((_, at) => block.raw(at))
+        return encodeList(items.with(3, encodeSignatures([stranger, ...own])))
+      }
+      writeArchive({ path, groupId: 1, first: 1, last: 2, blockOf })
+    }
+    sign(0)
+    expect(await archive()).toMatchObject(failure(/valid signatures of 0 of its 1 sealers/))
+    sign(1)
+    expect((await archive()).out).toContain('blocks 1 to 2 are in')
+    expect((await node.command('verify')).out).toContain('blocks 0 to 3')
+  })
+
+  it('is reported when they are abandoned', async () => {
+    const node = newNode()
+    await node.create('a')
+    await node.command('backup', '--to', node.at('backups'))
+    await node.create('mistake1', 'mistake2')
+    await node.command('archive', '--before', '3', '--to', node.at('archive'))
+    const restored = await node.command('restore', '--from', node.at('backups'))
+    expect(restored.err).toContain('has abandoned blocks of group 1')
+    node.setStorage({ keep_blocks: '1' })
+    await node.create('b', 'c')
+    await node.run(() =>
+      until('the doctor reports the archive', async () =>
+        /takes no further blocks: .*its block is another one/.test(
+          (await node.command('doctor')).out,
+        ),
+      ),
+    )
+  })
+})
+
+describe('the doctor of a stopped node', () => {
+  it('notices a lost file of the archive', async () => {
+    const node = newNode()
+    await node.create('a', 'b', 'c')
+    for (const before of ['2', '3'])
+      await node.command('archive', '--before', before, '--to', node.at('archive'))
+    expect((await node.command('doctor')).out).toContain('has 2 of 3 blocks')
+    rmSync(node.at('archive', 'group1-0000000002-0000000002.archive'))
+    expect((await node.command('doctor')).out).toContain('block 2 has left the database')
+  })
+
+  it('advises RocksDB for a large state', async () => {
+    const node = newNode()
+    await node.create('a')
+    expect((await node.command('doctor')).out).not.toContain('--engine rocksdb')
+    const file = node.at('data/group1/block/999999.ldb')
+    writeFileSync(file, '')
+    truncateSync(file, 2 ** 31)
+    expect((await node.command('doctor')).out).toContain('--engine rocksdb')
+  })
+})
+
+describe.runIf(hasRocksDb)(
+  `a node that was killed while it created its RocksDB${rocksDbNote}`,
+  () => {
+    const FILES = ['USES-ROCKSDB', 'LOG', 'LOCK', '000000.dbtmp', 'IDENTITY', 'MANIFEST-000001']
+
+    it.each([0, 1, 4, 6])('starts after the first %i files', async (count) => {
+      const node = newNode()
+      node.setStorage({ engine: 'rocksdb' })
+      mkdirSync(node.at('data/group1/block'), { recursive: true })
+      for (const name of FILES.slice(0, count))
+        writeFileSync(node.at('data/group1/block', name), '')
+      expect(await node.create('a')).toBe(1)
+    })
+  },
+)
 
 describe('an export that fails', () => {
   it('leaves the former files as they were', async () => {

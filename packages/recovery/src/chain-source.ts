@@ -12,6 +12,7 @@ import { Client } from '@bcos-ts/sdk'
 import { nodeTransport, ProbeFailedError } from '@bcos-ts/shell'
 import { localTokenOf, tokenFileOf } from '@bcos-ts/shell/internal'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
+import { isArchiveFailure } from '@bcos-ts/storage-crud/internal/maintenance'
 
 /** The last block of a group, and the hash of an earlier one if the node has it. */
 export interface ChainHead {
@@ -70,7 +71,7 @@ export function chainSourceOf(
         return true
       } catch (error) {
         if (!isBcosError(error)) throw error
-        return !error.message.includes('the archive cannot be read')
+        return !isArchiveFailure(error)
       }
     },
     open: (groupId, since) => {

@@ -232,6 +232,11 @@ export class InvalidBackupError extends StorageError<
   }
 }
 
+const ARCHIVE_FAILURE = 'the archive cannot be read'
+
+/** Whether an error tells of an {@link ArchiveError}. JSON-RPC passes on only its message. */
+export const isArchiveFailure = ({ message }: Error): boolean => message.includes(ARCHIVE_FAILURE)
+
 /** An archived block cannot be read. */
 export class ArchiveError extends StorageError<
   'STORAGE_ARCHIVE',
@@ -240,7 +245,7 @@ export class ArchiveError extends StorageError<
   constructor(place: string, reason: string, cause?: unknown) {
     super(
       'STORAGE_ARCHIVE',
-      `the archive cannot be read (${place}): ${reason}; check storage.archive in group.N.ini and the access to it, and restore any missing file`,
+      `${ARCHIVE_FAILURE} (${place}): ${reason}; check storage.archive in group.N.ini and the access to it, and restore any missing file`,
       { details: { place, reason }, cause },
     )
   }

@@ -4,6 +4,8 @@
  */
 export { blockHashOf } from './archive/archived-storage.ts'
 export { copyDatabase } from './drivers/copy-database.ts'
+export { isArchiveFailure } from './errors.ts'
+export { HISTORY_BLOCKS_DEFAULT } from './history/history-files.ts'
 export { isRocksFolder } from './level-files/rocks-folder.ts'
 export { tableBytesOf } from './level-files/settings.ts'
 export { piecesOfEntries } from './snapshot/entry-pieces.ts'

@@ -6,6 +6,8 @@ import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { type ArchivedRange, archivesAmong, archivesIn } from '@bcos-ts/storage-crud/archive'
 import { replaceFile } from '../durable-file.ts'
+import { type GroupData, readData } from '../group-data.ts'
+import { lastArchived } from './copy-blocks.ts'
 import { isBucketAddress } from './s3-address.ts'
 import { S3Bucket } from './s3-bucket.ts'
 
@@ -24,6 +26,18 @@ export interface ArchiveReader {
   readonly groupId: number
   readonly height: number
   readonly canRead: (block: number) => Promise<boolean>
+}
+
+/** The reader of a group whose node does not run. A group without blocks has the height 0. */
+export async function readerOfStopped(group: GroupData, groupId: number): Promise<ArchiveReader> {
+  const { storage, stop } = await readData(group)
+  try {
+    const height = storage.committedBlock() ?? 0
+    const last = lastArchived(storage, height)
+    return { groupId, height, canRead: async (block) => block > last }
+  } finally {
+    await stop()
+  }
 }
 
 /** A block that is neither in the database nor in a file, if any. Blocks leave in order, so only the start of each gap is tried. */

@@ -4,8 +4,8 @@
  */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { assert, equalBytes, isBcosError, textToBytes, whenLoaded } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { assert, isBcosError, textToBytes, whenLoaded } from '@bcos-ts/common'
+import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoreCipher, TableStorage } from '@bcos-ts/protocol/ports'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import {
@@ -20,6 +20,7 @@ import { ArchiveCopyError } from '../errors.ts'
 import { failedWrite } from '../target-folder.ts'
 import type { ArchiveTarget } from './archive-target.ts'
 import type { UploadProgress } from './s3-bucket.ts'
+import { blockComparer } from './same-block.ts'
 
 /** The most blocks in one file. */
 export const FILE_BLOCKS = 10_000
@@ -40,6 +41,7 @@ export interface BlockCopy {
   readonly target: ArchiveTarget
   readonly archive: BlockArchive
   readonly cipher: StoreCipher | undefined
+  readonly suite: CryptoSuite | undefined
   readonly uploadProgress?: UploadProgress | undefined
 }
 
@@ -96,7 +98,7 @@ export async function assertContinued(copy: BlockCopy, last: number): Promise<vo
 export async function copyBlocks(copy: BlockCopy, { first, last }: BlockRange): Promise<number> {
   const next = (await copy.target.files(copy.groupId)).find((file) => file.last >= first)
   const lastMax = Math.min(first + FILE_BLOCKS - 1, last, (next?.first ?? Infinity) - 1)
-  // An interrupted call, or a restore, leaves blocks in the database that have a file.
+  // An interrupted call, a restore or a new download leaves blocks in the database that have a file.
   const file =
     next !== undefined && next.first <= first ? next : await addFile(copy, { first, last: lastMax })
   const range = { ...file, first, last: Math.min(file.last, last) }
@@ -122,16 +124,20 @@ async function addFile(copy: BlockCopy, range: BlockRange): Promise<ArchivedRang
 
 /** Reads the blocks as the node will. */
 async function compareBlocks(
-  { archive, database }: BlockCopy,
+  { archive, database, suite }: BlockCopy,
   { path, first, last }: ArchivedRange,
 ): Promise<void> {
+  const differenceOf = blockComparer(suite)
   for (let number = first; number <= last; number++) {
-    const copy = await whenLoaded(() => archive.block(number)).catch((error: unknown) => {
-      if (!isBcosError<ArchiveError>(error, 'STORAGE_ARCHIVE')) throw error
-      throw new ArchiveCopyError(path, number, error.details.reason)
-    })
-    if (equalBytes(copy, blockOf(database, number))) continue
-    throw new ArchiveCopyError(path, number, 'its block is another one')
+    const own = blockOf(database, number)
+    const difference = await whenLoaded(() => differenceOf(archive.block(number), own)).catch(
+      (error: unknown) => {
+        if (isBcosError<ArchiveError>(error, 'STORAGE_ARCHIVE')) return error.details.reason
+        if (isBcosError(error, 'PROTOCOL_INVALID_RLP')) return error.message
+        throw error
+      },
+    )
+    if (difference !== undefined) throw new ArchiveCopyError(path, number, difference)
   }
 }
 

@@ -1,5 +1,6 @@
 import { dirname } from 'node:path'
 import type { Served } from '@bcos-ts/common/threads'
+import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
 import { archiveTarget, withClaim } from './archive-target.ts'
 import { assertContinued, type BlockRange, copyBlocks, removalsOf } from './copy-blocks.ts'
@@ -23,7 +24,7 @@ export interface ArchiveThread {
 export function serveArchive(
   { groupId, place, self }: ArchiveJob,
   reader: StorageReader,
-  { path, cipher }: StoragePlace,
+  { path, cipher, suite }: StoragePlace & { readonly suite: CryptoSuite | undefined },
 ): Served<ArchiveThread> {
   return {
     copy: async (range) => {
@@ -32,7 +33,7 @@ export function serveArchive(
       const archive = openArchive(place, { groupId, cipher })
       const database = reader.latest()
       try {
-        const copy = { groupId, database, place, target, archive, cipher }
+        const copy = { groupId, database, place, target, archive, cipher, suite }
         await assertContinued(copy, range.first - 1)
         const last = await withClaim(target, { groupId, self }, () => copyBlocks(copy, range))
         return [...removalsOf(database, { ...range, last })]

@@ -1,6 +1,7 @@
 import { dirname, resolve } from 'node:path'
 import { configuredPath } from '@bcos-ts/chain-data'
 import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
+import { HISTORY_BLOCKS_DEFAULT } from '@bcos-ts/storage-crud/internal/maintenance'
 import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 
 /** A database server that contains the data of one group of one node. */
@@ -31,7 +32,6 @@ const MEGABYTE = 1024 * 1024
 const MEGABYTES = { min: 1, max: Number.MAX_SAFE_INTEGER / MEGABYTE }
 const PORTS = { mysql: 3306, postgres: 5432, mongodb: 27_017 } as const
 const RETRIES_DEFAULT = 60
-const HISTORY_DEFAULT = 1024
 
 /** RocksDB is the default in 2.x files and means an embedded store, as does `scalable`. */
 export function readStorage(ini: IniFile): StorageConfig {
@@ -69,7 +69,10 @@ function readRetention(
       entry,
       'all, until storage.archive names the folder or bucket for older blocks',
     )
-  return { keptBlocks, historyBlocks: Math.min(historyBlocks ?? HISTORY_DEFAULT, keptBlocks) }
+  return {
+    keptBlocks,
+    historyBlocks: Math.min(historyBlocks ?? HISTORY_BLOCKS_DEFAULT, keptBlocks),
+  }
 }
 
 function readDatabase(ini: IniFile, system: DatabaseConfig['system']): DatabaseConfig {

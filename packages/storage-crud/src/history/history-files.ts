@@ -11,6 +11,8 @@ import { uint32At } from '../bytes/byte-cursor.ts'
 import { crc32 } from '../bytes/crc.ts'
 import { UndoRecord } from './undo-record.ts'
 
+/** How many blocks before the latest have a known state, unless a setting says otherwise. */
+export const HISTORY_BLOCKS_DEFAULT = 1024
 export const FILE_BLOCKS = 128
 export const HEAD_BYTES = 12
 /** Files whose places of records stay in memory. */

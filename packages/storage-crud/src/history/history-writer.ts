@@ -22,6 +22,7 @@ import {
   framed,
   HEAD_BYTES,
   HistoryFiles,
+  HISTORY_BLOCKS_DEFAULT,
   type HistoryPlace,
   pathOf,
 } from './history-files.ts'
@@ -29,7 +30,6 @@ import { HistoryReader } from './history-reader.ts'
 import { changesOf, packedChangesOf, type UserWrites, userWritesOf } from './row-changes.ts'
 import { UndoEncoder } from './undo-record.ts'
 
-const BLOCKS = 1024
 /** Blocks whose rows wait in memory for an index. One that is further behind reads the files. */
 const WAITING_MAX = 4
 /** Characters of the notes that stay in memory. */
@@ -62,7 +62,10 @@ export interface StorageWithHistory extends TableStorage {
  * commit.
  */
 export function withHistory(inner: TableStorage, init: HistoryInit): StorageWithHistory {
-  const writer = new HistoryWriter(inner, { ...init, blocks: init.blocks ?? BLOCKS })
+  const writer = new HistoryWriter(inner, {
+    ...init,
+    blocks: init.blocks ?? HISTORY_BLOCKS_DEFAULT,
+  })
   const history = new HistoryReader(init)
   /** Recent blocks that wrote no table of an application. Most blocks are such, and need no reading. */
   const withoutRows = new Set<number>()
@@ -97,7 +100,7 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
       if (batch.notes !== undefined) notes.set(blockNumber, batch.notes)
       if (writes?.rows.length === 0 && writes.cells === undefined) withoutRows.add(blockNumber)
       else if (writes !== undefined) waiting?.set(blockNumber, writes)
-      withoutRows.delete(blockNumber - BLOCKS)
+      withoutRows.delete(blockNumber - HISTORY_BLOCKS_DEFAULT)
       waiting?.delete(blockNumber - WAITING_MAX)
     },
     rowChanges: (block) => {
