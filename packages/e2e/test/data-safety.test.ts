@@ -252,9 +252,17 @@ describe('the doctor of a stopped node', () => {
 describe.runIf(hasRocksDb)(
   `a node that was killed while it created its RocksDB${rocksDbNote}`,
   () => {
-    const FILES = ['USES-ROCKSDB', 'LOG', 'LOCK', '000000.dbtmp', 'IDENTITY', 'MANIFEST-000001']
+    const FILES = [
+      'USES-ROCKSDB',
+      'LOG',
+      'LOCK',
+      '000000.dbtmp',
+      'MANIFEST-000001',
+      'CURRENT',
+      '000004.log',
+    ]
 
-    it.each([0, 1, 4, 6])('starts after the first %i files', async (count) => {
+    it.each([0, 4, 6, 7])('starts after the first %i files', async (count) => {
       const node = newNode()
       node.setStorage({ engine: 'rocksdb' })
       mkdirSync(node.at('data/group1/block'), { recursive: true })

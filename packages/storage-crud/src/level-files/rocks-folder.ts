@@ -2,7 +2,7 @@
  * The folder of a database in RocksDB. A marker tells it from LevelDB, and from the RocksDB of a C++ node.
  * @module
  */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { syncFolder } from '@bcos-ts/common/internal/files'
 import { DamagedDatabaseError, UnknownDataError } from '../errors.ts'
@@ -12,6 +12,8 @@ const MARKER = 'USES-ROCKSDB'
 /** What file systems and file managers add. */
 const IGNORED = /^(?:\..*|lost\+found)$/
 const WITH_DATA = /^(?:HEAD|\d+\.(?:log|sst|blob|blocks))$/
+const OPTIONS = /^OPTIONS-\d+$/
+const LOG = /^\d+\.log$/
 
 /** Whether this package has created a RocksDB in the folder. */
 export const isRocksFolder = (path: string): boolean => existsSync(join(path, MARKER))
@@ -30,7 +32,16 @@ export function prepareRocksFolder(path: string): void {
     syncFolder(path)
   } else if (!names.includes(MARKER)) {
     throw new UnknownDataError(path, `files that are not those of its RocksDB (${names[0]})`)
+  } else if (isUnfinished(path, names)) {
+    // RocksDB then begins again. Its binding refuses a database without a file of options.
+    for (const name of names) if (name === 'CURRENT' || LOG.test(name)) rmSync(join(path, name))
   } else if (!names.includes('CURRENT') && names.some((name) => WITH_DATA.test(name))) {
     throw new DamagedDatabaseError(path, 'the file CURRENT is missing')
   }
+}
+
+/** Whether the creation of the database was interrupted: its options are written last, and no entry before them. */
+function isUnfinished(path: string, names: readonly string[]): boolean {
+  const isEmptyLog = (name: string) => LOG.test(name) && statSync(join(path, name)).size === 0
+  return names.every((name) => !OPTIONS.test(name) && (!WITH_DATA.test(name) || isEmptyLog(name)))
 }
