@@ -1,4 +1,4 @@
-import { assert, toHex } from '@bcos-ts/common'
+import { assert, systemTimers, toHex } from '@bcos-ts/common'
 import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
 import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
 import type { BlockStore, RowsOfKey, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
@@ -70,7 +70,7 @@ export function backupOf(
   }
   return (async function* () {
     try {
-      yield* encodeBackup(header, rowsFor(snapshot, since, suite), cipher)
+      yield* encodeBackup(header, rowsFor(snapshot, since, suite), cipher, systemTimers)
     } finally {
       await snapshot.close()
     }

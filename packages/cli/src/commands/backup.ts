@@ -11,6 +11,7 @@ import {
   publishFile,
   seriesOf,
 } from '@bcos-ts/chain-data'
+import type { Clock } from '@bcos-ts/common'
 import type { NodeFolder } from '@bcos-ts/node'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { isOrganisation } from '@bcos-ts/provision/organisation'
@@ -23,6 +24,7 @@ import { backupCommandOf } from './alliance/backups.ts'
 import type { CommandContext } from './context.ts'
 
 const MEGABYTE = 1_000_000
+const STATUS_MS = 5000
 
 interface BackupOptions {
   readonly to: string
@@ -30,7 +32,7 @@ interface BackupOptions {
   readonly full?: boolean
 }
 
-export function addBackup({ program, terminal }: CommandContext): void {
+export function addBackup({ program, terminal, clock }: CommandContext): void {
   program
     .command('backup')
     .description('back up the groups of a node, running or stopped; later only the changes')
@@ -43,7 +45,7 @@ export function addBackup({ program, terminal }: CommandContext): void {
       const groups = groupsFor('backup', node, group, terminal)
       prepareTarget(to)
       for (const { genesis } of groups) {
-        await backUp(terminal, { node, to, groupId: genesis.groupId, full })
+        await backUp(terminal, { node, clock, to, groupId: genesis.groupId, full })
       }
       for (const one of groups) await copyDocuments(terminal, 'backup', one, to)
       if (isOrganisation(folder)) terminal.say(whatIsLacking(folder))
@@ -60,21 +62,28 @@ function whatIsLacking(folder: string): string {
 
 interface BackupTask {
   readonly node: NodeFolder
+  readonly clock: Clock
   readonly to: string
   readonly groupId: number
   readonly full: boolean
 }
 
-/** Returns a function that takes a count of bytes, and shows each further megabyte. */
-function progressOf(terminal: Terminal, textOf: (megabytes: number) => string) {
-  let shown = 0
+/** Returns a function that takes a count of bytes, and shows it every few seconds. It stands still while unchanged rows are read. */
+function progressOf(terminal: Terminal, clock: Clock, what: string) {
+  const startMs = clock.nowMs()
+  let shownMs = startMs
   return (bytes: number): void => {
-    const megabytes = Math.floor(bytes / MEGABYTE)
-    if (megabytes > shown) terminal.status(textOf((shown = megabytes)))
+    if (clock.nowMs() - shownMs < STATUS_MS) return
+    shownMs = clock.nowMs()
+    const seconds = Math.round((shownMs - startMs) / 1000)
+    terminal.status(`${what} ${Math.floor(bytes / MEGABYTE)} MB in ${seconds} s`)
   }
 }
 
-async function backUp(terminal: Terminal, { node, to, groupId, full }: BackupTask): Promise<void> {
+async function backUp(
+  terminal: Terminal,
+  { node, clock, to, groupId, full }: BackupTask,
+): Promise<void> {
   const files = backupsIn(to, groupId)
   const heights = files.map(({ header }) => header.height)
   assertSameHistory(files, await blockHashes(node, groupId, heights))
@@ -82,7 +91,7 @@ async function backUp(terminal: Terminal, { node, to, groupId, full }: BackupTas
   const draft = join(to, `group${groupId}.partial`)
   try {
     const source = await openBackup(node, groupId, last?.header.height)
-    const written = progressOf(terminal, (count) => `group ${groupId}: ${count} MB`)
+    const written = progressOf(terminal, clock, `group ${groupId}: written`)
     let bytes = 0
     const counted = async function* (): AsyncIterable<Uint8Array> {
       for await (const piece of source) {
@@ -91,7 +100,7 @@ async function backUp(terminal: Terminal, { node, to, groupId, full }: BackupTas
       }
     }
     await pipeline(Readable.from(counted()), createWriteStream(draft, { mode: 0o600 }))
-    const checked = progressOf(terminal, (count) => `group ${groupId}: ${count} MB read back`)
+    const checked = progressOf(terminal, clock, `group ${groupId}: read back`)
     const header = await checkBackup(draft, node.encryption?.entries, checked)
     terminal.clearStatus()
     if (last !== undefined && header.height === last.header.height) {

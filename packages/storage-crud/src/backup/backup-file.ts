@@ -16,12 +16,21 @@
  * @module
  */
 import { createHash, type Hash } from 'node:crypto'
-import { concatBytes, equalBytes, fromUtf8, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
+import {
+  concatBytes,
+  equalBytes,
+  fromUtf8,
+  isBcosError,
+  messageOf,
+  type Timers,
+  utf8,
+} from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { RowEncoder } from '../drivers/row-codec.ts'
 import { InvalidBackupError } from '../errors.ts'
 import { ByteSource } from './byte-source.ts'
+import { withHeartbeat } from './heartbeat.ts'
 import { packPiece, PIECE_BYTES_MAX, unpackPiece } from './packing.ts'
 import { decodeRecords, encodeRecord, LENGTH_BYTES, lengthBytes } from './records.ts'
 
@@ -61,11 +70,15 @@ const DIGEST_BYTES = 32
 const PIECE_BYTES = 1_048_576
 const PIECE_NAME = utf8('backup')
 
-/** Streams the bytes of a backup file. The header stays readable when the rows are encrypted. */
+/**
+ * Streams the bytes of a backup file. The header stays readable when the rows are encrypted. With `timers`, an empty piece
+ * follows each ten seconds without another one, so that a reader does not give up while unchanged rows are skipped.
+ */
 export async function* encodeBackup(
   header: BackupHeader,
   rows: AsyncIterable<RowsOfKey>,
   cipher?: BackupCipher,
+  timers?: Timers,
 ): AsyncIterable<Uint8Array> {
   const digest = createHash('sha256')
   const hashed = (bytes: Uint8Array): Uint8Array => {
@@ -75,27 +88,32 @@ export async function* encodeBackup(
   yield hashed(
     utf8(`${cipher === undefined ? TITLE : ENCRYPTED_TITLE}\n${JSON.stringify(header)}\n`),
   )
-  const piece = async (records: readonly Uint8Array[]): Promise<Uint8Array> => {
-    const value = await packPiece(concatBytes(...records))
+  const pieces = piecesOf(rows, header.since)
+  for await (const records of timers === undefined ? pieces : withHeartbeat(pieces, timers)) {
+    const value = await packPiece(records)
     const content = cipher === undefined ? value : cipher.seal({ name: PIECE_NAME, value })
-    return hashed(concatBytes(lengthBytes(content.length), content))
+    yield hashed(concatBytes(lengthBytes(content.length), content))
   }
+  yield hashed(lengthBytes(0))
+  yield new Uint8Array(digest.digest())
+}
+
+/** The records of the keys that were written after the block `since`. */
+async function* piecesOf(rows: AsyncIterable<RowsOfKey>, since: number): AsyncIterable<Uint8Array> {
   let records: Uint8Array[] = []
   let length = 0
   const encoder = new RowEncoder()
   for await (const one of rows) {
-    if (!one.rows.some(({ blockNumber }) => blockNumber > header.since)) continue
+    if (!one.rows.some(({ blockNumber }) => blockNumber > since)) continue
     const record = encodeRecord(one, encoder)
     records.push(record)
     length += record.length
     if (length < PIECE_BYTES) continue
-    yield await piece(records)
+    yield concatBytes(...records)
     records = []
     length = 0
   }
-  if (records.length > 0) yield await piece(records)
-  yield hashed(lengthBytes(0))
-  yield new Uint8Array(digest.digest())
+  if (records.length > 0) yield concatBytes(...records)
 }
 
 /** Reads the header. `name` is the file or address, for errors. Throws `STORAGE_INVALID_BACKUP`. */
