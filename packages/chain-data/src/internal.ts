@@ -10,7 +10,7 @@ export {
   type ArchiveReader,
   lastBlockIn,
   lostBlockIn,
-  readerOfStopped,
+  withStoppedReader,
 } from './archive/archive-state.ts'
 export { indexFilesIn } from './archive/index-files.ts'
 export { daysUntilFull, recordDiskUse } from './disk-growth.ts'

@@ -4,7 +4,7 @@
  * @module
  */
 import type { Served } from '@bcos-ts/common/threads'
-import type { CryptoSuite } from '@bcos-ts/protocol'
+import type { CryptoSuite, VersionRules } from '@bcos-ts/protocol'
 import type { StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
 import { type ArchiveJob, serveArchive } from './archive/serve-archive.ts'
 import { type BackupJob, serveBackup } from './backup/serve-backup.ts'
@@ -15,19 +15,19 @@ export type DataJob = ArchiveJob | BackupJob | SnapshotJob
 
 /**
  * The functions of a thread. `open` returns a reader of the group's storage. Without `suite`, a later backup reads all
- * blocks, and an archive refuses files with other signatures.
+ * blocks, and an archive refuses files with other signatures. Without `rules`, archived blocks are not checked.
  */
 export async function serveDataJob(
   job: DataJob,
-  place: StoragePlace,
+  { rules, ...place }: StoragePlace & { readonly rules?: VersionRules },
   open: (place: StoragePlace) => StorageReader,
   suite?: CryptoSuite,
 ): Promise<Served<object>> {
   // A snapshot reads the nonces of a thousand blocks once. They would fill the group's cache and displace its state.
   const reader = open({ ...place, cachesViews: job.type === 'backup' })
   await reader.start()
-  if (job.type === 'archive') return serveArchive(job, reader, { ...place, suite })
+  if (job.type === 'archive') return serveArchive(job, reader, { ...place, suite, rules })
   return job.type === 'backup'
-    ? serveBackup(job, reader, { ...place, suite })
+    ? serveBackup(job, reader, { ...place, suite, rules })
     : serveSnapshots(job, reader, place)
 }

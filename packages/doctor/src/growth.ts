@@ -8,10 +8,10 @@ import {
   type ArchiveReader,
   lastBlockIn,
   lostBlockIn,
-  readerOfStopped,
   tableBytesOf,
+  withStoppedReader,
 } from '@bcos-ts/chain-data/internal'
-import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
+import { archiveOf, archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
 import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 import { type Ask, numberOf, type RunningNodeView } from './node-rpc.ts'
@@ -40,33 +40,43 @@ export async function checkArchives(
     const place = archivePlaceOf(settings)
     if (place === undefined || (running === undefined && !hasDatabase(settings))) continue
     const check = say('groupArchive', { group: settings.genesis.groupId })
-    const finding = checkArchive(check, { ...settings, place }, running)
+    const finding = withReader(settings, running, async (reader) =>
+      reader === undefined
+        ? skipped(check, say('notReported'))
+        : checkArchive(check, { ...settings, place }, reader),
+    )
     findings.push(await finding.catch((error: unknown) => failed(check, error)))
   }
   return findings
 }
 
-/** `undefined` when the node does not tell the height of the group. */
+/** `work` gets no reader when a running node does not tell the height of the group. */
+async function withReader(
+  group: StoredGroup,
+  running: RunningNodeView | undefined,
+  work: (reader: ArchiveReader | undefined) => Promise<Finding>,
+): Promise<Finding> {
+  const { groupId } = group.genesis
+  if (running !== undefined) return work(await readerOfRunning(groupId, running.ask))
+  const archive = archiveOf(group, group.encryption?.entries)
+  return withStoppedReader({ ...group, groupId, archive }, work)
+}
+
 async function readerOfRunning(groupId: number, ask: Ask): Promise<ArchiveReader | undefined> {
   const height = numberOf((await ask('getBlockNumber', [groupId])).result)
   if (height === undefined) return undefined
-  // A node that has joined from a snapshot may lack an older block, but then also its hash.
+  // A late answer has no code, and proves no loss. A node that has joined from a snapshot may lack a block, but then also its hash.
   const canRead = async (block: number): Promise<boolean> =>
-    (await ask('getBlockByNumber', [groupId, String(block), false])).result !== undefined ||
+    (await ask('getBlockByNumber', [groupId, String(block), false])).code === undefined ||
     (await ask('getBlockHashByNumber', [groupId, String(block)])).result === undefined
   return { groupId, height, canRead }
 }
 
 async function checkArchive(
   check: Text,
-  group: StoredGroup & { readonly place: string },
-  running: RunningNodeView | undefined,
+  { place, dataFolder, config }: StoredGroup & { readonly place: string },
+  reader: ArchiveReader,
 ): Promise<Finding> {
-  const { place, dataFolder, config, genesis } = group
-  const reader = await (running === undefined
-    ? readerOfStopped(group, genesis.groupId)
-    : readerOfRunning(genesis.groupId, running.ask))
-  if (reader === undefined) return skipped(check, say('notReported'))
   const { groupId, height } = reader
   const block = await lostBlockIn(place, reader)
   if (block !== undefined)

@@ -61,7 +61,7 @@ const TEXTS = {
     'Stop the node, and run "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb" with Node.js 22.18 or later.',
   groupArchive: 'group {group}: archive',
   archivedUpTo: 'has {last} of {height} blocks',
-  archiveLost: 'block {block} has left the database, and {place} has no file with it',
+  archiveLost: 'block {block} has left the database, and {place} has no intact file with it',
   archiveLostRemedy:
     'Bring the files of the archive back, or restore a backup. Until then, their blocks cannot be read.',
   archiveStuck: 'takes no further blocks: {reason}',

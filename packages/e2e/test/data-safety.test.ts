@@ -227,6 +227,43 @@ describe('an archive that has the blocks of the database', () => {
   })
 })
 
+describe('a changed file of the archive', () => {
+  it.each([
+    ['transactions', 1],
+    ['receipts', 4],
+  ])('gives nobody its %s, and is named', async (part, item) => {
+    const node = newNode()
+    await node.run(async (tables) => {
+      // The second transaction fails, so that its receipt differs.
+      for (const name of ['a', 'a', 'b']) await tables.create(name, 'name', ['price'])
+    })
+    const folder = node.at('archive')
+    await node.command('archive', '--before', '3', '--to', folder)
+    const files = new BlockArchive({ folder, groupId: 1 })
+    const [first, second] = [decodeList(files.block(1)), decodeList(files.block(2))]
+    files.close()
+    const path = join(folder, readdirSync(folder)[0]!)
+    rmSync(path)
+    const changed = encodeList(first.items.map((_, at) => (at === item ? second : first).raw(at)))
+    const blockOf = (number: number) =>
+      number === 1 ? changed : encodeList(second.items.map((_, at) => second.raw(at)))
+    writeArchive({ path, groupId: 1, first: 1, last: 2, blockOf })
+
+    const cause = new RegExp(`archive.*in the file with block 1, the ${part} were changed`)
+    const refuseAll = async (): Promise<void> => {
+      expect((await node.command('doctor')).out).toContain('no intact file')
+      expect(await node.command('verify')).toMatchObject(failure(cause))
+      expect(await node.command('backup', '--to', node.at('b'))).toMatchObject(failure(cause))
+    }
+    await refuseAll()
+    await node.run(async (_, client) => {
+      await expect(client.getBlockByNumber(1)).rejects.toThrow(cause)
+      expect((await client.getBlockByNumber(2)).transactions).toHaveLength(1)
+      await refuseAll()
+    })
+  })
+})
+
 describe('the doctor of a stopped node', () => {
   it('notices a lost file of the archive', async () => {
     const node = newNode()

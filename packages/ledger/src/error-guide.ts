@@ -19,7 +19,7 @@ export const ledgerErrorGuide: Readonly<Record<LedgerErrorCode, ErrorGuide>> = {
     cause: 'Stored blocks, transactions and receipts are inconsistent.',
     evidence: '`the stored chain is damaged: …` at the start, or when the block is read.',
     remedy:
-      'Make the node an observer and stop it. Remove `data/groupN` with its votes and start the node. When it has all blocks, make it a sealer again. Check the disk.',
+      'Stop the node. Rename the folder of the database in `data/groupN`, or set a new `db_name`, and keep the votes and documents. The node then downloads the blocks; a group with one node needs a backup. Check the disk.',
   },
   LEDGER_NOT_NEXT_BLOCK: {
     cause:

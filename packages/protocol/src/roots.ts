@@ -2,7 +2,9 @@
  * Roots of transactions and receipts in a header (protocol/receipts).
  * @module
  */
+import { equalBytes } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import type { Block } from './block.ts'
 import { ReceiptList } from './codec/receipt-list.ts'
 import { encodeList } from './codec/rlp.ts'
 import { encodeTransactionList } from './codec/transaction-list.ts'
@@ -38,4 +40,18 @@ export function receiptsRoot(
   const items = new Uint8Array(list.byteLength)
   list.write(items, 0)
   return suite.hash(encodeList([items]))
+}
+
+/** Which part of an executed block differs from the root in its header, if any. */
+export function changedPartOf(
+  { header, transactions, receipts }: Block,
+  suite: CryptoSuite,
+  rules: VersionRules,
+): 'transactions' | 'receipts' | undefined {
+  if (header.number === 0) return undefined
+  if (!equalBytes(transactionsRoot(transactions, suite, rules), header.transactionsRoot))
+    return 'transactions'
+  return equalBytes(receiptsRoot(receipts, suite, rules), header.receiptsRoot)
+    ? undefined
+    : 'receipts'
 }

@@ -113,16 +113,18 @@ describe('a further node', () => {
         db_name: 'ledger',
         db_passwd_file: 'secret',
         archive: '/old',
+        keep_blocks: '20',
       }
       set(`${NODE0}/conf/group.1.ini`, 'storage', keys)
       writeFileSync(at(`${NODE0}/conf/secret`), 'word')
       const { group, nodeId, notes } = await add()
-      const { database, archive } = group.config.storage
+      const { database, archive, keptBlocks } = group.config.storage
       expect(database).toMatchObject({ user: 'shop', name: `node_${nodeId.slice(0, 8)}_group1` })
       expect(notes?.join()).toContain(database?.name)
       expect(database?.passwordFile).toContain('node1')
       expect(readFileSync(database?.passwordFile ?? '', 'utf8')).toBe('word')
-      expect(archive).toBeUndefined()
+      expect([archive, keptBlocks]).toEqual([undefined, undefined])
+      expect(notes?.join()).toContain('has no archive')
     },
   )
 

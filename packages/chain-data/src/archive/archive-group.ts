@@ -52,7 +52,7 @@ export async function archiveGroup(init: ArchiveGroupInit): Promise<number> {
   const target = archiveTarget(to, dataFolder)
   // A place that cannot be listed is reported before the database is opened.
   await target.names()
-  const archive = openArchive(to, { groupId, cipher })
+  const archive = openArchive(to, { groupId, cipher, suite, rules })
   const open = await openData(init)
   const { storage } = open
   try {

@@ -1,15 +1,24 @@
 /**
- * What commands can find out about an archive without reading its files.
+ * What commands can find out about an archive without reading all of it.
  * @module
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ArchivedRange, archivesAmong, archivesIn } from '@bcos-ts/storage-crud/archive'
+import { isBcosError, whenLoaded } from '@bcos-ts/common'
+import {
+  type ArchivedRange,
+  archivedStorage,
+  archivesAmong,
+  archivesIn,
+  type BlockArchive,
+} from '@bcos-ts/storage-crud/archive'
 import { replaceFile } from '../durable-file.ts'
 import { type GroupData, readData } from '../group-data.ts'
-import { lastArchived } from './copy-blocks.ts'
+import { rowsOfBlock } from './copy-blocks.ts'
 import { isBucketAddress } from './s3-address.ts'
 import { S3Bucket } from './s3-bucket.ts'
+
+const FILES_TRIED = 16
 
 async function filesIn(place: string, groupId: number): Promise<readonly ArchivedRange[]> {
   if (!isBucketAddress(place)) return archivesIn(place, groupId)
@@ -28,31 +37,46 @@ export interface ArchiveReader {
   readonly canRead: (block: number) => Promise<boolean>
 }
 
-/** The reader of a group whose node does not run. A group without blocks has the height 0. */
-export async function readerOfStopped(group: GroupData, groupId: number): Promise<ArchiveReader> {
+/** Opens a group whose node does not run for one piece of work, and then closes `archive`. A group without blocks has the height 0. */
+export async function withStoppedReader<T>(
+  group: GroupData & { readonly groupId: number; readonly archive: BlockArchive },
+  work: (reader: ArchiveReader) => Promise<T>,
+): Promise<T> {
   const { storage, stop } = await readData(group)
+  const complete = archivedStorage(storage, group.archive)
+  const canRead = (block: number): Promise<boolean> =>
+    whenLoaded(() => rowsOfBlock(complete, block)).then(
+      () => true,
+      (error: unknown) => {
+        if (isBcosError(error, 'STORAGE_ARCHIVE')) return false
+        throw error
+      },
+    )
   try {
-    const height = storage.committedBlock() ?? 0
-    const last = lastArchived(storage, height)
-    return { groupId, height, canRead: async (block) => block > last }
+    return await work({ groupId: group.groupId, height: storage.committedBlock() ?? 0, canRead })
   } finally {
+    group.archive.close()
     await stop()
   }
 }
 
-/** A block that is neither in the database nor in a file, if any. Blocks leave in order, so only the start of each gap is tried. */
+/**
+ * A block that is neither in the database nor in an intact file, if one is found. Blocks leave in order, so only the start of
+ * each gap is tried, and the first block of some files.
+ */
 export async function lostBlockIn(
   place: string,
   { groupId, height, canRead }: ArchiveReader,
 ): Promise<number | undefined> {
   let next = 1
-  for (const { first, last } of [
-    ...(await filesIn(place, groupId)),
-    { first: Infinity, last: 0 },
-  ]) {
+  const files = await filesIn(place, groupId)
+  for (const { first, last } of [...files, { first: Infinity, last: 0 }]) {
     if (next < first && next <= height && !(await canRead(next))) return next
     next = Math.max(next, last + 1)
   }
+  const step = Math.ceil(files.length / FILES_TRIED)
+  for (const { first } of files.filter((_, at) => at % step === 0))
+    if (first <= height && !(await canRead(first))) return first
   return undefined
 }
 

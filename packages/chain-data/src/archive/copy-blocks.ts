@@ -45,7 +45,7 @@ export interface BlockCopy {
   readonly uploadProgress?: UploadProgress | undefined
 }
 
-function rowsOfBlock(database: Database, number: number): RowsOfKey {
+export function rowsOfBlock(database: Database, number: number): RowsOfKey {
   const table = SystemTableName.hashToBlock
   const [row] = database.select(SystemTableName.numberToHash, String(number))
   const key = row?.fields.get('value') ?? ''

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import type { Served } from '@bcos-ts/common/threads'
-import type { CryptoSuite } from '@bcos-ts/protocol'
+import type { CryptoSuite, VersionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
 import { archiveTarget, withClaim } from './archive-target.ts'
 import { assertContinued, type BlockRange, copyBlocks, removalsOf } from './copy-blocks.ts'
@@ -15,6 +15,12 @@ export interface ArchiveJob {
   readonly self: string
 }
 
+/** The storage of a group, and what its blocks are checked with. */
+export interface JobPlace extends StoragePlace {
+  readonly suite: CryptoSuite | undefined
+  readonly rules: VersionRules | undefined
+}
+
 export interface ArchiveThread {
   /** Copies and compares one file of these blocks. Returns the batches that remove its blocks from the database. */
   copy(range: BlockRange): Promise<readonly (readonly RowsOfKey[])[]>
@@ -24,13 +30,13 @@ export interface ArchiveThread {
 export function serveArchive(
   { groupId, place, self }: ArchiveJob,
   reader: StorageReader,
-  { path, cipher, suite }: StoragePlace & { readonly suite: CryptoSuite | undefined },
+  { path, cipher, suite, rules }: JobPlace,
 ): Served<ArchiveThread> {
   return {
     copy: async (range) => {
       const target = archiveTarget(place, dirname(path))
       // A new archive has nothing in memory, so the comparison reads the file itself.
-      const archive = openArchive(place, { groupId, cipher })
+      const archive = openArchive(place, { groupId, cipher, suite: rules && suite, rules })
       const database = reader.latest()
       try {
         const copy = { groupId, database, place, target, archive, cipher, suite }

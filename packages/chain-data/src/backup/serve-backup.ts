@@ -2,10 +2,11 @@ import { dirname } from 'node:path'
 import { fromHex, moved } from '@bcos-ts/common'
 import type { Served } from '@bcos-ts/common/threads'
 import { SystemTableName } from '@bcos-ts/protocol'
-import type { StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
+import type { StorageReader } from '@bcos-ts/protocol/ports'
 import { archivedSnapshot } from '@bcos-ts/storage-crud/archive'
 import { openArchive } from '../archive/open-archive.ts'
-import { backupOf, type BackupTerms } from './backup-stream.ts'
+import type { JobPlace } from '../archive/serve-archive.ts'
+import { backupOf } from './backup-stream.ts'
 
 export interface BackupJob {
   readonly type: 'backup'
@@ -25,10 +26,10 @@ export interface BackupThread {
 export function serveBackup(
   job: BackupJob,
   reader: StorageReader,
-  { path, cipher, suite }: StoragePlace & Pick<BackupTerms, 'suite'>,
+  { path, cipher, suite, rules }: JobPlace,
 ): Served<BackupThread> {
   const { groupId, since } = job
-  const archive = openArchive(job.archive, { groupId, cipher })
+  const archive = openArchive(job.archive, { groupId, cipher, suite: rules && suite, rules })
   const snapshot = archivedSnapshot(reader.latest(), archive, since)
   const hashOf = (number: number): Uint8Array | undefined => {
     const [row] = snapshot.select(SystemTableName.numberToHash, String(number))

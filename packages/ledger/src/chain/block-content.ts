@@ -1,25 +1,10 @@
-import { equalBytes } from '@bcos-ts/common'
-import {
-  type Block,
-  type CryptoSuite,
-  receiptsRoot,
-  transactionsRoot,
-  type VersionRules,
-} from '@bcos-ts/protocol'
+import type { Block, CryptoSuite, VersionRules } from '@bcos-ts/protocol'
+import { changedPartOf } from '@bcos-ts/protocol/internal/codecs'
 import { CorruptChainError } from './errors.ts'
 
 /** Throws `LEDGER_CORRUPT` when a block has other transactions or receipts than its header says. */
-export function assertContent(
-  { header, transactions, receipts }: Block,
-  suite: CryptoSuite,
-  rules: VersionRules,
-): void {
-  const { number } = header
-  if (number === 0) return
-  if (!equalBytes(transactionsRoot(transactions, suite, rules), header.transactionsRoot)) {
-    throw new CorruptChainError(`block ${number}: its transactions were changed`)
-  }
-  if (!equalBytes(receiptsRoot(receipts, suite, rules), header.receiptsRoot)) {
-    throw new CorruptChainError(`block ${number}: its receipts were changed`)
-  }
+export function assertContent(block: Block, suite: CryptoSuite, rules: VersionRules): void {
+  const part = changedPartOf(block, suite, rules)
+  if (part !== undefined)
+    throw new CorruptChainError(`block ${block.header.number}: its ${part} were changed`)
 }

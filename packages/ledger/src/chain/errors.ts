@@ -47,7 +47,7 @@ export class CorruptChainError extends ChainError<'LEDGER_CORRUPT', { readonly w
   constructor(what: string, cause?: unknown) {
     super(
       'LEDGER_CORRUPT',
-      `the stored chain is damaged: ${what}; remove the data directory, or the database on its server, and synchronise again`,
+      `the stored chain is damaged: ${what}; restore a backup, or stop the node and rename its database, so that it downloads the blocks again; keep the rest of its data`,
       { details: { what }, cause },
     )
   }

@@ -41,15 +41,17 @@ export function firstBlockRow(first: number, joinedAt: number): RowsOfKey {
 
 /**
  * Reads a block of a peer and checks its hash, transactions and receipts. Whether it belongs to the chain follows from
- * its hash. Throws `LEDGER_CORRUPT`.
+ * its hash. `check` can refuse it too. Throws `LEDGER_CORRUPT`.
  */
 export function readOlderBlock(
   bytes: Uint8Array,
   { suite, rules }: { readonly suite: CryptoSuite; readonly rules: VersionRules },
+  check: (decoded: DecodedBlock) => void,
 ): OlderBlock {
   try {
     const decoded = decodeBlock(bytes, suite)
     assertContent(decoded.block, suite, rules)
+    check(decoded)
     const { number, parentHash } = decoded.block.header
     return { number, hash: decoded.hash, parentHash, rows: rowsOf(decoded, bytes) }
   } catch (error) {

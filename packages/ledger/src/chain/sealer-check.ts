@@ -7,7 +7,7 @@
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
-import type { BlockSignature, CryptoSuite, NodeId } from '@bcos-ts/protocol'
+import type { Block, BlockSignature, CryptoSuite, NodeId } from '@bcos-ts/protocol'
 import { CorruptChainError } from './errors.ts'
 
 /** A block that enough of these sealers must have signed. */
@@ -66,6 +66,17 @@ export function faultyOf(sealers: readonly NodeId[]): number {
 
 function quorumOf(sealers: readonly NodeId[]): number {
   return sealers.length - faultyOf(sealers)
+}
+
+/** Throws `LEDGER_CORRUPT` unless a quorum of the sealers in the header has signed. The hash of a block does not cover its signatures. */
+export function assertSealed(
+  { header: { number, sealerList: by }, signatures }: Block,
+  hash: Uint8Array,
+  suite: Pick<CryptoSuite, 'verify'>,
+): void {
+  // A C++ node stores at most a few unchecked votes beside its quorum. A longer list would only cost time.
+  const first = signatures.slice(0, 2 * by.length)
+  assertSigned({ number, hash, by, needed: quorumOf(by) }, first, suite)
 }
 
 /** Throws `LEDGER_CORRUPT` when signatures are missing. */

@@ -1,17 +1,22 @@
 import { dirname, resolve } from 'node:path'
 import { isBucketAddress, openArchive } from '@bcos-ts/chain-data'
 import type { Metrics } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { BlockArchive } from '@bcos-ts/storage-crud/archive'
 import type { BackupCipher } from '@bcos-ts/storage-crud/backup'
 import type { GroupSettings } from '../config/group-settings.ts'
 
-/** The archive of a group. A relative folder in `group.N.ini` starts at the folder of that file. */
+/** The archive of a group. A relative folder in `group.N.ini` starts at the folder of that file. With `suite`, it checks each block. */
 export function archiveOf(
-  { genesis, ...rest }: Pick<GroupSettings, 'genesis' | 'config' | 'settingsFile'>,
+  {
+    genesis: { groupId, rules },
+    suite,
+    ...rest
+  }: Pick<GroupSettings, 'genesis' | 'config' | 'settingsFile'> & { readonly suite?: CryptoSuite },
   cipher?: BackupCipher,
   metrics?: Metrics,
 ): BlockArchive {
-  return openArchive(archivePlaceOf(rest), { groupId: genesis.groupId, cipher }, metrics)
+  return openArchive(archivePlaceOf(rest), { groupId, cipher, suite, rules }, metrics)
 }
 
 /** A folder, or the address of a bucket. */

@@ -90,7 +90,10 @@ export function openStorage(
   if (storageKind === 'function') return { ...shared, storage: logged(inner) }
   const rows =
     engine.can?.includes('rewrite') === true
-      ? archivedStorage(inner, archiveOf(settings, cipher, components.metrics))
+      ? archivedStorage(
+          inner,
+          archiveOf({ ...settings, suite: components.suite }, cipher, components.metrics),
+        )
       : inner
   const isRemote = isSlow(engine, inner)
   const prefetcher = isRemote ? new RowPrefetcher(rows) : undefined

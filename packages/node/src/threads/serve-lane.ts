@@ -47,7 +47,7 @@ async function open(
     }
     case 'job': {
       const storage = await engineOf(data, parts)
-      return serveDataJob(data.job, place, (at) => storage.openReader!(at), suite)
+      return serveDataJob(data.job, { ...place, rules }, (at) => storage.openReader!(at), suite)
     }
     case 'group': {
       // Lanes do not need the parts of a whole group.

@@ -5,6 +5,7 @@
 export { writeBlock } from '../codec/block.ts'
 export { ReceiptList } from '../codec/receipt-list.ts'
 export { openTransactionList } from '../codec/transaction-list.ts'
+export { changedPartOf } from '../roots.ts'
 export { adoptSigners, recoverSendersNow, signatureBatchOf } from '../senders.ts'
 export {
   hashesOf,

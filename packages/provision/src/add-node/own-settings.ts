@@ -179,7 +179,12 @@ async function ownGroupSettings(
   const values: Record<string, string> = {}
   const files: PlannedFile[] = []
   // The archive has the blocks that the model has removed from its database.
-  if (value('archive') !== '') values['archive'] = ''
+  if (value('archive') !== '') {
+    Object.assign(values, { archive: '', keep_blocks: 'all' })
+    draft.notes.push(
+      `Group ${groupId} has no archive, and keeps all blocks in its database. To change that, set storage.archive and storage.keep_blocks in conf/${name}.`,
+    )
+  }
   if (SERVERS.has(type) || value('db_name') !== '') {
     values['db_name'] = databaseName(draft.nodeId, groupId)
   }

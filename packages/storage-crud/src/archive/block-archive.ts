@@ -27,6 +27,8 @@ export interface BlockArchiveInit {
   readonly cipher?: BackupCipher | undefined
   /** Used instead of the folder. Its blocks are loaded when they are needed: see `readyOf` of `@bcos-ts/common`. */
   readonly bucket?: ArchiveBucket | undefined
+  /** Says why a block that was read must not be used, if so. Whoever can write the files can also correct their checksums. */
+  readonly faultOf?: ((block: Uint8Array) => string | undefined) | undefined
 }
 
 /** The archived blocks of a group. Files are opened when a block is needed. */
@@ -44,6 +46,17 @@ export class BlockArchive {
 
   /** Throws `STORAGE_ARCHIVE` when the file with this block is missing or damaged. */
   block(number: number): Uint8Array {
+    const { folder, bucket, faultOf } = this.#init
+    const block = this.#read(number)
+    const fault = faultOf?.(block)
+    if (fault === undefined) return block
+    throw new ArchiveError(
+      `${bucket?.place ?? folder}`,
+      `in the file with block ${number}, ${fault}`,
+    )
+  }
+
+  #read(number: number): Uint8Array {
     if (this.#inBucket !== undefined) return this.#inBucket.block(number)
     const { folder, groupId, cipher } = this.#init
     if (folder === undefined) {

@@ -1,11 +1,5 @@
 import { equalBytes, toHex } from '@bcos-ts/common'
-import {
-  type CryptoSuite,
-  decodeBlock,
-  type HashText,
-  type NodeId,
-  type VersionRules,
-} from '@bcos-ts/protocol'
+import { type CryptoSuite, type HashText, type NodeId, type VersionRules } from '@bcos-ts/protocol'
 import { CorruptChainError } from '../../chain/errors.ts'
 import { readOlderBlock } from '../../chain/older-blocks.ts'
 import { assertSigned, type SealedBlock } from '../../chain/sealer-check.ts'
@@ -47,13 +41,14 @@ export class ChainProof {
   /** Throws `LEDGER_CORRUPT` for another block than this one, or when needed signatures are missing. */
   read(bytes: Uint8Array, number: number): StoredBlock {
     const { suite } = this.#rules
-    const { hash } = readOlderBlock(bytes, this.#rules)
-    for (const proof of this.#blocks.get(number) ?? []) {
-      if (!equalBytes(hash, proof.hash)) {
-        throw new CorruptChainError(`block ${number} is not in the chain of the snapshot`)
+    const read = readOlderBlock(bytes, this.#rules, ({ block, hash }) => {
+      for (const proof of this.#blocks.get(number) ?? []) {
+        if (!equalBytes(hash, proof.hash)) {
+          throw new CorruptChainError(`block ${number} is not in the chain of the snapshot`)
+        }
+        assertSigned(proof, block.signatures, suite)
       }
-      assertSigned(proof, decodeBlock(bytes, suite).block.signatures, suite)
-    }
-    return { hash: toHex(hash), bytes }
+    })
+    return { hash: toHex(read.hash), bytes }
   }
 }

@@ -12,6 +12,7 @@ import { type CompleteChain } from '@bcos-ts/protocol/internal/parts'
 import type { OlderBlock } from '@bcos-ts/protocol/ports'
 import { CorruptChainError } from '../../chain/errors.ts'
 import { readOlderBlock } from '../../chain/older-blocks.ts'
+import { assertSealed } from '../../chain/sealer-check.ts'
 import type { BlockCommitter } from '../../committer.ts'
 import { pointOfBlock } from '../blocks/synced-block.ts'
 import type { EventWithout } from '../event.ts'
@@ -42,7 +43,7 @@ type Happening = EventWithout<Parameters<typeof stepOlder>[1], 'nowMs'>
 
 /**
  * Adds the blocks before a snapshot to the chain, in the background. Every block is checked by the hash in the block after
- * it, so it can come from any node, also from C++ nodes.
+ * it and by its signatures, so it can come from any node, also from C++ nodes.
  */
 export class OlderBlocks {
   readonly #parts: OlderBlocksComponents
@@ -138,10 +139,10 @@ export class OlderBlocks {
     } catch (error) {
       this.#isWriting = false
       if (!isBcosError(error)) throw error
-      if (isBcosError(error, 'LEDGER_CORRUPT')) {
+      if (isBcosError<CorruptChainError>(error, 'LEDGER_CORRUPT')) {
         logger.warn('False older block: the peer is not asked for an hour', {
           peer: from,
-          reason: messageOf(error),
+          reason: error.details.what,
         })
         return this.#restart()
       }
@@ -168,10 +169,7 @@ export class OlderBlocks {
     do {
       const bytes = left.pop()
       if (bytes === undefined) break
-      const block = readOlderBlock(bytes, this.#parts)
-      if (!equalBytes(block.hash, expected)) {
-        throw new CorruptChainError(`block ${block.number} is not the parent of the next one`)
-      }
+      const block = this.#read(bytes, expected)
       expected = block.parentHash
       portion.push(block)
     } while (clock.nowMs() - startMs < PORTION_MS)
@@ -185,6 +183,17 @@ export class OlderBlocks {
         resolve()
       }
       if (!this.#isRunning) this.#endRest()
+    })
+  }
+
+  #read(bytes: Uint8Array, expected: Uint8Array): OlderBlock {
+    return readOlderBlock(bytes, this.#parts, ({ block, hash }) => {
+      if (!equalBytes(hash, expected))
+        throw new CorruptChainError(
+          `block ${block.header.number} is not the parent of the next one`,
+        )
+      // Evidence needs the signatures of its own block.
+      assertSealed(block, hash, this.#parts.suite)
     })
   }
 

@@ -54,7 +54,7 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '请停止节点，并用 Node.js 22.18 或更高版本运行 "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb"。',
   groupArchive: '群组 {group}：归档',
   archivedUpTo: '共 {height} 个区块，已归档 {last} 个',
-  archiveLost: '区块 {block} 已移出数据库，但 {place} 中没有包含它的文件',
+  archiveLost: '区块 {block} 已移出数据库，但 {place} 中没有包含它的完好文件',
   archiveLostRemedy: '请找回归档文件，或从备份恢复。在此之前，这些区块无法读取。',
   archiveStuck: '无法继续归档：{reason}',
   archiveRemedy: '在此期间，较旧的区块仍占用数据库。节点每分钟重试一次。',
