@@ -204,6 +204,8 @@ describe('an archive that has the blocks of the database', () => {
     expect(await archive()).toMatchObject(failure(/valid signatures of 0 of its 1 sealers/))
     sign(1)
     expect((await archive()).out).toContain('blocks 1 to 2 are in')
+    // The database has kept the signatures, so a later change of those in the file harms nobody.
+    sign(0)
     expect((await node.command('verify')).out).toContain('blocks 0 to 3')
   })
 

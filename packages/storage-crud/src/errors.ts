@@ -245,7 +245,7 @@ export class ArchiveError extends StorageError<
   constructor(place: string, reason: string, cause?: unknown) {
     super(
       'STORAGE_ARCHIVE',
-      `${ARCHIVE_FAILURE} (${place}): ${reason}; check storage.archive in group.N.ini and the access to it, and restore any missing file`,
+      `${ARCHIVE_FAILURE} (${place}): ${reason}; check storage.archive in group.N.ini and the access to it, and replace any missing or damaged file`,
       { details: { place, reason }, cause },
     )
   }

@@ -1,11 +1,13 @@
-import { bytesToText, type ByteText, toHex, whenLoaded } from '@bcos-ts/common'
-import { decodeList, SystemTableName } from '@bcos-ts/protocol'
+import { bytesToText, type ByteText, textToBytes, toHex, whenLoaded } from '@bcos-ts/common'
+import { decodeList, encodeList, SystemTableName } from '@bcos-ts/protocol'
 import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
 import type { RowsOfKey, StorageSnapshot, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { ArchiveError } from '../errors.ts'
 import type { BlockArchive } from './block-archive.ts'
 
 const BLOCKS = SystemTableName.hashToBlock
+/** The position in an encoded block. */
+const SIGNATURES = 3
 
 /** The hash that an encoded block names, in hex digits. */
 export const blockHashOf = (block: Uint8Array): string => toHex(decodeList(block).bytes(2))
@@ -63,7 +65,7 @@ function archivedReader(
   after = -1,
 ): Pick<TableStorage, 'select' | 'scan'> {
   const filled = (table: string, key: ByteText, rows: readonly StoredRow[]) =>
-    table === BLOCKS ? rows.map((row) => withBlock(row, key, archive)) : rows
+    table === BLOCKS ? rows.map((row) => withBlock(row, key, archive, inner)) : rows
   return {
     select: (table, key) => filled(table, key, inner.select(table, key)),
     async *scan(): AsyncIterable<RowsOfKey> {
@@ -76,11 +78,27 @@ function archivedReader(
   }
 }
 
-function withBlock(row: StoredRow, hash: ByteText, archive: BlockArchive): StoredRow {
+function withBlock(
+  row: StoredRow,
+  hash: ByteText,
+  archive: BlockArchive,
+  database: Pick<TableStorage, 'select'>,
+): StoredRow {
   if (row.fields.get('value') !== '') return row
   const block = archive.block(row.blockNumber)
   if (blockHashOf(block) !== hash) {
     throw new ArchiveError(`block ${row.blockNumber}`, 'the archive belongs to another chain')
   }
-  return { ...row, fields: new Map([...row.fields, ['value', bytesToText(block)]]) }
+  const signatures = database.select(SystemTableName.hashToHeader, hash)[0]?.fields.get('sigs')
+  const value = bytesToText(signatures ? withSignatures(block, signatures) : block)
+  return { ...row, fields: new Map([...row.fields, ['value', value]]) }
+}
+
+/** No hash covers the signatures in a file, so those that the database has kept with the header take their place. */
+function withSignatures(block: Uint8Array, signatures: ByteText): Uint8Array {
+  const list = decodeList(block)
+  if (bytesToText(list.raw(SIGNATURES)) === signatures) return block
+  return encodeList(
+    list.items.map((_, at) => (at === SIGNATURES ? textToBytes(signatures) : list.raw(at))),
+  )
 }
