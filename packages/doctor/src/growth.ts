@@ -11,7 +11,7 @@ import {
   tableBytesOf,
   withStoppedReader,
 } from '@bcos-ts/chain-data/internal'
-import { archiveOf, archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
+import { archiveOf, archivePlaceOf, inspectDatabase, type StoredGroup } from '@bcos-ts/node'
 import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 import { type Ask, numberOf, type RunningNodeView } from './node-rpc.ts'
@@ -38,7 +38,7 @@ export async function checkArchives(
   const findings: Finding[] = []
   for (const settings of groups) {
     const place = archivePlaceOf(settings)
-    if (place === undefined || (running === undefined && !hasDatabase(settings))) continue
+    if (place === undefined || (running === undefined && !(await hasStarted(settings)))) continue
     const check = say('groupArchive', { group: settings.genesis.groupId })
     const finding = withReader(settings, running, async (reader) =>
       reader === undefined
@@ -48,6 +48,13 @@ export async function checkArchives(
     findings.push(await finding.catch((error: unknown) => failed(check, error)))
   }
   return findings
+}
+
+/** A node creates its database at its first start, also on a server. */
+async function hasStarted(group: StoredGroup): Promise<boolean> {
+  const { database } = group.config.storage
+  if (database === undefined) return hasDatabase(group)
+  return (await inspectDatabase(database)).height !== undefined
 }
 
 /** `work` gets no reader when a running node does not tell the height of the group. */

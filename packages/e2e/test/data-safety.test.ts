@@ -20,14 +20,15 @@ import { withKeys } from '@bcos-ts/protocol/ini'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import { BlockArchive, writeArchive } from '@bcos-ts/storage-crud/archive'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
-import { reservePorts } from '@bcos-ts/testing/servers'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { reservePorts, startDatabaseServer, whyNoDatabaseServer } from '@bcos-ts/testing/servers'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
 import { until } from '../../common/test/until.ts'
 import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
 import { writeChain } from '../../provision/src/build-chain/write-chain.ts'
 import { planChain } from '../../provision/test/support.ts'
 import { hasRocksDb, rocksDbNote } from '../../storage-crud/test/rocks-library.ts'
+import { useDatabase } from './use-database.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'bcos-ts-data-'))
 const blank = join(root, 'nodes', '127.0.0.1', 'node0')
@@ -276,6 +277,19 @@ describe('the doctor of a stopped node', () => {
     rmSync(node.at('archive', 'group1-0000000002-0000000002.archive'))
     expect((await node.command('doctor')).out).toContain('block 2 has left the database')
   })
+
+  const lack = whyNoDatabaseServer('postgres')
+  it.skipIf(lack !== undefined)(
+    `finds no fault in the archive before the first start on a server${lack === undefined ? '' : ` (skipped: ${lack})`}`,
+    async () => {
+      const [node, server] = [newNode(), await startDatabaseServer('postgres')]
+      onTestFinished(() => server.dispose())
+      useDatabase(node.at(), 'postgres', server)
+      node.setStorage({ archive: node.at('archive'), keep_blocks: '2' })
+      const { out } = await node.command('doctor')
+      expect(out.match(/^WRONG .*/gm)).toEqual(['WRONG running: the node is stopped'])
+    },
+  )
 
   it('advises RocksDB for a large state', async () => {
     const node = newNode()
