@@ -24,7 +24,7 @@ import { damageOfTable } from './table-file.ts'
 /** Number of tables checked before the database opens, newest first. The others are checked while it runs. */
 const CHECKED_FIRST_BYTES = 32 * 1024 * 1024
 
-const LOG = /^\d+\.log$/
+export const LOG: RegExp = /^\d+\.log$/
 export const TABLE: RegExp = /^\d+\.(?:ldb|sst)$/
 
 /** A log that must be truncated. */

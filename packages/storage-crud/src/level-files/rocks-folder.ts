@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } f
 import { join } from 'node:path'
 import { syncFolder } from '@bcos-ts/common/internal/files'
 import { DamagedDatabaseError, UnknownDataError } from '../errors.ts'
+import { LOG } from './check-folder.ts'
 import { readingFiles } from './system-failure.ts'
 
 const MARKER = 'USES-ROCKSDB'
@@ -13,7 +14,6 @@ const MARKER = 'USES-ROCKSDB'
 const IGNORED = /^(?:\..*|lost\+found)$/
 const WITH_DATA = /^(?:HEAD|\d+\.(?:log|sst|blob|blocks))$/
 const OPTIONS = /^OPTIONS-\d+$/
-const LOG = /^\d+\.log$/
 
 /** Whether this package has created a RocksDB in the folder. */
 export const isRocksFolder = (path: string): boolean => existsSync(join(path, MARKER))
