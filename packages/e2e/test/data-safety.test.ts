@@ -205,7 +205,7 @@ describe('an archive that has the blocks of the database', () => {
     expect(await archive()).toMatchObject(failure(/valid signatures of 0 of its 1 sealers/))
     sign(1)
     expect((await archive()).out).toContain('blocks 1 to 2 are in')
-    // The database has kept the signatures, so a later change of those in the file harms nobody.
+    // The node reads the signatures from its database, so invalid ones in the file have no effect.
     sign(0)
     expect((await node.command('verify')).out).toContain('blocks 0 to 3')
   })
@@ -234,37 +234,40 @@ describe('a changed file of the archive', () => {
   it.each([
     ['transactions', 1],
     ['receipts', 4],
-  ])('gives nobody its %s, and is named', async (part, item) => {
-    const node = newNode()
-    await node.run(async (tables) => {
-      // The second transaction fails, so that its receipt differs.
-      for (const name of ['a', 'a', 'b']) await tables.create(name, 'name', ['price'])
-    })
-    const folder = node.at('archive')
-    await node.command('archive', '--before', '3', '--to', folder)
-    const files = new BlockArchive({ folder, groupId: 1 })
-    const [first, second] = [decodeList(files.block(1)), decodeList(files.block(2))]
-    files.close()
-    const path = join(folder, readdirSync(folder)[0]!)
-    rmSync(path)
-    const changed = encodeList(first.items.map((_, at) => (at === item ? second : first).raw(at)))
-    const blockOf = (number: number) =>
-      number === 1 ? changed : encodeList(second.items.map((_, at) => second.raw(at)))
-    writeArchive({ path, groupId: 1, first: 1, last: 2, blockOf })
+  ])(
+    'is refused by RPC, backup, verify and doctor when its %s were changed',
+    async (part, item) => {
+      const node = newNode()
+      await node.run(async (tables) => {
+        // The second transaction fails, so that its receipt differs.
+        for (const name of ['a', 'a', 'b']) await tables.create(name, 'name', ['price'])
+      })
+      const folder = node.at('archive')
+      await node.command('archive', '--before', '3', '--to', folder)
+      const files = new BlockArchive({ folder, groupId: 1 })
+      const [first, second] = [decodeList(files.block(1)), decodeList(files.block(2))]
+      files.close()
+      const path = join(folder, readdirSync(folder)[0]!)
+      rmSync(path)
+      const changed = encodeList(first.items.map((_, at) => (at === item ? second : first).raw(at)))
+      const blockOf = (number: number) =>
+        number === 1 ? changed : encodeList(second.items.map((_, at) => second.raw(at)))
+      writeArchive({ path, groupId: 1, first: 1, last: 2, blockOf })
 
-    const cause = new RegExp(`archive.*in the file with block 1, the ${part} were changed`)
-    const refuseAll = async (): Promise<void> => {
-      expect((await node.command('doctor')).out).toContain('no intact file')
-      expect(await node.command('verify')).toMatchObject(failure(cause))
-      expect(await node.command('backup', '--to', node.at('b'))).toMatchObject(failure(cause))
-    }
-    await refuseAll()
-    await node.run(async (_, client) => {
-      await expect(client.getBlockByNumber(1)).rejects.toThrow(cause)
-      expect((await client.getBlockByNumber(2)).transactions).toHaveLength(1)
+      const cause = new RegExp(`archive.*in the file with block 1, the ${part} were changed`)
+      const refuseAll = async (): Promise<void> => {
+        expect((await node.command('doctor')).out).toContain('no intact file')
+        expect(await node.command('verify')).toMatchObject(failure(cause))
+        expect(await node.command('backup', '--to', node.at('b'))).toMatchObject(failure(cause))
+      }
       await refuseAll()
-    })
-  })
+      await node.run(async (_, client) => {
+        await expect(client.getBlockByNumber(1)).rejects.toThrow(cause)
+        expect((await client.getBlockByNumber(2)).transactions).toHaveLength(1)
+        await refuseAll()
+      })
+    },
+  )
 })
 
 describe('the doctor of a stopped node', () => {

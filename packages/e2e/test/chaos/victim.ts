@@ -114,7 +114,7 @@ export class Victim {
     return true
   }
 
-  /** A start does not read old block files, so their damage shows only in an answer. This follows the remedy in that answer. */
+  /** A node keeps running with a damaged block file. This reads all blocks, and follows the remedy in the error. */
   async repairBlockFiles(): Promise<void> {
     const height = await this.patient.getBlockNumber()
     try {

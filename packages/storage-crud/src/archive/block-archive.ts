@@ -27,7 +27,7 @@ export interface BlockArchiveInit {
   readonly cipher?: BackupCipher | undefined
   /** Used instead of the folder. Its blocks are loaded when they are needed: see `readyOf` of `@bcos-ts/common`. */
   readonly bucket?: ArchiveBucket | undefined
-  /** Says why a block that was read must not be used, if so. Whoever can write the files can also correct their checksums. */
+  /** Validates each block that is read, and returns the reason if it is invalid. A checksum does not detect a deliberate change. */
   readonly faultOf?: ((block: Uint8Array) => string | undefined) | undefined
 }
 
