@@ -8,6 +8,7 @@ catalog:
   '@arethetypeswrong/core': 0.18.5
   '@changesets/cli': 2.31.1
   '@types/node': 20.19.25
+  '@types/oidc-provider': 9.5.0
   '@types/pg': 8.23.1
   '@types/semver': 7.7.1
   '@types/ws': 8.18.1
@@ -20,6 +21,7 @@ catalog:
   koffi: 3.3.6
   ignore: 7.0.5
   knip: 6.44.2
+  oidc-provider: 9.16.1
   oxc-transform: 0.158.0
   oxfmt: 0.78.0
   oxlint: 1.93.0
@@ -55,11 +57,13 @@ catalog:
   classic-level: 3.0.0
   cli-table3: 0.6.5
   commander: 14.0.3
+  csv-parse: 7.0.3
   hyparquet: 1.31.5
   hyparquet-writer: 0.17.0
   jose: 6.3.1
   mongodb: 7.10.1
   mysql2: 3.26.6
+  openid-client: 6.9.1
   # A release whose tokens need no instruction after Istanbul.
   openzeppelin-istanbul: npm:@openzeppelin/contracts@5.4.0
   pg: 8.23.1
@@ -82,6 +86,7 @@ catalog:
   uplot: 1.6.32
   uqr: 0.1.3
   ws: 8.23.0
+  zod: 4.6.7
 
 # Commands and modules that the scripts of the root use, although the root depends on nothing.
 publicHoistPattern:

@@ -70,7 +70,9 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   solidity: ['common', 'crypto', 'protocol', 'sdk', 'shell'],
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
+  service: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'secure-link', 'shell'],
   web: [
+    'service',
     'indexer',
     'common',
     'crypto',
@@ -144,6 +146,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'storage-crud',
   ],
   cli: [
+    'service',
     'recovery',
     'documents',
     'indexer',

@@ -75,6 +75,7 @@ export {
   createAuditorChange,
   replaceHiddenAuditor,
 } from './settlement/auditor.ts'
+export { hiddenAssetDecimals } from './settlement/decimals.ts'
 export { earlierAuditorKeys } from './settlement/key-ring.ts'
 export {
   discloseAuditedPayment,

@@ -18,13 +18,13 @@ const DEPTH_MAX = 8
 
 /** The data have their own form in a backup. The rest is written anew by running processes, or was set aside. */
 const NOT_BACKED_UP =
-  /^node0\/(?:data|log|config\.ini\..*|local\.token)$|^agent\/(?:control\.json|recovering.*)$|(?:^|\/)nohup\.out$|\.(?:pid|log|status|lock|waiting|new|partial|former(?:\.\d+)?)$/
+  /^node0\/(?:data|log|config\.ini\..*|local\.token)$|^service\/local$|^agent\/(?:control\.json|recovering.*)$|(?:^|\/)nohup\.out$|\.(?:pid|log|status|lock|waiting|new|partial|former(?:\.\d+)?)$/
 const KEY = /\.(?:key|pem|p12|secret)$|^keys\/|^agent\/node-key\.copy$/
 /** A root key never changes, and the file of an account is named after its key. */
 const FIXED_KEY = /^(?:cert\/ca|gmcert\/gmca)\.key$|0x[0-9a-f]{40}\.(?:pem|p12)$/
 /** Nobody deletes these on purpose. Other files, such as tokens, end with their deletion. */
 const ESSENTIAL =
-  /\.(?:ini|genesis|crt|sh|nodeid|cnf|pub)$|^bcos-ts$|^agent\/[\w-]+\.(?:json|txt)$|\/first-id-of-/
+  /\.(?:ini|genesis|crt|sh|nodeid|cnf|pub)$|^bcos-ts$|^service\/settings\.json$|^agent\/[\w-]+\.(?:json|txt)$|\/first-id-of-/
 const NEXT_KEY = /^node0\/conf\/next\//
 
 export const isOutside = (path: string): boolean => /^(?:\.\.)?\//.test(path)

@@ -15,3 +15,7 @@ export {
   withoutLogin,
 } from './transports/credentials.ts'
 export { assertPayableCall } from './services/owners.ts'
+export { uploadDocument } from './documents/documents.ts'
+export { functionNamed } from './contract/find-item.ts'
+export { encodeArguments } from './contract/values.ts'
+export { reasonOf } from './client/failure.ts'

@@ -17,6 +17,8 @@ export interface HttpListenerInit {
   readonly deadlineMs?: number
   /** Another limit for the pauses while a client reads, ms. @default `deadlineMs` */
   readonly stallMs?: number
+  /** How long a client may take for a body that its handler has allowed to be slow, ms. @default `deadlineMs` */
+  readonly slowBodyMs?: number
 }
 
 /** A running server. */
@@ -32,6 +34,8 @@ export interface Exchange {
   readonly response: ServerResponse
   /** Path and query of the request. The host is always `localhost`. */
   readonly url: URL
+  /** Gives the body the time of `slowBodyMs`. Call it only for a client that has logged in. */
+  readonly allowSlowBody?: () => void
 }
 
 /** Answers a request. When it throws, the client receives status 500 with the message. */
@@ -65,16 +69,21 @@ export async function serveHttp(
   init: HttpListenerInit,
   handler: HttpHandler,
 ): Promise<HttpListener> {
-  const { host, port, deadlineMs = DEADLINE_MS, stallMs = deadlineMs } = init
+  const { host, port, deadlineMs = DEADLINE_MS, stallMs = deadlineMs, slowBodyMs } = init
   const options = {
-    requestTimeout: deadlineMs,
+    requestTimeout: slowBodyMs ?? deadlineMs,
     headersTimeout: deadlineMs,
     connectionsCheckingInterval: Math.min(deadlineMs, 1000),
   }
   const server = createServer(options, (request, response) => {
     // A handler may take longer. Only a client that does not read is disconnected.
     response.setTimeout(stallMs, () => response.writableLength > 0 && response.destroy())
-    void answer(request, response, handler)
+    void answer(
+      request,
+      response,
+      handler,
+      slowBodyMs === undefined ? undefined : limitBody(request, deadlineMs),
+    )
   })
   server.maxConnections = CONNECTIONS_MAX
   try {
@@ -92,16 +101,26 @@ export async function serveHttp(
   }
 }
 
+/** Disconnects a client whose body is not complete in time. Returns a function that lifts this limit. */
+function limitBody(request: IncomingMessage, deadlineMs: number): () => void {
+  const timer = setTimeout(() => request.complete || request.destroy(), deadlineMs).unref()
+  const lift = (): void => clearTimeout(timer)
+  request.once('close', lift)
+  return lift
+}
+
 async function answer(
   request: IncomingMessage,
   response: ServerResponse,
   handler: HttpHandler,
+  allowSlowBody: (() => void) | undefined,
 ): Promise<void> {
   const target = `http://localhost${request.url ?? '/'}`
   const exchange = {
     request,
     response,
     url: new URL(URL.canParse(target) ? target : 'http://localhost/'),
+    ...(allowSlowBody && { allowSlowBody }),
   }
   try {
     await handler(exchange)

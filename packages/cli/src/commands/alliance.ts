@@ -9,6 +9,7 @@ import {
 import { invitePartner, invitePartners, partnersOf } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import type { OrganisationRequest } from '@bcos-ts/provision'
+import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import {
   type AllianceSettings,
   connectAgent,
@@ -332,11 +333,16 @@ function addAgent({ alliance, terminal, clock }: Parts): void {
       process.on('SIGHUP', () => {})
       const logger = printLogger(terminal, clock)
       const { runAgent } = await import('@bcos-ts/provision')
+      const { accountOpener } = await import('@bcos-ts/service/internal/agent')
       for (let isReplaced = true; isReplaced;) {
         const replaced = new AbortController()
         const onReplaced = (): void => replaced.abort()
         const agent = await runAgent(dirname(dirname(settings)), { clock, logger, onReplaced })
+        const service = serviceInitOf(dirname(dirname(settings)))
+        const opener = service && accountOpener(service, logger)
+        await opener?.start()
         await stopSignal(replaced.signal)
+        await opener?.stop()
         await agent.stop()
         isReplaced = replaced.signal.aborted
       }

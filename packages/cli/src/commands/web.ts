@@ -4,6 +4,7 @@ import { type Clock, isBcosError } from '@bcos-ts/common'
 import { examineNode } from '@bcos-ts/doctor'
 import { readNodeFiles } from '@bcos-ts/node'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
+import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import { connectAgent, filesOf, FOLDER_DEFAULT, urlOfNode } from '@bcos-ts/provision/organisation'
 import { isAddressRange } from '@bcos-ts/secure-link/internal'
 import { newPassword, type Terminal, UsageError } from '@bcos-ts/shell'
@@ -162,6 +163,7 @@ interface Target extends Pick<
   | 'setup'
   | 'dataFolder'
   | 'keyBackups'
+  | 'service'
 > {
   readonly title: string
   /** Called at the end. */
@@ -207,6 +209,7 @@ function newOrganisation(folder: string, clock: Clock): Target {
     examine: () => examineNode(filesOf(folder).node, clock),
     alliance: () => connectAgent(folder),
     keyBackups: keyBackupsOf(folder),
+    service: () => serviceOf(folder),
     release: () => setup.release(),
   }
 }
@@ -231,7 +234,14 @@ function nodeIn(folder: string, clock: Clock): Target {
     examine: () => examineNode(place, clock),
     alliance: isOrganisation ? () => connectAgent(organisation) : undefined,
     keyBackups: keyBackupsOf(place),
+    service: () => serviceOf(organisation),
   }
+}
+
+/** The service needs the keys of the organisation, so the console of another user has none. */
+function serviceOf(folder: string): ReturnType<typeof serviceInitOf> {
+  const isOwn = existsSync(filesOf(folder).settings) && ownKeysOf(folder) !== undefined
+  return isOwn ? serviceInitOf(folder) : undefined
 }
 
 /** The folder of a new organisation appears while the console runs. */

@@ -5,6 +5,7 @@ import { recoveryErrorGuide } from '@bcos-ts/recovery'
 import { relayErrorGuide } from '@bcos-ts/relay'
 import { sdkErrorGuide } from '@bcos-ts/sdk'
 import { httpErrorGuide, secureLinkErrorGuide } from '@bcos-ts/secure-link'
+import { serviceErrorGuide } from '@bcos-ts/service'
 import { cliErrorGuide, editDistance } from '@bcos-ts/shell'
 
 /** All errors with a code or a number, by area. */
@@ -16,6 +17,7 @@ export const errorHelp: readonly ErrorHelp[] = [
   ...helpOf('Light clients', lightErrorGuide),
   ...helpOf('Messages between chains', relayErrorGuide),
   ...helpOf('Alliances', allianceErrorGuide),
+  ...helpOf('The service of a member', serviceErrorGuide),
   ...helpOf('Backups and recovery', recoveryErrorGuide),
   ...helpOf('The command line', cliErrorGuide),
 ]

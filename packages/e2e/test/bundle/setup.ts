@@ -27,6 +27,7 @@ const THREADS = [
   'crypto/dist/node/batches/batch-worker.js',
   'evm-ethereumjs/dist/evm-thread.js',
   'node/dist/threads/thread.js',
+  'service/dist/service-thread.js',
   'storage-mongodb/dist/mongo-thread.js',
   'storage-crud/dist/sql/database-thread.js',
 ].map((file) => join(PACKAGES, file))

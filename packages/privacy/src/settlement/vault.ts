@@ -131,7 +131,7 @@ async function restrictionsOf(
 }
 
 /** The code of a token can exceed the time or memory that a node gives to a call. That must not stop an audit. */
-function isCancelled(error: unknown): boolean {
+export function isCancelled(error: unknown): boolean {
   return (
     isBcosError(error, 'SDK_RPC_ERROR') &&
     /the call (?:was cancelled|needs more)/.test(error.message)

@@ -19,7 +19,7 @@ import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import type { TransactionReceipt } from '../receipt.ts'
-import { NativeContract, type NativeResult } from '../services/native-contract.ts'
+import { type NativeCall, NativeContract, type NativeResult } from '../services/native-contract.ts'
 import { type DocumentContent, openContent, type OpenDocument, Upload } from './content.ts'
 
 const NO_SEAT =
@@ -60,23 +60,10 @@ export class Documents {
   async send(
     document: OutgoingDocument,
   ): Promise<{ readonly id: string; readonly receipt: TransactionReceipt }> {
-    const { to, eraseAfterSeconds: seconds } = document
-    if (seconds !== undefined) requireWhole('eraseAfterSeconds', seconds, 1)
-    const upload = new Upload(this.#client, document)
-    const contract = await this.#contract()
-    const { address: account, suite } = contract.account
-    const member = await this.member()
-    if (member === undefined) throw new DocumentError(NO_SEAT)
-    const sender = bareHex(member)
-    const callOf = (hash: Uint8Array) => ({
-      signature: SEND,
-      values: [sender, hash, documentSpace(upload.size), to.map(bareHex).join(), seconds ?? 0],
-    })
-    // What the chain would refuse is not uploaded.
-    await contract.readOutput(callOf(this.#client.random.bytes(32)))
-    const hash = await upload.run(account)
-    const { receipt } = await contract.write(callOf(hash))
-    return { id: `0x${documentId({ sender, account, hash: toHex(hash) }, suite)}`, receipt }
+    const { id, contract, call } = await uploadDocument(this.#client, document, () =>
+      this.#contract(),
+    )
+    return { id, receipt: (await contract.write(call)).receipt }
   }
 
   /** What the chain says about one document. */
@@ -239,6 +226,31 @@ export class Documents {
       )[0],
     )
   }
+}
+
+/** Stores the content on the own node. Resolves with the call that puts its hash on the chain. */
+export async function uploadDocument(
+  client: Client,
+  document: OutgoingDocument,
+  openContract: () => Promise<NativeContract>,
+): Promise<{ readonly id: string; readonly contract: NativeContract; readonly call: NativeCall }> {
+  const { to, eraseAfterSeconds: seconds } = document
+  if (seconds !== undefined) requireWhole('eraseAfterSeconds', seconds, 1)
+  const upload = new Upload(client, document)
+  const contract = await openContract()
+  const { address: account, suite } = contract.account
+  const member = await new Documents({ client }).member()
+  if (member === undefined) throw new DocumentError(NO_SEAT)
+  const sender = bareHex(member)
+  const callOf = (hash: Uint8Array) => ({
+    signature: SEND,
+    values: [sender, hash, documentSpace(upload.size), to.map(bareHex).join(), seconds ?? 0],
+  })
+  // What the chain would refuse is not uploaded.
+  await contract.readOutput(callOf(client.random.bytes(32)))
+  const hash = await upload.run(account)
+  const id = `0x${documentId({ sender, account, hash: toHex(hash) }, suite)}`
+  return { id, contract, call: callOf(hash) }
 }
 
 function requireWhole(name: string, value: number, min: number): void {

@@ -35,11 +35,17 @@ export interface ActionPage {
   readonly isStored: boolean
 }
 
+interface Batch {
+  readonly lines: string[]
+  readonly written: Promise<void>
+}
+
 export class ActionLog {
   readonly #file: string | undefined
   readonly #clock: Clock
   #memory = Buffer.alloc(0)
   #turn: Promise<unknown> = Promise.resolve()
+  #batch: Batch | undefined
 
   /** Without a file, the newest actions are kept in memory. */
   constructor(file: string | undefined, clock: Clock) {
@@ -53,9 +59,20 @@ export class ActionLog {
     const lines = actions.map(
       (one) => `${JSON.stringify({ time, ...one, details: shortened(one.details) })}\n`,
     )
-    const written = this.#turn.then(() => this.#append(lines.join('')))
+    // Actions that arrive during a write share the next one.
+    const batch = (this.#batch ??= this.#nextBatch())
+    batch.lines.push(...lines)
+    return batch.written
+  }
+
+  #nextBatch(): Batch {
+    const lines: string[] = []
+    const written = this.#turn.then(() => {
+      this.#batch = undefined
+      return this.#append(lines.join(''))
+    })
     this.#turn = written.catch(() => {})
-    return written
+    return { lines, written }
   }
 
   /** The actions that end before a position; by default the newest. */

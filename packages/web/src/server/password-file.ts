@@ -103,7 +103,12 @@ export class PasswordFile {
   /** `undefined` when the user was removed, or has another password. */
   async userOf({ name, salt }: Identity): Promise<WebUser | undefined> {
     const found = (await entriesOf(this.#file, true)).find((one) => one.name === name)
-    return found?.salt === salt ? { name, role: found.role } : undefined
+    return found?.salt === salt ? { name, role: found.role, credential: salt } : undefined
+  }
+
+  /** The users, each with the salt of its password. */
+  async identities(): Promise<readonly Identity[]> {
+    return (await entriesOf(this.#file, true)).map(({ name, salt }) => ({ name, salt }))
   }
 
   set(change: UserChange): Promise<void> {

@@ -3,16 +3,31 @@
  * @module
  */
 
-/** Each role may do all that the ones before it may. */
-export const WEB_ROLES = ['viewer', 'developer', 'administrator'] as const
+import type { Right } from '@bcos-ts/service/internal'
 
-/** A viewer reads, a developer also sends transactions, and an administrator also decides for the organisation. */
+/** Every role may do what a viewer may, and an administrator may do everything. */
+export const WEB_ROLES = [
+  'viewer',
+  'developer',
+  'administrator',
+  'clerk',
+  'auditor',
+  'operator',
+  'application',
+] as const
+
+/**
+ * A viewer reads the chain, and a developer also sends transactions with own keys. With the service of the member, an auditor reads
+ * amounts and documents, a clerk also pays, and an application also uses contracts. An operator decides in the inbox.
+ */
 export type WebRole = (typeof WEB_ROLES)[number]
 
 /** Somebody who has logged in. The name is empty for the link of the command. */
 export interface WebUser {
   readonly name: string
   readonly role: WebRole
+  /** Changes when the name gets another password, or belongs to another person. */
+  readonly credential?: string
 }
 
 /** The routes that need no login. */
@@ -60,9 +75,35 @@ export function leastRoleOf(operation: string): WebRole {
   return LEAST_ROLES.get(operation) ?? 'administrator'
 }
 
-export function mayDo(role: WebRole, operation: string): boolean {
-  return WEB_ROLES.indexOf(role) >= WEB_ROLES.indexOf(leastRoleOf(operation))
+/** What a role may do beyond {@link LEAST_ROLES}. */
+const FURTHER: Readonly<Partial<Record<WebRole, readonly string[]>>> = {
+  clerk: ['rpc documents'],
+  auditor: ['rpc documents'],
+  operator: ['alliance decide'],
 }
+
+/** A developer has none, because it must not gain the money of the organisation with a new release. */
+const SERVICE_RIGHTS: Readonly<Record<WebRole, readonly Right[]>> = {
+  viewer: [],
+  developer: [],
+  operator: [],
+  auditor: ['read'],
+  clerk: ['read', 'pay'],
+  application: ['read', 'pay', 'contracts'],
+  administrator: ['read', 'pay', 'contracts', 'manage'],
+}
+
+export function mayDo(role: WebRole, operation: string): boolean {
+  const least = leastRoleOf(operation)
+  return (
+    ['administrator', least].includes(role) ||
+    least === 'viewer' ||
+    FURTHER[role]?.includes(operation) === true
+  )
+}
+
+/** What a role may do with the service of the member. */
+export const rightsOf = (role: WebRole): readonly Right[] => SERVICE_RIGHTS[role]
 
 /** The role with this name, in any letter case. */
 export function roleOf(text: string): WebRole | undefined {

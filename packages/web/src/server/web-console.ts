@@ -13,6 +13,7 @@ import { Client, httpTransport } from '@bcos-ts/sdk'
 import type { NodeAddress } from '@bcos-ts/sdk/internal'
 import { serveHttp } from '@bcos-ts/secure-link/http'
 import { TrustedProxies } from '@bcos-ts/secure-link/internal'
+import type { ServiceInit } from '@bcos-ts/service'
 import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { ActionLog } from './action-log.ts'
 import { administrationRoutes } from './administration.ts'
@@ -32,7 +33,8 @@ import { OriginCheck } from './origin-check.ts'
 import { PasswordFile } from './password-file.ts'
 import type { Problem } from './problem.ts'
 import { forwardRequests } from './requests.ts'
-import { PUBLIC_ROUTES } from './roles.ts'
+import { PUBLIC_ROUTES, rightsOf, type WebUser } from './roles.ts'
+import { MemberService } from './service.ts'
 import { isSetupShown, type Setup, setupStateFor, startSetup } from './setup.ts'
 import { SECURITY_HEADERS, StaticFiles } from './static-files.ts'
 import { sendTransactionTimes } from './transaction-times.ts'
@@ -70,6 +72,8 @@ export interface WebConsoleInit {
   readonly indexFolder?: string | undefined
   /** With it, the keys that browsers create are backed up by the organisation. */
   readonly keyBackups?: KeyBackups | undefined
+  /** The member whose service the console runs. It is called again until it returns one. */
+  readonly service?: (() => ServiceInit | undefined) | undefined
   /** Examines the node, such as `bcos-ts doctor`. */
   readonly examine?: (() => Promise<readonly Problem[]>) | undefined
   /**
@@ -101,6 +105,8 @@ export interface WebConsole {
 const HOST = '127.0.0.1'
 const ALERT_PERIOD_MS = 10_000
 const DEADLINE_MS = 30_000
+/** For a document of 1 GiB. */
+const UPLOAD_MS = 3_600_000
 const OWNER_ONLY = 0o700
 
 /** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen, and `CLI_FILE_UNWRITABLE` for `dataFolder`. */
@@ -121,36 +127,23 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const { alliance, examine, dataFolder } = init
   const file = dataFolder === undefined ? undefined : join(dataFolder, 'alerts.json')
   const alerts = await Alerts.open({ file, node, alliance, examine, clock, random })
+  const service = new MemberService(init.service, passwords, clock)
+  const callerOf: Dispatched['callerOf'] = (exchange, user) =>
+    new Caller(exchange, user, log, proxies.addressOf(exchange.request))
   const routes = new Map([
-    ...routesOf({ node, others, history, login, compiler, verifier, init }),
+    ...routesOf({ node, others, history, login, compiler, verifier, service, init }),
     ...keyRoutes(init.keyBackups),
     ...administrationRoutes(log, passwords),
     ...alertRoutes(alerts),
     ...(await nameRoutes(init.dataFolder, init.alliance)),
   ])
-  const answer = async (exchange: Exchange): Promise<void> => {
-    for (const [name, value] of Object.entries(SECURITY_HEADERS))
-      exchange.response.setHeader(name, value)
-    const refusal = origins.refusalOf(exchange.request.headers)
-    if (refusal !== undefined) return sendJson(exchange, 403, { reason: refusal })
-    const { method } = exchange.request
-    const isReading = method === 'GET' || method === 'HEAD'
-    const { pathname } = exchange.url
-    const isCompiler = isReading && pathname.startsWith('/solidity/')
-    const name = isCompiler ? 'GET /solidity' : `${method} ${pathname}`
-    const route = routes.get(name)
-    if (route !== undefined) {
-      const user = name === 'POST /api/login' ? undefined : await login.userOf(exchange)
-      const caller = new Caller(exchange, user, log, proxies.addressOf(exchange.request))
-      const isAllowed = PUBLIC_ROUTES.has(name) || (await caller.permit(name))
-      return isAllowed ? route(exchange, caller) : undefined
-    }
-    if (isReading && (await files.serve(exchange))) return undefined
-    const reason = files.areBuilt ? 'there is nothing here' : 'the pages are not built: pnpm build'
-    return sendJson(exchange, 404, { reason })
-  }
-  const server = await serveHttp({ host, port: init.port ?? 0, deadlineMs: DEADLINE_MS }, answer)
+  const answer = dispatcher({ routes, service, login, origins, files, callerOf })
+  const server = await serveHttp(
+    { host, port: init.port ?? 0, deadlineMs: DEADLINE_MS, slowBodyMs: UPLOAD_MS },
+    answer,
+  )
   history.start(systemTimers)
+  service.gateway()
   alerts.start(systemTimers, init.alertPeriodMs ?? ALERT_PERIOD_MS)
   // The first query starts it again, and reports why the node does not answer.
   followed?.start().catch(() => {})
@@ -166,8 +159,50 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
       verifier.stop()
       await server.stop()
       await alerts.stop()
+      await service.stop()
       await followed?.stop()
     },
+  }
+}
+
+interface Dispatched extends Pick<Parts, 'service' | 'login'> {
+  readonly routes: ReadonlyMap<string, Route>
+  readonly origins: OriginCheck
+  readonly files: StaticFiles
+  readonly callerOf: (exchange: Exchange, user: WebUser | undefined) => Caller
+}
+
+/** Checks origin and role of a request, and passes it to its route. */
+function dispatcher({
+  routes,
+  service,
+  login,
+  origins,
+  files,
+  callerOf,
+}: Dispatched): (exchange: Exchange) => Promise<void> {
+  return async (exchange) => {
+    for (const [name, value] of Object.entries(SECURITY_HEADERS))
+      exchange.response.setHeader(name, value)
+    const refusal = origins.refusalOf(exchange.request.headers)
+    if (refusal !== undefined) return sendJson(exchange, 403, { reason: refusal })
+    const { method } = exchange.request
+    const isReading = method === 'GET' || method === 'HEAD'
+    const { pathname } = exchange.url
+    if (pathname.startsWith('/api/v1/'))
+      return service.serve(exchange, async () => callerOf(exchange, await login.userOf(exchange)))
+    const isCompiler = isReading && pathname.startsWith('/solidity/')
+    const name = isCompiler ? 'GET /solidity' : `${method} ${pathname}`
+    const route = routes.get(name)
+    if (route !== undefined) {
+      const user = name === 'POST /api/login' ? undefined : await login.userOf(exchange)
+      const caller = callerOf(exchange, user)
+      const isAllowed = PUBLIC_ROUTES.has(name) || (await caller.permit(name))
+      return isAllowed ? route(exchange, caller) : undefined
+    }
+    if (isReading && (await files.serve(exchange))) return undefined
+    const reason = files.areBuilt ? 'there is nothing here' : 'the pages are not built: pnpm build'
+    return sendJson(exchange, 404, { reason })
   }
 }
 
@@ -216,6 +251,7 @@ interface Parts {
   readonly login: Login
   readonly compiler: ServerCompiler
   readonly verifier: SourceVerifier
+  readonly service: MemberService
   readonly init: Pick<WebConsoleInit, 'examine' | 'alliance' | 'setup'>
 }
 
@@ -227,6 +263,7 @@ function routesOf({
   login,
   compiler,
   verifier,
+  service,
   init: { examine, alliance, setup },
 }: Parts): ReadonlyMap<string, Route> {
   const examineOnce = examine && singleFlight(examine)
@@ -242,6 +279,7 @@ function routesOf({
           hasPasswords: login.hasPasswords,
           canExamine: examine !== undefined,
           hasAlliance: alliance !== undefined,
+          serviceRights: caller.user && service.isOffered ? rightsOf(caller.user.role) : [],
           isNew: setup !== undefined && (await isSetupShown(caller, setup)),
         }),
     ],

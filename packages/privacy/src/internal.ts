@@ -1,0 +1,13 @@
+/**
+ * What other packages of bcos-ts need. It is no part of the public interface.
+ * @module
+ */
+export { readAmount } from './hidden/audit.ts'
+export { readAccount } from './hidden/contract.ts'
+export { countRecords } from './hidden/records.ts'
+export { type KeyRing, readKeyRing } from './settlement/key-ring.ts'
+export { type LoggedPayment, paymentsIn } from './settlement/logged-payments.ts'
+export { amountOf, offerIds, readOffer, type StoredOffer } from './settlement/read-offers.ts'
+export { findSettlementAccount } from './settlement/settlement-account.ts'
+export { encodeTerms } from './settlement/terms.ts'
+export { findVault } from './settlement/vault.ts'

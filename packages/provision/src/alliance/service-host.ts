@@ -1,0 +1,61 @@
+/**
+ * Gives the service of a member its node, its agent and its backups.
+ * @module
+ */
+import type { AllianceView, NamedOrganisation } from '@bcos-ts/alliance'
+import { connectAgent } from './connect-agent.ts'
+import { ownKeysOf } from './own-keys.ts'
+import { filesOf, readSettings } from './settings.ts'
+
+interface OwnGroup {
+  readonly number: number
+  readonly name: string
+  readonly mayWrite: boolean
+}
+
+/** It has the form of `ServiceInit` of `@bcos-ts/service`. */
+interface ServiceParts {
+  readonly folder: string
+  readonly nodeFolder: string
+  readonly nodeUrl: string
+  readonly host: {
+    members(): Promise<readonly NamedOrganisation[]>
+    groups(): Promise<readonly OwnGroup[]>
+    register(init: {
+      account: string
+      group: number
+      label: string | undefined
+    }): Promise<{ readonly owner?: string }>
+    keepKey(file: string): Promise<void>
+  }
+}
+
+/** `undefined` for a further node, which has neither the keys nor the backups of its member. */
+export function serviceInitOf(folder: string): ServiceParts | undefined {
+  const { ports, furtherNodeOf } = readSettings(folder)
+  if (furtherNodeOf !== undefined) return undefined
+  return {
+    folder,
+    nodeFolder: filesOf(folder).node,
+    nodeUrl: `http://127.0.0.1:${ports.rpc}`,
+    host: {
+      members: async () => (await connectAgent(folder).directory()).organisations,
+      groups: async () => ownGroupsIn(await connectAgent(folder).view()),
+      register: async ({ account, group, label }) => {
+        const agent = connectAgent(folder)
+        const request = { accounts: [account], groups: [group], isNewOnly: true }
+        await agent.register({ ...request, right: 'write', ...(label !== undefined && { label }) })
+        return agent.ownerToAccept({ account, group })
+      },
+      keepKey: async (file) => ownKeysOf(folder)?.keep(file),
+    },
+  }
+}
+
+function ownGroupsIn({ groups, self }: AllianceView): readonly OwnGroup[] {
+  return groups.flatMap(({ number, name, status, members }) => {
+    const own = members.find((one) => one.name === self)
+    if (number === undefined || status !== 'running' || own === undefined) return []
+    return [{ number, name, mayWrite: own.role === 'sealer' || own.isWriter === true }]
+  })
+}

@@ -1,0 +1,227 @@
+/**
+ * Answers the HTTP requests of the API. The server that calls it knows the users.
+ * @module
+ */
+import { pipeline } from 'node:stream/promises'
+import { type Clock, parseJsonText, recordOf } from '@bcos-ts/common'
+import { type Exchange, readBody, sendJson } from '@bcos-ts/secure-link/http'
+import type { ServiceErrorCode } from '../error-guide.ts'
+import { fail, operationOf, problemOf } from '../errors.ts'
+import type { ServiceGateway } from '../gateway.ts'
+import type { Actor } from '../host.ts'
+import { API_PATH, isRouteName, type Route, ROUTES } from './routes.ts'
+import type { Right, RouteName } from './types.ts'
+
+const BODY_BYTES_MAX = 65_536
+const REQUESTS_PER_SECOND = 10_000
+
+export const KEY_PATTERN: RegExp = /^[!-~]{1,255}$/
+
+export const STATUSES: Readonly<Record<ServiceErrorCode, number>> = {
+  SERVICE_INVALID_REQUEST: 400,
+  SERVICE_NO_LOGIN: 401,
+  SERVICE_FORBIDDEN: 403,
+  SERVICE_NOT_FOUND: 404,
+  SERVICE_WRONG_METHOD: 405,
+  SERVICE_KEY_REUSED: 409,
+  SERVICE_TOO_LARGE: 413,
+  SERVICE_REFUSED: 422,
+  SERVICE_FAILED: 422,
+  SERVICE_NOT_READY: 422,
+  SERVICE_BUSY: 429,
+  SERVICE_UNAVAILABLE: 503,
+  SERVICE_DAMAGED: 503,
+}
+
+/** A caller who has logged in. */
+export interface ApiCaller {
+  readonly actor: Actor
+  readonly rights: readonly Right[]
+  /** Writes a line to the log of actions. The request is refused if that fails. */
+  note(action: string, details: Readonly<Record<string, unknown>>): Promise<void>
+  /** All users and API tokens, from which an approval rule chooses. */
+  knownActors(): Promise<readonly Actor[]>
+}
+
+const PATTERNS = Object.keys(ROUTES)
+  .filter(isRouteName)
+  .map((name) => ({
+    name,
+    pattern: new RegExp(
+      `^${API_PATH}${ROUTES[name].path.replaceAll(/\{(\w+)\}/g, '(?<$1>[^/]+)')}$`,
+    ),
+  }))
+
+export class HttpApi {
+  readonly #findGateway: () => ServiceGateway | undefined
+  readonly #clock: Clock
+  #second = 0
+  /** The requests of each caller in this second. */
+  #requests = new Map<string, number>()
+
+  /** Without a gateway, every route says that there is no service. */
+  constructor(findGateway: () => ServiceGateway | undefined, clock: Clock) {
+    this.#findGateway = findGateway
+    this.#clock = clock
+  }
+
+  /** Answers a request below {@link API_PATH}, also with every error. */
+  async serve(exchange: Exchange, findCaller: () => Promise<ApiCaller | undefined>): Promise<void> {
+    try {
+      const { name, inPath } = findRoute(exchange)
+      const caller =
+        (await findCaller()) ??
+        fail('SERVICE_NO_LOGIN', 'the request has no valid token or session')
+      await this.#permit(caller, name)
+      await this.#answer(exchange, caller, name, await readInput(exchange, ROUTES[name], inPath))
+    } catch (error) {
+      if (exchange.response.headersSent) throw error
+      const problem = problemOf(error)
+      const status = STATUSES[problem.code]
+      if (status === 429 || status === 503) exchange.response.setHeader('Retry-After', '1')
+      if (status === 401) exchange.response.setHeader('WWW-Authenticate', 'Bearer')
+      sendJson(exchange, status, {
+        ...problem,
+        operation: operationOf(error),
+      })
+    }
+  }
+
+  async #permit(caller: ApiCaller, name: RouteName): Promise<void> {
+    const { actor, rights } = caller
+    const second = Math.floor(this.#clock.nowMs() / 1000)
+    if (second !== this.#second) [this.#second, this.#requests] = [second, new Map()]
+    const count = (this.#requests.get(actor.name) ?? 0) + 1
+    this.#requests.set(actor.name, count)
+    if (count > REQUESTS_PER_SECOND)
+      fail('SERVICE_BUSY', `a caller can send ${REQUESTS_PER_SECOND} requests a second`)
+    const { right } = ROUTES[name]
+    if (rights.includes(right)) return
+    const reason = `this needs a role with the right "${right}"`
+    await caller.note('refused', { operation: name, reason })
+    fail('SERVICE_FORBIDDEN', reason)
+  }
+
+  async #answer(
+    exchange: Exchange,
+    caller: ApiCaller,
+    name: RouteName,
+    input: Record<string, unknown>,
+  ): Promise<void> {
+    const gateway =
+      this.#findGateway() ??
+      fail(
+        'SERVICE_NOT_FOUND',
+        'only the web console of an organisation has a service: start it with the folder of one',
+      )
+    const { isWrite, isLogged, body, answer, reportsOutcome } = ROUTES[name]
+    const key = isWrite && keyOf(exchange)
+    if (isWrite ?? isLogged) await caller.note(name, { key, ...input, artifact: undefined })
+    const call = { name, input, key, actor: caller.actor }
+    if (answer === 'content') return sendContent(exchange, await gateway.openDocument(call))
+    if (body === 'content') exchange.allowSlowBody?.()
+    const result = await gateway.send({
+      ...call,
+      ...(body === 'content' && {
+        upload: await gateway.storeUpload(
+          exchange.request.iterator({ destroyOnReturn: false }),
+          Number(exchange.request.headers['content-length']),
+        ),
+      }),
+      ...(name === 'setApprovalRule' && { knownActors: await caller.knownActors() }),
+    })
+    return sendJson(
+      exchange,
+      reportsOutcome && recordOf(result)['outcome'] === 'unknown' ? 202 : 200,
+      result,
+    )
+  }
+}
+
+function findRoute({ url, request, response }: Exchange): {
+  name: RouteName
+  inPath: Record<string, string>
+} {
+  const methods: string[] = []
+  for (const { name, pattern } of PATTERNS) {
+    const found = pattern.exec(url.pathname)
+    if (found === null) continue
+    if (ROUTES[name].method === request.method) return { name, inPath: { ...found.groups } }
+    methods.push(ROUTES[name].method)
+  }
+  if (methods.length === 0)
+    fail('SERVICE_NOT_FOUND', `there is no such route; ${API_PATH}/openapi.json lists all`)
+  response.setHeader('Allow', methods.join(', '))
+  return fail('SERVICE_WRONG_METHOD', `this route takes ${methods.join(' or ')}`)
+}
+
+function keyOf({ request }: Exchange): string {
+  const key = request.headers['idempotency-key']
+  if (typeof key === 'string' && KEY_PATTERN.test(key)) return key
+  return fail(
+    'SERVICE_INVALID_REQUEST',
+    'a write needs the header Idempotency-Key, with 1 to 255 visible ASCII characters',
+  )
+}
+
+/** The parameters and the members of the body, as one checked object. */
+async function readInput(
+  exchange: Exchange,
+  route: Route,
+  inPath: Record<string, string>,
+): Promise<Record<string, unknown>> {
+  const input: Record<string, unknown> = {}
+  for (const [name, form] of Object.entries(route.parameters)) {
+    const [text, second] =
+      name in inPath ? [decoded(inPath[name] ?? '')] : exchange.url.searchParams.getAll(name)
+    if (second !== undefined) fail('SERVICE_INVALID_REQUEST', `${name}: the query has it twice`)
+    const isText = text === undefined || form.safeParse(text).success
+    const value = checked(
+      form,
+      !isText && /^(?:true|false|-?[1-9]\d{0,14}|0)$/.test(text) ? JSON.parse(text) : text,
+      name,
+    )
+    if (value !== undefined) input[name] = value
+  }
+  if (route.body === undefined || route.body === 'content') return input
+  const { bodyBytesMax = BODY_BYTES_MAX } = route
+  const body =
+    (await readBody(exchange.request, bodyBytesMax)) ??
+    fail('SERVICE_TOO_LARGE', `the body can have ${bodyBytesMax} bytes`)
+  return { ...recordOf(checked(route.body, parseJsonText(body), 'body')), ...input }
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return fail('SERVICE_INVALID_REQUEST', 'the path is not in UTF-8')
+  }
+}
+
+/** Throws `SERVICE_INVALID_REQUEST`, which names the first wrong value. */
+export function checked(form: Route['parameters'][string], value: unknown, name: string): unknown {
+  const { data, error } = form.safeParse(value)
+  const [issue] = error?.issues ?? []
+  return issue === undefined
+    ? data
+    : fail('SERVICE_INVALID_REQUEST', `${issue.path.join('.') || name}: ${issue.message}`)
+}
+
+/** The sender has chosen name and content, so a browser only saves it. */
+async function sendContent(
+  { response }: Exchange,
+  document: Awaited<ReturnType<ServiceGateway['openDocument']>>,
+): Promise<void> {
+  const name = encodeURIComponent(document.name).replaceAll(
+    /['()*]/g,
+    (one) => `%${one.charCodeAt(0).toString(16)}`,
+  )
+  response.writeHead(200, {
+    'Content-Type': 'application/octet-stream',
+    'Content-Length': document.size,
+    'Content-Disposition': `attachment; filename*=UTF-8''${name}`,
+    'Cache-Control': 'no-store',
+  })
+  await pipeline(document.pieces(), response)
+}

@@ -1,0 +1,260 @@
+/**
+ * The definition of the API: each route with its path, its right and its forms.
+ * @module
+ */
+import type { z } from 'zod'
+import * as Schema from './schemas.ts'
+import { BODIES, BY_ACCOUNT, flag, hash, pageOf, text, whole } from './schemas.ts'
+import type { Kind, Right, RouteName } from './types.ts'
+
+/** All paths begin with it. */
+export const API_PATH = '/api/v1'
+
+export interface Route {
+  readonly method: 'GET' | 'POST'
+  readonly path: string
+  readonly summary: string
+  readonly right: Right
+  /** Those that the path does not name are in the query. */
+  readonly parameters: Readonly<Record<string, z.ZodType>>
+  /** The body of a document is its content. */
+  readonly body?: z.ZodType | 'content'
+  readonly bodyBytesMax?: number
+  readonly answer: z.ZodType | 'content'
+  /** A write needs an idempotency key, and is logged. */
+  readonly isWrite?: true
+  /** The status of its answer says whether the operation has succeeded. */
+  readonly reportsOutcome?: true
+  /** A read that the log of actions has. */
+  readonly isLogged?: true
+}
+
+const CODE_BYTES_MAX = 4 * 1024 * 1024
+const group = text('The name or the number of a group.')
+const id = text('The id of the operation.')
+const document = text('The id or the number of the document.')
+const wait = (seconds: number) =>
+  whole(`Seconds to wait for the outcome. By default: ${seconds}.`, 0, 60).optional()
+const paged = {
+  cursor: text('next of the previous page.', 1000).optional(),
+  limit: whole('Items in a page. By default: 50.', 1, 200).optional(),
+}
+
+/** How long a write waits for its outcome by default. */
+export const WAIT_SECONDS = 30
+
+function read(
+  path: string,
+  summary: string,
+  answer: Route['answer'],
+  parameters: Route['parameters'] = {},
+): Route {
+  return {
+    method: 'GET',
+    path: `/groups/{group}${path}`,
+    summary,
+    right: 'read',
+    parameters: { group, ...parameters },
+    answer,
+  }
+}
+
+function write(
+  path: string,
+  summary: string,
+  body: NonNullable<Route['body']>,
+  right: Right = 'pay',
+): Route {
+  const retry = flag(
+    'Starts the operation of this key again, if it has failed or its outcome is never.',
+  )
+  const route = read(path, summary, Schema.Operation, { wait: wait(WAIT_SECONDS), retry })
+  return { ...route, method: 'POST', right, body, isWrite: true, reportsOutcome: true }
+}
+
+const upload = write('/documents', 'Send a document to some members', 'content')
+const WRITES: Readonly<Record<Kind, Route>> = {
+  openAccount: write(
+    '/accounts',
+    'Create a named account, or open it in an asset',
+    BODIES.openAccount,
+  ),
+  createAsset: write('/assets', 'Create an asset', BODIES.createAsset, 'contracts'),
+  issue: write('/issues', 'Issue money of an own asset', BODIES.issue, 'contracts'),
+  pay: write('/payments', 'Pay', BODIES.pay),
+  sendDocument: {
+    ...upload,
+    parameters: {
+      ...upload.parameters,
+      name: text('The name of the document, such as that of its file.', 255),
+      to: text(
+        'The names of the recipients, with commas between them. Regulators get it too.',
+        4000,
+      ),
+      ...BY_ACCOUNT,
+    },
+  },
+  createReceivable: write(
+    '/receivables',
+    'Create a receivable for an invoice',
+    BODIES.createReceivable,
+  ),
+  confirmReceivable: write(
+    '/confirmations',
+    'Confirm a receivable, as its debtor',
+    BODIES.confirmReceivable,
+  ),
+  makeOffer: write('/offers', 'Offer hidden money for a receivable', BODIES.makeOffer),
+  acceptOffer: write(
+    '/acceptances',
+    'Sell a receivable for the money of an offer',
+    BODIES.acceptOffer,
+  ),
+  releaseOffer: write('/releases', 'Decline or release an offer', BODIES.releaseOffer),
+  deploy: {
+    ...write('/deployments', 'Deploy a contract', BODIES.deploy, 'contracts'),
+    bodyBytesMax: CODE_BYTES_MAX,
+  },
+  call: {
+    ...write('/calls', 'Send a transaction to a published contract', BODIES.call, 'contracts'),
+    bodyBytesMax: CODE_BYTES_MAX,
+  },
+  setApprovalRule: write(
+    '/approval-rule',
+    'Require a second person; a change of this rule needs one too',
+    BODIES.setApprovalRule,
+    'manage',
+  ),
+}
+
+const decision = { method: 'POST', right: 'pay', isWrite: true } as const
+
+export const ROUTES: Readonly<Record<RouteName, Route>> = {
+  getMember: {
+    ...read('', 'Show this member and its groups', Schema.Member),
+    path: '/member',
+    parameters: {},
+  },
+  ...WRITES,
+  listParties: read(
+    '/parties',
+    'List the members and their named accounts',
+    pageOf('Party', Schema.Party),
+  ),
+  listAssets: read('/assets', 'List the assets', pageOf('Asset', Schema.Asset)),
+  getAsset: read('/assets/{asset}', 'Show an asset', Schema.Asset, {
+    asset: text('Its name or address.'),
+  }),
+  listBalances: read(
+    '/balances',
+    'List the balances of the accounts of the service',
+    pageOf('Balance', Schema.Balance),
+    {
+      asset: text('Only this asset.').optional(),
+    },
+  ),
+  listPayments: read(
+    '/payments',
+    'List payments from and to this member, the newest first',
+    pageOf('Payment', Schema.Payment),
+    {
+      ...paged,
+      all: flag('Also those between other members. An auditor reads their amounts.'),
+      transaction: hash('Only those of this transaction, between any members.').optional(),
+    },
+  ),
+  listDocuments: read(
+    '/documents',
+    'List the documents of this member, the newest first',
+    pageOf('Document', Schema.Document),
+    paged,
+  ),
+  getDocument: read('/documents/{document}', 'Show a document', Schema.Document, { document }),
+  readDocument: {
+    ...read('/documents/{document}/content', 'Read the content of a document', 'content', {
+      document,
+    }),
+    isLogged: true,
+  },
+  listReceivables: read(
+    '/receivables',
+    'List the receivables of the group, the newest first',
+    pageOf('Receivable', Schema.Receivable),
+    paged,
+  ),
+  getReceivable: read('/receivables/{receivable}', 'Show a receivable', Schema.Receivable, {
+    receivable: whole('Its number.', 1),
+  }),
+  listOffers: read(
+    '/offers',
+    'List the offers from and to the service that still keep money',
+    pageOf('Offer', Schema.Offer),
+  ),
+  query: {
+    ...read('/queries', 'Call a published contract without a transaction', Schema.Result),
+    method: 'POST',
+    body: BODIES.call,
+  },
+  getEvidence: {
+    ...read(
+      '/transactions/{transaction}/evidence',
+      'Get evidence of a transaction',
+      Schema.EvidenceFile,
+      {
+        transaction: hash('Its hash.'),
+        disclose: flag('Also proves the amount of its hidden payment.'),
+      },
+    ),
+    isLogged: true,
+  },
+  listOperations: read(
+    '/operations',
+    'List the operations, the newest first',
+    pageOf('Operation', Schema.Operation),
+    {
+      ...paged,
+      key: text('Only the one with this idempotency key.', 255).optional(),
+      unfinished: flag('Only those whose outcome is unknown, the oldest first.'),
+    },
+  ),
+  getOperation: read('/operations/{id}', 'Show an operation', Schema.Operation, {
+    id,
+    wait: wait(0),
+  }),
+  approveOperation: {
+    ...read(
+      '/operations/{id}/approval',
+      'Approve an operation as a second person',
+      Schema.Operation,
+      { id, wait: wait(WAIT_SECONDS) },
+    ),
+    ...decision,
+    reportsOutcome: true,
+  },
+  declineOperation: {
+    ...read(
+      '/operations/{id}/refusal',
+      'Decline an operation that waits for approval',
+      Schema.Operation,
+      { id },
+    ),
+    ...decision,
+  },
+  getApprovalRule: read(
+    '/approval-rule',
+    'Show which operations need a second person',
+    Schema.ApprovalRule,
+  ),
+  listMessages: read(
+    '/messages',
+    'List receipts, received payments, offers and documents, the oldest first',
+    pageOf('Message', Schema.Message),
+    {
+      cursor: text(
+        'next of the previous page, which this list always has; or "now". By default: the first block.',
+      ).optional(),
+    },
+  ),
+}
+
+export const isRouteName = (name: string): name is RouteName => Object.hasOwn(ROUTES, name)

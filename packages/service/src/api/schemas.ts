@@ -1,0 +1,456 @@
+/**
+ * The forms of all values of the API. They check requests, and become the schemas of the OpenAPI document.
+ * @module
+ */
+import { z } from 'zod'
+import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
+import type * as Api from './types.ts'
+
+/** The schemas that have a name in the document. */
+export const NAMED: z.core.$ZodRegistry<{ id: string }> = z.registry()
+
+function named<T extends z.ZodType>(id: string, description: string, schema: T): T {
+  const described = schema.describe(description)
+  NAMED.add(described, { id })
+  return described
+}
+
+export const text = (description: string, max = 200): z.ZodString =>
+  z.string().min(1).max(max).describe(description)
+export const whole = (description: string, min: number, max = 2_147_483_647): z.ZodNumber =>
+  z.int().min(min).max(max).describe(description)
+export const flag = (description: string): z.ZodOptional<z.ZodBoolean> =>
+  z.boolean().describe(description).optional()
+export const hash = (description: string): z.ZodString =>
+  z
+    .string()
+    .regex(/^0x[0-9a-fA-F]{64}$/, 'must be 0x and 64 hexadecimal digits')
+    .describe(description)
+
+const list = <T extends z.ZodType>(item: T) => z.array(item).readonly()
+const anyObject = z.record(z.string(), z.unknown())
+const time = z.string().describe('A time in UTC, in the form of ISO 8601.')
+const block = z.int().meta({ format: 'int64' })
+const shownAmount = z.string().describe('Decimal text in the unit of the asset.')
+const amount = z
+  .string()
+  .regex(
+    /^[0-9]{1,60}(\.[0-9]{1,36})?$/,
+    'must be decimal text such as "1250.50", without separators',
+  )
+  .describe('Decimal text in the unit of the asset, such as "1250.50". It is never rounded.')
+const asset = text('The name of an asset, or the address of an ERC-20 token.')
+const party = (role: string) =>
+  text(`${role}: the name of a member, MEMBER/ACCOUNT, or an address.`)
+const receivable = whole('The number of the receivable.', 1)
+const values = list(z.unknown()).describe('Integers are decimal text, and a tuple is a list.')
+const newName = z
+  .string()
+  .regex(
+    /^[a-z\u4e00-\u9fff][a-z0-9\u4e00-\u9fff-]{0,19}$/,
+    'must be 1 to 20 lower-case letters, digits, hyphens or Chinese characters, and begin with a letter',
+  )
+
+export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
+  account: text('The account of the service that signs. By default: main.').optional(),
+  reference: text(
+    'Your own note, such as the number of an order. Other members cannot read it.',
+  ).optional(),
+}
+
+const isCode = (code: string): code is ServiceErrorCode => code in serviceErrorGuide
+const problemShape = {
+  code: z.enum(Object.keys(serviceErrorGuide).filter(isCode)),
+  message: z.string(),
+  remedy: z.string(),
+}
+const Problem = named(
+  'Problem',
+  'Why an operation waits, or has not succeeded.',
+  z.object(problemShape),
+)
+
+export const Party: z.ZodType<Api.Party> = named(
+  'Party',
+  'An account or a contract.',
+  z.object({
+    name: z.string().describe('MEMBER, MEMBER/ACCOUNT, or the address if no member has it.'),
+    displayName: z.string().optional(),
+    address: z.string(),
+    isOwn: z.boolean().describe('Whether it belongs to this member.'),
+  }),
+)
+
+export const Member: z.ZodType<Api.Member> = named(
+  'Member',
+  'The organisation whose service answers.',
+  z.object({
+    name: z.string(),
+    displayName: z.string(),
+    user: z.string().describe('The name of the caller.'),
+    groups: list(
+      named(
+        'Group',
+        'A ledger of the member.',
+        z.object({ number: z.int32(), name: z.string(), mayWrite: z.boolean() }),
+      ),
+    ),
+  }),
+)
+
+export const Asset: z.ZodType<Api.Asset> = named(
+  'Asset',
+  'Money that a group knows by a name.',
+  z.object({
+    name: z.string(),
+    decimals: z.int32(),
+    isHidden: z.boolean().describe('Whether only the parties and the auditor read its amounts.'),
+    token: z.string().describe('The address of a public asset.').optional(),
+    issuer: Party.optional(),
+  }),
+)
+
+export const Balance: z.ZodType<Api.Balance> = named(
+  'Balance',
+  'What one account has of one asset.',
+  z.object({
+    account: z.string(),
+    asset: Asset,
+    amount: shownAmount.describe('What the account can pay. Absent with a problem.').optional(),
+    locked: shownAmount.describe('What its open offers keep.').optional(),
+    problem: z.string().optional(),
+  }),
+)
+
+export const Payment: z.ZodType<Api.Payment> = named(
+  'Payment',
+  'Money that has moved. Without from it was issued, and without to it was withdrawn.',
+  z.object({
+    from: Party.optional(),
+    to: Party.optional(),
+    asset: z.string(),
+    amount: shownAmount.describe('Absent if no viewing key of this member reads it.').optional(),
+    offer: z.string().describe('The offer that the payment has settled.').optional(),
+    transaction: z.string(),
+    block,
+    time,
+  }),
+)
+
+export const Document: z.ZodType<Api.Document> = named(
+  'Document',
+  'A document for some members.',
+  z.object({
+    id: z.string(),
+    number: z.int32().describe('Its position in the group, from 0.').optional(),
+    name: z.string().describe('Absent unless the node of this member has the content.').optional(),
+    size: z.int32().optional(),
+    sender: Party,
+    recipients: list(
+      named(
+        'Recipient',
+        'A member that gets a document.',
+        z.object({
+          party: Party,
+          status: z.string().describe('waiting, received, missing or wrong.'),
+        }),
+      ),
+    ),
+    isErased: z.boolean(),
+    time,
+  }),
+)
+
+export const Receivable: z.ZodType<Api.Receivable> = named(
+  'Receivable',
+  'A claim to the payment of an invoice.',
+  z.object({
+    number: z.int32(),
+    creditor: Party,
+    debtor: Party,
+    owner: Party,
+    document: z.string().describe('The id of the invoice.'),
+    documentName: z.string().optional(),
+    isConfirmed: z.boolean().describe('Whether the debtor has confirmed the debt.'),
+  }),
+)
+
+export const Offer: z.ZodType<Api.Offer> = named(
+  'Offer',
+  'Hidden money that waits for a delivery.',
+  z.object({
+    id: z.string(),
+    state: z.enum(['open', 'expired', 'void', 'settled', 'released']),
+    from: Party,
+    to: Party,
+    asset: z.string(),
+    amount: shownAmount.optional(),
+    receivable: Receivable.optional(),
+    delivery: z
+      .string()
+      .describe('The call for which it pays. Without receivable, only the console takes it.'),
+    expiresAt: time,
+  }),
+)
+
+export const ApprovalRule: z.ZodType<Api.ApprovalRule> = named(
+  'ApprovalRule',
+  'Which operations need two people. Without people, none does.',
+  z.strictObject({
+    people: z.array(text('A user or an API token.')).max(200).readonly(),
+    limits: z
+      .array(
+        named(
+          'Limit',
+          'What one person may pay. An asset without a limit always needs two.',
+          z.strictObject({
+            asset,
+            amount,
+            perDay: amount.describe('The sum of such payments on one day, in UTC.').optional(),
+          }),
+        ),
+      )
+      .max(200)
+      .readonly(),
+    exemptAccounts: z
+      .array(text('An account that needs no second person.'))
+      .max(200)
+      .readonly()
+      .optional(),
+  }),
+)
+
+const Terms: z.ZodType<Api.Terms> = named(
+  'Terms',
+  'The request of an operation, with names and amounts in their usual form.',
+  z
+    .object({
+      account: z.string(),
+      reference: z.string(),
+      to: z.string(),
+      amount: z.string(),
+      asset: z.string(),
+      name: z.string(),
+      decimals: z.int32(),
+      isPublic: z.boolean(),
+      document: z.string(),
+      debtor: z.string(),
+      receivable: z.int32(),
+      minutes: z.int32(),
+      buyer: z.string(),
+      offer: z.string(),
+      contract: z.string(),
+      address: z.string(),
+      function: z.string(),
+      arguments: values,
+      rule: ApprovalRule,
+    })
+    .partial(),
+)
+
+export const Result: z.ZodType<Api.Result> = named(
+  'Result',
+  'What an operation has created or returned.',
+  z
+    .object({
+      address: z.string(),
+      document: z.string(),
+      receivable: z.int32(),
+      offer: z.string(),
+      values,
+    })
+    .partial(),
+)
+
+const ContractCall = named(
+  'ContractCall',
+  'A call of a published contract.',
+  z.strictObject({
+    contract: text('Its published name, MEMBER/NAME, or its address.'),
+    function: text('The name or the signature of the function.', 1000),
+    arguments: values.optional(),
+    ...BY_ACCOUNT,
+  }),
+)
+
+/** The bodies of the operations. That of a document is its content. */
+export const BODIES: {
+  readonly [TKind in Exclude<Api.Kind, 'sendDocument'>]: z.ZodType<Api.Requests[TKind]>
+} = {
+  openAccount: named(
+    'NewAccount',
+    'An account, which is created unless it exists.',
+    z.strictObject({
+      name: newName,
+      asset: asset.describe('A hidden asset in which it shall receive money.').optional(),
+    }),
+  ),
+  createAsset: named(
+    'NewAsset',
+    'A new asset, which only this account issues.',
+    z.strictObject({
+      name: newName,
+      decimals: whole(
+        'Digits after the point. A hidden asset has fewer than 2^64 smallest units.',
+        0,
+        18,
+      ),
+      isPublic: flag('Makes it an ERC-20 token, whose amounts all members see.'),
+      ...BY_ACCOUNT,
+    }),
+  ),
+  issue: named(
+    'NewIssue',
+    'New money. All members see the amount.',
+    z.strictObject({
+      asset,
+      amount,
+      to: party('Who gets it; by default the issuer').optional(),
+      ...BY_ACCOUNT,
+    }),
+  ),
+  pay: named(
+    'NewPayment',
+    'A payment.',
+    z.strictObject({ to: party('The receiver'), amount, asset, ...BY_ACCOUNT }),
+  ),
+  createReceivable: named(
+    'NewReceivable',
+    'A claim for an invoice that the debtor has been sent.',
+    z.strictObject({
+      document: text('The id or the number of the invoice.'),
+      debtor: party('Who owes the money'),
+      ...BY_ACCOUNT,
+    }),
+  ),
+  confirmReceivable: named(
+    'NewConfirmation',
+    'The acknowledgement of a debt.',
+    z.strictObject({ receivable, ...BY_ACCOUNT }),
+  ),
+  makeOffer: named(
+    'NewOffer',
+    'A price for a confirmed receivable. It is locked until the offer ends.',
+    z.strictObject({
+      receivable,
+      amount,
+      asset,
+      minutes: whole('How long the offer lasts. By default: 60.', 1, 29 * 24 * 60).optional(),
+      ...BY_ACCOUNT,
+    }),
+  ),
+  acceptOffer: named(
+    'NewAcceptance',
+    'The sale of a receivable. It happens only for exactly this price.',
+    z.strictObject({
+      receivable,
+      amount,
+      asset,
+      buyer: party('Needed if several members offer this price').optional(),
+      ...BY_ACCOUNT,
+    }),
+  ),
+  releaseOffer: named(
+    'NewRelease',
+    'Declines an offer, or frees the money of an expired one.',
+    z.strictObject({
+      offer: hash('The id of the offer.'),
+      ...BY_ACCOUNT,
+    }),
+  ),
+  deploy: named(
+    'NewDeployment',
+    'A contract, whose name and ABI are published.',
+    z.strictObject({
+      name: text('The name under which members call it.', 64),
+      artifact: anyObject.describe('The file of bcos-ts compile, Hardhat or Foundry.'),
+      arguments: values.optional(),
+      ...BY_ACCOUNT,
+    }),
+  ),
+  call: ContractCall,
+  setApprovalRule: ApprovalRule,
+}
+
+export const Operation: z.ZodType<Api.Operation> = named(
+  'Operation',
+  'One write of the member. It takes effect at most once.',
+  z.object({
+    id: z.string(),
+    key: z.string().describe('Its idempotency key.').optional(),
+    kind: z
+      .custom<Api.Operation['kind']>()
+      .meta({ type: 'string' })
+      .describe('The operationId of its route.'),
+    outcome: z
+      .enum(['committed', 'never', 'unknown'])
+      .describe(
+        'committed: its transaction is in a block, and state says whether it has succeeded. never: no block will have it. unknown: it may still take effect.',
+      ),
+    state: z.enum([
+      'awaitingApproval',
+      'preparing',
+      'sent',
+      'succeeded',
+      'failed',
+      'refused',
+      'declined',
+    ]),
+    text: z.string().describe('What it does, in one sentence.'),
+    terms: Terms,
+    requestedBy: z.string(),
+    approvedBy: list(z.string()),
+    time,
+    transaction: z.string().optional(),
+    block: block.optional(),
+    result: Result.optional(),
+    problem: Problem.optional(),
+  }),
+)
+
+export const Failure: z.ZodType = named(
+  'Failure',
+  'The answer to a request that has not succeeded.',
+  z.object({
+    ...problemShape,
+    operation: Operation.optional(),
+  }),
+)
+
+export const Message: z.ZodType<Api.Message> = named(
+  'Message',
+  'News for the member. It has the one member that belongs to its kind.',
+  z.object({
+    id: z.string().describe('The same in each delivery.'),
+    kind: z.enum(['receipt', 'payment', 'offer', 'document']),
+    text: z.string(),
+    operation: Operation.optional(),
+    payment: Payment.optional(),
+    offer: Offer.optional(),
+    document: Document.optional(),
+  }),
+)
+
+export const EvidenceFile: z.ZodType<Api.EvidenceFile> = named(
+  'EvidenceFile',
+  'What a third party verifies without a node.',
+  z.object({
+    evidence: anyObject.describe('The content of a file of bcos-ts evidence.'),
+    disclosure: anyObject.describe('The proof of a hidden amount.').optional(),
+  }),
+)
+
+export function pageOf<T>(name: string, item: z.ZodType<T>): z.ZodType<Api.Page<T>> {
+  return named(
+    `${name}Page`,
+    'Part of a list.',
+    z.object({
+      items: list(item),
+      next: z
+        .string()
+        .describe('The cursor of the next page. The list is complete without it.')
+        .optional(),
+      gaps: list(z.string()).describe('What the list may lack.').optional(),
+    }),
+  )
+}

@@ -1,0 +1,263 @@
+/**
+ * What the service takes and answers. `schemas.ts` describes and checks each value.
+ * @module
+ */
+import type { ServiceErrorCode } from '../error-guide.ts'
+
+type Optional<T> = { readonly [TName in keyof T]?: T[TName] | undefined }
+
+/** What a route needs. The web console gives each role some of them. */
+export type Right = 'read' | 'pay' | 'contracts' | 'manage'
+
+/** Why a request or an operation has not succeeded. */
+export interface Problem {
+  readonly code: ServiceErrorCode
+  readonly message: string
+  readonly remedy: string
+}
+
+/** The organisation whose service answers. */
+export interface Member {
+  readonly name: string
+  readonly displayName: string
+  readonly user: string
+  readonly groups: readonly {
+    readonly number: number
+    readonly name: string
+    readonly mayWrite: boolean
+  }[]
+}
+
+/** An account or a contract. `name` is what a request calls it. */
+export interface Party extends Optional<{ displayName: string }> {
+  readonly name: string
+  readonly address: string
+  readonly isOwn: boolean
+}
+
+/** Money that a group knows by a name. */
+export interface Asset extends Optional<{ issuer: Party; token: string }> {
+  readonly name: string
+  readonly decimals: number
+  readonly isHidden: boolean
+}
+
+/** What one account of the member has of one asset. */
+export interface Balance extends Optional<{ amount: string; locked: string; problem: string }> {
+  readonly account: string
+  readonly asset: Asset
+}
+
+/** Money that has moved. Without `from` it was issued, and without `to` it was withdrawn. */
+export interface Payment extends Optional<{
+  from: Party
+  to: Party
+  amount: string
+  offer: string
+}> {
+  readonly asset: string
+  readonly transaction: string
+  readonly block: number
+  readonly time: string
+}
+
+/** A document. Only its parties learn its name. */
+export interface Document extends Optional<{ name: string; size: number; number: number }> {
+  readonly id: string
+  readonly sender: Party
+  readonly recipients: readonly { readonly party: Party; readonly status: string }[]
+  readonly isErased: boolean
+  readonly time: string
+}
+
+/** A claim to the payment of an invoice. */
+export interface Receivable extends Optional<{ documentName: string }> {
+  readonly number: number
+  readonly creditor: Party
+  readonly debtor: Party
+  readonly owner: Party
+  readonly document: string
+  readonly isConfirmed: boolean
+}
+
+/** Hidden money that waits for a delivery. */
+export interface Offer extends Optional<{ amount: string; receivable: Receivable }> {
+  readonly id: string
+  readonly state: 'open' | 'expired' | 'void' | 'settled' | 'released'
+  readonly from: Party
+  readonly to: Party
+  readonly asset: string
+  readonly delivery: string
+  readonly expiresAt: string
+}
+
+/** Which operations need two people. Without people, none does. */
+export interface ApprovalRule extends Optional<{ exemptAccounts: readonly string[] }> {
+  readonly people: readonly string[]
+  readonly limits: readonly ({ readonly asset: string; readonly amount: string } & Optional<{
+    perDay: string
+  }>)[]
+}
+
+type ByAccount = Optional<{ account: string; reference: string }>
+interface Money {
+  readonly amount: string
+  readonly asset: string
+}
+type Arguments = Optional<{ arguments: readonly unknown[] }>
+
+/** A call of a function of a published contract. */
+export type ContractCall = ByAccount &
+  Arguments & { readonly contract: string; readonly function: string }
+
+/** The request of each kind of operation. */
+export interface Requests {
+  readonly openAccount: { readonly name: string } & Optional<{ asset: string }>
+  readonly createAsset: ByAccount & {
+    readonly name: string
+    readonly decimals: number
+  } & Optional<{ isPublic: boolean }>
+  readonly issue: ByAccount & Money & Optional<{ to: string }>
+  readonly pay: ByAccount & Money & { readonly to: string }
+  readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
+  readonly createReceivable: ByAccount & { readonly document: string; readonly debtor: string }
+  readonly confirmReceivable: ByAccount & { readonly receivable: number }
+  readonly makeOffer: ByAccount &
+    Money & { readonly receivable: number } & Optional<{ minutes: number }>
+  readonly acceptOffer: ByAccount &
+    Money & { readonly receivable: number } & Optional<{ buyer: string }>
+  readonly releaseOffer: ByAccount & { readonly offer: string }
+  readonly deploy: ByAccount &
+    Arguments & { readonly name: string; readonly artifact: Readonly<Record<string, unknown>> }
+  readonly call: ContractCall
+  readonly setApprovalRule: ApprovalRule
+}
+
+/** What an operation does. */
+export type Kind = keyof Requests
+
+/** The request of an operation, with names and amounts in their usual form. */
+export type Terms = Optional<{
+  account: string
+  reference: string
+  to: string
+  amount: string
+  asset: string
+  name: string
+  decimals: number
+  isPublic: boolean
+  document: string
+  debtor: string
+  receivable: number
+  minutes: number
+  buyer: string
+  offer: string
+  contract: string
+  address: string
+  function: string
+  arguments: readonly unknown[]
+  rule: ApprovalRule
+}>
+
+/** What a successful operation has created or returned. */
+export type Result = Optional<{
+  address: string
+  document: string
+  receivable: number
+  offer: string
+  values: readonly unknown[]
+}>
+
+/** Where an operation stands. */
+export type State =
+  | 'awaitingApproval'
+  | 'preparing'
+  | 'sent'
+  | 'succeeded'
+  | 'failed'
+  | 'refused'
+  | 'declined'
+
+/** One write of the member. It takes effect at most once. */
+export interface Operation extends Optional<{
+  key: string
+  transaction: string
+  block: number
+  result: Result
+  problem: Problem
+}> {
+  readonly id: string
+  readonly kind: Kind | 'unreadable'
+  readonly outcome: 'committed' | 'never' | 'unknown'
+  readonly state: State
+  readonly text: string
+  readonly terms: Terms
+  readonly requestedBy: string
+  readonly approvedBy: readonly string[]
+  readonly time: string
+}
+
+/** News for the member, in the order of the chain. */
+export interface Message extends Optional<{
+  operation: Operation
+  payment: Payment
+  offer: Offer
+  document: Document
+}> {
+  readonly id: string
+  readonly kind: 'receipt' | 'payment' | 'offer' | 'document'
+  readonly text: string
+}
+
+/** Part of a list. It is complete when `next` is absent. */
+export interface Page<T> extends Optional<{ next: string; gaps: readonly string[] }> {
+  readonly items: readonly T[]
+}
+
+/** The content of a file of `bcos-ts evidence`, or with `disclosure` that of `discloseHiddenPayment`. */
+export interface EvidenceFile extends Optional<{ disclosure: Readonly<Record<string, unknown>> }> {
+  readonly evidence: Readonly<Record<string, unknown>>
+}
+
+type InGroup<T = unknown> = { readonly group: string } & T
+type Paged<T = unknown> = InGroup<Optional<{ cursor: string; limit: number }> & T>
+type Write<TKind extends Kind> = [
+  InGroup<Requests[TKind] & Optional<{ wait: number; retry: boolean }>>,
+  Operation,
+]
+
+/** The input and the answer of each route. */
+export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
+  readonly getMember: [object, Member]
+  readonly listParties: [InGroup, Page<Party>]
+  readonly listAssets: [InGroup, Page<Asset>]
+  readonly getAsset: [InGroup<{ readonly asset: string }>, Asset]
+  readonly listBalances: [InGroup<Optional<{ asset: string }>>, Page<Balance>]
+  readonly listPayments: [Paged<Optional<{ transaction: string; all: boolean }>>, Page<Payment>]
+  readonly listDocuments: [Paged, Page<Document>]
+  readonly getDocument: [InGroup<{ readonly document: string }>, Document]
+  readonly readDocument: [InGroup<{ readonly document: string }>, Document]
+  readonly listReceivables: [Paged, Page<Receivable>]
+  readonly getReceivable: [InGroup<{ readonly receivable: number }>, Receivable]
+  readonly listOffers: [InGroup, Page<Offer>]
+  readonly query: [InGroup<ContractCall>, Result]
+  readonly getEvidence: [
+    InGroup<{ readonly transaction: string } & Optional<{ disclose: boolean }>>,
+    EvidenceFile,
+  ]
+  readonly listOperations: [Paged<Optional<{ key: string; unfinished: boolean }>>, Page<Operation>]
+  readonly getOperation: [InGroup<{ readonly id: string } & Optional<{ wait: number }>>, Operation]
+  readonly approveOperation: [
+    InGroup<{ readonly id: string } & Optional<{ wait: number }>>,
+    Operation,
+  ]
+  readonly declineOperation: [InGroup<{ readonly id: string }>, Operation]
+  readonly getApprovalRule: [InGroup, ApprovalRule]
+  readonly listMessages: [
+    InGroup<Optional<{ cursor: string }>>,
+    Page<Message> & { readonly next: string },
+  ]
+}
+
+/** The name of a route, which is also its `operationId`. */
+export type RouteName = keyof Api

@@ -1,0 +1,61 @@
+/**
+ * What each kind of operation provides. The folder `operations` makes sure that its one transaction is executed at most once.
+ * @module
+ */
+import type { SigningAccount, TransactionReceipt } from '@bcos-ts/sdk'
+import type { Kind, Requests, Result, Terms } from '../api/types.ts'
+import type { Group, Unsigned } from './group.ts'
+import type { Names } from './names.ts'
+
+/** A group, with the meaning of names in it. */
+export interface Scope {
+  readonly group: Group
+  readonly names: Names
+}
+
+/** What an operation needs besides its terms. It is too long for the chain. */
+export interface Payload {
+  readonly arguments?: readonly unknown[] | undefined
+  readonly artifact?: unknown
+  /** The file with the content of a document. */
+  readonly upload?: string | undefined
+}
+
+/** An operation that is about to be signed. */
+export interface Step extends Scope {
+  readonly terms: Terms
+  readonly payload: Payload
+  readonly account: SigningAccount
+  /** How often its transaction has failed in a block before. */
+  readonly round: number
+}
+
+/** The one transaction that has the effect of an operation. */
+export interface Plan extends Unsigned {
+  /** The published name and ABI of a new contract. */
+  readonly description?: Uint8Array | undefined
+  /** The key that reads the amount, if that is hidden. */
+  readonly viewingKey?: Uint8Array | undefined
+  readonly result?: Result | undefined
+  /** Signs in place of the account of the step. */
+  readonly signer?: SigningAccount | undefined
+}
+
+export interface Action<TKind extends Kind = Kind> {
+  /** When an approval rule asks for a second person: above the limit of its asset, always, or never. */
+  readonly approval: 'byAmount' | 'always' | 'never'
+  /** Resolves names and amounts before the operation is stored. It changes nothing on the chain. */
+  check(request: Requests[TKind], scope: Scope): Promise<Terms> | Terms
+  /** Does the preparing steps. It can run any number of times, so each step reads from the chain whether it is needed. */
+  plan(step: Step): Promise<Plan | undefined>
+  /** What the receipt of a success shows. Throws `SERVICE_FAILED` if it shows that nothing has happened. */
+  resultOf?(
+    receipt: TransactionReceipt,
+    terms: Terms,
+    scope: Scope,
+  ): Promise<Result | undefined> | Result | undefined
+  /** One sentence. */
+  text(terms: Terms): string
+}
+
+export type Actions<TKinds extends Kind> = { readonly [TKind in TKinds]: Action<TKind> }

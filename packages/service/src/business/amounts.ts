@@ -1,0 +1,34 @@
+import { formatAmount, parseAmount } from '@bcos-ts/sdk'
+import { fail } from '../errors.ts'
+
+interface Unit {
+  readonly name: string
+  readonly decimals: number
+  readonly isHidden: boolean
+}
+
+/** The amount in the smallest unit. It is never rounded. Throws `SERVICE_INVALID_REQUEST`. */
+export function unitsOf(amount: string, { name, decimals, isHidden }: Unit): bigint {
+  const units = parseAmount(amount, decimals)
+  if (units === undefined || units !== parseAmount(amount, decimals, 'up'))
+    fail(
+      'SERVICE_INVALID_REQUEST',
+      `amount: ${name} has ${decimals} decimals, so ${amount} cannot be paid`,
+    )
+  if (units >= 2n ** (isHidden ? 64n : 256n))
+    fail('SERVICE_INVALID_REQUEST', `amount: ${amount} is more than ${name} can count`)
+  return units
+}
+
+/** With all decimals up to four, as people write money. Further zeros are left out. */
+export function amountText(units: bigint | string, { decimals }: Pick<Unit, 'decimals'>): string {
+  const [whole = '', fraction = ''] = formatAmount(units, decimals).split('.')
+  const digits = fraction.padEnd(decimals > 4 ? 0 : decimals, '0')
+  return digits === '' ? whole : `${whole}.${digits}`
+}
+
+/** For a sentence: `47,318,642.57 cny`. */
+export function moneyText(amount: string | undefined, asset: string | undefined): string {
+  if (amount === undefined) return `a hidden amount of ${asset}`
+  return `${amount.replace(/^\d+/, (whole) => whole.replaceAll(/\B(?=(?:\d{3})+$)/g, ','))} ${asset}`
+}

@@ -1,0 +1,111 @@
+/**
+ * The assets of a group, and what the accounts of the service have of them.
+ * @module
+ */
+import { messageOf } from '@bcos-ts/common'
+import { everyItem, type SigningAccount } from '@bcos-ts/sdk'
+import type { Asset, Balance, Page } from '../api/types.ts'
+import { unlessOutage, unlessRefused } from '../errors.ts'
+import type { Scope } from './action.ts'
+import { amountText } from './amounts.ts'
+import type { Group } from './group.ts'
+import type { KnownAsset } from './names.ts'
+import { createdAssets } from './new-assets.ts'
+
+/** Any member can create assets, and send tokens to any account. */
+const TOKENS_MAX = 200
+
+export const shownAsset = ({ name, decimals, isHidden, token, issuer }: KnownAsset): Asset => ({
+  name,
+  decimals,
+  isHidden,
+  token,
+  issuer,
+})
+
+/** The names of the hidden assets in which an account is open. */
+export async function hiddenAssetsOf(group: Group, address: string): Promise<ReadonlySet<string>> {
+  const at = group.hidden.address
+  const count = await group.read(at, 'assetCount(address)', 'uint256', address).catch(unlessRefused)
+  const names = new Set<string>()
+  for (let index = 0; index < Number(count ?? 0); index++)
+    names.add(await group.read(at, 'assetAt(address,uint256)', 'string', address, index))
+  if (count !== undefined) return names
+  // A group without the extension ownership has no such list.
+  for await (const { asset } of everyItem(group.client.index.tokens, { token: `0x${at}` }))
+    if (asset !== undefined) names.add(asset)
+  return names
+}
+
+/** Those that members have created with the service, and those that its accounts have. */
+export async function listAssets(scope: Scope): Promise<Page<Asset>> {
+  const found = new Map<string, KnownAsset>()
+  const gaps: string[] = []
+  for (const [, account] of await scope.group.accounts())
+    for (const asset of await assetsOf(scope, account, gaps)) found.set(asset.id, asset)
+  for (const name of (await createdAssets(scope.group)).names) {
+    const asset = await scope.names.asset(name).catch(unlessOutage)
+    if (asset !== undefined) found.set(asset.id, asset)
+  }
+  return { items: [...found.values()].map(shownAsset), ...(gaps.length > 0 && { gaps }) }
+}
+
+export async function listBalances(scope: Scope, only: string | undefined): Promise<Page<Balance>> {
+  const named = only === undefined ? undefined : [await scope.names.asset(only)]
+  const items: Balance[] = []
+  const gaps: string[] = []
+  for (const [name, account] of await scope.group.accounts()) {
+    for (const asset of named ?? (await assetsOf(scope, account, gaps))) {
+      const amounts = await amountsOf(scope.group, account, asset).catch(
+        (error: unknown) => unlessOutage(error) ?? { problem: messageOf(error) },
+      )
+      items.push({ account: name, asset: shownAsset(asset), ...amounts })
+    }
+  }
+  return { items, ...(gaps.length > 0 && { gaps }) }
+}
+
+async function assetsOf(
+  { group, names }: Scope,
+  { address }: SigningAccount,
+  gaps: string[],
+): Promise<readonly KnownAsset[]> {
+  const { items, next } = await group.client.index.balances({
+    holder: `0x${address}`,
+    order: 'oldest',
+    limit: TOKENS_MAX,
+  })
+  if (next !== null)
+    gaps.push(`an account has more than ${TOKENS_MAX} tokens; ask for the others by name`)
+  const assets: (KnownAsset | undefined)[] = []
+  for (const name of await hiddenAssetsOf(group, address))
+    assets.push(await names.hiddenAsset(name).catch(unlessOutage))
+  for (const { token, standard } of items)
+    if (standard === 'erc20') assets.push(await names.token(token).catch(unlessOutage))
+  if (assets.includes(undefined)) gaps.push('an asset does not answer as ERC-20 requires')
+  return assets.filter((one) => one !== undefined)
+}
+
+async function amountsOf(
+  group: Group,
+  account: SigningAccount,
+  asset: KnownAsset,
+): Promise<Pick<Balance, 'amount' | 'locked'>> {
+  if (!asset.isHidden)
+    return {
+      amount: amountText(
+        await group.read(asset.id, 'balanceOf(address)', 'uint256', account.address),
+        asset,
+      ),
+    }
+  const viewingKey = await group.viewingKey(asset.id, account.address)
+  const {
+    available = 0n,
+    pending = 0n,
+    locked,
+  } = viewingKey === undefined ? {} : await group.wallet(asset.id, account, viewingKey).balance()
+  return {
+    amount: amountText(available + pending, asset),
+    ...(locked !== undefined && { locked: amountText(locked, asset) }),
+  }
+}

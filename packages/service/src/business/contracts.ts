@@ -1,0 +1,99 @@
+/**
+ * Deploys and calls contracts by their published names and ABIs.
+ * @module
+ */
+import { bareHex, concatBytes, toHex } from '@bcos-ts/common'
+import { type AbiItem, decodeResult, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
+import { type AbiArgument, artifactCode, publishedData, readArtifact } from '@bcos-ts/sdk'
+import { assertPayableCall, encodeArguments, functionNamed } from '@bcos-ts/sdk/internal'
+import type { ContractCall, Result } from '../api/types.ts'
+import { fail } from '../errors.ts'
+import type { Actions, Payload, Plan, Scope } from './action.ts'
+import type { Group } from './group.ts'
+
+function argumentsIn({ arguments: values = [] }: Payload): readonly AbiArgument[] {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the encoder checks each value
+  return values as readonly AbiArgument[]
+}
+
+const asJson = (value: unknown): unknown =>
+  Array.isArray(value) ? value.map(asJson) : typeof value === 'bigint' ? String(value) : value
+
+async function abiAt({ client }: Group, address: string): Promise<readonly AbiItem[]> {
+  const { abi, proxy } = await client.index.address({ address })
+  return proxy?.abi ?? abi ?? fail('SERVICE_NOT_FOUND', `no ABI is published for ${address}`)
+}
+
+async function encodeCall(group: Group, address: string, name: string, payload: Payload) {
+  const [abi, values] = [await abiAt(group, address), argumentsIn(payload)]
+  const item = functionNamed(abi, name, values.length)
+  const signature = signatureOf(item)
+  return {
+    abi,
+    item,
+    signature,
+    data: concatBytes(selectorOf(signature, group.suite), encodeArguments(item, values)),
+  }
+}
+
+function planDeployment({ suite }: Group, name: string, payload: Payload): Plan {
+  const artifact = readArtifact(payload.artifact)
+  const code = artifactCode(artifact, { suite: suite.name })
+  if (code.length === 0) fail('SERVICE_INVALID_REQUEST', 'artifact: it has no code')
+  const abi: readonly AbiItem[] = JSON.parse(JSON.stringify(artifact.abi))
+  const constructor = abi.find(({ type }) => type === 'constructor') ?? { type: 'constructor' }
+  return {
+    data: concatBytes(code, encodeArguments(constructor, argumentsIn(payload))),
+    description: publishedData({ name }, abi),
+  }
+}
+
+/** Calls a function without a transaction. */
+export async function query({ group, names }: Scope, call: ContractCall): Promise<Result> {
+  const address = await names.contract(call.contract, { isPinned: false })
+  const { abi, item, data } = await encodeCall(group, address, call.function, call)
+  const name = group.accountNamed(call.account)
+  const [, from = group.hidden.account] =
+    (await group.accounts()).find(([one]) => one === name) ?? []
+  return {
+    values: decodeResult(
+      item,
+      await group.client.read(from.address, bareHex(address), data, abi),
+    ).map(asJson),
+  }
+}
+
+/** Any call can move money, so both always need the second person of an approval rule. */
+export const CONTRACTS: Actions<'deploy' | 'call'> = {
+  deploy: {
+    approval: 'always',
+    check: (request, { group }) => {
+      const { data } = planDeployment(group, request.name, request)
+      return { name: request.name, contract: `0x${toHex(group.suite.hash(data))}` }
+    },
+    plan: async ({ group, terms, payload }) => planDeployment(group, terms.name ?? '', payload),
+    resultOf: ({ contractAddress: address }) => ({ address }),
+    text: ({ name }) => `Deploy the contract ${name}`,
+  },
+  call: {
+    approval: 'always',
+    check: async (request, { group, names }) => {
+      const address = await names.contract(request.contract, { isPinned: true })
+      const { signature } = await encodeCall(group, address, request.function, request)
+      return { contract: request.contract, address, function: signature }
+    },
+    plan: async ({ group, terms: { address = '', function: name = '' }, payload, account }) => {
+      const { abi, data } = await encodeCall(group, address, name, payload)
+      await assertPayableCall(group.client, name, argumentsIn(payload))
+      // A node drops a transaction above the limit of work, and its outcome would stay unknown until it expires.
+      if (!address.startsWith(`0x${'0'.repeat(32)}`))
+        await group.client.read(account.address, bareHex(address), data, abi)
+      return { to: bareHex(address), data }
+    },
+    resultOf: async ({ output }, { address = '', function: name = '' }, { group }) => {
+      const item = functionNamed(await abiAt(group, address), name, 0)
+      return { values: decodeResult(item, output).map(asJson) }
+    },
+    text: ({ contract, function: name }) => `Call ${name} of ${contract}`,
+  },
+}

@@ -1,0 +1,151 @@
+/**
+ * Documents, by their names.
+ * @module
+ */
+import { openAsBlob } from 'node:fs'
+import { isBcosError } from '@bcos-ts/common'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
+import { type DocumentRecord, Documents, type ListedDocument } from '@bcos-ts/sdk'
+import { uploadDocument } from '@bcos-ts/sdk/internal'
+import type { Document, Page } from '../api/types.ts'
+import { fail, unlessRefused } from '../errors.ts'
+import type { Actions } from './action.ts'
+import type { Group } from './group.ts'
+import { rootOf } from './parties.ts'
+
+/** The records that one page looks at. */
+const SEARCHED_MAX = 2000
+
+/** By id or number. Throws `SERVICE_NOT_FOUND`. */
+export async function findDocument(
+  { client }: Group,
+  text: string,
+): Promise<DocumentRecord & { readonly position?: number }> {
+  const documents = new Documents({ client })
+  const [listed] = /^\d{1,9}$/.test(text)
+    ? await documents.list({ before: Number(text) + 1, limit: 1 })
+    : []
+  if (listed?.position === Number(text)) return listed
+  const found = /^0x[0-9a-f]{64}$/i.test(text)
+    ? await documents.get(text).catch(unlessRefused)
+    : undefined
+  return found ?? fail('SERVICE_NOT_FOUND', `the group has no document ${text}`)
+}
+
+export async function shownDocument(
+  group: Group,
+  record: DocumentRecord & { readonly position?: number },
+): Promise<Document> {
+  const { id, position, erasedBlock, sentMs } = record
+  const { parties, client } = group
+  const sender = await parties.ofAddress(record.sender)
+  const recipients = await Promise.all(
+    record.recipients.map(async ({ member, status }) => ({
+      party: await parties.ofAddress(member),
+      status,
+    })),
+  )
+  const isParty = sender.isOwn || recipients.some(({ party }) => party.isOwn)
+  // The node says why it lacks the content when that is read.
+  const content = isParty
+    ? await new Documents({ client }).open(id).catch(unlessMissing)
+    : undefined
+  return {
+    id,
+    number: position,
+    name: content?.name,
+    size: content?.size,
+    sender,
+    recipients,
+    isErased: erasedBlock !== undefined,
+    time: new Date(sentMs).toISOString(),
+  }
+}
+
+function unlessMissing(error: unknown): undefined {
+  if (isBcosError(error, 'SDK_RPC_ERROR') || isBcosError(error, 'PROTOCOL_DOCUMENT'))
+    return undefined
+  throw error
+}
+
+export async function isOwnDocument(
+  { parties }: Group,
+  { sender, recipients }: DocumentRecord,
+): Promise<boolean> {
+  const { accounts } = await parties.self()
+  const members = new Set([sender, ...recipients.map(({ member }) => member)])
+  return accounts.some(({ address, group }) => group === undefined && members.has(address))
+}
+
+export async function listDocuments(
+  group: Group,
+  before: number,
+  limit: number,
+): Promise<Page<Document>> {
+  const documents = new Documents({ client: group.client })
+  const items: Document[] = []
+  for (
+    let searched = 0;
+    before > 0 && items.length < limit && searched < SEARCHED_MAX;
+    searched += 100
+  ) {
+    const records = await documents.list({ before, limit: 100 })
+    if (records.length === 0) before = 0
+    for (const record of records) {
+      if (items.length === limit) break
+      if (await isOwnDocument(group, record)) items.push(await shownDocument(group, record))
+      before = record.position
+    }
+  }
+  return { items, ...(before > 0 && { next: String(before) }) }
+}
+
+/** The documents of all members from a block on, the oldest first. */
+export async function* documentsFrom(
+  { client }: Group,
+  block: number,
+): AsyncGenerator<ListedDocument> {
+  const documents = new Documents({ client })
+  const [last] = await documents
+    .list({ limit: 1 })
+    .catch((error: unknown) =>
+      isBcosError(error, 'PROTOCOL_DOCUMENT') ? [] : Promise.reject(error),
+    )
+  if (last === undefined || last.block < block) return
+  let [low, high] = [0, last.position]
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2)
+    const [record] = await documents.list({ before: middle + 1, limit: 1 })
+    if ((record?.block ?? 0) < block) low = middle + 1
+    else high = middle
+  }
+  for (; low <= last.position; low += 100) {
+    const before = Math.min(low + 100, last.position + 1)
+    yield* (await documents.list({ before, limit: before - low })).toReversed()
+  }
+}
+
+export const DOCUMENTS: Actions<'sendDocument'> = {
+  sendDocument: {
+    approval: 'never',
+    check: async ({ name, to }, { group }) => {
+      const members = await Promise.all(to.split(/[,，]/).map((one) => group.parties.member(one)))
+      return { name, to: [...new Set(members.map((one) => one.name))].join(',') }
+    },
+    plan: async ({ group, terms: { name = '', to = '' }, payload: { upload = '' }, account }) => {
+      const members = await Promise.all(to.split(',').map((one) => group.parties.member(one)))
+      const content = await openAsBlob(upload).catch(() =>
+        fail('SERVICE_REFUSED', 'the uploaded content is gone'),
+      )
+      const contract = async () => group.contract(account, DOCUMENTS_ADDRESS)
+      const { id, call } = await uploadDocument(
+        group.client,
+        { name, content, to: members.map(rootOf) },
+        contract,
+      )
+      return { ...group.unsigned(DOCUMENTS_ADDRESS, call), result: { document: id } }
+    },
+    text: ({ name, to }) =>
+      `Send the document ${JSON.stringify(name)} to ${to?.replaceAll(',', ', ')}`,
+  },
+}

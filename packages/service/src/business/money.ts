@@ -1,0 +1,225 @@
+/**
+ * Accounts, assets and payments.
+ * @module
+ */
+import { bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
+import {
+  HIDDEN_ASSET_ADDRESS,
+  HiddenWallet,
+  releaseHiddenOffer,
+  requiredHiddenAuditors,
+} from '@bcos-ts/privacy'
+import { findSettlementAccount, findVault, readOffer } from '@bcos-ts/privacy/internal'
+import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
+import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts/sdk'
+import { fail, unlessOutage, unlessRefused } from '../errors.ts'
+import type { Actions, Plan, Scope, Step } from './action.ts'
+import { amountText, moneyText, unitsOf } from './amounts.ts'
+import type { Group, Unsigned } from './group.ts'
+import type { KnownAsset } from './names.ts'
+import { abiOf, creationOf } from './shipped.ts'
+
+const ACCOUNTS_MAX = 100
+
+interface Money {
+  readonly amount?: string | undefined
+  readonly asset?: string | undefined
+}
+
+/** The asset, and the amount in its smallest unit. */
+export async function moneyOf(
+  { names }: Scope,
+  money: Money,
+): Promise<{ readonly asset: KnownAsset; readonly units: bigint }> {
+  const asset = await names.pinnedAsset(money.asset ?? '')
+  const units = unitsOf(money.amount ?? '', asset)
+  return units > 0n
+    ? { asset, units }
+    : fail('SERVICE_INVALID_REQUEST', 'amount: it must be above 0')
+}
+
+/** Both in their usual form. */
+export async function checkMoney(scope: Scope, money: Money): Promise<Money> {
+  const { asset, units } = await moneyOf(scope, money)
+  return { amount: amountText(units, asset), asset: asset.name }
+}
+
+/** A wallet that can spend the amount. If its balance is too low, it first releases expired offers and collects received money. */
+export async function fundedWallet(
+  { group, account }: Step,
+  asset: KnownAsset,
+  units: bigint,
+): Promise<{ readonly wallet: HiddenWallet<Unsigned>; readonly viewingKey: Uint8Array }> {
+  const viewingKey = await group.open(asset.id, account)
+  const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
+  const sending = new HiddenWallet({ contract, asset: asset.id, viewingKey })
+  if ((await sending.balance()).available < units) {
+    for (const id of (await findSettlementAccount(group.hidden, asset.id, account.address))
+      ?.openOffers ?? []) {
+      if ((await readOffer(group.hidden, id)).offer.state !== 'open')
+        await releaseHiddenOffer(contract, id)
+    }
+    const { available, pending } = await sending.balance()
+    if (available + pending < units) refuseAmount(available + pending, asset)
+    await sending.collect()
+  }
+  return { wallet: group.wallet(asset.id, account, viewingKey), viewingKey }
+}
+
+function refuseAmount(balance: bigint, asset: KnownAsset): never {
+  return fail(
+    'SERVICE_REFUSED',
+    `the account has only ${moneyText(amountText(balance, asset), asset.name)}`,
+  )
+}
+
+async function planPayment(step: Step): Promise<Plan> {
+  const { group, terms, account, round } = step
+  const { asset, units } = await moneyOf(step, terms)
+  const to = await group.parties.address(terms.to ?? '', asset.isHidden ? asset.id : undefined)
+  if (asset.isHidden) {
+    const { wallet, viewingKey } = await fundedWallet(step, asset, units)
+    return { ...(await wallet.pay(to, units)), viewingKey }
+  }
+  // The token checks the balance itself. Only a failure is worth the request that explains it.
+  const balance =
+    round === 0
+      ? units
+      : BigInt(await group.read(asset.id, 'balanceOf(address)', 'uint256', account.address))
+  if (balance < units) refuseAmount(balance, asset)
+  return group.unsigned(asset.id, { signature: 'transfer(address,uint256)', values: [to, units] })
+}
+
+async function planAsset({ group, names, terms }: Step): Promise<Plan> {
+  const { name = '', decimals = 0, isPublic } = terms
+  const taken = await names.asset(name).catch(unlessOutage)
+  const hasHiddenAssets =
+    (await group
+      .read(HIDDEN_ASSET_ADDRESS, 'versionOf(string)', 'uint256', '')
+      .catch(unlessRefused)) !== undefined
+  // Only the names of hidden assets are unique. Where they exist, another published contract does not take a name.
+  if (hasHiddenAssets ? (await names.issuerOf(name)) !== undefined : taken !== undefined)
+    fail(
+      'SERVICE_REFUSED',
+      `the asset ${name} exists already, and ${taken?.issuer?.name ?? 'another member'} issues it`,
+    )
+  if (!hasHiddenAssets && isPublic !== true)
+    fail(
+      'SERVICE_REFUSED',
+      'the group lacks the extension hidden_transfers, so its assets must be public',
+    )
+  const [auditor = EMPTY_BYTES] =
+    (hasHiddenAssets ? await requiredHiddenAuditors(group.hidden) : []) ?? []
+  const contract = isPublic === true ? 'PublicAsset' : 'HiddenIssuer'
+  const values = [name, decimals, auditor, ...(isPublic === true ? [hasHiddenAssets] : [])]
+  return {
+    data: creationOf(group, contract, values),
+    description: publishedData({ name }, abiOf(contract)),
+  }
+}
+
+async function planIssue(step: Step): Promise<Plan> {
+  const { group, names, terms, account } = step
+  const { asset, units } = await moneyOf(step, terms)
+  const hidden = asset.isHidden ? asset.id : undefined
+  const viewingKey =
+    hidden === undefined || terms.to !== undefined ? undefined : await group.open(hidden, account)
+  const backing = hidden === undefined ? undefined : await findVault(group.hidden, hidden)
+  if (backing !== undefined) {
+    if (viewingKey === undefined)
+      fail(
+        'SERVICE_REFUSED',
+        `a token backs ${asset.name}, so an account can only deposit for itself`,
+      )
+    return group.wallet(asset.id, account, viewingKey).deposit(backing.token, units)
+  }
+  const to =
+    terms.to === undefined ? account.address : await group.parties.address(terms.to, hidden)
+  const issuer = hidden === undefined ? asset.id : ((await names.issuerOf(hidden)) ?? '')
+  const isContract = await group.hidden.at(issuer).hasCode()
+  const owner = isContract
+    ? await group.read(issuer, 'issuer()', 'address').catch(unlessRefused)
+    : issuer
+  const signer = await actingFor(
+    group,
+    account,
+    owner ?? issuer,
+    `only ${asset.issuer?.name} issues ${asset.name}, with the account that has created it`,
+  )
+  const unsigned = isContract
+    ? group.unsigned(issuer, { signature: 'issue(address,uint256)', values: [to, units] })
+    : group.unsigned(HIDDEN_ASSET_ADDRESS, {
+        signature: HiddenSignature.issue,
+        values: [asset.id, to, units],
+      })
+  return { ...unsigned, signer }
+}
+
+/** The account itself, or its signer for a retired account that it has succeeded. Throws `SERVICE_REFUSED`. */
+export async function actingFor(
+  group: Group,
+  account: SigningAccount,
+  address: string,
+  refusal: string,
+): Promise<SigningAccount> {
+  if (address === `0x${account.address}`) return account
+  const acting = await group
+    .read(SUCCESSORS_ADDRESS, 'actingAccount(address)', 'address', address)
+    .catch(unlessRefused)
+  return acting === `0x${account.address}`
+    ? accountOfSuccessor(account, address)
+    : fail('SERVICE_REFUSED', refusal)
+}
+
+export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
+  openAccount: {
+    approval: 'never',
+    check: async ({ name, asset }, { group, names }) => {
+      const known = group.keys.accountNames()
+      if (known.length >= ACCOUNTS_MAX && !known.includes(name))
+        fail('SERVICE_REFUSED', `the service can have ${ACCOUNTS_MAX} accounts`)
+      return { account: name, asset: asset && (await names.asset(asset)).name }
+    },
+    plan: async ({ group, names, terms, account }) => {
+      const asset = terms.asset === undefined ? undefined : await names.asset(terms.asset)
+      if (asset?.isHidden === true) await group.open(asset.id, account)
+      return undefined
+    },
+    text: ({ account, asset }) =>
+      `Open the account ${account}${asset === undefined ? '' : ` in ${asset}`}`,
+  },
+  createAsset: {
+    approval: 'never',
+    check: ({ name, decimals, isPublic }) => ({ name, decimals, isPublic }),
+    plan: planAsset,
+    resultOf: ({ contractAddress: address }) => ({ address }),
+    text: ({ name, decimals, isPublic }) =>
+      `Create the ${isPublic === true ? 'public' : 'hidden'} asset ${name} with ${decimals} decimals`,
+  },
+  issue: {
+    approval: 'byAmount',
+    check: async (request, scope) => ({
+      ...(await checkMoney(scope, request)),
+      to: request.to && (await scope.group.parties.checked(request.to)),
+    }),
+    plan: planIssue,
+    text: ({ amount, asset, to }) =>
+      `Issue ${moneyText(amount, asset)}${to === undefined ? '' : ` to ${to}`}`,
+  },
+  pay: {
+    approval: 'byAmount',
+    check: async (request, scope) => ({
+      to: await scope.group.parties.checked(request.to),
+      ...(await checkMoney(scope, request)),
+    }),
+    plan: planPayment,
+    resultOf: ({ output, logs }) => {
+      const isFalse = output.length === 32 && bytesToBigInt(output) === 0n
+      return isFalse && logs.length === 0
+        ? fail('SERVICE_FAILED', 'the token has answered false')
+        : undefined
+    },
+    text: ({ amount, asset, to }) => `Pay ${moneyText(amount, asset)} to ${to}`,
+  },
+}

@@ -1,0 +1,144 @@
+/**
+ * Claims to the payment of invoices, in the one register of a group.
+ * @module
+ */
+import { bytesToBigInt } from '@bcos-ts/common'
+import { everyItem } from '@bcos-ts/sdk'
+import type { Page, Receivable } from '../api/types.ts'
+import { fail, unlessOutage, unlessRefused } from '../errors.ts'
+import type { Actions, Plan, Step } from './action.ts'
+import { findDocument, shownDocument } from './documents.ts'
+import type { Group } from './group.ts'
+import { actingFor } from './money.ts'
+import { ensureShared, findShared } from './shipped.ts'
+
+async function claimOf(
+  group: Group,
+  register: string,
+  number: number | bigint,
+): Promise<readonly string[]> {
+  const outputs = ['address', 'address', 'bytes32', 'bool']
+  return (
+    await group.hidden
+      .at(register)
+      .read({ signature: 'claims(uint256)', values: [number], outputs })
+  ).map(String)
+}
+
+/** Throws `SERVICE_NOT_FOUND`. */
+export async function getReceivable(group: Group, number: number): Promise<Receivable> {
+  const register = await findShared(group, 'Receivables')
+  const owner =
+    register &&
+    (await group.read(register, 'ownerOf(uint256)', 'address', number).catch(unlessRefused))
+  if (register === undefined || owner === undefined)
+    return fail('SERVICE_NOT_FOUND', `the group has no receivable ${number}`)
+  const [creditor = '', debtor = '', document = '', isConfirmed] = await claimOf(
+    group,
+    register,
+    number,
+  )
+  const record = await findDocument(group, document).catch(unlessOutage)
+  return {
+    number,
+    creditor: await group.parties.ofAddress(creditor),
+    debtor: await group.parties.ofAddress(debtor),
+    owner: await group.parties.ofAddress(owner),
+    document,
+    documentName: record && (await shownDocument(group, record)).name,
+    isConfirmed: isConfirmed === 'true',
+  }
+}
+
+export async function listReceivables(
+  group: Group,
+  before: number,
+  limit: number,
+): Promise<Page<Receivable>> {
+  const register = await findShared(group, 'Receivables')
+  const last = Math.min(
+    before - 1,
+    register === undefined ? 0 : Number(await group.read(register, 'count()', 'uint256')),
+  )
+  const first = Math.max(1, last - limit + 1)
+  const items: Receivable[] = []
+  for (let number = last; number >= first; number--) items.push(await getReceivable(group, number))
+  return { items, ...(first > 1 && { next: String(first) }) }
+}
+
+/** Several members can name one document. The contract lets a debtor confirm all such claims, so the service refuses that. */
+async function planConfirmation({
+  group,
+  terms: { receivable = 0 },
+  account,
+}: Step): Promise<Plan> {
+  const { debtor, creditor, document, isConfirmed } = await getReceivable(group, receivable)
+  const signer = await actingFor(
+    group,
+    account,
+    debtor.address,
+    `only ${debtor.name} confirms receivable ${receivable}`,
+  )
+  if (isConfirmed) fail('SERVICE_REFUSED', `receivable ${receivable} is confirmed already`)
+  const { sender, name } = await shownDocument(group, await findDocument(group, document))
+  if (sender.name !== creditor.name.split('/')[0])
+    fail('SERVICE_REFUSED', `${creditor.name} claims an invoice that ${sender.name} has sent`)
+  if (name === undefined)
+    fail('SERVICE_NOT_READY', `this member does not have the invoice of receivable ${receivable}`)
+  const register = (await findShared(group, 'Receivables')) ?? ''
+  const { indexedBlock, latestBlock } = await group.client.index.status()
+  const filter = {
+    contract: register,
+    event: 'Confirmed(uint256,address)',
+    party: await group.parties.ownAddresses(),
+    fromBlock: (await findDocument(group, document)).block,
+  }
+  if (indexedBlock < latestBlock - 1)
+    fail('SERVICE_UNAVAILABLE', `the index has reached block ${indexedBlock} of ${latestBlock}`)
+  for await (const { topics } of everyItem(group.client.index.events, filter)) {
+    const other = BigInt(topics[1] ?? 0)
+    if ((await claimOf(group, register, other))[2] === document)
+      fail('SERVICE_REFUSED', `this member has confirmed receivable ${other} for the same invoice`)
+  }
+  return {
+    ...group.unsigned(register, { signature: 'confirm(uint256)', values: [receivable] }),
+    signer,
+  }
+}
+
+export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable'> = {
+  createReceivable: {
+    approval: 'never',
+    check: async (request, { group }) => {
+      const { id, name, sender, recipients } = await shownDocument(
+        group,
+        await findDocument(group, request.document),
+      )
+      const debtor = await group.parties.checked(request.debtor)
+      const [member] = (
+        debtor.startsWith('0x') ? (await group.parties.ofAddress(debtor)).name : debtor
+      ).split('/')
+      if (!sender.isOwn || !recipients.some(({ party }) => party.name === member))
+        fail('SERVICE_REFUSED', `this member has not sent that document to ${debtor}`)
+      return { document: id, name, debtor }
+    },
+    plan: async ({ group, terms, account }) => {
+      const register = await ensureShared(group, 'Receivables', account)
+      const values = [await group.parties.address(terms.debtor ?? ''), terms.document ?? '']
+      return group.unsigned(register, { signature: 'issue(address,bytes32)', values })
+    },
+    resultOf: ({ output }) => ({ receivable: Number(bytesToBigInt(output)) }),
+    text: ({ name = 'a document', debtor }) =>
+      `Create a receivable that ${debtor} owes for ${JSON.stringify(name)}`,
+  },
+  confirmReceivable: {
+    approval: 'always',
+    check: async ({ receivable }, { group }) => {
+      const { documentName: name, creditor } = await getReceivable(group, receivable)
+      return { receivable, name, to: creditor.name }
+    },
+    plan: planConfirmation,
+    text: ({ receivable, to, name }) =>
+      `Confirm the debt to ${to} in receivable ${receivable}${name === undefined ? '' : `, for ${JSON.stringify(name)}`}`,
+  },
+}

@@ -1,0 +1,63 @@
+import { BcosError, isBcosError, messageOf } from '@bcos-ts/common'
+import type { Operation, Problem } from './api/types.ts'
+import { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
+
+/** A refusal of the service. `operation` is the one that it concerns, as JSON. */
+export class ServiceError extends BcosError<
+  ServiceErrorCode,
+  { readonly operation: string | null }
+> {
+  override readonly name = 'ServiceError'
+
+  constructor(code: ServiceErrorCode, message: string, operation?: Operation) {
+    super(code, message, {
+      details: { operation: operation === undefined ? null : JSON.stringify(operation) },
+    })
+  }
+}
+
+/** The operation that an error concerns, also when the error has come from another thread or process. */
+export function operationOf(error: unknown): Operation | undefined {
+  const text = isBcosError(error) ? error.details['operation'] : undefined
+  return typeof text === 'string' ? JSON.parse(text) : undefined
+}
+
+export function fail(code: ServiceErrorCode, message: string): never {
+  throw new ServiceError(code, message)
+}
+
+/** Codes of other packages that stand for a wrong request, or for the answer of a contract. All others stand for an outage. */
+const FOREIGN: readonly (readonly [RegExp, ServiceErrorCode])[] = [
+  [
+    /^(?:PROTOCOL_INVALID_ABI|SDK_INVALID_ARTIFACT|COMMON_INVALID_JSON|COMMON_JSON_LIMIT)/,
+    'SERVICE_INVALID_REQUEST',
+  ],
+  [/^SDK_(?:UNKNOWN|AMBIGUOUS)_FUNCTION|^SDK_NO_EVIDENCE/, 'SERVICE_NOT_FOUND'],
+  [/^PRIVACY_(?!UNFINISHED)|^PROTOCOL_DOCUMENT|^ALLIANCE_REFUSED/, 'SERVICE_REFUSED'],
+  [/^SDK_(?:CALL_FAILED|UNUSABLE_ACCOUNT|SUCCESSOR_DEPLOYS)/, 'SERVICE_REFUSED'],
+]
+
+const isOwnCode = (code: string): code is ServiceErrorCode => Object.hasOwn(serviceErrorGuide, code)
+
+/** Any error as the service reports it. */
+export function problemOf(error: unknown): Problem {
+  const given = isBcosError(error) ? error.code : ''
+  const code = isOwnCode(given)
+    ? given
+    : (FOREIGN.find(([pattern]) => pattern.test(given))?.[1] ?? 'SERVICE_UNAVAILABLE')
+  return { code, message: messageOf(error), remedy: serviceErrorGuide[code].remedy }
+}
+
+/** For `catch`: ignores that a contract has refused a call, or lacks the function. */
+export function unlessRefused(error: unknown): undefined {
+  if (isBcosError(error, 'SDK_CALL_FAILED') || isBcosError(error, 'PROTOCOL_INVALID_ABI'))
+    return undefined
+  throw error
+}
+
+/** For `catch`: ignores every error but an outage. A contract of another member can also make a node cancel a call. */
+export function unlessOutage(error: unknown): undefined {
+  const isCancelled = /the call (?:was cancelled|needs more)/.test(messageOf(error))
+  if (isCancelled || problemOf(error).code !== 'SERVICE_UNAVAILABLE') return undefined
+  throw error
+}

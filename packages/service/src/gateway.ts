@@ -1,0 +1,176 @@
+/**
+ * The one entrance to the service of a member, for the web console and for commands. It runs the service, or passes the calls to the
+ * process that does.
+ * @module
+ */
+import { createHash, randomUUID } from 'node:crypto'
+import { createWriteStream, existsSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { pipeline } from 'node:stream/promises'
+import { every, isBcosError, recordOf, sleep, systemTimers } from '@bcos-ts/common'
+import { Thread } from '@bcos-ts/common/threads'
+import { DOCUMENT_BYTES_MAX } from '@bcos-ts/protocol/internal/documents'
+import { Client, Documents, httpTransport, type OpenDocument } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import { localTokenOf } from '@bcos-ts/shell/internal'
+import type { RunningService, ServiceCall } from './call.ts'
+import { fail } from './errors.ts'
+import type { ServiceInit } from './host.ts'
+import { remoteService } from './local-port.ts'
+import type { ServiceThread, ThreadOwner } from './service-thread.ts'
+import { makeFolder, OWNER_ONLY, placesIn } from './store/files.ts'
+
+const WATCH_MS = 5000
+const HANDOVER_MS = 250
+/** How often a call is repeated when the service passes to another process. Its idempotency key makes that safe. */
+const HANDOVERS_MAX = 40
+const YOUNG_MIB = 16
+
+const assertSize = (size: number): void => {
+  if (size > DOCUMENT_BYTES_MAX) fail('SERVICE_TOO_LARGE', 'a document can have 1 GiB')
+}
+
+export class ServiceGateway {
+  readonly #init: ServiceInit
+  readonly #hasThread: boolean
+  #service: Promise<RunningService> | undefined
+  #closing: Promise<unknown> = Promise.resolve()
+  #isRemote = false
+  #isClosed = false
+  #stopWatching: (() => void) | undefined
+
+  /** The service starts with the first call. */
+  constructor(init: ServiceInit, { hasThread }: { readonly hasThread: boolean }) {
+    this.#init = { ...init, folder: resolve(init.folder) }
+    this.#hasThread = hasThread
+  }
+
+  /** Keeps a service running that has ever run, so that its unfinished operations continue without a request. */
+  watch(): void {
+    const { journal, address } = placesIn(this.#init.folder)
+    const look = (): void => {
+      if (this.#isRemote && !existsSync(address)) this.#drop(this.#service)
+      // The next request reports why it does not start.
+      if (existsSync(journal)) this.#open().catch(() => {})
+    }
+    look()
+    this.#stopWatching = every(systemTimers, WATCH_MS, look)
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#stopWatching?.()
+    this.#drop(this.#service)
+    await this.#closing
+  }
+
+  async send(call: ServiceCall): Promise<unknown> {
+    for (let count = 0; ; count++) {
+      const opened = this.#open()
+      try {
+        return await (await opened).answer(call)
+      } catch (error) {
+        const hasPassed = this.#isRemote && opened !== this.#service
+        if (!hasPassed || count === HANDOVERS_MAX) throw error
+        await sleep(systemTimers, HANDOVER_MS)
+      }
+    }
+  }
+
+  /** Keeps the content of a document until its operation has an outcome. Throws `SERVICE_TOO_LARGE`. */
+  async storeUpload(
+    content: AsyncIterable<Uint8Array>,
+    announcedBytes: number,
+  ): Promise<NonNullable<ServiceCall['upload']>> {
+    assertSize(announcedBytes)
+    const { uploads } = placesIn(this.#init.folder)
+    const [file, hash] = [join(uploads, randomUUID()), createHash('sha256')]
+    async function* counted(): AsyncGenerator<Uint8Array> {
+      let size = 0
+      for await (const piece of content) {
+        assertSize((size += piece.length))
+        hash.update(piece)
+        yield piece
+      }
+    }
+    try {
+      makeFolder(uploads)
+      await pipeline(counted(), createWriteStream(file, { mode: OWNER_ONLY, flush: true }))
+    } catch (error) {
+      rmSync(file, { force: true })
+      throw error
+    }
+    return { file, digest: hash.digest('hex') }
+  }
+
+  /** The content for a call of `readDocument`. It comes from the node, piece by piece. */
+  async openDocument(call: ServiceCall): Promise<OpenDocument> {
+    const { id } = recordOf(await this.send(call))
+    const { nodeUrl: url, nodeFolder, host } = this.#init
+    const wanted = foldedName(String(call.input['group']))
+    const { number: groupId = 0 } =
+      (await host.groups()).findLast(({ name, number }) =>
+        [foldedName(name), String(number)].includes(wanted),
+      ) ?? {}
+    const client = new Client({
+      transport: httpTransport({ url, getToken: localTokenOf(nodeFolder) }),
+      groupId,
+    })
+    return new Documents({ client }).open(String(id)).catch((error: unknown) => {
+      if (isBcosError(error, 'SDK_RPC_ERROR')) fail('SERVICE_REFUSED', error.message)
+      throw error
+    })
+  }
+
+  #open(): Promise<RunningService> {
+    if (this.#isClosed)
+      return Promise.resolve().then(() => fail('SERVICE_UNAVAILABLE', 'the service has stopped'))
+    if (this.#service !== undefined) return this.#service
+    const drop = (): void => this.#drop(opening)
+    const opening = this.#closing.then(async () => {
+      this.#isRemote = false
+      const own = this.#hasThread
+        ? await this.#openThread(drop)
+        : await (await import('./open.ts')).openHere(this.#init, drop)
+      this.#isRemote = own === undefined
+      return own ?? remoteService(this.#init.folder, drop)
+    })
+    opening.catch(drop)
+    return (this.#service = opening)
+  }
+
+  #drop(service: Promise<RunningService> | undefined): void {
+    if (service === undefined || service !== this.#service) return
+    this.#service = undefined
+    this.#closing = service.then((one) => one.close()).catch(() => {})
+  }
+
+  async #openThread(onFailure: () => void): Promise<RunningService | undefined> {
+    const { host, ...data } = this.#init
+    const offers: ThreadOwner = {
+      members: () => host.members(),
+      groups: () => host.groups(),
+      register: (init) => host.register(init),
+      keepKey: (file) => host.keepKey(file),
+      failed: onFailure,
+    }
+    const entry = new URL('./service-thread.js', import.meta.url)
+    const thread = new Thread<ServiceThread>({
+      entry,
+      name: 'service',
+      data,
+      offers,
+      onLost: onFailure,
+      youngMiB: YOUNG_MIB,
+    })
+    let isOpen = false
+    try {
+      isOpen = await thread.call('open')
+      return isOpen
+        ? { answer: (call) => thread.call('answer', call), close: () => thread.stop() }
+        : undefined
+    } finally {
+      if (!isOpen) await thread.stop()
+    }
+  }
+}

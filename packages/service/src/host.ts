@@ -1,0 +1,55 @@
+import type { Organisation } from '@bcos-ts/sdk/audit'
+
+/** A member of the alliance, with its accounts. */
+export interface NamedMember extends Organisation {
+  readonly isSelf: boolean
+  readonly isFormer: boolean
+}
+
+/** A group that the node of the member runs. */
+export interface HostedGroup {
+  readonly number: number
+  readonly name: string
+  readonly mayWrite: boolean
+}
+
+/** What the service needs from the agent and the backups of its member. */
+export interface MemberHost {
+  members(): Promise<readonly NamedMember[]>
+  groups(): Promise<readonly HostedGroup[]>
+  /** Lets an account write. Resolves with the id of the member, if the account has yet to accept it as its owner. */
+  register(init: {
+    readonly account: string
+    readonly group: number
+    readonly label: string | undefined
+  }): Promise<{ readonly owner?: string }>
+  /** Backs up a new key file. If that fails, it removes the file and throws. */
+  keepKey(file: string): Promise<void>
+}
+
+/** Where the files and the node of a member are. */
+export interface MemberPlace {
+  /** The folder of the organisation. */
+  readonly folder: string
+  /** The JSON-RPC address of its node. */
+  readonly nodeUrl: string
+  /** The folder of its node, which has the access token for local commands. */
+  readonly nodeFolder: string
+}
+
+/** The member whose service runs. */
+export interface ServiceInit extends MemberPlace {
+  readonly host: MemberHost
+}
+
+/** Who has sent a request. */
+export interface Actor {
+  readonly name: string
+  /** Changes when the name gets another password or token, or belongs to another person. */
+  readonly credential: string
+  /** Programs request operations, and only people approve them. */
+  readonly isPerson: boolean
+}
+
+/** The user of the commands, who can read the folder of the organisation. */
+export const LOCAL_ACTOR: Actor = { name: '(commands)', credential: 'local', isPerson: true }

@@ -1,0 +1,54 @@
+/**
+ * The part of the service that the agent of a member runs. It is no part of the public interface.
+ * @module
+ */
+import { every, type Logger, messageOf, type Startable, systemTimers } from '@bcos-ts/common'
+import { httpTransport } from '@bcos-ts/sdk'
+import { localTokenOf } from '@bcos-ts/shell/internal'
+import { Connection } from './business/connection.ts'
+import { prepareMember } from './business/new-assets.ts'
+import type { ServiceInit } from './host.ts'
+
+const PERIOD_MS = 2000
+
+/** Opens the account of the member in each new asset, so that it can be paid while no console of it runs. */
+export function accountOpener(init: ServiceInit, logger: Logger): Startable {
+  const connection = new Connection(init, 'http')
+  const node = httpTransport({ url: init.nodeUrl, getToken: localTokenOf(init.nodeFolder) })
+  const seen = new Map<number, { height?: number; problem?: string; readonly done: Set<string> }>()
+  const look = async (number: number): Promise<void> => {
+    const state = seen.get(number) ?? { done: new Set() }
+    seen.set(number, state)
+    try {
+      const group = await connection.group(number)
+      if ((await group.client.getBlockNumber()) === state.height) return
+      const { indexedBlock } = await group.client.index.status()
+      await prepareMember(group, state.done, async () =>
+        (await connection.hostedGroups()).some((one) => one.number === number && one.mayWrite),
+      )
+      state.height = indexedBlock
+    } catch (error) {
+      const problem = `group ${number}: accounts in new assets are not opened yet: ${messageOf(error)}`
+      if (problem !== state.problem && state.height !== undefined) logger.warn(problem)
+      state.problem = problem
+    }
+  }
+  let running: Promise<void> | undefined
+  let cancel: (() => void) | undefined
+  const lookAtAll = async (): Promise<void> => {
+    // The agent reports a node that does not answer.
+    const groups: unknown = await node.request('getGroupList', []).catch(() => [])
+    for (const number of Array.isArray(groups) ? groups.map(Number) : [])
+      if (number > 1) await look(number)
+    running = undefined
+  }
+  return {
+    start: () => {
+      cancel = every(systemTimers, PERIOD_MS, () => void (running ??= lookAtAll()))
+    },
+    stop: async () => {
+      cancel?.()
+      await Promise.all([connection.close(), node.close()])
+    },
+  }
+}

@@ -1,0 +1,13 @@
+/**
+ * What the web console and the commands need. It is no part of the public interface.
+ * @module
+ */
+export { type ApiCaller, HttpApi } from './api/http.ts'
+export { openApiDocument } from './api/openapi.ts'
+export { API_PATH } from './api/routes.ts'
+export type * from './api/types.ts'
+export { moneyText } from './business/amounts.ts'
+export { ServiceClient } from './client.ts'
+export { ServiceGateway } from './gateway.ts'
+export { LOCAL_ACTOR } from './host.ts'
+export { operationOf } from './errors.ts'

@@ -1,0 +1,149 @@
+/**
+ * What ties a transaction to its operation (protocol/service §2): its nonce, and the mark in its `extraData`. Both come from the
+ * secret of the service, so they are the same after a restore, and tell other members nothing.
+ * @module
+ */
+import { Buffer } from 'node:buffer'
+import {
+  createCipheriv,
+  createDecipheriv,
+  createHmac,
+  createSecretKey,
+  type KeyObject,
+  randomBytes,
+} from 'node:crypto'
+import type { Facts, OperationRecord } from './record.ts'
+
+const [FINGERPRINT_BYTES, ID_BYTES, ROUND_BYTES, IV_BYTES, TAG_BYTES] = [4, 16, 4, 12, 16]
+const HEAD_BYTES = FINGERPRINT_BYTES + ID_BYTES + ROUND_BYTES
+const CIPHER = 'aes-256-gcm'
+/** A hidden amount has up to 20 digits, a leading zero and a point. */
+const AMOUNT_LENGTH = 24
+const MARK = /"operation":"([\w-]{70,})"\}$/
+const MARK_LENGTH_MAX = 32_768
+
+/** What the mark of a transaction says. */
+export interface Mark {
+  /** Of the secret that has made it. */
+  readonly fingerprint: string
+  readonly id: string
+  readonly round: number
+  /** `undefined` if none of the keys opens them. */
+  readonly facts: Facts | undefined
+}
+
+export class Marks {
+  readonly fingerprint: string
+  readonly #secret: KeyObject
+  readonly #publicCipherKey: Buffer
+
+  constructor(secret: Uint8Array) {
+    this.#secret = createSecretKey(secret)
+    this.fingerprint = this.#derive('fingerprint').toString('hex', 0, FINGERPRINT_BYTES)
+    this.#publicCipherKey = this.#cipherKey(new Uint8Array())
+  }
+
+  idOf(group: number, key: string): string {
+    return this.#derive(`id ${group} ${key}`).toString('hex', 0, ID_BYTES)
+  }
+
+  /** All transactions of an operation have it, until the chain shows that it is used. So at most one of them is executed. */
+  nonceOf({ id, round, taken }: OperationRecord): bigint {
+    return BigInt(
+      `0x${this.#derive(`nonce ${id} ${round} ${taken?.count ?? 0}`).toString('hex', 0, 31)}`,
+    )
+  }
+
+  /**
+   * The `extraData` of a transaction: JSON, or a further member of the description of a new contract. The facts of a hidden
+   * amount also need its viewing key, so they are closed to a thief once that is replaced.
+   */
+  write(
+    record: OperationRecord,
+    {
+      viewingKey,
+      description,
+    }: {
+      readonly viewingKey?: Uint8Array | undefined
+      readonly description?: Uint8Array | undefined
+    },
+  ): Uint8Array {
+    const { key, digest, kind, terms, requestedBy, approvedBy, timeMs, result } = record
+    const padding =
+      viewingKey === undefined
+        ? ''
+        : ' '.repeat(Math.max(0, AMOUNT_LENGTH - (terms.amount?.length ?? 0)))
+    const text =
+      JSON.stringify([key, digest, kind, terms, requestedBy, approvedBy, timeMs, result]) + padding
+    const head = Buffer.from(
+      this.fingerprint + record.id + record.round.toString(16).padStart(2 * ROUND_BYTES, '0'),
+      'hex',
+    )
+    const iv = randomBytes(IV_BYTES)
+    const cipher = createCipheriv(
+      CIPHER,
+      viewingKey === undefined ? this.#publicCipherKey : this.#cipherKey(viewingKey),
+      iv,
+    ).setAAD(head)
+    const mark = Buffer.concat([
+      head,
+      iv,
+      cipher.update(text),
+      cipher.final(),
+      cipher.getAuthTag(),
+    ]).toString('base64url')
+    if (description === undefined) return Buffer.from(`{"operation":"${mark}"}`)
+    return Buffer.concat([description.subarray(0, -1), Buffer.from(`,"operation":"${mark}"}`)])
+  }
+
+  /** `undefined` for a transaction without a mark. Call it only for those that an account of the service has signed. */
+  read(extraData: Uint8Array, viewingKeys: () => Iterable<Uint8Array>): Mark | undefined {
+    const [, text] =
+      MARK.exec(Buffer.from(extraData.subarray(-MARK_LENGTH_MAX)).toString('latin1')) ?? []
+    if (text === undefined) return undefined
+    const bytes = Buffer.from(text, 'base64url')
+    let facts = opened(bytes, this.#publicCipherKey)
+    if (facts === undefined)
+      for (const key of viewingKeys()) facts ??= opened(bytes, this.#cipherKey(key))
+    return {
+      fingerprint: bytes.toString('hex', 0, FINGERPRINT_BYTES),
+      id: bytes.toString('hex', FINGERPRINT_BYTES, FINGERPRINT_BYTES + ID_BYTES),
+      round: bytes.readUInt32BE(HEAD_BYTES - ROUND_BYTES),
+      facts,
+    }
+  }
+
+  #cipherKey(viewingKey: Uint8Array): Buffer {
+    return this.#derive(`facts ${Buffer.from(viewingKey).toString('hex')}`)
+  }
+
+  #derive(text: string): Buffer {
+    return createHmac('sha256', this.#secret).update(text).digest()
+  }
+}
+
+function opened(bytes: Buffer, cipherKey: Buffer): Facts | undefined {
+  const start = HEAD_BYTES + IV_BYTES
+  try {
+    const cipher = createDecipheriv(CIPHER, cipherKey, bytes.subarray(HEAD_BYTES, start))
+    cipher.setAAD(bytes.subarray(0, HEAD_BYTES)).setAuthTag(bytes.subarray(-TAG_BYTES))
+    const text = Buffer.concat([
+      cipher.update(bytes.subarray(start, -TAG_BYTES)),
+      cipher.final(),
+    ]).toString()
+    const [key, digest, kind, terms, requestedBy, approvedBy, timeMs, result] = JSON.parse(text)
+    return {
+      key,
+      digest,
+      kind,
+      terms,
+      requestedBy,
+      approvedBy,
+      timeMs,
+      result: result ?? undefined,
+    }
+  } catch {
+    // The key is another one.
+    return undefined
+  }
+}

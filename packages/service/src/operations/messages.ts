@@ -1,0 +1,217 @@
+/**
+ * The news of a member in the order of the chain. A cursor names a block, so it stays valid with a new journal or a new index.
+ * @module
+ */
+import { bareHex, to0x } from '@bcos-ts/common'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
+import { readOffer } from '@bcos-ts/privacy/internal'
+import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { everyItem } from '@bcos-ts/sdk'
+import type { Message, Page } from '../api/types.ts'
+import type { Scope } from '../business/action.ts'
+import { moneyText } from '../business/amounts.ts'
+import { documentsFrom, isOwnDocument, shownDocument } from '../business/documents.ts'
+import { shownOffer } from '../business/offers.ts'
+import { shownPayment } from '../business/payments.ts'
+import { fail, unlessOutage } from '../errors.ts'
+import { padded } from '../store/journal.ts'
+import type { Book } from './book.ts'
+import { isFinished, type OperationRecord, shownOperation } from './record.ts'
+
+/** A page ends with the block in which one source reaches this number. */
+const PAGE = 200
+/** The terms of an offer have its id after these bytes and the signature of its function. */
+const TERMS_HEAD_BYTES = 31
+
+const SIGNATURES = {
+  offer: 'offer(string,address,address,bytes32,bytes,bytes,bytes,bytes)',
+  release: 'release(bytes32)',
+}
+
+interface Entry {
+  readonly block: number
+  readonly index: number
+  readonly load: () => Promise<Message | undefined> | Message | undefined
+}
+
+interface Blocks {
+  readonly fromBlock: number
+  readonly toBlock: number
+}
+
+function receiptOf(record: OperationRecord, place: string): Message {
+  const operation = shownOperation(record)
+  return {
+    id: `receipt-${record.id}-${place}`,
+    kind: 'receipt',
+    text: `${operation.text}: ${record.state}`,
+    operation,
+  }
+}
+
+async function* receipts(book: Book, { fromBlock, toBlock }: Blocks): AsyncGenerator<Entry> {
+  for await (const [place, record] of book.list('committed', {
+    gt: padded(fromBlock),
+    lt: padded(toBlock + 1),
+  })) {
+    const [block, index] = [Number(place.slice(0, 16)), Number(place.slice(16))]
+    // A failure is left out once the operation has been started again.
+    yield {
+      block,
+      index,
+      load: () => (record.block === block ? receiptOf(record, String(block)) : undefined),
+    }
+  }
+}
+
+async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
+  const { client, parties, number } = scope.group
+  const to = await parties.ownAddresses()
+  let [hash, count] = ['', 0]
+  for await (const transfer of to.length === 0
+    ? []
+    : everyItem(client.index.transfers, { ...blocks, to, order: 'oldest' })) {
+    const { blockNumber: block, transactionIndex: index, transactionHash } = transfer
+    ;[hash, count] = [transactionHash, transactionHash === hash ? count + 1 : 0]
+    const id = `payment-${number}-${block}-${index}-${count}`
+    const load = async (): Promise<Message | undefined> => {
+      const payment = await shownPayment(scope, transfer)
+      return (
+        payment && {
+          id,
+          kind: 'payment',
+          text: `${payment.to?.name} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from?.name ?? 'the issuer'}`,
+          payment,
+        }
+      )
+    }
+    yield { block, index, load }
+  }
+}
+
+/** New offers to the member, and its own offers that were released. A taken offer is a payment. */
+async function* offers(
+  scope: Scope,
+  blocks: Blocks,
+  method: 'offer' | 'release',
+): AsyncGenerator<Entry> {
+  const { client, hidden } = scope.group
+  for await (const found of everyItem(client.index.transactions, {
+    ...blocks,
+    contract: `0x${HIDDEN_ASSET_ADDRESS}`,
+    method: SIGNATURES[method],
+    outcome: 'success',
+    order: 'oldest',
+  })) {
+    const load = async (): Promise<Message | undefined> => {
+      const input =
+        (await client.getTransactionByHash(found.transactionHash))?.input.subarray(4) ??
+        new Uint8Array()
+      const stored = await readOffer(
+        hidden,
+        method === 'offer' ? offerIdIn(input) : to0x(input.subarray(0, 32)),
+      )
+      if (
+        !(
+          await scope.group.parties.ofAddress(
+            method === 'offer' ? stored.offer.to : stored.offer.from,
+          )
+        ).isOwn
+      )
+        return undefined
+      const offer = await shownOffer(scope, stored)
+      const price = `${moneyText(offer.amount, offer.asset)} for ${offer.receivable === undefined ? offer.delivery : `receivable ${offer.receivable.number}`}`
+      return {
+        id: `${method}-${bareHex(offer.id)}`,
+        kind: 'offer',
+        text:
+          method === 'offer'
+            ? `${offer.from.name} offers ${price}`
+            : `The offer of ${price} has ended`,
+        offer,
+      }
+    }
+    yield {
+      block: found.blockNumber,
+      index: found.transactionIndex,
+      load: () => load().catch(unlessOutage),
+    }
+  }
+}
+
+function offerIdIn(input: Uint8Array): string {
+  const terms = bareHex(
+    String(
+      decodeAbi(
+        ['bytes', 'uint256', 'uint256', 'bytes32', 'bytes', 'bytes', 'bytes', 'bytes'],
+        input,
+      )[7],
+    ),
+  )
+  const start = 2 * (TERMS_HEAD_BYTES + Number.parseInt(terms.slice(56, 58), 16))
+  return terms.slice(start, start + 64)
+}
+
+async function* documents({ group }: Scope, { fromBlock, toBlock }: Blocks): AsyncGenerator<Entry> {
+  for await (const record of documentsFrom(group, fromBlock)) {
+    if (record.block > toBlock) return
+    const load = async (): Promise<Message | undefined> => {
+      const document = (await isOwnDocument(group, record))
+        ? await shownDocument(group, record)
+        : undefined
+      if (document === undefined || document.sender.isOwn) return undefined
+      return {
+        id: `document-${bareHex(record.id)}`,
+        kind: 'document',
+        text: `${document.sender.name} has sent the document ${document.name === undefined ? record.position : JSON.stringify(document.name)}`,
+        document,
+      }
+    }
+    yield { block: record.block, index: Infinity, load }
+  }
+}
+
+/** `height` is the block up to which the journal has all receipts. */
+export async function listMessages(
+  scope: Scope,
+  book: Book,
+  height: number,
+  cursor = '0.0',
+): Promise<Page<Message> & { readonly next: string }> {
+  if (cursor === 'now') return { items: [], next: `${height + 1}.${Math.max(book.lastEnded, 0)}` }
+  const [, first, ended] =
+    /^(\d{1,15})\.(\d{1,15})$/.exec(cursor) ??
+    fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
+  const blocks = { fromBlock: Number(first), toBlock: height }
+  const entries: Entry[] = []
+  const sources = [
+    () => receipts(book, blocks),
+    () => payments(scope, blocks),
+    () => offers(scope, blocks, 'offer'),
+    () => offers(scope, blocks, 'release'),
+    () => documents(scope, blocks),
+  ]
+  for (const source of blocks.fromBlock > height ? [] : sources) {
+    let count = 0
+    for await (const entry of source()) {
+      if (entry.block > blocks.toBlock) break
+      entries.push(entry)
+      if (++count === PAGE) blocks.toBlock = entry.block
+    }
+  }
+  const items: (Message | undefined)[] = []
+  for (const { block, load } of entries.toSorted(
+    (a, b) => a.block - b.block || Math.sign(a.index - b.index) || 0,
+  ))
+    if (block <= blocks.toBlock) items.push(await load())
+  let lastEnded = Number(ended)
+  for await (const [place, record] of book.list('ended', { gt: padded(lastEnded), limit: PAGE })) {
+    lastEnded = Number(place)
+    if (isFinished(record) && record.block === undefined)
+      items.push(receiptOf(record, String(lastEnded)))
+  }
+  return {
+    items: items.filter((one) => one !== undefined),
+    next: `${Math.max(blocks.fromBlock, blocks.toBlock + 1)}.${lastEnded}`,
+  }
+}

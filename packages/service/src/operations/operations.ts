@@ -1,0 +1,286 @@
+/**
+ * The entrance for all writes in one group: idempotency keys, the second person, and the wait for an outcome.
+ * @module
+ */
+import { createHash } from 'node:crypto'
+import { recordOf, systemClock, type Timers } from '@bcos-ts/common'
+import type { ApprovalRule, Kind, Operation, Page, Requests } from '../api/types.ts'
+import type { Payload } from '../business/action.ts'
+import { fail, problemOf, ServiceError } from '../errors.ts'
+import type { Actor } from '../host.ts'
+import type { StoredRule } from '../store/settings.ts'
+import { hasTwoPeople, isListed, shownRule, storedRuleOf, takeAllowance } from './approval.ts'
+import { ACTIONS, isFinished, type OperationRecord, shownOperation } from './record.ts'
+import { Runner } from './runner.ts'
+import { Scanner, type ScannerParts } from './scanner.ts'
+
+const UNFINISHED_MAX = 10_000
+/** A transaction also fails when the account has changed since its proof. The next preparation shows a lasting cause. */
+const REPEATS = 3
+const REPEATED: ReadonlySet<Kind> = new Set(['pay', 'makeOffer', 'acceptOffer'])
+
+/** A write as its caller has sent it. */
+export interface Submission {
+  readonly kind: Kind
+  readonly key: string
+  readonly request: Requests[Kind]
+  readonly actor: Actor
+  readonly isRetry: boolean
+  readonly upload?: { readonly file: string; readonly digest: string } | undefined
+  readonly knownActors?: readonly Actor[] | undefined
+}
+
+type Checked = Pick<OperationRecord, 'terms' | 'payload' | 'rule'> & {
+  readonly asset: Parameters<typeof takeAllowance>[2]['asset']
+}
+
+export class Operations {
+  readonly scanner: Scanner
+  readonly #parts: ScannerParts & { readonly timers: Timers }
+  readonly #runner: Runner
+
+  /** It continues the operations that were unfinished at the last stop. */
+  constructor(parts: ScannerParts & { readonly timers: Timers }) {
+    this.#parts = parts
+    this.scanner = new Scanner(parts)
+    this.#runner = new Runner({ ...parts, scanner: this.scanner })
+    // The transactions that are on their way come first, because later proofs depend on them.
+    for (const state of ['sent', 'preparing'])
+      for (const record of parts.book.unfinished())
+        if (record.state === state) this.#runner.start(record.id)
+  }
+
+  stop(): void {
+    this.#runner.stop()
+  }
+
+  get rule(): StoredRule | undefined {
+    const { settings, scope } = this.#parts
+    return settings.content.approvalRules[scope.group.number]
+  }
+
+  /** Stores the operation unless its key is known. Resolves with its id when it is durable. Throws `SERVICE_KEY_REUSED`. */
+  async submit(submission: Submission): Promise<string> {
+    const { book, marks, scope } = this.#parts
+    const id = marks.idOf(scope.group.number, submission.key)
+    const digest = digestOf(submission)
+    const isNeeded = (): boolean => this.#isNeeded(book.get(id), digest, submission.isRetry)
+    if (isNeeded()) await this.scanner.height()
+    const checked = isNeeded()
+      ? await this.#check(submission).catch(async (error: unknown) => {
+          // What the request needs may be gone because it has had its effect, before a restore.
+          await this.scanner.scan()
+          if (isNeeded()) throw error
+        })
+      : undefined
+    if (checked !== undefined && isNeeded()) await this.#accept(submission, checked, { id, digest })
+    else if (submission.isRetry) this.#runner.start(id)
+    await book.durable()
+    return id
+  }
+
+  /** Waits for the outcome, but not for people. With `submission`, it throws if the chain has another request for its key. */
+  async outcome(id: string, waitSeconds: number, submission?: Submission): Promise<Operation> {
+    const { book, timers } = this.#parts
+    const first = this.#get(id)
+    if (!isFinished(first) && first.state !== 'awaitingApproval' && waitSeconds > 0) {
+      const cancels: (() => void)[] = []
+      await new Promise<void>(
+        (resolve) =>
+          void cancels.push(
+            book.whenFinished(id, resolve),
+            timers.after(1000 * waitSeconds, resolve),
+          ),
+      )
+      for (const cancel of cancels) cancel()
+    }
+    const record = this.#get(id)
+    if (isFinished(first) || !isFinished(record)) await book.durable()
+    if (submission !== undefined && record.digest !== first.digest)
+      this.#isNeeded(record, digestOf(submission), false)
+    return shownOperation(record)
+  }
+
+  /** A repeated decision changes nothing. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
+  async decide(id: string, actor: Actor, isApproved: boolean): Promise<void> {
+    const [record, { rule }] = [this.#get(id), this]
+    const { signers = [], approvedBy, requestedBy } = record
+    if (isApproved ? approvedBy.includes(actor.name) : record.state === 'declined')
+      return this.#parts.book.durable()
+    if (record.state !== 'awaitingApproval')
+      throw new ServiceError(
+        'SERVICE_REFUSED',
+        `the operation does not wait for approval; it is ${record.state}`,
+        shownOperation(record),
+      )
+    const isOwn = actor.name === requestedBy
+    if (isApproved && isOwn)
+      fail('SERVICE_FORBIDDEN', 'another person must approve what you have requested')
+    if (!isOwn && !(actor.isPerson && (rule === undefined || isListed(rule, actor))))
+      fail(
+        'SERVICE_FORBIDDEN',
+        `only these users decide, with the password that they had when the rule was set: ${rule?.people.flatMap(({ name, isPerson }) => (isPerson ? [name] : [])).join(', ')}`,
+      )
+    if (!isApproved)
+      return this.#parts.book.save({
+        ...record,
+        state: 'declined',
+        problem: problemOf(new ServiceError('SERVICE_REFUSED', `${actor.name} has declined it`)),
+      })
+    const next = {
+      ...record,
+      signers: [...signers, actor],
+      approvedBy: [...approvedBy, actor.name],
+    }
+    return rule === undefined || hasTwoPeople(rule, next.signers)
+      ? this.#begin(next)
+      : this.#parts.book.save(next)
+  }
+
+  async list({
+    cursor,
+    limit,
+    key,
+    unfinished,
+  }: {
+    readonly cursor?: string | undefined
+    readonly limit: number
+    readonly key?: string | undefined
+    readonly unfinished?: boolean | undefined
+  }): Promise<Page<Operation>> {
+    const { book, marks, scope } = this.#parts
+    const gaps = await Promise.resolve(this.scanner.height()).then(
+      () => undefined,
+      (error: unknown) => (key === undefined ? [problemOf(error).message] : Promise.reject(error)),
+    )
+    await book.durable()
+    if (key !== undefined)
+      return {
+        items: [book.get(marks.idOf(scope.group.number, key)) ?? []].flat().map(shownOperation),
+      }
+    const found: (readonly [string, OperationRecord])[] = []
+    if (unfinished === true) {
+      const places = book
+        .unfinished()
+        .map((record) => [`${record.timeMs}${record.id}`, record] as const)
+      found.push(
+        ...places
+          .filter(([place]) => place > (cursor ?? ''))
+          .toSorted(([a], [b]) => (a < b ? -1 : 1))
+          .slice(0, limit),
+      )
+    } else
+      for await (const entry of book.list('list', {
+        reverse: true,
+        limit,
+        ...(cursor && { lt: cursor }),
+      }))
+        found.push(entry)
+    return {
+      items: found.map(([, record]) => shownOperation(record)),
+      next: found.length === limit ? found.at(-1)?.[0] : undefined,
+      gaps,
+    }
+  }
+
+  #get(id: string): OperationRecord {
+    return this.#parts.book.get(id) ?? fail('SERVICE_NOT_FOUND', 'the group has no such operation')
+  }
+
+  /** Whether a request starts something. */
+  #isNeeded(known: OperationRecord | undefined, digest: string, isRetry: boolean): boolean {
+    if (known === undefined) return true
+    if (known.digest === digest || known.digest === '')
+      return isRetry && isFinished(known) && known.state !== 'succeeded'
+    const operation = shownOperation(known)
+    throw new ServiceError(
+      'SERVICE_KEY_REUSED',
+      `this idempotency key belongs to another request: ${operation.text}`,
+      operation,
+    )
+  }
+
+  async #check({ kind, request, upload, knownActors = [] }: Submission): Promise<Checked> {
+    const { scope } = this.#parts
+    const { account, reference, arguments: values, artifact } = recordOf(request)
+    const checked = await ACTIONS[kind].check(request, scope)
+    const rule = checked.rule && (await storedRuleOf(checked.rule, scope, knownActors))
+    const terms = {
+      account:
+        checked.account ??
+        scope.group.accountNamed(typeof account === 'string' ? account : undefined),
+      ...checked,
+      ...(rule && { rule: shownRule(rule) satisfies ApprovalRule }),
+      ...(typeof reference === 'string' && { reference }),
+    }
+    const payload: Payload = {
+      arguments: Array.isArray(values) ? values : undefined,
+      artifact,
+      upload: upload?.file,
+    }
+    return {
+      terms,
+      rule,
+      payload,
+      asset: terms.asset === undefined ? undefined : await scope.names.asset(terms.asset),
+    }
+  }
+
+  #accept(
+    { kind, key, actor }: Submission,
+    { asset, ...checked }: Checked,
+    { id, digest }: Pick<OperationRecord, 'id' | 'digest'>,
+  ): Promise<void> {
+    const [{ book, scope }, { rule }] = [this.#parts, this]
+    if (book.unfinishedOf(actor.name) >= UNFINISHED_MAX)
+      fail('SERVICE_BUSY', `a caller can have ${UNFINISHED_MAX} unfinished operations`)
+    const before = book.get(id)
+    const round = (before?.round ?? 0) + (before?.state === 'failed' ? 1 : 0)
+    const record: OperationRecord = {
+      ...checked,
+      id,
+      key,
+      digest,
+      kind,
+      group: scope.group.number,
+      state: 'awaitingApproval',
+      round,
+      lastRound: round + (REPEATED.has(kind) ? REPEATS : 0),
+      taken: before?.state === 'failed' ? undefined : before?.taken,
+      requestedBy: actor.name,
+      approvedBy: [],
+      timeMs: Math.floor(systemClock.nowMs()),
+    }
+    const isAllowed =
+      rule === undefined || takeAllowance(rule, book, { kind, terms: record.terms, asset })
+    return isAllowed ? this.#begin(record) : book.save({ ...record, signers: [actor] })
+  }
+
+  #begin(record: OperationRecord): Promise<void> {
+    const { book, settings } = this.#parts
+    const { rule, group } = record
+    if (rule !== undefined) {
+      const { [group]: _, ...others } = settings.content.approvalRules
+      settings.change({
+        approvalRules: rule.people.length === 0 ? others : { ...others, [group]: rule },
+      })
+      return book.save({ ...record, state: 'succeeded' })
+    }
+    const saved = book.save({ ...record, state: 'preparing', signers: undefined })
+    this.#runner.start(record.id)
+    return saved
+  }
+}
+
+const sorted = (_: string, value: unknown): unknown =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+    : value
+
+/** The order of the members of an object does not count. */
+function digestOf({ kind, request, upload }: Submission): string {
+  return createHash('sha256')
+    .update(JSON.stringify([kind, request, upload?.digest], sorted))
+    .digest()
+    .toString('base64url', 0, 15)
+}

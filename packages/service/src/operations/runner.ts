@@ -1,0 +1,273 @@
+/**
+ * Prepares, signs and sends operations until the chain shows their outcome (protocol/service §4).
+ *
+ * Invariants:
+ * - Signed bytes are durable before they are sent.
+ * - A block limit is less than 1,000 blocks above the scanned height. A transaction of the operation that the scan has not seen is
+ *   in a later block, so nodes still remember its nonce, and refuse this one.
+ * @module
+ */
+import { Buffer } from 'node:buffer'
+import { randomInt } from 'node:crypto'
+import { isBcosError, messageOf, sleep, type Timers, to0x } from '@bcos-ts/common'
+import { Transaction } from '@bcos-ts/protocol'
+import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
+import type { Plan } from '../business/action.ts'
+import { fail, problemOf, ServiceError } from '../errors.ts'
+import { Lanes } from './lanes.ts'
+import { ACTIONS, type OperationRecord } from './record.ts'
+import type { Scanner, ScannerParts } from './scanner.ts'
+
+const BLOCKS_AHEAD = 500
+const GAS = 300_000_000n
+/** Public payments do not depend on each other. All else of an account goes one by one, because a proof needs the last balance. */
+const PAYMENTS_AT_ONCE = 2000
+const PAUSE_MS = 1000
+const REFUSED_PAUSE_MS = 15_000
+/** How often an operation waits for another member, or for a node that refuses a preparing step or is behind. */
+const TRIES_MAX = 30
+/** A pool refuses bytes that it has dropped. More replacements could make it pause the account. */
+const REPLACEMENTS_MAX = 3
+
+/** What a restart forgets. */
+interface Progress {
+  tries: number
+  replacements: number
+  /** Whether this process has just signed the bytes, so that no node has them. */
+  isUnsent: boolean
+  isRefused: boolean
+}
+
+export class Runner {
+  readonly #parts: ScannerParts & { readonly scanner: Scanner; readonly timers: Timers }
+  readonly #lanes = new Lanes()
+  readonly #running = new Map<string, Progress>()
+  #isStopped = false
+
+  constructor(parts: ScannerParts & { readonly scanner: Scanner; readonly timers: Timers }) {
+    this.#parts = parts
+  }
+
+  /** For an operation that runs already, it allows further replacements. */
+  start(id: string): void {
+    const known = this.#running.get(id)
+    if (known !== undefined) return void Object.assign(known, { tries: 0, replacements: 0 })
+    const progress = { tries: 0, replacements: 0, isUnsent: false, isRefused: false }
+    this.#running.set(id, progress)
+    void this.#run(id, progress)
+  }
+
+  stop(): void {
+    this.#isStopped = true
+  }
+
+  #current(id: string): OperationRecord | undefined {
+    const record = this.#isStopped ? undefined : this.#parts.book.get(id)
+    return record?.state === 'preparing' || record?.state === 'sent' ? record : undefined
+  }
+
+  /** An operation that must wait leaves its lane, so that it delays no other. */
+  async #run(id: string, progress: Progress): Promise<void> {
+    const { timers, book, scope } = this.#parts
+    for (let record; (record = this.#current(id)) !== undefined;) {
+      const { kind, terms } = record
+      const isFree =
+        kind === 'pay' &&
+        (await scope.names.asset(terms.asset ?? '').then(
+          ({ isHidden }) => !isHidden,
+          () => false,
+        ))
+      const lane = isFree ? '' : `${kind === 'sendDocument'} ${terms.account}`
+      await this.#lanes.run(lane, isFree ? PAYMENTS_AT_ONCE : 1, async () => {
+        try {
+          for (let next; (next = this.#current(id)) !== undefined;)
+            await (next.state === 'sent'
+              ? this.#deliver(next, progress)
+              : this.#prepare(next, progress))
+        } catch (error) {
+          book.noteProblem(id, problemOf(error))
+          // During an outage, the operations behind this one need not try it too.
+          if (isBcosError(error, 'SDK_NO_CONNECTION')) await sleep(timers, PAUSE_MS)
+        }
+      })
+      if (this.#current(id) !== undefined)
+        await sleep(timers, progress.isRefused ? REFUSED_PAUSE_MS : PAUSE_MS)
+    }
+    this.#running.delete(id)
+  }
+
+  async #prepare(record: OperationRecord, progress: Progress): Promise<void> {
+    const { scope, scanner, book } = this.#parts
+    const { kind, terms, payload = {}, round } = record
+    let next: OperationRecord
+    try {
+      if (kind === 'unreadable') fail('SERVICE_REFUSED', 'the request is not known')
+      const account = await scope.group.writer(terms.account ?? '')
+      const address = `0x${account.address}`
+      scanner.addSender(address)
+      const plan = await ACTIONS[kind].plan({ ...scope, terms, payload, account, round })
+      next =
+        plan === undefined
+          ? { ...record, state: 'succeeded', result: { address } }
+          : await this.#sign(record, plan, plan.signer ?? account)
+    } catch (error) {
+      if (!(await this.#isFinal(error, progress))) throw error
+      return this.#refuse(record, error)
+    }
+    if (!this.#isUnchanged(record)) return undefined
+    Object.assign(progress, { isUnsent: true, isRefused: false })
+    return book.save({ ...next, problem: undefined })
+  }
+
+  async #sign(
+    record: OperationRecord,
+    plan: Plan,
+    signer: SigningAccount,
+  ): Promise<OperationRecord> {
+    const { scope, scanner, marks } = this.#parts
+    const height = await scanner.height()
+    const taken = height > (record.taken?.lastBlock ?? Infinity) ? undefined : record.taken
+    const blockLimit = Math.min(height + BLOCKS_AHEAD, taken?.lastBlock ?? Infinity)
+    if (blockLimit <= height)
+      fail('SERVICE_REFUSED', 'other transactions have taken all its nonces')
+    const next = { ...record, taken, result: plan.result }
+    const signed = await signer.sign({
+      nonce: marks.nonceOf(next),
+      gasPrice: GAS,
+      gas: GAS,
+      blockLimit: BigInt(blockLimit),
+      value: 0n,
+      chainId: await scope.group.client.chainId(),
+      groupId: BigInt(record.group),
+      to: plan.to,
+      data: plan.data,
+      extraData: marks.write(next, plan),
+    })
+    return withBytes(next, signed)
+  }
+
+  /** Whether a failed preparation ends the operation. The cause can be its own earlier transaction, so the chain is read first. */
+  async #isFinal(error: unknown, progress: Progress): Promise<boolean> {
+    const { scanner, scope } = this.#parts
+    const { client } = scope.group
+    const { code } = problemOf(error)
+    if (
+      code === 'SERVICE_DAMAGED' ||
+      isBcosError(error, 'ALLIANCE_NO_AGENT') ||
+      isBcosError(error, 'SDK_NO_CONNECTION')
+    )
+      return false
+    const { blockNumber, knownHighestNumber } = await client.getSyncStatus()
+    if ((await scanner.scan()) < blockNumber) return false
+    const mayPass =
+      code === 'SERVICE_UNAVAILABLE' ||
+      code === 'SERVICE_NOT_READY' ||
+      knownHighestNumber > blockNumber
+    return !mayPass || ++progress.tries >= TRIES_MAX
+  }
+
+  /** The scanner can settle an operation while this class waits. */
+  #isUnchanged({ id, state, round, digest, raw }: OperationRecord): boolean {
+    const present = this.#current(id)
+    return (
+      present?.state === state &&
+      present.round === round &&
+      present.digest === digest &&
+      present.raw === raw
+    )
+  }
+
+  async #deliver(record: OperationRecord, progress: Progress): Promise<void> {
+    const { scope, scanner, book } = this.#parts
+    const [{ client }, { isUnsent }, raw] = [
+      scope.group,
+      progress,
+      Buffer.from(record.raw ?? '', 'base64'),
+    ]
+    progress.isUnsent = false
+    try {
+      if (!isUnsent) await book.durable()
+      await scanner.settle(record, await (isUnsent ? client.transactRaw(raw) : client.resend(raw)))
+    } catch (error) {
+      if (isNeverCommitted(error)) return this.#afterNever(record, error, progress)
+      if (isBcosError(error, 'SDK_REQUEST_TOO_LONG') && isUnsent) return this.#refuse(record, error)
+      const isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
+      progress.isRefused = isRefused && progress.replacements >= REPLACEMENTS_MAX
+      if (isRefused) await scanner.scan()
+      if (isRefused && !progress.isRefused) await this.#replace(record, progress)
+      throw error
+    }
+    return undefined
+  }
+
+  /** The same nonce and block limit in other bytes. No group charges the price of gas in them. */
+  async #replace(record: OperationRecord, progress: Progress): Promise<void> {
+    const { group } = this.#parts.scope
+    const old = new Transaction(Buffer.from(record.raw ?? '', 'base64'), group.suite)
+    const account: SigningAccount | undefined = await group.keys.accountAt(
+      `0x${old.sender(group.suite)}`,
+      group.suite,
+    )
+    const { nonce, gas, blockLimit, value, chainId, groupId, to, data, extraData } = old
+    const gasPrice = GAS + BigInt(randomInt(2 ** 32))
+    const signed = await account?.sign({
+      nonce,
+      gasPrice,
+      gas,
+      blockLimit,
+      value,
+      chainId,
+      groupId,
+      to,
+      data,
+      extraData,
+    })
+    progress.replacements += 1
+    if (signed !== undefined && this.#isUnchanged(record))
+      await this.#parts.book.save(withBytes(record, signed))
+  }
+
+  async #afterNever(
+    record: OperationRecord,
+    error: NeverCommitted,
+    progress: Progress,
+  ): Promise<void> {
+    const { scanner, book, scope } = this.#parts
+    const { never, usedBy } = error.details
+    let { taken } = record
+    if (usedBy !== undefined) {
+      if ((await scanner.adopt(usedBy)) === record.id) return undefined
+      const { blockNumber } = await scope.group.client.waitForReceipt(usedBy)
+      // A restored service begins with the first nonce again. Until this block, the chain proves to it that this one is taken.
+      taken = {
+        count: (taken?.count ?? 0) + 1,
+        lastBlock: taken?.lastBlock ?? blockNumber + BLOCKS_AHEAD,
+      }
+    }
+    await scanner.scan()
+    const next = { ...record, taken, raw: undefined, transaction: undefined }
+    if (!this.#isUnchanged(record)) return undefined
+    if (never === 'replaced' || progress.isRefused) return this.#refuse(record, error, next)
+    return book.save({ ...next, state: 'preparing' })
+  }
+
+  async #refuse(
+    record: OperationRecord,
+    cause: unknown,
+    next: OperationRecord = record,
+  ): Promise<void> {
+    const code = isBcosError(cause, 'SERVICE_NOT_READY') ? 'SERVICE_NOT_READY' : 'SERVICE_REFUSED'
+    const problem = problemOf(new ServiceError(code, messageOf(cause)))
+    if (this.#isUnchanged(record))
+      await this.#parts.book.save({ ...next, state: 'refused', transaction: undefined, problem })
+  }
+}
+
+function withBytes(record: OperationRecord, { raw, hash }: Transaction): OperationRecord {
+  return {
+    ...record,
+    state: 'sent',
+    raw: Buffer.from(raw).toString('base64'),
+    transaction: to0x(hash),
+  }
+}

@@ -1,0 +1,204 @@
+/**
+ * Reads the outcomes of operations from the chain. It also finds those that the journal lacks, after a restore or its loss.
+ *
+ * Invariant: the journal has every transaction of the service up to the block `height`.
+ * @module
+ */
+import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
+import { outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import type { TransactionReceipt } from '@bcos-ts/sdk'
+import { reasonOf } from '@bcos-ts/sdk/internal'
+import type { Scope } from '../business/action.ts'
+import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
+import type { Settings } from '../store/settings.ts'
+import type { Book } from './book.ts'
+import type { Marks } from './marks.ts'
+import { ACTIONS, type Facts, type OperationRecord } from './record.ts'
+
+const FRESH_MS = 1000
+/** While the index lacks more blocks than this, nothing is signed. */
+const LAG_MAX = 100
+const AT_ONCE = 50
+
+export interface ScannerParts {
+  readonly scope: Scope
+  readonly book: Book
+  readonly marks: Marks
+  readonly settings: Settings
+}
+
+const failed = (reason: string) =>
+  ({
+    state: 'failed',
+    problem: problemOf(new ServiceError('SERVICE_FAILED', `the transaction has failed: ${reason}`)),
+  }) as const
+
+export class Scanner {
+  readonly #parts: ScannerParts
+  #last: { readonly height: number; readonly atMs: number } | undefined
+  #running: Promise<number> | undefined
+  #next: Promise<number> | undefined
+
+  constructor(parts: ScannerParts) {
+    this.#parts = parts
+  }
+
+  /** Stores that an account signs for the service, before its first signature. */
+  addSender(address: string): void {
+    const { settings } = this.#parts
+    const { senders } = settings.content
+    if (senders.includes(address)) return
+    settings.change({ senders: [...senders, address] })
+    this.#last = undefined
+  }
+
+  /** The height of a scan that has ended within the last second. Throws `SERVICE_UNAVAILABLE` and `SERVICE_DAMAGED`. */
+  height(): Promise<number> | number {
+    const last = this.#last
+    return last !== undefined && this.#parts.scope.group.clock.nowMs() - last.atMs < FRESH_MS
+      ? last.height
+      : this.scan()
+  }
+
+  /** The same for a scan that begins after this call. */
+  scan(): Promise<number> {
+    if (this.#running !== undefined)
+      return (this.#next ??= this.#running
+        .catch(() => {})
+        .then(() => ((this.#next = undefined), this.scan())))
+    this.#running = this.#scanAll().finally(() => (this.#running = undefined))
+    return this.#running
+  }
+
+  /** Stores the outcome that a transaction of the service shows. Resolves with the id of its operation, if it has a mark. */
+  async adopt(hash: string): Promise<string | undefined> {
+    const { scope, marks, book, settings } = this.#parts
+    const { client, keys, number: group } = scope.group
+    const transaction =
+      (await client.getTransactionByHash(hash)) ??
+      fail('SERVICE_UNAVAILABLE', `the node lacks the transaction ${hash}`)
+    const mark = settings.content.senders.includes(transaction.from)
+      ? marks.read(transaction.extraData, () => keys.viewingKeys().values())
+      : undefined
+    if (mark === undefined || settings.content.lostSecrets.includes(mark.fingerprint))
+      return undefined
+    if (mark.fingerprint !== marks.fingerprint)
+      fail(
+        'SERVICE_DAMAGED',
+        `keys/service.secret is not the secret that made transaction ${hash}. If that one is lost for good, add "${mark.fingerprint}" to lostSecrets in ${settings.file}, and repeat no earlier request`,
+      )
+    const receipt =
+      (await client.getTransactionReceipt(hash)) ??
+      fail('SERVICE_UNAVAILABLE', `the node lacks the receipt of ${hash}`)
+    const { id, round, facts } = mark
+    const known = book.get(id)
+    const isSame = known !== undefined && (facts === undefined || facts.digest === known.digest)
+    const unreadable: Facts = {
+      key: '',
+      digest: '',
+      kind: 'unreadable',
+      terms: {},
+      requestedBy: '',
+      approvedBy: [],
+      timeMs: 0,
+    }
+    await this.settle(
+      { ...(isSame ? known : unreadable), ...facts, id, group, round, state: 'sent' },
+      receipt,
+    )
+    return id
+  }
+
+  /** Stores the outcome of the transaction of a record. The record may be older than the journal. */
+  async settle(record: OperationRecord, receipt: TransactionReceipt): Promise<void> {
+    const { book } = this.#parts
+    const { transactionHash: hash, blockNumber: block, transactionIndex: index } = receipt
+    const outcome = await this.#outcomeOf(record, receipt)
+    if (book.knows(hash)) return book.durable()
+    const present = book.get(record.id)
+    const isLater =
+      present !== undefined && (present.state === 'succeeded' || present.round > record.round)
+    if (isLater && (outcome.state === 'failed' || present.state === 'succeeded')) return undefined
+    const isRepeated =
+      outcome.state === 'failed' &&
+      present?.state === 'sent' &&
+      record.round < (record.lastRound ?? 0)
+    const next = isRepeated
+      ? ({
+          ...record,
+          state: 'preparing',
+          round: record.round + 1,
+          taken: undefined,
+          raw: undefined,
+          transaction: undefined,
+        } as const)
+      : { ...record, ...outcome, transaction: hash, block }
+    return book.save(next, { hash, block, index })
+  }
+
+  async #outcomeOf(
+    { kind, terms, result }: OperationRecord,
+    receipt: TransactionReceipt,
+  ): Promise<Pick<OperationRecord, 'state' | 'result' | 'problem'>> {
+    const { scope } = this.#parts
+    const to = bareHex(receipt.to)
+    if (outcomeOf(to === ZERO_ADDRESS ? undefined : to, receipt) !== 'success') {
+      const { reason, nativeCode } = reasonOf(receipt, scope.group.suite)
+      return failed(nativeCode === null ? reason : `code ${nativeCode}`)
+    }
+    try {
+      const found =
+        kind === 'unreadable' ? undefined : await ACTIONS[kind].resultOf?.(receipt, terms, scope)
+      return { state: 'succeeded', result: found ?? result, problem: undefined }
+    } catch (error) {
+      if (isBcosError(error, 'SERVICE_FAILED')) return failed(messageOf(error))
+      // The output does not fit the published ABI.
+      return { state: 'succeeded', result: unlessOutage(error), problem: undefined }
+    }
+  }
+
+  async #scanAll(): Promise<number> {
+    const { scope, book, settings } = this.#parts
+    const { client, keys, suite, clock } = scope.group
+    for (const name of keys.accountNames())
+      this.addSender(`0x${(await keys.account(name, suite)).address}`)
+    const { senders } = settings.content
+    const { indexedBlock: height, latestBlock } = await client.index.status()
+    if (latestBlock - height > LAG_MAX)
+      fail('SERVICE_UNAVAILABLE', `the index has reached block ${height} of ${latestBlock}`)
+    const starts = new Map<number, string[]>()
+    for (const sender of senders) {
+      const start = Number(book.counter(`scanned/${sender}`)) + 1
+      if (start <= height) starts.set(start, [...(starts.get(start) ?? []), sender])
+    }
+    for (const [fromBlock, sender] of starts) await this.#scanRange(sender, fromBlock, height)
+    if (senders !== settings.content.senders) return this.#scanAll()
+    this.#last = { height, atMs: clock.nowMs() }
+    return height
+  }
+
+  async #scanRange(sender: readonly string[], fromBlock: number, toBlock: number): Promise<void> {
+    const { scope, book } = this.#parts
+    let cursor: string | undefined
+    do {
+      const page = await scope.group.client.index.transactions({
+        sender,
+        fromBlock,
+        toBlock,
+        cursor,
+        order: 'oldest',
+        limit: 1000,
+      })
+      if (page.indexedBlock < toBlock) fail('SERVICE_UNAVAILABLE', 'the index is being built again')
+      const unknown = page.items.filter(({ transactionHash }) => !book.knows(transactionHash))
+      while (unknown.length > 0)
+        await Promise.all(
+          unknown.splice(0, AT_ONCE).map(({ transactionHash }) => this.adopt(transactionHash)),
+        )
+      cursor = page.next ?? undefined
+      const done =
+        cursor === undefined ? toBlock : (page.items.at(-1)?.blockNumber ?? fromBlock) - 1
+      for (const one of sender) book.setCounter(`scanned/${one}`, done)
+    } while (cursor !== undefined)
+  }
+}

@@ -1,0 +1,35 @@
+/**
+ * The thread on which a web console runs the service, so that no proof delays its pages.
+ * @module
+ */
+import type { WorkerChannel } from '@bcos-ts/common'
+import { serveThread } from '@bcos-ts/common/threads'
+import type { RunningService, ServiceCall } from './call.ts'
+import { fail } from './errors.ts'
+import type { MemberHost, MemberPlace } from './host.ts'
+import { openHere } from './open.ts'
+
+export interface ServiceThread {
+  /** Resolves with `false` while another process runs the service. */
+  open(): Promise<boolean>
+  answer(call: ServiceCall): Promise<unknown>
+}
+
+export type ThreadOwner = MemberHost & { failed(): void }
+
+await serveThread((place: MemberPlace, owner: WorkerChannel<ThreadOwner>) => {
+  const host: MemberHost = {
+    members: () => owner.call('members'),
+    groups: () => owner.call('groups'),
+    register: (init) => owner.call('register', init),
+    keepKey: (file) => owner.call('keepKey', file),
+  }
+  let service: RunningService | undefined
+  return {
+    open: async () =>
+      (service = await openHere({ ...place, host }, () => owner.send('failed'))) !== undefined,
+    answer: (call: ServiceCall) =>
+      service?.answer(call) ?? fail('SERVICE_UNAVAILABLE', 'the service has not started'),
+    close: () => service?.close(),
+  }
+})

@@ -1,0 +1,233 @@
+/**
+ * The service of one member. It answers checked calls, on whichever thread it runs.
+ * @module
+ */
+import { readdirSync, rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { systemClock, systemTimers } from '@bcos-ts/common'
+import { WAIT_SECONDS } from './api/routes.ts'
+import type { Api, Kind, Operation, RouteName } from './api/types.ts'
+import type { Scope } from './business/action.ts'
+import { listAssets, listBalances, shownAsset } from './business/balances.ts'
+import { Connection } from './business/connection.ts'
+import { query } from './business/contracts.ts'
+import { findDocument, listDocuments, shownDocument } from './business/documents.ts'
+import { Names } from './business/names.ts'
+import { listOffers } from './business/offers.ts'
+import { getEvidence, listPayments } from './business/payments.ts'
+import { getReceivable, listReceivables } from './business/receivables.ts'
+import { Cache } from './cache.ts'
+import type { ServiceCall } from './call.ts'
+import { fail, ServiceError } from './errors.ts'
+import type { Actor, ServiceInit } from './host.ts'
+import { shownRule } from './operations/approval.ts'
+import { Book } from './operations/book.ts'
+import { Marks } from './operations/marks.ts'
+import { listMessages } from './operations/messages.ts'
+import { Operations } from './operations/operations.ts'
+import { isKind } from './operations/record.ts'
+import { makeFolder, placesIn } from './store/files.ts'
+import { below, Journal } from './store/journal.ts'
+import { Settings } from './store/settings.ts'
+
+const LIMIT_DEFAULT = 50
+const RESUME_MS = 2000
+/** An upload that no operation has taken within this time was left by a crash. */
+const UPLOAD_MS = 86_400_000
+
+/** What the routes of one group use. */
+interface Desk extends Scope {
+  readonly book: Book
+  readonly operations: Operations
+}
+
+type Reads = {
+  readonly [TName in Exclude<RouteName, Kind | 'getMember'>]: (
+    desk: Desk,
+    input: Api[TName][0],
+    actor: Actor,
+  ) => Promise<Api[TName][1]>
+}
+
+function before(cursor: string | undefined): number {
+  if (cursor === undefined) return Infinity
+  return /^\d{1,9}$/.test(cursor)
+    ? Number(cursor)
+    : fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
+}
+
+/** A caller that ignores the state must not take a failure for a success. */
+function unlessFailed(operation: Operation): Operation {
+  const { outcome, state, problem } = operation
+  if (outcome === 'unknown' || state === 'succeeded') return operation
+  throw new ServiceError(problem?.code ?? 'SERVICE_REFUSED', problem?.message ?? state, operation)
+}
+
+const getDocument: Reads['getDocument'] = async ({ group }, { document }) =>
+  shownDocument(group, await findDocument(group, document))
+
+const READS: Reads = {
+  listParties: async ({ group }) => ({ items: await group.parties.list() }),
+  listAssets,
+  getAsset: async ({ names }, { asset }) => shownAsset(await names.asset(asset)),
+  listBalances: (desk, { asset }) => listBalances(desk, asset),
+  listPayments: (desk, { cursor, limit = LIMIT_DEFAULT, all, transaction }) =>
+    listPayments(desk, { cursor, limit, all, transaction: transaction?.toLowerCase() }),
+  listDocuments: ({ group }, { cursor, limit = LIMIT_DEFAULT }) =>
+    listDocuments(group, before(cursor), limit),
+  getDocument,
+  readDocument: getDocument,
+  listReceivables: ({ group }, { cursor, limit = LIMIT_DEFAULT }) =>
+    listReceivables(group, before(cursor), limit),
+  getReceivable: ({ group }, { receivable }) => getReceivable(group, receivable),
+  listOffers,
+  query,
+  getEvidence: (desk, { transaction, disclose = false }) =>
+    getEvidence(desk, transaction.toLowerCase(), disclose),
+  listOperations: ({ operations }, { limit = LIMIT_DEFAULT, ...filter }) =>
+    operations.list({ ...filter, limit }),
+  getOperation: async ({ operations, book }, { id, wait = 0 }) => {
+    if (book.get(id) === undefined) await operations.scanner.scan()
+    return operations.outcome(id, wait)
+  },
+  approveOperation: async ({ operations }, { id, wait = WAIT_SECONDS }, actor) => {
+    await operations.decide(id, actor, true)
+    return unlessFailed(await operations.outcome(id, wait))
+  },
+  declineOperation: async ({ operations }, { id }, actor) => {
+    await operations.decide(id, actor, false)
+    return operations.outcome(id, 0)
+  },
+  getApprovalRule: async ({ operations }) => shownRule(operations.rule),
+  listMessages: async (desk, { cursor }) =>
+    listMessages(desk, desk.book, await desk.operations.scanner.scan(), cursor),
+}
+
+export class Service {
+  readonly #journal: Journal
+  readonly #connection: Connection
+  readonly #settings: Settings
+  readonly #marks: Marks
+  readonly #desks: Cache<Desk>
+  readonly #opened: Desk[] = []
+  #isClosed = false
+
+  private constructor(journal: Journal, connection: Connection, settings: Settings, marks: Marks) {
+    this.#journal = journal
+    this.#connection = connection
+    this.#settings = settings
+    this.#marks = marks
+    this.#desks = new Cache(connection.clock, Infinity)
+  }
+
+  /** `undefined` while another process is the service of this folder. After `onFailure`, close it and open it again. */
+  static async open(
+    init: ServiceInit,
+    onFailure: (error: Error) => void,
+  ): Promise<Service | undefined> {
+    const journal = await Journal.open(placesIn(init.folder).journal, onFailure)
+    if (journal === undefined) return undefined
+    const connection = new Connection(init, 'websocket')
+    try {
+      const hasRun = connection.keys.hasSecret()
+      const settings = new Settings(init.folder, hasRun)
+      if (!hasRun) settings.change({})
+      const service = new Service(
+        journal,
+        connection,
+        settings,
+        new Marks(await connection.keys.secret()),
+      )
+      await service.#resume()
+      return service
+    } catch (error) {
+      await Promise.all([connection.close(), journal.close()])
+      throw error
+    }
+  }
+
+  /** Unfinished operations continue at the next start. */
+  async close(): Promise<void> {
+    this.#isClosed = true
+    for (const { operations } of this.#opened) operations.stop()
+    await this.#connection.close()
+    await this.#journal.close()
+  }
+
+  async answer(call: ServiceCall): Promise<unknown> {
+    const { name, actor, input } = call
+    if (name === 'getMember') return this.#member(actor)
+    const { group, wait, retry, ...request } = input
+    const desk = await this.#desk((await this.#connection.groupNamed(String(group))).number)
+    // The gateway has checked the input with the schemas of this route.
+    if (!isKind(name)) return Reflect.apply(READS[name], undefined, [desk, input, actor])
+    const submission = {
+      ...call,
+      kind: name,
+      key: call.key ?? '',
+      request: Object(request),
+      isRetry: retry === true,
+    }
+    const id = await desk.operations.submit(submission).finally(() => this.#dropUpload(desk, call))
+    return unlessFailed(await desk.operations.outcome(id, Number(wait ?? WAIT_SECONDS), submission))
+  }
+
+  #dropUpload({ book, group }: Desk, { upload, key = '' }: ServiceCall): void {
+    if (
+      upload === undefined ||
+      book.get(this.#marks.idOf(group.number, key))?.payload?.upload === upload.file
+    )
+      return
+    rmSync(upload.file, { force: true })
+  }
+
+  async #member({ name: user }: Actor): Promise<Api['getMember'][1]> {
+    const self = (await this.#connection.members()).find(({ isSelf }) => isSelf)
+    return {
+      name: self?.name ?? '',
+      displayName: self?.displayName ?? '',
+      user,
+      groups: await this.#connection.hostedGroups(),
+    }
+  }
+
+  #desk(number: number): Promise<Desk> {
+    return this.#desks.get(String(number), async () => {
+      const group = await this.#connection.group(number)
+      const [settings, marks] = [this.#settings, this.#marks]
+      const scope = { group, names: new Names(group, settings) }
+      const book = await Book.open(this.#journal, number)
+      if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
+      const desk = {
+        ...scope,
+        book,
+        operations: new Operations({ scope, book, marks, settings, timers: systemTimers }),
+      }
+      this.#opened.push(desk)
+      return desk
+    })
+  }
+
+  /** Opens the groups with unfinished operations, as soon as the node answers. */
+  async #resume(): Promise<void> {
+    const groups = new Set<number>()
+    for await (const [key] of this.#journal.entries(below('unfinished/')))
+      groups.add(Number(key.split('/')[1]))
+    const open = (number: number): void => {
+      if (!this.#isClosed)
+        this.#desk(number).catch(() => systemTimers.after(RESUME_MS, () => open(number)))
+    }
+    for (const number of groups) open(number)
+    const { uploads } = placesIn(this.#connection.init.folder)
+    makeFolder(uploads)
+    for (const file of groups.size > 0
+      ? []
+      : readdirSync(uploads).map((name) => join(uploads, name))) {
+      if (
+        systemClock.nowMs() - (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) >
+        UPLOAD_MS
+      )
+        rmSync(file, { force: true })
+    }
+  }
+}

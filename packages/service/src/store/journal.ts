@@ -1,0 +1,107 @@
+/**
+ * The durable records of the service, in LevelDB. Its lock lets one process at a time be the service of a folder.
+ * @module
+ */
+import { messageOf, recordOf } from '@bcos-ts/common'
+import { ClassicLevel } from 'classic-level'
+import { ServiceError } from '../errors.ts'
+import { makeFolder } from './files.ts'
+
+/** A value of `undefined` removes its key. */
+export type Change = readonly [key: string, value: string | undefined]
+
+export interface KeyRange {
+  readonly gt: string
+  readonly lt: string
+  readonly reverse?: boolean
+  readonly limit?: number
+}
+
+/** Numbers in keys sort as text. */
+export const padded = (number: number): string => String(number).padStart(16, '0')
+
+/** All keys that begin with this text. */
+export const below = (prefix: string): KeyRange => ({ gt: prefix, lt: `${prefix}~` })
+
+/** Changes are visible at once, and go to the disk together. After a failed write, no later one succeeds. */
+export class Journal {
+  readonly #db: ClassicLevel
+  readonly #onFailure: (error: Error) => void
+  #waiting = new Map<string, string | undefined>()
+  #writing = new Map<string, string | undefined>()
+  #last: Promise<void> = Promise.resolve()
+
+  private constructor(db: ClassicLevel, onFailure: (error: Error) => void) {
+    this.#db = db
+    this.#onFailure = onFailure
+  }
+
+  /** `undefined` while another service has it open. Throws `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`. */
+  static async open(
+    folder: string,
+    onFailure: (error: Error) => void,
+  ): Promise<Journal | undefined> {
+    try {
+      makeFolder(folder)
+      const db = new ClassicLevel(folder, { maxOpenFiles: 100, cacheSize: 2 ** 21 })
+      await db.open()
+      return new Journal(db, onFailure)
+    } catch (error) {
+      const cause = recordOf(error)['cause'] ?? error
+      const { code } = recordOf(cause)
+      if (code === 'LEVEL_LOCKED') return undefined
+      const isDamaged = /corrupt/i.test(messageOf(cause))
+      throw new ServiceError(
+        isDamaged ? 'SERVICE_DAMAGED' : 'SERVICE_UNAVAILABLE',
+        `the journal ${folder} does not open: ${messageOf(cause)}`,
+      )
+    }
+  }
+
+  get(key: string): string | undefined {
+    if (this.#waiting.has(key)) return this.#waiting.get(key)
+    return this.#writing.has(key) ? this.#writing.get(key) : this.#db.getSync(key)
+  }
+
+  /** Resolves when these and all earlier changes are durable. */
+  write(changes: readonly Change[]): Promise<void> {
+    if (this.#waiting.size === 0 && changes.length > 0) {
+      this.#last = this.#last.then(() => this.#flush())
+      this.#last.catch(() => {})
+    }
+    for (const [key, value] of changes) this.#waiting.set(key, value)
+    return this.#last
+  }
+
+  async *entries(range: KeyRange): AsyncGenerator<readonly [key: string, value: string]> {
+    await this.#last
+    yield* this.#db.iterator(range)
+  }
+
+  async close(): Promise<void> {
+    await this.#last.catch(() => {})
+    await this.#db.close()
+  }
+
+  async #flush(): Promise<void> {
+    await new Promise(setImmediate)
+    this.#writing = this.#waiting
+    this.#waiting = new Map()
+    try {
+      const batch = this.#db.batch()
+      for (const [key, value] of this.#writing) {
+        if (value === undefined) batch.del(key)
+        else batch.put(key, value)
+      }
+      await batch.write({ sync: true })
+    } catch (error) {
+      const failure = new ServiceError(
+        'SERVICE_UNAVAILABLE',
+        `the journal takes no writes: ${messageOf(error)}`,
+      )
+      this.#onFailure(failure)
+      throw failure
+    }
+    this.#writing = new Map()
+  }
+}

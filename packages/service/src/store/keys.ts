@@ -1,0 +1,188 @@
+/**
+ * The keys of the service. An account is a file `keys/service/NAME.pem`, which has a key or the PKCS#11 address of one.
+ * @module
+ */
+import { existsSync, linkSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { fromHex, isHex, messageOf, systemRandom, toHex } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { curveOf, generateAccountKey, openKeyFile, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { publicViewingKey } from '@bcos-ts/privacy'
+import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
+import {
+  accountFilesIn,
+  openTokenKey,
+  readAccountFileName,
+  readBytes,
+  readText,
+  SUITE_FOLDERS,
+  systemCodeOf,
+} from '@bcos-ts/shell'
+import { fail } from '../errors.ts'
+import type { ServiceInit } from '../host.ts'
+import { placesIn, writeDurably } from './files.ts'
+
+/** The account that signs unless a request names another. */
+export const MAIN = 'main'
+
+const SECRET_BYTES = 32
+
+export class Keys {
+  readonly #init: ServiceInit
+  readonly #places: ReturnType<typeof placesIn>
+  readonly #signers = new Map<string, { readonly text: string; readonly account: SigningAccount }>()
+  /** Nothing uses a new key before its backup has ended. */
+  #creating: Promise<unknown> = Promise.resolve()
+
+  constructor(init: ServiceInit) {
+    this.#init = init
+    this.#places = placesIn(init.folder)
+  }
+
+  accountNames(): readonly string[] {
+    return pemFilesIn(this.#places.accounts).map((name) => name.slice(0, -'.pem'.length))
+  }
+
+  async account(name: string, suite: CryptoSuite): Promise<SigningAccount> {
+    await this.#creating
+    return this.#open(join(this.#places.accounts, `${name}.pem`), suite)
+  }
+
+  /** The keys of the console without a password, by their addresses. */
+  async consoleFiles(suite: CryptoSuite): Promise<ReadonlyMap<string, string>> {
+    const folders = ['../account', 'account', 'accounts'].flatMap((folder) =>
+      [SUITE_FOLDERS[suite.name], ''].map((inner) => join(this.#init.folder, folder, inner)),
+    )
+    const found = new Map<string, string>()
+    for (const file of (await Promise.all(folders.map(accountFilesIn))).flatMap(
+      (all) => all ?? [],
+    )) {
+      const { address = '', format } = readAccountFileName(file) ?? {}
+      const text = format === 'pem' ? await readText(file).catch(() => '') : ''
+      if (text.includes('PRIVATE KEY') && !text.includes('ENCRYPTED')) found.set(address, file)
+    }
+    return found
+  }
+
+  /** The account with this address, if the service or the console has its key. */
+  async accountAt(address: string, suite: CryptoSuite): Promise<SigningAccount | undefined> {
+    for (const name of this.accountNames()) {
+      const account = await this.account(name, suite)
+      if (`0x${account.address}` === address) return account
+    }
+    const file = (await this.consoleFiles(suite)).get(address)
+    return file === undefined ? undefined : this.#open(file, suite)
+  }
+
+  /** Creates an account unless it exists, with the key of `source` or a new one. The console gets a new `main` too. */
+  async createAccount(name: string, suite: CryptoSuite, source?: string): Promise<void> {
+    const key = generateAccountKey(curveOf(suite.name))
+    const content = source === undefined ? privateKeyToPem(key) : await readBytes(source)
+    if (name === MAIN && source === undefined) {
+      // The agent creates `main` too. With this copy first, neither process uses the key before its backup.
+      const file = `0x${toHex(suite.address(key.publicKey))}.pem`
+      await this.#create(
+        join(this.#init.folder, 'accounts', SUITE_FOLDERS[suite.name], file),
+        content,
+      )
+    }
+    await this.#create(join(this.#places.accounts, `${name}.pem`), content)
+  }
+
+  /** The key with which new hidden accounts are opened. */
+  async firstViewingKey(): Promise<Uint8Array> {
+    const file = join(this.#places.viewingKeys, 'viewing.pem')
+    await this.#create(file, privateKeyToPem(generateAccountKey('secp256k1')))
+    return (
+      viewingKeyIn(file) ?? fail('SERVICE_DAMAGED', `${file} is no viewing key without a password`)
+    )
+  }
+
+  /** All viewing keys in `keys`, by their public keys as hexadecimal digits. */
+  viewingKeys(): ReadonlyMap<string, Uint8Array> {
+    const { viewingKeys: folder } = this.#places
+    const keys = pemFilesIn(folder).flatMap((name) => viewingKeyIn(join(folder, name)) ?? [])
+    return new Map(keys.map((key) => [toHex(publicViewingKey(key)), key]))
+  }
+
+  hasSecret(): boolean {
+    return existsSync(this.#places.secret)
+  }
+
+  /** From it come the ids and the nonces of all operations. */
+  async secret(): Promise<Uint8Array> {
+    const { secret: file } = this.#places
+    await this.#create(file, `${toHex(systemRandom.bytes(SECRET_BYTES))}\n`)
+    const text = (await readText(file)).trim()
+    return isHex(text, SECRET_BYTES) ? fromHex(text) : fail('SERVICE_DAMAGED', `${file} is damaged`)
+  }
+
+  /** It never replaces a file, also when another process writes one at the same time. */
+  #create(file: string, content: string | Uint8Array): Promise<void> {
+    const created = this.#creating.then(async () => {
+      if (existsSync(file)) return undefined
+      let isNew = true
+      writeDurably(file, content, (draft) => {
+        try {
+          linkSync(draft, file)
+        } catch (error) {
+          if (systemCodeOf(error) !== 'EEXIST') throw error
+          isNew = false
+        } finally {
+          rmSync(draft)
+        }
+      })
+      return isNew ? this.#init.host.keepKey(file) : undefined
+    })
+    this.#creating = created.catch(() => {})
+    return created
+  }
+
+  async #open(file: string, suite: CryptoSuite): Promise<SigningAccount> {
+    const text = (await readText(file)).trim()
+    const known = this.#signers.get(file)
+    if (known?.text === text) return known.account
+    const account = isPkcs11Uri(text)
+      ? accountOfSigner(await openTokenKey(text, async () => pinFor(file)), suite)
+      : accountOf(secretKeyIn(file, suite), suite)
+    this.#signers.set(file, { text, account })
+    return account
+  }
+}
+
+function pemFilesIn(folder: string): readonly string[] {
+  return existsSync(folder)
+    ? readdirSync(folder)
+        .filter((name) => name.endsWith('.pem'))
+        .toSorted()
+    : []
+}
+
+function pinFor(file: string): string {
+  return (
+    process.env['BCOS_TS_PIN'] ??
+    fail('SERVICE_DAMAGED', `the address in ${file} needs pin-source, or BCOS_TS_PIN must be set`)
+  )
+}
+
+function secretKeyIn(file: string, suite: CryptoSuite): Uint8Array {
+  const curve = curveOf(suite.name)
+  try {
+    const key = openKeyFile(readFileSync(file), { curve }).open()
+    if (key.curve === curve) return key.secretKey
+    throw new Error(`the chain needs a key of the curve ${curve}`)
+  } catch (error) {
+    return fail('SERVICE_DAMAGED', `${file} is no key without a password: ${messageOf(error)}`)
+  }
+}
+
+/** `undefined` for another file. The operation that needs the key says that it is missing. */
+function viewingKeyIn(file: string): Uint8Array | undefined {
+  try {
+    const { curve, secretKey } = openKeyFile(readFileSync(file), { curve: 'secp256k1' }).open()
+    return curve === 'secp256k1' ? secretKey : undefined
+  } catch {
+    return undefined
+  }
+}

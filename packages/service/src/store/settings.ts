@@ -1,0 +1,89 @@
+/**
+ * What the service must not forget, and cannot read from the chain. Backups have this file.
+ * @module
+ */
+import { existsSync, readFileSync } from 'node:fs'
+import { messageOf, textOfFile } from '@bcos-ts/common'
+import { z } from 'zod'
+import { fail } from '../errors.ts'
+import type { Actor } from '../host.ts'
+import { placesIn, writeDurably } from './files.ts'
+
+/** An approval rule. The `id` of a limit is the name of a hidden asset or the address of a token. */
+export interface StoredRule {
+  readonly people: readonly Actor[]
+  readonly limits: readonly {
+    readonly id: string
+    readonly asset: string
+    readonly amount: string
+    readonly perDay?: string | undefined
+  }[]
+  readonly exemptAccounts: readonly string[]
+}
+
+/** What a name has stood for when the member first paid with it. */
+export interface Pin {
+  readonly address?: string | undefined
+  readonly decimals?: number | undefined
+}
+
+export interface SettingsContent {
+  /** All accounts that have ever signed for the service. */
+  readonly senders: readonly string[]
+  /** By `GROUP/asset/NAME` and `GROUP/contract/NAME`. */
+  readonly pins: Readonly<Record<string, Pin>>
+  /** By the number of the group. */
+  readonly approvalRules: Readonly<Record<string, StoredRule>>
+  /** The fingerprints of secrets that are lost for good. */
+  readonly lostSecrets: readonly string[]
+}
+
+const amount = z.string().regex(/^\d+(?:\.\d+)?$/)
+const FORM: z.ZodType<SettingsContent> = z.object({
+  senders: z.array(z.string().regex(/^0x[0-9a-f]{40}$/)),
+  pins: z.record(
+    z.string(),
+    z.object({ address: z.string().optional(), decimals: z.int().optional() }),
+  ),
+  approvalRules: z.record(
+    z.string().regex(/^\d+$/),
+    z.object({
+      people: z.array(
+        z.object({ name: z.string(), credential: z.string(), isPerson: z.boolean() }),
+      ),
+      limits: z.array(
+        z.strictObject({ id: z.string(), asset: z.string(), amount, perDay: amount.optional() }),
+      ),
+      exemptAccounts: z.array(z.string()),
+    }),
+  ),
+  lostSecrets: z.array(z.string()),
+})
+
+export class Settings {
+  readonly file: string
+  #content: SettingsContent = { senders: [], pins: {}, approvalRules: {}, lostSecrets: [] }
+
+  /** Only a service that has never run may lack the file, because it could have an approval rule. Throws `SERVICE_DAMAGED`. */
+  constructor(folder: string, hasRun: boolean) {
+    this.file = placesIn(folder).settings
+    if (!hasRun && !existsSync(this.file)) return
+    try {
+      const { data, error } = FORM.safeParse(JSON.parse(textOfFile(readFileSync(this.file))))
+      if (error !== undefined) throw new Error(z.prettifyError(error).replaceAll(/\s+/g, ' '))
+      this.#content = data
+    } catch (error) {
+      fail('SERVICE_DAMAGED', `${this.file} cannot be read: ${messageOf(error)}`)
+    }
+  }
+
+  get content(): SettingsContent {
+    return this.#content
+  }
+
+  change(changes: Partial<SettingsContent>): void {
+    const next = { ...this.#content, ...changes }
+    writeDurably(this.file, `${JSON.stringify(next, undefined, 2)}\n`)
+    this.#content = next
+  }
+}
