@@ -1,0 +1,78 @@
+/**
+ * The services of several members on one development chain. A list in memory stands for their agents, so the group is open and has
+ * no documents. `packages/e2e/test/service.test.ts` has real agents.
+ * @module
+ */
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { startDevNode } from '@bcos-ts/node'
+import { Client, httpTransport } from '@bcos-ts/sdk'
+import type { Actor, NamedMember, ServiceInit } from '../src/index.ts'
+import { LOCAL_ACTOR, ServiceClient, ServiceGateway } from '../src/internal.ts'
+
+export const GROUP = 'business'
+
+export interface Members {
+  readonly nodeUrl: string
+  readonly client: Client
+  /** With `nodeUrl`, the service reaches the node through another server. */
+  initOf(name: string, nodeUrl?: string): ServiceInit
+  /** Starts a service of the member on this thread. Close its gateway to stop it. */
+  open(name: string, options?: { readonly actor?: Actor; readonly nodeUrl?: string }): ServiceClient
+  stop(): Promise<void>
+}
+
+export async function startMembers(
+  names: readonly string[],
+  { isGuomi = false } = {},
+): Promise<Members> {
+  const node = await startDevNode({ hasHiddenSettlement: true, isGuomi })
+  const client = new Client({ transport: httpTransport({ url: node.url }) })
+  const parent = mkdtempSync(join(tmpdir(), 'service-'))
+  const accounts = new Map(
+    names.map((name) => [name, new Map<string, NamedMember['accounts'][number]>()]),
+  )
+  const gateways: ServiceGateway[] = []
+  const initOf: Members['initOf'] = (self, nodeUrl = node.url) => {
+    const folder = join(parent, self, 'alliance')
+    mkdirSync(folder, { recursive: true })
+    return {
+      folder,
+      nodeUrl,
+      nodeFolder: folder,
+      host: {
+        members: async () =>
+          Array.from(accounts, ([name, own], at) => ({
+            name,
+            displayName: name.toUpperCase(),
+            isSelf: name === self,
+            isFormer: false,
+            accounts: [{ address: `0x${String(at + 1).repeat(40)}` }, ...own.values()],
+          })),
+        groups: async () => [{ number: 1, name: GROUP, mayWrite: true }],
+        register: async ({ account, group, label }) => {
+          if (label !== undefined)
+            accounts.get(self)?.set(account, { address: `0x${account}`, group, label })
+          return {}
+        },
+        keepKey: async () => {},
+      },
+    }
+  }
+  return {
+    nodeUrl: node.url,
+    client,
+    initOf,
+    open: (name, { actor = LOCAL_ACTOR, nodeUrl } = {}) => {
+      const gateway = new ServiceGateway(initOf(name, nodeUrl), { hasThread: false })
+      gateways.push(gateway)
+      return new ServiceClient(gateway, actor)
+    },
+    stop: async () => {
+      await Promise.all([client, ...gateways].map((one) => one.close()))
+      await node.stop()
+      rmSync(parent, { recursive: true })
+    },
+  }
+}
