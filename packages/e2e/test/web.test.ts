@@ -59,6 +59,15 @@ it('gives users roles, and removes them', async () => {
   expect([(await remove()).exitCode, (await remove()).exitCode]).toEqual([0, 2])
 })
 
+it('prints an API token alone, and removes it', async () => {
+  const web = (...args: readonly string[]) =>
+    bcosTs(['web', '--data', join(folder, 'data'), ...args])
+  expect((await web('--add-token', 'erp')).out).toMatch(/^bcos_[0-9a-f]{64}\n$/)
+  expect((await web('--add-token', 'erp', '--role', 'administrator')).exitCode).toBe(2)
+  const remove = async () => (await web('--remove-token', 'erp')).exitCode
+  expect([await remove(), await remove()]).toEqual([0, 2])
+})
+
 it.each([
   ['a folder without a node', [folder], 'there is no config.ini'],
   [

@@ -42,7 +42,7 @@ beforeAll(async () => {
       throw new Error('no agent runs')
     },
   })
-  await Promise.all(WEB_ROLES.map(enter))
+  for (const role of WEB_ROLES) await enter(role)
   cookies.set('link', await logIn(test.web))
 })
 afterAll(async () => {
@@ -50,30 +50,42 @@ afterAll(async () => {
   rmSync(folder, { recursive: true })
 })
 
-it('allows each route from its role on', async () => {
-  const routes: readonly (readonly [least: number, path: string, request?: unknown])[] = [
-    [0, 'rpc', [READ, { method: 'findEvents', params: [1, {}] }]],
-    [0, 'examine', {}],
-    [0, 'compile', {}],
-    [0, 'history'],
-    [0, 'alliance', { method: 'view' }],
-    [1, 'rpc', [READ, await submission()]],
-    [1, 'rpc', [READ, { method: 'getDocumentPiece', params: [1, '', 1] }]],
-    [1, 'rpc', [{ method: 'beginDocument', params: [1, '', ''] }]],
-    [1, 'alliance', { method: 'registerKey' }],
-    [2, 'alliance', { method: 'vote' }],
-    [2, 'alliance', { method: 'invite' }],
-    [2, 'setup', {}],
-    [2, 'users'],
-    [2, 'users', {}],
-    [2, 'actions'],
-  ]
-  for (const [least, path, request] of routes) {
+it('allows each route for its roles', async () => {
+  const developers = ['developer', 'administrator']
+  const readers = [...developers, 'clerk', 'auditor']
+  const only = ['administrator']
+  const routes: readonly (readonly [roles: readonly string[], path: string, request?: unknown])[] =
+    [
+      [WEB_ROLES, 'rpc', [READ, { method: 'findEvents', params: [1, {}] }]],
+      [WEB_ROLES, 'examine', {}],
+      [WEB_ROLES, 'compile', {}],
+      [WEB_ROLES, 'history'],
+      [WEB_ROLES, 'alliance', { method: 'view' }],
+      [developers, 'rpc', [READ, await submission()]],
+      [readers, 'rpc', [READ, { method: 'getDocumentPiece', params: [1, '', 1] }]],
+      [[...developers, 'clerk'], 'rpc', [{ method: 'beginDocument', params: [1, '', ''] }]],
+      [developers, 'alliance', { method: 'registerKey' }],
+      [['operator', 'administrator'], 'alliance', { method: 'decide' }],
+      [only, 'alliance', { method: 'vote' }],
+      [only, 'alliance', { method: 'invite' }],
+      [only, 'setup', {}],
+      [only, 'users'],
+      [only, 'users', {}],
+      [only, 'tokens'],
+      [only, 'tokens', {}],
+      [only, 'alerts', {}],
+      [only, 'actions'],
+    ]
+  for (const [roles, path, request] of routes) {
     expect(await status('', path, request), path).toBe(401)
-    for (const [rank, role] of WEB_ROLES.entries()) {
-      expect((await status(role, path, request)) === 403, `${role} ${path}`).toBe(rank < least)
-    }
+    for (const role of WEB_ROLES)
+      expect((await status(role, path, request)) !== 403, `${role} ${path}`).toBe(
+        roles.includes(role),
+      )
   }
+  expect(JSON.parse((await ask('clerk', 'alliance', { method: 'decide' })).body)).toEqual({
+    reason: 'this needs the role administrator or operator',
+  })
 })
 
 it('logs transactions, refusals and logins, and no secrets', async () => {
@@ -110,7 +122,7 @@ it('refuses what it cannot log', async () => {
   const request = await submission()
   expect((await ask('developer', 'rpc', request)).body).toContain('refuses what it cannot log')
   expect(await status('link', 'users', { change: 'remove', name: 'viewer' })).toBe(400)
-  expect(await listWebUsers(users)).toHaveLength(3)
+  expect(await listWebUsers(users)).toHaveLength(WEB_ROLES.length)
   expect(await status('viewer', 'rpc', READ)).toBe(200)
   rmSync(log, { recursive: true })
   renameSync(`${log}.kept`, log)

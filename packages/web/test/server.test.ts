@@ -51,6 +51,7 @@ describe('a login', () => {
       canExamine: true,
       hasAlliance: false,
       isNew: false,
+      serviceRights: [],
     })
     await send(test.web.port, '/api/logout', { body: '{}', headers: { cookie } })
     expect((await ask(cookie, call('getBlockNumber'))).status).toBe(401)

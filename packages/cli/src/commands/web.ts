@@ -10,8 +10,10 @@ import { isAddressRange } from '@bcos-ts/secure-link/internal'
 import { newPassword, type Terminal, UsageError } from '@bcos-ts/shell'
 import { type AccessFiles, localTokenOf, readAccess, shownUrl } from '@bcos-ts/shell/internal'
 import {
+  addWebToken,
   hasWebUsers,
   listWebUsers,
+  removeWebToken,
   removeWebUser,
   setWebPassword,
   startWebConsole,
@@ -35,6 +37,8 @@ interface WebOptions extends AccessFiles {
   readonly addUser?: string
   readonly role?: string
   readonly removeUser?: string
+  readonly addToken?: string
+  readonly removeToken?: string
   readonly data?: string
   readonly index?: string
   readonly passwordFile?: string
@@ -72,12 +76,14 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
     .option('--add-user <name>', 'add a user to the file, or change the password, and exit')
     .option(
       '--role <role>',
-      `with --add-user: ${WEB_ROLES.join(', ')} (default for a new user: administrator)`,
+      `with --add-user: ${WEB_ROLES.join(', ')} (default for a new user: administrator); with --add-token: application (default), clerk, auditor`,
     )
     .option('--remove-user <name>', 'remove a user from the file, and exit')
+    .option('--add-token <name>', 'print a new API token for a back end, and exit')
+    .option('--remove-token <name>', 'remove an API token, and exit')
     .option(
       '--data <folder>',
-      'folder for the log of actions and the alerts (default: web-console in the folder)',
+      'folder for the log of actions, the alerts and the API tokens (default: web-console in the folder)',
     )
     .option('--index <folder>', 'keep an index in this folder, for a node without one (C++)')
     .option('--password-file <file>', 'with --add-user: read the password from its first line')
@@ -92,6 +98,12 @@ async function runWeb(
   options: WebOptions,
 ): Promise<void> {
   const { users } = options
+  if ((options.addToken ?? options.removeToken) !== undefined)
+    return changeToken(
+      terminal,
+      options.data ?? targetOf(folder, options, clock).dataFolder,
+      options,
+    )
   if ((options.addUser ?? options.removeUser ?? options.role) !== undefined)
     return changeUser(terminal, options)
   if (users !== undefined && !(await hasWebUsers(users))) {
@@ -125,6 +137,27 @@ async function runWeb(
   release?.()
 }
 
+/** The token is the only output, so that a script can take it. */
+async function changeToken(
+  terminal: Terminal,
+  dataFolder: string | undefined,
+  { addToken, removeToken, role, addUser, removeUser, users }: WebOptions,
+): Promise<void> {
+  const option = addToken === undefined ? '--remove-token' : '--add-token'
+  const other = addToken === undefined ? role : removeToken
+  if ((other ?? addUser ?? removeUser) !== undefined)
+    throw new UsageError(option, 'use either --add-token NAME [--role ROLE] or --remove-token NAME')
+  const folder = dataFolder ?? (users && `${users}.data`)
+  if (folder === undefined)
+    throw new UsageError(option, 'name the folder of the organisation, or that of --data')
+  if (addToken === undefined) {
+    await removeWebToken(folder, removeToken ?? '')
+    return terminal.print(`The token ${removeToken} is removed.`)
+  }
+  terminal.print(await addWebToken(folder, { name: addToken, role }))
+  terminal.say(`This token is not shown again. It replaces any other with the name ${addToken}.`)
+}
+
 async function changeUser(terminal: Terminal, options: WebOptions): Promise<void> {
   const { users, addUser, removeUser, passwordFile } = options
   const option = removeUser === undefined ? '--add-user' : '--remove-user'
@@ -148,7 +181,7 @@ async function changeUser(terminal: Terminal, options: WebOptions): Promise<void
   terminal.say(`Role: ${user?.role}`)
   if (role === undefined && !before.some(({ name }) => name === addUser)) {
     terminal.say(
-      `Warning: without --role, a new user is an administrator, who decides for the organisation and manages its node and its users. For fewer rights, repeat this with --role ${WEB_ROLES.filter((one) => one !== 'administrator').join(' or ')}.`,
+      `Warning: without --role, a new user is an administrator, who decides for the organisation and manages its node and its users. For fewer rights, repeat this with --role and one of ${WEB_ROLES.filter((one) => one !== 'administrator').join(', ')}.`,
     )
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Routes with which administrators manage users and read the log.
+ * Routes with which administrators manage users and API tokens, and read the log.
  * @module
  */
 import { UsageError } from '@bcos-ts/shell'
@@ -9,6 +9,7 @@ import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
 import type { PasswordFile } from './password-file.ts'
 import { roleOf, WEB_ROLES } from './roles.ts'
+import type { Tokens } from './tokens.ts'
 
 const PASSWORD_MIN = 8
 const PASSWORD_MAX = 1024
@@ -16,6 +17,7 @@ const PASSWORD_MAX = 1024
 export function administrationRoutes(
   log: ActionLog,
   passwords: PasswordFile | undefined,
+  tokens: Tokens | undefined,
 ): readonly (readonly [string, Route])[] {
   return [
     [
@@ -31,7 +33,28 @@ export function administrationRoutes(
       async (exchange) => sendJson(exchange, 200, (await passwords?.users()) ?? []),
     ],
     ['POST /api/users', changeUser(passwords)],
+    ['GET /api/tokens', async (exchange) => sendJson(exchange, 200, (await tokens?.list()) ?? [])],
+    ['POST /api/tokens', changeToken(tokens)],
   ]
+}
+
+/** `change` is `add`, `renew` or `remove`. The first two answer with the token. */
+function changeToken(tokens: Tokens | undefined): Route {
+  return (exchange, caller) =>
+    answerInput(exchange, async (input) => {
+      if (tokens === undefined) throw new UsageError('tokens', 'start the console with --data')
+      const [change, name] = [input.oneOf('change', ['add', 'renew', 'remove']), input.text('name')]
+      const isKnown = (await tokens.list()).some((one) => one.name === name)
+      if (isKnown === (change === 'add'))
+        throw new UsageError(name, isKnown ? 'this token exists already' : 'there is no such token')
+      if (change === 'remove') {
+        await caller.act('removeToken', { name }, () => tokens.remove(name))
+        return sendJson(exchange, 200, {})
+      }
+      const role = input.has('role') ? input.text('role') : undefined
+      const token = await caller.act(`${change}Token`, { name, role }, () => tokens.add(name, role))
+      return sendJson(exchange, 200, { token })
+    })
 }
 
 /** `change` is `add`, `role`, `password` or `remove`. */

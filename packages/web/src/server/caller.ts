@@ -1,7 +1,7 @@
 import { messageOf } from '@bcos-ts/common'
 import type { Action, ActionLog } from './action-log.ts'
 import { type Exchange, sendJson } from './exchange.ts'
-import { leastRoleOf, mayDo, type WebUser } from './roles.ts'
+import { mayDo, rolesFor, type WebUser } from './roles.ts'
 
 type Details = Action['details']
 
@@ -30,7 +30,7 @@ export class Caller {
   async permit(operation: string): Promise<boolean> {
     if (this.user === undefined) sendJson(this.#exchange, 401, { reason: 'login' })
     else if (mayDo(this.user.role, operation)) return true
-    else await this.refuse(`this needs the role ${leastRoleOf(operation)}`, { operation })
+    else await this.refuse(`this needs the role ${rolesFor(operation)}`, { operation })
     return false
   }
 

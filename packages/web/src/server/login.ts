@@ -37,6 +37,11 @@ export class Login {
     return this.#passwords !== undefined
   }
 
+  /** All people who can log in, with their credentials. */
+  async users(): Promise<readonly WebUser[]> {
+    return (await this.#passwords?.identities()) ?? []
+  }
+
   /** The user with the role that it has now. */
   userOf(exchange: Exchange): Promise<WebUser | undefined> {
     return this.#current(this.#sessions.userOf(secretOf(exchange)))

@@ -28,6 +28,15 @@ export class OriginCheck {
   }
 }
 
+/**
+ * Whether the browser says that a page of another origin has caused the request. Its images and links have no header Origin,
+ * and get the cookie if only the port or the subdomain differs.
+ */
+export function isOfForeignPage(headers: IncomingHttpHeaders): boolean {
+  const site = headers['sec-fetch-site']
+  return site === 'same-site' || site === 'cross-site'
+}
+
 function hostOf(url: string): URL | undefined {
   return URL.canParse(url) ? new URL(url) : undefined
 }

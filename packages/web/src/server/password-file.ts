@@ -6,6 +6,7 @@
 import { scrypt, timingSafeEqual } from 'node:crypto'
 import { fromHex, isHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
 import { readText, systemCodeOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
+import { CachedFile } from './cached-file.ts'
 import { replaceFile } from './replace-file.ts'
 import { roleOf, WEB_ROLES, type WebRole, type WebUser } from './roles.ts'
 
@@ -49,11 +50,16 @@ export function setWebPassword(
   return setUser(file, user, random)
 }
 
-async function setUser(file: string, change: UserChange, random: RandomSource): Promise<void> {
-  const { name, password } = change
+/** Throws `CLI_USAGE` unless a user or a token can have this name. */
+export function assertName(name: string): void {
   if (!NAME.test(name)) {
     throw new UsageError(name, 'a name has 1 to 64 letters, digits, dots, hyphens, @ or _')
   }
+}
+
+async function setUser(file: string, change: UserChange, random: RandomSource): Promise<void> {
+  const { name, password } = change
+  assertName(name)
   const salt = toHex(random.bytes(SALT_BYTES))
   const hash = password === undefined ? undefined : toHex(await hashOf(password, salt, COST))
   const entries = await entriesOf(file, true)
@@ -88,12 +94,14 @@ export async function hasWebUsers(file: string): Promise<boolean> {
 export class PasswordFile {
   readonly #file: string
   readonly #random: RandomSource
+  readonly #entries: CachedFile<readonly Entry[]>
   #checks = 0
   #turn: Promise<unknown> = Promise.resolve()
 
   constructor(file: string, random: RandomSource) {
     this.#file = file
     this.#random = random
+    this.#entries = new CachedFile(file, () => entriesOf(file, true))
   }
 
   users(): Promise<readonly WebUser[]> {
@@ -102,13 +110,14 @@ export class PasswordFile {
 
   /** `undefined` when the user was removed, or has another password. */
   async userOf({ name, salt }: Identity): Promise<WebUser | undefined> {
-    const found = (await entriesOf(this.#file, true)).find((one) => one.name === name)
+    const found = (await this.#entries.content()).find((one) => one.name === name)
     return found?.salt === salt ? { name, role: found.role, credential: salt } : undefined
   }
 
-  /** The users, each with the salt of its password. */
-  async identities(): Promise<readonly Identity[]> {
-    return (await entriesOf(this.#file, true)).map(({ name, salt }) => ({ name, salt }))
+  /** The users, each with the salt of its password as its credential. */
+  async identities(): Promise<readonly WebUser[]> {
+    const entries = await this.#entries.content()
+    return entries.map(({ name, role, salt }) => ({ name, role, credential: salt }))
   }
 
   set(change: UserChange): Promise<void> {

@@ -53,7 +53,8 @@ const READING: readonly string[] = [
   'queryGroupStatus',
 ]
 const SUBMITTING: readonly string[] = ['sendRawTransaction', 'sendRawTransactionAndHold']
-const OF_CONTENT: readonly string[] = ['beginDocument', 'putDocumentPiece', 'getDocumentPiece']
+const UPLOADING: readonly string[] = ['beginDocument', 'putDocumentPiece']
+const OF_CONTENT: readonly string[] = [...UPLOADING, 'getDocumentPiece']
 const PASSED: ReadonlySet<string> = new Set([
   ...READING,
   ...Object.values(INDEX_METHODS),
@@ -88,7 +89,8 @@ export async function forwardRequests(
 /** Every piece is logged, because a reader can skip any of them. */
 async function permitContent(caller: Caller, requests: readonly Request[]): Promise<boolean> {
   if (!requests.some(({ method }) => OF_CONTENT.includes(String(method)))) return true
-  if (!(await caller.permit('rpc documents'))) return false
+  const isUpload = requests.some(({ method }) => UPLOADING.includes(String(method)))
+  if (!(await caller.permit(isUpload ? 'rpc upload' : 'rpc documents'))) return false
   const read = requests.flatMap(({ method, params }) => {
     if (method !== 'getDocumentPiece' || !Array.isArray(params)) return []
     const [group, id, piece] = params

@@ -28,6 +28,8 @@ export interface WebUser {
   readonly role: WebRole
   /** Changes when the name gets another password, or belongs to another person. */
   readonly credential?: string
+  /** Set for an API token, which can request operations but never approve them. */
+  readonly isProgram?: boolean
 }
 
 /** The routes that need no login. */
@@ -61,6 +63,7 @@ const LEAST_ROLES: ReadonlyMap<string, WebRole> = new Map<string, WebRole>([
   ['rpc read', 'viewer'],
   ['rpc submit', 'developer'],
   ['rpc documents', 'developer'],
+  ['rpc upload', 'developer'],
 
   ['POST /api/alliance', 'viewer'],
   ['alliance directory', 'viewer'],
@@ -71,13 +74,13 @@ const LEAST_ROLES: ReadonlyMap<string, WebRole> = new Map<string, WebRole>([
   ['alliance registerKey', 'developer'],
 ])
 
-export function leastRoleOf(operation: string): WebRole {
+function leastRoleOf(operation: string): WebRole {
   return LEAST_ROLES.get(operation) ?? 'administrator'
 }
 
 /** What a role may do beyond {@link LEAST_ROLES}. */
 const FURTHER: Readonly<Partial<Record<WebRole, readonly string[]>>> = {
-  clerk: ['rpc documents'],
+  clerk: ['rpc documents', 'rpc upload'],
   auditor: ['rpc documents'],
   operator: ['alliance decide'],
 }
@@ -100,6 +103,12 @@ export function mayDo(role: WebRole, operation: string): boolean {
     least === 'viewer' ||
     FURTHER[role]?.includes(operation) === true
   )
+}
+
+/** The roles that may do an operation, as text. */
+export function rolesFor(operation: string): string {
+  const roles = WEB_ROLES.filter((role) => mayDo(role, operation))
+  return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(roles)
 }
 
 /** What a role may do with the service of the member. */

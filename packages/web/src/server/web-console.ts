@@ -1,4 +1,3 @@
-import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { AllianceControl } from '@bcos-ts/alliance'
 import {
@@ -14,7 +13,6 @@ import type { NodeAddress } from '@bcos-ts/sdk/internal'
 import { serveHttp } from '@bcos-ts/secure-link/http'
 import { TrustedProxies } from '@bcos-ts/secure-link/internal'
 import type { ServiceInit } from '@bcos-ts/service'
-import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { ActionLog } from './action-log.ts'
 import { administrationRoutes } from './administration.ts'
 import { Alerts } from './alerts/alerts.ts'
@@ -32,11 +30,13 @@ import { NodeProxy } from './node-proxy.ts'
 import { OriginCheck } from './origin-check.ts'
 import { PasswordFile } from './password-file.ts'
 import type { Problem } from './problem.ts'
+import { makePrivateFolder } from './replace-file.ts'
 import { forwardRequests } from './requests.ts'
 import { PUBLIC_ROUTES, rightsOf, type WebUser } from './roles.ts'
-import { MemberService } from './service.ts'
+import { isApiPath, MemberService, refuseOrigin } from './service.ts'
 import { isSetupShown, type Setup, setupStateFor, startSetup } from './setup.ts'
 import { SECURITY_HEADERS, StaticFiles } from './static-files.ts'
+import { Tokens } from './tokens.ts'
 import { sendTransactionTimes } from './transaction-times.ts'
 import { SourceVerifier } from './verification.ts'
 
@@ -66,7 +66,7 @@ export interface WebConsoleInit {
   readonly allowedHosts?: readonly string[]
   /** File with users: see `setWebPassword`. Without it, only the link logs in. */
   readonly passwordFile?: string | undefined
-  /** Folder for the log of actions and the alerts; it is created. Without it, both are lost when the console stops. */
+  /** Folder for the log of actions, the alerts and the API tokens; it is created. Without it, log and alerts are lost when the console stops. */
   readonly dataFolder?: string | undefined
   /** Folder in which the console keeps an index itself, for a node without one. */
   readonly indexFolder?: string | undefined
@@ -107,7 +107,6 @@ const ALERT_PERIOD_MS = 10_000
 const DEADLINE_MS = 30_000
 /** For a document of 1 GiB. */
 const UPLOAD_MS = 3_600_000
-const OWNER_ONLY = 0o700
 
 /** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen, and `CLI_FILE_UNWRITABLE` for `dataFolder`. */
 export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole> {
@@ -126,14 +125,16 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const others = otherNodesOf(init)
   const { alliance, examine, dataFolder } = init
   const file = dataFolder === undefined ? undefined : join(dataFolder, 'alerts.json')
-  const alerts = await Alerts.open({ file, node, alliance, examine, clock, random })
-  const service = new MemberService(init.service, passwords, clock)
+  const tokens = dataFolder === undefined ? undefined : new Tokens(dataFolder, random)
+  const service = new MemberService({ find: init.service, login, tokens, clock })
+  const sources = { node, alliance, examine, service: () => service.client() }
+  const alerts = await Alerts.open({ file, ...sources, clock, random })
   const callerOf: Dispatched['callerOf'] = (exchange, user) =>
     new Caller(exchange, user, log, proxies.addressOf(exchange.request))
   const routes = new Map([
     ...routesOf({ node, others, history, login, compiler, verifier, service, init }),
     ...keyRoutes(init.keyBackups),
-    ...administrationRoutes(log, passwords),
+    ...administrationRoutes(log, passwords, tokens),
     ...alertRoutes(alerts),
     ...(await nameRoutes(init.dataFolder, init.alliance)),
   ])
@@ -185,12 +186,14 @@ function dispatcher({
     for (const [name, value] of Object.entries(SECURITY_HEADERS))
       exchange.response.setHeader(name, value)
     const refusal = origins.refusalOf(exchange.request.headers)
+    const { pathname } = exchange.url
+    if (isApiPath(pathname))
+      return refusal === undefined
+        ? service.serve(exchange, callerOf(exchange, undefined))
+        : refuseOrigin(exchange, refusal)
     if (refusal !== undefined) return sendJson(exchange, 403, { reason: refusal })
     const { method } = exchange.request
     const isReading = method === 'GET' || method === 'HEAD'
-    const { pathname } = exchange.url
-    if (pathname.startsWith('/api/v1/'))
-      return service.serve(exchange, async () => callerOf(exchange, await login.userOf(exchange)))
     const isCompiler = isReading && pathname.startsWith('/solidity/')
     const name = isCompiler ? 'GET /solidity' : `${method} ${pathname}`
     const route = routes.get(name)
@@ -236,9 +239,7 @@ function followedNode({
 /** A log that cannot be written stops the start, because nobody could log in. */
 async function openLog(folder: string | undefined, clock: Clock): Promise<ActionLog> {
   if (folder === undefined) return new ActionLog(undefined, clock)
-  await mkdir(folder, { recursive: true, mode: OWNER_ONLY }).catch((error: unknown) => {
-    throw new UnwritableFileError(folder, systemReasonOf(error), error)
-  })
+  await makePrivateFolder(folder)
   const log = new ActionLog(join(folder, 'actions.log'), clock)
   await log.add([{ user: null, role: null, address: '', action: 'start', details: {} }])
   return log

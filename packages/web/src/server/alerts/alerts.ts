@@ -1,72 +1,53 @@
 /**
- * Alerts with their waiting messages. One file has both, so a message is stored together with the state or position that caused it.
+ * Collects the messages of each alert, and delivers them.
  * @module
  */
-import { existsSync } from 'node:fs'
 import {
   type Clock,
   every,
   messageOf,
   type RandomSource,
-  recordOf,
   type Timers,
   toHex,
 } from '@bcos-ts/common'
-import type { ChainIndex, IndexedEvent } from '@bcos-ts/protocol/ports'
-import { UnreadableFileError, UsageError } from '@bcos-ts/shell'
-import { readJsonFile } from '../json-file.ts'
+import type { ServiceClient } from '@bcos-ts/service/internal'
+import { UsageError } from '@bcos-ts/shell'
 import { replaceFile } from '../replace-file.ts'
+import { type Alert, type AlertSettings, readAlerts } from './alert-file.ts'
+import { BUSINESS_KINDS, readBusiness } from './business.ts'
 import { chatBatch, ChatRateLimit } from './chat.ts'
-import { busyRobotText, eventText, type Language, testText, troubleText } from './texts.ts'
-import {
-  type StateKind,
-  type Trouble,
-  type Troubles,
-  Watcher,
-  type WatcherInit,
-} from './watcher.ts'
-import { deliver, type Message, type Webhook } from './webhook.ts'
+import { firstEventBlock, readEvents } from './events.ts'
+import { busyRobotText, testText, troubleText } from './texts.ts'
+import { type Trouble, type Troubles, Watcher, type WatcherInit } from './watcher.ts'
+import { deliver, type Message, type News } from './webhook.ts'
 
 const ALERTS_MAX = 50
-/** From this number of waiting messages on, events stay in the index until there is room. */
-const EVENTS_WAITING = 100
-const EVENT_LENGTH_MAX = 16_384
+/** From this number of waiting messages on, further ones stay in the index or the service until there is room. */
+const READ_AHEAD = 100
 /** From this number on, changes of states are not noted until there is room. */
 const WAITING_MAX = 20_000
-const PAUSED_TURNS_MAX = 30
-
-export interface AlertSettings extends Webhook {
-  readonly name: string
-  readonly language: Language
-  readonly kinds: readonly StateKind[]
-  /** Empty members match everything. */
-  readonly event?:
-    | { readonly group: number; readonly contract: string; readonly name: string }
-    | undefined
-}
-
-interface Alert extends AlertSettings {
-  /** The first block whose events are not among the messages yet. */
-  nextBlock: number
-  /** The states whose beginning was noted. */
-  open: Trouble[]
-  waiting: Message[]
-}
+/** How often the service is asked for messages, and how often the file is written at most for them. */
+const TICK_MS = 500
+const PAUSED_LOOKS_MAX = 30
 
 /** What a restart forgets. */
 interface Progress {
   isBusy: boolean
   failures: number
-  pausedTurns: number
+  pausedTicks: number
+  /** Set by each look. Events, and all that goes to a chat robot, are read only then. */
+  isDue: boolean
   /** Changes seen once. They count when the next look confirms them. */
   changes: ReadonlySet<string>
   deliveryProblem?: string | undefined
-  problem?: string | undefined
+  eventProblem?: string | undefined
+  businessProblem?: string | undefined
 }
 
 export interface AlertsInit extends WatcherInit {
   /** Without one, alerts end with the console. */
   readonly file: string | undefined
+  readonly service: () => ServiceClient | undefined
   readonly clock: Clock
   readonly random: RandomSource
 }
@@ -78,6 +59,10 @@ export class Alerts {
   readonly #alerts = new Map<Alert, Progress>()
   readonly #stopped = new AbortController()
   #saved: Promise<unknown> = Promise.resolve()
+  #isChanged = false
+  #saves = 0
+  #saveProblem: string | undefined
+  #pausedTicksMax = 0
   #isLooking = false
   #failures = 0
 
@@ -94,10 +79,13 @@ export class Alerts {
   }
 
   start(timers: Timers, periodMs: number): void {
-    this.#stopped.signal.addEventListener(
-      'abort',
+    const tickMs = Math.min(TICK_MS, periodMs)
+    this.#pausedTicksMax = (PAUSED_LOOKS_MAX * periodMs) / tickMs
+    for (const cancel of [
       every(timers, periodMs, () => void this.#look()),
-    )
+      every(timers, tickMs, () => this.#tick()),
+    ])
+      this.#stopped.signal.addEventListener('abort', cancel)
   }
 
   async stop(): Promise<void> {
@@ -111,18 +99,25 @@ export class Alerts {
   view(): object {
     const alerts = Array.from(
       this.#alerts,
-      ([{ name, url, format, kinds, event, open, waiting, language }, progress]) => ({
+      ([{ name, url, format, kinds, event, business, open, waiting, language }, progress]) => ({
         name,
         host: new URL(url).host,
         format,
         kinds,
         event,
+        business,
         open: open.map((one) => troubleText(language, one, 'begin')),
         waiting: waiting.length,
-        problem: progress.deliveryProblem ?? progress.problem,
+        problem:
+          progress.deliveryProblem ??
+          progress.businessProblem ??
+          progress.eventProblem ??
+          this.#saveProblem,
       }),
     )
-    return { alerts, kinds: this.#watcher.kinds, isStored: this.#init.file !== undefined }
+    const { service, file } = this.#init
+    const businessKinds = service() === undefined ? [] : BUSINESS_KINDS
+    return { alerts, kinds: this.#watcher.kinds, businessKinds, isStored: file !== undefined }
   }
 
   /** Of all webhooks: the failed requests since the start, and the messages that wait. */
@@ -131,25 +126,19 @@ export class Alerts {
     return { failures: this.#failures, waiting }
   }
 
-  /** Events count from the next block on. Throws `CLI_USAGE`, and the errors of the index. */
+  /** Messages count from the next block on. Throws `CLI_USAGE`, and the errors of the index and the service. */
   async add(settings: AlertSettings): Promise<void> {
-    const { name, event, kinds } = settings
+    const { name, event, business, kinds } = settings
     const missing = kinds.find((kind) => !this.#watcher.kinds.includes(kind))
     if (missing !== undefined)
       throw new UsageError(missing, 'start the console with the folder of the organisation')
-    const nextBlock =
-      event === undefined
-        ? 0
-        : await this.#withIndex(event.group, async (index) => {
-            const { latestBlock } = await index.status()
-            await index.events({ ...filterOf(event), fromBlock: latestBlock + 1 })
-            return latestBlock + 1
-          })
+    const nextBlock = event === undefined ? 0 : await firstEventBlock(this.#init.node, event)
+    const start = business && (await readBusiness(this.#init.service(), business, settings))
     if (this.#alerts.size >= ALERTS_MAX)
       throw new UsageError(name, `there can be ${ALERTS_MAX} alerts`)
     if ([...this.#alerts.keys()].some((one) => one.name === name))
       throw new UsageError(name, 'an alert has this name already')
-    const alert = { ...settings, nextBlock, open: [], waiting: [] }
+    const alert = { ...settings, nextBlock, cursor: start?.cursor, open: [], waiting: [] }
     this.#alerts.set(alert, newProgress())
     await this.#save().catch((error: unknown) => {
       this.#alerts.delete(alert)
@@ -220,11 +209,19 @@ export class Alerts {
             )
       for (const [alert, progress] of this.#alerts) {
         this.#noteStates(alert, progress, troubles)
-        // A slow receiver does not delay the others.
-        if (!progress.isBusy) void this.#work(alert, progress)
+        progress.isDue = true
       }
     } finally {
       this.#isLooking = false
+    }
+  }
+
+  #tick(): void {
+    if (this.#saves === 0) void this.#saveChanges()
+    for (const [alert, progress] of this.#alerts) {
+      progress.pausedTicks = Math.max(progress.pausedTicks - 1, 0)
+      // A slow receiver does not delay the others.
+      if (!progress.isBusy) void this.#work(alert, progress)
     }
   }
 
@@ -244,33 +241,32 @@ export class Alerts {
     for (const { trouble, state } of confirmed) {
       const { kind, ...details } = trouble
       alert.open = state === 'begin' ? [...alert.open, trouble] : without(alert.open, [trouble])
-      alert.waiting.push(
-        this.#message(alert, {
-          kind,
-          state,
-          text: troubleText(alert.language, trouble, state),
-          details,
-        }),
-      )
+      const text = troubleText(alert.language, trouble, state)
+      this.#note(alert, [{ kind, state, text, details }])
     }
   }
 
   async #work(alert: Alert, progress: Progress): Promise<void> {
     progress.isBusy = true
-    const failed = (error: unknown): void => void (progress.problem = messageOf(error))
-    let hasMore = true
-    while (hasMore && this.#runs(alert)) {
-      progress.problem = undefined
-      hasMore = (await this.#noteEvents(alert).catch(failed)) === true
-      if (alert.waiting.length === 0) break
-      // A message is more important than its copy on the disk.
-      await this.#save().catch(failed)
-      if (progress.pausedTurns-- > 0) break
-      await this.#send(alert, progress)
-      await this.#save().catch(failed)
+    for (let hasMore = true; hasMore && this.#runs(alert);) {
+      hasMore = alert.waiting.length >= READ_AHEAD || (await this.#read(alert, progress))
+      if (progress.pausedTicks === 0) await this.#send(alert, progress)
       hasMore &&= alert.waiting.length === 0
     }
     progress.isBusy = false
+  }
+
+  /** Takes a page of each source, so that neither holds back the other. Returns whether there may be more. */
+  async #read(alert: Alert, progress: Progress): Promise<boolean> {
+    const { isDue } = progress
+    progress.isDue = false
+    const hasEvents = isDue && (await this.#noteEvents(alert, progress))
+    const hasBusiness =
+      (isDue || alert.format === 'json') && (await this.#noteBusiness(alert, progress))
+    // A state gets another id when it is noted again after a crash. All other ids are stable, so they need not wait for the disk.
+    if (alert.waiting.some(({ state }) => state !== 'once')) await this.#saveChanges()
+    progress.isDue ||= hasEvents || (hasBusiness && alert.format !== 'json')
+    return hasEvents || hasBusiness
   }
 
   /** A request that fails holds back the later ones. */
@@ -280,60 +276,75 @@ export class Alerts {
       if (request === undefined) return
       progress.deliveryProblem = await this.#deliver(alert, request.content)
       if (progress.deliveryProblem !== undefined) {
-        progress.pausedTurns = Math.min(2 ** progress.failures++ - 1, PAUSED_TURNS_MAX)
+        progress.pausedTicks = Math.min(2 ** progress.failures++, this.#pausedTicksMax)
         return
       }
       progress.failures = 0
-      const sent = new Set(request.messages)
-      alert.waiting = alert.waiting.filter((one) => !sent.has(one))
+      this.#isChanged = true
+      if (alert.format === 'json') alert.waiting.shift()
+      else {
+        const sent = new Set(request.messages)
+        alert.waiting = alert.waiting.filter((one) => !sent.has(one))
+      }
     }
   }
 
-  /** Takes the events of whole blocks. Returns whether there are more. */
-  async #noteEvents(alert: Alert): Promise<boolean> {
-    const { event: chosen, language } = alert
-    if (chosen === undefined || alert.waiting.length >= EVENTS_WAITING) return false
-    const { group } = chosen
-    const { events, nextBlock, hasMore } = await this.#withIndex(group, (index) =>
-      nextEvents(index, chosen, alert.nextBlock),
-    )
-    alert.nextBlock = nextBlock
-    for (const event of events.map(shortened)) {
-      const message = this.#message(alert, {
-        kind: 'event',
-        state: 'once',
-        text: eventText(language, group, event),
-        details: { group, ...event },
-      })
-      alert.waiting.push({
-        ...message,
-        id: `${group}-${event.blockNumber}-${event.transactionIndex}-${event.logIndex}`,
-      })
+  async #noteEvents(alert: Alert, progress: Progress): Promise<boolean> {
+    if (alert.event === undefined) return false
+    try {
+      const { news, nextBlock, hasMore } = await readEvents(this.#init.node, alert.event, alert)
+      alert.nextBlock = nextBlock
+      this.#note(alert, news)
+      progress.eventProblem = undefined
+      return hasMore
+    } catch (error) {
+      progress.eventProblem = messageOf(error)
+      return false
     }
-    return hasMore
+  }
+
+  async #noteBusiness(alert: Alert, progress: Progress): Promise<boolean> {
+    if (alert.business === undefined) return false
+    try {
+      const { news, cursor } = await readBusiness(this.#init.service(), alert.business, alert)
+      const hasMoved = cursor !== alert.cursor
+      alert.cursor = cursor
+      this.#note(alert, news)
+      progress.businessProblem = undefined
+      return hasMoved
+    } catch (error) {
+      progress.businessProblem = messageOf(error)
+      return false
+    }
+  }
+
+  #note(alert: Alert, news: readonly News[]): void {
+    for (const one of news) alert.waiting.push(this.#message(alert, one))
+    this.#isChanged ||= news.length > 0
   }
 
   #runs(alert: Alert): boolean {
     return !this.#stopped.signal.aborted && this.#alerts.has(alert)
   }
 
-  #message({ name }: Alert, content: Omit<Message, 'id' | 'alert' | 'time'>): Message {
+  #message({ name }: Alert, { id, ...content }: News): Message {
     const { random, clock } = this.#init
     return {
-      id: toHex(random.bytes(12)),
+      id: id ?? toHex(random.bytes(12)),
       alert: name,
       time: new Date(clock.nowMs()).toISOString(),
       ...content,
     }
   }
 
-  async #withIndex<T>(groupId: number, ask: (index: ChainIndex) => Promise<T>): Promise<T> {
-    const client = this.#init.node.client(groupId)
-    try {
-      return await ask(client.index)
-    } finally {
-      await client.close()
-    }
+  /** A message is more important than its copy on the disk, so a failure is only shown. */
+  async #saveChanges(): Promise<void> {
+    if (!this.#isChanged) return
+    this.#isChanged = false
+    this.#saves += 1
+    this.#saveProblem = await this.#save().then(() => undefined, messageOf)
+    this.#isChanged ||= this.#saveProblem !== undefined
+    this.#saves -= 1
   }
 
   /** After the stop, the file may belong to the next console. */
@@ -351,7 +362,8 @@ export class Alerts {
 const newProgress = (): Progress => ({
   isBusy: false,
   failures: 0,
-  pausedTurns: 0,
+  pausedTicks: 0,
+  isDue: false,
   changes: new Set(),
 })
 const keyOf = ({ kind, subject }: Trouble): string => `${kind} ${subject}`
@@ -359,77 +371,4 @@ const keyOf = ({ kind, subject }: Trouble): string => `${kind} ${subject}`
 function without(all: readonly Trouble[], others: readonly Trouble[]): Trouble[] {
   const keys = new Set(others.map(keyOf))
   return all.filter((one) => !keys.has(keyOf(one)))
-}
-
-type ChosenEvent = NonNullable<AlertSettings['event']>
-
-function filterOf({ contract, name }: ChosenEvent): {
-  contract: string | undefined
-  event: string | undefined
-} {
-  return { contract: contract || undefined, event: name || undefined }
-}
-
-/** The position is a block and no cursor, so that it stays valid when the index is rebuilt. */
-async function nextEvents(
-  index: ChainIndex,
-  chosen: ChosenEvent,
-  fromBlock: number,
-): Promise<{ events: readonly IndexedEvent[]; nextBlock: number; hasMore: boolean }> {
-  const found: IndexedEvent[] = []
-  for (let cursor: string | undefined; ;) {
-    const page = await index.events({
-      ...filterOf(chosen),
-      fromBlock,
-      cursor,
-      order: 'oldest',
-      limit: EVENTS_WAITING,
-    })
-    found.push(...page.items)
-    if (page.next === null)
-      return {
-        events: found,
-        nextBlock: Math.max(fromBlock, page.indexedBlock + 1),
-        hasMore: false,
-      }
-    const nextBlock = found.at(-1)?.blockNumber ?? fromBlock
-    const events = found.filter(({ blockNumber }) => blockNumber < nextBlock)
-    if (events.length > 0) return { events, nextBlock, hasMore: true }
-    cursor = page.next
-  }
-}
-
-async function readAlerts(file: string): Promise<readonly Alert[]> {
-  if (!existsSync(file)) return []
-  const { alerts } = recordOf(await readJsonFile(file))
-  if (Array.isArray(alerts) && alerts.every(isAlert)) return alerts
-  if (!Array.isArray(alerts)) throw new UnreadableFileError(file, 'it has no list "alerts"')
-  const position = alerts.findIndex((one) => !isAlert(one)) + 1
-  throw new UnreadableFileError(
-    file,
-    `the alert at position ${position} is damaged; correct or remove it`,
-  )
-}
-
-function isAlert(value: unknown): value is Alert {
-  const { name, url, secret, kinds, open, waiting, nextBlock } = recordOf(value)
-  const hasLists = [kinds, open, waiting].every((one) => Array.isArray(one))
-  return (
-    hasLists &&
-    [name, secret].every((one) => typeof one === 'string') &&
-    URL.canParse(String(url)) &&
-    typeof nextBlock === 'number'
-  )
-}
-
-/** A receiver that refuses a long message would never get the following ones. */
-function shortened(event: IndexedEvent): IndexedEvent & { readonly isShortened?: true } {
-  if (JSON.stringify(event).length <= EVENT_LENGTH_MAX) return event
-  return {
-    ...event,
-    event: event.event?.slice(0, 100) ?? null,
-    data: '0x',
-    arguments: null,
-    isShortened: true,
-  }
 }

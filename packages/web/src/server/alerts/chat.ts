@@ -3,16 +3,16 @@
  * @module
  */
 import { type Clock, recordOf, utf8 } from '@bcos-ts/common'
-import { type Language, moreEventsText } from './texts.ts'
+import { type Language, moreBusinessText, moreEventsText } from './texts.ts'
 import type { Message } from './webhook.ts'
 
 const LINE_CHARACTERS_MAX = 500
-/** WeCom takes 2,048 bytes. The rest is for the line that counts further events. */
+/** WeCom takes 2,048 bytes. The rest is for the lines that count further messages. */
 const JOINED_BYTES_MAX = 1800
 const MINUTE_MS = 60_000
 /** DingTalk and WeCom take 20 requests a minute. After one more, DingTalk refuses the robot for ten minutes. */
 const PER_MINUTE = 18
-/** Events leave the rest to states. */
+/** Events and the messages of the service leave the rest to states. */
 const EVENTS_PER_MINUTE = 10
 
 /** The next request to a robot, with the messages that it settles. */
@@ -21,9 +21,12 @@ export interface ChatBatch {
   readonly text: string
 }
 
-/** Joins the waiting states that fit. Without states, it joins all events, and counts those that do not fit. */
+/** A test counts as a state. */
+const isState = ({ kind, state }: Message): boolean => state !== 'once' || kind === 'test'
+
+/** Joins the waiting states that fit. Without states, it joins all other messages, and counts those that do not fit. */
 export function chatBatch(waiting: readonly Message[], language: Language): ChatBatch {
-  const states = waiting.filter(({ kind }) => kind !== 'event')
+  const states = waiting.filter(isState)
   const lines: string[] = []
   let bytes = 0
   for (const message of states.length > 0 ? states : waiting) {
@@ -33,10 +36,13 @@ export function chatBatch(waiting: readonly Message[], language: Language): Chat
     lines.push(line)
   }
   if (states.length > 0) return { messages: states.slice(0, lines.length), text: lines.join('\n') }
-  const blocks = waiting
-    .slice(lines.length)
+  const rest = waiting.slice(lines.length)
+  const blocks = rest
+    .filter(({ kind }) => kind === 'event')
     .map(({ details }) => Number(recordOf(details)['blockNumber']))
   if (blocks.length > 0) lines.push(moreEventsText(language, blocks))
+  if (rest.length > blocks.length)
+    lines.push(moreBusinessText(language, rest.length - blocks.length))
   return { messages: [...waiting], text: lines.join('\n') }
 }
 
@@ -66,7 +72,7 @@ export class ChatRateLimit {
     const nowMs = this.#clock.nowMs()
     // A clock that is set back must not silence the robot.
     this.#requests = this.#requests.filter(({ atMs }) => Math.abs(nowMs - atMs) <= MINUTE_MS)
-    const limit = waiting.every(({ kind }) => kind === 'event') ? EVENTS_PER_MINUTE : PER_MINUTE
+    const limit = waiting.some(isState) ? PER_MINUTE : EVENTS_PER_MINUTE
     if (this.#requests.filter((one) => one.url === url).length >= limit) return false
     this.#requests.push({ url, atMs: nowMs })
     return true

@@ -2,11 +2,14 @@ import { UsageError } from '@bcos-ts/shell'
 import type { Route } from '../caller.ts'
 import { type Exchange, sendJson } from '../exchange.ts'
 import { answerInput, type Input } from '../input.ts'
-import type { Alerts, AlertSettings } from './alerts.ts'
+import type { AlertSettings } from './alert-file.ts'
+import type { Alerts } from './alerts.ts'
+import { BUSINESS_KINDS } from './business.ts'
 import { STATE_KINDS } from './watcher.ts'
 import { FORMATS } from './webhook.ts'
 
 const NAME_MAX = 64
+const KINDS: readonly string[] = [...STATE_KINDS, 'event', ...BUSINESS_KINDS]
 
 /** `change` is `add`, `remove` or `test`. */
 export function alertRoutes(alerts: Alerts): readonly (readonly [string, Route])[] {
@@ -20,9 +23,11 @@ export function alertRoutes(alerts: Alerts): readonly (readonly [string, Route])
       if (kind === 'remove') await caller.act('removeAlert', { name }, () => alerts.remove(name))
       else {
         const settings = settingsOf(input)
-        const { url, kinds, event } = settings
-        await caller.act('addAlert', { name, host: new URL(url).host, kinds, event }, () =>
-          alerts.add(settings),
+        const { url, kinds, event, business } = settings
+        await caller.act(
+          'addAlert',
+          { name, host: new URL(url).host, kinds, event, business },
+          () => alerts.add(settings),
         )
       }
       return sendJson(exchange, 200, {})
@@ -48,11 +53,7 @@ bcos_webhook_waiting_messages ${waiting}
 }
 
 function settingsOf(input: Input): AlertSettings {
-  const [name, url, chosen] = [
-    input.text('name').trim(),
-    input.text('url').trim(),
-    input.texts('kinds'),
-  ]
+  const [name, url] = [input.text('name').trim(), input.text('url').trim()]
   if (name === '' || name.length > NAME_MAX)
     throw new UsageError('name', `it needs 1 to ${NAME_MAX} characters`)
   const { protocol, username, password } = URL.canParse(url) ? new URL(url) : {}
@@ -64,7 +65,14 @@ function settingsOf(input: Input): AlertSettings {
   }
   const format = FORMATS.find((one) => one === input.text('format'))
   if (format === undefined) throw new UsageError('format', `choose one of ${FORMATS.join(', ')}`)
-  const kinds = STATE_KINDS.filter((kind) => chosen.includes(kind))
+  const language = input.text('language') === 'zh' ? 'zh' : 'en'
+  return { name, url, format, secret: input.text('secret'), language, ...choicesOf(input) }
+}
+
+function choicesOf(input: Input): Pick<AlertSettings, 'kinds' | 'event' | 'business'> {
+  const chosen = input.texts('kinds')
+  if (chosen.length === 0 || chosen.some((kind) => !KINDS.includes(kind)))
+    throw new UsageError('kinds', `choose at least one of ${KINDS.join(', ')}`)
   const event = chosen.includes('event')
     ? {
         group: input.number('group'),
@@ -72,9 +80,11 @@ function settingsOf(input: Input): AlertSettings {
         name: input.text('event').trim(),
       }
     : undefined
-  if (kinds.length + Number(event !== undefined) !== chosen.length || chosen.length === 0) {
-    throw new UsageError('kinds', `choose at least one of ${STATE_KINDS.join(', ')}, event`)
-  }
-  const language = input.text('language') === 'zh' ? 'zh' : 'en'
-  return { name, url, format, secret: input.text('secret'), language, kinds, event }
+  const ofService = BUSINESS_KINDS.filter((kind) => chosen.includes(kind))
+  const showsAmounts = input.has('showsAmounts') && input.boolean('showsAmounts')
+  const business =
+    ofService.length > 0
+      ? { group: input.number('group'), kinds: ofService, showsAmounts }
+      : undefined
+  return { kinds: STATE_KINDS.filter((kind) => chosen.includes(kind)), event, business }
 }

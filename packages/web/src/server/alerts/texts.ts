@@ -7,9 +7,9 @@ import type { IndexedEvent } from '@bcos-ts/protocol/ports'
 import type { Trouble } from './watcher.ts'
 
 export type Language = 'en' | 'zh'
-type Pair = readonly [en: string, zh: string]
+export type Pair = readonly [en: string, zh: string]
 
-const pick = (language: Language, [en, zh]: Pair): string => (language === 'zh' ? zh : en)
+export const pick = (language: Language, [en, zh]: Pair): string => (language === 'zh' ? zh : en)
 
 const STOPS: Readonly<Record<string, Pair>> = {
   quorum: ['too few sealers are online', '在线的共识节点不足'],
@@ -69,6 +69,13 @@ export function moreEventsText(language: Language, blocks: readonly number[]): s
   return pick(language, [
     `Further events in blocks ${from} to ${to}: ${count}. The page Audit lists them.`,
     `区块 ${from} 至 ${to} 中还有 ${count} 个事件，详见“审计”页面。`,
+  ])
+}
+
+export function moreBusinessText(language: Language, count: number): string {
+  return pick(language, [
+    `Further receipts, payments, offers and documents: ${count}. The web console lists them.`,
+    `另有 ${count} 条回执、收款、报价或文件消息，详见 Web 控制台。`,
   ])
 }
 

@@ -10,6 +10,9 @@ import { membersOf } from '../input.ts'
 const TIMEOUT_MS = 10_000
 const ANSWER_BYTES_MAX = 4096
 
+/** A receiver that refuses a long message would never get the following ones. */
+export const DETAILS_LENGTH_MAX = 16_384
+
 export const FORMATS = ['json', 'dingtalk', 'wecom', 'feishu'] as const
 
 export interface Webhook {
@@ -31,6 +34,9 @@ export interface Message {
   readonly text: string
   readonly details: object
 }
+
+/** A message before it belongs to an alert. Without an id, it gets a random one. */
+export type News = Omit<Message, 'id' | 'alert' | 'time'> & { readonly id?: string }
 
 /** Why the receiver has not taken the message; `undefined` when it has. A chat robot gets a text. */
 export async function deliver(

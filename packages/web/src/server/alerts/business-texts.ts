@@ -1,0 +1,75 @@
+/**
+ * The sentences about receipts, payments, offers and documents, with and without what is confidential.
+ * @module
+ */
+import {
+  type Document,
+  type Message,
+  moneyText,
+  type Offer,
+  type Operation,
+  type Payment,
+} from '@bcos-ts/service/internal'
+import { type Language, type Pair, pick } from './texts.ts'
+
+const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
+  openAccount: ['Opening an account', '开立账户'],
+  createAsset: ['Creating an asset', '创建资产'],
+  issue: ['Issuing money', '发行'],
+  pay: ['A payment', '付款'],
+  sendDocument: ['Sending a document', '发送文件'],
+  createReceivable: ['Creating a receivable', '登记应收账款'],
+  confirmReceivable: ['Confirming a receivable', '确认应收账款'],
+  makeOffer: ['An offer', '报价'],
+  acceptOffer: ['Accepting an offer', '接受报价'],
+  releaseOffer: ['Releasing an offer', '解除报价'],
+  deploy: ['Deploying a contract', '部署合约'],
+  call: ['Calling a contract', '调用合约'],
+  setApprovalRule: ['Changing the approval rule', '修改复核规则'],
+  unreadable: ['An operation', '操作'],
+}
+
+type Money = (amount: string | undefined, asset: string) => string
+
+/** The service words the full sentences in English. Without `isFull`, a sentence has only what the chain shows to all members. */
+export function businessText(language: Language, message: Message, isFull: boolean): string {
+  if (isFull && language === 'en') return message.text
+  const { operation, payment, offer, document } = message
+  const money: Money = (amount, asset) =>
+    isFull && amount !== undefined ? moneyText(amount, asset) : asset
+  const pair =
+    (operation && receiptText(operation, money)) ??
+    (payment && paymentText(payment, money)) ??
+    (offer && offerText(offer, message.id.startsWith('release-'), money)) ??
+    (document && documentText(document, isFull))
+  return pair === undefined ? message.kind : pick(language, pair)
+}
+
+function receiptText({ kind, terms, state }: Operation, money: Money): Pair {
+  const [en, zh] = OPERATIONS[kind]
+  const facts = [terms.to, terms.asset && money(terms.amount, terms.asset)].filter(Boolean)
+  const outcome = state === 'succeeded' ? '成功' : '未生效'
+  return facts.length === 0
+    ? [`${en}: ${state}`, `${zh}：${outcome}`]
+    : [`${en} (${facts.join(', ')}): ${state}`, `${zh}（${facts.join('，')}）：${outcome}`]
+}
+
+function paymentText({ from, to, amount, asset }: Payment, money: Money): Pair {
+  const sum = money(amount, asset)
+  return [
+    `${to?.name} has received ${sum} from ${from?.name ?? 'the issuer'}`,
+    `${to?.name} 收到 ${from?.name ?? '发行方'} 的付款：${sum}`,
+  ]
+}
+
+function offerText({ from, to, amount, asset }: Offer, hasEnded: boolean, money: Money): Pair {
+  const sum = money(amount, asset)
+  return hasEnded
+    ? [`The offer of ${sum} to ${to.name} has ended`, `向 ${to.name} 的报价已结束：${sum}`]
+    : [`${from.name} offers ${sum}`, `${from.name} 发来报价：${sum}`]
+}
+
+function documentText({ sender, name }: Document, isFull: boolean): Pair {
+  const shown = isFull && name !== undefined ? ` ${JSON.stringify(name)}` : ''
+  return [`${sender.name} has sent a document${shown}`, `${sender.name} 发来文件${shown}`]
+}

@@ -1,0 +1,142 @@
+/**
+ * API tokens of back ends. Each is a file that is named after its SHA-256 hash, so commands and a running console need no lock.
+ * A token has 256 random bits, so a slow hash would add nothing.
+ * @module
+ */
+import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { LruMap, type RandomSource, recordOf, systemRandom, toHex } from '@bcos-ts/common'
+import {
+  systemCodeOf,
+  systemReasonOf,
+  UnreadableFileError,
+  UnwritableFileError,
+  UsageError,
+} from '@bcos-ts/shell'
+import { CachedFile } from './cached-file.ts'
+import { readJsonFile } from './json-file.ts'
+import { assertName } from './password-file.ts'
+import { makePrivateFolder, replaceFile } from './replace-file.ts'
+import type { WebUser } from './roles.ts'
+
+const ROLES = ['application', 'clerk', 'auditor'] as const
+const TOKEN_BYTES = 32
+const CACHED_MAX = 1000
+const FILE_NAME = /^[0-9a-f]{64}\.json$/
+
+interface Entry {
+  readonly name: string
+  readonly role: (typeof ROLES)[number]
+  readonly fileName: string
+}
+
+/**
+ * Makes an API token for the console with this `dataFolder`, and returns it. It replaces a token of the same name.
+ * `role` is `application`, `clerk` or `auditor`. Without it, a name keeps its role, and a new one is an application.
+ * Throws `CLI_USAGE` for an invalid name or role.
+ */
+export function addWebToken(
+  dataFolder: string,
+  token: { readonly name: string; readonly role?: string | undefined },
+): Promise<string> {
+  return new Tokens(dataFolder, systemRandom).add(token.name, token.role)
+}
+
+/** Removes an API token, which a running console refuses from then on. Throws `CLI_USAGE` for an unknown name. */
+export function removeWebToken(dataFolder: string, name: string): Promise<void> {
+  return new Tokens(dataFolder, systemRandom).remove(name)
+}
+
+export class Tokens {
+  readonly #folder: string
+  readonly #random: RandomSource
+  readonly #cached = new LruMap<string, CachedFile<Entry | undefined>>(CACHED_MAX)
+
+  constructor(dataFolder: string, random: RandomSource) {
+    this.#folder = join(dataFolder, 'tokens')
+    this.#random = random
+  }
+
+  /** `undefined` for a wrong or removed token. */
+  async userOf(token: string): Promise<WebUser | undefined> {
+    const fileName = fileNameOf(token)
+    const file =
+      this.#cached.get(fileName) ??
+      new CachedFile(join(this.#folder, fileName), () => this.#read(fileName))
+    const entry = await file.content()
+    if (entry === undefined) return undefined
+    this.#cached.set(fileName, file)
+    return userOf(entry)
+  }
+
+  async users(): Promise<readonly WebUser[]> {
+    return (await this.#entries()).map(userOf)
+  }
+
+  async list(): Promise<readonly WebUser[]> {
+    return (await this.#entries()).map(({ name, role }) => ({ name, role }))
+  }
+
+  async add(name: string, chosenRole: string | undefined): Promise<string> {
+    assertName(name)
+    const earlier = await this.#named(name)
+    const wanted = chosenRole?.toLowerCase() ?? earlier[0]?.role ?? 'application'
+    const role = ROLES.find((one) => one === wanted)
+    if (role === undefined) throw new UsageError('role', `a token has one of ${ROLES.join(', ')}`)
+    const token = `bcos_${toHex(this.#random.bytes(TOKEN_BYTES))}`
+    await makePrivateFolder(this.#folder)
+    await replaceFile(join(this.#folder, fileNameOf(token)), `${JSON.stringify({ name, role })}\n`)
+    await this.#delete(earlier)
+    return token
+  }
+
+  async remove(name: string): Promise<void> {
+    const found = await this.#named(name)
+    if (found.length === 0) throw new UsageError(name, `there is no such token in ${this.#folder}`)
+    await this.#delete(found)
+  }
+
+  async #delete(entries: readonly Entry[]): Promise<void> {
+    for (const file of entries.map(({ fileName }) => join(this.#folder, fileName)))
+      await rm(file, { force: true }).catch((error: unknown) => {
+        throw new UnwritableFileError(file, systemReasonOf(error), error)
+      })
+  }
+
+  /** A name has several tokens if two commands have made one at the same time. */
+  async #named(name: string): Promise<readonly Entry[]> {
+    return (await this.#entries()).filter((one) => one.name === name)
+  }
+
+  async #entries(): Promise<readonly Entry[]> {
+    const names = await readdir(this.#folder).catch((error: unknown) => {
+      if (systemCodeOf(error) === 'ENOENT') return []
+      throw new UnreadableFileError(this.#folder, systemReasonOf(error))
+    })
+    const entries = await Promise.all(
+      names.filter((one) => FILE_NAME.test(one)).map((one) => this.#read(one)),
+    )
+    return entries
+      .filter((one) => one !== undefined)
+      .toSorted((a, b) => a.name.localeCompare(b.name))
+  }
+
+  async #read(fileName: string): Promise<Entry | undefined> {
+    const file = join(this.#folder, fileName)
+    if (!existsSync(file)) return undefined
+    const { name, role: stored } = recordOf(await readJsonFile(file))
+    const role = ROLES.find((one) => one === stored)
+    if (typeof name === 'string' && role !== undefined) return { name, role, fileName }
+    throw new UnreadableFileError(file, 'it lacks the name or the role of a token; remove it')
+  }
+}
+
+const fileNameOf = (token: string): string =>
+  `${createHash('sha256').update(token).digest('hex')}.json`
+
+/** The name of a user has no colon. */
+function userOf({ name, role, fileName }: Entry): WebUser {
+  return { name: `token:${name}`, role, credential: fileName.slice(0, 32), isProgram: true }
+}

@@ -1,0 +1,169 @@
+// @module-tag system
+/** Who may use the service of the member. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { addWebToken, removeWebToken, setWebPassword, WEB_ROLES } from '../src/index.ts'
+import { bearer, type MemberConsole, startMemberConsole } from './member-console.ts'
+import { cookieOf, send } from './support.ts'
+
+vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 })
+const password = 'correct horse'
+const PAYMENT = { to: 'bank-b', asset: 'usd', amount: '500' }
+const problem = (code: string, message = '') => ({
+  code,
+  message: expect.stringContaining(message),
+  remedy: expect.any(String),
+})
+let test: MemberConsole
+
+const status = async (...given: Parameters<MemberConsole['ask']>) =>
+  (await test.ask(...given)).status
+const enter = async (name: string) => ({
+  cookie: cookieOf(
+    await send(test.web.port, '/api/login', { body: JSON.stringify({ name, password }) }),
+  ),
+})
+
+beforeAll(async () => {
+  test = await startMemberConsole()
+})
+afterAll(() => test.stop())
+
+it('serves a token at once and without a file of users, only below /api/v1, and stores its hash', async () => {
+  const token = await addWebToken(test.dataFolder, { name: 'erp' })
+  expect(await test.ask(bearer(token), 'payments', PAYMENT)).toMatchObject({
+    status: 200,
+    body: { state: 'succeeded', requestedBy: 'token:erp' },
+  })
+  expect(await status(bearer(token), '/api/history')).toBe(401)
+  expect((await test.ask(bearer(token), '/api/session')).body.user).toBeNull()
+  const stored = readdirSync(test.dataFolder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name !== 'tokens')
+    .map((name) => name + readFileSync(join(test.dataFolder, name), 'utf8'))
+  expect(stored.join()).not.toContain(token.slice(5))
+  await removeWebToken(test.dataFolder, 'erp')
+  expect(await status(bearer(token), 'balances')).toBe(401)
+  expect(await status({ ...test.link, ...bearer(token) }, 'balances')).toBe(401)
+  await expect(removeWebToken(test.dataFolder, 'erp')).rejects.toThrow('no such token')
+})
+
+it('makes a token anew with its role, and none for an administrator', async () => {
+  const change = (request: object) => test.ask(test.link, '/api/tokens', request)
+  const first = (await change({ change: 'add', name: 'books', role: 'auditor' })).body.token
+  expect(await status(bearer(first), 'balances')).toBe(200)
+  for (const wrong of [{ name: 'books' }, { name: '../x' }, { name: 'x', role: 'administrator' }])
+    expect((await change({ change: 'add', ...wrong })).status).toBe(400)
+  const second = (await change({ change: 'renew', name: 'books' })).body.token
+  expect(await status(bearer(first), 'balances')).toBe(401)
+  expect(await status(bearer(second), 'payments', PAYMENT)).toBe(403)
+  expect((await test.ask(test.link, '/api/tokens')).body).toEqual([
+    { name: 'books', role: 'auditor' },
+  ])
+})
+
+it('limits wrong tokens, and still serves a right one from that address', async () => {
+  const token = await addWebToken(test.dataFolder, { name: 'erp' })
+  await expect
+    .poll(() => test.ask(bearer('wrong'), 'balances'), { interval: 1 })
+    .toEqual({ status: 429, body: problem('SERVICE_BUSY') })
+  expect(await status(bearer(token), 'balances')).toBe(200)
+  expect(await status(test.link, 'balances')).toBe(200)
+})
+
+it('refuses other host names and the pages of other origins, in the form of the API', async () => {
+  const back = {
+    ...bearer(await addWebToken(test.dataFolder, { name: 'erp' })),
+    host: 'bank.example',
+  }
+  expect(await test.ask(back, 'balances')).toEqual({
+    status: 403,
+    body: problem('SERVICE_FORBIDDEN', '--allow-host'),
+  })
+  for (const page of [
+    { origin: 'http://127.0.0.1:1' },
+    { origin: 'null' },
+    { 'sec-fetch-site': 'same-site' },
+  ])
+    for (const request of [undefined, PAYMENT])
+      expect((await test.ask({ ...test.link, ...page }, 'payments', request)).body).toEqual(
+        problem('SERVICE_FORBIDDEN'),
+      )
+  await test.restart({ allowedHosts: ['bank.example'] })
+  expect(await status(back, 'balances')).toBe(200)
+})
+
+it('gives each role its routes of the service', async () => {
+  for (const role of WEB_ROLES)
+    await setWebPassword(test.passwordFile, { name: role, password, role })
+  await test.restart({ passwordFile: test.passwordFile })
+  const programs = ['administrator', 'application']
+  const payers = [...programs, 'clerk']
+  const routes = [
+    [
+      [...payers, 'auditor'],
+      undefined,
+      'balances payments documents/0/content messages /api/v1/member',
+    ],
+    [
+      payers,
+      {},
+      'payments offers acceptances releases accounts documents receivables confirmations',
+    ],
+    [payers, {}, 'operations/x/approval operations/x/refusal'],
+    [programs, {}, 'calls deployments assets issues'],
+    [['administrator'], {}, 'approval-rule'],
+  ] as const
+  for (const role of WEB_ROLES) {
+    const user = await enter(role)
+    for (const [roles, request, paths] of routes)
+      for (const path of paths.split(' '))
+        expect((await status(user, path, request)) !== 403, `${role} ${path}`).toBe(
+          roles.some((one) => one === role),
+        )
+  }
+})
+
+it('lets no administrator be the second person, whatever login it makes', async () => {
+  const admin = await enter('administrator')
+  const erp = bearer(await addWebToken(test.dataFolder, { name: 'erp' }))
+  const people = ['administrator', 'clerk', 'application', 'token:erp']
+  const rule = { people, limits: [{ asset: 'usd', amount: '100' }] }
+  expect(await status(admin, 'approval-rule', rule)).toBe(200)
+  const request = async (who: typeof erp): Promise<string> => {
+    const { body } = await test.ask(who, 'payments', PAYMENT)
+    expect(body.state).toBe('awaitingApproval')
+    return `operations/${body.id}/approval`
+  }
+  const ofToken = await request(erp)
+  expect(await status(admin, ofToken, {})).toBe(200)
+  const own = await request(admin)
+  expect(await status(erp, own, {})).toBe(403)
+
+  const change = (path: string, body: object) =>
+    test.ask(admin, `/api/${path}`, { password, ...body })
+  await change('users', { change: 'add', name: 'new', role: 'administrator' })
+  await change('users', { change: 'password', name: 'application' })
+  expect((await change('users', { change: 'add', name: 'token:erp', role: 'clerk' })).status).toBe(
+    400,
+  )
+  const others = [
+    await enter('new'),
+    await enter('application'),
+    bearer((await change('tokens', { change: 'renew', name: 'erp' })).body.token),
+    bearer((await change('tokens', { change: 'add', name: 'clerk' })).body.token),
+    test.link,
+  ]
+  for (const other of others) {
+    expect(await status(other, own, {})).toBe(403)
+    expect((await test.ask(admin, await request(other), {})).body.state).toBe('awaitingApproval')
+  }
+  expect(await status(admin, own, {})).toBe(403)
+  for (const who of [admin, test.link])
+    expect(await status(who, 'approval-rule', { people: [], limits: [] })).toBe(202)
+  for (const method of ['sendTransaction', 'eth_sendTransaction', 'eth_sign'])
+    expect((await change('rpc', { method, params: [] })).status).toBe(403)
+  for (const method of ['replaceAccount', 'register', 'handOver'])
+    expect((await change('alliance', { method })).status).not.toBe(200)
+  expect(await status(await enter('clerk'), own, {})).toBe(200)
+})
