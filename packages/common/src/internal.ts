@@ -16,3 +16,4 @@ export {
 export { editDistance } from './edit-distance.ts'
 export { typedPath, withHome } from './typed-path.ts'
 export { commonErrorGuide } from './error-guide.ts'
+export { rolesInClaim } from './claims.ts'

@@ -2,7 +2,7 @@
  * Reads the rights of a JWT from its claims.
  * @module
  */
-import { recordOf } from '@bcos-ts/common'
+import { rolesInClaim } from '@bcos-ts/common/internal'
 import { Refusal } from './refusal.ts'
 import { includesMethod, parseGroups, parseMethods, type Rights } from './rights.ts'
 
@@ -27,7 +27,7 @@ export function rightsOfClaims(claims: Claims, most: JwtRights): Rights | Refusa
   const groups = claimed.groups?.filter((id) => most.groups?.includes(id) ?? true) ?? most.groups
   const { methodsClaim: claim, methodsPrefix: prefix = '', rate } = most
   if (claim === undefined) return { methods: own ?? most.methods, groups, rate }
-  const roles = methodsOfRoles(valueAt(claims, claim), prefix)
+  const roles = rolesInClaim(claims, claim, prefix).flatMap(methodsOfRole)
   if (roles.length === 0) {
     const example = `${prefix}${most.methods[0] ?? 'read'}`
     return new Refusal(403, `the JWT has no right in its claim ${claim}, such as ${example}`)
@@ -38,24 +38,9 @@ export function rightsOfClaims(claims: Claims, most: JwtRights): Rights | Refusa
 /** Issuers write lists as arrays or as text. */
 const textOfClaim = (claim: unknown): string => [claim].flat().join(',')
 
-/** Names in a path can contain dots themselves, as `https://bank.example/roles` does. */
-function valueAt(value: unknown, path: string): unknown {
-  const claims = recordOf(value)
-  if (Object.hasOwn(claims, path)) return claims[path]
-  return Object.keys(claims)
-    .filter((name) => path.startsWith(`${name}.`))
-    .map((name) => valueAt(claims[name], path.slice(name.length + 1)))
-    .find((found) => found !== undefined)
-}
-
 /** Such a claim also has roles for other services, and `read only` in a list is one of them. */
-function methodsOfRoles(claim: unknown, prefix: string): readonly string[] {
-  const roles: unknown = typeof claim === 'string' ? claim.split(/[\s,]+/) : claim
-  return (Array.isArray(roles) ? roles : []).flatMap((role: unknown) => {
-    if (typeof role !== 'string' || !role.startsWith(prefix)) return []
-    const name = role.slice(prefix.length)
-    return /^[\w.-]+\*?$/.test(name) ? (parseMethods(name) ?? []) : []
-  })
+function methodsOfRole(name: string): readonly string[] {
+  return /^[\w.-]+\*?$/.test(name) ? (parseMethods(name) ?? []) : []
 }
 
 /** The entries of each list that the other one allows in full. */
