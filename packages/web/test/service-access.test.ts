@@ -96,7 +96,11 @@ it('refuses other host names and the pages of other origins, in the form of the 
 it('gives each role its routes of the service', async () => {
   for (const role of WEB_ROLES)
     await setWebPassword(test.passwordFile, { name: role, password, role })
-  await test.restart({ passwordFile: test.passwordFile })
+  await test.restart({
+    passwordFile: test.passwordFile,
+    alliance: () => expect.unreachable(),
+    keyBackups: { hasBackups: () => true, keepText: () => expect.unreachable() },
+  })
   const programs = ['administrator', 'application']
   const payers = [...programs, 'clerk']
   const routes = [
@@ -164,6 +168,8 @@ it('lets no administrator be the second person, whatever login it makes', async 
   for (const method of ['sendTransaction', 'eth_sendTransaction', 'eth_sign'])
     expect((await change('rpc', { method, params: [] })).status).toBe(403)
   for (const method of ['replaceAccount', 'register', 'handOver'])
-    expect((await change('alliance', { method })).status).not.toBe(200)
+    expect((await change('alliance', { method })).status).toBe(403)
+  const secret = '-----BEGIN PRIVATE KEY-----\nc2VjcmV0\n-----END PRIVATE KEY-----\n'
+  expect((await change('keys', { label: '../service/main', secret })).status).toBe(403)
   expect(await status(await enter('clerk'), own, {})).toBe(200)
 })

@@ -19,11 +19,12 @@ import {
   startWebConsole,
   WEB_ROLES,
   type WebConsoleInit,
+  type WebRole,
 } from '@bcos-ts/web'
 import { stopSignal } from '../stop-signal.ts'
 import { SetupProcess } from './alliance/setup-process.ts'
 import type { CommandContext } from './context.ts'
-import { append, CA_FILE, portOf, TOKEN_FILE } from './options.ts'
+import { append, CA_FILE, helpList, portOf, TOKEN_FILE } from './options.ts'
 
 interface WebOptions extends AccessFiles {
   readonly url?: string
@@ -34,6 +35,7 @@ interface WebOptions extends AccessFiles {
   readonly allowHost: readonly string[]
   readonly trustedProxy?: readonly string[]
   readonly users?: string
+  readonly oidc?: string
   readonly addUser?: string
   readonly role?: string
   readonly removeUser?: string
@@ -42,6 +44,16 @@ interface WebOptions extends AccessFiles {
   readonly data?: string
   readonly index?: string
   readonly passwordFile?: string
+}
+
+const ROLE_HELP: Readonly<Record<WebRole, string>> = {
+  viewer: 'changes nothing',
+  developer: 'reads documents, and sends transactions with own keys',
+  administrator: 'does everything, and manages users, tokens and alerts',
+  clerk: "pays with the organisation's money, trades receivables, sends documents",
+  auditor: "reads the organisation's amounts and documents",
+  operator: 'sees the backups, and decides in the inbox',
+  application: 'does what a clerk does, issues assets, deploys and calls contracts',
 }
 
 export function addWeb({ program, terminal, clock }: CommandContext): void {
@@ -73,6 +85,10 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
       append,
     )
     .option('--users <file>', 'file with users, who log in with a password')
+    .option(
+      '--oidc <file>',
+      "JSON file that describes the company's OpenID Connect provider, for logins",
+    )
     .option('--add-user <name>', 'add a user to the file, or change the password, and exit')
     .option(
       '--role <role>',
@@ -87,6 +103,10 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
     )
     .option('--index <folder>', 'keep an index in this folder, for a node without one (C++)')
     .option('--password-file <file>', 'with --add-user: read the password from its first line')
+    .addHelpText(
+      'after',
+      `\nRoles, each of which reads the chain:\n${helpList(WEB_ROLES.map((role) => [role, ROLE_HELP[role]]))}`,
+    )
     .action((folder: string | undefined, options: WebOptions) =>
       runWeb({ terminal, clock }, folder, options),
     )
@@ -121,6 +141,7 @@ async function runWeb(
     port: portOf('--port', options.port),
     allowedHosts: options.allowHost,
     passwordFile: users,
+    oidcFile: options.oidc,
     indexFolder: options.index,
     dataFolder,
   })

@@ -1,6 +1,7 @@
 import { type Clock, type RandomSource, toHex } from '@bcos-ts/common'
 import { shareOf } from '@bcos-ts/secure-link/internal'
 import type { Caller } from './caller.ts'
+import { readCookie, setCookie } from './cookies.ts'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 import { membersOf } from './input.ts'
 import type { Identity, PasswordFile } from './password-file.ts'
@@ -37,22 +38,21 @@ export class Login {
     return this.#passwords !== undefined
   }
 
-  /** All people who can log in, with their credentials. */
+  /** The users who have a password, with their credentials. */
   async users(): Promise<readonly WebUser[]> {
     return (await this.#passwords?.identities()) ?? []
   }
 
   /** The user with the role that it has now. */
   userOf(exchange: Exchange): Promise<WebUser | undefined> {
-    return this.#current(this.#sessions.userOf(secretOf(exchange)))
+    return this.#current(this.#sessions.userOf(readCookie(exchange, 'web')))
   }
 
   /** Answers with a cookie, or with the reason: `wrong`, `busy` or `limit`. */
   async open(exchange: Exchange, nobody: Caller): Promise<void> {
-    const { request, response } = exchange
     const address = shareOf(nobody.address)
     if (!this.#limit.mayTry(address)) return sendJson(exchange, 429, { reason: 'limit' })
-    const credentials = credentialsOf(await readBody(request, BODY_BYTES_MAX))
+    const credentials = credentialsOf(await readBody(exchange.request, BODY_BYTES_MAX))
     const result = await this.#check(credentials)
     if (result === 'busy') return sendJson(exchange, 503, { reason: result })
     const user = typeof result === 'string' ? undefined : await this.#current(result)
@@ -63,20 +63,30 @@ export class Login {
       return sendJson(exchange, 401, { reason: 'wrong' })
     }
     await nobody.as(user).note('login', {})
-    response.setHeader('Set-Cookie', cookie(exchange, this.#sessions.open(result)))
+    setCookie(exchange, 'web', this.#sessions.open(result))
     return sendJson(exchange, 200, { user: user.name })
   }
 
+  /** Opens a session for a user whom the company's provider has confirmed. The role stays until the session ends. */
+  admit(
+    exchange: Exchange,
+    user: WebUser,
+    { lifeMs, isSecure }: { readonly lifeMs: number; readonly isSecure: boolean },
+  ): void {
+    setCookie(exchange, 'web', this.#sessions.open(user, lifeMs), { isSecure })
+  }
+
   async close(exchange: Exchange, caller: Caller): Promise<void> {
-    this.#sessions.close(secretOf(exchange))
-    exchange.response.setHeader('Set-Cookie', `${cookie(exchange, '')}; Max-Age=0`)
+    this.#sessions.close(readCookie(exchange, 'web'))
+    setCookie(exchange, 'web', '', { seconds: 0 })
     if (caller.user !== undefined) await caller.note('logout', {})
     sendJson(exchange, 200, {})
   }
 
-  async #current(identity: Identity | undefined): Promise<WebUser | undefined> {
+  async #current(identity: Identity | WebUser | undefined): Promise<WebUser | undefined> {
     if (identity === LINK) return { name: '', role: 'administrator' }
-    return identity && this.#passwords?.userOf(identity)
+    if (identity === undefined || 'role' in identity) return identity
+    return this.#passwords?.userOf(identity)
   }
 
   async #check({ token, name, password }: Credentials): ReturnType<PasswordFile['check']> {
@@ -99,21 +109,4 @@ function credentialsOf(body: string | undefined): Credentials {
     return typeof value === 'string' && value.length <= TEXT_MAX ? value : ''
   }
   return { token: text('token'), name: text('name'), password: text('password') }
-}
-
-/** Cookies do not belong to a port, so two consoles of a machine need two names. */
-function cookieName({ request }: Exchange): string {
-  return `bcos-ts-web-${request.socket.localPort ?? 0}`
-}
-
-function cookie(exchange: Exchange, secret: string): string {
-  const isSecure = exchange.request.headers.origin?.startsWith('https:') === true
-  const text = `${cookieName(exchange)}=${secret}; Path=/; HttpOnly; SameSite=Strict`
-  return isSecure ? `${text}; Secure` : text
-}
-
-function secretOf(exchange: Exchange): string {
-  const name = cookieName(exchange)
-  const pairs = (exchange.request.headers.cookie ?? '').split(';').map((one) => one.trim())
-  return pairs.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length + 1) ?? ''
 }

@@ -2,6 +2,9 @@ import type { IncomingHttpHeaders } from 'node:http'
 
 const OWN: readonly string[] = ['localhost', '127.0.0.1', '[::1]']
 
+/** Whether a host name means this machine. */
+export const isOwnHost = (name: string): boolean => OWN.includes(name)
+
 /**
  * Refuses requests under foreign host names, which a page can let point to this machine, and requests of foreign pages.
  */

@@ -37,6 +37,8 @@ export const PUBLIC_ROUTES: ReadonlySet<string> = new Set([
   'POST /api/login',
   'POST /api/logout',
   'GET /api/session',
+  'GET /api/oidc/start',
+  'GET /api/oidc/callback',
   'GET /metrics',
 ])
 

@@ -17,6 +17,7 @@ import {
 import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import type { Login } from './login.ts'
+import type { OidcLogin } from './oidc/oidc-login.ts'
 import { isOfForeignPage } from './origin-check.ts'
 import { rightsOf, type WebUser } from './roles.ts'
 import { bearerOf, TokenCheck } from './token-check.ts'
@@ -49,6 +50,7 @@ export function refuseOrigin(exchange: Exchange, message: string): void {
 export interface MemberServiceInit {
   readonly find: (() => ServiceInit | undefined) | undefined
   readonly login: Login
+  readonly oidc: OidcLogin | undefined
   readonly tokens: Tokens | undefined
   readonly clock: Clock
 }
@@ -115,14 +117,18 @@ export class MemberService {
   }
 
   #apiCallerOf(caller: Caller): ApiCaller | undefined {
-    const [{ user }, { login, tokens }] = [caller, this.#init]
+    const [{ user }, { login, oidc, tokens }] = [caller, this.#init]
     return (
       user && {
         actor: actorOf(user),
         rights: rightsOf(user.role),
         note: (action, details) => caller.note(action, details),
         knownActors: async () =>
-          [...(await login.users()), ...((await tokens?.users()) ?? [])].map(actorOf),
+          [
+            ...(await login.users()),
+            ...(oidc?.users() ?? []),
+            ...((await tokens?.users()) ?? []),
+          ].map(actorOf),
       }
     )
   }

@@ -1,6 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { type Clock, LruMap, type RandomSource, toHex, utf8 } from '@bcos-ts/common'
 import type { Identity } from './password-file.ts'
+import type { WebUser } from './roles.ts'
 
 const SECRET_BYTES = 32
 const IDLE_MS = 12 * 3_600_000
@@ -11,7 +12,8 @@ const FAILURES_MS = 60_000
 const ADDRESSES_MAX = 10_000
 
 interface Session {
-  readonly user: Identity
+  readonly user: Identity | WebUser
+  readonly endsAtMs: number
   usedAtMs: number
 }
 
@@ -26,18 +28,19 @@ export class Sessions {
     this.#random = random
   }
 
-  /** The secret of a new session. */
-  open(user: Identity): string {
+  /** The secret of a new session. It ends after `lifeMs`, also while it is used. */
+  open(user: Identity | WebUser, lifeMs: number = Infinity): string {
     const secret = toHex(this.#random.bytes(SECRET_BYTES))
-    this.#sessions.set(secret, { user, usedAtMs: this.#clock.nowMs() })
+    const nowMs = this.#clock.nowMs()
+    this.#sessions.set(secret, { user, usedAtMs: nowMs, endsAtMs: nowMs + lifeMs })
     return secret
   }
 
-  userOf(secret: string): Identity | undefined {
+  userOf(secret: string): Identity | WebUser | undefined {
     const session = this.#sessions.get(secret)
     const nowMs = this.#clock.nowMs()
     if (session === undefined) return undefined
-    if (nowMs - session.usedAtMs > IDLE_MS) {
+    if (nowMs - session.usedAtMs > IDLE_MS || nowMs >= session.endsAtMs) {
       this.close(secret)
       return undefined
     }

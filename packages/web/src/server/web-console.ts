@@ -27,6 +27,7 @@ import { Login } from './login.ts'
 import { nameRoutes } from './names.ts'
 import { type KeyBackups, keyRoutes } from './new-keys.ts'
 import { NodeProxy } from './node-proxy.ts'
+import { CALLBACK_PATH, OidcLogin } from './oidc/oidc-login.ts'
 import { OriginCheck } from './origin-check.ts'
 import { PasswordFile } from './password-file.ts'
 import type { Problem } from './problem.ts'
@@ -66,6 +67,8 @@ export interface WebConsoleInit {
   readonly allowedHosts?: readonly string[]
   /** File with users: see `setWebPassword`. Without it, only the link logs in. */
   readonly passwordFile?: string | undefined
+  /** JSON file that describes the company's OpenID Connect provider, through which staff then log in. It needs `dataFolder`. */
+  readonly oidcFile?: string | undefined
   /** Folder for the log of actions, the alerts and the API tokens; it is created. Without it, log and alerts are lost when the console stops. */
   readonly dataFolder?: string | undefined
   /** Folder in which the console keeps an index itself, for a node without one. */
@@ -108,7 +111,7 @@ const DEADLINE_MS = 30_000
 /** For a document of 1 GiB. */
 const UPLOAD_MS = 3_600_000
 
-/** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen, and `CLI_FILE_UNWRITABLE` for `dataFolder`. */
+/** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen, `CLI_FILE_UNWRITABLE` for `dataFolder`, and `CLI_FILE_UNREADABLE` for `oidcFile`. */
 export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole> {
   const { clock = systemClock, random = systemRandom, host = HOST, passwordFile } = init
   const followed = followedNode(init)
@@ -118,21 +121,23 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const passwords = passwordFile === undefined ? undefined : new PasswordFile(passwordFile, random)
   const log = await openLog(init.dataFolder, clock)
   const login = new Login({ clock, random, passwords })
-  const origins = new OriginCheck(init.allowedHosts)
+  const { alliance, examine, dataFolder } = init
+  const oidc = await openOidc(init, clock, random)
+  const origins = originsOf(init, oidc)
   const files = await StaticFiles.read()
   const compiler = new ServerCompiler()
   const verifier = new SourceVerifier(clock)
   const others = otherNodesOf(init)
-  const { alliance, examine, dataFolder } = init
   const file = dataFolder === undefined ? undefined : join(dataFolder, 'alerts.json')
   const tokens = dataFolder === undefined ? undefined : new Tokens(dataFolder, random)
-  const service = new MemberService({ find: init.service, login, tokens, clock })
+  const service = new MemberService({ find: init.service, login, oidc, tokens, clock })
   const sources = { node, alliance, examine, service: () => service.client() }
   const alerts = await Alerts.open({ file, ...sources, clock, random })
   const callerOf: Dispatched['callerOf'] = (exchange, user) =>
     new Caller(exchange, user, log, proxies.addressOf(exchange.request))
   const routes = new Map([
-    ...routesOf({ node, others, history, login, compiler, verifier, service, init }),
+    ...routesOf({ node, others, history, login, oidc, compiler, verifier, service, init }),
+    ...(oidc?.routes(login) ?? []),
     ...keyRoutes(init.keyBackups),
     ...administrationRoutes(log, passwords, tokens),
     ...alertRoutes(alerts),
@@ -185,7 +190,7 @@ function dispatcher({
   return async (exchange) => {
     for (const [name, value] of Object.entries(SECURITY_HEADERS))
       exchange.response.setHeader(name, value)
-    const refusal = origins.refusalOf(exchange.request.headers)
+    const refusal = refusalOf(origins, exchange)
     const { pathname } = exchange.url
     if (isApiPath(pathname))
       return refusal === undefined
@@ -207,6 +212,29 @@ function dispatcher({
     const reason = files.areBuilt ? 'there is nothing here' : 'the pages are not built: pnpm build'
     return sendJson(exchange, 404, { reason })
   }
+}
+
+async function openOidc(
+  { oidcFile: file, dataFolder }: WebConsoleInit,
+  clock: Clock,
+  random: RandomSource,
+): Promise<OidcLogin | undefined> {
+  return file === undefined ? undefined : OidcLogin.open({ file, dataFolder, clock, random })
+}
+
+function originsOf(
+  { allowedHosts = [] }: WebConsoleInit,
+  oidc: OidcLogin | undefined,
+): OriginCheck {
+  return new OriginCheck(allowedHosts.concat(oidc?.publicUrl.hostname ?? []))
+}
+
+/** A browser comes back to the callback from a page of the provider, and the state protects that request. */
+function refusalOf(
+  origins: OriginCheck,
+  { url, request: { headers } }: Exchange,
+): string | undefined {
+  return origins.refusalOf(url.pathname === CALLBACK_PATH ? { host: headers.host } : headers)
 }
 
 function otherNodesOf({
@@ -250,6 +278,7 @@ interface Parts {
   readonly others: readonly NodeProxy[]
   readonly history: History
   readonly login: Login
+  readonly oidc: OidcLogin | undefined
   readonly compiler: ServerCompiler
   readonly verifier: SourceVerifier
   readonly service: MemberService
@@ -257,33 +286,14 @@ interface Parts {
 }
 
 /** A new route is only for administrators until it has a line in `roles.ts`. */
-function routesOf({
-  node,
-  others,
-  history,
-  login,
-  compiler,
-  verifier,
-  service,
-  init: { examine, alliance, setup },
-}: Parts): ReadonlyMap<string, Route> {
+function routesOf(parts: Parts): ReadonlyMap<string, Route> {
+  const { node, others, history, login, compiler, verifier } = parts
+  const { examine, alliance, setup } = parts.init
   const examineOnce = examine && singleFlight(examine)
   return new Map<string, Route>([
     ['POST /api/login', (exchange, caller) => login.open(exchange, caller)],
     ['POST /api/logout', (exchange, caller) => login.close(exchange, caller)],
-    [
-      'GET /api/session',
-      async (exchange, caller) =>
-        sendJson(exchange, 200, {
-          user: caller.user?.name ?? null,
-          role: caller.user?.role ?? null,
-          hasPasswords: login.hasPasswords,
-          canExamine: examine !== undefined,
-          hasAlliance: alliance !== undefined,
-          serviceRights: caller.user && service.isOffered ? rightsOf(caller.user.role) : [],
-          isNew: setup !== undefined && (await isSetupShown(caller, setup)),
-        }),
-    ],
+    ['GET /api/session', sessionRoute(parts)],
     ['POST /api/rpc', (exchange, caller) => forwardRequests(exchange, caller, node)],
     ['GET /api/times', (exchange) => sendTransactionTimes(exchange, [node, ...others])],
     ['POST /api/evidence', evidenceRoute(node, alliance)],
@@ -326,6 +336,21 @@ function routesOf({
           : forwardCall(exchange, caller, alliance),
     ],
   ])
+}
+
+/** Tells the pages who has logged in, and what this console offers. */
+function sessionRoute({ login, oidc, service, init: { examine, alliance, setup } }: Parts): Route {
+  return async (exchange, caller) =>
+    sendJson(exchange, 200, {
+      user: caller.user?.name ?? null,
+      role: caller.user?.role ?? null,
+      hasPasswords: login.hasPasswords,
+      oidcUrl: oidc?.startUrl,
+      canExamine: examine !== undefined,
+      hasAlliance: alliance !== undefined,
+      serviceRights: caller.user && service.isOffered ? rightsOf(caller.user.role) : [],
+      isNew: setup !== undefined && (await isSetupShown(caller, setup)),
+    })
 }
 
 /** Callers at the same time share one run. */

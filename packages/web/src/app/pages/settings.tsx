@@ -2,10 +2,11 @@ import { useState } from 'preact/hooks'
 import { ActionsPanel } from '../parts/actions-panel.tsx'
 import { AlertsPanel } from '../parts/alerts-panel.tsx'
 import { PageTitle } from '../parts/layout.tsx'
+import { TokensPanel } from '../parts/tokens-panel.tsx'
 import { UsersPanel } from '../parts/users-panel.tsx'
 import { useText } from '../state/language.ts'
 
-/** Users, alerts and the log of this console, for administrators. */
+/** Users, API tokens, alerts and the log of this console, for administrators. */
 export function SettingsPage() {
   const t = useText()
   const [changes, setChanges] = useState(0)
@@ -14,6 +15,7 @@ export function SettingsPage() {
     <>
       <PageTitle title={t('consoleSettings')} />
       <UsersPanel onChange={onChange} />
+      <TokensPanel onChange={onChange} />
       <AlertsPanel onChange={onChange} />
       <ActionsPanel key={changes} />
     </>

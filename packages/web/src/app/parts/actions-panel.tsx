@@ -26,6 +26,7 @@ interface ActionPage {
 
 const NAMES: Readonly<Record<string, TextName>> = {
   addAlert: 'addAlert',
+  addToken: 'addApiToken',
   addUser: 'addUser',
   damaged: 'logDamaged',
   evidence: 'exportEvidence',
@@ -35,7 +36,9 @@ const NAMES: Readonly<Record<string, TextName>> = {
   logout: 'logout',
   refused: 'logRefused',
   removeAlert: 'logRemoveAlert',
+  removeToken: 'logRemoveToken',
   removeUser: 'logRemoveUser',
+  renewToken: 'logRenewToken',
   setPassword: 'newPassword',
   setRole: 'logSetRole',
   setup: 'logSetup',

@@ -15,12 +15,14 @@ const PLAIN = { autoComplete: 'off', spellcheck: false } as const
 const REFRESH_MS = 5000
 
 type Kind = (typeof KINDS)[number]
+type BusinessKind = 'receipt' | 'payment' | 'offer' | 'document'
 
 interface AlertView {
   readonly name: string
   readonly host: string
   readonly kinds: readonly Kind[]
   readonly event?: { readonly group: number; readonly contract: string; readonly name: string }
+  readonly business?: { readonly group: number; readonly kinds: readonly BusinessKind[] }
   readonly open: readonly string[]
   readonly waiting: number
   readonly problem?: string
@@ -30,6 +32,8 @@ interface AlertsView {
   readonly alerts: readonly AlertView[]
   /** Those about which this console can tell. */
   readonly kinds: readonly Kind[]
+  /** Empty without the service of a member. */
+  readonly businessKinds: readonly BusinessKind[]
   readonly isStored: boolean
 }
 
@@ -57,6 +61,7 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
       {isAdding ? (
         <AlertForm
           kinds={view?.kinds ?? []}
+          businessKinds={view?.businessKinds ?? []}
           onAdd={(request) => send('add', request)}
           onCancel={() => setAdding(false)}
         />
@@ -123,12 +128,17 @@ function AlertTable(props: {
   )
 }
 
-function Kinds({ kinds, event }: AlertView) {
+function Kinds({ kinds, event, business }: AlertView) {
   const t = useText()
   return (
     <>
       {kinds.map((kind) => (
         <div key={kind}>{t(`${kind}Alert`)}</div>
+      ))}
+      {business?.kinds.map((kind) => (
+        <div key={kind}>
+          {t(`${kind}Alert`)} ({t('groupNumber', { n: String(business.group) })})
+        </div>
       ))}
       {event !== undefined && (
         <div>
@@ -164,18 +174,23 @@ function State({ open, waiting, problem }: AlertView) {
 
 function AlertForm(props: {
   readonly kinds: readonly Kind[]
+  readonly businessKinds: readonly BusinessKind[]
   readonly onAdd: (request: object) => Promise<void>
   readonly onCancel: () => void
 }) {
   const t = useText()
   const { language } = useContext(WordingContext)
   const { groupId: group } = useChain()
+  const [isRobot, setRobot] = useState(false)
+  const [business, setBusiness] = useState<readonly BusinessKind[]>([])
+  const needsSecret = business.length > 0 && !isRobot
   const add = ({ text, texts }: FormValues): Promise<void> => {
     const typed = ['name', 'url', 'format', 'secret', 'contract', 'event'].map((name) => [
       name,
       text(name),
     ])
-    return props.onAdd({ ...Object.fromEntries(typed), kinds: texts('kinds'), language, group })
+    const choices = { kinds: texts('kinds'), showsAmounts: texts('showsAmounts').length > 0 }
+    return props.onAdd({ ...Object.fromEntries(typed), ...choices, language, group })
   }
   return (
     <Form class="stack" onSend={add}>
@@ -187,7 +202,10 @@ function AlertForm(props: {
         <input name="url" type="url" required {...PLAIN} />
       </Field>
       <Field label={t('alertFormat')}>
-        <select name="format">
+        <select
+          name="format"
+          onChange={({ currentTarget }) => setRobot(currentTarget.value !== 'json')}
+        >
           {FORMATS.map((one) => (
             <option key={one} value={one}>
               {t(`${one}Webhook`)}
@@ -195,10 +213,19 @@ function AlertForm(props: {
           ))}
         </select>
       </Field>
-      <Field label={t('alertSecret')} hint={t('alertSecretHint')}>
-        <input name="secret" type="password" autoComplete="new-password" />
+      <Field
+        label={t('alertSecret')}
+        hint={t(needsSecret ? 'alertSecretNeeded' : 'alertSecretHint')}
+      >
+        <input name="secret" type="password" autoComplete="new-password" required={needsSecret} />
       </Field>
       <KindFields kinds={props.kinds} />
+      <BusinessFields
+        kinds={props.businessKinds}
+        chosen={business}
+        onChoose={setBusiness}
+        isRobot={isRobot}
+      />
       <div class="row">
         <button type="submit" class="main">
           {t('saveSetting')}
@@ -208,6 +235,43 @@ function AlertForm(props: {
         </button>
       </div>
     </Form>
+  )
+}
+
+function BusinessFields(props: {
+  readonly kinds: readonly BusinessKind[]
+  readonly chosen: readonly BusinessKind[]
+  readonly onChoose: (chosen: readonly BusinessKind[]) => void
+  readonly isRobot: boolean
+}) {
+  const t = useText()
+  const { kinds, chosen, onChoose, isRobot } = props
+  if (kinds.length === 0) return null
+  return (
+    <fieldset class="choices">
+      <legend>{t('alertBusiness')}</legend>
+      {kinds.map((kind) => (
+        <label key={kind}>
+          <input
+            type="checkbox"
+            name="kinds"
+            value={kind}
+            onChange={({ currentTarget }) =>
+              onChoose(
+                currentTarget.checked ? [...chosen, kind] : chosen.filter((one) => one !== kind),
+              )
+            }
+          />
+          <span>{t(`${kind}Alert`)}</span>
+        </label>
+      ))}
+      {isRobot && chosen.length > 0 && (
+        <label>
+          <input type="checkbox" name="showsAmounts" value="yes" />
+          <span>{t('alertShowsAmounts')}</span>
+        </label>
+      )}
+    </fieldset>
   )
 }
 

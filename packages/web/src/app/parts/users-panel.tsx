@@ -1,8 +1,7 @@
 import { useState } from 'preact/hooks'
-import { callServer } from '../net/server.ts'
+import { callServer, memberOf } from '../net/server.ts'
 import { useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
-import { type Role, ROLES } from '../state/role.tsx'
 import { useSession } from '../state/session.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { Form, type FormValues } from './form.tsx'
@@ -11,9 +10,19 @@ import { PasswordFields } from './password-fields.tsx'
 import { Table } from './table.tsx'
 import { TaskOutcome } from './task-outcome.tsx'
 
+const ROLES = [
+  'viewer',
+  'auditor',
+  'operator',
+  'developer',
+  'clerk',
+  'application',
+  'administrator',
+] as const
+
 interface User {
   readonly name: string
-  readonly role: Role
+  readonly role: (typeof ROLES)[number]
 }
 
 /** Resolves with whether the server has made the change. */
@@ -46,7 +55,8 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
   }
   return (
     <Panel title={t('consoleUsers')}>
-      <p>{t(hasPasswords ? 'consoleRolesText' : 'noUserFile')}</p>
+      {!hasPasswords && <p>{t('noUserFile')}</p>}
+      <RoleDescriptions />
       <Loading error={users.error} isQuiet />
       {hasPasswords && (
         <UserTable users={users.value ?? []} change={change} onPassword={setEdited} />
@@ -77,7 +87,48 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
         </Form>
       )}
       <TaskOutcome task={task} />
+      <CompanyUsers />
     </Panel>
+  )
+}
+
+function RoleDescriptions() {
+  const t = useText()
+  return (
+    <>
+      <p>{t('consoleRolesText')}</p>
+      <ul>
+        {ROLES.map((role) => (
+          <li key={role}>
+            <strong>{t(`${role}User`)}</strong> {t(`${role}UserText`)}
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
+
+/** The people who have logged in through the company's provider, which also gives them their roles. */
+function CompanyUsers() {
+  const t = useText()
+  const { value: users } = useAnswer(async () => {
+    const hasProvider = memberOf(await callServer('session'), 'oidcUrl') !== ''
+    return hasProvider ? callServer<readonly User[]>('oidc/users') : undefined
+  }, [])
+  if (users === undefined) return null
+  return (
+    <>
+      <h3>{t('oidcUsers')}</h3>
+      <p>{t('oidcUsersText')}</p>
+      <Table
+        label={t('oidcUsers')}
+        columns={[{ title: t('userName') }, { title: t('role') }]}
+        rows={users.map(({ name, role }) => ({
+          key: name,
+          cells: [<bdi key="name">{name}</bdi>, t(`${role}User`)],
+        }))}
+      />
+    </>
   )
 }
 

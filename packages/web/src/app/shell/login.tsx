@@ -1,17 +1,28 @@
-import { useState } from 'preact/hooks'
-import { askServer, memberOf } from '../net/server.ts'
+import { useEffect, useState } from 'preact/hooks'
+import { askServer, callServer, memberOf } from '../net/server.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Field } from '../parts/layout.tsx'
 import { type TextName, useText } from '../state/language.ts'
+import { useAnswer } from '../state/use-answer.ts'
 
 const OK = 200
 const REASONS: Readonly<Record<string, TextName>> = {
   wrong: 'loginWrong',
   busy: 'loginBusy',
   limit: 'loginLimit',
+  provider: 'oidcFailed',
+  expired: 'oidcExpired',
+  refused: 'oidcRefused',
+  noRole: 'oidcNoRole',
 }
 
-/** Asks for a name and password, or explains the link. */
+/** Why the server has sent the browser back from the company login. */
+function failureInAddress(): TextName | undefined {
+  const [, failure] = /^#loginFailed=(\w+)$/.exec(location.hash) ?? []
+  return Object.entries(REASONS).find(([name]) => name === failure)?.[1]
+}
+
+/** Offers the company login, asks for a name and password, or explains the link. */
 export function LoginPage(props: {
   readonly hasPasswords: boolean
   readonly isRefused: boolean
@@ -19,7 +30,13 @@ export function LoginPage(props: {
 }) {
   const t = useText()
   const { hasPasswords, isRefused, onOpen } = props
-  const [reason, setReason] = useState<TextName | undefined>(isRefused ? 'loginOldLink' : undefined)
+  const [reason, setReason] = useState<TextName | undefined>(
+    isRefused ? 'loginOldLink' : failureInAddress(),
+  )
+  useEffect(() => {
+    if (failureInAddress() !== undefined) history.replaceState(null, '', '#/')
+  }, [])
+  const oidcUrl = memberOf(useAnswer(() => callServer('session'), []).value, 'oidcUrl')
   const submit = async ({ text }: FormValues): Promise<void> => {
     const credentials = { name: text('name'), password: text('password') }
     const { status, body } = await askServer('login', credentials)
@@ -33,6 +50,13 @@ export function LoginPage(props: {
         <p class="notice bad" role="alert">
           {t(reason)}
         </p>
+      )}
+      {oidcUrl !== '' && (
+        <div class="stack">
+          <button type="button" class="main" onClick={() => location.assign(oidcUrl)}>
+            {t('oidcLogin')}
+          </button>
+        </div>
       )}
       {hasPasswords && (
         <Form class="stack" onSend={submit}>

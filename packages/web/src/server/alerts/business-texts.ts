@@ -17,7 +17,7 @@ const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
   createAsset: ['Creating an asset', '创建资产'],
   issue: ['Issuing money', '发行'],
   pay: ['A payment', '付款'],
-  sendDocument: ['Sending a document', '发送文件'],
+  sendDocument: ['Sending a document', '发送文档'],
   createReceivable: ['Creating a receivable', '登记应收账款'],
   confirmReceivable: ['Confirming a receivable', '确认应收账款'],
   makeOffer: ['An offer', '报价'],
@@ -71,5 +71,5 @@ function offerText({ from, to, amount, asset }: Offer, hasEnded: boolean, money:
 
 function documentText({ sender, name }: Document, isFull: boolean): Pair {
   const shown = isFull && name !== undefined ? ` ${JSON.stringify(name)}` : ''
-  return [`${sender.name} has sent a document${shown}`, `${sender.name} 发来文件${shown}`]
+  return [`${sender.name} has sent a document${shown}`, `${sender.name} 发来文档${shown}`]
 }

@@ -1,0 +1,179 @@
+/**
+ * Logs staff in through the company's OpenID Connect provider.
+ *
+ * A login in progress is only a cookie, from which its checks are derived. So strangers cannot fill a table and push others out.
+ * @module
+ */
+import { createHmac } from 'node:crypto'
+import { join } from 'node:path'
+import { type Clock, messageOf, type RandomSource, recordOf, toHex } from '@bcos-ts/common'
+import { rolesInClaim } from '@bcos-ts/common/internal'
+import { shareOf } from '@bcos-ts/secure-link/internal'
+import { UsageError } from '@bcos-ts/shell'
+import type { Caller, Route } from '../caller.ts'
+import { readCookie, setCookie } from '../cookies.ts'
+import { type Exchange, sendJson } from '../exchange.ts'
+import type { Login } from '../login.ts'
+import type { WebRole, WebUser } from '../roles.ts'
+import { isSameSecret, LoginRateLimit } from '../sessions.ts'
+import { People } from './people.ts'
+import type { Checks, Claims, Provider } from './provider.ts'
+import { type OidcSettings, readOidcSettings } from './settings.ts'
+
+export const CALLBACK_PATH = '/api/oidc/callback'
+
+const SECRET_BYTES = 32
+const LOGIN_SECONDS = 600
+/** Of several roles, a person gets only the first in this order. */
+const WEAKEST_FIRST: readonly WebRole[] = [
+  'viewer',
+  'auditor',
+  'operator',
+  'developer',
+  'clerk',
+  'application',
+  'administrator',
+]
+
+/** The login page has a sentence for each. */
+type Failure = 'provider' | 'expired' | 'refused' | 'noRole' | 'limit'
+
+interface OidcLoginInit {
+  readonly file: string
+  readonly dataFolder: string | undefined
+  readonly clock: Clock
+  readonly random: RandomSource
+}
+
+interface Parts extends Pick<OidcLoginInit, 'clock' | 'random'> {
+  readonly settings: OidcSettings
+  readonly provider: Provider
+  readonly people: People
+}
+
+export class OidcLogin {
+  readonly publicUrl: URL
+  readonly #parts: Parts
+  readonly #key: Uint8Array
+  readonly #limit: LoginRateLimit
+
+  private constructor(parts: Parts) {
+    this.publicUrl = parts.settings.publicUrl
+    this.#parts = parts
+    this.#key = parts.random.bytes(SECRET_BYTES)
+    this.#limit = new LoginRateLimit(parts.clock)
+  }
+
+  /** It does not ask the provider. Throws `CLI_FILE_UNREADABLE`, and `CLI_USAGE` without a folder. */
+  static async open({ file, dataFolder, clock, random }: OidcLoginInit): Promise<OidcLogin> {
+    if (dataFolder === undefined)
+      throw new UsageError('--oidc', 'the console must keep the names of people; add --data')
+    const settings = await readOidcSettings(file)
+    const people = await People.open(join(dataFolder, 'oidc-users.json'))
+    const { Provider } = await import('./provider.ts')
+    const provider = new Provider(settings, new URL(`.${CALLBACK_PATH}`, settings.publicUrl))
+    return new OidcLogin({ settings, provider, people, clock, random })
+  }
+
+  /** The target of the button. It has the public host name, because the cookie must come back there. */
+  get startUrl(): string {
+    return new URL('api/oidc/start', this.publicUrl).href
+  }
+
+  users(): readonly WebUser[] {
+    return this.#parts.people.users()
+  }
+
+  routes(login: Login): readonly (readonly [string, Route])[] {
+    const list = (): object => this.users().map(({ name, role }) => ({ name, role }))
+    return [
+      ['GET /api/oidc/start', (exchange, caller) => this.#start(exchange, caller)],
+      [`GET ${CALLBACK_PATH}`, (exchange, caller) => this.#finish(exchange, caller, login)],
+      ['GET /api/oidc/users', (exchange) => sendJson(exchange, 200, list())],
+    ]
+  }
+
+  async #start(exchange: Exchange, caller: Caller): Promise<void> {
+    const { provider, random, clock } = this.#parts
+    const attempt = `${Math.floor(clock.nowMs())}.${toHex(random.bytes(SECRET_BYTES))}`
+    let url: URL
+    try {
+      url = await provider.loginUrl(this.#checksOf(attempt))
+    } catch (error) {
+      return this.#fail(exchange, caller, 'provider', { reason: reasonOf(error) })
+    }
+    this.#setAttempt(exchange, attempt, LOGIN_SECONDS)
+    return redirect(exchange, url)
+  }
+
+  async #finish(exchange: Exchange, caller: Caller, login: Login): Promise<void> {
+    const { provider, people, settings, clock } = this.#parts
+    const attempt = readCookie(exchange, 'oidc')
+    const checks = this.#checksOf(attempt)
+    const isFresh = clock.nowMs() - Number.parseInt(attempt, 10) <= 1000 * LOGIN_SECONDS
+    if (!isFresh || !isSameSecret(exchange.url.searchParams.get('state') ?? '', checks.state))
+      return this.#fail(exchange, caller, 'expired')
+    this.#setAttempt(exchange, '', 0)
+    if (!this.#limit.mayTry(shareOf(caller.address))) return this.#fail(exchange, caller, 'limit')
+    let claims: Claims
+    try {
+      claims = await provider.claimsOf(exchange.url.search, checks)
+    } catch (error) {
+      const failure = exchange.url.searchParams.has('error') ? 'refused' : 'provider'
+      return this.#fail(exchange, caller, failure, { reason: reasonOf(error) })
+    }
+    const { rolesClaim, rolesPrefix, sessionMs } = settings
+    const given = rolesInClaim(claims, rolesClaim, rolesPrefix)
+    const role = WEAKEST_FIRST.find((one) => given.includes(one))
+    if (role === undefined) {
+      const reason = `the claim ${rolesClaim} has no role such as ${rolesPrefix}clerk`
+      return this.#fail(exchange, caller, 'noRole', { sub: claims.sub, reason })
+    }
+    const user = await people.admit(claims, role)
+    await caller.as(user).note('login', {})
+    login.admit(exchange, user, { lifeMs: sessionMs, isSecure: this.#isSecure })
+    // The browser withholds the strict cookie of the session from this redirect. The page needs none, and its own requests have it.
+    return redirect(exchange, this.publicUrl)
+  }
+
+  /** With details, the failure is counted and logged. */
+  async #fail(
+    exchange: Exchange,
+    caller: Caller,
+    failure: Failure,
+    details?: Readonly<Record<string, string>>,
+  ): Promise<void> {
+    const address = shareOf(caller.address)
+    if (details !== undefined && this.#limit.mayTry(address)) {
+      this.#limit.noteFailure(address)
+      await caller.note('loginFailed', details)
+    }
+    redirect(exchange, new URL(`#loginFailed=${failure}`, this.publicUrl))
+  }
+
+  /** The browser comes back from another site, so this cookie cannot be strict. */
+  #setAttempt(exchange: Exchange, value: string, seconds: number): void {
+    setCookie(exchange, 'oidc', value, { sameSite: 'Lax', seconds, isSecure: this.#isSecure })
+  }
+
+  get #isSecure(): boolean {
+    return this.publicUrl.protocol === 'https:'
+  }
+
+  #checksOf(attempt: string): Checks {
+    const derive = (use: string): string =>
+      createHmac('sha256', this.#key).update(`${use} ${attempt}`).digest('base64url')
+    return { state: derive('state'), nonce: derive('nonce'), verifier: derive('verifier') }
+  }
+}
+
+function redirect({ response }: Exchange, url: URL): void {
+  response.writeHead(303, { Location: url.href, 'Cache-Control': 'no-store' }).end()
+}
+
+/** The library keeps the code of the provider, or the cause, apart from its message. */
+function reasonOf(error: unknown): string {
+  const { error: code, cause } = recordOf(error)
+  const detail = typeof code === 'string' ? code : cause instanceof Error ? cause.message : ''
+  return [messageOf(error), detail].filter((one) => one !== '').join(': ')
+}

@@ -1,0 +1,98 @@
+/**
+ * Talks to the OpenID Connect provider: the authorization code flow with PKCE, state and nonce.
+ * @module
+ */
+import { rolesInClaim } from '@bcos-ts/common/internal'
+import * as oidc from 'openid-client'
+import type { OidcSettings } from './settings.ts'
+
+const DEADLINE_SECONDS = 10
+
+/** What ties the answer of the provider to the browser that has asked. */
+export interface Checks {
+  readonly state: string
+  readonly nonce: string
+  readonly verifier: string
+}
+
+export interface Claims extends Readonly<Record<string, unknown>> {
+  readonly iss: string
+  readonly sub: string
+}
+
+export class Provider {
+  readonly #settings: OidcSettings
+  readonly #callback: URL
+  #configuration: Promise<oidc.Configuration> | undefined
+
+  /** It sends nothing before the first login. */
+  constructor(settings: OidcSettings, callback: URL) {
+    this.#settings = settings
+    this.#callback = callback
+  }
+
+  /** Where the browser logs in. */
+  async loginUrl({ state, nonce, verifier }: Checks): Promise<URL> {
+    return oidc.buildAuthorizationUrl(await this.#discover(), {
+      redirect_uri: this.#callback.href,
+      scope: this.#settings.scope,
+      state,
+      nonce,
+      code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
+      code_challenge_method: 'S256',
+    })
+  }
+
+  /** The claims of the person for the query with which the browser has come back. */
+  async claimsOf(query: string, { state, nonce, verifier }: Checks): Promise<Claims> {
+    const configuration = await this.#discover()
+    const tokens = await oidc.authorizationCodeGrant(
+      configuration,
+      new URL(query, this.#callback),
+      {
+        expectedState: state,
+        expectedNonce: nonce,
+        pkceCodeVerifier: verifier,
+      },
+    )
+    const claims = tokens.claims()
+    if (claims === undefined) throw new Error('the provider has sent no ID token')
+    const { rolesClaim, rolesPrefix } = this.#settings
+    const isComplete =
+      rolesInClaim(claims, rolesClaim, rolesPrefix).length > 0 &&
+      (claims['preferred_username'] ?? claims['email']) !== undefined
+    if (isComplete || configuration.serverMetadata().userinfo_endpoint === undefined) return claims
+    // By the standard, the claims of a scope are at this endpoint and not in the ID token.
+    return {
+      ...(await oidc.fetchUserInfo(configuration, tokens.access_token, claims.sub)),
+      ...claims,
+    }
+  }
+
+  /** Logins at the same time share one request, and the next login repeats one that has failed. */
+  #discover(): Promise<oidc.Configuration> {
+    const { issuer, clientId, clientSecret } = this.#settings
+    const execute = [oidc.enableNonRepudiationChecks]
+    // oxlint-disable-next-line typescript/no-deprecated -- the settings allow HTTP only on this machine
+    if (issuer.protocol === 'http:') execute.push(oidc.allowInsecureRequests)
+    this.#configuration ??= oidc
+      .discovery(issuer, clientId, undefined, secretAuthentication(clientSecret), {
+        execute,
+        timeout: DEADLINE_SECONDS,
+      })
+      .catch((error: unknown) => {
+        this.#configuration = undefined
+        throw error
+      })
+    return this.#configuration
+  }
+}
+
+/** The header is the default of the standard. A provider that does not list it gets the secret in the body. */
+function secretAuthentication(secret: string): oidc.ClientAuth {
+  return (server, ...rest) => {
+    const hasBasic = server.token_endpoint_auth_methods_supported?.includes('client_secret_basic')
+    const method = hasBasic === false ? oidc.ClientSecretPost : oidc.ClientSecretBasic
+    return method(secret)(server, ...rest)
+  }
+}

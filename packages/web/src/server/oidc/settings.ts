@@ -1,0 +1,74 @@
+/**
+ * Reads the file that describes the company's OpenID Connect provider.
+ * @module
+ */
+import { dirname, resolve } from 'node:path'
+import { recordOf } from '@bcos-ts/common'
+import { readText, UnreadableFileError } from '@bcos-ts/shell'
+import { readJsonFile } from '../json-file.ts'
+import { isOwnHost } from '../origin-check.ts'
+
+const KEYS: readonly string[] = [
+  'issuer',
+  'clientId',
+  'clientSecretFile',
+  'publicUrl',
+  'rolesClaim',
+  'rolesPrefix',
+  'scope',
+  'sessionMinutes',
+]
+const SESSION_MINUTES = 60
+const SESSION_MINUTES_MAX = 720
+
+export interface OidcSettings {
+  readonly issuer: URL
+  readonly clientId: string
+  readonly clientSecret: string
+  /** Where browsers open the console. Its path ends with a slash. */
+  readonly publicUrl: URL
+  readonly rolesClaim: string
+  readonly rolesPrefix: string
+  readonly scope: string
+  readonly sessionMs: number
+}
+
+/** Throws `CLI_FILE_UNREADABLE`, which names the wrong key. */
+export async function readOidcSettings(file: string): Promise<OidcSettings> {
+  const given = recordOf(await readJsonFile(file))
+  const refuse = (reason: string): never => {
+    throw new UnreadableFileError(file, reason)
+  }
+  const text = (key: string, preset?: string): string => {
+    const value = given[key] ?? preset
+    const isValid = typeof value === 'string' && (value !== '' || preset === '')
+    return isValid ? value : refuse(`"${key}" needs a text`)
+  }
+  const address = (key: string): URL =>
+    safeUrlOf(text(key)) ??
+    refuse(`"${key}" needs an address with https:// and no query; http:// is only for this machine`)
+  const unknown = Object.keys(given).find((key) => !KEYS.includes(key))
+  if (unknown !== undefined) refuse(`"${unknown}" is none of the keys ${KEYS.join(', ')}`)
+  const minutes = Number(given['sessionMinutes'] ?? SESSION_MINUTES)
+  if (!(minutes >= 1 && minutes <= SESSION_MINUTES_MAX))
+    refuse(`"sessionMinutes" needs a number from 1 to ${SESSION_MINUTES_MAX}`)
+  const scopes = new Set(['openid', ...text('scope', 'profile email').trim().split(/\s+/)])
+  const secretFile = resolve(dirname(file), text('clientSecretFile'))
+  return {
+    issuer: address('issuer'),
+    clientId: text('clientId'),
+    publicUrl: new URL(address('publicUrl').href.replace(/\/?$/, '/')),
+    rolesClaim: text('rolesClaim'),
+    rolesPrefix: text('rolesPrefix', ''),
+    scope: [...scopes].join(' '),
+    sessionMs: minutes * 60_000,
+    clientSecret: (await readText(secretFile)).trim() || refuse(`${secretFile} is empty`),
+  }
+}
+
+function safeUrlOf(text: string): URL | undefined {
+  if (!URL.canParse(text) || /[?#]/.test(text)) return undefined
+  const url = new URL(text)
+  const isSafe = url.protocol === 'https:' || (url.protocol === 'http:' && isOwnHost(url.hostname))
+  return isSafe && url.username + url.password === '' ? url : undefined
+}
