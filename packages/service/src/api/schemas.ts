@@ -130,6 +130,7 @@ export const Payment: z.ZodType<Api.Payment> = named(
     to: Party.optional(),
     asset: z.string(),
     amount: shownAmount.describe('Absent if no viewing key of this member reads it.').optional(),
+    smallestUnits: z.string().describe('The amount as the chain counts it.').optional(),
     offer: z.string().describe('The offer that the payment has settled.').optional(),
     transaction: z.string(),
     block,

@@ -53,6 +53,7 @@ export interface Payment extends Optional<{
   from: Party
   to: Party
   amount: string
+  smallestUnits: string
   offer: string
 }> {
   readonly asset: string

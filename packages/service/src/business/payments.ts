@@ -108,6 +108,7 @@ export async function shownPayment(
     to: to === NOBODY ? undefined : await group.parties.ofAddress(to),
     asset: asset?.name ?? token,
     amount: units === undefined ? undefined : amountText(units, asset ?? { decimals: 0 }),
+    smallestUnits: units === undefined ? undefined : String(units),
     offer,
     transaction,
     block: transfer.blockNumber,
