@@ -22,6 +22,7 @@ import {
   type WebRole,
 } from '@bcos-ts/web'
 import { stopSignal } from '../stop-signal.ts'
+import { memberBackupsOf } from './alliance/backups.ts'
 import { SetupProcess } from './alliance/setup-process.ts'
 import type { CommandContext } from './context.ts'
 import { append, CA_FILE, helpList, portOf, TOKEN_FILE } from './options.ts'
@@ -216,6 +217,7 @@ interface Target extends Pick<
   | 'alliance'
   | 'setup'
   | 'dataFolder'
+  | 'backups'
   | 'keyBackups'
   | 'service'
 > {
@@ -262,6 +264,7 @@ function newOrganisation(folder: string, clock: Clock): Target {
     dataFolder: dataFolderOf(folder),
     examine: () => examineNode(filesOf(folder).node, clock),
     alliance: () => connectAgent(folder),
+    backups: memberBackupsOf(folder, clock),
     keyBackups: keyBackupsOf(folder),
     service: () => serviceOf(folder),
     release: () => setup.release(),
@@ -287,6 +290,7 @@ function nodeIn(folder: string, clock: Clock): Target {
     otherNodes: neighboursOf(place),
     examine: () => examineNode(place, clock),
     alliance: isOrganisation ? () => connectAgent(organisation) : undefined,
+    backups: isOrganisation ? memberBackupsOf(organisation, clock) : undefined,
     keyBackups: keyBackupsOf(place),
     service: () => serviceOf(organisation),
   }

@@ -47,6 +47,8 @@ export const PUBLIC_ROUTES: ReadonlySet<string> = new Set([
  * Whatever has no line here is only for administrators. A call that a viewer may not make is logged.
  */
 const LEAST_ROLES: ReadonlyMap<string, WebRole> = new Map<string, WebRole>([
+  ['GET /api/backups', 'operator'],
+  ['POST /api/backups', 'operator'],
   ['GET /api/history', 'viewer'],
   ['GET /api/keys', 'viewer'],
   ['POST /api/keys', 'developer'],

@@ -18,6 +18,7 @@ import { administrationRoutes } from './administration.ts'
 import { Alerts } from './alerts/alerts.ts'
 import { alertRoutes } from './alerts/routes.ts'
 import { forwardCall } from './alliance-calls.ts'
+import { backupRoutes, type MemberBackups } from './backups.ts'
 import { Caller, type Route } from './caller.ts'
 import { serveCompiler, ServerCompiler, serveSources } from './compilers.ts'
 import { evidenceRoute } from './evidence.ts'
@@ -75,6 +76,8 @@ export interface WebConsoleInit {
   readonly indexFolder?: string | undefined
   /** With it, the keys that browsers create are backed up by the organisation. */
   readonly keyBackups?: KeyBackups | undefined
+  /** With it, operators see the state of the backups, and can make one. */
+  readonly backups?: MemberBackups | undefined
   /** The member whose service the console runs. It is called again until it returns one. */
   readonly service?: (() => ServiceInit | undefined) | undefined
   /** Examines the node, such as `bcos-ts doctor`. */
@@ -138,6 +141,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const routes = new Map([
     ...routesOf({ node, others, history, login, oidc, compiler, verifier, service, init }),
     ...(oidc?.routes(login) ?? []),
+    ...backupRoutes(init.backups, clock),
     ...keyRoutes(init.keyBackups),
     ...administrationRoutes(log, passwords, tokens),
     ...alertRoutes(alerts),

@@ -1,10 +1,11 @@
-import { textOfFile } from '@bcos-ts/common'
+import { type Clock, textOfFile } from '@bcos-ts/common'
 import type { BackupsStarted } from '@bcos-ts/provision/internal'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
 import type { BackupRequest } from '@bcos-ts/recovery'
 import { isTty, parseCount, readBytes, type Terminal, UsageError } from '@bcos-ts/shell'
 import { askPassword } from '@bcos-ts/shell/internal'
+import type { WebConsoleInit } from '@bcos-ts/web'
 import type { Command } from 'commander'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 
@@ -96,6 +97,24 @@ export async function continueBackups(
 /** The command that gives an organisation its backups. */
 export function backupCommandOf(folder: string): string {
   return `bcos-ts alliance backup --backup-to DIR${folder === FOLDER_DEFAULT ? '' : ` --folder ${folder}`}`
+}
+
+/** What the web console shows of the backups, and its way to make one. */
+export function memberBackupsOf(folder: string, clock: Clock): WebConsoleInit['backups'] {
+  return {
+    state: async () => {
+      const { readBackupSettings, readBackupStatus } = await import('@bcos-ts/recovery')
+      const { file, everyMinutes } = readBackupSettings(folder) ?? {}
+      const { keys, data, lost, leftOut } = readBackupStatus(folder)
+      const problem = (keys?.problem ?? data?.problem)?.message
+      return { destination: file?.destination, everyMinutes, lastMs: data?.doneMs, problem, lost, leftOut }
+    },
+    backUpNow: async () => {
+      const { backUpNow } = await import('@bcos-ts/provision/internal')
+      await ownKeysOf(folder)?.includeFormerAccounts()
+      return backUpNow(folder, clock)
+    },
+  }
 }
 
 export function addBackups({ alliance, terminal, clock }: AllianceParts): void {

@@ -1,12 +1,9 @@
 import {
   accountsOf,
-  type AmountReader,
   eventFilter,
   type Question,
   transactionFilter,
-  withHiddenAmounts,
 } from '@bcos-ts/sdk/audit'
-import { useState } from 'preact/hooks'
 import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
 import { AuditorKey } from '../parts/auditor-key.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
@@ -19,15 +16,14 @@ import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
+import { useDecimalsReader, withHiddenLimits } from '../state/hidden-assets.ts'
+import { useTransfers } from '../state/unlock.tsx'
 
 const KINDS = ['payments', 'events', 'transactions'] as const
 /** The conditions that stay when another kind is chosen. */
 const SHARED = ['organisation', 'account', 'contract', 'since', 'sinceTime', 'until', 'untilTime']
 const PARTS = ['any', 'paid', 'received', 'signed'] as const
 const OUTCOMES = ['success', 'failed', 'refused'] as const
-
-/** The auditor's key of each group stays loaded from one question to the next, until the page is closed. */
-const readers = new WeakMap<object, AmountReader | undefined>()
 
 /** The address of a question, which can be sent to a colleague. */
 export function auditLink(groupId: number, fields: AuditFields): string {
@@ -86,7 +82,7 @@ function Answer({
 }) {
   const t = useText()
   const { client, groupId, names } = useChain()
-  const [read, setRead] = useState(() => readers.get(client))
+  const [transfers, decimalsOf] = [useTransfers(), useDecimalsReader()]
   const { organisation, account } = fields
   const owned =
     organisation === undefined
@@ -103,14 +99,14 @@ function Answer({
       fees: fields['fees'] === 'yes',
     }
     // The pages of a list belong to one filter.
-    const key = `${question.accounts?.length} ${read === undefined}`
+    const key = question.accounts?.length
     if (kind === 'events') return <EventList key={key} filter={eventFilter(question)} />
     if (kind === 'transactions')
       return <TransactionList key={key} filter={transactionFilter(question)} />
     const filter = await auditOf(client).transferFilter(question)
-    const query = read && withHiddenAmounts(client.index.transfers, read)
-    return <TransferList key={key} {...{ filter, query }} />
-  }, [owned?.length, read])
+    const query = withHiddenLimits(transfers, question, decimalsOf)
+    return <TransferList key={query} {...{ filter, query }} />
+  }, [owned?.length, transfers])
   if (isWithoutIndex(error)) return null
   return (
     <>
@@ -119,15 +115,7 @@ function Answer({
           {t('accountsCovered', { n: owned.length })}
         </p>
       )}
-      {kind === 'payments' && (
-        <AuditorKey
-          isLoaded={read !== undefined}
-          onChange={(next) => {
-            readers.set(client, next)
-            setRead(() => next)
-          }}
-        />
-      )}
+      {kind === 'payments' && <AuditorKey />}
       {list ?? <Loading error={error} />}
     </>
   )

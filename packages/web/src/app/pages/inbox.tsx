@@ -16,11 +16,20 @@ const SETTLE_MS = 1000
 /** Everything that waits for a decision of this organisation, in all its groups. */
 export function InboxPage() {
   const t = useText()
+  return (
+    <>
+      <PageTitle title={t('inbox')} />
+      <InboxPanel />
+    </>
+  )
+}
+
+export function InboxPanel() {
+  const t = useText()
   const { value: inbox, error } = useChain().inbox
   const task = useTask()
   return (
     <>
-      <PageTitle title={t('inbox')} />
       <Loading error={error} isQuiet={inbox !== undefined} />
       <OutcomeText action={task} />
       {inbox !== undefined && (
@@ -33,7 +42,7 @@ export function InboxPage() {
               <p id={`item-${item.id}`}>
                 <Sentence item={item} />
               </p>
-              <OnlyFor least="administrator">
+              <OnlyFor least="operator">
                 <AnswerForm {...{ item, task, position }} />
               </OnlyFor>
             </div>

@@ -1,6 +1,6 @@
 import { GroupTrouble } from '../parts/alliance-chain.tsx'
 import { BlockTable } from '../parts/block-table.tsx'
-import { Amount, TokenLink, TransactionList, TransferList } from '../parts/chain-lists.tsx'
+import { Amount, TokenLink } from '../parts/chain-lists.tsx'
 import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NameForm } from '../parts/name-form.tsx'
@@ -14,6 +14,7 @@ import { groupName } from '../state/names.ts'
 import { isAboutOwnKey } from '../state/open-decisions.ts'
 import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
+import { RecentSentences } from '../parts/overview/recent.tsx'
 
 const LISTED = 6
 
@@ -80,7 +81,7 @@ function Assets() {
       ]}
       cells={({ address, asset, supply, transfers }) => [
         <TokenLink key="token" address={address} asset={asset} />,
-        <Amount key="supply" token={address} amount={supply} />,
+        <Amount key="supply" token={address} amount={supply} asset={asset} />,
         number(transfers),
       ]}
     />
@@ -98,20 +99,12 @@ function Recent() {
   if (assets.items.length > 0) {
     const link = <a href={linkTo(groupId, 'audit')}>{t('allPayments')}</a>
     return (
-      <TransferList
-        title={t('recentPayments')}
-        filter={{}}
-        preview={{ size: LISTED, empty: t('noPayments'), link }}
-      />
+      <RecentSentences key="payments" title={t('recentPayments')} query={client.index.transfers} size={LISTED} empty={t('noPayments')} link={link} />
     )
   }
   const link = <a href={linkTo(groupId, 'transactions')}>{t('allTransactions')}</a>
   return (
-    <TransactionList
-      title={t('recentTransactions')}
-      filter={{}}
-      preview={{ size: LISTED, empty: t('nothingHere'), link }}
-    />
+    <RecentSentences title={t('recentTransactions')} query={client.index.transactions} size={LISTED} empty={t('nothingHere')} link={link} />
   )
 }
 

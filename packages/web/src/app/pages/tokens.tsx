@@ -12,6 +12,7 @@ import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { addressIn } from './address.tsx'
 import { auditLink } from './audit.tsx'
+import { UnlockBar, UnlockedPayments } from '../parts/auditor-key.tsx'
 
 const STANDARDS = { erc20: 'ERC-20', erc721: 'ERC-721', erc1155: 'ERC-1155' } as const
 
@@ -48,11 +49,12 @@ export function TokensPage() {
         cells={({ address, standard, supply, balances, transfers, asset }) => [
           <TokenLink key="token" address={address} asset={asset} />,
           standardText(standard, t),
-          <Amount key="supply" token={address} amount={supply} />,
+          <Amount key="supply" token={address} amount={supply} asset={asset} />,
           standard === 'hidden' ? t('amountHidden') : number(balances),
           number(transfers),
         ]}
       />
+      {probe?.status === 0 && <UnlockedPayments />}
     </>
   )
 }
@@ -106,6 +108,7 @@ function Token({ address }: { readonly address: string }) {
         />
         <p class="note">{isNoToken ? t('noToken') : t('tokenText')}</p>
       </Panel>
+      {address === HIDDEN_ADDRESS && <UnlockBar />}
       <TransferList filter={{ token: address }} isOptional />
       <BalanceList filter={{ token: address, order: 'oldest' }} title={t('holders')} isOptional />
     </>

@@ -13,6 +13,7 @@ import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
 import { type FoundTransaction, loadTransaction } from '../state/transaction.ts'
 import { useAnswer } from '../state/use-answer.ts'
+import { Headline } from '../parts/transaction/headline.tsx'
 
 export function TransactionPage({ args: [hash = ''] }: PageProps) {
   const t = useText()
@@ -41,6 +42,7 @@ function Details(found: FoundTransaction) {
   const block = receipt.blockNumber
   return (
     <>
+      <Headline receipt={receipt} />
       <Summary {...found} />
       {receipt.logs.length > 0 && (
         <TransferList

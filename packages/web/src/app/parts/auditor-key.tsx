@@ -1,64 +1,99 @@
 import { utf8 } from '@bcos-ts/common'
-import type { AmountReader } from '@bcos-ts/sdk/audit'
 import { useState } from 'preact/hooks'
 import { HIDDEN_ADDRESS, readHidden } from '../hidden/read-hidden.ts'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
+import { useHasRight } from '../state/service.ts'
+import { useSession } from '../state/session.ts'
 import { useReader } from '../state/signer.tsx'
+import { useUnlock } from '../state/unlock.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { Form, type FormValues } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
+import { TransferList } from './chain-lists.tsx'
 
-/** Loads the auditor's viewing key, in a group with hidden assets. The key stays in this page, and only a worker opens it. */
-export function AuditorKey(props: {
-  readonly isLoaded: boolean
-  readonly onChange: (read: AmountReader | undefined) => void
-}) {
+/** Unlocks with the keys of the organisation, or locks again. It is absent if the user can do neither. */
+export function UnlockBar() {
+  const t = useText()
+  const { key, setKey } = useUnlock()
+  const [hasService, { role }] = [useHasRight('read'), useSession()]
+  if (key === undefined ? !hasService : key === 'service' && role === 'clerk') return null
+  const [text, button] =
+    key === undefined
+      ? (['unlockText', 'unlockAmounts'] as const)
+      : key === 'service'
+        ? (['unlockedText', 'lockAmounts'] as const)
+        : (['auditorKeyLoaded', 'auditorKeyForget'] as const)
+  return (
+    <p class={`notice with-button ${key === undefined ? '' : 'good'}`}>
+      <span>{t(text)}</span>
+      <button
+        type="button"
+        class={key === undefined ? 'main' : undefined}
+        onClick={() => setKey(key === undefined ? 'service' : undefined)}
+      >
+        {t(button)}
+      </button>
+    </p>
+  )
+}
+
+/** The payments in hidden assets, once their amounts are unlocked. */
+export function UnlockedPayments() {
+  const { key } = useUnlock()
+  return (
+    <>
+      <UnlockBar />
+      {key !== undefined && <TransferList filter={{ token: HIDDEN_ADDRESS }} isOptional />}
+    </>
+  )
+}
+
+/** Both ways to unlock, in a group with hidden assets. */
+export function AuditorKey() {
   const t = useText()
   const { client, suite } = useChain()
-  const account = useReader()
+  const [account, { key, setKey }, hasService] = [useReader(), useUnlock(), useHasRight('read')]
   const [error, setError] = useState<unknown>()
   const { value: assets } = useAnswer(
     () => client.index.tokens({ token: HIDDEN_ADDRESS, limit: 1 }),
     [client],
   )
   if (assets === undefined || assets.items.length === 0) return null
+  if (key !== undefined) return <UnlockBar />
   const load = async (values: FormValues): Promise<void> => {
-    const key = (await values.file('key')) ?? utf8('')
-    const job = { key, password: values.text('password'), suite: suite.name }
-    const read: AmountReader = async (listed) => {
-      return (await readHidden({ client, account }, { ...job, question: { listed } })).amounts ?? []
-    }
+    const file = { key: (await values.file('key')) ?? utf8(''), password: values.text('password') }
     try {
       // Shows a wrong password here, and not in the list.
-      await read([])
+      await readHidden({ client, account }, { ...file, suite: suite.name, question: { listed: [] } })
       setError(undefined)
-      props.onChange(read)
+      setKey(file)
     } catch (failure) {
       setError(failure)
     }
   }
-  return (
-    <Panel title={t('hiddenPayments')}>
-      {props.isLoaded ? (
-        <p>
-          {t('auditorKeyLoaded')}{' '}
-          <button type="button" onClick={() => props.onChange(undefined)}>
-            {t('auditorKeyForget')}
-          </button>
-        </p>
-      ) : (
-        <Form class="row" onSend={load}>
-          <Field label={t('hiddenKey')}>
-            <input name="key" type="file" required />
-          </Field>
-          <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
-            <input name="password" type="password" autoComplete="off" />
-          </Field>
-          <button type="submit">{t('auditorKeyLoad')}</button>
-        </Form>
-      )}
+  const form = (
+    <>
+      <Form class="row" onSend={load}>
+        <Field label={t('hiddenKey')}>
+          <input name="key" type="file" required />
+        </Field>
+        <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
+          <input name="password" type="password" autoComplete="off" />
+        </Field>
+        <button type="submit">{t('auditorKeyLoad')}</button>
+      </Form>
       <Loading error={error} isQuiet />
-    </Panel>
+    </>
+  )
+  if (!hasService) return <Panel title={t('hiddenPayments')}>{form}</Panel>
+  return (
+    <div>
+      <UnlockBar />
+      <details>
+        <summary>{t('unlockWithFile')}</summary>
+        {form}
+      </details>
+    </div>
   )
 }

@@ -24,10 +24,13 @@ import { functionName, withNativeNames } from '../state/decoding.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
-import { IndexList, type Preview } from './index-list.tsx'
+import { IndexList } from './index-list.tsx'
 import { Badge } from './layout.tsx'
-import { AddressLink, Ago, BlockLink, shortText, TransactionLink } from './references.tsx'
+import { AddressLink, BlockLink, shortText, TransactionLink } from './references.tsx'
 import { OutcomeBadge } from './status.tsx'
+import { groupedAmount } from '../state/amounts.ts'
+import { useHiddenDecimals } from '../state/hidden-assets.ts'
+import { useTransfers, useUnlock } from '../state/unlock.tsx'
 
 const VALUE_MAX = 200
 
@@ -35,32 +38,22 @@ interface ListProps<TFilter> {
   readonly filter: TFilter
   readonly title?: string
   readonly isOptional?: boolean
-  readonly preview?: Preview
 }
 
-/** A preview has no hashes: the time is the link. */
-function firstCells({ transactionHash: hash, time }: ChainPosition, preview: Preview | undefined) {
-  return preview === undefined
-    ? [<TransactionLink key="hash" hash={hash} />, <Time key="time" ms={time} />]
-    : [
-        false,
-        <TransactionLink key="time" hash={hash}>
-          <Ago ms={time} />
-        </TransactionLink>,
-      ]
+function firstCells({ transactionHash: hash, time }: ChainPosition) {
+  return [<TransactionLink key="hash" hash={hash} />, <Time key="time" ms={time} />]
 }
 
 export function TransactionList({
   filter,
   title,
   isOptional,
-  preview,
 }: ListProps<TransactionFilter>) {
   const chain = useChain()
   const t = useText()
   return (
     <IndexList
-      {...{ filter, isOptional, preview }}
+      {...{ filter, isOptional }}
       title={title ?? t('transactions')}
       query={chain.client.index.transactions}
       report={['transactions', (audit) => audit.transaction]}
@@ -75,7 +68,7 @@ export function TransactionList({
         { title: t('result') },
       ]}
       cells={(one) => [
-        ...firstCells(one, preview),
+        ...firstCells(one),
         <BlockLink key="block" number={one.blockNumber} />,
         <AddressLink key="sender" address={one.sender} />,
         one.contract === `0x${ZERO_ADDRESS}` || isHeartbeat(chain, one.sender, one.contract) ? (
@@ -120,11 +113,12 @@ export function TransferList(
   props: ListProps<TransferFilter> & { readonly query?: ChainIndex['transfers'] | undefined },
 ) {
   const t = useText()
-  const { index } = useChain().client
-  const { filter, title, isOptional, preview, query = index.transfers } = props
+  const [transfers, { key }] = [useTransfers(), useUnlock()]
+  const { filter, title, isOptional, query = transfers } = props
   return (
     <IndexList
-      {...{ filter, isOptional, preview }}
+      key={key}
+      {...{ filter, isOptional }}
       title={title ?? t('payments')}
       query={query}
       report={['payments', (audit) => audit.transfer]}
@@ -137,7 +131,7 @@ export function TransferList(
         { title: t('token') },
       ]}
       cells={(one) => [
-        ...firstCells(one, preview),
+        ...firstCells(one),
         <span key="payer">
           {party(one.from, t('minted'))}
           {one.sender !== one.from && (
@@ -152,7 +146,7 @@ export function TransferList(
         one.isAmountHidden === true ? (
           t('amountHidden')
         ) : (
-          <Amount key="amount" token={one.token} amount={one.amount} />
+          <Amount key="amount" token={one.token} amount={one.amount} asset={one.asset} />
         ),
         <TokenLink key="token" address={one.token} id={one.tokenId} asset={one.asset} />,
       ]}
@@ -257,20 +251,24 @@ export function Time({ ms }: { readonly ms: number }) {
   return <time dateTime={new Date(ms).toJSON()}>{time(ms)}</time>
 }
 
-/** In whole tokens, with all digits. */
-export function Amount({ token, amount }: { readonly token: string; readonly amount: string }) {
-  const details = useTokenDetails(token)
-  if (details === undefined) return <>…</>
-  const [whole = '', fraction] = formatAmount(amount, details.decimals).split('.')
-  const grouped = whole.replaceAll(/\B(?=(?:\d{3})+$)/g, ',')
+/** In whole tokens, with all digits. A hidden asset has its own decimals. */
+export function Amount(props: {
+  readonly token: string
+  readonly amount: string
+  readonly asset?: string | undefined
+}) {
+  const { token, amount, asset } = props
+  const [details, ofAsset] = [useTokenDetails(token), useHiddenDecimals(asset)]
+  const decimals = asset === undefined ? details?.decimals : ofAsset
+  if (decimals === undefined) return <>…</>
   return (
     <span class="amount" title={amount}>
-      {fraction === undefined ? grouped : `${grouped}.${fraction}`}
+      {groupedAmount(formatAmount(amount, decimals), ofAsset)}
     </span>
   )
 }
 
-/** Anybody can choose any symbol, so the end of the address stands beside it. */
+/** Anybody can choose any symbol, so the end of the address stands beside it. All hidden assets have one address. */
 export function TokenLink({
   address,
   id = null,
@@ -292,7 +290,7 @@ export function TokenLink({
       >
         <bdi>{text || shortText(address)}</bdi>
       </a>
-      {text !== '' && <small class="code"> …{address.slice(-4)}</small>}
+      {text !== '' && asset === undefined && <small class="code"> …{address.slice(-4)}</small>}
       {id !== null && <span title={id}> #{shortText(id)}</span>}
     </span>
   )

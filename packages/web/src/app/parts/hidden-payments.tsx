@@ -1,4 +1,4 @@
-import { equalBytes, isBcosError, utf8 } from '@bcos-ts/common'
+import { equalBytes, isBcosError } from '@bcos-ts/common'
 import type { HiddenBacking, HiddenEvent } from '@bcos-ts/privacy'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
@@ -14,13 +14,15 @@ import {
 import { useChain } from '../state/chain.ts'
 import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
-import { useFormats, useText } from '../state/language.ts'
+import { useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { useReader } from '../state/signer.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
 import { AddressLink, BlockLink } from './references.tsx'
 import { Pager, Table } from './table.tsx'
+import { type KeyFile, useUnlock } from '../state/unlock.tsx'
+import { Amount } from './chain-lists.tsx'
 
 const PAGE = 100
 
@@ -37,6 +39,21 @@ const shownName = (asset: string): string =>
 const detailOf = ({ isMovement, offer, amount, detail = '' }: Listed): string =>
   isMovement === false && offer !== undefined ? `${amount ?? '?'} → ${detail}` : detail
 
+export function HiddenAmount({ asset, units }: { readonly asset: string; readonly units: bigint }) {
+  return <Amount token={HIDDEN_ADDRESS} asset={asset} amount={String(units)} />
+}
+
+/** As in the export, but with the decimals of the asset. */
+function Detail({ record }: { readonly record: Listed }) {
+  const { isMovement, offer, asset, amount, detail } = record
+  if (isMovement !== false || offer === undefined || amount === undefined) return <>{detailOf(record)}</>
+  return (
+    <>
+      <HiddenAmount asset={asset} units={amount} /> → {detail}
+    </>
+  )
+}
+
 /** For a successful transaction with hidden payments. Nothing for any other. */
 export function HiddenPaymentsOf({ receipt }: { readonly receipt: TransactionReceipt }) {
   const t = useText()
@@ -50,12 +67,13 @@ export function HiddenPaymentsOf({ receipt }: { readonly receipt: TransactionRec
       ? receipt.input
       : undefined
   if (status !== 0 || (logs.length === 0 && input === undefined)) return null
+  const question = { blockNumber, input, logs }
   return (
     <Panel
       title={t('hiddenPayments')}
       actions={<a href={linkTo(groupId, 'hidden')}>{t('hiddenAll')}</a>}
     >
-      <HiddenReader questionOf={() => ({ blockNumber, input, logs })} />
+      <HiddenReader questionOf={() => question} question={question} />
     </Panel>
   )
 }
@@ -88,36 +106,49 @@ export function HiddenAssetPanel() {
   )
 }
 
-function HiddenReader(props: {
-  readonly questionOf: (values: FormValues) => HiddenQuestion
-  readonly children?: ComponentChildren
-}) {
+/** Asks a worker. A key that has read the answer then unlocks all pages. */
+function useHiddenAnswer() {
   const t = useText()
   const { client, suite } = useChain()
-  const account = useReader()
+  const [account, { setKey }] = [useReader(), useUnlock()]
   const [state, setState] = useState<{ reads?: number; answer?: HiddenAnswer; error?: unknown }>({})
   const closed = useMemo(() => new AbortController(), [])
   useEffect(() => () => closed.abort(), [])
-  const read = async (values: FormValues): Promise<void> => {
+  const ask = async (file: KeyFile, question: HiddenQuestion): Promise<void> => {
     let reads = 0
     const onCall = (): void => setState({ reads: ++reads })
     setState({ reads })
     try {
-      const key = (await values.file('key')) ?? utf8('')
-      const job = {
-        key,
-        password: values.text('password'),
-        suite: suite.name,
-        question: props.questionOf(values),
-      }
-      setState({
-        answer: await readHidden({ client, account }, job, { signal: closed.signal, onCall }),
-      })
+      const job = { ...file, suite: suite.name, question }
+      const answer = await readHidden({ client, account }, job, { signal: closed.signal, onCall })
+      setState({ answer })
+      if (answer.isWrongKey === false) setKey(file)
     } catch (error) {
       setState({ error: isBcosError(error, 'SDK_CALL_FAILED') ? t('hiddenNotOn') : error })
     }
   }
-  const { reads, answer, error } = state
+  return { ...state, ask, clear: () => setState({}) }
+}
+
+/** With a loaded key file, it answers `question` by itself. */
+function HiddenReader(props: {
+  readonly questionOf: (values: FormValues) => HiddenQuestion
+  readonly question?: HiddenQuestion
+  readonly children?: ComponentChildren
+}) {
+  const t = useText()
+  const { reads, answer, error, ask, clear } = useHiddenAnswer()
+  const { key } = useUnlock()
+  const loaded = key === 'service' ? undefined : key
+  useEffect(() => {
+    if (loaded === undefined) clear()
+    else if (props.question !== undefined && answer === undefined) void ask(loaded, props.question)
+  }, [loaded])
+  const read = async (values: FormValues): Promise<void> => {
+    const chosen = await values.file('key')
+    const file = chosen === undefined ? loaded : { key: chosen, password: values.text('password') }
+    if (file !== undefined) await ask(file, props.questionOf(values))
+  }
   return (
     <>
       <p>{t('hiddenText')}</p>
@@ -125,7 +156,7 @@ function HiddenReader(props: {
         {props.children}
         <div class="row">
           <Field label={t('hiddenKey')}>
-            <input name="key" type="file" required />
+            <input name="key" type="file" required={loaded === undefined} />
           </Field>
           <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
             <input name="password" type="password" autoComplete="off" />
@@ -192,7 +223,6 @@ export function Records({
 }) {
   const t = useText()
   const { client } = useChain()
-  const { number } = useFormats()
   const [first, setFirst] = useState(0)
   const [error, setError] = useState<unknown>()
   return (
@@ -215,13 +245,13 @@ export function Records({
             ...(hasNumbers ? [one.index] : []),
             <BlockLink key="block" number={one.blockNumber} />,
             <Badge key="kind">{t(`${one.kind}Record`)}</Badge>,
-            one.isMovement !== false && (one.amount === undefined ? '?' : number(one.amount)),
+            one.isMovement !== false && (one.amount === undefined ? '?' : <HiddenAmount key="amount" asset={one.asset} units={one.amount} />),
             <bdi key="asset">{shownName(one.asset)}</bdi>,
             BigInt(one.from) > 0n && <AddressLink key="from" address={one.from} />,
             BigInt(one.to) > 0n && <AddressLink key="to" address={one.to} />,
             (one.detail !== undefined || BigInt(one.memo) > 0n) && (
               <bdi key="detail" class="code long">
-                {detailOf(one)} {BigInt(one.memo) > 0n && one.memo}
+                <Detail record={one} /> {BigInt(one.memo) > 0n && one.memo}
               </bdi>
             ),
           ],

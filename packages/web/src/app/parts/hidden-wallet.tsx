@@ -13,7 +13,7 @@ import { useMayWrite } from '../state/rights.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { Form, type FormValues } from './form.tsx'
-import { Backing, Records } from './hidden-payments.tsx'
+import { Backing, HiddenAmount, Records } from './hidden-payments.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
 import { Table } from './table.tsx'
@@ -53,14 +53,14 @@ export function HiddenWalletPanel() {
   const [chain, reader, acts] = [useChain(), useReader(), useActs()]
   const [action, task, keyTask] = [useAction(), useTask(), useTask()]
   const [chosen, choose] = useState('')
-  const [result, setResult] = useState<ActResult>({})
+  const [result, setResult] = useState<ActResult & { readonly asset?: string }>({})
   const act = acts.find((one) => one === chosen) ?? acts[0]
   if (act === undefined) return null
   const send = (values: FormValues): Promise<void> => {
     const work = async (account: SigningAccount): Promise<Outcome> => {
       setResult({})
       const done = await run(chain, account, act, values)
-      setResult(done ?? {})
+      setResult({ ...done, asset: values.text('asset').trim() })
       return { isGood: done !== undefined, text: t(done ? 'done' : 'walletInterrupted') }
     }
     return isLocal(act) ? task.run(() => work(reader)) : action.run(work)
@@ -109,7 +109,7 @@ export function HiddenWalletPanel() {
           {t('walletPassOn')} <output class="code long">{result.text}</output>
         </p>
       )}
-      {result.account !== undefined && <Account {...result.account} />}
+      {result.account !== undefined && <Account {...result.account} asset={result.asset ?? ''} />}
     </Panel>
   )
 }
@@ -127,7 +127,7 @@ function ActFields({ act, isBusy }: { readonly act: Act; readonly isBusy: boolea
       {hasNote && <p class="note">{t(`${act}Note`)}</p>}
       <div class="row">
         {ACTS[act].map((field) => (
-          <Field key={field} label={t(`${field}Field`)}>
+          <Field key={field} label={t(`${field}Field`)} hint={field === 'amount' || field === 'price' ? t('inSmallestUnits') : undefined}>
             {FILES.has(field) ? (
               <input name="file" type="file" required />
             ) : (
@@ -149,9 +149,11 @@ function ActFields({ act, isBusy }: { readonly act: Act; readonly isBusy: boolea
   )
 }
 
-function Account({ balance, backing, offers, history }: NonNullable<ActResult['account']>) {
+function Account(props: NonNullable<ActResult['account']> & { readonly asset: string }) {
+  const { balance, backing, offers, history, asset } = props
   const t = useText()
-  const { number, time } = useFormats()
+  const { time } = useFormats()
+  const money = (units: bigint) => <HiddenAmount {...{ asset, units }} />
   const withKind = (one: (typeof history)[number]) => {
     const kind = backing !== undefined && one.kind === 'issue' ? 'deposit' : one.kind
     return { ...one, kind: one.offer === undefined ? kind : 'settlement' } as const
@@ -161,9 +163,9 @@ function Account({ balance, backing, offers, history }: NonNullable<ActResult['a
     <>
       <Facts
         facts={[
-          [t('walletAvailable'), number(balance.available)],
-          [t('walletPending'), number(balance.pending)],
-          [t('walletLocked'), number(balance.locked ?? 0)],
+          [t('walletAvailable'), money(balance.available)],
+          [t('walletPending'), money(balance.pending)],
+          [t('walletLocked'), money(balance.locked ?? 0n)],
         ]}
       />
       {balance.isPaused === true && <p class="notice warning">{t('walletPaused')}</p>}
@@ -185,7 +187,7 @@ function Account({ balance, backing, offers, history }: NonNullable<ActResult['a
               <span key="id" class="code long">
                 {id}
               </span>,
-              amount === undefined ? '?' : number(amount),
+              amount === undefined ? '?' : money(amount),
               <AddressLink key="from" address={from} />,
               <AddressLink key="to" address={to} />,
               state === 'open' && expiresAt > systemClock.nowMs() ? (

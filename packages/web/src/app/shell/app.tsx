@@ -48,7 +48,7 @@ export function App({ token }: { readonly token: string | undefined }) {
   useEffect(() => {
     if (stage.type !== 'open') return undefined
     const follow = (next: Stage): void => {
-      if (next.type !== 'open' || next.session.role !== stage.session.role) setStage(next)
+      if (next.type !== 'open' || JSON.stringify(next.session) !== JSON.stringify(stage.session)) setStage(next)
     }
     // The pages report a console that does not answer.
     const timer = setInterval(
@@ -92,6 +92,7 @@ async function stageOf(isRefused: boolean): Promise<Stage> {
       user,
       role: ROLES.find((one) => one === role) ?? 'viewer',
       hasPasswords: hasPasswords === true,
+      serviceRights: rightsIn(body),
     }
     if (isNew === true) return { type: 'new', session }
     return {
@@ -102,4 +103,9 @@ async function stageOf(isRefused: boolean): Promise<Stage> {
     }
   }
   return { type: 'login', hasPasswords: hasPasswords === true, isRefused }
+}
+
+function rightsIn(body: unknown): Session['serviceRights'] {
+  const { serviceRights } = recordOf(body)
+  return Array.isArray(serviceRights) ? serviceRights : []
 }

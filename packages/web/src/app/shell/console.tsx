@@ -13,6 +13,7 @@ import { SignerProvider } from '../state/signer.tsx'
 import { type Answer, LiveContext, useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { Header } from './header.tsx'
 import { CurrentPage, Navigation } from './navigation.tsx'
+import { UnlockProvider } from '../state/unlock.tsx'
 
 const POLL_MS = 1000
 /** New groups and neighbours appear after this time. */
@@ -40,13 +41,13 @@ export function Console(props: ConsoleProps) {
   const naming = { names: names.value, reloadNames: names.reload }
   return (
     <LiveContext.Provider value={isLive}>
-      <Frame
+      <UnlockProvider><Frame
         {...props}
         {...{ client, isLive, setLive }}
         {...naming}
         facts={facts.value}
         error={facts.error}
-      />
+      /></UnlockProvider>
     </LiveContext.Provider>
   )
 }

@@ -1,6 +1,10 @@
 /** Strokes on a square of 16, by the title of their page. */
 const PATHS = {
   overview: 'M2 7.5 8 2l6 5.5V14h-4v-4H6v4H2z',
+  desk: 'M1.5 5h13v8.5h-13zM5.5 5V2.5h5V5M1.5 9h13M8 8v2',
+  review: 'M1 8c3.5-6 10.5-6 14 0-3.5 6-10.5 6-14 0zM8 6a2 2 0 1 0 .01 0',
+  assetsAndRule: 'M8 1.5l5.5 2v4c0 3.5-2.5 6-5.5 7-3-1-5.5-3.5-5.5-7v-4zM5.5 8l2 2 3-4',
+  upkeep: 'M2.5 4c0-2.7 11-2.7 11 0s-11 2.7-11 0v8c0 2.7 11 2.7 11 0V4M2.5 8c0 2.7 11 2.7 11 0',
   assets: 'M1.5 4h13v8h-13zM8 6.3a1.7 1.7 0 1 0 .01 0M4 8h.01M12 8h.01',
   transactions: 'M2 5h12l-3-3M14 11H2l3 3',
   documentsPage: 'M1.5 3.5h13v9h-13zM1.5 4 8 9l6.5-5',

@@ -9,7 +9,6 @@ import { BlocksPage } from '../pages/blocks.tsx'
 import { ContractPage } from '../pages/contract.tsx'
 import { ContractsPage } from '../pages/contracts.tsx'
 import { DocumentsPage } from '../pages/documents.tsx'
-import { HiddenPage } from '../pages/hidden.tsx'
 import { InboxPage } from '../pages/inbox.tsx'
 import { NodesPage } from '../pages/nodes.tsx'
 import { OverviewPage } from '../pages/overview.tsx'
@@ -25,10 +24,13 @@ import { TransactionsPage } from '../pages/transactions.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
-import { useHasRole } from '../state/role.tsx'
+import { type Role, useHasRole } from '../state/role.tsx'
 import { linkTo, type Route } from '../state/route.ts'
 import { Icon, type IconName } from './icons.tsx'
 import type { PageProps } from './page-props.ts'
+import { onDemand } from '../parts/on-demand.tsx'
+import { useHasRight } from '../state/service.ts'
+import { useSession } from '../state/session.ts'
 
 const SECTIONS = [
   'sectionBusiness',
@@ -44,24 +46,32 @@ interface Page {
   readonly section?: (typeof SECTIONS)[number]
   /** The entry of the navigation to which a page without a title belongs. */
   readonly parent?: string
-  /** Whether the page exists only for a node of an organisation. */
-  readonly needsAlliance?: boolean
-  readonly needsAdministrator?: boolean
+  /** What the node or the user must have for the page to exist. */
+  readonly needs?: 'alliance' | 'administrator' | 'operator' | 'read' | 'pay' | 'manage'
 }
+
+const DeskPage = onDemand(async () => (await import('../pages/desk.tsx')).DeskPage)
+const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
+const ReviewPage = onDemand(async () => (await import('../pages/review.tsx')).ReviewPage)
+const RulesPage = onDemand(async () => (await import('../pages/rules.tsx')).RulesPage)
+const UpkeepPage = onDemand(async () => (await import('../pages/upkeep.tsx')).UpkeepPage)
 
 /** All pages by the word in their address. A new page needs only a line here. */
 const PAGES: Readonly<Record<string, Page>> = {
-  '': { view: OverviewPage, title: 'overview', section: 'sectionBusiness' },
+  overview: { view: OverviewPage, title: 'overview', section: 'sectionBusiness' },
+  desk: { view: DeskPage, title: 'desk', section: 'sectionBusiness', needs: 'pay' },
+  review: { view: ReviewPage, title: 'review', needs: 'read' },
   tokens: { view: TokensPage, title: 'assets', section: 'sectionBusiness' },
   transactions: { view: TransactionsPage, title: 'transactions', section: 'sectionBusiness' },
   documents: { view: DocumentsPage, title: 'documentsPage', section: 'sectionBusiness' },
   audit: { view: AuditPage, title: 'audit', section: 'sectionBusiness' },
-  inbox: { view: InboxPage, title: 'inbox', section: 'sectionMembership', needsAlliance: true },
+  rules: { view: RulesPage, title: 'assetsAndRule', section: 'sectionBusiness', needs: 'manage' },
+  inbox: { view: InboxPage, title: 'inbox', section: 'sectionMembership', needs: 'alliance' },
   alliance: {
     view: AlliancePage,
     title: 'alliance',
     section: 'sectionMembership',
-    needsAlliance: true,
+    needs: 'alliance',
   },
   accounts: { view: AccountsPage, title: 'accounts', section: 'sectionMembership' },
   contracts: { view: ContractsPage, title: 'contracts', section: 'sectionApplications' },
@@ -70,11 +80,12 @@ const PAGES: Readonly<Record<string, Page>> = {
   nodes: { view: NodesPage, title: 'nodes', section: 'sectionOperations' },
   performance: { view: PerformancePage, title: 'performance', section: 'sectionOperations' },
   problems: { view: ProblemsPage, title: 'problems', section: 'sectionOperations' },
+  upkeep: { view: UpkeepPage, title: 'upkeep', section: 'sectionOperations', needs: 'operator' },
   settings: {
     view: SettingsPage,
     title: 'consoleSettings',
     section: 'sectionOperations',
-    needsAdministrator: true,
+    needs: 'administrator',
   },
   hidden: { view: HiddenPage, parent: 'tokens' },
   block: { view: BlockPage, parent: 'blocks' },
@@ -90,25 +101,62 @@ function pageOf(name: string): Page | undefined {
   return Object.hasOwn(PAGES, name) ? PAGES[name] : undefined
 }
 
+/** The short menus. The other roles have all pages, in sections. The first page that exists opens first. */
+const MENUS: Readonly<Partial<Record<Role, readonly string[]>>> = {
+  clerk: ['desk', 'overview', 'documents', 'tokens', 'transactions'],
+  application: ['desk', 'overview', 'tokens', 'transactions', 'contracts'],
+  auditor: ['review', 'audit', 'tokens', 'documents', 'transactions', 'overview'],
+  operator: ['upkeep', 'overview', 'inbox', 'alliance', 'nodes', 'blocks', 'performance', 'problems'],
+}
+
 /** Whether a page exists for this node and this user. */
-function useIsOffered(): (page: Page) => boolean {
+function useIsOffered(): (name: string) => boolean {
   const { hasAlliance } = useChain()
-  const isAdministrator = useHasRole('administrator')
-  return ({ needsAlliance = false, needsAdministrator = false }) =>
-    (hasAlliance || !needsAlliance) && (isAdministrator || !needsAdministrator)
+  const has = {
+    alliance: hasAlliance,
+    administrator: useHasRole('administrator'),
+    operator: useHasRole('operator') && hasAlliance,
+    read: useHasRight('read'),
+    pay: useHasRight('pay'),
+    manage: useHasRight('manage'),
+  }
+  return (name) => {
+    const page = pageOf(name)
+    return page !== undefined && (page.needs === undefined || has[page.needs])
+  }
+}
+
+/** The page that an address without one opens. */
+function useFirstPage(): string {
+  const isOffered = useIsOffered()
+  return MENUS[useSession().role]?.find(isOffered) ?? 'overview'
 }
 
 export function Navigation({ route }: { readonly route: Route }) {
   const t = useText()
   const { groupId } = useChain()
-  const isOffered = useIsOffered()
-  const current = pageOf(route.page)?.parent ?? route.page
+  const [isOffered, first, menu] = [useIsOffered(), useFirstPage(), MENUS[useSession().role]]
+  const current = pageOf(route.page)?.parent ?? (route.page || first)
   // Only a phone folds the entries away.
   const [isOpen, setOpen] = useState(false)
   const hasDocuments = useHasDocuments()
-  const offered = Object.entries(PAGES).filter(
-    ([name, page]) => isOffered(page) && (hasDocuments || name !== 'documents'),
-  )
+  const entry = (name: string) => {
+    const title = pageOf(name)?.title
+    if (title === undefined || !isOffered(name) || (name === 'documents' && !hasDocuments))
+      return null
+    return (
+      <li key={name}>
+        <a
+          href={linkTo(groupId, name === first ? '' : name)}
+          aria-current={name === current ? 'page' : undefined}
+          onClick={() => setOpen(false)}
+        >
+          <Icon name={title} />
+          {t(title)}
+        </a>
+      </li>
+    )
+  }
   return (
     <nav class="pages" aria-label={t('pages')}>
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
@@ -116,29 +164,18 @@ export function Navigation({ route }: { readonly route: Route }) {
         {t('pages')}
       </button>
       <div class="sections">
-        {SECTIONS.map((section) => (
-          <div key={section}>
-            <p id={section}>{t(section)}</p>
-            <ul aria-labelledby={section}>
-              {offered.map(
-                ([name, page]) =>
-                  page.section === section &&
-                  page.title !== undefined && (
-                    <li key={name}>
-                      <a
-                        href={linkTo(groupId, name)}
-                        aria-current={name === current ? 'page' : undefined}
-                        onClick={() => setOpen(false)}
-                      >
-                        <Icon name={page.title} />
-                        {t(page.title)}
-                      </a>
-                    </li>
-                  ),
-              )}
-            </ul>
-          </div>
-        ))}
+        {menu === undefined ? (
+          SECTIONS.map((section) => (
+            <div key={section}>
+              <p id={section}>{t(section)}</p>
+              <ul aria-labelledby={section}>
+                {Object.entries(PAGES).map(([name, page]) => page.section === section && entry(name))}
+              </ul>
+            </div>
+          ))
+        ) : (
+          <ul>{menu.map(entry)}</ul>
+        )}
       </div>
     </nav>
   )
@@ -148,15 +185,17 @@ export function CurrentPage({ route }: { readonly route: Route }) {
   const t = useText()
   const isOffered = useIsOffered()
   const { groupId } = useChain()
-  const key = [groupId, route.page, ...route.args].join('/')
+  const first = useFirstPage()
+  const name = route.page || first
+  const key = [groupId, name, ...route.args].join('/')
   const isFirst = useRef(true)
   useEffect(() => {
     // Screen readers read the heading of the new page.
     if (!isFirst.current) document.querySelector('h1')?.focus()
     isFirst.current = false
   }, [key])
-  const page = pageOf(route.page)
-  if (page === undefined || !isOffered(page)) return <p class="empty">{t('noSuchPage')}</p>
+  const page = pageOf(name)
+  if (page === undefined || !isOffered(name)) return <p class="empty">{t('noSuchPage')}</p>
   const { view: View } = page
   return <View key={key} args={route.args} />
 }

@@ -8,6 +8,7 @@ import * as documents from '../texts/documents.ts'
 import { en as sharedEn } from '../texts/en.ts'
 import * as inbox from '../texts/inbox.ts'
 import * as overview from '../texts/overview.ts'
+import * as sentences from '../texts/sentences.ts'
 import { zh as sharedZh } from '../texts/zh.ts'
 import { isText, readStored } from './storage.ts'
 
@@ -20,6 +21,7 @@ const en = {
   ...documents.en,
   ...inbox.en,
   ...overview.en,
+  ...sentences.en,
 }
 const zh = {
   ...sharedZh,
@@ -30,6 +32,7 @@ const zh = {
   ...documents.zh,
   ...inbox.zh,
   ...overview.zh,
+  ...sentences.zh,
 }
 
 export type Language = 'en' | 'zh'
@@ -44,9 +47,17 @@ export type Translate = (
 const TEXTS: Readonly<Record<Language, Readonly<Record<TextName, string>>>> = { en, zh }
 
 export function translator(language: Language): Translate {
+  return translatorOf(TEXTS[language], language)
+}
+
+/** Pages that load on demand bring their own texts. */
+export function translatorOf<TName extends string>(
+  texts: Readonly<Record<TName, string>>,
+  language: Language,
+): (name: TName, values?: Parameters<Translate>[1]) => string {
   const formats = new Intl.NumberFormat(language)
   return (name, values = {}) =>
-    TEXTS[language][name].replaceAll(/\{(\w+)\}/g, (_, key: string) => {
+    texts[name].replaceAll(/\{(\w+)\}/g, (_, key: string) => {
       const value = values[key]
       return typeof value === 'string' ? value : formats.format(value ?? 0)
     })

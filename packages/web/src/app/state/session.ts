@@ -1,3 +1,4 @@
+import type { Right } from '@bcos-ts/service/internal'
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import type { Role } from './role.tsx'
@@ -9,12 +10,15 @@ export interface Session {
   readonly role: Role
   /** Whether the console has a file with users. */
   readonly hasPasswords: boolean
+  /** What the user may do with the service of the member; nothing if the console has none. */
+  readonly serviceRights: readonly Right[]
 }
 
 export const SessionContext = createContext<Session>({
   user: '',
   role: 'viewer',
   hasPasswords: false,
+  serviceRights: [],
 })
 
 export function useSession(): Session {

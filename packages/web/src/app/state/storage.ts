@@ -22,6 +22,19 @@ export function store(name: string, value: unknown): boolean {
   }
 }
 
+export function forget(name: string): void {
+  if (storedNames(name).length > 0) localStorage.removeItem(`bcos-ts:${name}`)
+}
+
+export function storedNames(prefix: string): readonly string[] {
+  try {
+    const all = Object.keys(localStorage).filter((one) => one.startsWith(`bcos-ts:${prefix}`))
+    return all.map((one) => one.slice('bcos-ts:'.length))
+  } catch {
+    return []
+  }
+}
+
 export function isText(value: unknown): value is string {
   return typeof value === 'string'
 }

@@ -69,3 +69,16 @@ export function usePeriodic(
     }
   }, [...inputs, isLive])
 }
+
+/** Loads data again and again. It waits for a slow answer, because a new question would drop it. */
+export function useRepeatedAnswer<T>(
+  load: () => Promise<T>,
+  inputs: readonly unknown[],
+  periodMs: number,
+): Answer<T> {
+  const answer = useAnswer(load, inputs)
+  const isLoading = useRef(true)
+  isLoading.current = answer.isLoading
+  usePeriodic(async () => (isLoading.current ? undefined : answer.reload()), periodMs, [])
+  return answer
+}

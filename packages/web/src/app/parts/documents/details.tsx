@@ -1,4 +1,4 @@
-import { textOfFile, withoutBidi } from '@bcos-ts/common'
+import { withoutBidi } from '@bcos-ts/common'
 import { Documents, type ListedDocument } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { type Outcome, outcomeOf, OutcomeText, useAction, useTask } from '../../state/action.tsx'
@@ -13,13 +13,13 @@ import { AddressLink, BlockLink, Copyable } from '../references.tsx'
 import { TaskOutcome } from '../task-outcome.tsx'
 import { LongText } from '../values.tsx'
 import { Recipients, useDocuments } from './shared.tsx'
-
-const SHOWN_BYTES_MAX = 262_144
+import { textOf } from './text.ts'
+import { DocumentName } from './name.tsx'
 
 export function Details({ position }: { readonly position: number }) {
   const t = useText()
   const { time } = useFormats()
-  const mayRead = useHasRole('developer')
+  const mayRead = useHasRole('developer', 'clerk', 'auditor')
   const { value: listed, error, reload } = useDocuments(position + 1, 1)
   if (listed === undefined) return <Loading error={error} />
   const [found] = listed
@@ -27,7 +27,7 @@ export function Details({ position }: { readonly position: number }) {
   const { id, copy, sentMs, keptUntilMs, expiresMs, erasedBlock, erasure, retainedUntilMs } = found
   return (
     <>
-      <PageTitle title={`${t('document')} ${position}`} />
+      <PageTitle title={`${t('document')} ${position}`}><DocumentName id={id} copy={copy} /></PageTitle>
       <Panel>
         <Facts
           facts={[
@@ -58,17 +58,6 @@ export function Details({ position }: { readonly position: number }) {
       {erasedBlock === undefined && <Erase {...found} onErased={reload} />}
     </>
   )
-}
-
-/** `undefined` for a file that is no text. */
-async function textOf(blob: Blob): Promise<string | undefined> {
-  if (blob.size > SHOWN_BYTES_MAX) return undefined
-  try {
-    const text = textOfFile(new Uint8Array(await blob.arrayBuffer()))
-    return /^%PDF|\uFFFD|(?![\t\n\r])\p{Cc}/u.test(text) ? undefined : withoutBidi(text)
-  } catch {
-    return undefined
-  }
 }
 
 /** Another organisation has written it, so it is shown as plain text or saved, and never rendered. */

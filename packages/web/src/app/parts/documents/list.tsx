@@ -12,6 +12,8 @@ import { Pager, Table } from '../table.tsx'
 import { TaskOutcome } from '../task-outcome.tsx'
 import { SendPanel } from './send.tsx'
 import { Recipients, useDocuments } from './shared.tsx'
+import { UnlockBar } from '../auditor-key.tsx'
+import { DocumentName } from './name.tsx'
 
 const PAGE = 20
 
@@ -38,6 +40,7 @@ export function List() {
           {t('documentsExport')}
         </button>
       </PageTitle>
+      <UnlockBar />
       <TaskOutcome task={task} />
       <Loading error={error} isQuiet />
       <Panel>
@@ -49,9 +52,11 @@ export function List() {
           rows={listed.map(({ id, position, sentMs, sender, recipients, copy }) => ({
             key: id,
             cells: [
-              <a key="id" href={linkTo(groupId, 'documents', position)}>
+              <div key="id" class="document-cell">
+                <DocumentName id={id} copy={copy} />
+                <a href={linkTo(groupId, 'documents', position)}>
                 {t('document')} {position}
-              </a>,
+              </a></div>,
               time(sentMs),
               <AddressLink key="from" address={sender} />,
               <Recipients key="to" recipients={recipients} />,

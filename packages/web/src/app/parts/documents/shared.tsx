@@ -1,8 +1,7 @@
 import { type DocumentRecord, Documents, type ListedDocument } from '@bcos-ts/sdk'
-import { useRef } from 'preact/hooks'
 import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
-import { type Answer, useAnswer, usePeriodic } from '../../state/use-answer.ts'
+import { type Answer, useRepeatedAnswer } from '../../state/use-answer.ts'
 import { Badge } from '../layout.tsx'
 import { AddressLink } from '../references.tsx'
 
@@ -12,11 +11,8 @@ const REFRESH_MS = 2000
 /** Content can arrive without a new block, so the list is read again by time. */
 export function useDocuments(before: number, limit: number): Answer<readonly ListedDocument[]> {
   const { client } = useChain()
-  const answer = useAnswer(() => new Documents({ client }).list({ before, limit }), [before])
-  const isLoading = useRef(true)
-  isLoading.current = answer.isLoading
-  usePeriodic(async () => (isLoading.current ? undefined : answer.reload()), REFRESH_MS, [])
-  return answer
+  const list = () => new Documents({ client }).list({ before, limit })
+  return useRepeatedAnswer(list, [before], REFRESH_MS)
 }
 
 export function Recipients({ recipients }: Pick<DocumentRecord, 'recipients'>) {

@@ -1,35 +1,63 @@
+import { readService } from '../../net/service.ts'
 import { useChain } from '../../state/chain.ts'
+import { useOpenOffers } from '../../state/hidden-assets.ts'
 import { useText } from '../../state/language.ts'
 import { OnlyFor } from '../../state/role.tsx'
 import { linkTo } from '../../state/route.ts'
+import { useHasRight } from '../../state/service.ts'
+import { useRepeatedAnswer } from '../../state/use-answer.ts'
 import { InboxGaps, Sentence } from '../inbox-parts.tsx'
 import { Loading, Panel } from '../layout.tsx'
 
 const LISTED = 3
+const APPROVALS_MS = 5000
 
-/** How many items wait in the inbox, and the first of them. */
+/** The number of operations that wait for a second person, for users who can be that person. */
+function useApprovals(): number {
+  const [{ groupId }, mayPay] = [useChain(), useHasRight('pay')]
+  const count = async (): Promise<number> => {
+    if (!mayPay) return 0
+    const { items } = await readService(groupId, 'operations', { unfinished: true, limit: 200 })
+    return items.filter(({ state }) => state === 'awaitingApproval').length
+  }
+  return useRepeatedAnswer(count, [mayPay], APPROVALS_MS).value ?? 0
+}
+
+/** How many decisions wait, and the first of them: the items of the inbox, offers and approvals. */
 export function DecisionsPanel() {
   const t = useText()
   const { groupId, inbox: answer } = useChain()
   const { value: inbox, error } = answer
+  const [offers, approvals, mayPay] = [useOpenOffers(), useApprovals(), useHasRight('pay')]
   if (inbox === undefined || error !== undefined) return <Loading error={error} isQuiet />
   const { items, unread } = inbox
-  if (items.length + unread.length === 0) return <p class="note">{t('noDecisions')}</p>
+  const count = items.length + (offers ?? 0) + approvals
+  if (count + unread.length === 0)
+    return offers === undefined ? null : <p class="note">{t('noDecisions')}</p>
   const link = linkTo(groupId, 'inbox')
+  const business = (name: 'offersWait' | 'approvalsWait', n = 0) =>
+    n > 0 && (
+      <li>
+        <span>{t(name, { n })}</span>
+        {mayPay && <a href={linkTo(groupId, 'desk')}>{t('decide')}</a>}
+      </li>
+    )
   return (
     <Panel
-      title={t('waitingDecisions', { n: items.length })}
-      actions={<a href={link}>{t('openInbox')}</a>}
+      title={t('waitingDecisions', { n: count })}
+      actions={items.length + unread.length > 0 && <a href={link}>{t('openInbox')}</a>}
     >
       <ul class="entries decisions">
         {items.slice(0, LISTED).map((item) => (
           <li key={item.id}>
             <Sentence item={item} />
-            <OnlyFor least="administrator">
+            <OnlyFor least="operator">
               <a href={link}>{t('decide')}</a>
             </OnlyFor>
           </li>
         ))}
+        {business('offersWait', offers)}
+        {business('approvalsWait', approvals)}
       </ul>
       <InboxGaps inbox={inbox} />
     </Panel>

@@ -1,0 +1,47 @@
+/**
+ * What everybody can read about hidden assets. Pages load this file on demand.
+ * @module
+ */
+import { isBcosError } from '@bcos-ts/common'
+import { hiddenAssetDecimals } from '@bcos-ts/privacy'
+import { offerIds, readOffer } from '@bcos-ts/privacy/internal'
+import type { NativeContract } from '@bcos-ts/sdk'
+
+/** The chain lets an offer last this long at most. */
+const OFFER_MS = 30 * 86_400_000
+
+/** The contract refuses to answer for an asset or an account that it does not know. */
+function isRefusal(error: unknown): boolean {
+  return isBcosError(error, 'SDK_CALL_FAILED') || isBcosError(error, 'PRIVACY_REFUSED')
+}
+
+export function decimalsOf(contract: NativeContract, asset: string): Promise<number> {
+  return hiddenAssetDecimals(contract, asset).catch((error: unknown) =>
+    isRefusal(error) ? 0 : Promise.reject(error),
+  )
+}
+
+/** How many offers an account can still take. `ended` remembers the expiry of those that are over, which need no second look. */
+export async function countOpenOffers(
+  contract: NativeContract,
+  { asset, owner, nowMs }: { readonly asset: string; readonly owner: string; readonly nowMs: number },
+  ended: Map<string, number>,
+): Promise<number> {
+  let count = 0
+  try {
+    for await (const id of offerIds(contract, asset, owner)) {
+      if (id.startsWith(owner)) continue
+      const known = ended.get(id)
+      const { state, expiresAt } =
+        known === undefined
+          ? (await readOffer(contract, id)).offer
+          : { state: 'ended', expiresAt: known }
+      if (state === 'open' && expiresAt > nowMs) count++
+      else ended.set(id, expiresAt)
+      if (expiresAt < nowMs - OFFER_MS) break
+    }
+  } catch (error) {
+    if (!isRefusal(error)) throw error
+  }
+  return count
+}

@@ -1,0 +1,120 @@
+/**
+ * Writes to the service that the user has confirmed. Each keeps its idempotency key until its outcome has been seen.
+ * @module
+ */
+import { messageOf, recordOf } from '@bcos-ts/common'
+import type { Kind, Operation, Terms } from '@bcos-ts/service/internal'
+import { memberOf } from './server.ts'
+import { type Query, readService, serviceUrl } from './service.ts'
+
+/** How long one request waits for the outcome. */
+const WAIT_SECONDS = 10
+const TOO_MANY_REQUESTS = 429
+const SERVER_ERROR = 500
+
+/** What the user is asked to confirm, and the request that does it. */
+export interface Draft {
+  readonly kind: Kind | 'unreadable'
+  readonly terms: Terms
+  readonly path: string
+  readonly body?: object
+  /** Set for the decision on an operation of somebody else. */
+  readonly decision?: { readonly isApproved: boolean; readonly requestedBy: string }
+  /** An invoice is first sent as a document to these members. */
+  readonly upload?: { readonly name: string; readonly to: string; readonly file?: Blob | undefined }
+}
+
+export interface Order extends Draft {
+  readonly key: string
+  /** When the user has last confirmed it. Absent before that. */
+  readonly confirmedMs?: number
+  /** Starts the operation again if it has had no effect. */
+  readonly isRetry?: boolean
+}
+
+/** `waiting` needs a second person, and `never` has had no effect. */
+export interface Standing {
+  readonly outcome: 'done' | 'waiting' | 'unknown' | 'never'
+  readonly operation?: Operation | undefined
+  /** What the service or the browser has said. */
+  readonly cause?: string | undefined
+  readonly isFileLost?: boolean
+}
+
+function standingOf(operation: Operation): Standing {
+  const { state, outcome, problem } = operation
+  if (state === 'succeeded') return { outcome: 'done', operation }
+  if (state === 'awaitingApproval') return { outcome: 'waiting', operation }
+  return { outcome: outcome === 'unknown' ? outcome : 'never', operation, cause: problem?.message }
+}
+
+/** The operation of a key, if the service has one. */
+export async function findOperation(groupId: number, key: string): Promise<Operation | undefined> {
+  return (await readService(groupId, 'operations', { key })).items[0]
+}
+
+
+
+interface Write {
+  readonly path: string
+  readonly key: string
+  readonly query: Query
+  readonly body: Blob | string
+}
+
+/** `isRepeated` says that an earlier request may have arrived, so that a refusal of this one proves nothing. */
+async function write(groupId: number, request: Write, isRepeated: boolean): Promise<Standing> {
+  const { path, key, query, body } = request
+  const type = typeof body === 'string' ? 'application/json' : 'application/octet-stream'
+  const response = await fetch(serviceUrl(groupId, path, query), {
+    method: 'POST',
+    headers: { 'Idempotency-Key': key, 'Content-Type': type },
+    body,
+  })
+  const answer: Operation & { readonly operation?: Operation } = await response.json()
+  if (response.ok) return standingOf(answer)
+  const cause = memberOf(answer, 'message') || memberOf(answer, 'reason')
+  if (response.status === TOO_MANY_REQUESTS || response.status >= SERVER_ERROR)
+    return { outcome: 'unknown', cause }
+  const isOther = recordOf(answer)['code'] === 'SERVICE_KEY_REUSED'
+  const known = answer.operation ?? (isRepeated ? await findOperation(groupId, key) : undefined)
+  return known === undefined || isOther ? { outcome: 'never', cause } : { ...standingOf(known), cause }
+}
+
+/** A reload loses the file, but the service may have it. */
+async function sendUpload(groupId: number, order: Order, isRepeated: boolean): Promise<Standing> {
+  const { name, to, file } = order.upload ?? {}
+  const key = `${order.key}-document`
+  const known = isRepeated ? await findOperation(groupId, key) : undefined
+  const before = known && standingOf(known)
+  if (before !== undefined && (before.outcome !== 'never' || order.isRetry !== true)) return before
+  if (file === undefined) return { outcome: 'never', isFileLost: true }
+  const query = { name, to, wait: WAIT_SECONDS, retry: order.isRetry }
+  return write(groupId, { path: 'documents', key, query, body: file }, isRepeated)
+}
+
+/** Sends an order, or repeats it. That never has a second effect. It does not throw. */
+export async function sendOrder(groupId: number, order: Order, isRepeated: boolean): Promise<Standing> {
+  const { path, key, upload, isRetry } = order
+  try {
+    const uploaded = upload && (await sendUpload(groupId, order, isRepeated))
+    if (uploaded !== undefined && uploaded.outcome !== 'done')
+      return { ...uploaded, operation: undefined }
+    const body = JSON.stringify({ ...order.body, ...uploaded?.operation?.result })
+    const query = { wait: WAIT_SECONDS, retry: isRetry }
+    return await write(groupId, { path, key, query, body }, isRepeated)
+  } catch (error) {
+    return { outcome: 'unknown', cause: messageOf(error) }
+  }
+}
+
+/** Waits for an accepted operation. Unlike a repeated request, that adds no line to the log of actions. */
+export async function awaitOperation(groupId: number, operation: Operation): Promise<Standing> {
+  try {
+    const query = { wait: WAIT_SECONDS }
+    return standingOf(await readService(groupId, `operations/${operation.id}`, query))
+  } catch (error) {
+    // The service may have lost the operation with its journal, so the request itself is repeated next.
+    return { outcome: 'unknown', cause: messageOf(error) }
+  }
+}

@@ -1,0 +1,46 @@
+/**
+ * The service of the member, below `/api/v1`.
+ * @module
+ */
+import type { Api } from '@bcos-ts/service/internal'
+import { memberOf } from './server.ts'
+
+export type Query = Readonly<Record<string, string | number | boolean | undefined>>
+
+/** The answer of each path that the pages read. */
+export interface Reads {
+  readonly 'approval-rule': Api['getApprovalRule'][1]
+  readonly assets: Api['listAssets'][1]
+  readonly balances: Api['listBalances'][1]
+  readonly documents: Api['listDocuments'][1]
+  readonly offers: Api['listOffers'][1]
+  readonly operations: Api['listOperations'][1]
+  readonly parties: Api['listParties'][1]
+  readonly payments: Api['listPayments'][1]
+  readonly receivables: Api['listReceivables'][1]
+  readonly [path: `documents/${string}`]: Api['getDocument'][1]
+  readonly [path: `operations/${string}`]: Api['getOperation'][1]
+}
+
+export function serviceUrl(groupId: number, path: string, parameters: Query = {}): string {
+  const query = new URLSearchParams()
+  for (const [name, value] of Object.entries(parameters))
+    if (value !== undefined) query.set(name, String(value))
+  return `api/v1/groups/${groupId}/${path}?${query}`
+}
+
+/** Throws an error with the cause of a refusal. */
+export async function fetchService(url: string): Promise<Response> {
+  const response = await fetch(url)
+  if (response.ok) return response
+  const body: unknown = await response.json().catch(() => ({}))
+  throw new Error(memberOf(body, 'message') || `status ${response.status}`)
+}
+
+export async function readService<TPath extends keyof Reads>(
+  groupId: number,
+  path: TPath,
+  parameters?: Query,
+): Promise<Reads[TPath]> {
+  return (await fetchService(serviceUrl(groupId, path, parameters))).json()
+}

@@ -1,0 +1,49 @@
+import { FormButton } from '../parts/business/fields.tsx'
+import { InvoiceForm, PayForm } from '../parts/business/forms.tsx'
+import { BalancesPanel, DocumentsPanel, PaymentsPanel } from '../parts/business/money-panels.tsx'
+import { ApprovalsPanel, OperationsPanel } from '../parts/business/operation-panels.tsx'
+import { Orders } from '../parts/business/orders.tsx'
+import { OffersPanel, ReceivablesPanel } from '../parts/business/trade-panels.tsx'
+import { useWords } from '../parts/business/words.ts'
+import { PageTitle } from '../parts/layout.tsx'
+import { useChain } from '../state/chain.ts'
+import { useHasDocuments } from '../state/has-documents.ts'
+import { useText } from '../state/language.ts'
+import { rightOf } from '../state/rights.tsx'
+
+const LISTED = 5
+
+/** The first page of a clerk: the money, the offers and the invoices of the organisation. */
+export function DeskPage() {
+  const [t, { b }, hasDocuments] = [useText(), useWords(), useHasDocuments()]
+  const mayAct = rightOf(useChain()) !== 'read'
+  const title = (
+    <PageTitle title={t('desk')}>
+      {mayAct ? (
+        <div class="row">
+          <FormButton text={b('pay')} class="main" form={(onDone) => <PayForm onDone={onDone} />} />
+          {hasDocuments && <FormButton text={b('sendInvoice')} form={(onDone) => <InvoiceForm onDone={onDone} />} />}
+        </div>
+      ) : (
+        <p class="note">{t('onlyReads')}</p>
+      )}
+    </PageTitle>
+  )
+  return (
+    <Orders title={title}>
+      <BalancesPanel />
+      <ApprovalsPanel />
+      <OffersPanel />
+      <div class="columns">
+        <div>
+          {hasDocuments && <ReceivablesPanel mayAct={mayAct} size={2 * LISTED} />}
+          <PaymentsPanel size={LISTED} />
+        </div>
+        <div>
+          {hasDocuments && <DocumentsPanel size={LISTED} />}
+          <OperationsPanel size={LISTED} />
+        </div>
+      </div>
+    </Orders>
+  )
+}

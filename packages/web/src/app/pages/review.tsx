@@ -1,0 +1,38 @@
+import { UnlockBar } from '../parts/auditor-key.tsx'
+import { DocumentsPanel } from '../parts/business/money-panels.tsx'
+import { ReceivablesPanel } from '../parts/business/trade-panels.tsx'
+import { PageTitle } from '../parts/layout.tsx'
+import { RecentSentences } from '../parts/overview/recent.tsx'
+import { useChain } from '../state/chain.ts'
+import { useHasDocuments } from '../state/has-documents.ts'
+import { useText } from '../state/language.ts'
+import { linkTo } from '../state/route.ts'
+import { useShowsDocuments } from '../state/unlock.tsx'
+
+const LISTED = 8
+
+/** The first page of an auditor: the payments of all members, and the invoices behind them. */
+export function ReviewPage() {
+  const t = useText()
+  const { client, groupId } = useChain()
+  const [hasDocuments, isUnlocked] = [useHasDocuments(), useShowsDocuments()]
+  return (
+    <>
+      <PageTitle title={t('review')} />
+      <UnlockBar />
+      <RecentSentences
+        title={t('recentPayments')}
+        query={client.index.transfers}
+        size={LISTED}
+        empty={t('noPayments')}
+        link={<a href={linkTo(groupId, 'audit')}>{t('allPayments')}</a>}
+      />
+      {hasDocuments && isUnlocked && (
+        <div class="columns">
+          <ReceivablesPanel mayAct={false} size={LISTED} />
+          <DocumentsPanel size={LISTED} />
+        </div>
+      )}
+    </>
+  )
+}

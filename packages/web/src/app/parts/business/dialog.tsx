@@ -1,0 +1,44 @@
+import type { ComponentChildren } from 'preact'
+import { useId, useLayoutEffect, useRef } from 'preact/hooks'
+
+/** A modal dialog. Its heading gets the focus, so a key that is still pressed confirms nothing. */
+export function Dialog(props: {
+  readonly title: string
+  readonly onClose: () => void
+  readonly children: ComponentChildren
+}) {
+  const [dialog, id] = [useRef<HTMLDialogElement>(null), useId()]
+  useLayoutEffect(() => {
+    const shown = dialog.current
+    shown?.showModal()
+    shown?.querySelector('h2')?.focus()
+  }, [])
+  return (
+    <dialog
+      ref={dialog}
+      class="business"
+      aria-labelledby={id}
+      onClose={props.onClose}
+      onClickCapture={(event) => {
+        // The second click of a double click would hit a button that the user has not seen yet.
+        if (event.detail < 2 || !(event.target instanceof HTMLButtonElement)) return
+        event.preventDefault()
+        event.stopPropagation()
+      }}
+    >
+      <h2 id={id} tabIndex={-1}>
+        {props.title}
+      </h2>
+      {props.children}
+    </dialog>
+  )
+}
+
+/** Closes the dialog in which it stands. The browser then gives the focus back. */
+export function CloseButton({ text }: { readonly text: string }) {
+  return (
+    <button type="button" onClick={({ currentTarget }) => currentTarget.closest('dialog')?.close()}>
+      {text}
+    </button>
+  )
+}

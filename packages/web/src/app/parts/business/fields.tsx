@@ -1,0 +1,154 @@
+/**
+ * The forms that prepare an order, and their fields. Parties and assets are chosen, never typed.
+ * @module
+ */
+import type { Asset, Party } from '@bcos-ts/service/internal'
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Draft } from '../../net/orders.ts'
+import { readAmount } from '../../state/amounts.ts'
+import { Form, type FormValues } from '../form.tsx'
+import { Field, Loading } from '../layout.tsx'
+import { CloseButton, Dialog } from './dialog.tsx'
+import { useConfirm } from './orders.tsx'
+import { assetText, useWords, type Words } from './words.ts'
+
+/** The lists in a form change seldom. */
+export const CHOICES_MS = 15_000
+
+/** `draftOf` throws an error that says what to correct. */
+export function DraftForm(props: {
+  readonly draftOf: (values: FormValues) => Draft | Promise<Draft>
+  readonly error?: unknown
+  readonly onDone?: () => void
+  readonly children: ComponentChildren
+}) {
+  const [{ b }, confirm] = [useWords(), useConfirm()]
+  const [problem, setProblem] = useState<unknown>()
+  const send = async (values: FormValues): Promise<void> => {
+    try {
+      confirm(await props.draftOf(values))
+      setProblem(undefined)
+      props.onDone?.()
+    } catch (error) {
+      setProblem(error)
+    }
+  }
+  return (
+    <Form class="stack" onSend={send}>
+      {props.children}
+      <Loading error={problem ?? props.error} isQuiet />
+      <div class="row">
+        <button type="submit" class="main">
+          {b('continue')}
+        </button>
+        {props.onDone !== undefined && <CloseButton text={b('cancel')} />}
+      </div>
+    </Form>
+  )
+}
+
+/** A button that opens a form in a dialog. */
+export function FormButton(props: {
+  readonly text: string
+  readonly title?: string
+  readonly class?: string
+  readonly form: (onDone: () => void) => ComponentChildren
+}) {
+  const [isOpen, setOpen] = useState(false)
+  const close = (): void => setOpen(false)
+  return (
+    <>
+      <button type="button" class={props.class} onClick={() => setOpen(true)}>
+        {props.text}
+      </button>
+      {isOpen && (
+        <Dialog title={props.title ?? props.text} onClose={close}>
+          {props.form(close)}
+        </Dialog>
+      )}
+    </>
+  )
+}
+
+/** Nothing is chosen at first, unless there is only one choice. */
+export function Choice(props: {
+  readonly label: string
+  readonly name: string
+  readonly choices: readonly (readonly [value: string, text: string])[] | undefined
+}) {
+  const { b } = useWords()
+  const { label, name, choices = [] } = props
+  return (
+    <Field label={label}>
+      <select name={name} required>
+        {choices.length !== 1 && (
+          <option key="" value="">
+            {b(props.choices?.length === 0 ? 'noChoice' : 'choose')}
+          </option>
+        )}
+        {choices.map(([value, text]) => (
+          <option key={value} value={value}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </Field>
+  )
+}
+
+export function partyChoices({ exactParty }: Words, parties: readonly Party[] | undefined) {
+  return parties && [...new Map(parties.map(({ name }) => [name, exactParty(name)]))]
+}
+
+export function assetChoices({ b, party }: Words, assets: readonly Asset[] | undefined) {
+  const textOf = ({ name, issuer }: Asset): string =>
+    issuer === undefined ? assetText(name) : b('assetOf', { asset: assetText(name), issuer: party(issuer.name) })
+  return assets && [...new Map(assets.map((one) => [one.name, textOf(one)]))]
+}
+
+export function AmountField(props: { readonly label: string; readonly name?: string; readonly value?: string | undefined; readonly isOptional?: boolean }) {
+  const { label, name = 'amount', value = '', isOptional = false } = props
+  return (
+    <Field label={label}>
+      <input name={name} defaultValue={value} inputMode="decimal" autoComplete="off" required={!isOptional} />
+    </Field>
+  )
+}
+
+/** The typed amount as the service takes it. Throws an error with the cause of a refusal. */
+export function amountIn({ b }: Words, text: string, { name, decimals }: Asset): string {
+  const typed = readAmount(text, decimals)
+  if ('amount' in typed) return typed.amount
+  throw new Error(b(typed.problem, { text, asset: assetText(name), decimals }))
+}
+
+/** The fields `asset` and `amount` of a form. Throws as {@link amountIn} does, and for zero. */
+export function moneyIn(words: Words, { text }: FormValues, assets: readonly Asset[] = []) {
+  const asset = assets.find(({ name }) => name === text('asset'))
+  if (asset === undefined) throw new Error(words.b('chooseAsset'))
+  const amount = amountIn(words, text('amount'), asset)
+  if (!/[1-9]/.test(amount)) throw new Error(words.b('amountZero'))
+  return { asset: asset.name, amount }
+}
+
+export function Boxes(props: {
+  readonly legend: string
+  readonly name: string
+  readonly choices: readonly (readonly [value: string, text: string])[] | undefined
+  readonly chosen?: readonly string[] | undefined
+}) {
+  const { legend, name, choices = [], chosen = [] } = props
+  if (choices.length === 0) return null
+  return (
+    <fieldset class="boxes">
+      <legend>{legend}</legend>
+      {choices.map(([value, text]) => (
+        <label key={value}>
+          <input type="checkbox" {...{ name, value }} defaultChecked={chosen.includes(value)} />
+          <bdi>{text}</bdi>
+        </label>
+      ))}
+    </fieldset>
+  )
+}

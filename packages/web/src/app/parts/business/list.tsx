@@ -1,0 +1,75 @@
+import type { Page } from '@bcos-ts/service/internal'
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import { useText } from '../../state/language.ts'
+import type { Answer } from '../../state/use-answer.ts'
+import { Loading, Panel } from '../layout.tsx'
+import { Pager } from '../table.tsx'
+
+interface Paging {
+  readonly query: { readonly limit: number; readonly cursor: string | undefined }
+  readonly cursors: readonly string[]
+  readonly setCursors: (cursors: readonly string[]) => void
+}
+
+export function usePaging(limit: number): Paging {
+  const [cursors, setCursors] = useState<readonly string[]>([])
+  return { query: { limit, cursor: cursors.at(-1) }, cursors, setCursors }
+}
+
+/** A list of the service in a panel. Without `empty`, an empty list is left out. */
+export function ListPanel<T>(props: {
+  readonly title: string
+  readonly answer: Pick<Answer<Page<T>>, 'value' | 'error' | 'isLoading'>
+  readonly paging?: Paging
+  readonly empty?: string
+  readonly class?: string
+  readonly row: (item: T) => ComponentChildren
+}) {
+  const t = useText()
+  const { title, answer, paging, empty, row } = props
+  const { items = [], gaps = [], next } = answer.value ?? {}
+  const { cursors = [], setCursors } = paging ?? {}
+  const isEmpty = items.length + cursors.length === 0 && next === undefined
+  if (empty === undefined && isEmpty && answer.error === undefined) return null
+  const move = (step: -1 | 1): void => {
+    if (step < 0) setCursors?.(cursors.slice(0, -1))
+    else if (next !== undefined && !cursors.includes(next)) setCursors?.([...cursors, next])
+  }
+  return (
+    <Panel title={title}>
+      <Loading error={answer.error} isQuiet={answer.value !== undefined} />
+      {gaps.map((gap) => (
+        <p key={gap} class="notice warning" lang="en">
+          {gap}
+        </p>
+      ))}
+      {items.length > 0 && <ul class={props.class ?? 'items'}>{items.map(row)}</ul>}
+      {answer.value !== undefined && isEmpty && <p class="empty">{empty}</p>}
+      <Pager
+        label={title}
+        hasPrevious={cursors.length > 0}
+        hasNext={next !== undefined}
+        onMove={move}
+        text={t('pageNumber', { n: cursors.length + 1 })}
+      />
+    </Panel>
+  )
+}
+
+/** One entry: a sentence, details below it, and buttons or a state beside it. */
+export function Item(props: {
+  readonly text: ComponentChildren
+  readonly details?: ComponentChildren
+  readonly children?: ComponentChildren
+}) {
+  return (
+    <li>
+      <div>
+        <div>{props.text}</div>
+        <div class="details">{props.details}</div>
+      </div>
+      <div class="list">{props.children}</div>
+    </li>
+  )
+}

@@ -1,0 +1,85 @@
+/**
+ * Balances, payments and documents.
+ * @module
+ */
+import type { Payment } from '@bcos-ts/service/internal'
+import { groupedAmount } from '../../state/amounts.ts'
+import { useText } from '../../state/language.ts'
+import { useService } from '../../state/service.ts'
+import { filled } from '../filled.ts'
+import { Ago, TransactionLink } from '../references.tsx'
+import { DocumentButton } from './document.tsx'
+import { Item, ListPanel, usePaging } from './list.tsx'
+import { assetText, type BusinessText, useWords } from './words.ts'
+
+export function BalancesPanel() {
+  const [t, { b, party, money }] = [useText(), useWords()]
+  return (
+    <ListPanel
+      title={t('tokenBalances')}
+      answer={useService('balances')}
+      empty={b('noBalances')}
+      class="balances"
+      row={({ account, asset: { name: asset, issuer, isHidden }, amount, locked = '0', problem }) => (
+        <li key={`${account} ${asset}`}>
+          <p>
+            <strong>{amount === undefined ? '?' : groupedAmount(amount)}</strong> <bdi>{assetText(asset)}</bdi>
+          </p>
+          <div class="details">
+            {account !== 'main' && <span>{b('inAccount', { account })}</span>}
+            {issuer !== undefined && <span>{b('issuedBy', { issuer: party(issuer.name) })}</span>}
+            <span>{b(isHidden ? 'hiddenAmounts' : 'publicAmounts')}</span>
+          </div>
+          {/[1-9]/.test(locked) && <small>{b('lockedInOffers', { money: money({ amount: locked, asset }) })}</small>}
+          {problem !== undefined && <p class="bad" lang="en">{problem}</p>}
+        </li>
+      )}
+    />
+  )
+}
+
+function nameOfPayment({ from, to, offer }: Payment): BusinessText {
+  if (from === undefined) return 'paymentIssued'
+  if (to === undefined) return 'paymentWithdrawn'
+  return offer === undefined ? 'paymentMade' : 'paymentForOffer'
+}
+
+export function PaymentsPanel({ size }: { readonly size: number }) {
+  const [t, { b, party, money }, paging] = [useText(), useWords(), usePaging(size)]
+  const answer = useService('payments', paging.query)
+  const row = (one: Payment) => (
+    <Item
+      text={filled(b, nameOfPayment(one), {
+        from: <bdi>{party(one.from?.name)}</bdi>,
+        to: <bdi>{party(one.to?.name)}</bdi>,
+        money: one.amount === undefined ? money(one) : <strong>{money(one)}</strong>,
+      })}
+    >
+      <TransactionLink hash={one.transaction}>
+        <Ago ms={Date.parse(one.time)} />
+      </TransactionLink>
+    </Item>
+  )
+  return <ListPanel title={t('recentPayments')} empty={t('noPayments')} {...{ answer, paging, row }} />
+}
+
+export function DocumentsPanel({ size }: { readonly size: number }) {
+  const [t, { b, party, list }, paging] = [useText(), useWords(), usePaging(size)]
+  return (
+    <ListPanel
+      title={t('documentsPage')}
+      answer={useService('documents', paging.query)}
+      empty={b('noDocuments')}
+      paging={paging}
+      row={({ id, name, sender, recipients, isErased, time }) => (
+        <Item
+          key={id}
+          text={isErased && name === undefined ? t('copy_erased') : <DocumentButton {...{ id, name }} />}
+          details={b('fromTo', { from: party(sender.name), to: list(recipients.map((one) => party(one.party.name))) })}
+        >
+          <span class="note"><Ago ms={Date.parse(time)} /></span>
+        </Item>
+      )}
+    />
+  )
+}

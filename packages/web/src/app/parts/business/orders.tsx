@@ -1,0 +1,206 @@
+/**
+ * Asks for the confirmation of an order, sends it until its outcome is known, and shows that outcome.
+ * @module
+ */
+import { systemClock } from '@bcos-ts/common'
+import { type ComponentChildren, createContext } from 'preact'
+import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import {
+  awaitOperation,
+  type Draft,
+  findOperation,
+  type Order,
+  sendOrder,
+  type Standing,
+} from '../../net/orders.ts'
+import { useChain } from '../../state/chain.ts'
+import { KeptOrders } from '../../state/kept-orders.ts'
+import { useText } from '../../state/language.ts'
+import { ChangesContext } from '../../state/service.ts'
+import { useSession } from '../../state/session.ts'
+import { TransactionLink } from '../references.tsx'
+import { CloseButton, Dialog } from './dialog.tsx'
+import { TermsList } from './terms.tsx'
+import { type BusinessText, operationText, useWords } from './words.ts'
+
+const PAUSE_MS = 2000
+/** After this time, the user may have paid in another way. An order that has never arrived then needs a new confirmation. */
+const FRESH_MS = 600_000
+
+const ConfirmContext = createContext<(draft: Draft) => void>(() => {})
+
+/** Shows the confirmation of a draft. */
+export function useConfirm(): (draft: Draft) => void {
+  return useContext(ConfirmContext)
+}
+
+/** The surroundings of a page that writes. It first settles the orders that were left unsettled. */
+export function Orders(props: { readonly title: ComponentChildren; readonly children: ComponentChildren }) {
+  const words = useWords()
+  const [{ groupId, nodes }, { user }] = [useChain(), useSession()]
+  const kept = useMemo(() => new KeptOrders([nodes[0]?.nodeId ?? '', groupId, user]), [])
+  const [order, setOrder] = useState<Order | undefined>(() => kept.all()[0])
+  const [changes, setChanges] = useState(0)
+  const confirm = (draft: Draft): void => setOrder(kept.orderFor(draft))
+  return (
+    <ConfirmContext.Provider value={confirm}>
+      <ChangesContext.Provider value={changes}>
+        {props.title}
+        {order === undefined &&
+          kept.all().map((one) => (
+            <p key={one.key} class="notice warning with-button">
+              <span>{words.b('orderUnsettled', { what: operationText(words, one) })}</span>
+              <button type="button" onClick={() => setOrder(one)}>
+                {words.b('orderCheck')}
+              </button>
+            </p>
+          ))}
+        {props.children}
+        {order !== undefined && (
+          <OrderDialog
+            key={order.key}
+            {...{ order, kept }}
+            onChange={() => setChanges((before) => before + 1)}
+            onClose={() => setOrder(undefined)}
+          />
+        )}
+      </ChangesContext.Provider>
+    </ConfirmContext.Provider>
+  )
+}
+
+interface DialogProps {
+  readonly order: Order
+  readonly kept: KeptOrders
+  readonly onChange: () => void
+  readonly onClose: () => void
+}
+
+type Stage = Standing | 'asking' | 'sending' | 'notArrived' | 'notKept'
+
+const pause = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, PAUSE_MS))
+
+/** Repeats the order while its dialog is open. */
+function useStage({ order, kept, onChange }: DialogProps): readonly [Stage, () => void] {
+  const { groupId } = useChain()
+  const [stage, setStage] = useState<Stage>(order.confirmedMs === undefined ? 'asking' : 'sending')
+  const life = useRef({ isOpen: true, isBusy: false, wasSent: order.confirmedMs !== undefined })
+  const settle = async (sent: Order): Promise<void> => {
+    const now = life.current
+    now.isBusy = true
+    let standing: Standing | undefined
+    while (now.isOpen && (standing?.outcome ?? 'unknown') === 'unknown') {
+      if (standing !== undefined) await pause()
+      if (!now.isOpen) return
+      standing = await (standing?.operation === undefined
+        ? sendOrder(groupId, sent, now.wasSent)
+        : awaitOperation(groupId, standing.operation))
+      now.wasSent = true
+      setStage(standing)
+    }
+    now.isBusy = false
+    onChange()
+  }
+  const send = (): void => {
+    if (life.current.isBusy) return
+    const sent = { ...order, confirmedMs: systemClock.nowMs(), isRetry: typeof stage === 'object' }
+    if (!kept.keep(sent)) return setStage('notKept')
+    setStage('sending')
+    void settle(sent)
+  }
+  const resume = async (confirmedMs: number): Promise<void> => {
+    const isFresh = systemClock.nowMs() - confirmedMs < FRESH_MS
+    if (isFresh) return settle(order)
+    const known = await findOperation(groupId, order.key)
+    return known === undefined ? setStage('notArrived') : settle({ ...order, isRetry: false })
+  }
+  useEffect(() => {
+    if (order.confirmedMs !== undefined)
+      resume(order.confirmedMs).catch(() => setStage({ outcome: 'unknown' }))
+    return () => void (life.current.isOpen = false)
+  }, [])
+  return [stage, send]
+}
+
+function OrderDialog(props: DialogProps) {
+  const { order, kept } = props
+  const [t, words] = [useText(), useWords()]
+  const { b } = words
+  const [stage, send] = useStage(props)
+  const outcome = typeof stage === 'object' ? stage.outcome : stage
+  const isSettled = outcome !== 'sending' && outcome !== 'unknown'
+  const isSeen = useRef(false)
+  isSeen.current = isSettled && outcome !== 'asking'
+  // The user leaves the outcome by closing the dialog or by following its link. A reload keeps it.
+  useEffect(() => () => (isSeen.current ? kept.drop(order) : undefined), [])
+  const close = (): void => {
+    if (isSeen.current) kept.drop(order)
+    props.onClose()
+  }
+  const button = buttonOf(order, stage)
+  return (
+    <Dialog title={operationText(words, order, words.exactParty)} onClose={close}>
+      <TermsList {...order} />
+      <div role="status" class="outcome">
+        {stage !== 'asking' && <OutcomeNotice stage={stage} />}
+      </div>
+      <div class="row">
+        {button !== undefined && (
+          <button type="button" class="main" onClick={send}>
+            {b(button)}
+          </button>
+        )}
+        <CloseButton text={stage === 'asking' || stage === 'notArrived' ? b('cancel') : t('close')} />
+      </div>
+    </Dialog>
+  )
+}
+
+function buttonOf({ decision }: Order, stage: Stage): BusinessText | undefined {
+  if (stage === 'asking' || stage === 'notArrived') {
+    if (decision === undefined) return 'confirm'
+    return decision.isApproved ? 'approveIt' : 'declineIt'
+  }
+  const isOver = typeof stage === 'object' && stage.outcome === 'never' && stage.isFileLost !== true
+  return isOver && decision === undefined ? 'tryAgain' : undefined
+}
+
+const TONES = { done: 'good', waiting: 'warning', unknown: 'warning', never: 'bad' } as const
+
+function OutcomeNotice({ stage }: { readonly stage: Exclude<Stage, 'asking'> }) {
+  const { b } = useWords()
+  if (stage === 'sending') return <p class="notice">{b('orderSending')}</p>
+  if (typeof stage === 'string') return <p class="notice warning">{b(`order_${stage}`)}</p>
+  const { outcome, operation, cause, isFileLost } = stage
+  if (operation?.state === 'declined') return <p class="notice">{b('orderDeclined')}</p>
+  return (
+    <div class={`notice ${TONES[outcome]}`}>
+      <strong>{b(`order_${outcome}`)}</strong> {b(isFileLost === true ? 'fileLost' : `after_${outcome}`)}{' '}
+      {operation?.transaction !== undefined && outcome !== 'unknown' && (
+        <TransactionLink hash={operation.transaction}>{b('showTransaction')}</TransactionLink>
+      )}
+      {cause !== undefined && <Cause text={cause} />}
+    </div>
+  )
+}
+
+/** The service words its causes in English. The frequent ones have a translation. */
+const CAUSES: readonly (readonly [RegExp, BusinessText])[] = [
+  [/^the account has only (?<value>.+)/, 'causeBalance'],
+  [/^(?<value>\S+) has no account in .+ yet/, 'causeNoAccount'],
+  [/^no open offer has this price/, 'causeNoOffer'],
+  [/^another person must approve/, 'causeOwnRequest'],
+  [/^only these users decide.*: (?<value>.+)/, 'causeNotListed'],
+  [/^(?<value>.+) has declined it$/, 'causeDeclined'],
+  [/^Failed to fetch|^NetworkError|^Load failed/, 'causeNoAnswer'],
+]
+
+export function Cause({ text }: { readonly text: string }) {
+  const { b } = useWords()
+  const [pattern, name] = CAUSES.find(([one]) => one.test(text)) ?? []
+  return (
+    <p class="cause" lang={name === undefined ? 'en' : undefined}>
+      {name === undefined ? text : b(name, { value: pattern?.exec(text)?.groups?.['value'] ?? '' })}
+    </p>
+  )
+}

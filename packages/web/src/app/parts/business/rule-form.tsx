@@ -1,0 +1,76 @@
+import type { ApprovalRule, Asset } from '@bcos-ts/service/internal'
+import type { Draft } from '../../net/orders.ts'
+import { callServer } from '../../net/server.ts'
+import { groupedAmount } from '../../state/amounts.ts'
+import { useService } from '../../state/service.ts'
+import { useAnswer } from '../../state/use-answer.ts'
+import type { FormValues } from '../form.tsx'
+import { Field, Loading, Panel } from '../layout.tsx'
+import { AmountField, amountIn, Boxes, CHOICES_MS, DraftForm } from './fields.tsx'
+import { accountOf, assetText, ruleText, useWords, type Words } from './words.ts'
+
+const asChoices = (names: readonly string[]) => [...new Set(names)].map((one) => [one, one] as const)
+
+/** A limit of an asset that the page does not list stays as it is. */
+function limitsIn(words: Words, { text }: FormValues, assets: readonly Asset[], rule: ApprovalRule): ApprovalRule['limits'] {
+  const typed = assets.flatMap((asset) => {
+    const [each = '', day = ''] = ['each', 'day'].map((one) => text(`${one} ${asset.name}`).trim())
+    if (each === '' && day === '') return []
+    const perDay = day === '' ? undefined : amountIn(words, day, asset)
+    return [{ asset: asset.name, amount: amountIn(words, each || day, asset), perDay }]
+  })
+  return [...typed, ...rule.limits.filter((one) => assets.every(({ name }) => name !== one.asset))]
+}
+
+/** Shows which operations need a second person, and changes that. */
+export function RulePanel({ assets }: { readonly assets: readonly Asset[] | undefined }) {
+  const words = useWords()
+  const { b } = words
+  const { value: rule, error } = useService('approval-rule')
+  const users = useAnswer(() => callServer<readonly { readonly name: string }[]>('users'), [])
+  const parties = useService('parties', {}, CHOICES_MS).value?.items ?? []
+  if (rule === undefined || assets === undefined) return <Loading error={error} />
+  const accounts = parties.flatMap((one) => (one.isOwn ? (accountOf(one) ?? []) : []))
+  const draftOf = (values: FormValues): Draft => {
+    const typed = values.text('others').split(/[,，、]/).map((one) => one.trim())
+    const people = [...new Set([...values.texts('person'), ...typed])].filter(Boolean)
+    const limits = limitsIn(words, values, assets, rule)
+    if (people.length === 1 || (people.length === 0 && rule.people.length === 0))
+      throw new Error(b('ruleNeedsTwo'))
+    const body = { people, limits, exemptAccounts: values.texts('exempt') }
+    return { kind: 'setApprovalRule', path: 'approval-rule', body, terms: { rule: body } }
+  }
+  return (
+    <Panel title={b('approvalRule')}>
+      <p class={rule.people.length === 0 ? 'notice warning' : 'notice good'}>{ruleText(words, rule)}</p>
+      <DraftForm key={JSON.stringify(rule)} draftOf={draftOf} error={error ?? users.error}>
+        <Boxes
+          legend={b('rulePeople')}
+          name="person"
+          choices={asChoices([...(users.value ?? []).map(({ name }) => name), ...rule.people])}
+          chosen={rule.people}
+        />
+        <Field label={b('ruleOthers')} hint={b('ruleOthersHint')}>
+          <input name="others" autoComplete="off" />
+        </Field>
+        {assets.map(({ name }) => {
+          const { amount = '', perDay = '' } = rule.limits.find(({ asset }) => asset === name) ?? {}
+          const asset = assetText(name)
+          return (
+            <div key={name} class="pair">
+              <AmountField label={b('limitEach', { asset })} name={`each ${name}`} value={groupedAmount(amount)} isOptional />
+              <AmountField label={b('limitDay', { asset })} name={`day ${name}`} value={groupedAmount(perDay)} isOptional />
+            </div>
+          )
+        })}
+        <Boxes
+          legend={b('ruleAccounts')}
+          name="exempt"
+          choices={asChoices([...accounts, ...(rule.exemptAccounts ?? [])])}
+          chosen={rule.exemptAccounts}
+        />
+        <p class="note">{b('noteRule')}</p>
+      </DraftForm>
+    </Panel>
+  )
+}

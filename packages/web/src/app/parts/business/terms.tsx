@@ -1,0 +1,65 @@
+import type { Draft } from '../../net/orders.ts'
+import { useService } from '../../state/service.ts'
+import { cut } from '../chain-lists.tsx'
+import { Facts } from '../layout.tsx'
+import { assetText, type BusinessText, useWords, type Words } from './words.ts'
+
+const ASSETS_MS = 30_000
+
+type Fact = readonly [name: BusinessText, value: string | undefined]
+
+/** What the member gives and gets. */
+function exchangeOf({ b, money, exactParty }: Words, { kind, terms }: Draft): readonly Fact[] {
+  const { to, buyer, debtor, receivable, name, minutes } = terms
+  const claim = b('claimOwedBy', { n: String(receivable), debtor: exactParty(debtor) })
+  const invoice: Fact = ['invoiceName', name && cut(name)]
+  const exchanges: Partial<Record<Draft['kind'], readonly Fact[]>> = {
+    pay: [['youPay', money(terms)], ['receiver', exactParty(to)]],
+    issue: [['newMoney', money(terms)], ['receiver', to && exactParty(to)]],
+    makeOffer: [['youPay', money(terms)], ['youReceive', claim], ['seller', exactParty(to)], invoice, ['validFor', durationText(b, minutes)]],
+    acceptOffer: [['youGive', claim], ['youReceive', money(terms)], ['buyer', buyer && exactParty(buyer)], invoice],
+    confirmReceivable: [['youOwe', b('owedAmount')], ['creditor', exactParty(to)], invoice, ['youPay', b('nothingNow')]],
+    createReceivable: [['youReceive', b('newClaim', { debtor: exactParty(debtor) })], invoice, ['youPay', b('nothing')]],
+    call: [['contractAddress', terms.address]],
+  }
+  return exchanges[kind] ?? []
+}
+
+export function durationText(b: Words['b'], minutes = 60): string {
+  if (minutes % 1440 === 0) return minutes === 1440 ? b('oneDay') : b('days', { n: minutes / 1440 })
+  return minutes === 60 ? b('oneHour') : b('minutes', { n: minutes })
+}
+
+const NOTES: Partial<Record<Draft['kind'], BusinessText>> = {
+  pay: 'notePay',
+  issue: 'noteIssue',
+  createAsset: 'noteAsset',
+  makeOffer: 'noteOffer',
+  acceptOffer: 'noteSale',
+  confirmReceivable: 'noteDebt',
+}
+
+/** All that a person must know to confirm or approve an operation. */
+export function TermsList(draft: Draft) {
+  const words = useWords()
+  const { b, exactParty, list } = words
+  const { asset, account, reference, arguments: values } = draft.terms
+  const known = useService('assets', {}, ASSETS_MS).value?.items.find(({ name }) => name === asset)
+  const issuer = known?.issuer && exactParty(known.issuer.name)
+  const facts: readonly Fact[] = [
+    ...exchangeOf(words, draft),
+    ['asset', issuer && b('assetOf', { asset: assetText(asset ?? ''), issuer })],
+    ['readers', draft.upload && list(draft.upload.to.split(',').map(exactParty))],
+    ['ownAccount', account === 'main' ? undefined : account],
+    ['reference', reference],
+    ['callArguments', values && JSON.stringify(values)],
+    ['requestedBy', draft.decision?.requestedBy],
+  ]
+  const note = NOTES[draft.kind]
+  return (
+    <>
+      <Facts facts={facts.map(([name, value]) => [b(name), value && <bdi key={name} class={name.startsWith('you') ? 'exchanged' : undefined}>{value}</bdi>])} />
+      {note !== undefined && <p class="note">{b(note)}</p>}
+    </>
+  )
+}

@@ -1,0 +1,102 @@
+/**
+ * Parties, money and operations in the language of the page.
+ * @module
+ */
+import type { ApprovalRule, Operation, Party, Terms } from '@bcos-ts/service/internal'
+import { useContext } from 'preact/hooks'
+import { groupedAmount } from '../../state/amounts.ts'
+import { useChain } from '../../state/chain.ts'
+import { type Translate, translatorOf, WordingContext } from '../../state/language.ts'
+import { displayNameOf } from '../../state/names.ts'
+import { zh } from '../../texts/business-zh.ts'
+import { en } from '../../texts/business.ts'
+import { cut } from '../chain-lists.tsx'
+import { shortText } from '../references.tsx'
+
+export type BusinessText = keyof typeof en
+
+const TRANSLATORS = { en: translatorOf(en, 'en'), zh: translatorOf(zh, 'zh') }
+const isAddress = (name: string): boolean => /^0x[0-9a-f]{40}$/.test(name)
+
+export interface Words {
+  readonly b: (name: BusinessText, values?: Parameters<Translate>[1]) => string
+  /** The display name of a member, with the name of its account. */
+  readonly party: (name: string | undefined) => string
+  /** The same with the fixed name, which counts, because a member can change its display name. */
+  readonly exactParty: (name: string | undefined) => string
+  readonly money: (money: Pick<Terms, 'amount' | 'asset'>) => string
+  readonly list: (items: readonly string[]) => string
+}
+
+export function useWords(): Words {
+  const { language } = useContext(WordingContext)
+  const { names } = useChain()
+  const b = TRANSLATORS[language]
+  const party: Words['party'] = (name = '') => {
+    const [member = '', ...account] = name.split('/')
+    return isAddress(name) ? shortText(name) : [displayNameOf(names, member), ...account].join(' · ')
+  }
+  return {
+    b,
+    party,
+    exactParty: (name = '') =>
+      isAddress(name) || party(name) === name.replace('/', ' · ')
+        ? name
+        : b('exactParty', { shown: party(name), name }),
+    money: ({ amount, asset = '' }) =>
+      amount === undefined
+        ? b('hiddenMoney', { asset: assetText(asset) })
+        : `${groupedAmount(amount)}\u00A0${assetText(asset)}`,
+    list: (items) => items.join(language === 'zh' ? '、' : ', '),
+  }
+}
+
+/** A token without a name of its own is called by its address. */
+export const assetText = (name: string): string => (isAddress(name) ? shortText(name) : cut(name))
+
+/** The account of the service that a party stands for; `undefined` for the main one. */
+export const accountOf = ({ name }: Party): string | undefined => name.split('/')[1]
+
+/** What an operation does, as an order. `party` says how exactly it names others. */
+export function operationText(
+  words: Words,
+  { kind, terms }: Pick<Operation, 'kind' | 'terms'>,
+  party = words.party,
+): string {
+  const { b, money, list } = words
+  if (kind === 'setApprovalRule') return ruleText(words, terms.rule)
+  const { to, buyer, debtor, name, receivable, decimals, account, contract } = terms
+  const variants: Partial<Record<typeof kind, BusinessText | false>> = {
+    createAsset: terms.isPublic === true && 'do_createPublicAsset',
+    issue: to !== undefined && 'do_issueTo',
+    acceptOffer: buyer !== undefined && 'do_sellTo',
+    openAccount: terms.asset !== undefined && 'do_openInAsset',
+  }
+  return b(variants[kind] || `do_${kind}`, {
+    money: money(terms),
+    to: list((to ?? buyer ?? '').split(',').map(party)),
+    debtor: party(debtor),
+    name: cut(name ?? '…'),
+    n: String(receivable),
+    asset: assetText(terms.asset ?? ''),
+    decimals: String(decimals),
+    account: String(account),
+    contract: cut(String(contract)),
+    method: cut(String(terms.function)),
+  })
+}
+
+export function ruleText({ b, money, list }: Words, rule: ApprovalRule | undefined): string {
+  if (rule === undefined || rule.people.length === 0) return b('ruleNone')
+  const { people, limits, exemptAccounts = [] } = rule
+  const allowed = limits.map(({ asset, amount, perDay }) =>
+    perDay === undefined
+      ? money({ asset, amount })
+      : b('limitWithDay', { each: money({ asset, amount }), day: money({ asset, amount: perDay }) }),
+  )
+  return [
+    b('ruleTwoOf', { people: list(people) }),
+    limits.length > 0 ? b('ruleLimits', { limits: list(allowed) }) : '',
+    exemptAccounts.length > 0 ? b('ruleExempt', { accounts: list(exemptAccounts) }) : '',
+  ].join('')
+}

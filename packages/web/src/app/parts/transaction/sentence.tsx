@@ -1,0 +1,186 @@
+/**
+ * What a transaction has done, in one sentence. It needs neither the service nor a key.
+ * @module
+ */
+import { bareHex, to0x } from '@bcos-ts/common'
+import { outcomeOf } from '@bcos-ts/protocol'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
+import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { TransactionReceipt } from '@bcos-ts/sdk'
+import type { ComponentChildren } from 'preact'
+import { useRef } from 'preact/hooks'
+import { HIDDEN_ADDRESS } from '../../hidden/read-hidden.ts'
+import { isHeartbeat, useChain } from '../../state/chain.ts'
+import { useContract } from '../../state/contracts.ts'
+import { decodeCall } from '../../state/decoding.ts'
+import { type TextName, type Translate, useText } from '../../state/language.ts'
+import { linkTo } from '../../state/route.ts'
+import { NO_ADDRESS } from '../../state/transaction.ts'
+import { useTransfers } from '../../state/unlock.tsx'
+import { useAnswer, useRepeatedAnswer } from '../../state/use-answer.ts'
+import { Amount, cut, TokenLink } from '../chain-lists.tsx'
+import { filled } from '../filled.ts'
+import { isWithoutIndex } from '../index-list.tsx'
+import { Loading } from '../layout.tsx'
+import { AddressLink, shortText } from '../references.tsx'
+
+const TRANSFERS_MAX = 25
+const INDEX_MS = 1000
+/** The name under which the service publishes the register of receivables. */
+export const REGISTER = 'Receivables'
+export const DOCUMENTS = `0x${DOCUMENTS_ADDRESS}`
+
+/** The calls of native contracts that have a sentence of their own. */
+const NATIVE_CALLS: ReadonlyMap<string, TextName> = new Map([
+  [`${DOCUMENTS} send`, 'txSentDocument'],
+  [`${DOCUMENTS} acknowledge`, 'txGotDocument'],
+  [`${DOCUMENTS} erase`, 'txErasedDocument'],
+  [`${HIDDEN_ADDRESS} openAccount`, 'txOpened'],
+  [`${HIDDEN_ADDRESS} collect`, 'txCollected'],
+  [`${HIDDEN_ADDRESS} collectPayments`, 'txCollected'],
+  [`${HIDDEN_ADDRESS} offer`, 'txOffered'],
+  [`${HIDDEN_ADDRESS} release`, 'txReleased'],
+])
+
+/** The payments of a transaction, without fees. `undefined` while they are loaded. */
+export function useTransfersOf(receipt: TransactionReceipt): {
+  readonly transfers: readonly IndexedTransfer[] | undefined
+  readonly error: unknown
+} {
+  const query = useTransfers()
+  const { transactionHash: transaction, blockNumber: block } = receipt
+  const last = useRef<{ query: unknown; items: readonly IndexedTransfer[] }>(undefined)
+  const load = async (): Promise<readonly IndexedTransfer[]> => {
+    if (last.current?.query === query) return last.current.items
+    const filter = { transaction, fromBlock: block, toBlock: block, limit: TRANSFERS_MAX }
+    const { items, indexedBlock } = await query({ ...filter, order: 'oldest' }).catch(
+      (error: unknown) =>
+        isWithoutIndex(error) ? { items: [], indexedBlock: block } : Promise.reject(error),
+    )
+    // The index can be behind the block, and is then asked again.
+    if (indexedBlock >= block) last.current = { query, items }
+    return items
+  }
+  const { value, error } = useRepeatedAnswer(load, [query], INDEX_MS)
+  return { transfers: value, error }
+}
+
+export function SentenceOfHash({ hash }: { readonly hash: string }) {
+  const { client } = useChain()
+  const { value: receipt, error } = useAnswer(() => client.getTransactionReceipt(hash), [hash])
+  if (receipt === undefined) return error === undefined ? <>…</> : <Loading error={error} />
+  return <LoadedSentence key={receipt.transactionHash} receipt={receipt} />
+}
+
+function LoadedSentence({ receipt }: { readonly receipt: TransactionReceipt }) {
+  const { transfers, error } = useTransfersOf(receipt)
+  if (transfers === undefined && error === undefined) return <>…</>
+  return <TransactionSentence receipt={receipt} transfers={transfers ?? []} />
+}
+
+export function TransactionSentence(props: {
+  readonly receipt: TransactionReceipt
+  readonly transfers: readonly IndexedTransfer[]
+}) {
+  const t = useText()
+  const { receipt, transfers } = props
+  const hasMoved = transfers.length > 0 && receipt.contractAddress === NO_ADDRESS
+  return (
+    <span class="summed-up">
+      {hasMoved ? ofTransfers(transfers, receipt.from, t) : <CallSentence receipt={receipt} />}
+    </span>
+  )
+}
+
+function ofTransfers(
+  transfers: readonly IndexedTransfer[],
+  signer: string,
+  t: Translate,
+): ComponentChildren {
+  // A settlement of hidden money has the price as one transfer, and the goods as the other.
+  const [first, second] = transfers.toSorted(
+    (a, b) => Number(b.tokenId !== null) - Number(a.tokenId !== null),
+  )
+  if (first === undefined) return null
+  const isTrade = second?.from === first.to && second.to === first.from && first.from !== first.to
+  const isSale = isTrade && ![first.from, first.to].includes(NO_ADDRESS)
+  const more = transfers.length - (isSale ? 2 : 1)
+  const sentence = filled(t, isSale ? 'txSold' : nameOfTransfer(first), {
+    who: <AddressLink address={signer} />,
+    from: <AddressLink address={first.from} />,
+    to: <AddressLink address={first.to} />,
+    what: <Moved transfer={first} />,
+    price: second && <Moved transfer={second} />,
+  })
+  if (more === 0) return sentence
+  const n = transfers.length < TRANSFERS_MAX ? String(more) : `${more}+`
+  return [sentence, ' ', t('txMore', { n })]
+}
+
+function nameOfTransfer({ from, to, tokenId }: IndexedTransfer): TextName {
+  if (from === NO_ADDRESS) return tokenId === null ? 'txIssued' : 'txCreated'
+  if (to === NO_ADDRESS) return 'txWithdrew'
+  return tokenId === null ? 'txPaid' : 'txPassed'
+}
+
+function Moved({ transfer }: { readonly transfer: IndexedTransfer }) {
+  const t = useText()
+  const { token, tokenId, asset, amount, standard, isAmountHidden } = transfer
+  const isReceivable = useContract(token)?.name === REGISTER
+  if (isReceivable && tokenId !== null) return <ReceivableLink register={token} id={tokenId} />
+  const link = <TokenLink address={token} id={tokenId} asset={asset} />
+  if (isAmountHidden === true) return <>{filled(t, 'txHiddenAmount', { asset: link })}</>
+  if (standard === 'erc721') return link
+  return (
+    <>
+      <strong>
+        <Amount {...{ token, amount, asset }} />
+      </strong>{' '}
+      {link}
+    </>
+  )
+}
+
+/** Anybody can publish a contract under the name of the register, so the end of its address follows. */
+function ReceivableLink({ register, id }: { readonly register: string; readonly id: string }) {
+  const t = useText()
+  return (
+    <span class="named">
+      <a href={linkTo(useChain().groupId, 'token', register)} title={register}>
+        {t('receivableNumber', { n: shortText(id) })}
+      </a>
+      <small class="code"> …{register.slice(-4)}</small>
+    </span>
+  )
+}
+
+function CallSentence({ receipt }: { readonly receipt: TransactionReceipt }) {
+  const t = useText()
+  const chain = useChain()
+  const { from, to, input, contractAddress } = receipt
+  const contract = useContract(to)
+  const call = decodeCall(contract?.abi, input, chain.suite)
+  const method = call?.item.name ?? to0x(input.subarray(0, 4))
+  const isGood = outcomeOf(bareHex(to), receipt) === 'success'
+  const name = (): TextName => {
+    if (to === NO_ADDRESS) return isGood ? 'txDeployed' : 'txNotDeployed'
+    if (!isGood) return 'txFailed'
+    if (isHeartbeat(chain, from, to)) return 'txHeartbeat'
+    if (contract?.name === REGISTER && method === 'confirm') return 'txConfirmed'
+    return NATIVE_CALLS.get(`${to} ${method}`) ?? (input.length === 0 ? 'txSent' : 'txCalled')
+  }
+  // The calls of hidden assets name the asset first, and an offer names its receiver third.
+  const [first = '', , third = ''] = call?.values.map(String) ?? []
+  return (
+    <>
+      {filled(t, name(), {
+        who: <AddressLink address={from} />,
+        contract: <AddressLink address={to === NO_ADDRESS ? contractAddress : to} />,
+        method: <bdi class="code">{cut(method)}</bdi>,
+        asset: <bdi>{cut(first)}</bdi>,
+        to: <AddressLink address={third} />,
+        what: <ReceivableLink register={to} id={first} />,
+      })}
+    </>
+  )
+}

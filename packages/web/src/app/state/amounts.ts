@@ -1,0 +1,39 @@
+/**
+ * Amounts as people read and type them.
+ * @module
+ */
+
+/** More zeros than these are not filled in. */
+const PADDED_MAX = 4
+const FULL_WIDTH = /[！-～]/g
+const FULL_WIDTH_OFFSET = 0xfe_e0
+const AMOUNT = /^(\d+|[1-9]\d{0,2}([, '’])\d{3}(?:\2\d{3})*)(?:\.(\d+))?$/
+
+/** Decimal text with separators of thousands. With `decimals`, it has as many digits after the point as money usually has. */
+export function groupedAmount(text: string, decimals = 0): string {
+  const [whole = '', given = ''] = text.split('.')
+  const fraction = given.padEnd(decimals > PADDED_MAX ? 0 : decimals, '0')
+  return whole.replaceAll(/\B(?=(?:\d{3})+$)/g, ',') + (fraction && `.${fraction}`)
+}
+
+/** The amount as decimal text without separators, or why it is refused. */
+export type TypedAmount =
+  | { readonly amount: string }
+  | { readonly problem: 'amountUnreadable' | 'amountSeparators' | 'amountPoint' | 'amountDecimals' }
+
+/** It never rounds, and never guesses what a comma or a point means. */
+export function readAmount(typed: string, decimals: number): TypedAmount {
+  const text = typed
+    .replaceAll(FULL_WIDTH, (one) => String.fromCodePoint(one.charCodeAt(0) - FULL_WIDTH_OFFSET))
+    .replaceAll('。', '.')
+    .replaceAll(/\s/g, ' ')
+    .trim()
+  const [, whole, , given = ''] = AMOUNT.exec(text) ?? []
+  if (whole === undefined)
+    return { problem: /^\d[\d,. '’]*\d$/.test(text) ? 'amountSeparators' : 'amountUnreadable' }
+  if (decimals < 3 && /^[1-9]\d{0,2}\.\d{3}$/.test(text)) return { problem: 'amountPoint' }
+  if (given.replace(/0+$/, '').length > decimals) return { problem: 'amountDecimals' }
+  const digits = String(BigInt(whole.replaceAll(/\D/g, '')))
+  const fraction = given.replace(/0+$/, '').padEnd(decimals > PADDED_MAX ? 0 : decimals, '0')
+  return { amount: digits + (fraction && `.${fraction}`) }
+}

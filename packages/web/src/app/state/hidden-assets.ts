@@ -1,0 +1,102 @@
+/**
+ * The decimals of hidden assets, and the offers that wait for this organisation. Neither needs a key.
+ * @module
+ */
+import { systemClock } from '@bcos-ts/common'
+import type { ChainIndex, IndexedTransfer } from '@bcos-ts/protocol/ports'
+import { NativeContract, parseAmount } from '@bcos-ts/sdk'
+import { useMemo } from 'preact/hooks'
+import { HIDDEN_ADDRESS } from '../hidden/read-hidden.ts'
+import { useChain } from './chain.ts'
+import { useReader } from './signer.tsx'
+import { useAnswer, useRepeatedAnswer } from './use-answer.ts'
+
+const OFFERS_MS = 10_000
+const ASSETS_MAX = 200
+
+const known = new WeakMap<object, Map<string, Promise<number>>>()
+
+function useHiddenContract(): NativeContract {
+  const [{ client }, account] = [useChain(), useReader()]
+  return useMemo(() => new NativeContract({ client, account }, HIDDEN_ADDRESS.slice(2)), [client])
+}
+
+/** Asks once for each asset of the group. */
+export function useDecimalsReader(): (asset: string) => Promise<number> {
+  const contract = useHiddenContract()
+  return (asset) => {
+    const ofGroup = known.get(contract.client) ?? new Map<string, Promise<number>>()
+    known.set(contract.client, ofGroup)
+    const found =
+      ofGroup.get(asset) ??
+      import('../hidden/public-facts.ts').then(({ decimalsOf }) => decimalsOf(contract, asset))
+    ofGroup.set(asset, found)
+    found.catch(() => ofGroup.delete(asset))
+    return found
+  }
+}
+
+/** `undefined` while they are not known, and without an asset. */
+export function useHiddenDecimals(asset: string | undefined): number | undefined {
+  const read = useDecimalsReader()
+  const { value } = useAnswer(
+    async () => (asset === undefined ? undefined : { asset, decimals: await read(asset) }),
+    [asset],
+  )
+  return value?.asset === asset ? value?.decimals : undefined
+}
+
+/**
+ * Applies the limits of an audit to hidden assets in the unit that the pages show. The node cannot do that, because
+ * all hidden assets have one address.
+ */
+export function withHiddenLimits(
+  query: ChainIndex['transfers'],
+  { min = '', max = '' }: { readonly min?: string | undefined; readonly max?: string | undefined },
+  decimalsOf: (asset: string) => Promise<number>,
+): ChainIndex['transfers'] {
+  const isWithin = async ({ asset, amount, isAmountHidden }: IndexedTransfer): Promise<boolean> => {
+    if (asset === undefined || isAmountHidden === true) return true
+    const [units, decimals] = [BigInt(amount), await decimalsOf(asset)]
+    const [low = 0n, high = units] = [
+      parseAmount(min.trim(), decimals, 'up'),
+      parseAmount(max.trim(), decimals, 'down'),
+    ]
+    return units >= low && units <= high
+  }
+  return async (filter = {}) => {
+    if (filter.limits === undefined) return query(filter)
+    const limits = filter.limits.map((one) =>
+      one.token === HIDDEN_ADDRESS ? { token: one.token } : one,
+    )
+    const page = await query({ ...filter, limits })
+    const wanted = await Promise.all(page.items.map(isWithin))
+    return { ...page, items: page.items.filter((_, at) => wanted[at]) }
+  }
+}
+
+/** The number of open offers to any account of this organisation, wherever its key is. */
+export function useOpenOffers(): number | undefined {
+  const { client, names, groupId } = useChain()
+  const contract = useHiddenContract()
+  const ended = useMemo(() => new Map<string, number>(), [client])
+  const count = async (): Promise<number> => {
+    const { items } = await client.index.tokens({ token: HIDDEN_ADDRESS, limit: ASSETS_MAX })
+    if (items.length === 0) return 0
+    const { countOpenOffers } = await import('../hidden/public-facts.ts')
+    const accounts = names.organisations.flatMap((one) => (one.isSelf ? one.accounts : []))
+    const owners = new Set(accounts.flatMap((one) => (one.group === groupId ? one.address : [])))
+    const nowMs = systemClock.nowMs()
+    let sum = 0
+    for (const { asset = '' } of items) {
+      const counts = [...owners].map((owner) =>
+        countOpenOffers(contract, { asset, owner, nowMs }, ended),
+      )
+      for (const one of await Promise.all(counts)) sum += one
+    }
+    return sum
+  }
+  const { value, error } = useRepeatedAnswer(count, [client], OFFERS_MS)
+  // Other panels of the page say that the index is missing.
+  return error === undefined ? value : (value ?? 0)
+}
