@@ -237,11 +237,13 @@ describe.skipIf(reason !== undefined)(
       }
       await page.goto(`${test.web.url}#/1/transaction/${issued.receipt.transactionHash}`)
       await decrypt(key)
-      await page.getByRole('cell', { name: '9,000', exact: true }).waitFor()
+      const decrypted = page.getByRole('table', { name: 'Hidden payments' })
+      await decrypted.getByRole('cell', { name: '9,000', exact: true }).waitFor()
       await page.goto(`${test.web.url}#/1/transaction/${receipt.transactionHash}`)
       await page.getByText(receipt.transactionHash).waitFor()
-      await decrypt(key)
-      await page.getByRole('cell', { name: '2,517' }).waitFor()
+      // The key holds for the next page.
+      await decrypted.getByRole('cell', { name: '2,517' }).waitFor()
+      await page.getByText(/paid .* 2,517 euro/).waitFor()
       const evidence = readFileSync(await saved(button('Export evidence')), 'utf8')
       expect(
         verifyEvidence(evidence, { blockHash: await client.getBlockHashByNumber(0) }).summary
@@ -272,6 +274,8 @@ describe.skipIf(reason !== undefined)(
         await page.getByRole('cell', { name, exact: true }).first().waitFor()
 
       await page.goto(`${test.web.url}#/1/audit/min=2000`)
+      await page.getByRole('cell', { name: '2,517' }).waitFor()
+      await button('Forget the key').click()
       await page.getByRole('cell', { name: '(hidden)' }).first().waitFor()
       expect(readFileSync(await saved(button('Export as CSV')), 'utf8')).toMatch(
         /,hidden,euro,[^]*INCOMPLETE/,

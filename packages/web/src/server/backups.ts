@@ -48,7 +48,9 @@ export function backupRoutes(
   let failure: { readonly message: string; readonly ms: number } | undefined
   const show: Route = async (exchange) => {
     if (backups === undefined)
-      return sendJson(exchange, 404, { reason: 'the console cannot read the folder of an organisation' })
+      return sendJson(exchange, 404, {
+        reason: 'the console cannot read the folder of an organisation',
+      })
     const state = await Promise.resolve()
       .then(backups.state)
       .catch((error: unknown): BackupState => ({ problem: messageOf(error) }))

@@ -107,7 +107,14 @@ export function memberBackupsOf(folder: string, clock: Clock): WebConsoleInit['b
       const { file, everyMinutes } = readBackupSettings(folder) ?? {}
       const { keys, data, lost, leftOut } = readBackupStatus(folder)
       const problem = (keys?.problem ?? data?.problem)?.message
-      return { destination: file?.destination, everyMinutes, lastMs: data?.doneMs, problem, lost, leftOut }
+      return {
+        destination: file?.destination,
+        everyMinutes,
+        lastMs: data?.doneMs,
+        problem,
+        lost,
+        leftOut,
+      }
     },
     backUpNow: async () => {
       const { backUpNow } = await import('@bcos-ts/provision/internal')

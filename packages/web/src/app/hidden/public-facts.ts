@@ -24,7 +24,11 @@ export function decimalsOf(contract: NativeContract, asset: string): Promise<num
 /** How many offers an account can still take. `ended` remembers the expiry of those that are over, which need no second look. */
 export async function countOpenOffers(
   contract: NativeContract,
-  { asset, owner, nowMs }: { readonly asset: string; readonly owner: string; readonly nowMs: number },
+  {
+    asset,
+    owner,
+    nowMs,
+  }: { readonly asset: string; readonly owner: string; readonly nowMs: number },
   ended: Map<string, number>,
 ): Promise<number> {
   let count = 0

@@ -53,8 +53,6 @@ export async function findOperation(groupId: number, key: string): Promise<Opera
   return (await readService(groupId, 'operations', { key })).items[0]
 }
 
-
-
 interface Write {
   readonly path: string
   readonly key: string
@@ -78,7 +76,9 @@ async function write(groupId: number, request: Write, isRepeated: boolean): Prom
     return { outcome: 'unknown', cause }
   const isOther = recordOf(answer)['code'] === 'SERVICE_KEY_REUSED'
   const known = answer.operation ?? (isRepeated ? await findOperation(groupId, key) : undefined)
-  return known === undefined || isOther ? { outcome: 'never', cause } : { ...standingOf(known), cause }
+  return known === undefined || isOther
+    ? { outcome: 'never', cause }
+    : { ...standingOf(known), cause }
 }
 
 /** A reload loses the file, but the service may have it. */
@@ -94,7 +94,11 @@ async function sendUpload(groupId: number, order: Order, isRepeated: boolean): P
 }
 
 /** Sends an order, or repeats it. That never has a second effect. It does not throw. */
-export async function sendOrder(groupId: number, order: Order, isRepeated: boolean): Promise<Standing> {
+export async function sendOrder(
+  groupId: number,
+  order: Order,
+  isRepeated: boolean,
+): Promise<Standing> {
   const { path, key, upload, isRetry } = order
   try {
     const uploaded = upload && (await sendUpload(groupId, order, isRepeated))

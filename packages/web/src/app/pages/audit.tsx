@@ -1,9 +1,4 @@
-import {
-  accountsOf,
-  eventFilter,
-  type Question,
-  transactionFilter,
-} from '@bcos-ts/sdk/audit'
+import { accountsOf, eventFilter, type Question, transactionFilter } from '@bcos-ts/sdk/audit'
 import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
 import { AuditorKey } from '../parts/auditor-key.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
@@ -12,12 +7,12 @@ import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
+import { useDecimalsReader, withHiddenLimits } from '../state/hidden-assets.ts'
 import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
-import { useAnswer } from '../state/use-answer.ts'
-import { useDecimalsReader, withHiddenLimits } from '../state/hidden-assets.ts'
 import { useTransfers } from '../state/unlock.tsx'
+import { useAnswer } from '../state/use-answer.ts'
 
 const KINDS = ['payments', 'events', 'transactions'] as const
 /** The conditions that stay when another kind is chosen. */

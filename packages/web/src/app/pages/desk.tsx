@@ -22,7 +22,12 @@ export function DeskPage() {
       {mayAct ? (
         <div class="row">
           <FormButton text={b('pay')} class="main" form={(onDone) => <PayForm onDone={onDone} />} />
-          {hasDocuments && <FormButton text={b('sendInvoice')} form={(onDone) => <InvoiceForm onDone={onDone} />} />}
+          {hasDocuments && (
+            <FormButton
+              text={b('sendInvoice')}
+              form={(onDone) => <InvoiceForm onDone={onDone} />}
+            />
+          )}
         </div>
       ) : (
         <p class="note">{t('onlyReads')}</p>

@@ -1,8 +1,8 @@
+import { UnlockBar, UnlockedPayments } from '../parts/auditor-key.tsx'
 import { HiddenAssetPanel } from '../parts/hidden-payments.tsx'
 import { HiddenWalletPanel } from '../parts/hidden-wallet.tsx'
 import { PageTitle } from '../parts/layout.tsx'
 import { useText } from '../state/language.ts'
-import { UnlockBar, UnlockedPayments } from '../parts/auditor-key.tsx'
 import { useUnlock } from '../state/unlock.tsx'
 
 /** Hidden payments, read with the key of their auditor, and the user's own account. */

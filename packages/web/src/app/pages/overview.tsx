@@ -6,6 +6,7 @@ import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NameForm } from '../parts/name-form.tsx'
 import { DecisionsPanel } from '../parts/overview/decisions.tsx'
 import { GroupMembersPanel } from '../parts/overview/members.tsx'
+import { RecentSentences } from '../parts/overview/recent.tsx'
 import { loadBlocks } from '../state/blocks.ts'
 import { useChain } from '../state/chain.ts'
 import { runningGroup } from '../state/group-state.ts'
@@ -14,7 +15,6 @@ import { groupName } from '../state/names.ts'
 import { isAboutOwnKey } from '../state/open-decisions.ts'
 import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { RecentSentences } from '../parts/overview/recent.tsx'
 
 const LISTED = 6
 
@@ -99,12 +99,25 @@ function Recent() {
   if (assets.items.length > 0) {
     const link = <a href={linkTo(groupId, 'audit')}>{t('allPayments')}</a>
     return (
-      <RecentSentences key="payments" title={t('recentPayments')} query={client.index.transfers} size={LISTED} empty={t('noPayments')} link={link} />
+      <RecentSentences
+        key="payments"
+        title={t('recentPayments')}
+        query={client.index.transfers}
+        size={LISTED}
+        empty={t('noPayments')}
+        link={link}
+      />
     )
   }
   const link = <a href={linkTo(groupId, 'transactions')}>{t('allTransactions')}</a>
   return (
-    <RecentSentences title={t('recentTransactions')} query={client.index.transactions} size={LISTED} empty={t('nothingHere')} link={link} />
+    <RecentSentences
+      title={t('recentTransactions')}
+      query={client.index.transactions}
+      size={LISTED}
+      empty={t('nothingHere')}
+      link={link}
+    />
   )
 }
 

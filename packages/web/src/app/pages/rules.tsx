@@ -41,10 +41,16 @@ function Panels() {
 
 function NewAssetPanel() {
   const [t, { b }] = [useText(), useWords()]
-  const draftOf = ({ text }: FormValues): Draft => {
+  const draftOf = ({ text, clear }: FormValues): Draft => {
     const name = text('name').normalize('NFKC').trim().toLowerCase()
-    if (!/^[a-z\u4E00-\u9FFF][a-z\d\u4E00-\u9FFF-]{0,19}$/.test(name)) throw new Error(b('assetNameRule'))
-    const body = { name, decimals: Number(text('decimals')), isPublic: text('amounts') === 'public' }
+    if (!/^[a-z\u4E00-\u9FFF][a-z\d\u4E00-\u9FFF-]{0,19}$/.test(name))
+      throw new Error(b('assetNameRule'))
+    const body = {
+      name,
+      decimals: Number(text('decimals')),
+      isPublic: text('amounts') === 'public',
+    }
+    clear()
     return { kind: 'createAsset', path: 'assets', body, terms: body }
   }
   return (
@@ -52,7 +58,13 @@ function NewAssetPanel() {
       <DraftForm draftOf={draftOf}>
         <div class="pair">
           <Field label={b('assetName')}>
-            <input name="name" required autoComplete="off" autoCapitalize="none" placeholder="cny" />
+            <input
+              name="name"
+              required
+              autoComplete="off"
+              autoCapitalize="none"
+              placeholder="cny"
+            />
           </Field>
           <Field label={t('tokenDecimals')}>
             <input name="decimals" type="number" min={0} max={18} defaultValue="2" required />
@@ -75,6 +87,7 @@ function IssuePanel({ assets }: { readonly assets: readonly Asset[] }) {
   if (assets.length === 0) return null
   const draftOf = (values: FormValues): Draft => {
     const body = moneyIn(words, values, assets)
+    values.clear()
     return { kind: 'issue', path: 'issues', body, terms: body }
   }
   return (

@@ -1,5 +1,6 @@
 import type { TokenStandard } from '@bcos-ts/protocol/ports'
 import { HIDDEN_ADDRESS } from '../hidden/read-hidden.ts'
+import { UnlockBar, UnlockedPayments } from '../parts/auditor-key.tsx'
 import { Amount, BalanceList, TokenLink, TransferList } from '../parts/chain-lists.tsx'
 import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
@@ -12,7 +13,6 @@ import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { addressIn } from './address.tsx'
 import { auditLink } from './audit.tsx'
-import { UnlockBar, UnlockedPayments } from '../parts/auditor-key.tsx'
 
 const STANDARDS = { erc20: 'ERC-20', erc721: 'ERC-721', erc1155: 'ERC-1155' } as const
 
@@ -108,9 +108,17 @@ function Token({ address }: { readonly address: string }) {
         />
         <p class="note">{isNoToken ? t('noToken') : t('tokenText')}</p>
       </Panel>
+      <Transfers address={address} />
+      <BalanceList filter={{ token: address, order: 'oldest' }} title={t('holders')} isOptional />
+    </>
+  )
+}
+
+function Transfers({ address }: { readonly address: string }) {
+  return (
+    <>
       {address === HIDDEN_ADDRESS && <UnlockBar />}
       <TransferList filter={{ token: address }} isOptional />
-      <BalanceList filter={{ token: address, order: 'oldest' }} title={t('holders')} isOptional />
     </>
   )
 }

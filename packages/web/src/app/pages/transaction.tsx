@@ -6,6 +6,7 @@ import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionWayPanel } from '../parts/transaction-way.tsx'
 import { InputPanel, OutputPanel } from '../parts/transaction/call.tsx'
 import { EthereumPanel } from '../parts/transaction/ethereum.tsx'
+import { Headline } from '../parts/transaction/headline.tsx'
 import { Summary } from '../parts/transaction/summary.tsx'
 import { TracePanels } from '../parts/transaction/trace.tsx'
 import type { PageProps } from '../shell/page-props.ts'
@@ -13,7 +14,6 @@ import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
 import { type FoundTransaction, loadTransaction } from '../state/transaction.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { Headline } from '../parts/transaction/headline.tsx'
 
 export function TransactionPage({ args: [hash = ''] }: PageProps) {
   const t = useText()

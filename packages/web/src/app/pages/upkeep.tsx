@@ -27,7 +27,11 @@ export function UpkeepPage() {
 
 function BackupsPanel() {
   const [{ b }, task] = [useWords(), useTask()]
-  const { value, error, reload } = useRepeatedAnswer(() => callServer<BackupsAnswer>('backups'), [], REFRESH_MS)
+  const { value, error, reload } = useRepeatedAnswer(
+    () => callServer<BackupsAnswer>('backups'),
+    [],
+    REFRESH_MS,
+  )
   const start = (): Promise<void> =>
     task.run(async () => {
       await callServer('backups', {})
@@ -35,7 +39,12 @@ function BackupsPanel() {
       return { isGood: true, text: '' }
     })
   const button = value?.destination !== undefined && (
-    <button type="button" class="main" disabled={task.isBusy || value.isRunning} onClick={() => void start()}>
+    <button
+      type="button"
+      class="main"
+      disabled={task.isBusy || value.isRunning}
+      onClick={() => void start()}
+    >
       {b('backUpNow')}
     </button>
   )
@@ -66,7 +75,11 @@ function Verdict({ destination, problem, isRunning, lastMs, isOverdue }: Backups
     )
   }
   if (lastMs === undefined) return <p class="notice warning">{b('backupNotYet')}</p>
-  return <p class={isOverdue ? 'notice bad' : 'notice good'}>{b(isOverdue ? 'backupOld' : 'backupGood')}</p>
+  return (
+    <p class={isOverdue ? 'notice bad' : 'notice good'}>
+      {b(isOverdue ? 'backupOld' : 'backupGood')}
+    </p>
+  )
 }
 
 function BackupFacts(state: BackupsAnswer) {
@@ -78,12 +91,19 @@ function BackupFacts(state: BackupsAnswer) {
         <Verdict {...state} />
       </div>
       {lost.length > 0 && <p class="notice bad">{b('backupLost', { files: lost.join(', ') })}</p>}
-      {leftOut.length > 0 && <p class="notice warning">{b('backupLeftOut', { files: leftOut.join(', ') })}</p>}
+      {leftOut.length > 0 && (
+        <p class="notice warning">{b('backupLeftOut', { files: leftOut.join(', ') })}</p>
+      )}
       {destination !== undefined && (
         <Facts
           facts={[
             [b('lastBackup'), lastMs === undefined ? '—' : <Time key="last" ms={lastMs} />],
-            [b('backupPlace'), <span key="place" class="code">{destination}</span>],
+            [
+              b('backupPlace'),
+              <span key="place" class="code">
+                {destination}
+              </span>,
+            ],
             [b('backupPeriod'), b('minutes', { n: everyMinutes ?? 0 })],
           ]}
         />

@@ -8,9 +8,9 @@ import { useSession } from '../state/session.ts'
 import { useReader } from '../state/signer.tsx'
 import { useUnlock } from '../state/unlock.tsx'
 import { useAnswer } from '../state/use-answer.ts'
+import { TransferList } from './chain-lists.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
-import { TransferList } from './chain-lists.tsx'
 
 /** Unlocks with the keys of the organisation, or locks again. It is absent if the user can do neither. */
 export function UnlockBar() {
@@ -65,7 +65,10 @@ export function AuditorKey() {
     const file = { key: (await values.file('key')) ?? utf8(''), password: values.text('password') }
     try {
       // Shows a wrong password here, and not in the list.
-      await readHidden({ client, account }, { ...file, suite: suite.name, question: { listed: [] } })
+      await readHidden(
+        { client, account },
+        { ...file, suite: suite.name, question: { listed: [] } },
+      )
       setError(undefined)
       setKey(file)
     } catch (failure) {

@@ -18,19 +18,19 @@ import { formatAmount } from '@bcos-ts/sdk'
  * @module
  */
 import { eventRows } from '@bcos-ts/sdk/audit'
+import { groupedAmount } from '../state/amounts.ts'
 import { isHeartbeat, useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
 import { functionName, withNativeNames } from '../state/decoding.ts'
+import { useHiddenDecimals } from '../state/hidden-assets.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
+import { useTransfers, useUnlock } from '../state/unlock.tsx'
 import { IndexList } from './index-list.tsx'
 import { Badge } from './layout.tsx'
 import { AddressLink, BlockLink, shortText, TransactionLink } from './references.tsx'
 import { OutcomeBadge } from './status.tsx'
-import { groupedAmount } from '../state/amounts.ts'
-import { useHiddenDecimals } from '../state/hidden-assets.ts'
-import { useTransfers, useUnlock } from '../state/unlock.tsx'
 
 const VALUE_MAX = 200
 
@@ -44,11 +44,7 @@ function firstCells({ transactionHash: hash, time }: ChainPosition) {
   return [<TransactionLink key="hash" hash={hash} />, <Time key="time" ms={time} />]
 }
 
-export function TransactionList({
-  filter,
-  title,
-  isOptional,
-}: ListProps<TransactionFilter>) {
+export function TransactionList({ filter, title, isOptional }: ListProps<TransactionFilter>) {
   const chain = useChain()
   const t = useText()
   return (

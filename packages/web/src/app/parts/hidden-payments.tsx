@@ -17,12 +17,12 @@ import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { useReader } from '../state/signer.tsx'
+import { type KeyFile, useUnlock } from '../state/unlock.tsx'
+import { Amount } from './chain-lists.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
 import { AddressLink, BlockLink } from './references.tsx'
 import { Pager, Table } from './table.tsx'
-import { type KeyFile, useUnlock } from '../state/unlock.tsx'
-import { Amount } from './chain-lists.tsx'
 
 const PAGE = 100
 
@@ -39,14 +39,17 @@ const shownName = (asset: string): string =>
 const detailOf = ({ isMovement, offer, amount, detail = '' }: Listed): string =>
   isMovement === false && offer !== undefined ? `${amount ?? '?'} → ${detail}` : detail
 
-export function HiddenAmount({ asset, units }: { readonly asset: string; readonly units: bigint }) {
+export function HiddenAmount(props: { readonly asset: string; readonly units: bigint | undefined }) {
+  const { asset, units } = props
+  if (units === undefined) return <>?</>
   return <Amount token={HIDDEN_ADDRESS} asset={asset} amount={String(units)} />
 }
 
 /** As in the export, but with the decimals of the asset. */
 function Detail({ record }: { readonly record: Listed }) {
   const { isMovement, offer, asset, amount, detail } = record
-  if (isMovement !== false || offer === undefined || amount === undefined) return <>{detailOf(record)}</>
+  if (isMovement !== false || offer === undefined || amount === undefined)
+    return <>{detailOf(record)}</>
   return (
     <>
       <HiddenAmount asset={asset} units={amount} /> → {detail}
@@ -245,7 +248,7 @@ export function Records({
             ...(hasNumbers ? [one.index] : []),
             <BlockLink key="block" number={one.blockNumber} />,
             <Badge key="kind">{t(`${one.kind}Record`)}</Badge>,
-            one.isMovement !== false && (one.amount === undefined ? '?' : <HiddenAmount key="amount" asset={one.asset} units={one.amount} />),
+            one.isMovement !== false && <HiddenAmount key="amount" asset={one.asset} units={one.amount} />,
             <bdi key="asset">{shownName(one.asset)}</bdi>,
             BigInt(one.from) > 0n && <AddressLink key="from" address={one.from} />,
             BigInt(one.to) > 0n && <AddressLink key="to" address={one.to} />,

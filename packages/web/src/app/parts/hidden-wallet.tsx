@@ -127,7 +127,11 @@ function ActFields({ act, isBusy }: { readonly act: Act; readonly isBusy: boolea
       {hasNote && <p class="note">{t(`${act}Note`)}</p>}
       <div class="row">
         {ACTS[act].map((field) => (
-          <Field key={field} label={t(`${field}Field`)} hint={field === 'amount' || field === 'price' ? t('inSmallestUnits') : undefined}>
+          <Field
+            key={field}
+            label={t(`${field}Field`)}
+            hint={field === 'amount' || field === 'price' ? t('inSmallestUnits') : undefined}
+          >
             {FILES.has(field) ? (
               <input name="file" type="file" required />
             ) : (
@@ -153,7 +157,7 @@ function Account(props: NonNullable<ActResult['account']> & { readonly asset: st
   const { balance, backing, offers, history, asset } = props
   const t = useText()
   const { time } = useFormats()
-  const money = (units: bigint) => <HiddenAmount {...{ asset, units }} />
+  const money = (units: bigint | undefined) => <HiddenAmount {...{ asset, units }} />
   const withKind = (one: (typeof history)[number]) => {
     const kind = backing !== undefined && one.kind === 'issue' ? 'deposit' : one.kind
     return { ...one, kind: one.offer === undefined ? kind : 'settlement' } as const
@@ -187,7 +191,7 @@ function Account(props: NonNullable<ActResult['account']> & { readonly asset: st
               <span key="id" class="code long">
                 {id}
               </span>,
-              amount === undefined ? '?' : money(amount),
+              money(amount),
               <AddressLink key="from" address={from} />,
               <AddressLink key="to" address={to} />,
               state === 'open' && expiresAt > systemClock.nowMs() ? (

@@ -48,7 +48,8 @@ export function App({ token }: { readonly token: string | undefined }) {
   useEffect(() => {
     if (stage.type !== 'open') return undefined
     const follow = (next: Stage): void => {
-      if (next.type !== 'open' || JSON.stringify(next.session) !== JSON.stringify(stage.session)) setStage(next)
+      if (next.type !== 'open' || JSON.stringify(next.session) !== JSON.stringify(stage.session))
+        setStage(next)
     }
     // The pages report a console that does not answer.
     const timer = setInterval(

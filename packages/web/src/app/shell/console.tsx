@@ -10,10 +10,10 @@ import { type Language, useText } from '../state/language.ts'
 import { firstGroup, loadNames } from '../state/names.ts'
 import { useRoute } from '../state/route.ts'
 import { SignerProvider } from '../state/signer.tsx'
+import { UnlockProvider } from '../state/unlock.tsx'
 import { type Answer, LiveContext, useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { Header } from './header.tsx'
 import { CurrentPage, Navigation } from './navigation.tsx'
-import { UnlockProvider } from '../state/unlock.tsx'
 
 const POLL_MS = 1000
 /** New groups and neighbours appear after this time. */
@@ -41,13 +41,15 @@ export function Console(props: ConsoleProps) {
   const naming = { names: names.value, reloadNames: names.reload }
   return (
     <LiveContext.Provider value={isLive}>
-      <UnlockProvider><Frame
-        {...props}
-        {...{ client, isLive, setLive }}
-        {...naming}
-        facts={facts.value}
-        error={facts.error}
-      /></UnlockProvider>
+      <UnlockProvider>
+        <Frame
+          {...props}
+          {...{ client, isLive, setLive }}
+          {...naming}
+          facts={facts.value}
+          error={facts.error}
+        />
+      </UnlockProvider>
     </LiveContext.Provider>
   )
 }

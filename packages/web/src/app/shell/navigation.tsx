@@ -2,7 +2,6 @@ import type { ComponentType } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { AccountsPage } from '../pages/accounts.tsx'
 import { AddressPage } from '../pages/address.tsx'
-import { AlliancePage } from '../pages/alliance.tsx'
 import { AuditPage } from '../pages/audit.tsx'
 import { BlockPage } from '../pages/block.tsx'
 import { BlocksPage } from '../pages/blocks.tsx'
@@ -12,25 +11,22 @@ import { DocumentsPage } from '../pages/documents.tsx'
 import { InboxPage } from '../pages/inbox.tsx'
 import { NodesPage } from '../pages/nodes.tsx'
 import { OverviewPage } from '../pages/overview.tsx'
-import { PerformancePage } from '../pages/performance.tsx'
-import { ProblemsPage } from '../pages/problems.tsx'
 import { RowHistoryPage } from '../pages/row-history.tsx'
-import { SettingsPage } from '../pages/settings.tsx'
 import { TablePage } from '../pages/table.tsx'
 import { TablesPage } from '../pages/tables.tsx'
 import { TokenPage, TokensPage } from '../pages/tokens.tsx'
 import { TransactionPage } from '../pages/transaction.tsx'
 import { TransactionsPage } from '../pages/transactions.tsx'
+import { onDemand } from '../parts/on-demand.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
 import { type Role, useHasRole } from '../state/role.tsx'
 import { linkTo, type Route } from '../state/route.ts'
-import { Icon, type IconName } from './icons.tsx'
-import type { PageProps } from './page-props.ts'
-import { onDemand } from '../parts/on-demand.tsx'
 import { useHasRight } from '../state/service.ts'
 import { useSession } from '../state/session.ts'
+import { Icon, type IconName } from './icons.tsx'
+import type { PageProps } from './page-props.ts'
 
 const SECTIONS = [
   'sectionBusiness',
@@ -50,10 +46,14 @@ interface Page {
   readonly needs?: 'alliance' | 'administrator' | 'operator' | 'read' | 'pay' | 'manage'
 }
 
+const AlliancePage = onDemand(async () => (await import('../pages/alliance.tsx')).AlliancePage)
 const DeskPage = onDemand(async () => (await import('../pages/desk.tsx')).DeskPage)
 const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
+const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')).ProblemsPage)
+const PerformancePage = onDemand(async () => (await import('../pages/performance.tsx')).PerformancePage)
 const ReviewPage = onDemand(async () => (await import('../pages/review.tsx')).ReviewPage)
 const RulesPage = onDemand(async () => (await import('../pages/rules.tsx')).RulesPage)
+const SettingsPage = onDemand(async () => (await import('../pages/settings.tsx')).SettingsPage)
 const UpkeepPage = onDemand(async () => (await import('../pages/upkeep.tsx')).UpkeepPage)
 
 /** All pages by the word in their address. A new page needs only a line here. */
@@ -106,7 +106,16 @@ const MENUS: Readonly<Partial<Record<Role, readonly string[]>>> = {
   clerk: ['desk', 'overview', 'documents', 'tokens', 'transactions'],
   application: ['desk', 'overview', 'tokens', 'transactions', 'contracts'],
   auditor: ['review', 'audit', 'tokens', 'documents', 'transactions', 'overview'],
-  operator: ['upkeep', 'overview', 'inbox', 'alliance', 'nodes', 'blocks', 'performance', 'problems'],
+  operator: [
+    'upkeep',
+    'overview',
+    'inbox',
+    'alliance',
+    'nodes',
+    'blocks',
+    'performance',
+    'problems',
+  ],
 }
 
 /** Whether a page exists for this node and this user. */
@@ -169,7 +178,9 @@ export function Navigation({ route }: { readonly route: Route }) {
             <div key={section}>
               <p id={section}>{t(section)}</p>
               <ul aria-labelledby={section}>
-                {Object.entries(PAGES).map(([name, page]) => page.section === section && entry(name))}
+                {Object.entries(PAGES).map(
+                  ([name, page]) => page.section === section && entry(name),
+                )}
               </ul>
             </div>
           ))
@@ -190,12 +201,26 @@ export function CurrentPage({ route }: { readonly route: Route }) {
   const key = [groupId, name, ...route.args].join('/')
   const isFirst = useRef(true)
   useEffect(() => {
-    // Screen readers read the heading of the new page.
-    if (!isFirst.current) document.querySelector('h1')?.focus()
+    const stop = isFirst.current ? undefined : focusHeading()
     isFirst.current = false
+    return stop
   }, [key])
   const page = pageOf(name)
   if (page === undefined || !isOffered(name)) return <p class="empty">{t('noSuchPage')}</p>
   const { view: View } = page
   return <View key={key} args={route.args} />
+}
+
+/** Screen readers read the heading of a new page. One that loads on demand gets it later. Returns what ends the wait. */
+function focusHeading(): () => void {
+  const focus = (): void => {
+    const heading = document.querySelector('h1')
+    if (heading === null) return
+    observer.disconnect()
+    heading.focus()
+  }
+  const observer = new MutationObserver(focus)
+  observer.observe(document.body, { childList: true, subtree: true })
+  focus()
+  return () => observer.disconnect()
 }

@@ -1,12 +1,16 @@
 import type { Right } from '@bcos-ts/service/internal'
 import { createContext } from 'preact'
-import { useContext } from 'preact/hooks'
+import { useContext, useMemo } from 'preact/hooks'
 import { type Query, type Reads, readService } from '../net/service.ts'
 import { useChain } from './chain.ts'
 import { useSession } from './session.ts'
 import { type Answer, useRepeatedAnswer } from './use-answer.ts'
 
 const REFRESH_MS = 3000
+/** Without a new block, only one of so many turns asks the service. */
+const IDLE_TURNS = 4
+/** These change without a block. */
+const OFF_CHAIN: ReadonlySet<string> = new Set(['operations', 'approval-rule'])
 
 /** Counts the changes that the user has made on a page. Its lists are read again after each. */
 export const ChangesContext = createContext(0)
@@ -24,7 +28,16 @@ export function useService<TPath extends keyof Reads>(
   query: Query = {},
   periodMs = REFRESH_MS,
 ): Answer<Reads[TPath]> {
-  const { groupId } = useChain()
+  const { groupId, height } = useChain()
   const inputs = [groupId, path, JSON.stringify(query), useContext(ChangesContext)]
-  return useRepeatedAnswer(() => readService(groupId, path, query), inputs, periodMs)
+  const last = useMemo<{ value?: Reads[TPath]; height?: number; idle: number }>(() => ({ idle: 0 }), inputs)
+  const load = async (): Promise<Reads[TPath]> => {
+    last.idle = last.height === height && !OFF_CHAIN.has(path) ? last.idle + 1 : 0
+    // The first turn after a block asks too, because the index and the content of documents follow it.
+    if (last.value !== undefined && last.idle > 0 && last.idle % IDLE_TURNS !== 1) return last.value
+    const value = await readService(groupId, path, query)
+    Object.assign(last, { value, height })
+    return value
+  }
+  return useRepeatedAnswer(load, inputs, periodMs)
 }

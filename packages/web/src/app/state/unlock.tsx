@@ -81,7 +81,10 @@ export function useTransfers(): ChainIndex['transfers'] {
     if (key === undefined) return client.index.transfers
     const read: Read = async (items, amounts) => {
       if (key === 'service') return readByService(client, items, amounts)
-      const listed = items.map(({ asset = '', encryptedAmount = '' }) => ({ asset, encryptedAmount }))
+      const listed = items.map(({ asset = '', encryptedAmount = '' }) => ({
+        asset,
+        encryptedAmount,
+      }))
       const job = { ...key, suite: suite.name, question: { listed } }
       const found = (await readHidden({ client, account }, job)).amounts ?? []
       for (const [at, one] of listed.entries()) amounts.set(one.encryptedAmount, found[at])

@@ -30,7 +30,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   backupPeriod: '备份间隔',
   backupPlace: '备份位置',
   backupRunning: '正在备份……',
-  backups: '备份',
+  backups: '备份状态',
   buy: '购买',
   buyReceivable: '购买 {n} 号应收账款',
   buyer: '买方',
@@ -109,7 +109,8 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   noteOffer: '资金将被锁定，直至卖方答复或要约到期。款项与应收账款同时交割，否则都不变动。',
   notePay: '付款不能撤回。',
   noteReaders: '债务人和监管方都会收到发票。其他成员只能看到谁发给了谁。',
-  noteRule: '未设限额的资产，每笔付款都需复核。出售应收账款、确认债务和修改本规则始终需要复核。不选任何人即可取消规则。',
+  noteRule:
+    '未设限额的资产，每笔付款都需复核。出售应收账款、确认债务和修改本规则始终需要复核。不选任何人即可取消规则。',
   noteSale: '款项与应收账款同时交割，否则都不变动。',
   nothing: '无',
   nothingNow: '现在无需付款',
@@ -127,7 +128,8 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   order_done: '已完成。',
   order_never: '未执行。',
   order_notArrived: '这项较早的请求没有到达服务。请重新确认，或将其取消。',
-  order_notKept: '未提交任何内容。浏览器不允许本页面保存请求，刷新后可能重复付款。请允许本网站保存数据。',
+  order_notKept:
+    '未提交任何内容。浏览器不允许本页面保存请求，刷新后可能重复付款。请允许本网站保存数据。',
   order_unknown: '结果尚不确定。',
   order_waiting: '等待复核。',
   owedAmount: '发票所载金额',

@@ -67,7 +67,7 @@ export const zh: typeof en = {
   documentChecked: '{n} 字节，与链上哈希一致。',
   documentErase: '删除',
   documentEraseQuestion: '永久删除内容？哈希仍保留在链上，监管方可能保留其副本。',
-  documentNeedsRole: '阅读内容需要开发者、经办员或审计员角色。',
+  documentNeedsRole: '阅读内容需要开发者、业务员或审计员角色。',
   documentWrongFrom: '错误内容来自',
   documentsExport: '导出 CSV',
   delivery_waiting: '未接收',

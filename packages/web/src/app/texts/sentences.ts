@@ -1,7 +1,7 @@
 /** The sentences that sum up a transaction, and what other pages say about the first pages of the roles. */
 export const en = {
   approvalsWait: 'Operations that wait for a second person: {n}',
-  assetsAndRule: 'Issue and approval',
+  assetsAndRule: 'Treasury',
   desk: 'Desk',
   inSmallestUnits: '(in the smallest unit: 100 for 1.00)',
   invoice: 'Invoice',
@@ -35,7 +35,7 @@ export const en = {
   unlockText: 'Amounts and invoices are hidden. The keys of this organisation can show them.',
   unlockWithFile: 'Use a key file instead',
   unlockedText: 'All pages show the amounts and invoices that the keys of this organisation read.',
-  upkeep: 'Backups and inbox',
+  upkeep: 'Backups',
   whatHappened: 'What happened',
 }
 
@@ -75,6 +75,6 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   unlockText: '金额和发票已隐藏，可用本机构的密钥查看。',
   unlockWithFile: '改用密钥文件',
   unlockedText: '所有页面都会显示本机构密钥可读的金额和发票。',
-  upkeep: '备份与待办',
+  upkeep: '备份',
   whatHappened: '摘要',
 }

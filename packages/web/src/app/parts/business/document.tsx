@@ -56,7 +56,9 @@ function Content({ id }: { readonly id: string }) {
         <Loading error={error} />
       ) : (
         <>
-          <p class="note">{b('documentOf', { from: exactParty(value.sender.name), n: value.size })}</p>
+          <p class="note">
+            {b('documentOf', { from: exactParty(value.sender.name), n: value.size })}
+          </p>
           {value.text === undefined ? <p>{b('documentNoText')}</p> : <pre>{value.text}</pre>}
         </>
       )}

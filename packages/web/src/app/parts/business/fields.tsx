@@ -103,15 +103,28 @@ export function partyChoices({ exactParty }: Words, parties: readonly Party[] | 
 
 export function assetChoices({ b, party }: Words, assets: readonly Asset[] | undefined) {
   const textOf = ({ name, issuer }: Asset): string =>
-    issuer === undefined ? assetText(name) : b('assetOf', { asset: assetText(name), issuer: party(issuer.name) })
+    issuer === undefined
+      ? assetText(name)
+      : b('assetOf', { asset: assetText(name), issuer: party(issuer.name) })
   return assets && [...new Map(assets.map((one) => [one.name, textOf(one)]))]
 }
 
-export function AmountField(props: { readonly label: string; readonly name?: string; readonly value?: string | undefined; readonly isOptional?: boolean }) {
+export function AmountField(props: {
+  readonly label: string
+  readonly name?: string
+  readonly value?: string | undefined
+  readonly isOptional?: boolean
+}) {
   const { label, name = 'amount', value = '', isOptional = false } = props
   return (
     <Field label={label}>
-      <input name={name} defaultValue={value} inputMode="decimal" autoComplete="off" required={!isOptional} />
+      <input
+        name={name}
+        defaultValue={value}
+        inputMode="decimal"
+        autoComplete="off"
+        required={!isOptional}
+      />
     </Field>
   )
 }

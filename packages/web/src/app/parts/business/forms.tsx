@@ -8,7 +8,16 @@ import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import type { FormValues } from '../form.tsx'
 import { Field } from '../layout.tsx'
-import { AmountField, assetChoices, Boxes, Choice, CHOICES_MS, DraftForm, moneyIn, partyChoices } from './fields.tsx'
+import {
+  AmountField,
+  assetChoices,
+  Boxes,
+  Choice,
+  CHOICES_MS,
+  DraftForm,
+  moneyIn,
+  partyChoices,
+} from './fields.tsx'
 import { durationText } from './terms.tsx'
 import { useWords } from './words.ts'
 
@@ -23,7 +32,9 @@ function AccountField({ balances }: { readonly balances: readonly Balance[] | un
   const { b } = useWords()
   const accounts = [...new Set(balances?.map(({ account }) => account))]
   if (accounts.every((one) => one === 'main')) return null
-  return <Choice label={b('ownAccount')} name="account" choices={accounts.map((one) => [one, one])} />
+  return (
+    <Choice label={b('ownAccount')} name="account" choices={accounts.map((one) => [one, one])} />
+  )
 }
 
 const noted = ({ text }: FormValues) => ({
@@ -34,7 +45,10 @@ const noted = ({ text }: FormValues) => ({
 export function PayForm({ onDone }: FormProps) {
   const words = useWords()
   const { b } = words
-  const [parties, balances] = [useService('parties', {}, CHOICES_MS), useService('balances', {}, CHOICES_MS)]
+  const [parties, balances] = [
+    useService('parties', {}, CHOICES_MS),
+    useService('balances', {}, CHOICES_MS),
+  ]
   const assets = balances.value?.items.map(({ asset }) => asset)
   const all = parties.value?.items
   // A member pays itself only between its accounts.
@@ -45,7 +59,14 @@ export function PayForm({ onDone }: FormProps) {
   }
   return (
     <DraftForm {...{ draftOf, onDone }} error={parties.error ?? balances.error}>
-      <Choice label={b('receiver')} name="to" choices={partyChoices(words, all?.filter(({ isOwn }) => hasAccounts || !isOwn))} />
+      <Choice
+        label={b('receiver')}
+        name="to"
+        choices={partyChoices(
+          words,
+          all?.filter(({ isOwn }) => hasAccounts || !isOwn),
+        )}
+      />
       <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} />
       <AmountField label={b('amount')} />
       <AccountField balances={balances.value?.items} />
@@ -60,7 +81,10 @@ export function InvoiceForm({ onDone }: FormProps) {
   const words = useWords()
   const { b } = words
   const { value, error } = useService('parties', {}, CHOICES_MS)
-  const members = partyChoices(words, value?.items.filter(({ isOwn, name }) => !isOwn && !name.includes('/')))
+  const members = partyChoices(
+    words,
+    value?.items.filter(({ isOwn, name }) => !isOwn && !name.includes('/')),
+  )
   const input = useRef<HTMLInputElement>(null)
   const draftOf = ({ text, texts }: FormValues): Draft => {
     const [file, debtor] = [input.current?.files?.[0], text('debtor')]
@@ -93,7 +117,12 @@ export function OfferForm({ onDone, receivable }: FormProps & { readonly receiva
   const { number, owner, debtor, documentName: name } = receivable
   const draftOf = (values: FormValues): Draft => {
     const minutes = Number(values.text('minutes'))
-    const body = { receivable: number, ...moneyIn(words, values, assets), minutes, ...noted(values) }
+    const body = {
+      receivable: number,
+      ...moneyIn(words, values, assets),
+      minutes,
+      ...noted(values),
+    }
     const terms = { ...body, to: owner.name, debtor: debtor.name, name }
     return { kind: 'makeOffer', path: 'offers', body, terms }
   }

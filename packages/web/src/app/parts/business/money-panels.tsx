@@ -20,18 +20,31 @@ export function BalancesPanel() {
       answer={useService('balances')}
       empty={b('noBalances')}
       class="balances"
-      row={({ account, asset: { name: asset, issuer, isHidden }, amount, locked = '0', problem }) => (
+      row={({
+        account,
+        asset: { name: asset, issuer, isHidden },
+        amount,
+        locked = '0',
+        problem,
+      }) => (
         <li key={`${account} ${asset}`}>
           <p>
-            <strong>{amount === undefined ? '?' : groupedAmount(amount)}</strong> <bdi>{assetText(asset)}</bdi>
+            <strong>{amount === undefined ? '?' : groupedAmount(amount)}</strong>{' '}
+            <bdi>{assetText(asset)}</bdi>
           </p>
           <div class="details">
             {account !== 'main' && <span>{b('inAccount', { account })}</span>}
             {issuer !== undefined && <span>{b('issuedBy', { issuer: party(issuer.name) })}</span>}
             <span>{b(isHidden ? 'hiddenAmounts' : 'publicAmounts')}</span>
           </div>
-          {/[1-9]/.test(locked) && <small>{b('lockedInOffers', { money: money({ amount: locked, asset }) })}</small>}
-          {problem !== undefined && <p class="bad" lang="en">{problem}</p>}
+          {/[1-9]/.test(locked) && (
+            <small>{b('lockedInOffers', { money: money({ amount: locked, asset }) })}</small>
+          )}
+          {problem !== undefined && (
+            <p class="bad" lang="en">
+              {problem}
+            </p>
+          )}
         </li>
       )}
     />
@@ -60,7 +73,9 @@ export function PaymentsPanel({ size }: { readonly size: number }) {
       </TransactionLink>
     </Item>
   )
-  return <ListPanel title={t('recentPayments')} empty={t('noPayments')} {...{ answer, paging, row }} />
+  return (
+    <ListPanel title={t('recentPayments')} empty={t('noPayments')} {...{ answer, paging, row }} />
+  )
 }
 
 export function DocumentsPanel({ size }: { readonly size: number }) {
@@ -74,10 +89,17 @@ export function DocumentsPanel({ size }: { readonly size: number }) {
       row={({ id, name, sender, recipients, isErased, time }) => (
         <Item
           key={id}
-          text={isErased && name === undefined ? t('copy_erased') : <DocumentButton {...{ id, name }} />}
-          details={b('fromTo', { from: party(sender.name), to: list(recipients.map((one) => party(one.party.name))) })}
+          text={
+            isErased && name === undefined ? t('copy_erased') : <DocumentButton {...{ id, name }} />
+          }
+          details={b('fromTo', {
+            from: party(sender.name),
+            to: list(recipients.map((one) => party(one.party.name))),
+          })}
         >
-          <span class="note"><Ago ms={Date.parse(time)} /></span>
+          <span class="note">
+            <Ago ms={Date.parse(time)} />
+          </span>
         </Item>
       )}
     />

@@ -33,10 +33,16 @@ function Details({ operation }: { readonly operation: Operation }) {
   const ago = <Ago ms={Date.parse(time)} />
   return (
     <>
-      {transaction === undefined ? ago : <TransactionLink hash={transaction}>{ago}</TransactionLink>}
+      {transaction === undefined ? (
+        ago
+      ) : (
+        <TransactionLink hash={transaction}>{ago}</TransactionLink>
+      )}
       <span>{b('byUser', { user: requestedBy })}</span>
       {approvedBy.length > 0 && <span>{b('approvedBy', { users: list(approvedBy) })}</span>}
-      {(terms.account ?? 'main') !== 'main' && <span>{b('inAccount', { account: terms.account ?? '' })}</span>}
+      {(terms.account ?? 'main') !== 'main' && (
+        <span>{b('inAccount', { account: terms.account ?? '' })}</span>
+      )}
       {terms.reference !== undefined && <bdi>{terms.reference}</bdi>}
     </>
   )
@@ -57,11 +63,17 @@ export function ApprovalsPanel() {
       decision: { isApproved, requestedBy },
     })
     return (
-      <Item key={id} text={operationText(words, one, words.exactParty)} details={<Details operation={one} />}>
+      <Item
+        key={id}
+        text={operationText(words, one, words.exactParty)}
+        details={<Details operation={one} />}
+      >
         {[requestedBy, ...approvedBy].includes(user) ? (
           <Badge tone="warning">{b('waitsForOther')}</Badge>
         ) : (
-          <DraftButton isMain draft={draftOf(true)}>{b('approveIt')}</DraftButton>
+          <DraftButton isMain draft={draftOf(true)}>
+            {b('approveIt')}
+          </DraftButton>
         )}
         <DraftButton draft={draftOf(false)}>{b('declineIt')}</DraftButton>
       </Item>
@@ -92,5 +104,7 @@ export function OperationsPanel({ size }: { readonly size: number }) {
     )
   }
   const answer = useService('operations', paging.query)
-  return <ListPanel title={b('operations')} empty={b('noOperations')} {...{ answer, paging, row }} />
+  return (
+    <ListPanel title={b('operations')} empty={b('noOperations')} {...{ answer, paging, row }} />
+  )
 }

@@ -35,7 +35,10 @@ export function useConfirm(): (draft: Draft) => void {
 }
 
 /** The surroundings of a page that writes. It first settles the orders that were left unsettled. */
-export function Orders(props: { readonly title: ComponentChildren; readonly children: ComponentChildren }) {
+export function Orders(props: {
+  readonly title: ComponentChildren
+  readonly children: ComponentChildren
+}) {
   const words = useWords()
   const [{ groupId, nodes }, { user }] = [useChain(), useSession()]
   const kept = useMemo(() => new KeptOrders([nodes[0]?.nodeId ?? '', groupId, user]), [])
@@ -99,6 +102,8 @@ function useStage({ order, kept, onChange }: DialogProps): readonly [Stage, () =
       setStage(standing)
     }
     now.isBusy = false
+    // A reload must not send again what the user knows as not done.
+    if (now.isOpen && standing?.outcome === 'never') kept.drop(sent)
     onChange()
   }
   const send = (): void => {
@@ -150,7 +155,9 @@ function OrderDialog(props: DialogProps) {
             {b(button)}
           </button>
         )}
-        <CloseButton text={stage === 'asking' || stage === 'notArrived' ? b('cancel') : t('close')} />
+        <CloseButton
+          text={stage === 'asking' || stage === 'notArrived' ? b('cancel') : t('close')}
+        />
       </div>
     </Dialog>
   )
@@ -175,7 +182,8 @@ function OutcomeNotice({ stage }: { readonly stage: Exclude<Stage, 'asking'> }) 
   if (operation?.state === 'declined') return <p class="notice">{b('orderDeclined')}</p>
   return (
     <div class={`notice ${TONES[outcome]}`}>
-      <strong>{b(`order_${outcome}`)}</strong> {b(isFileLost === true ? 'fileLost' : `after_${outcome}`)}{' '}
+      <strong>{b(`order_${outcome}`)}</strong>{' '}
+      {b(isFileLost === true ? 'fileLost' : `after_${outcome}`)}{' '}
       {operation?.transaction !== undefined && outcome !== 'unknown' && (
         <TransactionLink hash={operation.transaction}>{b('showTransaction')}</TransactionLink>
       )}

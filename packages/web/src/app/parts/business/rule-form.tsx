@@ -9,10 +9,16 @@ import { Field, Loading, Panel } from '../layout.tsx'
 import { AmountField, amountIn, Boxes, CHOICES_MS, DraftForm } from './fields.tsx'
 import { accountOf, assetText, ruleText, useWords, type Words } from './words.ts'
 
-const asChoices = (names: readonly string[]) => [...new Set(names)].map((one) => [one, one] as const)
+const asChoices = (names: readonly string[]) =>
+  [...new Set(names)].map((one) => [one, one] as const)
 
 /** A limit of an asset that the page does not list stays as it is. */
-function limitsIn(words: Words, { text }: FormValues, assets: readonly Asset[], rule: ApprovalRule): ApprovalRule['limits'] {
+function limitsIn(
+  words: Words,
+  { text }: FormValues,
+  assets: readonly Asset[],
+  rule: ApprovalRule,
+): ApprovalRule['limits'] {
   const typed = assets.flatMap((asset) => {
     const [each = '', day = ''] = ['each', 'day'].map((one) => text(`${one} ${asset.name}`).trim())
     if (each === '' && day === '') return []
@@ -32,7 +38,10 @@ export function RulePanel({ assets }: { readonly assets: readonly Asset[] | unde
   if (rule === undefined || assets === undefined) return <Loading error={error} />
   const accounts = parties.flatMap((one) => (one.isOwn ? (accountOf(one) ?? []) : []))
   const draftOf = (values: FormValues): Draft => {
-    const typed = values.text('others').split(/[,，、]/).map((one) => one.trim())
+    const typed = values
+      .text('others')
+      .split(/[,，、]/)
+      .map((one) => one.trim())
     const people = [...new Set([...values.texts('person'), ...typed])].filter(Boolean)
     const limits = limitsIn(words, values, assets, rule)
     if (people.length === 1 || (people.length === 0 && rule.people.length === 0))
@@ -42,7 +51,9 @@ export function RulePanel({ assets }: { readonly assets: readonly Asset[] | unde
   }
   return (
     <Panel title={b('approvalRule')}>
-      <p class={rule.people.length === 0 ? 'notice warning' : 'notice good'}>{ruleText(words, rule)}</p>
+      <p class={rule.people.length === 0 ? 'notice warning' : 'notice good'}>
+        {ruleText(words, rule)}
+      </p>
       <DraftForm key={JSON.stringify(rule)} draftOf={draftOf} error={error ?? users.error}>
         <Boxes
           legend={b('rulePeople')}
@@ -58,8 +69,18 @@ export function RulePanel({ assets }: { readonly assets: readonly Asset[] | unde
           const asset = assetText(name)
           return (
             <div key={name} class="pair">
-              <AmountField label={b('limitEach', { asset })} name={`each ${name}`} value={groupedAmount(amount)} isOptional />
-              <AmountField label={b('limitDay', { asset })} name={`day ${name}`} value={groupedAmount(perDay)} isOptional />
+              <AmountField
+                label={b('limitEach', { asset })}
+                name={`each ${name}`}
+                value={groupedAmount(amount)}
+                isOptional
+              />
+              <AmountField
+                label={b('limitDay', { asset })}
+                name={`day ${name}`}
+                value={groupedAmount(perDay)}
+                isOptional
+              />
             </div>
           )
         })}

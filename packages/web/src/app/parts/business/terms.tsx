@@ -14,12 +14,38 @@ function exchangeOf({ b, money, exactParty }: Words, { kind, terms }: Draft): re
   const claim = b('claimOwedBy', { n: String(receivable), debtor: exactParty(debtor) })
   const invoice: Fact = ['invoiceName', name && cut(name)]
   const exchanges: Partial<Record<Draft['kind'], readonly Fact[]>> = {
-    pay: [['youPay', money(terms)], ['receiver', exactParty(to)]],
-    issue: [['newMoney', money(terms)], ['receiver', to && exactParty(to)]],
-    makeOffer: [['youPay', money(terms)], ['youReceive', claim], ['seller', exactParty(to)], invoice, ['validFor', durationText(b, minutes)]],
-    acceptOffer: [['youGive', claim], ['youReceive', money(terms)], ['buyer', buyer && exactParty(buyer)], invoice],
-    confirmReceivable: [['youOwe', b('owedAmount')], ['creditor', exactParty(to)], invoice, ['youPay', b('nothingNow')]],
-    createReceivable: [['youReceive', b('newClaim', { debtor: exactParty(debtor) })], invoice, ['youPay', b('nothing')]],
+    pay: [
+      ['youPay', money(terms)],
+      ['receiver', exactParty(to)],
+    ],
+    issue: [
+      ['newMoney', money(terms)],
+      ['receiver', to && exactParty(to)],
+    ],
+    makeOffer: [
+      ['youPay', money(terms)],
+      ['youReceive', claim],
+      ['seller', exactParty(to)],
+      invoice,
+      ['validFor', durationText(b, minutes)],
+    ],
+    acceptOffer: [
+      ['youGive', claim],
+      ['youReceive', money(terms)],
+      ['buyer', buyer && exactParty(buyer)],
+      invoice,
+    ],
+    confirmReceivable: [
+      ['youOwe', b('owedAmount')],
+      ['creditor', exactParty(to)],
+      invoice,
+      ['youPay', b('nothingNow')],
+    ],
+    createReceivable: [
+      ['youReceive', b('newClaim', { debtor: exactParty(debtor) })],
+      invoice,
+      ['youPay', b('nothing')],
+    ],
     call: [['contractAddress', terms.address]],
   }
   return exchanges[kind] ?? []
@@ -58,7 +84,16 @@ export function TermsList(draft: Draft) {
   const note = NOTES[draft.kind]
   return (
     <>
-      <Facts facts={facts.map(([name, value]) => [b(name), value && <bdi key={name} class={name.startsWith('you') ? 'exchanged' : undefined}>{value}</bdi>])} />
+      <Facts
+        facts={facts.map(([name, value]) => [
+          b(name),
+          value && (
+            <bdi key={name} class={name.startsWith('you') ? 'exchanged' : undefined}>
+              {value}
+            </bdi>
+          ),
+        ])}
+      />
       {note !== undefined && <p class="note">{b(note)}</p>}
     </>
   )

@@ -34,7 +34,9 @@ export function useWords(): Words {
   const b = TRANSLATORS[language]
   const party: Words['party'] = (name = '') => {
     const [member = '', ...account] = name.split('/')
-    return isAddress(name) ? shortText(name) : [displayNameOf(names, member), ...account].join(' · ')
+    return isAddress(name)
+      ? shortText(name)
+      : [displayNameOf(names, member), ...account].join(' · ')
   }
   return {
     b,
@@ -92,7 +94,10 @@ export function ruleText({ b, money, list }: Words, rule: ApprovalRule | undefin
   const allowed = limits.map(({ asset, amount, perDay }) =>
     perDay === undefined
       ? money({ asset, amount })
-      : b('limitWithDay', { each: money({ asset, amount }), day: money({ asset, amount: perDay }) }),
+      : b('limitWithDay', {
+          each: money({ asset, amount }),
+          day: money({ asset, amount: perDay }),
+        }),
   )
   return [
     b('ruleTwoOf', { people: list(people) }),

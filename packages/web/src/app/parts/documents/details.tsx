@@ -12,9 +12,9 @@ import { Facts, Loading, PageTitle, Panel } from '../layout.tsx'
 import { AddressLink, BlockLink, Copyable } from '../references.tsx'
 import { TaskOutcome } from '../task-outcome.tsx'
 import { LongText } from '../values.tsx'
+import { DocumentName } from './name.tsx'
 import { Recipients, useDocuments } from './shared.tsx'
 import { textOf } from './text.ts'
-import { DocumentName } from './name.tsx'
 
 export function Details({ position }: { readonly position: number }) {
   const t = useText()
@@ -27,7 +27,9 @@ export function Details({ position }: { readonly position: number }) {
   const { id, copy, sentMs, keptUntilMs, expiresMs, erasedBlock, erasure, retainedUntilMs } = found
   return (
     <>
-      <PageTitle title={`${t('document')} ${position}`}><DocumentName id={id} copy={copy} /></PageTitle>
+      <PageTitle title={`${t('document')} ${position}`}>
+        <DocumentName id={id} copy={copy} />
+      </PageTitle>
       <Panel>
         <Facts
           facts={[

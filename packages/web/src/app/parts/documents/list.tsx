@@ -6,14 +6,14 @@ import { download } from '../../state/download.ts'
 import { useFormats, useText } from '../../state/language.ts'
 import { OnlyForWriters } from '../../state/rights.tsx'
 import { linkTo } from '../../state/route.ts'
+import { UnlockBar } from '../auditor-key.tsx'
 import { Loading, PageTitle, Panel } from '../layout.tsx'
 import { AddressLink } from '../references.tsx'
 import { Pager, Table } from '../table.tsx'
 import { TaskOutcome } from '../task-outcome.tsx'
+import { DocumentName } from './name.tsx'
 import { SendPanel } from './send.tsx'
 import { Recipients, useDocuments } from './shared.tsx'
-import { UnlockBar } from '../auditor-key.tsx'
-import { DocumentName } from './name.tsx'
 
 const PAGE = 20
 
@@ -55,8 +55,9 @@ export function List() {
               <div key="id" class="document-cell">
                 <DocumentName id={id} copy={copy} />
                 <a href={linkTo(groupId, 'documents', position)}>
-                {t('document')} {position}
-              </a></div>,
+                  {t('document')} {position}
+                </a>
+              </div>,
               time(sentMs),
               <AddressLink key="from" address={sender} />,
               <Recipients key="to" recipients={recipients} />,
