@@ -14,6 +14,7 @@ import { isHeartbeat, useChain } from '../../state/chain.ts'
 import { useContract } from '../../state/contracts.ts'
 import { decodeCall } from '../../state/decoding.ts'
 import { type TextName, type Translate, useText } from '../../state/language.ts'
+import { ownersOf } from '../../state/names.ts'
 import { linkTo } from '../../state/route.ts'
 import { NO_ADDRESS } from '../../state/transaction.ts'
 import { useTransfers } from '../../state/unlock.tsx'
@@ -105,10 +106,10 @@ function ofTransfers(
   const isTrade = second?.from === first.to && second.to === first.from && first.from !== first.to
   const isSale = isTrade && ![first.from, first.to].includes(NO_ADDRESS)
   const more = transfers.length - (isSale ? 2 : 1)
-  const sentence = filled(t, isSale ? 'txSold' : nameOfTransfer(first), {
-    who: <AddressLink address={signer} />,
-    from: <AddressLink address={first.from} />,
-    to: <AddressLink address={first.to} />,
+  const sentence = filled(t, isSale ? 'txSold' : nameOfTransfer(first, signer), {
+    who: <PartyLink address={signer} />,
+    from: <PartyLink address={first.from} />,
+    to: <PartyLink address={first.to} />,
     what: <Moved transfer={first} />,
     price: second && <Moved transfer={second} />,
   })
@@ -117,10 +118,23 @@ function ofTransfers(
   return [sentence, ' ', t('txMore', { n })]
 }
 
-function nameOfTransfer({ from, to, tokenId }: IndexedTransfer): TextName {
-  if (from === NO_ADDRESS) return tokenId === null ? 'txIssued' : 'txCreated'
+function nameOfTransfer({ from, to, tokenId }: IndexedTransfer, signer: string): TextName {
+  if (from === NO_ADDRESS && to === signer) return tokenId === null ? 'txIssued' : 'txCreated'
+  if (from === NO_ADDRESS) return 'txIssuedTo'
   if (to === NO_ADDRESS) return 'txWithdrew'
   return tokenId === null ? 'txPaid' : 'txPassed'
+}
+
+/** The account of an organisation needs no digits in a sentence, and its main account no label. */
+function PartyLink({ address }: { readonly address: string }) {
+  const [chain, contract] = [useChain(), useContract(address)]
+  const { organisation = '', label = '' } = ownersOf(chain).get(address) ?? {}
+  if (organisation === '' || contract !== undefined) return <AddressLink address={address} />
+  return (
+    <a href={linkTo(chain.groupId, 'address', address)} title={address}>
+      <bdi>{label === '' || label === 'main' ? organisation : `${organisation} · ${label}`}</bdi>
+    </a>
+  )
 }
 
 function Moved({ transfer }: { readonly transfer: IndexedTransfer }) {
@@ -174,11 +188,11 @@ function CallSentence({ receipt }: { readonly receipt: TransactionReceipt }) {
   return (
     <>
       {filled(t, name(), {
-        who: <AddressLink address={from} />,
-        contract: <AddressLink address={to === NO_ADDRESS ? contractAddress : to} />,
+        who: <PartyLink address={from} />,
+        contract: <PartyLink address={to === NO_ADDRESS ? contractAddress : to} />,
         method: <bdi class="code">{cut(method)}</bdi>,
         asset: <bdi>{cut(first)}</bdi>,
-        to: <AddressLink address={third} />,
+        to: <PartyLink address={third} />,
         what: <ReceivableLink register={to} id={first} />,
       })}
     </>
