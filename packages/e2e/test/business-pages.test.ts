@@ -64,7 +64,7 @@ async function enterPayment(page: Page, amount: string): Promise<void> {
 
 /** The page has no barriers, and fits a phone in both languages. */
 async function check(page: Page, name: string): Promise<void> {
-  expect.soft(await barriersOf(page), name).toEqual([])
+  expect(await barriersOf(page), name).toEqual([])
   for (const [language, next] of [
     ['', '中文'],
     ['-zh', 'English'],
@@ -158,7 +158,7 @@ describe.skipIf(reason !== undefined)(
     async function logIn(member: Member, name: string, page?: Page): Promise<Page> {
       if (page === undefined) {
         page = await browser.newPage({ viewport: WIDE, locale: 'en-GB' })
-        page.setDefaultTimeout(Number(process.env['PAGES_MS'] ?? PATIENCE_MS))
+        page.setDefaultTimeout(PATIENCE_MS)
         errors.push(errorsOf(page))
         await page.goto(urls.get(member) ?? '')
       }
@@ -253,11 +253,9 @@ describe.skipIf(reason !== undefined)(
 
     it('sends an invoice, whose debtor reads and confirms it', async () => {
       await press(supplier, 'Send an invoice')
-      const file = {
-        name: 'invoice-2026-0417.txt',
-        mimeType: 'text/plain',
-        buffer: Buffer.from(INVOICE),
-      }
+      const name = 'invoice-2026-0417.txt'
+      const file = join(parent, name)
+      writeFileSync(file, INVOICE)
       await dialog(supplier).getByLabel('File of the invoice').setInputFiles(file)
       await dialog(supplier).getByLabel('Debtor').selectOption({ label: 'River Motors (buyer)' })
       await dialog(supplier).getByRole('checkbox', { name: 'Harbour Bank' }).check()
@@ -266,11 +264,11 @@ describe.skipIf(reason !== undefined)(
       await confirm(supplier)
 
       const buyer = await logIn('buyer', 'zhao')
-      await press(panel(buyer, 'Receivables'), file.name)
+      await press(panel(buyer, 'Receivables'), name)
       await sees(dialog(buyer), '1,200 battery packs')
       const saving = buyer.waitForEvent('download')
       await dialog(buyer).getByRole('link', { name: 'Save the file' }).click()
-      expect((await saving).suggestedFilename()).toBe(file.name)
+      expect((await saving).suggestedFilename()).toBe(name)
       expect(readFileSync(await (await saving).path(), 'utf8')).toBe(INVOICE)
       await press(dialog(buyer), 'Close')
       await press(buyer, 'Confirm the debt')

@@ -28,6 +28,7 @@ const NAMES: Readonly<Record<string, TextName>> = {
   addAlert: 'addAlert',
   addToken: 'addApiToken',
   addUser: 'addUser',
+  backUp: 'upkeep',
   damaged: 'logDamaged',
   evidence: 'exportEvidence',
   failed: 'logFailed',

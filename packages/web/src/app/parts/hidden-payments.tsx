@@ -39,7 +39,10 @@ const shownName = (asset: string): string =>
 const detailOf = ({ isMovement, offer, amount, detail = '' }: Listed): string =>
   isMovement === false && offer !== undefined ? `${amount ?? '?'} → ${detail}` : detail
 
-export function HiddenAmount(props: { readonly asset: string; readonly units: bigint | undefined }) {
+export function HiddenAmount(props: {
+  readonly asset: string
+  readonly units: bigint | undefined
+}) {
   const { asset, units } = props
   if (units === undefined) return <>?</>
   return <Amount token={HIDDEN_ADDRESS} asset={asset} amount={String(units)} />
@@ -248,7 +251,9 @@ export function Records({
             ...(hasNumbers ? [one.index] : []),
             <BlockLink key="block" number={one.blockNumber} />,
             <Badge key="kind">{t(`${one.kind}Record`)}</Badge>,
-            one.isMovement !== false && <HiddenAmount key="amount" asset={one.asset} units={one.amount} />,
+            one.isMovement !== false && (
+              <HiddenAmount key="amount" asset={one.asset} units={one.amount} />
+            ),
             <bdi key="asset">{shownName(one.asset)}</bdi>,
             BigInt(one.from) > 0n && <AddressLink key="from" address={one.from} />,
             BigInt(one.to) > 0n && <AddressLink key="to" address={one.to} />,

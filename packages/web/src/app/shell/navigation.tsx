@@ -50,7 +50,9 @@ const AlliancePage = onDemand(async () => (await import('../pages/alliance.tsx')
 const DeskPage = onDemand(async () => (await import('../pages/desk.tsx')).DeskPage)
 const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
 const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')).ProblemsPage)
-const PerformancePage = onDemand(async () => (await import('../pages/performance.tsx')).PerformancePage)
+const PerformancePage = onDemand(
+  async () => (await import('../pages/performance.tsx')).PerformancePage,
+)
 const ReviewPage = onDemand(async () => (await import('../pages/review.tsx')).ReviewPage)
 const RulesPage = onDemand(async () => (await import('../pages/rules.tsx')).RulesPage)
 const SettingsPage = onDemand(async () => (await import('../pages/settings.tsx')).SettingsPage)

@@ -30,7 +30,10 @@ export function useService<TPath extends keyof Reads>(
 ): Answer<Reads[TPath]> {
   const { groupId, height } = useChain()
   const inputs = [groupId, path, JSON.stringify(query), useContext(ChangesContext)]
-  const last = useMemo<{ value?: Reads[TPath]; height?: number; idle: number }>(() => ({ idle: 0 }), inputs)
+  const last = useMemo<{ value?: Reads[TPath]; height?: number; idle: number }>(
+    () => ({ idle: 0 }),
+    inputs,
+  )
   const load = async (): Promise<Reads[TPath]> => {
     last.idle = last.height === height && !OFF_CHAIN.has(path) ? last.idle + 1 : 0
     // The first turn after a block asks too, because the index and the content of documents follow it.

@@ -76,7 +76,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   unlockAmounts: '解锁',
   unlockText: '金额和发票已隐藏，可用本机构的密钥查看。',
   unlockWithFile: '改用密钥文件',
-  unlockedText: '已用本机构的密钥为所有页面解锁。',
+  unlockedText: '已用本机构密钥解锁全部页面。',
   upkeep: '备份',
   whatHappened: '摘要',
 }

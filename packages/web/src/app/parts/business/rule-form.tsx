@@ -1,16 +1,30 @@
 import type { ApprovalRule, Asset } from '@bcos-ts/service/internal'
 import type { Draft } from '../../net/orders.ts'
-import { callServer } from '../../net/server.ts'
+import { callServer, memberOf } from '../../net/server.ts'
 import { groupedAmount } from '../../state/amounts.ts'
 import { useService } from '../../state/service.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import type { FormValues } from '../form.tsx'
-import { Field, Loading, Panel } from '../layout.tsx'
+import { Loading, Panel } from '../layout.tsx'
 import { AmountField, amountIn, Boxes, CHOICES_MS, DraftForm } from './fields.tsx'
 import { accountOf, assetText, ruleText, useWords, type Words } from './words.ts'
 
 const asChoices = (names: readonly string[]) =>
   [...new Set(names)].map((one) => [one, one] as const)
+
+async function namesAt(path: string): Promise<readonly string[]> {
+  return (await callServer<readonly { readonly name: string }[]>(path)).map(({ name }) => name)
+}
+
+/** The users, the people with a company login, and the API tokens, as the service calls them. */
+async function loadCallers(): Promise<readonly string[]> {
+  const hasProvider = memberOf(await callServer('session'), 'oidcUrl') !== ''
+  return [
+    ...(await namesAt('users')),
+    ...(hasProvider ? await namesAt('oidc/users') : []),
+    ...(await namesAt('tokens')).map((name) => `token:${name}`),
+  ]
+}
 
 /** A limit of an asset that the page does not list stays as it is. */
 function limitsIn(
@@ -33,16 +47,12 @@ export function RulePanel({ assets }: { readonly assets: readonly Asset[] | unde
   const words = useWords()
   const { b } = words
   const { value: rule, error } = useService('approval-rule')
-  const users = useAnswer(() => callServer<readonly { readonly name: string }[]>('users'), [])
+  const users = useAnswer(loadCallers, [])
   const parties = useService('parties', {}, CHOICES_MS).value?.items ?? []
   if (rule === undefined || assets === undefined) return <Loading error={error} />
   const accounts = parties.flatMap((one) => (one.isOwn ? (accountOf(one) ?? []) : []))
   const draftOf = (values: FormValues): Draft => {
-    const typed = values
-      .text('others')
-      .split(/[,，、]/)
-      .map((one) => one.trim())
-    const people = [...new Set([...values.texts('person'), ...typed])].filter(Boolean)
+    const people = values.texts('person')
     const limits = limitsIn(words, values, assets, rule)
     if (people.length === 1 || (people.length === 0 && rule.people.length === 0))
       throw new Error(b('ruleNeedsTwo'))
@@ -58,12 +68,9 @@ export function RulePanel({ assets }: { readonly assets: readonly Asset[] | unde
         <Boxes
           legend={b('rulePeople')}
           name="person"
-          choices={asChoices([...(users.value ?? []).map(({ name }) => name), ...rule.people])}
+          choices={asChoices([...(users.value ?? []), ...rule.people])}
           chosen={rule.people}
         />
-        <Field label={b('ruleOthers')} hint={b('ruleOthersHint')}>
-          <input name="others" autoComplete="off" />
-        </Field>
         {assets.map(({ name }) => {
           const { amount = '', perDay = '' } = rule.limits.find(({ asset }) => asset === name) ?? {}
           const asset = assetText(name)
