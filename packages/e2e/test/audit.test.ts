@@ -372,7 +372,7 @@ describe.skipIf(reason !== undefined)(
         /bank-b: \w+, regulator: /,
       )
       await page.goto(`${url}#/${GROUP}/documents/0`)
-      await page.getByText('阅读内容需要开发者角色').waitFor()
+      await page.getByText('阅读内容需要开发者、业务员或审计员角色').waitFor()
       await page.getByText('已接收').nth(1).waitFor()
       await type(harbour, 'saveDocument 0 copy.txt')
       expect(readFileSync(join(harbour.folder, 'copy.txt'), 'utf8')).toBe(invoice)

@@ -9,6 +9,8 @@ import { type Query, readService, serviceUrl } from './service.ts'
 
 /** How long one request waits for the outcome. */
 const WAIT_SECONDS = 10
+/** After this time an answer counts as lost. */
+const ANSWER_MS = 40_000
 const TOO_MANY_REQUESTS = 429
 const SERVER_ERROR = 500
 
@@ -68,6 +70,8 @@ async function write(groupId: number, request: Write, isRepeated: boolean): Prom
     method: 'POST',
     headers: { 'Idempotency-Key': key, 'Content-Type': type },
     body,
+    // An upload takes as long as it needs.
+    ...(typeof body === 'string' && { signal: AbortSignal.timeout(ANSWER_MS) }),
   })
   const answer: Operation & { readonly operation?: Operation } = await response.json()
   if (response.ok) return standingOf(answer)

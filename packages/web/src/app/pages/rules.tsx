@@ -7,16 +7,19 @@ import { RulePanel } from '../parts/business/rule-form.tsx'
 import { useWords } from '../parts/business/words.ts'
 import type { FormValues } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
+import { rightOf } from '../state/rights.tsx'
 import { useService } from '../state/service.ts'
 
 /** An administrator creates and issues assets, and decides what needs a second person. */
 export function RulesPage() {
   const t = useText()
+  const mayAct = rightOf(useChain()) !== 'read'
   return (
     <Orders title={<PageTitle title={t('assetsAndRule')} />}>
       <ApprovalsPanel />
-      <Panels />
+      {mayAct ? <Panels /> : <p class="note">{t('onlyReads')}</p>}
     </Orders>
   )
 }

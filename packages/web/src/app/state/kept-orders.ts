@@ -35,6 +35,8 @@ export class KeptOrders {
 
   /** Returns `false` if the browser keeps nothing. */
   keep(order: Order): boolean {
+    // A decision cannot count twice, and the list of operations shows whether it has arrived.
+    if (order.decision !== undefined) return true
     const upload = order.upload && { ...order.upload, file: undefined }
     return store(this.#prefix + order.key, { ...order, upload })
   }

@@ -116,12 +116,16 @@ function useStage({ order, kept, onChange }: DialogProps): readonly [Stage, () =
   const resume = async (confirmedMs: number): Promise<void> => {
     const isFresh = systemClock.nowMs() - confirmedMs < FRESH_MS
     if (isFresh) return settle(order)
-    const known = await findOperation(groupId, order.key)
+    const known = await findOperation(groupId, order.key).catch(() => null)
+    if (known === null) {
+      setStage({ outcome: 'unknown' })
+      await pause()
+      return life.current.isOpen ? resume(confirmedMs) : undefined
+    }
     return known === undefined ? setStage('notArrived') : settle({ ...order, isRetry: false })
   }
   useEffect(() => {
-    if (order.confirmedMs !== undefined)
-      resume(order.confirmedMs).catch(() => setStage({ outcome: 'unknown' }))
+    if (order.confirmedMs !== undefined) void resume(order.confirmedMs)
     return () => void (life.current.isOpen = false)
   }, [])
   return [stage, send]

@@ -113,9 +113,19 @@ function ofTransfers(
     what: <Moved transfer={first} />,
     price: second && <Moved transfer={second} />,
   })
-  if (more === 0) return sentence
   const n = transfers.length < TRANSFERS_MAX ? String(more) : `${more}+`
-  return [sentence, ' ', t('txMore', { n })]
+  return [
+    sentence,
+    <Signer key="signer" {...{ signer, first }} />,
+    more > 0 && ` ${t('txMore', { n })}`,
+  ]
+}
+
+/** A token can report any payer, so a signer who is not that payer is named. */
+function Signer({ signer, first }: { readonly signer: string; readonly first: IndexedTransfer }) {
+  const t = useText()
+  if ([signer, NO_ADDRESS].includes(first.from)) return null
+  return <> {filled(t, 'txSignedBy', { who: <PartyLink address={signer} /> })}</>
 }
 
 function nameOfTransfer({ from, to, tokenId }: IndexedTransfer, signer: string): TextName {
