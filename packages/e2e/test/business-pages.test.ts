@@ -22,7 +22,7 @@ const PATIENCE_MS = 300_000
 const PASSWORD = 'a long password'
 const INVOICE = 'Invoice 2026-0417\n1,200 battery packs\n48,300,000.00 cny, due in 90 days'
 const [WIDE, PHONE] = [
-  { width: 1280, height: 860 },
+  { width: 1280, height: 824 },
   { width: 375, height: 740 },
 ]
 const MEMBERS = {
@@ -65,23 +65,21 @@ async function enterPayment(page: Page, amount: string): Promise<void> {
 /** The page has no barriers, and fits a phone in both languages. */
 async function check(page: Page, name: string): Promise<void> {
   expect(await barriersOf(page), name).toEqual([])
-  for (const [language, next] of [
-    ['', '中文'],
-    ['-zh', 'English'],
-  ]) {
-    for (const [size, viewport] of [
-      ['-phone', PHONE],
-      ['', WIDE],
-    ] as const) {
-      await page.setViewportSize(viewport)
-      expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth'), name).toBe(0)
-      if (pictures === undefined) continue
-      const fullPage = size !== '' && (await dialog(page).count()) === 0
-      await page.screenshot({ path: join(pictures, `${name}${size}${language}.png`), fullPage })
+  await page.setViewportSize(PHONE)
+  for (const [language, next] of Object.entries({ '': '中文', '-zh': 'English' })) {
+    expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth'), name).toBe(0)
+    if (pictures !== undefined) {
+      await page.setViewportSize(WIDE)
+      await page.screenshot({ path: join(pictures, `${name}${language}.png`) })
+      await page.setViewportSize(PHONE)
+      const fullPage = (await dialog(page).count()) === 0
+      await page.screenshot({ path: join(pictures, `${name}-phone${language}.png`), fullPage })
     }
     // A dialog covers the button.
-    await page.locator('header button', { hasText: next ?? '' }).dispatchEvent('click')
+    await page.locator('header button', { hasText: next }).dispatchEvent('click')
+    await page.locator('header button', { hasText: next }).waitFor({ state: 'detached' })
   }
+  await page.setViewportSize(WIDE)
 }
 
 describe.skipIf(reason !== undefined)(

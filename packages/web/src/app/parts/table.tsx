@@ -54,11 +54,7 @@ export function Table(props: {
               {cells.map(
                 (cell, index) =>
                   isUsed[index] && (
-                    <td
-                      key={columns[index]?.title}
-                      class={columns[index]?.kind}
-                      data-title={columns[index]?.title}
-                    >
+                    <td key={index} class={columns[index]?.kind} data-title={columns[index]?.title}>
                       {cell}
                     </td>
                   ),
