@@ -146,7 +146,8 @@ export class ServiceGateway {
   }
 
   async #openThread(onFailure: () => void): Promise<RunningService | undefined> {
-    const { host, ...data } = this.#init
+    const { host, folder, nodeUrl, nodeFolder } = this.#init
+    const data = { folder, nodeUrl, nodeFolder }
     const offers: ThreadOwner = {
       members: () => host.members(),
       groups: () => host.groups(),

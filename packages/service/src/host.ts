@@ -1,3 +1,5 @@
+import type { Clock, Timers } from '@bcos-ts/common'
+import type { Transport } from '@bcos-ts/sdk'
 import type { Organisation } from '@bcos-ts/sdk/audit'
 
 /** A member of the alliance, with its accounts. */
@@ -40,6 +42,8 @@ export interface MemberPlace {
 /** The member whose service runs. */
 export interface ServiceInit extends MemberPlace {
   readonly host: MemberHost
+  /** For a service on the thread of its caller: its link to the node, and its time. */
+  readonly parts?: { readonly transport?: Transport; readonly time?: Clock & Timers }
 }
 
 /** Who has sent a request. */

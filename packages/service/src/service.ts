@@ -4,7 +4,7 @@
  */
 import { readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { systemClock, systemTimers } from '@bcos-ts/common'
+import { systemClock } from '@bcos-ts/common'
 import { WAIT_SECONDS } from './api/routes.ts'
 import type { Api, Kind, Operation, RouteName } from './api/types.ts'
 import type { Scope } from './business/action.ts'
@@ -156,6 +156,8 @@ export class Service {
 
   async answer(call: ServiceCall): Promise<unknown> {
     const { name, actor, input } = call
+    // Operations share what the agent has said a moment ago. A list shows the present names.
+    if (name.startsWith('list')) this.#connection.refresh()
     if (name === 'getMember') return this.#member(actor)
     const { group, wait, retry, ...request } = input
     const desk = await this.#desk((await this.#connection.groupNamed(String(group))).number)
@@ -196,12 +198,18 @@ export class Service {
       const group = await this.#connection.group(number)
       const [settings, marks] = [this.#settings, this.#marks]
       const scope = { group, names: new Names(group, settings) }
-      const book = await Book.open(this.#journal, number)
+      const book = await Book.open(this.#journal, number, this.#connection.timeOfDay)
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
       const desk = {
         ...scope,
         book,
-        operations: new Operations({ scope, book, marks, settings, timers: systemTimers }),
+        operations: new Operations({
+          scope,
+          book,
+          marks,
+          settings,
+          timers: this.#connection.timers,
+        }),
       }
       this.#opened.push(desk)
       return desk
@@ -215,7 +223,7 @@ export class Service {
       groups.add(Number(key.split('/')[1]))
     const open = (number: number): void => {
       if (!this.#isClosed)
-        this.#desk(number).catch(() => systemTimers.after(RESUME_MS, () => open(number)))
+        this.#desk(number).catch(() => this.#connection.timers.after(RESUME_MS, () => open(number)))
     }
     for (const number of groups) open(number)
     const { uploads } = placesIn(this.#connection.init.folder)

@@ -16,10 +16,12 @@ export const GROUP = 'business'
 export interface Members {
   readonly nodeUrl: string
   readonly client: Client
-  /** With `nodeUrl`, the service reaches the node through another server. */
-  initOf(name: string, nodeUrl?: string): ServiceInit
+  initOf(name: string): ServiceInit
   /** Starts a service of the member on this thread. Close its gateway to stop it. */
-  open(name: string, options?: { readonly actor?: Actor; readonly nodeUrl?: string }): ServiceClient
+  open(
+    name: string,
+    options?: { readonly actor?: Actor; readonly parts?: ServiceInit['parts'] },
+  ): ServiceClient
   stop(): Promise<void>
 }
 
@@ -34,12 +36,12 @@ export async function startMembers(
     names.map((name) => [name, new Map<string, NamedMember['accounts'][number]>()]),
   )
   const gateways: ServiceGateway[] = []
-  const initOf: Members['initOf'] = (self, nodeUrl = node.url) => {
+  const initOf: Members['initOf'] = (self) => {
     const folder = join(parent, self, 'alliance')
     mkdirSync(folder, { recursive: true })
     return {
       folder,
-      nodeUrl,
+      nodeUrl: node.url,
       nodeFolder: folder,
       host: {
         members: async () =>
@@ -64,8 +66,8 @@ export async function startMembers(
     nodeUrl: node.url,
     client,
     initOf,
-    open: (name, { actor = LOCAL_ACTOR, nodeUrl } = {}) => {
-      const gateway = new ServiceGateway(initOf(name, nodeUrl), { hasThread: false })
+    open: (name, { actor = LOCAL_ACTOR, parts = {} } = {}) => {
+      const gateway = new ServiceGateway({ ...initOf(name), parts }, { hasThread: false })
       gateways.push(gateway)
       return new ServiceClient(gateway, actor)
     },

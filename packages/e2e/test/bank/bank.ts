@@ -38,6 +38,7 @@ import {
 } from './plan.ts'
 import { Seats } from './seats.ts'
 import { select } from './servers.ts'
+import { ServiceSteps } from './service.ts'
 import { contractNames, contractOf, setUpContracts, setUpRights } from './set-up.ts'
 import { Settlement } from './settlement.ts'
 import { flood, type FloodParts, sendHeavy } from './shares.ts'
@@ -122,6 +123,7 @@ class Bank {
   #seats: Seats | undefined
   #keys: Keys | undefined
   #tables: OwnedTables | undefined
+  #service: ServiceSteps | undefined
   #mayHavePausedSenders = false
 
   constructor(init: NetworkInit) {
@@ -289,6 +291,7 @@ class Bank {
     else if (step.kind === 'node') await this.#operate(step)
     else if (step.kind === 'seat') await this.#changeSeat(step)
     else if (step.kind === 'table') await this.#useTable(step)
+    else if (step.kind === 'service') await this.#useService(step)
     else if (step.kind === 'switchOn') await this.#switchOn(step)
     else if (step.kind === 'relay') this.#note('relay', await this.#bridge?.relay())
     else if (step.kind === 'prove')
@@ -329,6 +332,15 @@ class Bank {
     network.leaders[step.group].cheat = undefined
     this.#tables ??= new OwnedTables({ ...this.#init, group, network })
     this.#note(`table ${await this.#tables.take(step)}`, true)
+  }
+
+  async #useService(step: Step & { readonly kind: 'service' }): Promise<void> {
+    this.#service ??= new ServiceSteps({
+      ...this.#init,
+      books: this.#books[step.group],
+      network: this.#network,
+    })
+    this.#note(`service ${await this.#service.take(step)}`, true)
   }
 
   async #switchOn(step: Step & { readonly kind: 'switchOn' }): Promise<void> {
@@ -376,6 +388,7 @@ class Bank {
     const { time, report } = this.#init
     for (const id of GROUP_IDS) this.#network.leaders[id].cheat = undefined
     await this.#clients.retry()
+    await this.#service?.settle()
     await this.#bridge?.settle(report)
     this.#subscriber.isFailing = false
     for (const id of GROUP_IDS) await this.#makeBlock(id)
@@ -423,6 +436,7 @@ class Bank {
 
   async stop(): Promise<void> {
     await this.#subscriber.stop()
+    await this.#service?.stop()
     for (const id of GROUP_IDS) await this.#books[id].group.client.close()
     await this.#network.stop()
   }

@@ -21,6 +21,7 @@ import {
   PUPPETS,
   type Step,
 } from './plan.ts'
+import { withService } from './service.ts'
 import { withSettlement, withTampering } from './settlement-plan.ts'
 import { withTableOwners } from './tables.ts'
 
@@ -44,7 +45,9 @@ type Topic = (typeof TOPICS)[number]
 type Choice<T> = readonly [weight: number, make: () => T]
 
 export const planOf = (seed: number): Plan =>
-  withTableOwners(withKeys(withTampering(withSettlement(withDocuments(drawPlan(seed))))))
+  withService(
+    withTableOwners(withKeys(withTampering(withSettlement(withDocuments(drawPlan(seed)))))),
+  )
 
 function drawPlan(seed: number): Plan {
   const random = new Prng(seed)

@@ -108,6 +108,19 @@ export interface TableAction {
   readonly through?: Party
   readonly isDelegated?: boolean
 }
+/**
+ * A step of the service of `bank`. `order` pays, and `repeat` sends the requests of the latest orders again. `restore` brings back
+ * the journal of the last `backup`, or none.
+ */
+export interface ServiceAction {
+  readonly kind: 'service'
+  readonly act: 'order' | 'repeat' | 'restart' | 'backup' | 'restore'
+  readonly isHidden?: boolean
+  /** The step ends when the transaction has left the service, and not with its receipt. */
+  readonly isInterrupted?: boolean
+  readonly answer?: Answer | 'held'
+  readonly cheat?: Cheat
+}
 /** The member of an evidence file that a forger takes from another one. */
 export type Forgery = 'anchors' | 'later' | 'changes' | 'receipt' | 'abandoned'
 
@@ -162,6 +175,7 @@ export type Action =
   | DocumentAction
   | KeyAction
   | TableAction
+  | ServiceAction
   | { readonly kind: 'flood'; readonly count: number }
   /** An honest user sends as much as the limits allow, and with a wallet also more. */
   | { readonly kind: 'heavy' }

@@ -2,7 +2,7 @@
  * The node and the agent of a member, with what they have said a moment ago.
  * @module
  */
-import { type Clock, monotonicClock } from '@bcos-ts/common'
+import { type Clock, monotonicClock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { Client, httpTransport, type Transport } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
@@ -19,22 +19,33 @@ const VALID_MS = 2000
 export class Connection {
   readonly init: ServiceInit
   readonly keys: Keys
-  readonly clock: Clock = monotonicClock
+  /** Measures durations. */
+  readonly clock: Clock
+  readonly timeOfDay: Clock
+  readonly timers: Timers
   readonly #transport: Transport
-  readonly #members = new Cache<readonly NamedMember[]>(this.clock, VALID_MS)
-  readonly #hosted = new Cache<readonly HostedGroup[]>(this.clock, VALID_MS)
-  readonly #groups = new Cache<Group>(this.clock, Infinity)
+  readonly #members: Cache<readonly NamedMember[]>
+  readonly #hosted: Cache<readonly HostedGroup[]>
+  readonly #groups: Cache<Group>
   readonly #clients: Client[] = []
 
   /** Over a WebSocket, the node pushes the receipts. */
   constructor(init: ServiceInit, kind: 'websocket' | 'http') {
     const [url, getToken] = [init.nodeUrl, localTokenOf(init.nodeFolder)]
+    const { time, transport } = init.parts ?? {}
     this.init = init
+    this.clock = time ?? monotonicClock
+    this.timeOfDay = time ?? systemClock
+    this.timers = time ?? systemTimers
+    this.#members = new Cache(this.clock, VALID_MS)
+    this.#hosted = new Cache(this.clock, VALID_MS)
+    this.#groups = new Cache(this.clock, Infinity)
     this.keys = new Keys(init)
     this.#transport =
-      kind === 'http'
+      transport ??
+      (kind === 'http'
         ? httpTransport({ url, getToken })
-        : webSocketTransport({ url: url.replace(/^http/, 'ws'), getToken })
+        : webSocketTransport({ url: url.replace(/^http/, 'ws'), getToken }))
   }
 
   members(): Promise<readonly NamedMember[]> {
@@ -70,7 +81,13 @@ export class Connection {
     return this.#groups.get(String(groupId), async () => {
       const transport = this.#transport
       const suite = (await createNodeSuites())[(await new Client({ transport }).suite()).name]
-      const client = new Client({ transport, groupId, suite })
+      const client = new Client({
+        transport,
+        groupId,
+        suite,
+        clock: this.timeOfDay,
+        timers: this.timers,
+      })
       this.#clients.push(client)
       return new Group(this, client, suite)
     })

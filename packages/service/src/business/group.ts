@@ -32,6 +32,7 @@ interface Surroundings {
   readonly init: ServiceInit
   readonly keys: Keys
   readonly clock: Clock
+  readonly timeOfDay: Clock
   members(): Promise<readonly NamedMember[]>
   refresh(): void
 }
@@ -74,6 +75,11 @@ export class Group {
 
   get clock(): Clock {
     return this.#around.clock
+  }
+
+  /** Whole milliseconds since 1970. */
+  nowMs(): number {
+    return Math.floor(this.#around.timeOfDay.nowMs())
   }
 
   /** The name as its file has it. `main` exists as soon as it is needed. Throws `SERVICE_NOT_FOUND`. */

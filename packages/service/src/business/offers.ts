@@ -2,7 +2,7 @@
  * Buys and sells receivables for hidden money. One transaction moves both, or neither.
  * @module
  */
-import { equalBytes, fromUtf8, systemClock } from '@bcos-ts/common'
+import { equalBytes, fromUtf8 } from '@bcos-ts/common'
 import { HIDDEN_ASSET_ADDRESS, type HiddenDelivery } from '@bcos-ts/privacy'
 import {
   amountOf,
@@ -64,7 +64,7 @@ export async function shownOffer({ group, names }: Scope, stored: StoredOffer): 
   return {
     id,
     // The chain knows only the time of its latest block.
-    state: state === 'open' && expiresAt <= systemClock.nowMs() ? 'expired' : state,
+    state: state === 'open' && expiresAt <= group.nowMs() ? 'expired' : state,
     from,
     to,
     asset: asset.name,
@@ -89,7 +89,7 @@ async function* lockedOffers(
     if (id.startsWith(`0x${address}`)) continue
     const stored = await readOffer(group.hidden, id)
     // It was made before its expiry, so all earlier offers have expired too.
-    if (stored.offer.expiresAt < systemClock.nowMs() - OFFER_MS) return
+    if (stored.offer.expiresAt < group.nowMs() - OFFER_MS) return
     if (stored.offer.state === 'open') yield stored
   }
 }
@@ -135,7 +135,7 @@ async function planOffer(step: Step): Promise<Plan> {
   const { timestamp } = await group.client.getBlockHeaderByNumber(
     await group.client.getBlockNumber(),
   )
-  const expiresAt = Math.max(Math.floor(systemClock.nowMs()), Number(timestamp)) + 60_000 * minutes
+  const expiresAt = Math.max(group.nowMs(), Number(timestamp)) + 60_000 * minutes
   const { id, result } = await wallet.offer({ to, amount: units, expiresAt, delivery })
   return { ...result, viewingKey, result: { offer: id } }
 }
@@ -220,7 +220,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
       const { state, to, expiresAt } = (await readOffer(group.hidden, offer)).offer
       if (state === 'settled' || state === 'released')
         fail('SERVICE_REFUSED', `the offer is ${state}`)
-      if (state === 'open' && to !== `0x${account.address}` && expiresAt > systemClock.nowMs())
+      if (state === 'open' && to !== `0x${account.address}` && expiresAt > group.nowMs())
         fail(
           'SERVICE_REFUSED',
           `until ${new Date(expiresAt).toISOString()}, only its receiver can end the offer`,

@@ -42,6 +42,11 @@ export class Parties {
     this.#resolved = new Cache(directory.clock, VALID_MS)
   }
 
+  /** The next answers come from the agent. */
+  refresh(): void {
+    this.#directory.refresh()
+  }
+
   async self(): Promise<NamedMember> {
     const found = (await this.#directory.members()).find(({ isSelf }) => isSelf)
     return found ?? fail('SERVICE_UNAVAILABLE', 'this organisation is no member of an alliance yet')
@@ -90,7 +95,11 @@ export class Parties {
   }
 
   /** The usual form of `MEMBER`, `MEMBER/ACCOUNT` or an address. A mistyped address would lose money, so an unknown one is refused. */
-  async checked(text: string): Promise<string> {
+  checked(text: string): Promise<string> {
+    return this.#checked(text).catch(() => (this.refresh(), this.#checked(text)))
+  }
+
+  async #checked(text: string): Promise<string> {
     if (isAddress(text)) {
       const address = text.toLowerCase()
       if ((await this.#ownerOf(address)) ?? (await this.#hidden.at(address).hasCode()))

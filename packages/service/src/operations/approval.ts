@@ -2,7 +2,6 @@
  * Which operations need a second person, and who counts as one.
  * @module
  */
-import { systemClock } from '@bcos-ts/common'
 import { parseAmount } from '@bcos-ts/sdk'
 import type { ApprovalRule, Kind, Terms } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
@@ -24,15 +23,18 @@ export const isListed = ({ people }: StoredRule, { name, credential }: Actor): b
 export const hasTwoPeople = (rule: StoredRule, signers: readonly Actor[]): boolean =>
   new Set(signers.filter((one) => isListed(rule, one)).map(({ name }) => name)).size >= 2
 
+interface Asked {
+  readonly kind: Kind
+  readonly terms: Terms
+  readonly asset: KnownAsset | undefined
+  readonly timeMs: number
+}
+
 /** Whether one caller may do this alone. If so, its amount counts towards the limit of the day. */
 export function takeAllowance(
   rule: StoredRule,
   book: Book,
-  {
-    kind,
-    terms,
-    asset,
-  }: { readonly kind: Kind; readonly terms: Terms; readonly asset: KnownAsset | undefined },
+  { kind, terms, asset, timeMs }: Asked,
 ): boolean {
   const { approval } = ACTIONS[kind]
   if (approval === 'never' || rule.exemptAccounts.includes(terms.account ?? MAIN)) return true
@@ -42,7 +44,7 @@ export function takeAllowance(
   const units = unitsIn(terms.amount ?? '')
   if (units > unitsIn(limit.amount)) return false
   if (limit.perDay === undefined) return true
-  const counter = `paid/${Math.floor(systemClock.nowMs() / DAY_MS)}/${asset.id}`
+  const counter = `paid/${Math.floor(timeMs / DAY_MS)}/${asset.id}`
   const sum = book.counter(counter) + units
   if (sum > unitsIn(limit.perDay)) return false
   book.setCounter(counter, sum)

@@ -3,7 +3,7 @@
  * @module
  */
 import { rmSync } from 'node:fs'
-import { systemClock } from '@bcos-ts/common'
+import type { Clock } from '@bcos-ts/common'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
 import { isFinished, type OperationRecord } from './record.ts'
 
@@ -17,19 +17,21 @@ export interface Position {
 export class Book {
   readonly #journal: Journal
   readonly #group: number
+  readonly #clock: Clock
   /** The operations whose outcome is unknown, the oldest first. */
   readonly #unfinished = new Map<string, OperationRecord>()
   readonly #counts = new Map<string, number>()
   readonly #waiters = new Map<string, Set<() => void>>()
   #endedMs = 0
 
-  private constructor(journal: Journal, group: number) {
+  private constructor(journal: Journal, group: number, clock: Clock) {
     this.#journal = journal
     this.#group = group
+    this.#clock = clock
   }
 
-  static async open(journal: Journal, group: number): Promise<Book> {
-    const book = new Book(journal, group)
+  static async open(journal: Journal, group: number, clock: Clock): Promise<Book> {
+    const book = new Book(journal, group, clock)
     for await (const [, id] of journal.entries(below(`unfinished/${group}/`))) {
       const record = book.get(id)
       if (record !== undefined) book.#note(record)
@@ -160,7 +162,7 @@ export class Book {
 
   /** Times are the places, so that a position in this list stays valid with a new journal. */
   #ended(id: string): readonly Change[] {
-    this.#endedMs = Math.max(this.#endedMs + 1, Math.floor(systemClock.nowMs()))
+    this.#endedMs = Math.max(this.#endedMs + 1, Math.floor(this.#clock.nowMs()))
     return [
       [`ended/${this.#group}/${padded(this.#endedMs)}`, id],
       [`lastEnded/${this.#group}`, String(this.#endedMs)],

@@ -3,7 +3,7 @@
  * @module
  */
 import { createHash } from 'node:crypto'
-import { recordOf, systemClock, type Timers } from '@bcos-ts/common'
+import { recordOf, type Timers } from '@bcos-ts/common'
 import type { ApprovalRule, Kind, Operation, Page, Requests } from '../api/types.ts'
 import type { Payload } from '../business/action.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
@@ -249,10 +249,9 @@ export class Operations {
       taken: before?.state === 'failed' ? undefined : before?.taken,
       requestedBy: actor.name,
       approvedBy: [],
-      timeMs: Math.floor(systemClock.nowMs()),
+      timeMs: scope.group.nowMs(),
     }
-    const isAllowed =
-      rule === undefined || takeAllowance(rule, book, { kind, terms: record.terms, asset })
+    const isAllowed = rule === undefined || takeAllowance(rule, book, { ...record, kind, asset })
     return isAllowed ? this.#begin(record) : book.save({ ...record, signers: [actor] })
   }
 

@@ -151,6 +151,7 @@ export class Runner {
     const { scanner, scope } = this.#parts
     const { client } = scope.group
     const { code } = problemOf(error)
+    scope.group.parties.refresh()
     if (
       code === 'SERVICE_DAMAGED' ||
       isBcosError(error, 'ALLIANCE_NO_AGENT') ||

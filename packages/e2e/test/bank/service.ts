@@ -1,0 +1,327 @@
+/**
+ * The service of the member `bank`, with a program that repeats its requests. Every order must take effect exactly once.
+ * @module
+ */
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { equalBytes, isBcosError, toHex } from '@bcos-ts/common'
+import { NoConnectionError, RpcError, type Transport } from '@bcos-ts/sdk'
+import type { ServiceInit } from '@bcos-ts/service'
+import {
+  type Api,
+  LOCAL_ACTOR,
+  type Operation,
+  operationOf,
+  ServiceClient,
+  ServiceGateway,
+} from '@bcos-ts/service/internal'
+import { Prng } from '@bcos-ts/testing/simulator'
+import type { Books } from './books.ts'
+import type { Message } from './group.ts'
+import type { Network, NetworkInit } from './network.ts'
+import { GROUP_IDS, type Plan, type ServiceAction, type Step } from './plan.ts'
+import { until } from './time.ts'
+
+const STEPS = 30
+const ASSET = 'deposits'
+/** No other step pays these amounts. */
+const FIRST_AMOUNT = 5000
+const ISSUED = 1_000_000
+const REPEATED = 3
+
+/** Seeds from 4000 on get the steps, in a group with hidden assets if they have one. */
+export function withService(plan: Plan): Plan {
+  const { seed, features } = plan
+  if (seed < 4000) return plan
+  const random = new Prng(seed + 5)
+  const group = GROUP_IDS.find((id) => features.groups[id].hasHidden) ?? 1
+  const draw = (): ServiceAction => {
+    const act = random.pick([
+      'order',
+      'order',
+      'order',
+      'repeat',
+      'repeat',
+      'restart',
+      'backup',
+      'restore',
+      'restore',
+    ] as const)
+    if (act !== 'order') return { kind: 'service', act }
+    const answer = random.pick(['true', 'lost', 'refusal', 'held', 'held'] as const)
+    const cheat = random.chance(0.4) && {
+      cheat: random.pick(['displace', 'displace', 'omit', 'repeat'] as const),
+    }
+    return {
+      kind: 'service',
+      act,
+      answer,
+      isHidden: random.chance(0.3),
+      isInterrupted: answer === 'held' || random.chance(0.4),
+      ...cheat,
+    }
+  }
+  const steps: Step[] = [...plan.steps]
+  // Several steps follow each other, so that a restore meets a transaction that is still on its way.
+  for (let count = 0; count < STEPS; count += 3)
+    steps.splice(random.below(steps.length + 1), 0, ...[0, 1, 2].map(() => Object.assign(draw(), { group })))
+  return { seed, features, steps }
+}
+
+interface Order {
+  readonly request: Api['pay'][0]
+  /** The transfer of the token. A hidden payment has none. */
+  readonly message: Message | undefined
+}
+
+interface StepsInit extends NetworkInit {
+  readonly books: Books
+  readonly network: Network
+}
+
+export class ServiceSteps {
+  readonly #init: StepsInit
+  readonly #folder: string
+  readonly #group: string
+  readonly #orders: Order[] = []
+  /** Transactions that a node has kept back. It can still propose them. */
+  readonly #held: (readonly unknown[])[] = []
+  #service: ServiceClient
+  #answer: ServiceAction['answer']
+  #sent = 0
+  #hasAsset = false
+
+  constructor(init: StepsInit) {
+    const { folder, network, books } = init
+    this.#init = init
+    this.#folder = join(folder, 'member', 'alliance')
+    this.#group = String(books.group.id)
+    mkdirSync(join(this.#folder, 'keys', 'service'), { recursive: true })
+    for (const [name, key] of [
+      ['main', 'bank'],
+      ['savings', 'relay'],
+    ] as const)
+      writeFileSync(
+        join(this.#folder, 'keys', 'service', `${name}.pem`),
+        toHex(network.keysOf(key).secretKey),
+      )
+    this.#service = this.#start()
+  }
+
+  /** Resolves with what has happened, for the counts. */
+  async take(step: ServiceAction): Promise<string> {
+    const { act } = step
+    if (act === 'order') return this.#order(step)
+    if (act === 'repeat') {
+      // The original arrives when the service has signed again.
+      const repeated = this.#orders.slice(-REPEATED).map((order) => this.#pay(order, 0))
+      await Promise.all(repeated)
+      await this.#release()
+      return act
+    }
+    await this.#service.gateway.close()
+    const [journal, copy] = [
+      join(this.#folder, 'service', 'local'),
+      join(this.#folder, '..', 'copy'),
+    ]
+    const [from, to] = act === 'backup' ? [journal, copy] : [copy, journal]
+    if (act !== 'restart') rmSync(to, { recursive: true, force: true })
+    if (act !== 'restart' && existsSync(from)) cpSync(from, to, { recursive: true })
+    this.#service = this.#start()
+    return act
+  }
+
+  /** The program repeats every request until it has an outcome. */
+  async settle(): Promise<void> {
+    const { books, report, time } = this.#init
+    this.#answer = undefined
+    for (const order of this.#orders) {
+      await this.#pay(order, 0)
+      await this.#release()
+      await this.#finish(() => this.#pay(order, 1))
+    }
+    await books.update()
+    for (const { request, message } of this.#orders) {
+      const isIts = ({ call, receipt }: Books['entries'][number]) =>
+        receipt.status === 0 && message !== undefined && equalBytes(call.input, message.data)
+      const count = books.entries.filter(isIts).length
+      if (message !== undefined && count !== 1)
+        report(
+          'once',
+          'an order of the service has not run once',
+          `${request.amount}: ${count} times`,
+        )
+    }
+    const hidden = this.#orders
+      .filter(({ message }) => message === undefined)
+      .reduce((sum, { request }) => sum + Number(request.amount), 0)
+    const { items = [] } = this.#hasAsset
+      ? await this.#service.call('listBalances', { group: this.#group, asset: ASSET })
+      : {}
+    const balances = items.map(({ amount }) => Number(amount))
+    if (this.#hasAsset && String(balances) !== String([ISSUED - hidden, hidden]))
+      report(
+        'once',
+        'hidden orders of the service have not run once',
+        `${String(balances)} for ${hidden}`,
+      )
+    const keys = new Set<string | undefined>()
+    let cursor: string | undefined
+    await until(time, 'the messages of the service have a receipt for each order', async () => {
+      const page = await this.#service.call('listMessages', { group: this.#group, cursor })
+      for (const { operation } of page.items)
+        if (operation?.state === 'succeeded') keys.add(operation.key)
+      cursor = page.next
+      return this.#orders.every(({ request }) => keys.has(request.amount))
+    })
+  }
+
+  stop(): Promise<void> {
+    return this.#service.gateway.close()
+  }
+
+  async #order({
+    isHidden: wanted = false,
+    isInterrupted = false,
+    answer,
+    cheat,
+  }: ServiceAction): Promise<string> {
+    const { books, network, features } = this.#init
+    const { group } = books
+    const isHidden = wanted && features.groups[group.id].hasHidden
+    if (isHidden && !this.#hasAsset) await this.#createAsset()
+    const amount = FIRST_AMOUNT + this.#orders.length
+    const message = isHidden
+      ? undefined
+      : await group.encode({ do: 'pay', asset: 'token', to: 'bob', amount }, group)
+    const [asset, to] = isHidden ? [ASSET, 'bank/savings'] : [`0x${group.address('token')}`, 'bob']
+    const order = {
+      request: { group: this.#group, to, asset, amount: String(amount), retry: true },
+      message,
+    }
+    const sent = this.#sent
+    this.#orders.push(order)
+    this.#answer = answer
+    if (cheat !== undefined) network.leaders[group.id].cheat = cheat
+    await this.#finish(async () => {
+      const operation = await this.#pay(order, isInterrupted ? 0 : 1)
+      return isInterrupted && operation !== undefined && this.#sent > sent
+        ? { state: 'succeeded' }
+        : operation
+    })
+    return isHidden ? 'hidden order' : 'order'
+  }
+
+  async #createAsset(): Promise<void> {
+    const [group, retry] = [this.#group, true]
+    this.#answer = undefined
+    const service = this.#service
+    const writes = [
+      () =>
+        service.call('createAsset', { group, retry, name: ASSET, decimals: 2 }, { key: 'asset' }),
+      () =>
+        service.call(
+          'issue',
+          { group, retry, asset: ASSET, amount: String(ISSUED) },
+          { key: 'issue' },
+        ),
+      () =>
+        service.call(
+          'openAccount',
+          { group, retry, name: 'savings', asset: ASSET },
+          { key: 'open' },
+        ),
+    ]
+    for (const write of writes) await this.#finish(() => write().catch(unlessRepeatable))
+    this.#hasAsset = true
+  }
+
+  #finish(ask: () => Promise<Pick<Operation, 'state'> | undefined>): Promise<void> {
+    return until(
+      this.#init.time,
+      'an operation of the service succeeds',
+      async () => (await ask())?.state === 'succeeded',
+    )
+  }
+
+  #pay({ request }: Order, wait: number): Promise<Operation | undefined> {
+    return this.#service
+      .call('pay', { ...request, wait }, { key: request.amount })
+      .catch(unlessRepeatable)
+  }
+
+  async #release(): Promise<void> {
+    for (const params of this.#held.splice(0))
+      await this.#init.network
+        .transport()
+        .request('sendRawTransaction', params)
+        .catch(() => {})
+  }
+
+  #start(): ServiceClient {
+    const {
+      books: { group },
+      time,
+    } = this.#init
+    const accountOf = (name: string, label: string) => ({
+      address: `0x${group.address(name)}`,
+      group: group.id,
+      label,
+    })
+    const members = [
+      {
+        name: 'bank',
+        isSelf: true,
+        accounts: [accountOf('bank', 'main'), accountOf('relay', 'savings')],
+      },
+      { name: 'bob', isSelf: false, accounts: [accountOf('bob', 'main')] },
+    ].map((one) => Object.assign(one, { displayName: one.name, isFormer: false }))
+    const init: ServiceInit = {
+      folder: this.#folder,
+      nodeFolder: this.#folder,
+      nodeUrl: '',
+      host: {
+        members: async () => members,
+        groups: async () => [{ number: group.id, name: 'bank', mayWrite: true }],
+        register: async () => ({}),
+        keepKey: async () => {},
+      },
+      parts: { time, transport: this.#transport() },
+    }
+    return new ServiceClient(new ServiceGateway(init, { hasThread: false }), LOCAL_ACTOR)
+  }
+
+  /** A node that takes the next transaction, and may answer something else or keep it back. */
+  #transport(): Transport {
+    const honest = this.#init.network.transport()
+    let isClosed = false
+    return {
+      close: async () => void (isClosed = true),
+      request: async (method, params) => {
+        if (isClosed)
+          throw new NoConnectionError('node0', 'the transport was closed', { wasSent: false })
+        if (method !== 'sendRawTransaction') return honest.request(method, params)
+        const answer = this.#answer
+        this.#answer = undefined
+        this.#sent += 1
+        const hash =
+          answer === 'held' ? this.#held.push(params) : await honest.request(method, params)
+        if (answer === 'refusal')
+          throw new RpcError(method, -32_603, `InvalidGroupId, txHash=${String(hash)}`)
+        if (answer === 'lost' || answer === 'held')
+          throw new NoConnectionError('node0', 'the connection ended', { wasSent: true })
+        return hash
+      },
+    }
+  }
+}
+
+/** A program repeats a request while the node or its index is not ready, and after an operation without effect. */
+function unlessRepeatable(error: unknown): Operation | undefined {
+  if (
+    !isBcosError(error) ||
+    /^SERVICE_(?:KEY_REUSED|DAMAGED|INVALID_REQUEST|NOT_FOUND)/.test(error.code)
+  )
+    throw error
+  return operationOf(error)
+}

@@ -1,0 +1,151 @@
+import { systemTimers } from '@bcos-ts/common'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { Actor } from '../src/index.ts'
+import { type ApprovalRule, ServiceClient } from '../src/internal.ts'
+import { GROUP as group, type Members, startMembers } from './members.ts'
+import { expectBalance, write } from './support.ts'
+
+const actor = (name: string, isPerson = true): Actor => ({
+  name,
+  credential: `of ${name}`,
+  isPerson,
+})
+const knownActors = [
+  actor('maker'),
+  actor('checker'),
+  actor('third'),
+  actor('erp', false),
+  actor('newcomer'),
+]
+const RULE: ApprovalRule = {
+  people: ['maker', 'checker', 'third', 'erp'],
+  limits: [{ asset: 'USD', amount: '100', perDay: '250' }],
+  exemptAccounts: ['petty'],
+}
+
+/** No day ends during the test. */
+const parts = { time: { ...systemTimers, nowMs: () => Date.UTC(2030, 0, 1) + performance.now() } }
+
+let members: Members
+let shop: ServiceClient
+let maker: ServiceClient
+let token = ''
+
+const as = (who: Actor): ServiceClient => new ServiceClient(maker.gateway, who)
+const pay = (by: ServiceClient, amount: string, asset = 'usd') =>
+  write(by, 'pay', { to: 'shop', amount, asset })
+const approve = (by: Actor, id: string) =>
+  as(by).call('approveOperation', { group, id, wait: 60 }, { key: 'approve' })
+const setRule = (rule: ApprovalRule, key: string) =>
+  maker.call('setApprovalRule', { group, ...rule }, { key, knownActors })
+const WAITING = { state: 'awaitingApproval', outcome: 'unknown' }
+
+beforeAll(async () => {
+  members = await startMembers(['bank', 'shop'])
+  ;[maker, shop] = [members.open('bank', { actor: actor('maker'), parts }), members.open('shop')]
+  await write(shop, 'openAccount', { name: 'main' })
+  await write(maker, 'openAccount', { name: 'petty' })
+  for (const name of ['eur', 'usd']) {
+    token =
+      (await write(maker, 'createAsset', { name, decimals: 2, isPublic: true })).result?.address ??
+      ''
+    await write(maker, 'issue', { asset: name, amount: '10000' })
+  }
+  await write(maker, 'issue', { asset: 'usd', amount: '500', to: 'bank/petty' })
+  await setRule(RULE, 'rule')
+})
+afterAll(() => members.stop())
+
+describe('an approval rule', () => {
+  it('lets one person pay up to the limit, until the sum of the day is reached', async () => {
+    const states = []
+    for (const amount of ['100.01', '100', '100', '100', '50'])
+      states.push((await pay(maker, amount)).state)
+    expect(states).toEqual([
+      'awaitingApproval',
+      'succeeded',
+      'succeeded',
+      'awaitingApproval',
+      'succeeded',
+    ])
+    await expectBalance(shop, 'usd', '250.00')
+  })
+
+  it('pays once when another of its people approves', async () => {
+    const { id } = await pay(maker, '1000')
+    for (const other of [
+      actor('maker'),
+      actor('newcomer'),
+      actor('erp', false),
+      { ...actor('checker'), credential: 'reset by an administrator' },
+    ])
+      await expect(approve(other, id)).rejects.toMatchObject({ code: 'SERVICE_FORBIDDEN' })
+    await expectBalance(shop, 'usd', '250.00')
+    for (let count = 0; count < 2; count++)
+      expect(await approve(actor('checker'), id)).toMatchObject({
+        state: 'succeeded',
+        approvedBy: ['checker'],
+      })
+    await expectBalance(shop, 'usd', '1250.00')
+  })
+
+  it('needs two approvals for a caller that it does not name, such as a new user of an approver', async () => {
+    const { id } = await pay(as(actor('newcomer')), '200', 'eur')
+    expect(await approve(actor('checker'), id)).toMatchObject(WAITING)
+    expect(await approve(actor('third'), id)).toMatchObject({ state: 'succeeded' })
+  })
+
+  it('asks again for the retry of a declined payment', async () => {
+    const request = { to: 'shop', amount: '300', asset: 'usd' }
+    const { id } = await write(maker, 'pay', request, 'declined')
+    expect(
+      await as(actor('checker')).call('declineOperation', { group, id }, { key: 'no' }),
+    ).toMatchObject({ outcome: 'never' })
+    await expect(approve(actor('third'), id)).rejects.toMatchObject({ code: 'SERVICE_REFUSED' })
+    expect(await write(maker, 'pay', { ...request, retry: true }, 'declined')).toMatchObject(
+      WAITING,
+    )
+  })
+
+  it('holds every other route to the money', async () => {
+    const { address } = (await maker.call('listParties', { group })).items.find(
+      ({ name }) => name === 'shop',
+    )!
+    const operations = [
+      await pay(maker, '101', token),
+      await pay(maker, '0.01', 'eur'),
+      await write(maker, 'issue', { asset: 'usd', amount: '101', to: 'shop' }),
+      await write(maker, 'call', {
+        contract: 'usd',
+        function: 'approve',
+        arguments: [address, '1'],
+      }),
+      await write(maker, 'deploy', { name: 'Any', artifact: { abi: [], bytecode: '0x00' } }),
+      await setRule({ people: [], limits: [] }, 'end'),
+    ]
+    for (const operation of operations) expect(operation).toMatchObject(WAITING)
+    expect(await maker.call('getApprovalRule', { group })).toMatchObject({ people: RULE.people })
+  })
+
+  it('leaves an exempt account alone', async () => {
+    expect(
+      await write(maker, 'pay', { to: 'shop', amount: '500', asset: 'usd', account: 'petty' }),
+    ).toMatchObject({ state: 'succeeded' })
+  })
+
+  it.each([
+    [{ ...RULE, people: ['maker', 'erp'] }, /needs two users/],
+    [{ ...RULE, people: ['maker', 'nobody'] }, /no user or API token "nobody"/],
+    [{ ...RULE, exemptAccounts: ['main'] }, /cannot be exempt/],
+  ])('refuses the rule %j', async (rule, message) => {
+    await expect(setRule(rule, 'wrong')).rejects.toThrow(message)
+  })
+
+  it('survives a restart with what waits, and ends with two people', async () => {
+    await maker.gateway.close()
+    maker = members.open('bank', { actor: actor('maker') })
+    const { items } = await maker.call('listOperations', { group, unfinished: true })
+    await approve(actor('checker'), items.find(({ kind }) => kind === 'setApprovalRule')!.id)
+    expect(await pay(maker, '1000')).toMatchObject({ state: 'succeeded' })
+  })
+})

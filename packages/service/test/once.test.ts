@@ -1,0 +1,240 @@
+/** An operation takes effect once for its key, whatever is lost. */
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
+import { decodeTransaction } from '@bcos-ts/protocol'
+import { generateAccount } from '@bcos-ts/sdk'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
+import type { ServiceClient } from '../src/internal.ts'
+import { GROUP as group, type Members, startMembers } from './members.ts'
+import { expectBalance, HoldingLink, quickTime, write } from './support.ts'
+
+let members: Members
+let bank: ServiceClient
+let link: HoldingLink
+let receiver: ServiceClient
+let paid = { usd: 0, cny: 0 }
+
+const fileOf = (path: string): string => join(members.initOf('bank').folder, path)
+
+async function restart(change: () => void = () => {}): Promise<void> {
+  await bank?.gateway.close()
+  change()
+  link = new HoldingLink(members.nodeUrl)
+  bank = members.open('bank', { parts: { transport: link, time: quickTime } })
+}
+
+const loseJournal = (): Promise<void> =>
+  restart(() => rmSync(fileOf('service/local'), { recursive: true }))
+const payment = (amount: number, asset = 'usd') => ({ to: 'shop', amount: String(amount), asset })
+
+/** Leaves a payment signed and durable, with its bytes in the hands of a leader. */
+async function hold(amount: number, key: string, asset = 'usd'): Promise<string> {
+  const [held, count] = [link.held, link.held.length]
+  link.isHolding = true
+  const operation = await bank.call('pay', { group, ...payment(amount, asset), wait: 0 }, { key })
+  expect(operation.outcome).toBe('unknown')
+  await until('the service has sent it', () => held.length > count)
+  return held[count]!
+}
+
+/** Sends bytes that a leader has kept. The node refuses those whose nonce is used. */
+const propose = (raw: string): Promise<unknown> =>
+  members.client
+    .transactRaw(raw)
+    .catch((error: unknown) => expect(isBcosError(error, 'SDK_TRANSACTION_REFUSED')).toBe(true))
+
+async function takeNonceOf(raw: string): Promise<void> {
+  const suite = await members.client.suite()
+  const { nonce, gas, gasPrice, blockLimit, value, chainId, groupId, to, data, extraData } =
+    decodeTransaction(fromHex(raw), suite)
+  // The leader copies the mark too.
+  const copy = generateAccount(suite).sign({
+    nonce,
+    gas,
+    gasPrice,
+    blockLimit,
+    value,
+    chainId,
+    groupId,
+    to,
+    data,
+    extraData,
+  })
+  await members.client.transactRaw(copy.raw)
+}
+
+beforeAll(async () => {
+  members = await startMembers(['bank', 'shop'])
+  receiver = members.open('shop')
+  await restart()
+  await write(bank, 'createAsset', { name: 'usd', decimals: 0, isPublic: true })
+  await write(bank, 'createAsset', { name: 'cny', decimals: 0 })
+  for (const asset of ['usd', 'cny']) await write(bank, 'issue', { asset, amount: '1000' })
+  await write(receiver, 'openAccount', { name: 'main', asset: 'cny' })
+  // The hidden money is collected with this.
+  await write(bank, 'pay', payment(1, 'cny'))
+  paid = { usd: 0, cny: 1 }
+})
+beforeEach(() => restart())
+afterEach(async () => {
+  for (const [asset, amount] of Object.entries(paid))
+    await expectBalance(receiver, asset, String(amount))
+})
+afterAll(() => members.stop())
+
+describe('an idempotency key', () => {
+  it('pays once for requests at the same time, and refuses other content', async () => {
+    const all = await Promise.all(
+      Array.from({ length: 5 }, () => write(bank, 'pay', payment(3), 'a')),
+    )
+    paid.usd += 3
+    expect(new Set(all.map(({ transaction }) => transaction)).size).toBe(1)
+    await expect(write(bank, 'pay', payment(4), 'a')).rejects.toMatchObject({
+      code: 'SERVICE_KEY_REUSED',
+      message: expect.stringContaining('Pay 3 usd to shop'),
+    })
+  })
+
+  it('continues after a restart without a request', async () => {
+    await hold(5, 'b')
+    await restart()
+    paid.usd += 5
+    await bank.call('getMember', {})
+    await expect
+      .poll(
+        async () => (await receiver.call('listBalances', { group, asset: 'usd' })).items[0]?.amount,
+      )
+      .toBe(String(paid.usd))
+  })
+
+  it.each(['usd', 'cny'] as const)(
+    'gets its operation in %s back from the chain when the journal is lost',
+    async (asset) => {
+      const request = { ...payment(7, asset), reference: '订单 7' }
+      const first = await write(bank, 'pay', request, `c-${asset}`)
+      paid[asset] += 7
+      await loseJournal()
+      await expect(write(bank, 'pay', payment(8, asset), `c-${asset}`)).rejects.toMatchObject({
+        code: 'SERVICE_KEY_REUSED',
+      })
+      expect(await write(bank, 'pay', request, `c-${asset}`)).toEqual(first)
+      expect((await bank.call('listOperations', { group, limit: 1 })).items).toEqual([first])
+    },
+  )
+
+  it('pays once after a restore from an older copy', async () => {
+    await restart(() => cpSync(fileOf('service'), fileOf('../copy'), { recursive: true }))
+    await write(bank, 'pay', payment(9), 'd')
+    await restart(() => {
+      rmSync(fileOf('service'), { recursive: true })
+      cpSync(fileOf('../copy'), fileOf('service'), { recursive: true })
+    })
+    await write(bank, 'pay', payment(9), 'd')
+    paid.usd += 9
+  })
+
+  it.each(['usd', 'cny'] as const)(
+    'pays once in %s when a leader proposes the bytes from before the loss later',
+    async (asset) => {
+      const raw = await hold(11, `e-${asset}`, asset)
+      await loseJournal()
+      await write(bank, 'pay', payment(11, asset), `e-${asset}`)
+      await propose(raw)
+      paid[asset] += 11
+    },
+  )
+
+  it('takes the outcome of those bytes when they come first, also for other content', async () => {
+    const raw = await hold(13, 'f')
+    await loseJournal()
+    await hold(14, 'f')
+    const waiting = write(bank, 'pay', payment(14), 'f').catch((error: unknown) => error)
+    await propose(raw)
+    link.isHolding = false
+    paid.usd += 13
+    expect(await waiting).toMatchObject({ code: 'SERVICE_KEY_REUSED' })
+    expect(await write(bank, 'pay', payment(13), 'f')).toMatchObject({ state: 'succeeded' })
+  })
+
+  it('signs again when a leader takes its nonce, and finds that nonce again after a loss', async () => {
+    await takeNonceOf(await hold(15, 'g'))
+    const { held } = link
+    const request = link.request.bind(link)
+    // The node answers the first bytes, and keeps the second ones.
+    link.request = (method, params) =>
+      params[1] === held[0]
+        ? members.client.transport.request(method, params)
+        : request(method, params)
+    await until('the service has signed again', () => held.length === 2)
+    await loseJournal()
+    await write(bank, 'pay', payment(15), 'g')
+    await propose(held[1]!)
+    paid.usd += 15
+  })
+
+  it('keeps the outcome "never" until a retry', async () => {
+    const request = { ...payment(1), account: 'empty' }
+    await write(bank, 'openAccount', { name: 'empty' })
+    const refused = { code: 'SERVICE_REFUSED', message: 'the account has only 0 usd' }
+    await expect(write(bank, 'pay', request, 'h')).rejects.toMatchObject(refused)
+    await write(bank, 'issue', { asset: 'usd', amount: '5', to: 'bank/empty' })
+    await expect(write(bank, 'pay', request, 'h')).rejects.toMatchObject(refused)
+    for (const lose of [restart, restart, loseJournal]) {
+      await lose()
+      expect(await write(bank, 'pay', { ...request, retry: true }, 'h')).toMatchObject({
+        state: 'succeeded',
+      })
+    }
+    paid.usd += 1
+  })
+})
+
+describe('the mark of a transaction', () => {
+  it('shows neither the request nor the length of a hidden amount', async () => {
+    const marks: string[] = []
+    for (const amount of [1, 100]) {
+      const { transaction = '' } = await write(
+        bank,
+        'pay',
+        { ...payment(amount, 'cny'), reference: 'batteries' },
+        `i${String(amount).padStart(3, '0')}`,
+      )
+      marks.push(toHex((await members.client.getTransactionByHash(transaction))!.extraData))
+      paid.cny += amount
+    }
+    expect(marks[0]).toHaveLength(marks[1]!.length)
+    expect(marks.join()).not.toContain(toHex(utf8('batteries')))
+  })
+})
+
+describe('a service that could pay twice', () => {
+  it.each([
+    ['keys/service.secret', /is not the secret that made transaction/],
+    ['service/settings.json', /settings\.json cannot be read/],
+  ])('refuses without %s', async (path, message) => {
+    const content = readFileSync(fileOf(path))
+    await restart(() =>
+      [path, 'service/local'].forEach((one) => rmSync(fileOf(one), { recursive: true })),
+    )
+    await expect(write(bank, 'pay', payment(3), 'a')).rejects.toMatchObject({
+      code: 'SERVICE_DAMAGED',
+      message: expect.stringMatching(message),
+    })
+    await restart(() => writeFileSync(fileOf(path), content))
+    expect(await write(bank, 'pay', payment(3), 'a')).toMatchObject({ state: 'succeeded' })
+  })
+})
+
+describe('a second process', () => {
+  it('uses the running service, and takes over when that ends', async () => {
+    await bank.call('getMember', {})
+    const second = members.open('bank')
+    const first = await write(second, 'pay', payment(2), 'j')
+    paid.usd += 2
+    await bank.gateway.close()
+    expect(await write(second, 'pay', payment(2), 'j')).toEqual(first)
+    await second.gateway.close()
+  })
+})
