@@ -85,7 +85,7 @@ export class ServiceSteps {
   readonly #group: string
   readonly #orders: Order[] = []
   /** Transactions that a node has kept back. It can still propose them. */
-  readonly #held: (readonly unknown[])[] = []
+  readonly #held = new Set<string>()
   #service: ServiceClient
   #answer: ServiceAction['answer']
   #sent = 0
@@ -113,9 +113,9 @@ export class ServiceSteps {
     const { act } = step
     if (act === 'order') return this.#order(step)
     if (act === 'repeat') {
-      // The original arrives when the service has signed again.
-      const repeated = this.#orders.slice(-REPEATED).map((order) => this.#pay(order, 0))
-      await Promise.all(repeated)
+      this.#answer = undefined
+      for (const order of this.#orders.slice(-REPEATED)) await this.#finish(() => this.#pay(order, 1))
+      // The originals arrive when the service has signed again.
       await this.#release()
       return act
     }
@@ -135,11 +135,8 @@ export class ServiceSteps {
   async settle(): Promise<void> {
     const { books, report, time } = this.#init
     this.#answer = undefined
-    for (const order of this.#orders) {
-      await this.#pay(order, 0)
-      await this.#release()
-      await this.#finish(() => this.#pay(order, 1))
-    }
+    for (const order of this.#orders) await this.#finish(() => this.#pay(order, 1))
+    await this.#release()
     await books.update()
     for (const { request, message } of this.#orders) {
       const isIts = ({ call, receipt }: Books['entries'][number]) =>
@@ -251,11 +248,9 @@ export class ServiceSteps {
   }
 
   async #release(): Promise<void> {
-    for (const params of this.#held.splice(0))
-      await this.#init.network
-        .transport()
-        .request('sendRawTransaction', params)
-        .catch(() => {})
+    const { client } = this.#init.books.group
+    for (const raw of this.#held) await client.transactRaw(raw).catch(() => {})
+    this.#held.clear()
   }
 
   #start(): ServiceClient {
@@ -302,10 +297,10 @@ export class ServiceSteps {
           throw new NoConnectionError('node0', 'the transport was closed', { wasSent: false })
         if (method !== 'sendRawTransaction') return honest.request(method, params)
         const answer = this.#answer
-        this.#answer = undefined
+        if (answer !== 'held') this.#answer = undefined
         this.#sent += 1
         const hash =
-          answer === 'held' ? this.#held.push(params) : await honest.request(method, params)
+          answer === 'held' ? this.#held.add(String(params[1])).size : await honest.request(method, params)
         if (answer === 'refusal')
           throw new RpcError(method, -32_603, `InvalidGroupId, txHash=${String(hash)}`)
         if (answer === 'lost' || answer === 'held')

@@ -1,0 +1,92 @@
+/**
+ * Public payments of one member through its service, and through the SDK, on one node. Needs a build and Linux:
+ *
+ *     pnpm --filter @bcos-ts/e2e service-rate [--payments 20000] [--rounds 3]
+ *
+ * Both keep 500 payments open, and wait for each receipt. The SDK runs with each of its transports.
+ */
+import { readFileSync } from 'node:fs'
+import { Agent, request } from 'node:http'
+import { stdout } from 'node:process'
+import { parseArgs } from 'node:util'
+import { monotonicClock } from '@bcos-ts/common'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { TOKEN_ABIS } from '@bcos-ts/protocol/abi'
+import { Client, Contract, generateAccount, httpTransport, type Transport } from '@bcos-ts/sdk'
+import { webSocketTransport } from '@bcos-ts/sdk/websocket'
+import { GROUP, Members } from './service/members.ts'
+
+const AT_ONCE = 500
+const { values: options } = parseArgs({
+  allowPositionals: true,
+  options: { payments: { type: 'string', default: '20000' }, rounds: { type: 'string', default: '3' } },
+})
+
+async function rateOf(pay: () => Promise<unknown>, count: number): Promise<number> {
+  const startMs = monotonicClock.nowMs()
+  let left = count
+  const work = async (): Promise<void> => {
+    while (left-- > 0) await pay()
+  }
+  await Promise.all(Array.from({ length: AT_ONCE }, work))
+  return (1000 * count) / (monotonicClock.nowMs() - startMs)
+}
+
+const median = (all: readonly number[]): number => all.toSorted((a, b) => a - b)[all.length >> 1] ?? 0
+
+const members = new Members()
+const clients: Client[] = []
+try {
+  await members.start(['bank'])
+  const bank = members.all[0]!
+  const { result } = await bank.write('assets', { name: 'usd', decimals: 2, isPublic: true }, 'usd')
+  await bank.write('issues', { asset: 'usd', amount: '1000000000' }, 'issue')
+  const shop: string = (await bank.write('accounts', { name: 'shop' }, 'shop')).result.address
+  const { standard: suite } = await createNodeSuites()
+  const account = generateAccount(suite)
+  await bank.machine.do('account', 'register', account.address0x, '--label', 'program')
+  await bank.write('payments', { to: 'bank/program', amount: '1000000', asset: 'usd' }, 'fund')
+
+  const token = readFileSync(bank.pathOf('node0/local.token'), 'utf8').trim()
+  const bySdk = (transport: Transport): (() => Promise<unknown>) => {
+    const client = new Client({ transport, groupId: GROUP, suite })
+    const contract = new Contract(result.address, { client, account, abi: TOKEN_ABIS.erc20 })
+    clients.push(client)
+    return () => contract.send('transfer', shop, 1)
+  }
+
+  const agent = new Agent({ keepAlive: true })
+  const body = JSON.stringify({ to: 'bank/shop', amount: '0.01', asset: 'usd' })
+  let keys = 0
+  const byService = (): Promise<void> =>
+    new Promise((resolve, reject) => {
+      const headers = { Authorization: `Bearer ${bank.token}`, 'Idempotency-Key': `payment-${keys++}` }
+      request(`${bank.url}/api/v1/groups/trade/payments`, { method: 'POST', agent, headers }, (answer) => {
+        answer.resume().on('end', () => answer.statusCode === 200 ? resolve() : reject(new Error(`status ${answer.statusCode}`)))
+      }).on('error', reject).end(body)
+    })
+
+  const routes = {
+    service: byService,
+    'SDK over HTTP': bySdk(httpTransport({ url: bank.nodeUrl, token })),
+    'SDK over WebSocket': bySdk(webSocketTransport({ url: bank.nodeUrl.replace('http', 'ws'), token })),
+  }
+  const rates = Object.keys(routes).map((): number[] => [])
+  // The first round only warms up.
+  for (let round = 0; round <= Number(options.rounds); round++) {
+    for (const [at, pay] of Object.values(routes).entries()) {
+      const rate = await rateOf(pay, Number(options.payments) / (round === 0 ? 4 : 1))
+      if (round > 0) rates[at]!.push(rate)
+    }
+  }
+  for (const [at, name] of Object.keys(routes).entries()) {
+    const ratio = median(rates[0]!.map((rate, round) => rate / rates[at]![round]!))
+    stdout.write(`${name}: ${rates[at]!.map(Math.round).join(', ')} a second; the service reaches ${ratio.toFixed(2)} of it\n`)
+  }
+  const peak = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${bank.console?.pid}/status`, 'utf8'))?.[1]
+  stdout.write(`the web console with the service has used at most ${Math.round(Number(peak) / 1024)} MiB\n`)
+  agent.destroy()
+} finally {
+  await Promise.all(clients.map((client) => client.close()))
+  await members.stop()
+}

@@ -1,0 +1,136 @@
+/**
+ * Members as processes, each with its web console and an API token. The first one seals the group `trade`, and the others write.
+ * @module
+ */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { reservePorts } from '@bcos-ts/testing/servers'
+import { until } from '../../../common/test/until.ts'
+import { Machine } from '../alliance/machines.ts'
+
+export const GROUP = 2
+const PORTS = 5
+
+export interface Answer {
+  readonly status: number
+  // oxlint-disable-next-line typescript/no-explicit-any -- tests compare the JSON of any route
+  readonly json: any
+}
+
+export class Member {
+  readonly name: string
+  readonly machine: Machine
+  readonly url: string
+  readonly nodeUrl: string
+  token = ''
+  console: ChildProcess | undefined
+  #printed = ''
+
+  constructor(parent: string, name: string, port: number) {
+    const ports = [0, 1, 2, 3].map((offset) => port + offset).join(',')
+    const backups = ['--backup-to', join(parent, 'backups'), '--passphrase-file', join(parent, 'passphrase')]
+    this.name = name
+    this.machine = new Machine(join(parent, name), undefined, ['--host', '127.0.0.1', '--ports', ports, ...backups])
+    this.nodeUrl = `http://127.0.0.1:${port + 2}`
+    this.url = `http://127.0.0.1:${port + 4}`
+  }
+
+  pathOf(path: string): string {
+    return join(this.machine.folder, 'alliance', path)
+  }
+
+  async startConsole(): Promise<void> {
+    const words = [this.machine.program, 'web', 'alliance', '--port', new URL(this.url).port]
+    const child = spawn(process.execPath, words, { cwd: this.machine.folder, stdio: ['ignore', 'pipe', 'inherit'] })
+    this.console = child
+    this.#printed = ''
+    child.stdout.on('data', (piece) => (this.#printed += String(piece)))
+    await until('the console runs', () => child.exitCode !== null || this.#printed.includes('#login='))
+  }
+
+  async killConsole(): Promise<void> {
+    const child = this.console
+    this.console = undefined
+    if (child?.kill('SIGKILL') === true) await once(child, 'close')
+  }
+
+  async killNode(): Promise<void> {
+    process.kill(Number(readFileSync(this.pathOf('node0/node.pid'), 'utf8')), 'SIGKILL')
+    await until('the node has ended', () => fetch(this.nodeUrl).then(() => false, () => true))
+  }
+
+  async startNode(): Promise<void> {
+    await until('the node runs', async () => {
+      await once(spawn('sh', [this.pathOf('node0/start.sh')], { stdio: 'ignore' }), 'close')
+      return fetch(this.nodeUrl).then(() => true, () => false)
+    })
+  }
+
+  /** One request of the API. A path is relative to the group. */
+  async ask(path: string, body?: object, key?: string): Promise<Answer> {
+    const response = await fetch(new URL(path, `${this.url}/api/v1/groups/trade/`), {
+      method: body === undefined ? 'GET' : 'POST',
+      headers: { Authorization: `Bearer ${this.token}`, ...(key !== undefined && { 'Idempotency-Key': key }) },
+      ...(body && { body: JSON.stringify(body) }),
+    })
+    return { status: response.status, json: await response.json() }
+  }
+
+  /** Repeats a write as the guide says, and also while what it needs from other members is on its way. */
+  async write(path: string, body: object, key: string): Promise<Answer['json']> {
+    let answer: Answer | undefined
+    await until(`${key} has an outcome`, async () => {
+      answer = await this.ask(`${path}?retry=true`, body, key).catch(() => undefined)
+      return answer !== undefined && ![202, 404, 429, 503].includes(answer.status) && answer.json.code !== 'SERVICE_NOT_READY'
+    })
+    if (answer?.status !== 200) throw new Error(`${key}: ${JSON.stringify(answer)}`)
+    return answer.json
+  }
+
+  /** A request of the console, as the user of its link. */
+  async administer(path: string, body: object): Promise<void> {
+    const token = /#login=(\w+)/.exec(this.#printed)?.[1]
+    const login = await fetch(`${this.url}/api/login`, { method: 'POST', body: JSON.stringify({ token }) })
+    const headers = { Cookie: login.headers.get('set-cookie')?.split(';')[0] ?? '' }
+    const response = await fetch(this.url + path, { method: 'POST', headers, body: JSON.stringify(body) })
+    if (!response.ok) throw new Error(await response.text())
+  }
+}
+
+export class Members {
+  readonly parent: string = mkdtempSync(join(tmpdir(), 'bcos-ts-service-'))
+  readonly all: Member[] = []
+
+  async start(names: readonly string[]): Promise<void> {
+    const port = await reservePorts(PORTS * names.length)
+    writeFileSync(join(this.parent, 'passphrase'), 'a passphrase for tests')
+    this.all.push(...names.map((name, at) => new Member(this.parent, name, port + PORTS * at)))
+    const [{ machine: founder, name }, ...others] = [this.all[0]!, ...this.all.slice(1)]
+    await founder.create(name, '--approvals', '1')
+    for (const other of others) {
+      const [line = ''] = /bcos-ts alliance join \S+/.exec(await founder.do('alliance', 'invite', other.name, '--participant')) ?? []
+      await founder.do('alliance', 'approve', other.name, await other.machine.startJoining(line))
+      await other.machine.joined()
+    }
+    await founder.do('group', 'create', 'trade', '--business', ...(others.length > 0 ? ['--writers', names.slice(1).join()] : []))
+    await Promise.all(others.map(({ machine }) => machine.do('group', 'accept', 'trade')))
+    await Promise.all(
+      this.all.map(async (member) => {
+        member.token = (await member.machine.do('web', 'alliance', '--add-token', 'erp')).trim()
+        await member.startConsole()
+        await until('the group runs', async () => (await member.ask('operations')).status === 200)
+      }),
+    )
+  }
+
+  async stop(): Promise<void> {
+    for (const member of this.all) {
+      await member.killConsole()
+      member.machine.stop()
+    }
+    rmSync(this.parent, { recursive: true, force: true })
+  }
+}
