@@ -29,6 +29,13 @@ const FIRST_AMOUNT = 5000
 const ISSUED = 1_000_000
 const REPEATED = 3
 
+/** A leader proposes a transaction when its service has forgotten it. Every plan has this. */
+const LATE_ORIGINAL: readonly ServiceAction[] = [
+  { kind: 'service', act: 'order', answer: 'held', isInterrupted: true },
+  { kind: 'service', act: 'restore' },
+  { kind: 'service', act: 'repeat' },
+]
+
 /** Seeds from 4000 on get the steps, in a group with hidden assets if they have one. */
 export function withService(plan: Plan): Plan {
   const { seed, features } = plan
@@ -62,9 +69,10 @@ export function withService(plan: Plan): Plan {
     }
   }
   const steps: Step[] = [...plan.steps]
-  // Several steps follow each other, so that a restore meets a transaction that is still on its way.
-  for (let count = 0; count < STEPS; count += 3)
-    steps.splice(random.below(steps.length + 1), 0, ...[0, 1, 2].map(() => Object.assign(draw(), { group })))
+  for (let count = 0; count < STEPS; count += LATE_ORIGINAL.length) {
+    const story = LATE_ORIGINAL.map((step) => Object.assign({ group }, count === 0 ? step : draw()))
+    steps.splice(random.below(steps.length + 1), 0, ...story)
+  }
   return { seed, features, steps }
 }
 
