@@ -1,5 +1,5 @@
 /**
- * Long tests that repeat the same code on other platforms, in an installation or in the site. A run leaves one out when it has
+ * Long tests that repeat the same code on other platforms, in an installation, in the site or with the clients of others. A run leaves one out when it has
  * passed with the same inputs before. `platform-passes.json` records those inputs.
  * @module
  */
@@ -26,6 +26,11 @@ const INPUTS: PlatformInputs = {
     ...PACKAGING,
     'packages/crypto/src/node',
     'packages/sdk/src/transports',
+  ],
+  'packages/e2e/test/service-clients.test.ts': [
+    'pnpm-lock.yaml',
+    'packages/service/src/api',
+    'packages/service/examples',
   ],
   'scripts/site.test.ts': [
     'site',

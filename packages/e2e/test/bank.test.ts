@@ -98,6 +98,7 @@ describe('the bank', () => {
       ['switch ownership', 'key retire', 'key a payment by delegation refused', 'key new root'],
     ],
     [3066, ['table written', 'table refused', 'table grant', 'seat witness']],
+    [4004, ['service order', 'service restore', 'service repeat']],
   ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)
 
   it('finds the faults of a group without the extension ownership', { tags: 'long' }, async () => {

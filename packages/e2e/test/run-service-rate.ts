@@ -19,7 +19,10 @@ import { GROUP, Members } from './service/members.ts'
 const AT_ONCE = 500
 const { values: options } = parseArgs({
   allowPositionals: true,
-  options: { payments: { type: 'string', default: '20000' }, rounds: { type: 'string', default: '3' } },
+  options: {
+    payments: { type: 'string', default: '20000' },
+    rounds: { type: 'string', default: '3' },
+  },
 })
 
 async function rateOf(pay: () => Promise<unknown>, count: number): Promise<number> {
@@ -32,7 +35,8 @@ async function rateOf(pay: () => Promise<unknown>, count: number): Promise<numbe
   return (1000 * count) / (monotonicClock.nowMs() - startMs)
 }
 
-const median = (all: readonly number[]): number => all.toSorted((a, b) => a - b)[all.length >> 1] ?? 0
+const median = (all: readonly number[]): number =>
+  all.toSorted((a, b) => a - b)[all.length >> 1] ?? 0
 
 const members = new Members()
 const clients: Client[] = []
@@ -60,31 +64,51 @@ try {
   let keys = 0
   const byService = (): Promise<void> =>
     new Promise((resolve, reject) => {
-      const headers = { Authorization: `Bearer ${bank.token}`, 'Idempotency-Key': `payment-${keys++}` }
-      request(`${bank.url}/api/v1/groups/trade/payments`, { method: 'POST', agent, headers }, (answer) => {
-        answer.resume().on('end', () => answer.statusCode === 200 ? resolve() : reject(new Error(`status ${answer.statusCode}`)))
-      }).on('error', reject).end(body)
+      const headers = {
+        Authorization: `Bearer ${bank.token}`,
+        'Idempotency-Key': `payment-${keys++}`,
+      }
+      request(
+        `${bank.url}/api/v1/groups/trade/payments`,
+        { method: 'POST', agent, headers },
+        (answer) => {
+          answer
+            .resume()
+            .on('end', () =>
+              answer.statusCode === 200
+                ? resolve()
+                : reject(new Error(`status ${answer.statusCode}`)),
+            )
+        },
+      )
+        .on('error', reject)
+        .end(body)
     })
 
   const routes = {
     service: byService,
     'SDK over HTTP': bySdk(httpTransport({ url: bank.nodeUrl, token })),
-    'SDK over WebSocket': bySdk(webSocketTransport({ url: bank.nodeUrl.replace('http', 'ws'), token })),
+    'SDK over WebSocket': bySdk(
+      webSocketTransport({ url: bank.nodeUrl.replace('http', 'ws'), token }),
+    ),
   }
   const rates = Object.keys(routes).map((): number[] => [])
-  // The first round only warms up.
-  for (let round = 0; round <= Number(options.rounds); round++) {
-    for (const [at, pay] of Object.values(routes).entries()) {
-      const rate = await rateOf(pay, Number(options.payments) / (round === 0 ? 4 : 1))
-      if (round > 0) rates[at]!.push(rate)
-    }
+  // This round only warms up.
+  for (const pay of Object.values(routes)) await rateOf(pay, Number(options.payments) / 4)
+  for (let round = 0; round < Number(options.rounds); round++) {
+    for (const [at, pay] of Object.values(routes).entries())
+      rates[at]!.push(await rateOf(pay, Number(options.payments)))
   }
   for (const [at, name] of Object.keys(routes).entries()) {
     const ratio = median(rates[0]!.map((rate, round) => rate / rates[at]![round]!))
-    stdout.write(`${name}: ${rates[at]!.map(Math.round).join(', ')} a second; the service reaches ${ratio.toFixed(2)} of it\n`)
+    stdout.write(
+      `${name}: ${rates[at]!.map(Math.round).join(', ')} a second; the service reaches ${ratio.toFixed(2)} of it\n`,
+    )
   }
   const peak = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${bank.console?.pid}/status`, 'utf8'))?.[1]
-  stdout.write(`the web console with the service has used at most ${Math.round(Number(peak) / 1024)} MiB\n`)
+  stdout.write(
+    `the web console with the service has used at most ${Math.round(Number(peak) / 1024)} MiB\n`,
+  )
   agent.destroy()
 } finally {
   await Promise.all(clients.map((client) => client.close()))

@@ -23,13 +23,21 @@ let receiver: HttpListener
 /** The keys of the receipts that the webhook has got, and their blocks, in the order of the first deliveries. */
 const receipts = new Map<string, number>()
 
-const paymentOf = (number: number) => ({ to: 'bank', amount: `${number}.25`, asset: number % HIDDEN_EACH === 0 ? 'cny' : 'usd' })
+const paymentOf = (number: number) => ({
+  to: 'bank',
+  amount: `${number}.25`,
+  asset: number % HIDDEN_EACH === 0 ? 'cny' : 'usd',
+})
 const numbers = Array.from({ length: PAYMENTS }, (_, at) => at + 1)
 
 async function expectReceived(): Promise<void> {
   const sumOf = (asset: string): string =>
-    numbers.map(paymentOf).reduce((sum, one) => sum + (one.asset === asset ? Number(one.amount) : 0), 0).toFixed(2)
-  const balances = async () => (await bank.ask('balances')).json.items?.map(({ amount }: { amount: string }) => amount)
+    numbers
+      .map(paymentOf)
+      .reduce((sum, one) => sum + (one.asset === asset ? Number(one.amount) : 0), 0)
+      .toFixed(2)
+  const balances = async () =>
+    (await bank.ask('balances')).json.items?.map(({ amount }: { amount: string }) => amount)
   await expect.poll(balances).toEqual([sumOf('cny'), sumOf('usd')])
 }
 
@@ -37,21 +45,37 @@ beforeAll(async () => {
   receiver = await serveHttp({ host: '127.0.0.1', port: 0 }, async (exchange) => {
     const body = (await readBody(exchange.request, 2 ** 20)) ?? ''
     const signature = `sha256=${createHmac('sha256', SECRET).update(body).digest('hex')}`
-    if (exchange.request.headers['x-bcos-signature'] !== signature) return sendJson(exchange, 401, {})
+    if (exchange.request.headers['x-bcos-signature'] !== signature)
+      return sendJson(exchange, 401, {})
     const { key, state, block } = JSON.parse(body).details.operation
     if (state === 'succeeded' && !receipts.has(key)) receipts.set(key, block)
     return sendJson(exchange, 200, {})
   })
   await members.start(['bank', 'payer'])
   ;[bank, payer] = [members.all[0]!, members.all[1]!]
-  for (const [name, isPublic] of [['cny', false], ['usd', true]] as const) {
+  for (const [name, isPublic] of [
+    ['cny', false],
+    ['usd', true],
+  ] as const) {
     await bank.write('assets', { name, decimals: 2, isPublic }, name)
     // The agent of the payer opens its account.
     await bank.write('issues', { asset: name, amount: '1000000', to: 'payer' }, `issue-${name}`)
   }
-  await until('the payer has the money', async () => (await payer.ask('balances')).json.items?.[1]?.amount === '1000000.00')
+  await until(
+    'the payer has the money',
+    async () => (await payer.ask('balances')).json.items?.[1]?.amount === '1000000.00',
+  )
   const url = `http://127.0.0.1:${receiver.port}/`
-  await payer.administer('/api/alerts', { change: 'add', name: 'books', url, format: 'json', secret: SECRET, language: 'en', kinds: ['receipt'], group: GROUP })
+  await payer.administer('/api/alerts', {
+    change: 'add',
+    name: 'books',
+    url,
+    format: 'json',
+    secret: SECRET,
+    language: 'en',
+    kinds: ['receipt'],
+    group: GROUP,
+  })
 }, 600_000)
 
 afterAll(async () => {
@@ -66,7 +90,9 @@ describe('the service of a member', () => {
     const random = new Prng(Number(process.env['BCOS_TS_SEED'] ?? 1))
     const waiting = [...numbers]
     const pay = async (number: number): Promise<void> => {
-      const copies = Array.from({ length: 1 + random.below(2) }, () => payer.write('payments', paymentOf(number), `payment-${number}`))
+      const copies = Array.from({ length: 1 + random.below(2) }, () =>
+        payer.write('payments', paymentOf(number), `payment-${number}`),
+      )
       for (const { transaction } of await Promise.all(copies)) {
         expect(transactions.get(number) ?? transaction).toBe(transaction)
         transactions.set(number, transaction)
@@ -83,7 +109,7 @@ describe('the service of a member', () => {
     const victims = new Map(KILLS.map((victim, at) => [125 * at + 30 + random.below(90), victim]))
     let killing = Promise.resolve()
     const work = async (): Promise<void> => {
-      for (let number; (number = waiting.shift()) !== undefined; ) {
+      for (let number; (number = waiting.shift()) !== undefined;) {
         const victim = victims.get(number)
         if (victim !== undefined) killing = killing.then(() => kill(victim))
         await pay(number)
@@ -93,7 +119,9 @@ describe('the service of a member', () => {
     await killing
     await expectReceived()
     await until('the webhook has each receipt', () => receipts.size >= PAYMENTS)
-    expect([...receipts.keys()].toSorted()).toEqual(numbers.map((number) => `payment-${number}`).toSorted())
+    expect([...receipts.keys()].toSorted()).toEqual(
+      numbers.map((number) => `payment-${number}`).toSorted(),
+    )
     expect([...receipts.values()]).toEqual([...receipts.values()].toSorted((a, b) => a - b))
   })
 

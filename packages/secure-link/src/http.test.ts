@@ -6,7 +6,7 @@ import { type HttpHandler, readBody, sendJson, serveHttp } from './http.ts'
 
 const host = '127.0.0.1'
 
-async function start(handler: HttpHandler, limits: { deadlineMs?: number; stallMs?: number } = {}) {
+async function start(handler: HttpHandler, limits: Partial<Parameters<typeof serveHttp>[0]> = {}) {
   const server = await serveHttp({ host, port: 0, ...limits }, handler)
   onTestFinished(() => server.stop())
   return { ...server, url: `http://${host}:${server.port}` }
@@ -43,6 +43,27 @@ it.each([
   socket.write(text)
   await once(socket.resume(), 'close')
   expect(socket.destroyed).toBe(true)
+})
+
+it('waits for a slow body only where its handler allows that', async () => {
+  let arrived = 0
+  const { port } = await start(
+    (exchange) => {
+      arrived += 1
+      if (exchange.url.pathname === '/upload') exchange.allowSlowBody?.()
+      return echo(exchange)
+    },
+    { deadlineMs: 300, slowBodyMs: 600_000, stallMs: 600_000 },
+  )
+  const [allowed, other] = [connect(port, host), connect(port, host)]
+  onTestFinished(() => void allowed.destroy())
+  const rest = 'HTTP/1.1\r\nHost: a\r\nContent-Length: 5\r\n\r\nab'
+  allowed.write(`POST /upload ${rest}`)
+  await expect.poll(() => arrived).toBe(1)
+  other.write(`POST /other ${rest}`)
+  await once(other.resume(), 'close')
+  allowed.write('cde')
+  expect(String(await once(allowed, 'data'))).toContain('"body":"abcde"')
 })
 
 it('disconnects a client that does not read, but waits for a slow handler', async () => {

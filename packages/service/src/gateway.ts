@@ -3,6 +3,7 @@
  * process that does.
  * @module
  */
+import { Buffer } from 'node:buffer'
 import { createHash, randomUUID } from 'node:crypto'
 import { createWriteStream, existsSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -25,6 +26,16 @@ const HANDOVER_MS = 250
 /** How often a call is repeated when the service passes to another process. Its idempotency key makes that safe. */
 const HANDOVERS_MAX = 40
 const YOUNG_MIB = 16
+const PATH_BYTES_MAX = 4096
+
+/** Some generated clients send a file as its path in JSON. Recipients would get that instead of the invoice. */
+function assertNoPath(content: Uint8Array): void {
+  if (
+    content.length <= PATH_BYTES_MAX &&
+    /^"(?:\/|[a-z]:\\\\)[^"\n]+"$/i.test(Buffer.from(content).toString())
+  )
+    fail('SERVICE_INVALID_REQUEST', 'the body is the path of a file, and not its content')
+}
 
 const assertSize = (size: number): void => {
   if (size > DOCUMENT_BYTES_MAX) fail('SERVICE_TOO_LARGE', 'a document can have 1 GiB')
@@ -88,6 +99,7 @@ export class ServiceGateway {
     async function* counted(): AsyncGenerator<Uint8Array> {
       let size = 0
       for await (const piece of content) {
+        if (piece.length === announcedBytes) assertNoPath(piece)
         assertSize((size += piece.length))
         hash.update(piece)
         yield piece

@@ -1,4 +1,4 @@
-import { systemTimers } from '@bcos-ts/common'
+import { monotonicClock, systemTimers } from '@bcos-ts/common'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Actor } from '../src/index.ts'
 import { type ApprovalRule, ServiceClient } from '../src/internal.ts'
@@ -24,7 +24,9 @@ const RULE: ApprovalRule = {
 }
 
 /** No day ends during the test. */
-const parts = { time: { ...systemTimers, nowMs: () => Date.UTC(2030, 0, 1) + performance.now() } }
+const parts = {
+  time: { ...systemTimers, nowMs: () => Date.UTC(2030, 0, 1) + monotonicClock.nowMs() },
+}
 
 let members: Members
 let shop: ServiceClient
@@ -141,11 +143,21 @@ describe('an approval rule', () => {
     await expect(setRule(rule, 'wrong')).rejects.toThrow(message)
   })
 
+  it('tells the second person that a rule with the same names has a new password', async () => {
+    const reset = [{ ...actor('third'), credential: 'new' }, ...knownActors]
+    expect(
+      await maker.call('setApprovalRule', { group, ...RULE }, { key: 'same', knownActors: reset }),
+    ).toMatchObject({
+      ...WAITING,
+      text: expect.stringContaining('; the password or token of third is new'),
+    })
+  })
+
   it('survives a restart with what waits, and ends with two people', async () => {
     await maker.gateway.close()
     maker = members.open('bank', { actor: actor('maker') })
     const { items } = await maker.call('listOperations', { group, unfinished: true })
-    await approve(actor('checker'), items.find(({ kind }) => kind === 'setApprovalRule')!.id)
+    await approve(actor('checker'), items.find(({ key }) => key === 'end')!.id)
     expect(await pay(maker, '1000')).toMatchObject({ state: 'succeeded' })
   })
 })

@@ -122,7 +122,8 @@ export class ServiceSteps {
     if (act === 'order') return this.#order(step)
     if (act === 'repeat') {
       this.#answer = undefined
-      for (const order of this.#orders.slice(-REPEATED)) await this.#finish(() => this.#pay(order, 1))
+      for (const order of this.#orders.slice(-REPEATED))
+        await this.#finish(() => this.#pay(order, 1))
       // The originals arrive when the service has signed again.
       await this.#release()
       return act
@@ -308,7 +309,9 @@ export class ServiceSteps {
         if (answer !== 'held') this.#answer = undefined
         this.#sent += 1
         const hash =
-          answer === 'held' ? this.#held.add(String(params[1])).size : await honest.request(method, params)
+          answer === 'held'
+            ? this.#held.add(String(params[1])).size
+            : await honest.request(method, params)
         if (answer === 'refusal')
           throw new RpcError(method, -32_603, `InvalidGroupId, txHash=${String(hash)}`)
         if (answer === 'lost' || answer === 'held')

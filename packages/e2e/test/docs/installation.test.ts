@@ -3,7 +3,7 @@
  * What a user installs in empty projects, with the commands of the guides: the archives of `npm run pack` with three
  * package managers, and the command from a git address. All TypeScript snippets run there.
  */
-import { symlinkSync } from 'node:fs'
+import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { blocksOf, commandsOf, ROOT } from './blocks.ts'
@@ -12,6 +12,9 @@ import { Reader } from './reader.ts'
 import { Shell } from './shell.ts'
 import { describeSnippets } from './snippets.ts'
 
+const { version: VERSION } = JSON.parse(
+  readFileSync(join(ROOT, 'packages/cli/package.json'), 'utf8'),
+)
 const TIMEOUT_MS = 15 * 60_000
 const GETTING_STARTED = guide('getting-started')
 
@@ -117,7 +120,7 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
       await run(name, 'mkdir vendor && cp -r ../../archives vendor')
       if (manager !== 'npm') await run(name, 'node vendor/archives/set-resolutions.mjs')
       const archives = ['sdk', 'protocol'].map(
-        (one) => `@bcos-ts/${one}@file:vendor/archives/bcos-ts-${one}-0.1.0.tgz`,
+        (one) => `@bcos-ts/${one}@file:vendor/archives/bcos-ts-${one}-${VERSION}.tgz`,
       )
       await run(name, withVersions(`${manager} add ${archives.join(' ')}`))
       test.expect(await run(name, IMPORT_SDK)).toBe('function\n')

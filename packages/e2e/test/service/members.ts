@@ -31,9 +31,20 @@ export class Member {
 
   constructor(parent: string, name: string, port: number) {
     const ports = [0, 1, 2, 3].map((offset) => port + offset).join(',')
-    const backups = ['--backup-to', join(parent, 'backups'), '--passphrase-file', join(parent, 'passphrase')]
+    const backups = [
+      '--backup-to',
+      join(parent, 'backups'),
+      '--passphrase-file',
+      join(parent, 'passphrase'),
+    ]
     this.name = name
-    this.machine = new Machine(join(parent, name), undefined, ['--host', '127.0.0.1', '--ports', ports, ...backups])
+    this.machine = new Machine(join(parent, name), undefined, [
+      '--host',
+      '127.0.0.1',
+      '--ports',
+      ports,
+      ...backups,
+    ])
     this.nodeUrl = `http://127.0.0.1:${port + 2}`
     this.url = `http://127.0.0.1:${port + 4}`
   }
@@ -44,11 +55,17 @@ export class Member {
 
   async startConsole(): Promise<void> {
     const words = [this.machine.program, 'web', 'alliance', '--port', new URL(this.url).port]
-    const child = spawn(process.execPath, words, { cwd: this.machine.folder, stdio: ['ignore', 'pipe', 'inherit'] })
+    const child = spawn(process.execPath, words, {
+      cwd: this.machine.folder,
+      stdio: ['ignore', 'pipe', 'inherit'],
+    })
     this.console = child
     this.#printed = ''
     child.stdout.on('data', (piece) => (this.#printed += String(piece)))
-    await until('the console runs', () => child.exitCode !== null || this.#printed.includes('#login='))
+    await until(
+      'the console runs',
+      () => child.exitCode !== null || this.#printed.includes('#login='),
+    )
   }
 
   async killConsole(): Promise<void> {
@@ -59,13 +76,21 @@ export class Member {
 
   async killNode(): Promise<void> {
     process.kill(Number(readFileSync(this.pathOf('node0/node.pid'), 'utf8')), 'SIGKILL')
-    await until('the node has ended', () => fetch(this.nodeUrl).then(() => false, () => true))
+    await until('the node has ended', () =>
+      fetch(this.nodeUrl).then(
+        () => false,
+        () => true,
+      ),
+    )
   }
 
   async startNode(): Promise<void> {
     await until('the node runs', async () => {
       await once(spawn('sh', [this.pathOf('node0/start.sh')], { stdio: 'ignore' }), 'close')
-      return fetch(this.nodeUrl).then(() => true, () => false)
+      return fetch(this.nodeUrl).then(
+        () => true,
+        () => false,
+      )
     })
   }
 
@@ -73,7 +98,10 @@ export class Member {
   async ask(path: string, body?: object, key?: string): Promise<Answer> {
     const response = await fetch(new URL(path, `${this.url}/api/v1/groups/trade/`), {
       method: body === undefined ? 'GET' : 'POST',
-      headers: { Authorization: `Bearer ${this.token}`, ...(key !== undefined && { 'Idempotency-Key': key }) },
+      headers: {
+        Authorization: `Bearer ${this.token}`,
+        ...(key !== undefined && { 'Idempotency-Key': key }),
+      },
       ...(body && { body: JSON.stringify(body) }),
     })
     return { status: response.status, json: await response.json() }
@@ -84,7 +112,11 @@ export class Member {
     let answer: Answer | undefined
     await until(`${key} has an outcome`, async () => {
       answer = await this.ask(`${path}?retry=true`, body, key).catch(() => undefined)
-      return answer !== undefined && ![202, 404, 429, 503].includes(answer.status) && answer.json.code !== 'SERVICE_NOT_READY'
+      return (
+        answer !== undefined &&
+        ![202, 404, 429, 503].includes(answer.status) &&
+        answer.json.code !== 'SERVICE_NOT_READY'
+      )
     })
     if (answer?.status !== 200) throw new Error(`${key}: ${JSON.stringify(answer)}`)
     return answer.json
@@ -93,9 +125,16 @@ export class Member {
   /** A request of the console, as the user of its link. */
   async administer(path: string, body: object): Promise<void> {
     const token = /#login=(\w+)/.exec(this.#printed)?.[1]
-    const login = await fetch(`${this.url}/api/login`, { method: 'POST', body: JSON.stringify({ token }) })
+    const login = await fetch(`${this.url}/api/login`, {
+      method: 'POST',
+      body: JSON.stringify({ token }),
+    })
     const headers = { Cookie: login.headers.get('set-cookie')?.split(';')[0] ?? '' }
-    const response = await fetch(this.url + path, { method: 'POST', headers, body: JSON.stringify(body) })
+    const response = await fetch(this.url + path, {
+      method: 'POST',
+      headers,
+      body: JSON.stringify(body),
+    })
     if (!response.ok) throw new Error(await response.text())
   }
 }
@@ -111,11 +150,20 @@ export class Members {
     const [{ machine: founder, name }, ...others] = [this.all[0]!, ...this.all.slice(1)]
     await founder.create(name, '--approvals', '1')
     for (const other of others) {
-      const [line = ''] = /bcos-ts alliance join \S+/.exec(await founder.do('alliance', 'invite', other.name, '--participant')) ?? []
+      const [line = ''] =
+        /bcos-ts alliance join \S+/.exec(
+          await founder.do('alliance', 'invite', other.name, '--participant'),
+        ) ?? []
       await founder.do('alliance', 'approve', other.name, await other.machine.startJoining(line))
       await other.machine.joined()
     }
-    await founder.do('group', 'create', 'trade', '--business', ...(others.length > 0 ? ['--writers', names.slice(1).join()] : []))
+    await founder.do(
+      'group',
+      'create',
+      'trade',
+      '--business',
+      ...(others.length > 0 ? ['--writers', names.slice(1).join()] : []),
+    )
     await Promise.all(others.map(({ machine }) => machine.do('group', 'accept', 'trade')))
     await Promise.all(
       this.all.map(async (member) => {

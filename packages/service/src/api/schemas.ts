@@ -245,6 +245,7 @@ const Terms: z.ZodType<Api.Terms> = named(
       function: z.string(),
       arguments: values,
       rule: ApprovalRule,
+      renewed: list(z.string()).describe('The people of a rule whose password or token is new.'),
     })
     .partial(),
 )

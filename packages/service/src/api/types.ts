@@ -158,6 +158,8 @@ export type Terms = Optional<{
   function: string
   arguments: readonly unknown[]
   rule: ApprovalRule
+  /** The people of the present rule who have another password or token in the new one. */
+  renewed: readonly string[]
 }>
 
 /** What a successful operation has created or returned. */

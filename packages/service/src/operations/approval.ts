@@ -23,6 +23,14 @@ export const isListed = ({ people }: StoredRule, { name, credential }: Actor): b
 export const hasTwoPeople = (rule: StoredRule, signers: readonly Actor[]): boolean =>
   new Set(signers.filter((one) => isListed(rule, one)).map(({ name }) => name)).size >= 2
 
+/** An administrator who has reset a password could otherwise get a second voice with a rule that looks unchanged. */
+export const renewedPeople = (present: StoredRule | undefined, next: StoredRule): string[] =>
+  next.people
+    .filter(
+      (one) => present?.people.some(({ name }) => name === one.name) && !isListed(present, one),
+    )
+    .map(({ name }) => name)
+
 interface Asked {
   readonly kind: Kind
   readonly terms: Terms

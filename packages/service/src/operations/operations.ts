@@ -4,12 +4,19 @@
  */
 import { createHash } from 'node:crypto'
 import { recordOf, type Timers } from '@bcos-ts/common'
-import type { ApprovalRule, Kind, Operation, Page, Requests } from '../api/types.ts'
+import type { Kind, Operation, Page, Requests } from '../api/types.ts'
 import type { Payload } from '../business/action.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
-import { hasTwoPeople, isListed, shownRule, storedRuleOf, takeAllowance } from './approval.ts'
+import {
+  hasTwoPeople,
+  isListed,
+  renewedPeople,
+  shownRule,
+  storedRuleOf,
+  takeAllowance,
+} from './approval.ts'
 import { ACTIONS, isFinished, type OperationRecord, shownOperation } from './record.ts'
 import { Runner } from './runner.ts'
 import { Scanner, type ScannerParts } from './scanner.ts'
@@ -210,7 +217,7 @@ export class Operations {
         checked.account ??
         scope.group.accountNamed(typeof account === 'string' ? account : undefined),
       ...checked,
-      ...(rule && { rule: shownRule(rule) satisfies ApprovalRule }),
+      ...(rule && { rule: shownRule(rule), renewed: renewedPeople(this.rule, rule) }),
       ...(typeof reference === 'string' && { reference }),
     }
     const payload: Payload = {

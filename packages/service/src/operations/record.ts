@@ -53,7 +53,7 @@ const SET_RULE: Action<'setApprovalRule'> = {
   approval: 'always',
   check: ({ people, limits, exemptAccounts }) => ({ rule: { people, limits, exemptAccounts } }),
   plan: async () => undefined,
-  text: ({ rule }) => {
+  text: ({ rule, renewed = [] }) => {
     if (rule === undefined || rule.people.length === 0) return 'Require no second person'
     const limits = rule.limits.map(
       ({ amount, asset, perDay }) =>
@@ -63,7 +63,9 @@ const SET_RULE: Action<'setApprovalRule'> = {
     const exempt = rule.exemptAccounts?.length
       ? `, except for the accounts ${rule.exemptAccounts.join(', ')}`
       : ''
-    return `Require two of ${rule.people.join(', ')}${limits.length === 0 ? '' : ` above ${limits.join(', ')}`}${exempt}`
+    const warning =
+      renewed.length === 0 ? '' : `; the password or token of ${renewed.join(', ')} is new`
+    return `Require two of ${rule.people.join(', ')}${limits.length === 0 ? '' : ` above ${limits.join(', ')}`}${exempt}${warning}`
   },
 }
 

@@ -1,0 +1,147 @@
+// @module-tag long
+/** The services of three members with their agents: invoices, cheating parties, and accounts with other keys. */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { until } from '../../common/test/until.ts'
+import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
+import { type Answer, type Member, Members } from './service/members.ts'
+
+const PRICE = { receivable: 1, amount: '900.50', asset: 'cny' }
+
+const members = new Members()
+let [bank, buyer, supplier] = [] as Member[] as [Member, Member, Member]
+let keys = 0
+
+async function upload(content: string, key: string): Promise<Answer> {
+  const response = await fetch(
+    `${supplier.url}/api/v1/groups/trade/documents?name=发票.txt&to=buyer,BANK&wait=60`,
+    {
+      method: 'POST',
+      headers: { Authorization: `Bearer ${supplier.token}`, 'Idempotency-Key': key },
+      body: content,
+    },
+  )
+  return response.status === 202
+    ? upload(content, key)
+    : { status: response.status, json: await response.json() }
+}
+
+/** A write by a member whose node has all blocks. */
+async function write(by: Member, path: string, body: object): Promise<Answer['json']> {
+  const heightOf = async ({ machine }: Member) => Number(await machine.ask('getBlockNumber', 2))
+  const height = await heightOf(bank)
+  await until('the member has all blocks', async () => (await heightOf(by)) >= height)
+  return by.write(path, body, `key-${keys++}`)
+}
+
+async function expectBalances(of: Member, items: readonly object[]): Promise<void> {
+  await expect.poll(async () => (await of.ask('balances')).json.items).toMatchObject(items)
+}
+
+beforeAll(async () => {
+  await members.start(['bank', 'buyer', 'supplier'])
+  ;[bank, buyer, supplier] = [members.all[0]!, members.all[1]!, members.all[2]!]
+  await write(bank, 'assets', { name: 'cny', decimals: 2 })
+  await write(bank, 'issues', { asset: 'cny', amount: '5000' })
+}, 600_000)
+afterAll(() => members.stop())
+
+describe('the services of an alliance', () => {
+  it('send a document once, and refuse other content for its key and the path of a file', async () => {
+    const [first, again] = [
+      await upload('1,000 yuan', 'invoice'),
+      await upload('1,000 yuan', 'invoice'),
+    ]
+    expect([first.status, again]).toEqual([200, first])
+    expect((await upload('9,000 yuan', 'invoice')).status).toBe(409)
+    for (const path of ['/home/ann/17.pdf', 'C:\\invoices\\17.pdf'])
+      expect((await upload(JSON.stringify(path), 'path')).json.message).toContain(
+        'the path of a file',
+      )
+    await expect
+      .poll(async () => (await buyer.ask('documents')).json.items)
+      .toMatchObject([{ name: '发票.txt' }])
+    expect(readdirSync(supplier.pathOf('service/local/uploads'))).toEqual([])
+  })
+
+  it('let only the debtor confirm an invoice, and only once', async () => {
+    const claim = { document: '0', debtor: 'buyer' }
+    await expect(write(bank, 'receivables', claim)).rejects.toThrow('has not sent that document')
+    for (const receivable of [1, 2])
+      expect((await write(supplier, 'receivables', claim)).result).toEqual({ receivable })
+    await expect(write(bank, 'offers', PRICE)).rejects.toThrow('buyer has not confirmed')
+    await expect(write(supplier, 'confirmations', { receivable: 1 })).rejects.toThrow(
+      'only buyer confirms',
+    )
+    await write(buyer, 'confirmations', { receivable: 1 })
+    await expect(write(buyer, 'confirmations', { receivable: 2 })).rejects.toThrow(
+      'confirmed receivable 1 for the same invoice',
+    )
+  })
+
+  it('keep the money of an offer until its receiver declines it', async () => {
+    const { offer } = (await write(bank, 'offers', { ...PRICE, amount: '1' })).result
+    await expectBalances(bank, [{ amount: '4999.00', locked: '1.00' }])
+    await expect(write(bank, 'releases', { offer })).rejects.toThrow(
+      'only its receiver can end the offer',
+    )
+    await expect(write(supplier, 'acceptances', PRICE)).rejects.toThrow('bank offers 1.00 cny')
+    await write(supplier, 'releases', { offer })
+    await expectBalances(bank, [{ amount: '5000.00' }])
+  })
+
+  it('sell a receivable once, and tell the seller of each step in order', async () => {
+    for (const _ of ['first', 'second']) await write(bank, 'offers', PRICE)
+    await write(supplier, 'acceptances', PRICE)
+    await expect(write(supplier, 'acceptances', PRICE)).rejects.toThrow('belongs to bank')
+    await expectBalances(supplier, [{ amount: '900.50' }])
+    const kindsOf = async (member: Member) =>
+      (await member.ask('messages')).json.items
+        .map(({ kind }: { kind: string }) => kind)
+        .filter((kind: string) => kind !== 'receipt')
+    await expect.poll(() => kindsOf(supplier)).toEqual(['offer', 'offer', 'offer', 'payment'])
+    expect(await kindsOf(buyer)).toEqual(['document'])
+  })
+
+  it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
+    `pay from an account in an HSM${SOFTHSM_HINT}`,
+    async () => {
+      const token = createSoftToken()
+      onTestFinished(() => token.dispose())
+      writeFileSync(buyer.pathOf('keys/service/vault.pem'), token.generateKey('vault'))
+      await buyer.killConsole()
+      await buyer.startConsole()
+      await write(buyer, 'accounts', { name: 'vault', asset: 'cny' })
+      await write(bank, 'payments', { to: 'buyer/vault', amount: '70', asset: 'cny' })
+      await write(buyer, 'payments', {
+        to: 'supplier',
+        amount: '20',
+        asset: 'cny',
+        account: 'vault',
+      })
+      await expectBalances(supplier, [{ amount: '920.50' }])
+      expect(readFileSync(buyer.pathOf('keys/service/vault.pem'), 'utf8')).toMatch(/^pkcs11:/)
+    },
+  )
+
+  it('sign with the successor of a replaced account, and still know the earlier operations', async () => {
+    const { machine } = supplier
+    const addresses = () =>
+      readdirSync(machine.folder, { recursive: true })
+        .join()
+        .match(/(?<=[/\\])0x[\da-f]{40}(?=\.pem)/g) ?? []
+    const [old = ''] = addresses()
+    await machine.do('account', 'new')
+    const next = addresses().find((one) => one !== old) ?? ''
+    await machine.do('account', 'replace', old, next)
+    const sent = await upload('1,000 yuan', 'invoice')
+    expect(sent.json.result.document).toBe((await supplier.ask('documents/0')).json.id)
+    await until('the service knows the successor', async () =>
+      (await supplier.ask('parties')).json.items.some(
+        ({ name, address }: Answer['json']) => name === 'supplier' && address === next,
+      ),
+    )
+    const { transaction } = (await upload('2,000 yuan', 'second invoice')).json
+    expect(await machine.ask('getTransactionByHash', 2, transaction)).toMatchObject({ from: next })
+  })
+})
