@@ -28,7 +28,7 @@ async function upload(content: string, key: string): Promise<Answer> {
 
 /** A write by a member whose node has all blocks. */
 async function write(by: Member, path: string, body: object): Promise<Answer['json']> {
-  const heightOf = async ({ machine }: Member) => Number(await machine.ask('getBlockNumber', 2))
+  const heightOf = async (member: Member) => Number(await member.askNode('getBlockNumber'))
   const height = await heightOf(bank)
   await until('the member has all blocks', async () => (await heightOf(by)) >= height)
   return by.write(path, body, `key-${keys++}`)
@@ -141,7 +141,10 @@ describe('the services of an alliance', () => {
         ({ name, address }: Answer['json']) => name === 'supplier' && address === next,
       ),
     )
-    const { transaction } = (await upload('2,000 yuan', 'second invoice')).json
-    expect(await machine.ask('getTransactionByHash', 2, transaction)).toMatchObject({ from: next })
+    const { status, json } = await upload('2,000 yuan', 'second-invoice')
+    expect([status, json.message]).toEqual([200, undefined])
+    expect(await supplier.askNode('getTransactionByHash', json.transaction)).toMatchObject({
+      from: next,
+    })
   })
 })

@@ -5,9 +5,9 @@
  */
 import { Buffer } from 'node:buffer'
 import { createHash, randomUUID } from 'node:crypto'
-import { createWriteStream, existsSync, rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { pipeline } from 'node:stream/promises'
 import { every, isBcosError, recordOf, sleep, systemTimers } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { DOCUMENT_BYTES_MAX } from '@bcos-ts/protocol/internal/documents'
@@ -107,7 +107,7 @@ export class ServiceGateway {
     }
     try {
       makeFolder(uploads)
-      await pipeline(counted(), createWriteStream(file, { mode: OWNER_ONLY, flush: true }))
+      await writeFile(file, counted(), { mode: OWNER_ONLY, flush: true })
     } catch (error) {
       rmSync(file, { force: true })
       throw error

@@ -1,9 +1,9 @@
-import { monotonicClock, systemTimers } from '@bcos-ts/common'
+import { systemTimers } from '@bcos-ts/common'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Actor } from '../src/index.ts'
 import { type ApprovalRule, ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
-import { expectBalance, write } from './support.ts'
+import { expectBalance, quickTime, write } from './support.ts'
 
 const actor = (name: string, isPerson = true): Actor => ({
   name,
@@ -24,8 +24,9 @@ const RULE: ApprovalRule = {
 }
 
 /** No day ends during the test. */
+const shiftMs = Date.UTC(2030, 0, 1) - quickTime.nowMs()
 const parts = {
-  time: { ...systemTimers, nowMs: () => Date.UTC(2030, 0, 1) + monotonicClock.nowMs() },
+  time: { ...systemTimers, nowMs: () => quickTime.nowMs() + shiftMs },
 }
 
 let members: Members

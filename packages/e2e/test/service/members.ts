@@ -7,6 +7,7 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { httpTransport } from '@bcos-ts/sdk'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { until } from '../../../common/test/until.ts'
 import { Machine } from '../alliance/machines.ts'
@@ -92,6 +93,17 @@ export class Member {
         () => false,
       )
     })
+  }
+
+  /** The result of a JSON-RPC method of its node, in the group. */
+  async askNode(method: string, ...params: readonly unknown[]): Promise<unknown> {
+    const token = readFileSync(this.pathOf('node0/local.token'), 'utf8').trim()
+    const transport = httpTransport({ url: this.nodeUrl, token })
+    try {
+      return await transport.request(method, [GROUP, ...params])
+    } finally {
+      await transport.close()
+    }
   }
 
   /** One request of the API. A path is relative to the group. */
