@@ -1,9 +1,9 @@
 /**
  * Public payments of one member through its service, and through the SDK, on one node. Needs a build and Linux:
  *
- *     pnpm --filter @bcos-ts/e2e service-rate [--payments 20000] [--rounds 3]
+ *     pnpm --filter @bcos-ts/e2e service-rate [--payments 20000] [--open 500] [--rounds 3]
  *
- * Both keep 500 payments open, and wait for each receipt. The SDK runs with each of its transports.
+ * Both keep the same number of payments open, and wait for each receipt. The SDK runs with each of its transports.
  */
 import { readFileSync } from 'node:fs'
 import { Agent, request } from 'node:http'
@@ -16,11 +16,11 @@ import { Client, Contract, generateAccount, httpTransport, type Transport } from
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import { GROUP, Members } from './service/members.ts'
 
-const AT_ONCE = 500
 const { values: options } = parseArgs({
   allowPositionals: true,
   options: {
     payments: { type: 'string', default: '20000' },
+    open: { type: 'string', default: '500' },
     rounds: { type: 'string', default: '3' },
   },
 })
@@ -31,7 +31,7 @@ async function rateOf(pay: () => Promise<unknown>, count: number): Promise<numbe
   const work = async (): Promise<void> => {
     while (left-- > 0) await pay()
   }
-  await Promise.all(Array.from({ length: AT_ONCE }, work))
+  await Promise.all(Array.from({ length: Number(options.open) }, work))
   return (1000 * count) / (monotonicClock.nowMs() - startMs)
 }
 
@@ -59,7 +59,8 @@ try {
     return () => contract.send('transfer', shop, 1)
   }
 
-  const agent = new Agent({ keepAlive: true })
+  // With a timeout, the agent drops an idle connection before the server does.
+  const agent = new Agent({ keepAlive: true, timeout: 60_000 })
   const body = JSON.stringify({ to: 'bank/shop', amount: '0.01', asset: 'usd' })
   let keys = 0
   const byService = (): Promise<void> =>

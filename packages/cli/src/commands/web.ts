@@ -1,11 +1,13 @@
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { examineNode } from '@bcos-ts/doctor'
 import { readNodeFiles } from '@bcos-ts/node'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import { connectAgent, filesOf, FOLDER_DEFAULT, urlOfNode } from '@bcos-ts/provision/organisation'
+import { STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/process-options'
 import { isAddressRange } from '@bcos-ts/secure-link/internal'
 import { newPassword, type Terminal, UsageError } from '@bcos-ts/shell'
 import { type AccessFiles, localTokenOf, readAccess, shownUrl } from '@bcos-ts/shell/internal'
@@ -26,6 +28,9 @@ import { memberBackupsOf } from './alliance/backups.ts'
 import { SetupProcess } from './alliance/setup-process.ts'
 import type { CommandContext } from './context.ts'
 import { append, CA_FILE, helpList, portOf, TOKEN_FILE } from './options.ts'
+
+/** The console and its service have little live data, so frequent collections are cheap. */
+const HEAP_GROWTH = '--heap-growing-percent=40'
 
 interface WebOptions extends AccessFiles {
   readonly url?: string
@@ -130,6 +135,7 @@ async function runWeb(
   if (users !== undefined && !(await hasWebUsers(users))) {
     throw new UsageError('--users', `${users} has no users; add one with --add-user`)
   }
+  setFlagsFromString(`${HEAP_GROWTH} ${STAY_YOUNG} ${YOUNG_ALONE}`)
   const others = options.otherUrl.map((url) => addressOf('--other-url', url))
   const { title, release, ...target } = targetOf(folder, options, clock)
   const dataFolder = options.data ?? target.dataFolder ?? (users && `${users}.data`)

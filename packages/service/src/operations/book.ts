@@ -14,12 +14,16 @@ export interface Position {
   readonly index: number
 }
 
+const ABSENT_MAX = 10_000
+
 export class Book {
   readonly #journal: Journal
   readonly #group: number
   readonly #clock: Clock
   /** The operations whose outcome is unknown, the oldest first. */
   readonly #unfinished = new Map<string, OperationRecord>()
+  /** A new request looks for its id several times. */
+  readonly #absent = new Set<string>()
   readonly #counts = new Map<string, number>()
   readonly #waiters = new Map<string, Set<() => void>>()
   #endedMs = 0
@@ -42,9 +46,12 @@ export class Book {
 
   get(id: string): OperationRecord | undefined {
     const known = this.#unfinished.get(id)
-    const text =
-      known === undefined ? this.#journal.get(`operation/${this.#group}/${id}`) : undefined
-    return text === undefined ? known : JSON.parse(text)
+    if (known !== undefined || this.#absent.has(id)) return known
+    const text = this.#journal.get(`operation/${this.#group}/${id}`)
+    if (text !== undefined) return JSON.parse(text)
+    if (this.#absent.size >= ABSENT_MAX) this.#absent.clear()
+    this.#absent.add(id)
+    return undefined
   }
 
   unfinished(): readonly OperationRecord[] {
@@ -86,6 +93,7 @@ export class Book {
             ]),
       )
     this.#note(record)
+    this.#absent.delete(id)
     const saved = this.#journal.write(changes)
     const upload = before?.payload?.upload
     if (isOver)
