@@ -5,7 +5,7 @@ import { readCookie, setCookie } from './cookies.ts'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 import { membersOf } from './input.ts'
 import type { Identity, PasswordFile } from './password-file.ts'
-import type { WebUser } from './roles.ts'
+import type { WebRole, WebUser } from './roles.ts'
 import { isSameSecret, LoginRateLimit, Sessions } from './sessions.ts'
 
 const TOKEN_BYTES = 24
@@ -26,10 +26,13 @@ export class Login {
   readonly #passwords: PasswordFile | undefined
   readonly #sessions: Sessions
   readonly #limit: LoginRateLimit
+  readonly #random: RandomSource
+  readonly #links = new Map<Identity, WebUser>()
 
   constructor({ clock, random, passwords }: LoginInit) {
     this.token = toHex(random.bytes(TOKEN_BYTES))
     this.#passwords = passwords
+    this.#random = random
     this.#sessions = new Sessions(clock, random)
     this.#limit = new LoginRateLimit(clock)
   }
@@ -41,6 +44,13 @@ export class Login {
   /** The users who have a password, with their credentials. */
   async users(): Promise<readonly WebUser[]> {
     return (await this.#passwords?.identities()) ?? []
+  }
+
+  /** A further token, which logs in with this role. No password file can have the name of its user. */
+  tokenFor(role: WebRole): string {
+    const [name, salt] = [`(${role})`, toHex(this.#random.bytes(TOKEN_BYTES))]
+    this.#links.set({ name, salt }, { name, role })
+    return salt
   }
 
   /** The user with the role that it has now. */
@@ -86,10 +96,11 @@ export class Login {
   async #current(identity: Identity | WebUser | undefined): Promise<WebUser | undefined> {
     if (identity === LINK) return { name: '', role: 'administrator' }
     if (identity === undefined || 'role' in identity) return identity
-    return this.#passwords?.userOf(identity)
+    return this.#links.get(identity) ?? this.#passwords?.userOf(identity)
   }
 
   async #check({ token, name, password }: Credentials): ReturnType<PasswordFile['check']> {
+    for (const link of this.#links.keys()) if (isSameSecret(token, link.salt)) return link
     if (token !== '') return isSameSecret(token, this.token) ? LINK : 'unknown'
     return (await this.#passwords?.check(name, password)) ?? 'unknown'
   }

@@ -33,7 +33,7 @@ import { PasswordFile } from './password-file.ts'
 import type { Problem } from './problem.ts'
 import { makePrivateFolder } from './replace-file.ts'
 import { forwardRequests } from './requests.ts'
-import { PUBLIC_ROUTES, rightsOf, type WebUser } from './roles.ts'
+import { PUBLIC_ROUTES, rightsOf, type WebRole, type WebUser } from './roles.ts'
 import { isApiPath, MemberService, refuseOrigin } from './service.ts'
 import { isSetupShown, type Setup, setupStateFor, startSetup } from './setup.ts'
 import { SECURITY_HEADERS, StaticFiles } from './static-files.ts'
@@ -102,6 +102,8 @@ export interface WebConsole {
   readonly url: string
   /** The same with the token that logs in. Browsers do not send this part of an address. */
   readonly loginUrl: string
+  /** A further link, which logs in with this role until the console stops. */
+  linkFor?(role: WebRole): string
   stop(): Promise<void>
 }
 
@@ -159,6 +161,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
     port,
     url,
     loginUrl: `${url}#login=${login.token}`,
+    linkFor: (role) => `${url}#login=${login.tokenFor(role)}`,
     stop: async () => {
       history.stop()
       compiler.stop()
