@@ -33,6 +33,10 @@ describe('the help of bcos-ts', () => {
       expect(groupsOf(await helpOf(flag))).toEqual([
         ['Create and run a chain:', 'demo dev build-chain add-node start autostart query-server'],
         ['Use a chain:', 'compile console web index evidence'],
+        [
+          'Do business as a member of an alliance:',
+          'balance pay payments asset invoice offer document operations',
+        ],
         ['Work with other organisations and chains:', 'alliance approve group extension relay'],
         [
           'Manage keys and certificates:',

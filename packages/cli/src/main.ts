@@ -41,6 +41,16 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
     index: async () => (await import('./commands/index-command.ts')).addIndex,
     evidence: async () => (await import('./commands/evidence.ts')).addEvidence,
   },
+  'Do business as a member of an alliance:': {
+    balance: async () => (await import('./commands/money.ts')).addBalance,
+    pay: async () => (await import('./commands/money.ts')).addPay,
+    payments: async () => (await import('./commands/money.ts')).addPayments,
+    asset: async () => (await import('./commands/money.ts')).addAsset,
+    invoice: async () => (await import('./commands/trade.ts')).addInvoice,
+    offer: async () => (await import('./commands/trade.ts')).addOffer,
+    document: async () => (await import('./commands/trade.ts')).addDocument,
+    operations: async () => (await import('./commands/money.ts')).addOperations,
+  },
   'Work with other organisations and chains:': {
     alliance: async () => (await import('./commands/alliance.ts')).addAlliance,
     approve: async () => (await import('./commands/approve.ts')).addApprove,

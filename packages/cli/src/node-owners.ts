@@ -11,7 +11,8 @@ export async function guardOwners(
   terminal: Terminal,
 ): Promise<(() => void) | undefined> {
   const isClient = [command, command.parent].some((one) => CLIENTS.has(one?.name() ?? ''))
-  if (process.geteuid?.() !== 0 || isClient) return undefined
+  // The service writes into the folder of its member for `account open`.
+  if (process.geteuid?.() !== 0 || (isClient && command.name() !== 'open')) return undefined
   const given: readonly unknown[] = [command.processedArgs, Object.values(command.opts())].flat(2)
   const paths = given.filter((one): one is string => typeof one === 'string' && existsSync(one))
   if (paths.length === 0) return undefined

@@ -19,6 +19,7 @@ import {
 } from '@bcos-ts/shell'
 import { type Command, Option } from 'commander'
 import { addAccountCommands, addAccountReplacement } from './alliance/account-commands.ts'
+import { atDesk, type DeskFlags, reading, WAIT_OPTION } from './business/desk.ts'
 import type { CommandContext } from './context.ts'
 import { tokenPin } from './token-pin.ts'
 
@@ -35,7 +36,8 @@ interface ShowOptions {
   readonly passwordFile?: string
 }
 
-export function addAccount({ program, terminal }: CommandContext): void {
+export function addAccount(context: CommandContext): void {
+  const { program, terminal } = context
   const account = program.command('account').description('create, show, list and register accounts')
   account
     .command('new')
@@ -94,8 +96,22 @@ export function addAccount({ program, terminal }: CommandContext): void {
       'folder with the accounts (default: "account", and that of the organisation)',
     )
     .action(async (folder: string | undefined) => listAccounts(terminal, folder))
+  addOpen({ ...context, program: account })
   addAccountReplacement({ program: account, terminal })
   addAccountCommands({ program: account, terminal })
+}
+
+function addOpen({ program, action, ...parts }: CommandContext): void {
+  reading(program.command('open'))
+    .description('create a named account for "pay --account", or open it in further assets')
+    .argument('<name>', 'such as payroll')
+    .argument('[assets...]', 'hidden assets in which it can be paid (default: all present ones)')
+    .option(...WAIT_OPTION)
+    .action(
+      action((name: string, assets: readonly string[], flags: DeskFlags) =>
+        atDesk(parts, flags, (all, desk) => all.openAccount(desk, name, assets)),
+      ),
+    )
 }
 
 async function makeAccount(terminal: Terminal, options: NewOptions): Promise<void> {

@@ -1,0 +1,167 @@
+import { UsageError, wholeNumber } from '@bcos-ts/shell'
+import {
+  atDesk,
+  type DeskFlags,
+  limitOf,
+  listing,
+  paying,
+  reading,
+  WAIT_OPTION,
+} from './business/desk.ts'
+import type { CommandContext } from './context.ts'
+
+const DECIMALS_MAX = 18
+
+interface CreateFlags extends DeskFlags {
+  readonly decimals: string
+  readonly public?: boolean
+  readonly issue?: string
+}
+
+interface PayFlags extends DeskFlags {
+  readonly reference?: string
+  readonly list?: string
+  readonly asset?: string
+  readonly batch?: string
+  readonly yes?: boolean
+}
+
+type Flags<T> = DeskFlags & Partial<T>
+
+export function addAsset({ program, action, ...parts }: CommandContext): void {
+  const asset = program.command('asset').description('create, issue and list kinds of money')
+  paying(asset.command('create'))
+    .description('create an asset, which only this member issues')
+    .argument('<name>', 'such as cny')
+    .requiredOption('--decimals <number>', 'digits after the decimal point, such as 2')
+    .option('--public', 'all members read its amounts (default: only parties and regulator)')
+    .option('--issue <amount>', 'also issue this amount to this member')
+    .action(
+      action((name: string, flags: CreateFlags) => {
+        const decimals = wholeNumber('--decimals', flags.decimals, { min: 0, max: DECIMALS_MAX })
+        const { public: isPublic = false, issue, decimalMark } = flags
+        return atDesk(parts, flags, (all, desk) =>
+          all.createAsset(desk, { name, decimals, isPublic, issue, decimalMark }),
+        )
+      }),
+    )
+  paying(asset.command('issue'))
+    .description('issue new money of an own asset; all members see the amount')
+    .argument('<amount>', 'such as 1250.50')
+    .argument('<asset>', 'its name')
+    .option('--to <receiver>', 'who gets it (default: this member)')
+    .action(
+      action((amount: string, name: string, flags: Flags<{ to: string }>) =>
+        atDesk(parts, flags, (all, desk) =>
+          all.issueAsset(desk, { ...flags, amount, asset: name }),
+        ),
+      ),
+    )
+  reading(asset.command('list'))
+    .description('list the assets of the group')
+    .action(
+      action((flags: DeskFlags) => atDesk(parts, flags, (all, desk) => all.printAssets(desk))),
+    )
+}
+
+export function addBalance({ program, action, ...parts }: CommandContext): void {
+  reading(program.command('balance'))
+    .description('show the money of this member')
+    .argument('[asset]', 'only this asset')
+    .option('--account <name>', 'only this account')
+    .action(
+      action((asset: string | undefined, flags: DeskFlags) =>
+        atDesk(parts, flags, (all, desk) => all.printBalances(desk, asset)),
+      ),
+    )
+}
+
+export function addPay({ program, action, ...parts }: CommandContext): void {
+  type Given = string | undefined
+  paying(program.command('pay'))
+    .description('pay a member, or a list of them; an interrupted command can be typed again')
+    .argument('[receiver]', 'a member, or MEMBER/ACCOUNT')
+    .argument('[amount]', 'such as 1250.50')
+    .argument('[asset]', 'such as cny')
+    .option('--reference <text>', 'your own note, which other members cannot read')
+    .option('--list <file>', 'CSV with receiver, amount, asset, reference; up to 20,000 rows')
+    .option('--asset <name>', 'with --list: the asset of rows that name none')
+    .option('--batch <name>', 'with --list: under a new name, rows that were paid are paid anew')
+    .option('-y, --yes', 'with --list: pay without a question')
+    .action(
+      action((to: Given, amount: Given, asset: Given, flags: PayFlags) => {
+        if (flags.list !== undefined) return payList(parts, flags.list, to, flags)
+        if ((flags.asset ?? flags.batch) !== undefined)
+          throw new UsageError('--list', '--asset and --batch need it')
+        if (to === undefined || amount === undefined || asset === undefined)
+          throw new UsageError(
+            'pay',
+            'name receiver, amount and asset, such as: pay bank-b 1250.50 cny',
+          )
+        return atDesk(parts, flags, (all, desk) => all.pay(desk, { ...flags, to, amount, asset }))
+      }),
+    )
+}
+
+function payList(
+  parts: Parameters<typeof atDesk>[0],
+  file: string,
+  receiver: string | undefined,
+  flags: PayFlags,
+): Promise<number> {
+  const { asset, batch, decimalMark, yes: isAgreed = false } = flags
+  if ((receiver ?? flags.reference) !== undefined)
+    throw new UsageError('--list', 'its rows name the receivers, amounts and references')
+  if (flags.key !== undefined)
+    throw new UsageError('--key', 'each row of a list has its own key; --batch pays a list anew')
+  if (batch?.trim() === '') throw new UsageError('--batch', 'its name is empty')
+  return atDesk(parts, flags, (all, desk) =>
+    all.payList(desk, { file, asset, batch, decimalMark, isAgreed }),
+  )
+}
+
+export function addPayments({ program, action, ...parts }: CommandContext): void {
+  listing(program.command('payments'))
+    .description('list the payments of this member, the newest first')
+    .option('--all', 'those of all members; a regulator reads their hidden amounts')
+    .action(
+      action((flags: Flags<{ all: boolean }>) =>
+        atDesk(parts, flags, (all, desk) =>
+          all.printPayments(desk, flags.all === true, limitOf(flags)),
+        ),
+      ),
+    )
+}
+
+export function addOperations({ program, action, ...parts }: CommandContext): void {
+  const operations = program
+    .command('operations')
+    .description('list unfinished payments and other operations; approve or decline one')
+  listing(operations.command('list', { isDefault: true }))
+    .description('list the unfinished operations of this member (the default)')
+    .option('--all', 'also the finished ones, the newest first')
+    .action(
+      action((flags: Flags<{ all: boolean }>) =>
+        atDesk(parts, flags, (all, desk) =>
+          all.printOperations(desk, flags.all === true, limitOf(flags)),
+        ),
+      ),
+    )
+  reading(operations.command('approve'))
+    .description('approve an operation of another person')
+    .argument('<number>', 'its number in the list')
+    .option(...WAIT_OPTION)
+    .action(
+      action((number: string, flags: DeskFlags) =>
+        atDesk(parts, flags, (all, desk) => all.approveOperation(desk, number)),
+      ),
+    )
+  reading(operations.command('decline'))
+    .description('end an operation that awaits a second person')
+    .argument('<number>', 'its number in the list')
+    .action(
+      action((number: string, flags: DeskFlags) =>
+        atDesk(parts, flags, (all, desk) => all.declineOperation(desk, number)),
+      ),
+    )
+}

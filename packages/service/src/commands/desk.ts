@@ -1,0 +1,115 @@
+/**
+ * What every command of a member works with, and how it prints.
+ * @module
+ */
+import type { Clock, Timers } from '@bcos-ts/common'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import { tableOf, type Terminal, UsageError, utcTime } from '@bcos-ts/shell'
+import type { Page } from '../api/types.ts'
+import type { ServiceClient } from '../client.ts'
+import { fail } from '../errors.ts'
+import { MAIN } from '../store/keys.ts'
+
+const PAGE_MAX = 200
+/** Besides control characters, these break a line, turn text around, or cannot be seen. */
+const UNSAFE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
+
+/** The service of a member, a terminal, and the options that all commands have. */
+export interface DeskInit {
+  readonly client: ServiceClient
+  readonly folder: string
+  readonly terminal: Terminal
+  readonly clock: Clock
+  readonly timers: Timers
+  readonly group: string | undefined
+  readonly account: string | undefined
+  /** The idempotency key that the user has chosen. */
+  readonly key: string | undefined
+  readonly waitSeconds: number
+  readonly isJson: boolean
+}
+
+/** `group` is a number, and `account` is `undefined` for `main` unless the user has named it. */
+export interface Desk extends DeskInit {
+  readonly group: string
+}
+
+/** Chooses the group. Throws `CLI_USAGE` if the member has several and none is named. */
+export async function openDesk(init: DeskInit): Promise<Desk> {
+  const { groups } = await init.client.call('getMember', {})
+  const wanted = init.group === undefined ? undefined : foldedName(init.group)
+  const found = groups.filter(
+    ({ name, number }) =>
+      wanted === undefined || [foldedName(name), String(number)].includes(wanted),
+  )
+  const names = safe(groups.map(({ name }) => name).join(', '))
+  const group = found.at(-1)
+  if (groups.length === 0)
+    fail(
+      'SERVICE_UNAVAILABLE',
+      `this member runs no group now; "bcos-ts doctor ${init.folder}" says why`,
+    )
+  if (group === undefined || (wanted === undefined && found.length > 1))
+    throw new UsageError('--group', `name one of the groups of this member: ${names}`)
+  return { ...init, group: String(group.number), account: init.account && foldedName(init.account) }
+}
+
+/** The signing account as a request has it, so that naming `main` gives the same request. */
+export const signerOf = ({ account }: Desk): { readonly account: string | undefined } => ({
+  account: account === MAIN ? undefined : account,
+})
+
+/** One spelling of a member or its account. */
+export const partyName = (text: string): string => foldedName(text).replace(/\/main$/, '')
+
+/** Text of other members and of files, as one line that cannot control the terminal. The escapes are also those of JSON. */
+export function safe(text: string): string {
+  return text.replaceAll(UNSAFE, (found) =>
+    found.replaceAll(/[^]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`),
+  )
+}
+
+export const timeText = (iso: string): string => utcTime(Date.parse(iso))
+
+export const counted = (count: number, noun: string): string =>
+  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
+
+/** Prints the result as a sentence, or for a script as JSON. */
+export function show({ terminal, isJson }: Desk, sentence: string, value: unknown): void {
+  terminal.clearStatus()
+  terminal.print(safe(isJson ? JSON.stringify(value) : sentence))
+}
+
+interface Listing<T> {
+  readonly head: readonly string[]
+  readonly empty: string
+  readonly cellsOf: (item: T) => readonly string[]
+}
+
+/** Prints a table, and what it lacks. */
+export function showList<T>(desk: Desk, page: Page<T>, { head, empty, cellsOf }: Listing<T>): void {
+  const { terminal, isJson } = desk
+  const rows = page.items.map((item) => cellsOf(item).map(safe))
+  if (isJson || rows.length === 0) show(desk, empty, page)
+  else terminal.print(tableOf(terminal, head, rows))
+  if (isJson) return
+  for (const gap of page.gaps ?? []) terminal.say(`warning: ${safe(gap)}`)
+  if (page.next !== undefined) terminal.say('There may be more. A higher --limit shows them.')
+}
+
+/** Reads pages until it has `limit` items, or all of them. */
+export async function readPages<T>(
+  limit: number,
+  read: (paging: { cursor: string | undefined; limit: number }) => Promise<Page<T>>,
+): Promise<Page<T>> {
+  const items: T[] = []
+  const gaps = new Set<string>()
+  let next: string | undefined
+  do {
+    const page = await read({ cursor: next, limit: Math.min(PAGE_MAX, limit - items.length) })
+    items.push(...page.items)
+    for (const gap of page.gaps ?? []) gaps.add(gap)
+    next = page.next
+  } while (next !== undefined && items.length < limit)
+  return { items, next, gaps: gaps.size > 0 ? [...gaps] : undefined }
+}

@@ -1,0 +1,129 @@
+/**
+ * The commands for documents.
+ * @module
+ */
+import { open, rm, stat } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { isBcosError } from '@bcos-ts/common'
+import {
+  OutputExistsError,
+  systemCodeOf,
+  systemReasonOf,
+  UnreadableFileError,
+  UnwritableFileError,
+  UsageError,
+} from '@bcos-ts/shell'
+import type { Operation } from '../api/types.ts'
+import { OWNER_ONLY } from '../store/files.ts'
+import {
+  counted,
+  type Desk,
+  partyName,
+  readPages,
+  safe,
+  show,
+  showList,
+  signerOf,
+  timeText,
+} from './desk.ts'
+import { perform, type Step } from './perform.ts'
+
+/** One name of a file on every system: no path, no hidden file, no option, and nothing invisible. */
+const PLAIN_NAME = /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _.,+()（）【】《》、，-]{0,79}(?<![ .])$/u
+const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$)/i
+
+/** A document that is ready to be sent. `request` tells it from others, also by its content. */
+interface Outgoing {
+  readonly request: unknown
+  send(step: Step): Promise<Operation>
+}
+
+/** `members` are names, or lists of them with commas. Throws `CLI_FILE_UNREADABLE`. */
+export async function prepareDocument(
+  desk: Desk,
+  file: string,
+  members: readonly string[],
+): Promise<Outgoing> {
+  const names = members.flatMap((list) => list.split(/[,，、]/)).map(partyName)
+  const to = [...new Set(names.filter((name) => name !== ''))].toSorted().join(',')
+  const request = { name: basename(file), to, ...signerOf(desk) }
+  const unreadable = (error: unknown): never => {
+    throw isBcosError(error) ? error : new UnreadableFileError(file, systemReasonOf(error), error)
+  }
+  const handle = await open(file).catch(unreadable)
+  const upload = await desk.client.gateway
+    .storeUpload(handle.createReadStream(), (await handle.stat()).size)
+    .catch(unreadable)
+  return {
+    request: [request, upload.digest],
+    send: (step) => step('sendDocument', request, upload),
+  }
+}
+
+export const sentText = ({ terms }: Operation): string =>
+  `Sent "${terms.name}" to ${terms.to?.replaceAll(',', ', ')}`
+
+export async function sendDocument(
+  desk: Desk,
+  file: string,
+  members: readonly string[],
+): Promise<number> {
+  const document = await prepareDocument(desk, file, members)
+  return perform(
+    desk,
+    ['sendDocument', document.request],
+    async (step) => `${sentText(await document.send(step))}.`,
+  )
+}
+
+export async function printDocuments(desk: Desk, limit: number): Promise<void> {
+  const { client, group } = desk
+  const page = await readPages(limit, (paging) =>
+    client.call('listDocuments', { group, ...paging }),
+  )
+  showList(desk, page, {
+    head: ['number', 'name', 'from', 'to', 'time'],
+    empty: 'This member has no document yet.',
+    cellsOf: ({ number, name, isErased, sender, recipients, time }) => [
+      String(number),
+      name ?? (isErased ? '(erased)' : '(has not arrived)'),
+      sender.name,
+      recipients.map(({ party }) => party.name).join(', '),
+      timeText(time),
+    ],
+  })
+}
+
+/** `target` is a new file or a folder. Throws `CLI_OUTPUT_EXISTS`, and `CLI_USAGE` for a name that is not plain. */
+export async function saveDocument(desk: Desk, document: string, target = '.'): Promise<void> {
+  const { client, group } = desk
+  const { sender } = await client.call('getDocument', { group, document })
+  const content = await client.readDocument({ group, document })
+  const { name, size } = content
+  const isFolder = (await stat(target).catch(() => undefined))?.isDirectory() === true
+  if (isFolder && (!PLAIN_NAME.test(name) || DEVICE.test(name)))
+    throw new UsageError('file', safe(`name one, because the sender's "${name}" is no plain name`))
+  const file = isFolder ? join(target, name) : target
+  const unwritable = (error: unknown): Error =>
+    systemCodeOf(error) === 'EEXIST'
+      ? new OutputExistsError(file)
+      : new UnwritableFileError(file, systemReasonOf(error), error)
+  const handle = await open(file, 'wx', OWNER_ONLY).catch((error: unknown) => {
+    throw unwritable(error)
+  })
+  try {
+    for await (const piece of content.pieces()) await handle.appendFile(piece)
+    await handle.sync()
+  } catch (error) {
+    await rm(file)
+    throw isBcosError(error) ? error : unwritable(error)
+  } finally {
+    await handle.close()
+  }
+  show(desk, `Saved "${name}" from ${sender.name} as ${file}, with ${counted(size, 'byte')}.`, {
+    file,
+    name,
+    size,
+    sender,
+  })
+}

@@ -1,0 +1,29 @@
+/**
+ * The commands of a member. `@bcos-ts/cli` gives them their names and options.
+ * @module
+ */
+export { openDesk } from './desk.ts'
+export { printDocuments, saveDocument, sendDocument } from './documents.ts'
+export {
+  createAsset,
+  issueAsset,
+  openAccount,
+  pay,
+  printAssets,
+  printBalances,
+  printPayments,
+} from './money.ts'
+export { approveOperation, declineOperation, printOperations } from './operations.ts'
+export { payList } from './pay-list.ts'
+export { warnOfEarlierRuns } from './perform.ts'
+export {
+  acceptOffer,
+  confirmInvoice,
+  declineOffer,
+  makeOffer,
+  printInvoices,
+  printOffers,
+  releaseOffers,
+  saveInvoice,
+  sendInvoice,
+} from './trade.ts'

@@ -1,0 +1,164 @@
+/**
+ * The commands for accounts, assets and single payments.
+ * @module
+ */
+import { foldedName } from '@bcos-ts/sdk/audit'
+import type { Asset, Operation } from '../api/types.ts'
+import { amountText, moneyText } from '../business/amounts.ts'
+import { fail } from '../errors.ts'
+import { MAIN } from '../store/keys.ts'
+import { type Desk, partyName, readPages, showList, signerOf, timeText } from './desk.ts'
+import { perform } from './perform.ts'
+import { type DecimalMark, typedUnits } from './typed-amount.ts'
+
+/** An amount and an asset as the user has typed them. */
+export interface TypedMoney {
+  readonly amount: string
+  readonly asset: string
+  readonly decimalMark?: DecimalMark | undefined
+}
+
+interface Money {
+  readonly amount: string
+  readonly asset: string
+}
+
+/** A token can get a name later, so its address keeps a repeated request the same. */
+export const requestMoney = (units: bigint, asset: Asset): Money => ({
+  amount: amountText(units, asset),
+  asset: asset.token ?? asset.name,
+})
+
+/** Every spelling of the same money gives the same request. Throws `CLI_USAGE` and `SERVICE_NOT_FOUND`. */
+export async function moneyOf({ client, group }: Desk, typed: TypedMoney): Promise<Money> {
+  const asset = await client.call('getAsset', { group, asset: typed.asset.normalize('NFKC') })
+  return requestMoney(typedUnits(typed.amount, asset, 'amount', typed.decimalMark), asset)
+}
+
+export const moneyIn = ({ terms }: Operation): string => moneyText(terms.amount, terms.asset)
+
+export function createAsset(
+  desk: Desk,
+  given: {
+    readonly name: string
+    readonly decimals: number
+    readonly isPublic: boolean
+    readonly issue: string | undefined
+    readonly decimalMark: DecimalMark | undefined
+  },
+): Promise<number> {
+  const { decimals, isPublic, issue, decimalMark } = given
+  const name = foldedName(given.name)
+  const unit = { name, decimals, isHidden: !isPublic }
+  const amount =
+    issue === undefined
+      ? undefined
+      : amountText(typedUnits(issue, unit, '--issue', decimalMark), unit)
+  const request = { name, decimals, isPublic, ...signerOf(desk) }
+  return perform(desk, ['createAsset', request, amount], async (step) => {
+    await step('createAsset', request)
+    const created = `Created the ${isPublic ? 'public' : 'hidden'} asset ${name}`
+    if (amount === undefined) return `${created}.`
+    const issued = await step('issue', { asset: name, amount, ...signerOf(desk) })
+    return `${created}, and issued ${moneyIn(issued)}.`
+  })
+}
+
+export async function issueAsset(
+  desk: Desk,
+  given: TypedMoney & { readonly to?: string | undefined },
+): Promise<number> {
+  const to = given.to === undefined ? undefined : partyName(given.to)
+  const request = { ...(await moneyOf(desk, given)), to, ...signerOf(desk) }
+  return perform(desk, ['issue', request], async (step) => {
+    const done = await step('issue', request)
+    return `Issued ${moneyIn(done)}${to === undefined ? '' : ` to ${done.terms.to}`}.`
+  })
+}
+
+export async function pay(
+  desk: Desk,
+  given: TypedMoney & { readonly to: string; readonly reference?: string | undefined },
+): Promise<number> {
+  const request = {
+    to: partyName(given.to),
+    ...(await moneyOf(desk, given)),
+    reference: given.reference?.trim() || undefined,
+    ...signerOf(desk),
+  }
+  return perform(desk, ['pay', request], async (step) => {
+    const done = await step('pay', request)
+    return `Paid ${moneyIn(done)} to ${done.terms.to}.`
+  })
+}
+
+/** Creates a named account, and opens it in the given hidden assets, or in all. */
+export async function openAccount(
+  desk: Desk,
+  typedName: string,
+  given: readonly string[],
+): Promise<number> {
+  const { client, group } = desk
+  const name = foldedName(typedName)
+  const known = given.length > 0 ? [] : (await client.call('listAssets', { group })).items
+  const assets = [...given, ...known.filter(({ isHidden }) => isHidden).map((one) => one.name)]
+  const { name: member } = await client.call('getMember', {})
+  return perform(desk, ['openAccount', name, assets], async (step) => {
+    for (const asset of assets.length === 0 ? [undefined] : assets)
+      await step('openAccount', { name, asset })
+    const where = assets.length === 0 ? '' : ` in ${assets.join(', ')}`
+    return `The account ${name} is open${where}. Others pay it as ${partyName(`${member}/${name}`)}.`
+  })
+}
+
+export async function printAssets(desk: Desk): Promise<void> {
+  showList(desk, await desk.client.call('listAssets', { group: desk.group }), {
+    head: ['asset', 'decimals', 'amounts', 'issuer'],
+    empty: 'The group has no asset yet. Create one with: bcos-ts asset create',
+    cellsOf: ({ name, decimals, isHidden, issuer }) => [
+      name,
+      String(decimals),
+      isHidden ? 'hidden' : 'public',
+      issuer?.name ?? '',
+    ],
+  })
+}
+
+export async function printBalances(desk: Desk, only: string | undefined): Promise<void> {
+  const { client, group, account: wanted } = desk
+  const page = await client.call('listBalances', { group, asset: only })
+  const items = page.items.filter(({ account }) => (wanted ?? account) === account)
+  if (wanted !== undefined && wanted !== MAIN && items.length === 0)
+    fail('SERVICE_NOT_FOUND', `the service has no account "${wanted}" with a balance`)
+  showList(
+    desk,
+    { ...page, items },
+    {
+      head: ['account', 'balance', 'locked in offers'],
+      empty: 'This member has no money yet.',
+      cellsOf: ({ account, asset, amount, locked = '0', problem }) => [
+        account,
+        problem === undefined ? moneyText(amount, asset.name) : `${asset.name}: ${problem}`,
+        /[1-9]/.test(locked) ? moneyText(locked, asset.name) : '',
+      ],
+    },
+  )
+}
+
+export async function printPayments(desk: Desk, all: boolean, limit: number): Promise<void> {
+  const { client, group } = desk
+  const page = await readPages(limit, (paging) =>
+    client.call('listPayments', { group, all, ...paging }),
+  )
+  showList(desk, page, {
+    head: ['time', 'from', 'to', 'amount', 'kind'],
+    empty: all
+      ? 'The group has no payment yet.'
+      : 'This member has no payment yet. --all lists those of all members.',
+    cellsOf: ({ time, from, to, amount, asset, offer }) => {
+      const between = offer === undefined ? 'payment' : 'sale'
+      const kind = from === undefined ? 'issue' : to === undefined ? 'withdrawal' : between
+      return [timeText(time), from?.name ?? '', to?.name ?? '', moneyText(amount, asset), kind]
+    },
+  })
+}

@@ -1,0 +1,96 @@
+/**
+ * The commands that list operations, and decide those that await a second person.
+ * @module
+ */
+import { EXIT_OK } from '@bcos-ts/shell'
+import type { Operation, Page, State } from '../api/types.ts'
+import { fail } from '../errors.ts'
+import { type Desk, readPages, show, showList, timeText } from './desk.ts'
+import { follow, progressOf, reportUnsuccessful } from './perform.ts'
+
+const STATES: Readonly<Record<State, string>> = {
+  awaitingApproval: 'awaits a second person',
+  preparing: 'in preparation',
+  sent: 'sent',
+  succeeded: 'done',
+  failed: 'no effect',
+  refused: 'no effect',
+  declined: 'declined',
+}
+
+/** Nine digits of its id. A position in the list could mean another operation by the time that it is typed. */
+function numberOf({ id }: Operation): string {
+  const digits = String(BigInt(`0x${id}`) % 10n ** 9n).padStart(9, '0')
+  return digits.replaceAll(/\B(?=(?:\d{3})+$)/g, '-')
+}
+
+const read = (
+  { client, group }: Desk,
+  unfinished: boolean,
+  limit: number,
+): Promise<Page<Operation>> =>
+  readPages(limit, (paging) => client.call('listOperations', { group, unfinished, ...paging }))
+
+export async function printOperations(desk: Desk, all: boolean, limit: number): Promise<void> {
+  showList(desk, await read(desk, !all, limit), {
+    head: ['number', 'time', 'by', 'operation', 'state'],
+    empty: all ? 'This member has no operation yet.' : 'No operation is unfinished.',
+    cellsOf: (operation) => {
+      const { time, requestedBy, text, terms, state, problem } = operation
+      const account = terms.account === 'main' ? undefined : terms.account
+      return [
+        numberOf(operation),
+        timeText(time),
+        requestedBy,
+        text +
+          (account ? `, by ${account}` : '') +
+          (terms.reference ? ` (${terms.reference})` : ''),
+        STATES[state] + (problem === undefined ? '' : `: ${problem.message}`),
+      ]
+    },
+  })
+}
+
+/** `number` is that of the list, or the id. Throws `SERVICE_NOT_FOUND`. */
+async function unfinishedNamed(desk: Desk, number: string): Promise<Operation> {
+  const digits = number.normalize('NFKC').replaceAll(/[ -]/g, '')
+  const [found, other] = (await read(desk, true, Infinity)).items.filter((one) =>
+    [one.id, numberOf(one).replaceAll('-', '')].includes(digits),
+  )
+  if (other !== undefined)
+    fail('SERVICE_NOT_FOUND', 'two operations have this number; name the id that --json shows')
+  return (
+    found ??
+    fail(
+      'SERVICE_NOT_FOUND',
+      `no unfinished operation has the number ${number}; "bcos-ts operations --all" lists the finished ones too`,
+    )
+  )
+}
+
+export async function approveOperation(desk: Desk, number: string): Promise<number> {
+  const { client, group } = desk
+  const { id, state } = await unfinishedNamed(desk, number)
+  const operation = await follow(
+    desk,
+    (timing, isFirst) =>
+      isFirst && state === 'awaitingApproval'
+        ? client.call('approveOperation', { group, id, ...timing }, { key: id })
+        : client.call('getOperation', { group, id, ...timing }),
+    progressOf(desk),
+  )
+  if (operation.state !== 'succeeded')
+    return reportUnsuccessful(desk, operation, '"bcos-ts operations --all" shows the outcome.')
+  show(desk, `${operation.text}: approved and done.`, operation)
+  return EXIT_OK
+}
+
+export async function declineOperation(desk: Desk, number: string): Promise<void> {
+  const { id } = await unfinishedNamed(desk, number)
+  const operation = await desk.client.call(
+    'declineOperation',
+    { group: desk.group, id },
+    { key: id },
+  )
+  show(desk, `${operation.text}: declined.`, operation)
+}

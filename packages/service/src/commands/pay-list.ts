@@ -1,0 +1,260 @@
+/**
+ * Pays a list: says what it will do, asks, pays the rows that are not paid yet, and reports each of the others.
+ * @module
+ */
+import { askYesNo, EXIT_FAILURE, EXIT_OK, isTty, readBytes, UsageError } from '@bcos-ts/shell'
+import type { Asset, Operation, Problem } from '../api/types.ts'
+import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
+import { fail, problemOf } from '../errors.ts'
+import { MAIN } from '../store/keys.ts'
+import { counted, type Desk, safe, show, timeText } from './desk.ts'
+import { readList } from './list-file.ts'
+import { type ListedPayment, type ListOptions, paymentsOf } from './list-payments.ts'
+import { EXIT_UNFINISHED, findOperation, isWaiting, submit } from './perform.ts'
+
+/** An account makes hidden payments one by one, so more of them would only wait. An interruption leaves this many unfinished. */
+const IN_FLIGHT = { public: 200, hidden: 8 }
+const LOOKUPS_AT_ONCE = 16
+const SHOWN_MAX = 20
+const PROGRESS_MS = { terminal: 200, log: 10_000 }
+
+type Status = 'paid' | 'paidBefore' | 'awaitingApproval' | 'unknown' | 'noEffect' | 'notStarted'
+
+const STATUS_TEXTS: Readonly<Record<Status, string>> = {
+  paid: 'paid',
+  paidBefore: 'paid before',
+  awaitingApproval: 'awaiting a second person',
+  unknown: 'with an unknown outcome',
+  noEffect: 'without effect',
+  notStarted: 'not started',
+}
+
+interface Row extends ListedPayment {
+  operation: Operation | undefined
+  status: Status
+  problem: Problem | undefined
+}
+
+/** Resolves with the exit code. Throws `CLI_USAGE` for a wrong row, and `SERVICE_REFUSED` for a balance that is too low. */
+export async function payList(desk: Desk, options: ListOptions): Promise<number> {
+  const { terminal, isJson } = desk
+  const tell = (line: string): void => {
+    terminal.clearStatus()
+    terminal[isJson ? 'say' : 'print'](safe(line))
+  }
+  const list = readList(options.file, await readBytes(options.file))
+  for (const note of list.notes) terminal.say(safe(note))
+  const rows = await lookUp(desk, await paymentsOf(desk, list, options))
+  for (const line of paidBeforeLines(rows)) tell(line)
+  const open = rows.filter(({ status }) => status !== 'paidBefore')
+  const lacks: string[] = []
+  for (const same of groupsOf(rows, ({ request }) => request.asset)) {
+    const { line, isShort } = await summaryOf(desk, same)
+    tell(line)
+    if (isShort) lacks.push(same[0].asset.name)
+  }
+  if (lacks.length > 0)
+    fail(
+      'SERVICE_REFUSED',
+      `nothing was paid, because the balance of ${lacks.join(' and ')} is too low`,
+    )
+  if (open.length > 0 && !options.isAgreed) {
+    if (!isTty(terminal.input))
+      throw new UsageError(
+        '--yes',
+        'nothing was paid; there is no terminal to ask, so add this option',
+      )
+    if (!(await askYesNo(terminal, `Pay ${counted(open.length, 'row')}?`))) {
+      terminal.say('Nothing was paid.')
+      return EXIT_FAILURE
+    }
+  }
+  await payRows(desk, open)
+  return report(desk, rows)
+}
+
+/** Works on the items in their order, `count` at a time. After a failure, it starts no further one. */
+async function inTurns<T>(
+  items: readonly T[],
+  count: number,
+  work: (item: T) => Promise<void>,
+): Promise<void> {
+  let next = 0
+  const worker = async (): Promise<void> => {
+    try {
+      for (let item; (item = items[next++]) !== undefined;) await work(item)
+    } finally {
+      next = items.length
+    }
+  }
+  await Promise.all(Array.from({ length: count }, worker))
+}
+
+function groupsOf(
+  rows: readonly Row[],
+  nameOf: (row: Row) => string,
+): readonly (readonly [Row, ...Row[]])[] {
+  const groups = new Map<string, [Row, ...Row[]]>()
+  for (const row of rows) {
+    const group = groups.get(nameOf(row))
+    if (group === undefined) groups.set(nameOf(row), [row])
+    else group.push(row)
+  }
+  return [...groups.values()]
+}
+
+/** Shows progress, but not more often than a person or a log needs it. */
+function meterOf({ terminal, clock }: Desk): (text: () => string) => void {
+  const periodMs = isTty(terminal.errors) ? PROGRESS_MS.terminal : PROGRESS_MS.log
+  let shownMs = clock.nowMs()
+  return (text) => {
+    if (clock.nowMs() - shownMs < periodMs) return
+    shownMs = clock.nowMs()
+    terminal.status(safe(text()))
+  }
+}
+
+function statusOf({ state, outcome }: Operation): Status {
+  if (state === 'succeeded') return 'paid'
+  if (state === 'awaitingApproval') return state
+  return outcome === 'unknown' ? 'unknown' : 'noEffect'
+}
+
+async function lookUp(desk: Desk, payments: readonly ListedPayment[]): Promise<readonly Row[]> {
+  const rows = payments.map((payment): Row => ({
+    ...payment,
+    operation: undefined,
+    status: 'notStarted',
+    problem: undefined,
+  }))
+  const meter = meterOf(desk)
+  await inTurns(rows, LOOKUPS_AT_ONCE, async (row) => {
+    row.operation = await findOperation(desk, row.key)
+    const status = row.operation && statusOf(row.operation)
+    if (status !== undefined) row.status = status === 'paid' ? 'paidBefore' : status
+    meter(() => `Looking for earlier payments: line ${row.line} …`)
+  })
+  return rows
+}
+
+const moneyOf = (units: bigint, asset: Asset): string =>
+  moneyText(amountText(units, asset), asset.name)
+
+const sumOf = (rows: readonly Row[]): bigint => rows.reduce((sum, { units }) => sum + units, 0n)
+
+const rowText = ({ line, units, asset, request }: Row): string =>
+  `Line ${line}, ${moneyOf(units, asset)} to ${request.to}`
+
+/** Such as `2-40, 43`. */
+function rangesOf(rows: readonly Row[]): string {
+  const ranges: [first: number, last: number][] = []
+  for (const { line } of rows) {
+    const range = ranges.at(-1)
+    if (range?.[1] === line - 1) range[1] = line
+    else ranges.push([line, line])
+  }
+  const shown = ranges.slice(0, SHOWN_MAX).map(([a, b]) => (a === b ? a : `${a}-${b}`))
+  return shown.join(', ') + (ranges.length > SHOWN_MAX ? ' and more, which --json lists' : '')
+}
+
+function paidBeforeLines(rows: readonly Row[]): readonly string[] {
+  const paid = rows.filter(({ status }) => status === 'paidBefore')
+  const timeOf = ({ operation }: Row): string => timeText(operation?.time ?? '')
+  const dayOf = (row: Row): string => timeOf(row).slice(0, 10)
+  const lines =
+    paid.length <= SHOWN_MAX
+      ? paid.map((row) => `${rowText(row)}, was paid on ${timeOf(row)}.`)
+      : groupsOf(paid, dayOf).map((same) => `Paid on ${dayOf(same[0])}: lines ${rangesOf(same)}.`)
+  return paid.length === 0
+    ? []
+    : [
+        ...lines,
+        'These rows are not paid again. If they are new payments, add --batch with a new name.',
+      ]
+}
+
+/** Count, sum and balance for the rows of one asset. */
+async function summaryOf(
+  { client, group, account = MAIN }: Desk,
+  rows: readonly [Row, ...Row[]],
+): Promise<{ readonly line: string; readonly isShort: boolean }> {
+  const [{ asset, request }] = rows
+  const open = rows.filter(({ status }) => status !== 'paidBefore')
+  const all = `${counted(rows.length, 'payment')} of ${moneyOf(sumOf(rows), asset)} in all, ${(rows.length - open.length).toLocaleString('en')} paid before`
+  if (open.length === 0) return { line: `${all}.`, isShort: false }
+  const { items } = await client.call('listBalances', { group, asset: request.asset })
+  const found = items.find((one) => one.account === account)
+  if (found === undefined && account !== MAIN)
+    fail('SERVICE_NOT_FOUND', `the service has no account "${account}"`)
+  if (found?.problem !== undefined) fail('SERVICE_REFUSED', safe(found.problem))
+  const balance = unitsOf(found?.amount ?? '0', asset)
+  // The balance may already lack the payments that are on their way.
+  const isShort = balance < sumOf(open.filter(({ status }) => status !== 'unknown'))
+  return {
+    line: `${all}. To pay: ${open.length.toLocaleString('en')} of ${moneyOf(sumOf(open), asset)}. The balance of ${moneyOf(balance, asset)} ${isShort ? 'is too low' : 'suffices'}.`,
+    isShort,
+  }
+}
+
+/** After an unknown outcome, such as in an outage, it starts no further row. */
+async function payRows(desk: Desk, rows: readonly Row[]): Promise<void> {
+  const meter = meterOf(desk)
+  const run = { done: 0, isStopped: false }
+  const showProgress = (problem?: Problem): void =>
+    meter(
+      () =>
+        `${run.done.toLocaleString('en')} of ${counted(rows.length, 'row')} done${problem === undefined ? '' : `: ${problem.message}`} …`,
+    )
+  const count = rows.some(({ asset }) => asset.isHidden) ? IN_FLIGHT.hidden : IN_FLIGHT.public
+  await inTurns(rows, count, async (row) => {
+    if (run.isStopped) return
+    const { key, operation: known } = row
+    // Equal keys can have references in different spellings, and a key takes only its first request.
+    const request =
+      known === undefined ? row.request : { ...row.request, reference: known.terms.reference }
+    try {
+      const write = { kind: 'pay', key, request, isRetry: known !== undefined } as const
+      const operation = await submit(desk, write, ({ problem }) => showProgress(problem))
+      Object.assign(row, { operation, status: statusOf(operation), problem: operation.problem })
+      if (isWaiting(operation)) run.isStopped = true
+    } catch (error) {
+      row.problem = problemOf(error)
+      const isRefused = /INVALID_REQUEST|NOT_FOUND|REFUSED|BUSY/.test(row.problem.code)
+      row.status = isRefused ? 'noEffect' : 'unknown'
+      if (!isRefused) run.isStopped = true
+    }
+    run.done += 1
+    showProgress()
+  })
+}
+
+function report(desk: Desk, rows: readonly Row[]): number {
+  const { terminal } = desk
+  const left = rows.filter(({ status }) => status !== 'paid' && status !== 'paidBefore')
+  const reasonOf = ({ status, problem }: Row): string =>
+    STATUS_TEXTS[status] + (problem === undefined ? '' : ` (${problem.message})`)
+  for (const same of groupsOf(left, reasonOf).slice(0, SHOWN_MAX)) {
+    const place = same.length === 1 ? rowText(same[0]) : `Lines ${rangesOf(same)}`
+    terminal.say(safe(`${place}: ${reasonOf(same[0])}.`))
+  }
+  const counts = Object.entries(STATUS_TEXTS).flatMap(([name, text]) => {
+    const count = rows.filter(({ status }) => status === name).length
+    return count === 0 && name !== 'paid' ? [] : [`${count.toLocaleString('en')} ${text}`]
+  })
+  const advice =
+    left.length === 0 ? '' : ' Run the same command again to continue; no row is paid twice.'
+  show(desk, `${counted(rows.length, 'row')}: ${counts.join(', ')}.${advice}`, {
+    items: rows.map(({ line, status, key, request, asset, operation, problem }) => ({
+      line,
+      status,
+      ...request,
+      asset: asset.name,
+      key,
+      time: operation?.time,
+      transaction: operation?.transaction,
+      problem,
+    })),
+  })
+  if (left.length === 0) return EXIT_OK
+  return left.every(({ status }) => status === 'noEffect') ? EXIT_FAILURE : EXIT_UNFINISHED
+}

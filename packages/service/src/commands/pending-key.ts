@@ -1,0 +1,53 @@
+/**
+ * The idempotency key of a command whose outcome has not been shown. The same command finds it again, so it takes effect once.
+ * @module
+ */
+import { createHash, randomUUID } from 'node:crypto'
+import { existsSync, linkSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { systemCodeOf } from '@bcos-ts/shell'
+import { fail } from '../errors.ts'
+import { placesIn, writeDurably } from '../store/files.ts'
+
+const KEY = /^command-[\da-f-]{36}$/
+
+export interface PendingKey {
+  readonly key: string
+  /** Whether no earlier run can have used it. */
+  readonly isNew: boolean
+  /** After this, the same command is a new one. */
+  forget(): void
+}
+
+export const digestOf = (value: unknown): string =>
+  createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 40)
+
+/** The key is durable when this returns. Throws `CLI_FILE_UNWRITABLE` and `SERVICE_DAMAGED`. */
+export function pendingKey(folder: string, request: unknown): PendingKey {
+  const file = join(placesIn(folder).commands, digestOf(request))
+  const fresh = `command-${randomUUID()}`
+  if (!existsSync(file)) writeDurably(file, fresh, publishFirst)
+  const key = readFileSync(file, 'utf8')
+  if (!KEY.test(key))
+    fail(
+      'SERVICE_DAMAGED',
+      `${file} is damaged; look with "bcos-ts operations --all" whether this command has taken effect, and then remove that file`,
+    )
+  return { key, isNew: key === fresh, forget: () => rmSync(file, { force: true }) }
+}
+
+export function hasPendingKeys(folder: string): boolean {
+  const { commands } = placesIn(folder)
+  return existsSync(commands) && readdirSync(commands).length > 0
+}
+
+/** Of two equal commands at the same time, both use the key of the first. */
+function publishFirst(draft: string, file: string): void {
+  try {
+    linkSync(draft, file)
+  } catch (error) {
+    if (systemCodeOf(error) !== 'EEXIST') throw error
+  } finally {
+    rmSync(draft)
+  }
+}

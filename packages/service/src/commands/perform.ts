@@ -1,0 +1,197 @@
+/**
+ * Runs the operations of a command until they have an outcome, and reports it.
+ * @module
+ */
+import { isBcosError, sleep } from '@bcos-ts/common'
+import { EXIT_OK, isTty } from '@bcos-ts/shell'
+import type { Kind, Operation, Problem, Requests } from '../api/types.ts'
+import type { ServiceCall } from '../call.ts'
+import { fail, operationOf, problemOf } from '../errors.ts'
+import { type Desk, safe, show, timeText } from './desk.ts'
+import { hasPendingKeys, pendingKey } from './pending-key.ts'
+
+/** The exit code of a command that may still take effect. */
+export const EXIT_UNFINISHED = 3
+const POLL_SECONDS = 2
+
+/** Sends one operation of a command, and resolves when it has succeeded. */
+export type Step = <TKind extends Kind>(
+  kind: TKind,
+  request: Requests[TKind],
+  upload?: ServiceCall['upload'],
+) => Promise<Operation>
+
+/** Thrown by a step that has not succeeded. */
+class Stopped extends Error {}
+
+const isOutage = (error: unknown): boolean => problemOf(error).code === 'SERVICE_UNAVAILABLE'
+
+export const isWaiting = ({ outcome, state }: Operation): boolean =>
+  outcome === 'unknown' && state !== 'awaitingApproval'
+
+/** An operation without effect is an answer too. Throws all other errors. */
+export function unlessFailed(error: unknown): Operation {
+  const operation = operationOf(error)
+  if (operation === undefined || problemOf(error).code === 'SERVICE_KEY_REUSED') throw error
+  return operation
+}
+
+export async function findOperation(desk: Desk, key: string): Promise<Operation | undefined> {
+  return (await desk.client.call('listOperations', { group: desk.group, key })).items[0]
+}
+
+/**
+ * Repeats a request until its operation has an outcome, waits for a person, or the time of `--wait` is over. It throws only for the first
+ * request, or for one that is refused.
+ */
+export async function follow(
+  { clock, timers, waitSeconds }: Desk,
+  send: (timing: { readonly wait: number }, isFirst: boolean) => Promise<Operation>,
+  onWaiting: (operation: Operation) => void,
+): Promise<Operation> {
+  const endMs = clock.nowMs() + 1000 * waitSeconds
+  const timing = { wait: Math.min(POLL_SECONDS, waitSeconds) }
+  let operation = await send(timing, true).catch(unlessFailed)
+  while (isWaiting(operation) && clock.nowMs() < endMs) {
+    const last = operation
+    onWaiting(last)
+    operation = await send(timing, false)
+      .catch(unlessFailed)
+      .catch(async (error: unknown) => {
+        if (!isOutage(error)) throw error
+        await sleep(timers, 1000 * POLL_SECONDS)
+        return { ...last, problem: problemOf(error) }
+      })
+  }
+  return operation
+}
+
+/** Sends a write with its key, and follows it. */
+export function submit<TKind extends Kind>(
+  desk: Desk,
+  write: Pick<ServiceCall, 'key' | 'upload'> & {
+    readonly kind: TKind
+    readonly request: Requests[TKind]
+    readonly isRetry: boolean
+  },
+  onWaiting: (operation: Operation) => void,
+): Promise<Operation> {
+  const { kind, request, isRetry, ...options } = write
+  const input: Requests[Kind] = request
+  return follow(
+    desk,
+    (timing, isFirst) =>
+      desk.client.call<Kind>(
+        kind,
+        { group: desk.group, ...input, ...timing, retry: isRetry && isFirst },
+        options,
+      ),
+    onWaiting,
+  )
+}
+
+/** Shows that an operation waits. A log gets only the reasons, each once. */
+export function progressOf({ terminal }: Desk): (operation: Operation) => void {
+  let shown = ''
+  return ({ text, problem }) => {
+    const line = safe(`${text}: ${problem === undefined ? 'waiting' : problem.message} …`)
+    if (line !== shown && (problem !== undefined || isTty(terminal.errors))) terminal.status(line)
+    shown = line
+  }
+}
+
+/** Reports an operation that has not succeeded. Throws its problem if it has had no effect. */
+export function reportUnsuccessful(desk: Desk, operation: Operation, advice: string): number {
+  const { text, state, outcome, problem } = operation
+  const reason = problem === undefined ? '' : ` (${problem.message})`
+  if (outcome !== 'unknown') {
+    if (desk.isJson) show(desk, '', operation)
+    fail(problem?.code ?? 'SERVICE_REFUSED', safe(`${text}: no effect${reason}`))
+  }
+  show(
+    desk,
+    state === 'awaitingApproval'
+      ? `${text}: this awaits a second person, who approves it in the web console. Nothing has happened yet. ${advice}`
+      : `${text}: the outcome is unknown${reason}, so it may still take effect. ${advice}`,
+    operation,
+  )
+  return EXIT_UNFINISHED
+}
+
+const REPEAT = 'Type the same command again to learn the outcome; it takes effect only once.'
+
+/**
+ * Runs a command of one or several operations. `request` tells it from other commands, and `steps` returns the sentence of a success.
+ * Its key stays on disk until the user has seen an outcome after which the command can safely begin anew. Resolves with the exit code.
+ */
+export async function perform(
+  desk: Desk,
+  request: unknown,
+  steps: (step: Step) => Promise<string>,
+): Promise<number> {
+  const pending =
+    desk.key === undefined
+      ? pendingKey(desk.folder, [desk.group, request])
+      : { key: desk.key, isNew: false, forget: () => {} }
+  const operations: Operation[] = []
+  const earlier: Operation[] = []
+  const step: Step = async (kind, input, upload) => {
+    const key = operations.length === 0 ? pending.key : `${pending.key}/${operations.length + 1}`
+    const known = pending.isNew ? undefined : await findOperation(desk, key)
+    // The user must learn of a refusal by a person before that person is asked again.
+    const isRetry = known !== undefined && (known.state !== 'declined' || desk.key !== undefined)
+    if (known?.state === 'succeeded' || known?.outcome === 'unknown') earlier.push(known)
+    const write = { kind, request: input, key, isRetry, ...(upload && { upload }) }
+    const operation = await submit(desk, write, progressOf(desk))
+    operations.push(operation)
+    if (operation.state !== 'succeeded') throw new Stopped()
+    return operation
+  }
+  try {
+    const sentence = await steps(step)
+    const [first] = earlier.length === operations.length ? earlier : []
+    const value = { ...operations.at(-1), isRepeated: first !== undefined }
+    show(desk, sentence + (first === undefined ? '' : repetitionText(desk, first)), value)
+    if (await isWritten(desk)) pending.forget()
+    return EXIT_OK
+  } catch (error) {
+    const last = error instanceof Stopped ? operations.pop() : undefined
+    const hasNoEffect =
+      last === undefined ? pending.isNew && isRefusal(problemOf(error)) : last.outcome !== 'unknown'
+    // Without any effect, a new key is as safe as the old one.
+    if (hasNoEffect && operations.length === 0) pending.forget()
+    for (const { text } of operations)
+      desk.terminal.say(safe(`${text}: done. The same command continues after this step.`))
+    if (last !== undefined) return reportUnsuccessful(desk, last, REPEAT)
+    if (!isOutage(error)) throw error
+    const problem = problemOf(error)
+    show(desk, `The outcome is unknown (${problem.message}). ${REPEAT}`, {
+      outcome: 'unknown',
+      problem,
+    })
+    return EXIT_UNFINISHED
+  }
+}
+
+/** For an error before a command has found its key. The user must not take it for the outcome of an earlier run. */
+export function warnOfEarlierRuns(
+  { folder, terminal }: Pick<Desk, 'folder' | 'terminal'>,
+  error: unknown,
+): void {
+  if (isBcosError(error, 'CLI_USAGE') || !isOutage(error) || !hasPendingKeys(folder)) return
+  terminal.say(`An earlier command is unfinished, and may still take effect. ${REPEAT}`)
+}
+
+/** The service gives these answers before it stores an operation. */
+const isRefusal = ({ code }: Problem): boolean =>
+  ['SERVICE_INVALID_REQUEST', 'SERVICE_NOT_FOUND', 'SERVICE_REFUSED'].includes(code)
+
+function repetitionText({ key }: Desk, { time }: Operation): string {
+  const anew = key === undefined ? 'type the command again' : 'use another key'
+  return ` This is the outcome of the same command of ${timeText(time)}, and nothing was repeated. To do it once more, ${anew}.`
+}
+
+/** Whether all that was printed has left this process. */
+function isWritten({ terminal }: Desk): Promise<boolean> {
+  return new Promise((resolve) => void terminal.output.write('', (error) => resolve(!error)))
+}

@@ -1,0 +1,90 @@
+/**
+ * Amounts as people type them and as spreadsheets save them. What has two readings is refused, and nothing is rounded.
+ * @module
+ */
+import { UsageError } from '@bcos-ts/shell'
+import type { Asset } from '../api/types.ts'
+import { safe } from './desk.ts'
+
+type Unit = Pick<Asset, 'name' | 'decimals' | 'isHidden'>
+
+/** The character between the whole part of a number and its decimals. */
+export type DecimalMark = '.' | ','
+
+/** Signs of a currency, and the names of the assets that they can stand for. */
+const CURRENCIES: readonly (readonly [sign: RegExp, asset: RegExp])[] = [
+  [/^(?:cn¥|元|圆|cny|rmb|yuan|人民币元?)$/, /cn[yh]|rmb|yuan|人民币|^元$/],
+  [/^¥$/, /cn[yh]|rmb|yuan|人民币|^元$|jpy|yen|日元/],
+  [/^(?:us\$|usd|美元)$/, /usd|美元/],
+  [/^(?:hk\$|hkd|港元|港币)$/, /hkd|港元|港币/],
+  [/^\$$/, /usd|hkd|sgd|aud|cad|dollar|美元|港元|港币/],
+  [/^(?:€|eur|欧元)$/, /eur|欧元/],
+  [/^(?:£|gbp|英镑)$/, /gbp|英镑/],
+]
+
+const NUMBER_FORMS: Readonly<Record<DecimalMark, RegExp>> = {
+  '.': /^(\d*|[1-9]\d{0,2}([, '])\d{3}(?:\2\d{3})*)(?:\.(\d+))?$/,
+  ',': /^(\d*|[1-9]\d{0,2}([. '])\d{3}(?:\2\d{3})*)(?:,(\d+))?$/,
+}
+
+/** Chinese writers also put a comma before four digits. */
+const AMBIGUOUS = /^(?:[1-9]\d{0,2}\.\d{3}|0*[1-9]\d*,\d{3,4})$/
+
+/** Full-width characters become narrow ones. NFKC alone would also read ² as 2. */
+const narrow = (text: string): string =>
+  text
+    .replaceAll(/[\uFF01-\uFF5E\uFFE1\uFFE5]/g, (wide) => wide.normalize('NFKC'))
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll('’', "'")
+    .trim()
+
+/** Whether a currency sign or a unit, such as `¥` or `元`, can mean this asset. */
+export function isSignOf(text: string, { name }: Unit): boolean {
+  const [sign, asset] = [narrow(text).toLowerCase(), name.toLowerCase()]
+  return (
+    sign === asset || CURRENCIES.some(([signs, assets]) => signs.test(sign) && assets.test(asset))
+  )
+}
+
+/** The amount in the smallest unit of its asset. `place` is the argument or the line. Throws `CLI_USAGE`. */
+export function typedUnits(typed: string, unit: Unit, place: string, mark?: DecimalMark): bigint {
+  const refuse = (reason: string): never => {
+    throw new UsageError(place, safe(`the amount "${typed.trim()}" ${reason}`))
+  }
+  const number = numberIn(narrow(typed), unit, refuse)
+  if (mark === undefined && AMBIGUOUS.test(number))
+    refuse(
+      `is ambiguous; write ${number.replace(/\D/, '')} or ${number.replace(',', '.')}0, or name the decimal mark with --decimal-mark`,
+    )
+  const [, whole, , decimals = ''] =
+    (mark === undefined ? (['.', ','] as const) : [mark])
+      .map((one) => NUMBER_FORMS[one].exec(number))
+      .find((found) => found !== null) ?? []
+  if (whole === undefined) return refuse('has misplaced separators; write it as 1250.50')
+  const fraction = decimals.replace(/0+$/, '')
+  if (fraction.length > unit.decimals)
+    refuse(`has too many decimals; ${unit.name} has ${unit.decimals}`)
+  const units = BigInt(whole.replaceAll(/\D/g, '') + fraction.padEnd(unit.decimals, '0'))
+  if (units === 0n) refuse('must be above 0')
+  if (units >= (unit.isHidden ? 2n ** 64n : 10n ** 60n))
+    refuse(`is more than ${unit.name} can count`)
+  return units
+}
+
+/** The digits and separators between the signs of the currency. */
+function numberIn(text: string, unit: Unit, refuse: (reason: string) => never): string {
+  if (/\de[+-]?\d/i.test(text))
+    refuse('has an exponent, so digits may be lost; give its cell a number format with all digits')
+  const [, before = '', number, after = ''] =
+    /^'?\+?([^\d.,]*)([.,]?\d(?:[\d.,' ]*\d)?)(\D*)$/.exec(text) ?? []
+  if (number === undefined) return refuse('is not a number')
+  for (const sign of [before.trim(), after.trim()]) {
+    if (sign === '' || isSignOf(sign, unit)) continue
+    refuse(
+      /[-−–()]/.test(sign)
+        ? 'is negative'
+        : `has "${sign}", which does not stand for ${unit.name}; write only the number`,
+    )
+  }
+  return number
+}

@@ -1,0 +1,114 @@
+import { Buffer } from 'node:buffer'
+import { describe, expect, it } from 'vitest'
+import { readList } from '../src/commands/list-file.ts'
+import { typedUnits } from '../src/commands/typed-amount.ts'
+
+const CNY = { name: 'cny', decimals: 2, isHidden: true }
+
+describe('a typed amount', () => {
+  it.each([
+    '1250.5',
+    '1,250.50',
+    '1.250,50',
+    '1250,5',
+    '1\u202F250,50',
+    "1'250.50",
+    '１，２５０．５０',
+    ' ￥1,250.50 ',
+    '1250.50元',
+    'CNY 1250.500',
+    "'1250.50",
+  ])('%j is 1250.50', (typed) => {
+    expect(typedUnits(typed, CNY, 'amount')).toBe(125_050n)
+  })
+
+  it.each([
+    ['1,234', 'ambiguous'],
+    ['1.234', 'ambiguous'],
+    ['1.200', 'ambiguous'],
+    ['1,2000', 'ambiguous'],
+    ['4.73E+07', 'exponent'],
+    ['0.125', 'too many decimals'],
+    ['-5', 'negative'],
+    ['5-', 'negative'],
+    ['(5.00)', 'negative'],
+    ['¥-5', 'negative'],
+    ['$5', 'does not stand for cny'],
+    ['5万', 'does not stand for cny'],
+    ['5²', 'does not stand for cny'],
+    ['12,34,567', 'misplaced'],
+    ['1 2', 'misplaced'],
+    ['31.12.2026', 'misplaced'],
+    ['0.00', 'above 0'],
+    ['####', 'not a number'],
+    ['', 'not a number'],
+    ['9'.repeat(20), 'more than cny can count'],
+  ])('%j is refused: %s', (typed, reason) => {
+    expect(() => typedUnits(typed, CNY, 'line 7')).toThrow(new RegExp(`^line 7: .*${reason}`))
+  })
+
+  it('has one reading with a decimal mark', () => {
+    const unit = { ...CNY, decimals: 3 }
+    expect(typedUnits('1,234', unit, '', '.')).toBe(1_234_000n)
+    expect(typedUnits('1,234', unit, '', ',')).toBe(1234n)
+    expect(() => typedUnits('12,34', unit, '', '.')).toThrow('misplaced')
+  })
+})
+
+const read = (content: string | Buffer) => readList('list.csv', Buffer.from(content))
+
+describe('the file of a list', () => {
+  const ROW = {
+    to: 'bank-b',
+    amount: '1,250.50',
+    asset: 'cny',
+    reference: '房租',
+    damage: undefined,
+  }
+
+  it.each<[string, string | Buffer, number]>([
+    ['no header', 'bank-b,"1,250.50",cny,房租', 1],
+    [
+      'a mark and empty rows',
+      '\uFEFFTo,Amount,Asset,Memo\r\n,,,\r\n\r\nbank-b,"1,250.50",cny,房租\r\n,,,\r\n',
+      4,
+    ],
+    ['another order', "sep=;\n备注;币种;序号;金额（元）;收款人\n'房租;cny;1;1,250.50;bank-b", 3],
+    [
+      'a title',
+      '"Payments,\nJanuary"\nPAYEE;AMOUNT;CURRENCY;REFERENCE\nbank-b;1,250.50;cny;="房租"',
+      4,
+    ],
+    ['UTF-16', Buffer.from('\uFEFFbank-b\t"1,250.50"\tcny\t房租\r\n', 'utf16le'), 1],
+    ['GBK', Buffer.from('bank-b,"1,250.50",cny,\u00B7\u00BF\u00D7\u00E2\r\n', 'latin1'), 1],
+  ])('can have %s', (_, content, line) => {
+    expect(read(content).rows).toEqual([{ ...ROW, line }])
+  })
+
+  it.each([
+    ['bank-b,1,250.50,cny', 'comma has split it'],
+    ['to,amount,memo\nbank-b,1,250.50', 'comma has split it'],
+    ['to,amount\nbank-b,1,250', 'comma has split it'],
+    ['to,amount,\nbank-b,12,5', 'comma has split it'],
+    ['bank-b,5,cny,a,b', 'more than 4 cells'],
+    ['bank-b,5,cny,"a\nbank-c,6,cny,b"', 'quote that is not closed'],
+  ])('has a damaged row in %j', (content, damage) => {
+    expect(read(content).rows[0]?.damage).toContain(damage)
+  })
+
+  it('takes a number after an amount as its reference', () => {
+    const [row] = read('to,amount,memo\nbank-b,100,001').rows
+    expect(row).toMatchObject({ amount: '100', reference: '001', damage: undefined })
+  })
+
+  it.each([
+    ['PK\u0003\u0004', 'save it as "CSV UTF-8"'],
+    ['to,amount\n', 'no payment'],
+    ['to,amount,sum\nbank-b,1,2', 'amount and sum mean the same'],
+    ['bank-b,1\nto,amount\nbank-b,2', 'line 1 may be a payment'],
+    ['bank-b,1,cny\nbank-b,2,cny,"a', 'line 2 has damaged quotes'],
+    ['bank-b,1\n'.repeat(20_001), 'a list can have 20,000 rows'],
+  ])('is refused as a whole (%#)', (content, reason) => {
+    expect(() => read(content)).toThrow(reason)
+  })
+})
