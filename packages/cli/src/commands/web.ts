@@ -269,7 +269,7 @@ function newOrganisation(folder: string, clock: Clock): Target {
 }
 
 /** The node of a folder, or that of the organisation in it. */
-function nodeIn(folder: string, clock: Clock): Target {
+export function nodeIn(folder: string, clock: Clock): Target {
   const place = existsSync(filesOf(folder).settings) ? filesOf(folder).node : folder
   const file = join(place, 'config.ini')
   if (!existsSync(file)) {

@@ -36,7 +36,7 @@ export async function awaitGroup(parts: Parts, name: string): Promise<boolean> {
   }
 }
 
-function obstacleIn(chain: ChainView | undefined, self: string): string | undefined {
+export function obstacleIn(chain: ChainView | undefined, self: string): string | undefined {
   if (chain === undefined) return 'waiting for the own node'
   const missing = chain.nodes.filter(({ name, role, agreedRole, isOnline, isFurther }) =>
     agreedRole === 'sealer'

@@ -1,0 +1,153 @@
+/**
+ * Finances an invoice through the services of the members, and leaves two more for the visitor.
+ * @module
+ */
+import { randomUUID } from 'node:crypto'
+import { Readable } from 'node:stream'
+import { text as textOf } from 'node:stream/consumers'
+import { utf8 } from '@bcos-ts/common'
+import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
+import {
+  type Kind,
+  LOCAL_ACTOR,
+  moneyText,
+  type Operation,
+  type Requests,
+  ServiceClient,
+  ServiceGateway,
+} from '@bcos-ts/service/internal'
+import { UsageError } from '@bcos-ts/shell'
+import { GROUP as group, type LocalAlliance, type MemberName } from './local-alliance.ts'
+
+const asset = 'cny'
+const ISSUED = '90000000.00'
+const OFFER_MINUTES = 28 * 24 * 60
+const INVOICES = {
+  financed: { number: 7731, goods: '1,200 battery packs for 48,300,000.00', price: '47318642.57' },
+  offered: { number: 7732, goods: '300 inverters for 12,600,000.00', price: '12348000.00' },
+  open: { number: 7733, goods: '80 km of cable for 2,150,000.00' },
+} as const
+
+export class Trade {
+  readonly #alliance: LocalAlliance
+  readonly #clients = new Map<MemberName, ServiceClient>()
+  /** Keys with it belong to this run. The other operations happen only in the first run of a folder. */
+  readonly #run = randomUUID()
+  #isClosed = false
+
+  constructor(alliance: LocalAlliance) {
+    this.#alliance = alliance
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    await Promise.all([...this.#clients.values()].map(({ gateway }) => gateway.close()))
+  }
+
+  async finance(say: (line: string) => void): Promise<void> {
+    const [run, invoice] = [this.#run, INVOICES.financed]
+    const issuing = async (): Promise<void> => {
+      await this.#write('bank-a', 'createAsset', { name: asset, decimals: 2 }, 'asset')
+      await this.#write('bank-a', 'issue', { asset, amount: ISSUED }, `issue-${run}`)
+      say(`bank-a has issued ${moneyText(ISSUED, asset)}, whose payments are hidden.`)
+    }
+    const [receivable] = await Promise.all([this.#invoice(invoice, run, say), issuing()])
+    const terms = { receivable, amount: invoice.price, asset }
+    await this.#offer(terms, run)
+    say(`bank-a has offered ${moneyText(invoice.price, asset)} for it, and locked that money.`)
+    await this.#alliance.retry('bank-b sees the offer', async () => {
+      const { items } = await this.#client('bank-b').call('listOffers', { group })
+      return items.some((one) => one.receivable?.number === receivable)
+    })
+    const { transaction } = await this.#write('bank-b', 'acceptOffer', terms, `sale-${run}`)
+    say('bank-b has accepted. One transaction has moved both the money and the receivable.')
+    for (const name of ['authority', 'bank-c'] as const) {
+      const { amount } = await this.#alliance.retry(`${name} sees the sale`, async () => {
+        const { items } = await this.#client(name).call('listPayments', { group, transaction })
+        return items[0]
+      })
+      say(`${name} sees that bank-a has paid bank-b ${moneyText(amount, asset)}.`)
+    }
+    say(`authority reads the invoice: ${await this.#read('authority', receivable)}`)
+  }
+
+  /** Resolves with the numbers of a receivable that has an offer, and of one that has none. */
+  async leaveWork(): Promise<readonly [offered: number, open: number]> {
+    const { offered, open } = INVOICES
+    const receivable = await this.#invoice(offered, 'offered', () => {})
+    const terms = { receivable, amount: offered.price, asset }
+    const [other] = await Promise.all([
+      this.#invoice(open, 'open', () => {}),
+      this.#offer(terms, 'offered'),
+    ])
+    return [receivable, other]
+  }
+
+  /** Resolves with the number of the confirmed receivable. */
+  async #invoice(
+    { number, goods }: { readonly number: number; readonly goods: string },
+    id: string,
+    say: (line: string) => void,
+  ): Promise<number> {
+    const name = `invoice-${number}.txt`
+    const content = utf8(`Invoice ${number}: ${goods} yuan, due in 90 days\n`)
+    const sent = await this.#write(
+      'bank-b',
+      'sendDocument',
+      { name, to: 'bank-c', content },
+      `document-${id}`,
+    )
+    const claim = { document: sent.result?.document ?? '', debtor: 'bank-c' }
+    const { result } = await this.#write('bank-b', 'createReceivable', claim, `claim-${id}`)
+    const receivable = result?.receivable ?? 0
+    say(`bank-b has sent ${name} to bank-c. Receivable ${receivable} is the claim to its payment.`)
+    await this.#write('bank-c', 'confirmReceivable', { receivable }, `confirmation-${id}`)
+    say('bank-c has confirmed the debt.')
+    return receivable
+  }
+
+  async #offer(terms: Requests['makeOffer'], id: string): Promise<void> {
+    await this.#write('bank-a', 'makeOffer', { ...terms, minutes: OFFER_MINUTES }, `offer-${id}`)
+  }
+
+  #read(name: MemberName, receivable: number): Promise<string> {
+    return this.#alliance.retry(`${name} has the invoice`, async () => {
+      const client = this.#client(name)
+      const { document } = await client.call('getReceivable', { group, receivable })
+      return (await textOf((await client.readDocument({ group, document })).pieces())).trim()
+    })
+  }
+
+  /** Its key makes it safe to repeat a write until the node of the member has the steps before it. */
+  #write<TKind extends Kind>(
+    name: MemberName,
+    kind: TKind,
+    request: Requests[TKind] & { readonly content?: Uint8Array },
+    id: string,
+  ): Promise<Operation> {
+    const { content } = request
+    const input: Requests[Kind] = Object.assign({}, request, { content: undefined })
+    return this.#alliance.retry(`${name} has done ${kind}`, async () => {
+      const client = this.#client(name)
+      const upload = content && (await client.gateway.storeUpload(Readable.from([content]), 0))
+      const options = { key: `demo-${id}`, ...(upload && { upload }) }
+      const operation = await client.call<Kind>(
+        kind,
+        { group, ...input, retry: true, wait: 2 },
+        options,
+      )
+      return operation.state === 'succeeded' && operation
+    })
+  }
+
+  #client(name: MemberName): ServiceClient {
+    const known = this.#clients.get(name)
+    if (known !== undefined) return known
+    const folder = this.#alliance.folderOf(name)
+    const init = this.#isClosed ? undefined : serviceInitOf(folder)
+    if (init === undefined) throw new UsageError(folder, 'it has no service')
+    const client = new ServiceClient(new ServiceGateway(init, { hasThread: false }), LOCAL_ACTOR)
+    this.#clients.set(name, client)
+    return client
+  }
+}
