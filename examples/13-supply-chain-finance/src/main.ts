@@ -16,7 +16,4 @@ process.on('exit', () => {
 
 startAlliance()
 await import('./trade.ts')
-if (process.stdout.isTTY) {
-  console.log(`\nThe auditor's key of the asset "deposits" is ${folder}/regulator/deposits.pem`)
-  spawnSync('bcos-ts', ['web', 'regulator'], { stdio: 'inherit' })
-}
+if (process.stdout.isTTY) spawnSync('bcos-ts', ['web', 'regulator'], { stdio: 'inherit' })

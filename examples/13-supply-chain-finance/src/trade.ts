@@ -1,7 +1,7 @@
 // A supplier sends an invoice to its buyer, and sells the receivable to a bank for hidden deposit money.
-import { writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import {
   createBackedAsset,
   createViewingKey,
@@ -42,12 +42,11 @@ const [bank, supplier, buyer, rival, regulator] = await Promise.all([
   connect('regulator'),
 ])
 
-// The bank hides a round sum of its deposit token. The regulator gives it only a public key.
-const auditor = generateAccountKey('secp256k1')
+// The bank hides a round sum of its deposit token. The group requires the regulator's public key as auditor.
+const auditor = privateKeyFromPem(readFileSync('regulator/keys/viewing.pem', 'utf8'))
 const { abi, code } = await compiledContract('Token', bank.account.suite.name)
 const { address: token } = await Contract.deploy({ ...bank, abi }, code, ['Deposits', DEPOSIT])
 await createBackedAsset(bank.hidden, asset, { token, auditor: publicViewingKey(auditor.secretKey) })
-writeFileSync(`regulator/${asset}.pem`, privateKeyToPem(auditor), { mode: 0o600 })
 const money = await openWallet(bank)
 await money.deposit(token, DEPOSIT)
 await money.collect()

@@ -20,8 +20,8 @@ export const [ALLIANCE, SQL_STORAGE] = [guide('alliance'), guide('sql-storage')]
 /** Needs Node.js 22, which `guides.test.ts` provides. */
 export const ETHEREUM = guide('ethereum')
 
-/** Runs in `supply-chain.test.ts`. */
-export const SUPPLY_CHAIN = guide('supply-chain-finance')
+/** Run in `supply-chain.test.ts`. */
+export const [SUPPLY_CHAIN, PAY] = [guide('supply-chain-finance'), guide('pay')]
 
 /** Start many processes, and show no TypeScript. */
 export const SLOW_GUIDES = [
@@ -34,5 +34,5 @@ export const SLOW_GUIDES = [
 
 /** All other guides run in `snippets.test.ts`. */
 export const QUICK_GUIDES = GUIDES.filter(
-  (page) => ![ALLIANCE, SQL_STORAGE, ETHEREUM, SUPPLY_CHAIN, ...SLOW_GUIDES].includes(page),
+  (page) => ![ALLIANCE, SQL_STORAGE, ETHEREUM, SUPPLY_CHAIN, PAY, ...SLOW_GUIDES].includes(page),
 )

@@ -1,30 +1,26 @@
 // @module-tag long
-/** The guide and the example, on one alliance. `BCOS_TS_SCREENSHOTS=FOLDER` also writes the pictures of the guide. */
+/** The guide, the example and the guide on payments, on one alliance. */
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Client, Documents, httpTransport } from '@bcos-ts/sdk'
 import { reservePorts } from '@bcos-ts/testing/servers'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../../common/test/until.ts'
-import { errorsOf, openBrowser, whyNoBrowser } from '../../../web/test/browser.ts'
-import { blocksOf, isLeftOut, ROOT } from './blocks.ts'
+import { blocksOf, commandsOf, ROOT } from './blocks.ts'
 import { filesIn, packetsOf, placesWith } from './leaks.ts'
-import { SUPPLY_CHAIN } from './pages.ts'
+import { PAY, SUPPLY_CHAIN } from './pages.ts'
 import { Reader } from './reader.ts'
 
 const EXAMPLE = join(ROOT, 'examples/13-supply-chain-finance')
 /** In the order of their ports. */
-const NAMES = ['bank-a', 'bank-b', 'supplier', 'buyer', 'regulator']
+const NAMES = ['bank-a', 'bank-b', 'regulator', 'supplier', 'buyer']
 const [PUBLIC_DEPOSIT, PRICE] = [9_000_000_000n, 4_731_864_257n]
-const INVOICE = ['battery packs', 'invoice-7731', 4_830_000_000n]
-
-const reason = whyNoBrowser()
-const pictures = process.env['BCOS_TS_SCREENSHOTS']
+const PRICE_TEXTS = ['47318642.57', '47,318,642.57']
+const INVOICE = ['battery packs', 'invoice-7731', '48,300,000.00', 4_830_000_000n]
 
 describe('supply-chain finance', () => {
   const blocks = blocksOf(SUPPLY_CHAIN)
-  const [web = '', stop = ''] = blocks.filter(isLeftOut).map(({ code }) => code.trim())
   let reader: Reader
   let firstPort = 0
 
@@ -74,6 +70,11 @@ describe('supply-chain finance', () => {
         )
     for (const list of ['payments', 'documents'])
       keep(list, await reader.type(`bcos-ts index ${list} bank-b`))
+    const payments = await reader.type('bcos-ts payments --all -d bank-b')
+    expect(payments).toMatch(/bank-a +│ supplier +│ a hidden amount of cny +│ sale/)
+    const refusal = await reader.type('bcos-ts invoice save 1 stolen.txt -d bank-b', 1)
+    expect(refusal).toContain('no party')
+    keep('commands', [payments, refusal, await reader.type('bcos-ts invoice list -d bank-b')])
     return answers
   }
 
@@ -89,14 +90,14 @@ describe('supply-chain finance', () => {
   afterAll(() => reader.shell.close())
 
   it('works as the guide says, from an empty folder', async () => {
+    const commands = blocks.filter(({ marks }) => !marks.has('file:')).flatMap(commandsOf)
+    expect(commands).toHaveLength(8)
     await reader.follow(blocks, async (block) => {
-      if (block.language === 'text')
+      if (block.code.startsWith('bcos-ts'))
         await until('all nodes are up to date', () => haveAllArrived().catch(() => false))
       return reader.perform(block)
     })
-    expect(readFileSync(pathOf('buyer/invoice.txt'))).toEqual(
-      readFileSync(pathOf('supplier/invoice-7731.txt')),
-    )
+    expect(readFileSync(pathOf('audited.txt'))).toEqual(readFileSync(pathOf('invoice-7731.txt')))
   })
 
   it('works as the example says', async () => {
@@ -105,51 +106,22 @@ describe('supply-chain finance', () => {
     expect(readFileSync(join(EXAMPLE, 'README.md'), 'utf8')).toContain(`text\n${printed}\`\`\``)
   })
 
-  it.skipIf(reason !== undefined)(
-    `shows the regulator invoice and price${reason ? ` (skipped: ${reason})` : ''}`,
-    async () => {
-      const [, link = ''] = await reader.start(web).printed(/(http:\S+#login=\S+)\n/)
-      const browser = await openBrowser()
-      onTestFinished(() => browser.close())
-      const page = await browser.newPage({
-        viewport: { width: 1440, height: 860 },
-        locale: 'en-GB',
-      })
-      const errors = errorsOf(page)
-      const follow = (name: string) => page.getByRole('link', { name, exact: true }).click()
-      await page.goto(link)
-      await follow('Documents')
-      await follow('Document 0')
-      await page.getByRole('button', { name: 'Read', exact: true }).click()
-      await page.getByText('1,200 battery packs for 4830000000 fen').waitFor()
-      await follow('Assets')
-      await follow('Hidden payments')
-      await page.getByLabel('Asset', { exact: true }).fill('cny')
-      await page
-        .getByLabel('Viewing key of the auditor')
-        .setInputFiles(pathOf('regulator/auditor.pem'))
-      await page.getByRole('button', { name: 'Decrypt' }).click()
-      await page
-        .getByRole('row', { name: /Settlement 4,731,864,257 cny.*bank-a.*supplier/ })
-        .waitFor()
-      expect(errors).toEqual([])
-      if (pictures === undefined) return
-      await page.screenshot({ path: join(pictures, 'supply-chain-audit.png') })
-      await page.getByRole('button', { name: '中文' }).click()
-      await page.screenshot({ path: join(pictures, 'supply-chain-audit-zh.png') })
-    },
-  )
+  it('pays as the guide on payments says', async () => {
+    await reader.type('ln -s bank-a alliance')
+    await reader.follow(blocksOf(PAY))
+    await reader.type('rm alliance')
+  })
 
   it('leaves neither in the disk, logs, answers or packets of the other bank', async () => {
     const answers = await answersToRival()
-    await reader.type(stop)
+    await reader.type('for script in */stop_all.sh; do sh "$script"; done')
     const disk = filesIn(pathOf('bank-b'))
-    // The search would miss what LevelDB has compressed.
-    expect([...disk.keys()].filter((path) => path.endsWith('.ldb'))).toEqual([])
+    // The search would miss what LevelDB has compressed. The journal of the service has only the member's own operations.
+    expect([...disk.keys()].filter((path) => /node0.*\.ldb$/.test(path))).toEqual([])
     expect([...disk.keys()]).toContainEqual(expect.stringContaining('/log/log_'))
     for (const places of [disk, answers, packetsOf('bank-b', pathOf('.packets'))]) {
       expect(placesWith(PUBLIC_DEPOSIT, places)).not.toEqual([])
-      for (const secret of [PRICE, PUBLIC_DEPOSIT - PRICE, ...INVOICE])
+      for (const secret of [PRICE, PUBLIC_DEPOSIT - PRICE, ...PRICE_TEXTS, ...INVOICE])
         expect(placesWith(secret, places), String(secret)).toEqual([])
     }
     // The same search finds the invoice in the packets of a recipient, which stores it encrypted.
