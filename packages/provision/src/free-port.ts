@@ -11,6 +11,7 @@ export function listenObstacle(host: string, port: number): Promise<string | und
   })
 }
 
+/** Whether this process could listen there now. */
 export async function isFree(host: string, port: number): Promise<boolean> {
   return (await listenObstacle(host, port)) === undefined
 }

@@ -2,6 +2,8 @@
  * What the web console and the commands need. It is no part of the public interface.
  * @module
  */
+import * as commands from './commands/index.ts'
+
 export { type ApiCaller, HttpApi } from './api/http.ts'
 export { openApiDocument } from './api/openapi.ts'
 export { API_PATH } from './api/routes.ts'
@@ -12,5 +14,6 @@ export { ServiceGateway } from './gateway.ts'
 export { LOCAL_ACTOR } from './host.ts'
 export { operationOf } from './errors.ts'
 export type { Desk } from './commands/desk.ts'
-export * as commands from './commands/index.ts'
+/** The commands of a member. */
+export { commands }
 export type { DecimalMark } from './commands/typed-amount.ts'

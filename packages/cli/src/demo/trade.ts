@@ -2,10 +2,9 @@
  * Finances an invoice through the services of the members, and leaves two more for the visitor.
  * @module
  */
-import { randomUUID } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { text as textOf } from 'node:stream/consumers'
-import { utf8 } from '@bcos-ts/common'
+import { systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import {
   type Kind,
@@ -32,7 +31,7 @@ export class Trade {
   readonly #alliance: LocalAlliance
   readonly #clients = new Map<MemberName, ServiceClient>()
   /** Keys with it belong to this run. The other operations happen only in the first run of a folder. */
-  readonly #run = randomUUID()
+  readonly #run = toHex(systemRandom.bytes(16))
   #isClosed = false
 
   constructor(alliance: LocalAlliance) {

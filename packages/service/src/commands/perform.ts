@@ -30,7 +30,7 @@ export const isWaiting = ({ outcome, state }: Operation): boolean =>
   outcome === 'unknown' && state !== 'awaitingApproval'
 
 /** An operation without effect is an answer too. Throws all other errors. */
-export function unlessFailed(error: unknown): Operation {
+function unlessFailed(error: unknown): Operation {
   const operation = operationOf(error)
   if (operation === undefined || problemOf(error).code === 'SERVICE_KEY_REUSED') throw error
   return operation
