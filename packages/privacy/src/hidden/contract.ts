@@ -189,6 +189,7 @@ export interface AccountView {
   readonly note: Uint8Array
 }
 
+/** The viewing key and the encrypted balances of an account. Throws if it is not open. */
 export async function readAccount(
   contract: HiddenAssetReader,
   asset: string,

@@ -37,6 +37,7 @@ interface KeyChange {
   readonly link: Uint8Array
 }
 
+/** The present viewing key of a holder, and the earlier ones that it opens. */
 export interface KeyRing {
   readonly hasSettlement: boolean
   /** By default for the present key. */
@@ -67,6 +68,7 @@ export async function readKeyChanges(
   return changes
 }
 
+/** Follows the changes of a viewing key back, from the key that the holder has. */
 export async function readKeyRing(
   contract: HiddenAssetReader,
   holder: KeyHolder,

@@ -23,6 +23,7 @@ const AMOUNTS_HEAD = 4 * 32
 
 type Log = LoggedTransaction['logs'][number]
 
+/** A hidden payment, as the log of its transaction shows it. */
 export interface LoggedPayment {
   /** The position of its log in the receipt. */
   readonly event: number

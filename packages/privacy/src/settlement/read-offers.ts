@@ -32,6 +32,7 @@ export interface HiddenOffer {
   readonly endBlock: number
 }
 
+/** An offer as the chain stores it, with its amount still encrypted. */
 export interface StoredOffer {
   readonly offer: Omit<HiddenOffer, 'amount'>
   /** As bytes, because different ones can give the same text. */
@@ -41,6 +42,7 @@ export interface StoredOffer {
   readonly amounts: Uint8Array
 }
 
+/** Throws if no offer has this id. */
 export async function readOffer(contract: HiddenAssetReader, given: string): Promise<StoredOffer> {
   if (!isHex(bareAddress(given), 32))
     throw new InvalidPrivacyInputError('id of an offer', 'it does not have 64 hexadecimal digits')
@@ -82,6 +84,7 @@ export async function* offerIds(
   }
 }
 
+/** `undefined` if the ring lacks the key of this reader. */
 export function amountOf(
   { statement, amounts }: StoredOffer,
   keys: KeyRing,

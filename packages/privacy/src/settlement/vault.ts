@@ -138,6 +138,7 @@ export function isCancelled(error: unknown): boolean {
   )
 }
 
+/** `undefined` unless a token or the coin backs the asset. */
 export async function findVault(
   contract: HiddenAssetReader,
   asset: string,

@@ -52,6 +52,7 @@ const PATTERNS = Object.keys(ROUTES)
     ),
   }))
 
+/** Checks the right, the rate and the form of each request, and passes it to the service. */
 export class HttpApi {
   readonly #findGateway: () => ServiceGateway | undefined
   readonly #clock: Clock

@@ -150,6 +150,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   referenceHint: '（可选，仅本机构可见）',
   requestedBy: '经办人',
   ruleAccounts: '无需复核的账户',
+  ruleRenewed: '；{people} 的密码或令牌已更换',
   ruleExempt: '；以下账户无需复核：{accounts}',
   ruleLimits: '；不超过 {limits} 的付款无需复核',
   ruleNeedsTwo: '规则至少需要两个人。可在“设置”页面添加用户。',

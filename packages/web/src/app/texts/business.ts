@@ -159,6 +159,7 @@ export const en = {
   referenceHint: '(optional; only this organisation sees it)',
   requestedBy: 'Requested by',
   ruleAccounts: 'Accounts that need no second person',
+  ruleRenewed: '; the password or token of {people} is new',
   ruleExempt: '; these accounts are exempt: {accounts}',
   ruleLimits: '; one person alone may pay up to {limits}',
   ruleNeedsTwo: 'A rule needs at least two people. The page Settings adds users.',

@@ -66,7 +66,7 @@ export function operationText(
   party = words.party,
 ): string {
   const { b, money, list } = words
-  if (kind === 'setApprovalRule') return ruleText(words, terms.rule)
+  if (kind === 'setApprovalRule') return ruleText(words, terms.rule, terms.renewed)
   const { to, buyer, debtor, name, receivable, decimals, account, contract } = terms
   const variants: Partial<Record<typeof kind, BusinessText | false>> = {
     createAsset: terms.isPublic === true && 'do_createPublicAsset',
@@ -88,7 +88,11 @@ export function operationText(
   })
 }
 
-export function ruleText({ b, money, list }: Words, rule: ApprovalRule | undefined): string {
+export function ruleText(
+  { b, money, list }: Words,
+  rule: ApprovalRule | undefined,
+  renewed: readonly string[] = [],
+): string {
   if (rule === undefined || rule.people.length === 0) return b('ruleNone')
   const { people, limits, exemptAccounts = [] } = rule
   const allowed = limits.map(({ asset, amount, perDay }) =>
@@ -103,5 +107,6 @@ export function ruleText({ b, money, list }: Words, rule: ApprovalRule | undefin
     b('ruleTwoOf', { people: list(people) }),
     limits.length > 0 ? b('ruleLimits', { limits: list(allowed) }) : '',
     exemptAccounts.length > 0 ? b('ruleExempt', { accounts: list(exemptAccounts) }) : '',
+    renewed.length > 0 ? b('ruleRenewed', { people: list(renewed) }) : '',
   ].join('')
 }
