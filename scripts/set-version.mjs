@@ -19,6 +19,7 @@ if (entries.length === 0) {
 const before = manifestOf('cli').version
 if (run(join(ROOT, 'node_modules', '.bin', 'changeset'), ['version']) !== 0) process.exit(1)
 const { version } = manifestOf('cli')
+rewrite('package.json', (text) => text.replace(`"version": "${before}"`, `"version": "${version}"`))
 rewrite('CHANGELOG.md', (text) =>
   text.replace(/^## /m, () => `## ${version}\n\n${entries.join('')}\n## `),
 )
