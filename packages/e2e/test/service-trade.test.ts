@@ -1,6 +1,7 @@
 // @module-tag long
 /** The services of three members with their agents: invoices, cheating parties, and accounts with other keys. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { until } from '../../common/test/until.ts'
 import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
@@ -79,6 +80,21 @@ describe('the services of an alliance', () => {
     )
   })
 
+  it('confirm no second copy of an invoice, but another one of the same name and size', async () => {
+    for (const [content, key] of [
+      ['1,000 yuan', 'copy'],
+      ['3,000 yuan', 'other'],
+    ] as const)
+      await write(supplier, 'receivables', {
+        document: (await upload(content, key)).json.result.document,
+        debtor: 'buyer',
+      })
+    await expect(write(buyer, 'confirmations', { receivable: 3 })).rejects.toThrow(
+      'receivable 1 for an invoice with the same content',
+    )
+    await write(buyer, 'confirmations', { receivable: 4 })
+  })
+
   it('keep the money of an offer until its receiver declines it', async () => {
     const { offer } = (await write(bank, 'offers', { ...PRICE, amount: '1' })).result
     await expectBalances(bank, [{ amount: '4999.00', locked: '1.00' }])
@@ -100,7 +116,7 @@ describe('the services of an alliance', () => {
         .map(({ kind }: { kind: string }) => kind)
         .filter((kind: string) => kind !== 'receipt')
     await expect.poll(() => kindsOf(supplier)).toEqual(['offer', 'offer', 'offer', 'payment'])
-    expect(await kindsOf(buyer)).toEqual(['document'])
+    expect(await kindsOf(buyer)).toEqual(['document', 'document', 'document'])
   })
 
   it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
@@ -145,6 +161,32 @@ describe('the services of an alliance', () => {
     expect([status, json.message]).toEqual([200, undefined])
     expect(await supplier.askNode('getTransactionByHash', json.transaction)).toMatchObject({
       from: next,
+    })
+  })
+
+  it('keep a new approval rule through the loss of secret and settings', async () => {
+    const { machine } = bank
+    for (const name of ['ann', 'bo']) await bank.addUser(name)
+    await bank.killConsole()
+    await bank.startConsole('--users', 'users')
+    await bank.administer('/api/v1/groups/trade/approval-rule', {
+      people: ['ann', 'bo'],
+      limits: [],
+    })
+    await bank.killConsole()
+    for (const path of ['service', 'keys/service.secret'])
+      rmSync(bank.pathOf(path), { recursive: true })
+    const pay = ['pay', 'supplier', '1', 'cny']
+    expect((await machine.run(...pay)).err).toContain('service.secret is lost')
+    await machine.do(
+      'recover',
+      'bank.recovery',
+      '--passphrase-file',
+      join(members.parent, 'passphrase'),
+    )
+    expect(await machine.run(...pay)).toMatchObject({
+      exitCode: 3,
+      out: expect.stringContaining('awaits a second person'),
     })
   })
 })

@@ -3,6 +3,7 @@ import type { AgentControl } from '@bcos-ts/alliance/agent'
 import { bareHex, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { votedFunctions } from '@bcos-ts/node/internal'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { accountOf, generateAccount, NativeAddress } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
@@ -100,6 +101,16 @@ it('signs the vote of an account that has none, and nothing else', async () => {
   const call = { group: 1, to, data: toHex(data), account: generateAccount(suite).address }
   const other = toHex(selectorOf('setAccounts(string,string)', suite))
   expect(await at(a).signVote({ ...call, data: other })).toEqual({})
+  const retire =
+    toHex(selectorOf('retireAccount(address,address)', suite)) + '11'.repeat(20).padStart(64, '0')
+  const retirement = (successor: string) =>
+    at(a).signVote({
+      ...call,
+      to: GROUP_MEMBERS_ADDRESS,
+      data: retire + successor.padStart(64, '0'),
+    })
+  expect(await retirement(call.account)).toEqual({})
+  expect(await retirement('')).toHaveProperty('raw')
   expect(await at(a).signVote({ ...call, account: b.id })).toEqual({})
   expect(await at(authority).signVote(call)).toEqual({})
   const { raw = '' } = await at(a).signVote(call)

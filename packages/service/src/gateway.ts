@@ -165,6 +165,7 @@ export class ServiceGateway {
       members: () => host.members(),
       groups: () => host.groups(),
       register: (init) => host.register(init),
+      backUp: () => host.backUp(),
       keepKey: (file) => host.keepKey(file),
       failed: onFailure,
     }

@@ -27,6 +27,8 @@ export interface MemberHost {
   }): Promise<{ readonly owner?: string }>
   /** Backs up a new key file. If that fails, it removes the file and throws. */
   keepKey(file: string): Promise<void>
+  /** Backs up keys and settings, or throws. Resolves with the files that the backup has and the folder has lost. */
+  backUp(): Promise<readonly string[]>
 }
 
 /** Where the files and the node of a member are. */

@@ -22,6 +22,7 @@ await serveThread((place: MemberPlace, owner: WorkerChannel<ThreadOwner>) => {
     members: () => owner.call('members'),
     groups: () => owner.call('groups'),
     register: (init) => owner.call('register', init),
+    backUp: () => owner.call('backUp'),
     keepKey: (file) => owner.call('keepKey', file),
   }
   let service: RunningService | undefined

@@ -129,7 +129,7 @@ export class Service {
     if (journal === undefined) return undefined
     const connection = new Connection(init, 'websocket')
     try {
-      const hasRun = connection.keys.hasSecret()
+      const hasRun = await connection.keys.hasSecret()
       const settings = new Settings(init.folder, hasRun)
       if (!hasRun) settings.change({})
       const service = new Service(

@@ -154,11 +154,16 @@ describe('an approval rule', () => {
     })
   })
 
-  it('survives a restart with what waits, and ends with two people', async () => {
+  it('survives a restart with what waits, and ends with two people and a backup', async () => {
     await maker.gateway.close()
-    maker = members.open('bank', { actor: actor('maker') })
+    const failures = [new Error('the disk is full')]
+    const backUp = async () => (failures.length === 0 ? [] : Promise.reject(failures.pop()))
+    maker = members.open('bank', { actor: actor('maker'), backUp })
     const { items } = await maker.call('listOperations', { group, unfinished: true })
-    await approve(actor('checker'), items.find(({ key }) => key === 'end')!.id)
+    const { id } = items.find(({ key }) => key === 'end')!
+    await expect(approve(actor('checker'), id)).rejects.toThrow('the rule is unchanged')
+    expect(await pay(maker, '1000')).toMatchObject(WAITING)
+    await approve(actor('checker'), id)
     expect(await pay(maker, '1000')).toMatchObject({ state: 'succeeded' })
   })
 })

@@ -84,7 +84,8 @@ describe.each([false, true])('business by name, with national cryptography: %s',
       amount: 1_864_250n,
       asset: 'cny',
     })
-    expect(inspectEvidence(evidence).isFinal).toBe(true)
+    const answer = await rival.call('getEvidence', { group, transaction })
+    expect(inspectEvidence(JSON.stringify(answer)).isFinal).toBe(true)
   })
 
   if (isGuomi) return

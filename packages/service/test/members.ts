@@ -20,7 +20,11 @@ export interface Members {
   /** Starts a service of the member on this thread. Close its gateway to stop it. */
   open(
     name: string,
-    options?: { readonly actor?: Actor; readonly parts?: ServiceInit['parts'] },
+    options?: {
+      readonly actor?: Actor
+      readonly parts?: ServiceInit['parts']
+      readonly backUp?: ServiceInit['host']['backUp']
+    },
   ): ServiceClient
   stop(): Promise<void>
 }
@@ -58,6 +62,7 @@ export async function startMembers(
             accounts.get(self)?.set(account, { address: `0x${account}`, group, label })
           return {}
         },
+        backUp: async () => [],
         keepKey: async () => {},
       },
     }
@@ -66,8 +71,10 @@ export async function startMembers(
     nodeUrl: node.url,
     client,
     initOf,
-    open: (name, { actor = LOCAL_ACTOR, parts = {} } = {}) => {
-      const gateway = new ServiceGateway({ ...initOf(name), parts }, { hasThread: false })
+    open: (name, { actor = LOCAL_ACTOR, parts = {}, backUp } = {}) => {
+      const init = initOf(name)
+      const host = { ...init.host, ...(backUp && { backUp }) }
+      const gateway = new ServiceGateway({ ...init, host, parts }, { hasThread: false })
       gateways.push(gateway)
       return new ServiceClient(gateway, actor)
     },

@@ -288,6 +288,7 @@ export class ServiceSteps {
         members: async () => members,
         groups: async () => [{ number: group.id, name: 'bank', mayWrite: true }],
         register: async () => ({}),
+        backUp: async () => [],
         keepKey: async () => {},
       },
       parts: { time, transport: this.#transport() },

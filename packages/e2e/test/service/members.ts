@@ -54,8 +54,15 @@ export class Member {
     return join(this.machine.folder, 'alliance', path)
   }
 
-  async startConsole(): Promise<void> {
-    const words = [this.machine.program, 'web', 'alliance', '--port', new URL(this.url).port]
+  async startConsole(...options: readonly string[]): Promise<void> {
+    const words = [
+      this.machine.program,
+      'web',
+      'alliance',
+      '--port',
+      new URL(this.url).port,
+      ...options,
+    ]
     const child = spawn(process.execPath, words, {
       cwd: this.machine.folder,
       stdio: ['ignore', 'pipe', 'inherit'],
@@ -66,6 +73,21 @@ export class Member {
     await until(
       'the console runs',
       () => child.exitCode !== null || this.#printed.includes('#login='),
+    )
+  }
+
+  /** Adds an administrator to the file `users`. */
+  async addUser(name: string): Promise<void> {
+    const password = join(this.machine.folder, 'password')
+    writeFileSync(password, `the password of ${name}`)
+    await this.machine.do(
+      'web',
+      '--users',
+      'users',
+      '--add-user',
+      name,
+      '--password-file',
+      password,
     )
   }
 
@@ -141,7 +163,10 @@ export class Member {
       method: 'POST',
       body: JSON.stringify({ token }),
     })
-    const headers = { Cookie: login.headers.get('set-cookie')?.split(';')[0] ?? '' }
+    const headers = {
+      Cookie: login.headers.get('set-cookie')?.split(';')[0] ?? '',
+      'Idempotency-Key': path,
+    }
     const response = await fetch(this.url + path, {
       method: 'POST',
       headers,

@@ -19,6 +19,8 @@ export interface OwnKeys {
   readonly keep: (file: string) => Promise<void>
   /** The same for a key that a browser has created. It is saved in `keys/web`, and never replaces a file. */
   readonly keepText: (name: string, text: string) => Promise<void>
+  /** Backs up keys and settings now. Resolves with the files that the backup has and the folder has lost. */
+  readonly backUp: () => Promise<readonly string[]>
   /** Makes the backups contain `./account`, where commands created accounts before. */
   readonly includeFormerAccounts: () => Promise<void>
 }
@@ -49,6 +51,12 @@ export function ownKeysOf(given: string | undefined): OwnKeys | undefined {
       mkdirSync(dirname(file), { recursive: true })
       writeFileSync(file, text, { mode: 0o600, flag: 'wx' })
       await keep(file)
+    },
+    backUp: async () => {
+      if (!hasBackups()) return []
+      const { backUpNewKey, readBackupStatus } = await import('@bcos-ts/recovery')
+      await backUpNewKey(folder, systemClock)
+      return (readBackupStatus(folder).lost ?? []).map((path) => resolve(folder, path))
     },
     includeFormerAccounts: async () => {
       if (

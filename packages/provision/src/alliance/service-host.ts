@@ -27,6 +27,7 @@ interface ServiceParts {
       label: string | undefined
     }): Promise<{ readonly owner?: string }>
     keepKey(file: string): Promise<void>
+    backUp(): Promise<readonly string[]>
   }
 }
 
@@ -47,6 +48,7 @@ export function serviceInitOf(folder: string): ServiceParts | undefined {
         await agent.register({ ...request, right: 'write', ...(label !== undefined && { label }) })
         return agent.ownerToAccept({ account, group })
       },
+      backUp: async () => (await ownKeysOf(folder)?.backUp()) ?? [],
       keepKey: async (file) => ownKeysOf(folder)?.keep(file),
     },
   }

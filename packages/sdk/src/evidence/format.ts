@@ -139,7 +139,10 @@ const FILE: Shape = {
 
 /** Checks the form of evidence or of its JSON text. Other members are refused, because people could believe them. */
 export function readEvidence(given: unknown): Evidence {
-  const value = typeof given === 'string' ? parsed(given) : given
+  const whole = typeof given === 'string' ? parsed(given) : given
+  // The service of a member answers with this wrapper.
+  const value =
+    isObject(whole) && Object.keys(whole).join() === 'evidence' ? whole['evidence'] : whole
   if (isObject(value) && 'disclosure' in value && 'evidence' in value)
     throw new InvalidEvidenceError(
       'it discloses a hidden payment: use verifyHiddenPayment in the console',

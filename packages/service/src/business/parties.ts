@@ -135,7 +135,10 @@ export class Parties {
       const [chosen, other] =
         usable.length === 1 ? usable : usable.filter(({ label }) => label === MAIN)
       if (usable.length === 0)
-        fail('SERVICE_NOT_READY', `${text} has no account in ${hiddenAsset ?? 'this group'} yet`)
+        fail(
+          'SERVICE_NOT_READY',
+          `${text} has no account in ${hiddenAsset ?? 'this group'} yet; a member that only reads gets none`,
+        )
       if (chosen === undefined || other !== undefined)
         return fail(
           'SERVICE_NOT_FOUND',

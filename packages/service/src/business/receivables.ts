@@ -2,8 +2,9 @@
  * Claims to the payment of invoices, in the one register of a group.
  * @module
  */
-import { bytesToBigInt } from '@bcos-ts/common'
-import { everyItem } from '@bcos-ts/sdk'
+import { createHash } from 'node:crypto'
+import { bytesToBigInt, isBcosError } from '@bcos-ts/common'
+import { Documents, everyItem, type OpenDocument } from '@bcos-ts/sdk'
 import type { Page, Receivable } from '../api/types.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import type { Actions, Plan, Step } from './action.ts'
@@ -11,6 +12,9 @@ import { findDocument, shownDocument } from './documents.ts'
 import type { Group } from './group.ts'
 import { actingFor } from './money.ts'
 import { ensureShared, findShared } from './shipped.ts'
+
+const CONFIRMED = 'Confirmed(uint256,address)'
+const COMPARED_MAX = 100
 
 async function claimOf(
   group: Group,
@@ -66,13 +70,56 @@ export async function listReceivables(
   return { items, ...(first > 1 && { next: String(first) }) }
 }
 
+/** The same file gets another id when it is sent again, so the content of the last confirmed invoices of its creditor is compared. */
+async function assertNoCopy(
+  group: Group,
+  register: string,
+  { creditor, document }: Receivable,
+): Promise<void> {
+  const { items } = await group.client.index.events({
+    contract: register,
+    event: CONFIRMED,
+    party: await group.parties.ownAddresses(),
+    order: 'newest',
+    limit: COMPARED_MAX,
+  })
+  let digest: string | undefined
+  for (const { topics } of items) {
+    const other = BigInt(topics[1] ?? 0)
+    const [itsCreditor, , id = ''] = await claimOf(group, register, other)
+    if (itsCreditor !== creditor.address || id === document) continue
+    const [own, earlier] = await Promise.all([document, id].map((one) => openDocument(group, one)))
+    if (own === undefined || earlier?.size !== own.size) continue
+    if ((digest ??= await digestOf(own)) === (await digestOf(earlier)))
+      fail(
+        'SERVICE_REFUSED',
+        `this member has confirmed receivable ${other} for an invoice with the same content`,
+      )
+  }
+}
+
+/** `undefined` for one that is erased, or that the node lacks. */
+const openDocument = ({ client }: Group, id: string): Promise<OpenDocument | undefined> =>
+  new Documents({ client })
+    .open(id)
+    .catch((error: unknown) =>
+      isBcosError(error, 'SDK_RPC_ERROR') ? undefined : unlessOutage(error),
+    )
+
+async function digestOf(document: OpenDocument): Promise<string> {
+  const hash = createHash('sha256')
+  for await (const piece of document.pieces()) hash.update(piece)
+  return hash.digest('hex')
+}
+
 /** Several members can name one document. The contract lets a debtor confirm all such claims, so the service refuses that. */
 async function planConfirmation({
   group,
   terms: { receivable = 0 },
   account,
 }: Step): Promise<Plan> {
-  const { debtor, creditor, document, isConfirmed } = await getReceivable(group, receivable)
+  const claim = await getReceivable(group, receivable)
+  const { debtor, creditor, document, isConfirmed } = claim
   const signer = await actingFor(
     group,
     account,
@@ -89,12 +136,13 @@ async function planConfirmation({
   const { indexedBlock, latestBlock } = await group.client.index.status()
   const filter = {
     contract: register,
-    event: 'Confirmed(uint256,address)',
+    event: CONFIRMED,
     party: await group.parties.ownAddresses(),
     fromBlock: (await findDocument(group, document)).block,
   }
   if (indexedBlock < latestBlock - 1)
     fail('SERVICE_UNAVAILABLE', `the index has reached block ${indexedBlock} of ${latestBlock}`)
+  await assertNoCopy(group, register, claim)
   for await (const { topics } of everyItem(group.client.index.events, filter)) {
     const other = BigInt(topics[1] ?? 0)
     if ((await claimOf(group, register, other))[2] === document)

@@ -3,7 +3,7 @@
  * @module
  */
 import { createHash } from 'node:crypto'
-import { recordOf, type Timers } from '@bcos-ts/common'
+import { messageOf, recordOf, type Timers } from '@bcos-ts/common'
 import type { Kind, Operation, Page, Requests } from '../api/types.ts'
 import type { Payload } from '../business/action.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
@@ -263,18 +263,31 @@ export class Operations {
   }
 
   #begin(record: OperationRecord): Promise<void> {
-    const { book, settings } = this.#parts
-    const { rule, group } = record
-    if (rule !== undefined) {
-      const { [group]: _, ...others } = settings.content.approvalRules
-      settings.change({
-        approvalRules: rule.people.length === 0 ? others : { ...others, [group]: rule },
-      })
-      return book.save({ ...record, state: 'succeeded' })
-    }
-    const saved = book.save({ ...record, state: 'preparing', signers: undefined })
+    if (record.rule !== undefined) return this.#changeRule(record, record.rule)
+    const saved = this.#parts.book.save({ ...record, state: 'preparing', signers: undefined })
     this.#runner.start(record.id)
     return saved
+  }
+
+  /** A change succeeds only when the backup has it, because a recovery would otherwise undo it unnoticed. */
+  async #changeRule(record: OperationRecord, rule: StoredRule): Promise<void> {
+    const [{ book, settings, scope }, before] = [this.#parts, this.rule]
+    const store = (next: StoredRule | undefined): void => {
+      const { [record.group]: _, ...others } = settings.content.approvalRules
+      settings.change({
+        approvalRules: next?.people.length ? { ...others, [record.group]: next } : others,
+      })
+    }
+    store(rule)
+    const stored = this.rule
+    await scope.group.keys.backUp().catch((error: unknown) => {
+      if (this.rule === stored) store(before)
+      fail(
+        'SERVICE_UNAVAILABLE',
+        `the rule is unchanged, because its backup has failed: ${messageOf(error)}`,
+      )
+    })
+    await book.save({ ...record, state: 'succeeded' })
   }
 }
 

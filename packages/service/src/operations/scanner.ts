@@ -85,7 +85,7 @@ export class Scanner {
     if (mark.fingerprint !== marks.fingerprint)
       fail(
         'SERVICE_DAMAGED',
-        `keys/service.secret is not the secret that made transaction ${hash}. If that one is lost for good, add "${mark.fingerprint}" to lostSecrets in ${settings.file}, and repeat no earlier request`,
+        `keys/service.secret is not the secret that made transaction ${hash}. If that one is lost for good, add "${mark.fingerprint}" to lostSecrets in ${settings.file}, set the approval rule again, and repeat no earlier request`,
       )
     const receipt =
       (await client.getTransactionReceipt(hash)) ??

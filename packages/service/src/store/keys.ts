@@ -3,7 +3,7 @@
  * @module
  */
 import { existsSync, linkSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { fromHex, isHex, messageOf, systemRandom, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { curveOf, generateAccountKey, openKeyFile, privateKeyToPem } from '@bcos-ts/crypto/key-file'
@@ -106,8 +106,11 @@ export class Keys {
     return new Map(keys.map((key) => [toHex(publicViewingKey(key)), key]))
   }
 
-  hasSecret(): boolean {
-    return existsSync(this.#places.secret)
+  /** Whether the service has run before. Throws `SERVICE_DAMAGED` if only the backup has its secret. */
+  async hasSecret(): Promise<boolean> {
+    const { secret: file } = this.#places
+    if (!existsSync(file)) await this.#assertNotLost(file)
+    return existsSync(file)
   }
 
   /** From it come the ids and the nonces of all operations. */
@@ -118,10 +121,22 @@ export class Keys {
     return isHex(text, SECRET_BYTES) ? fromHex(text) : fail('SERVICE_DAMAGED', `${file} is damaged`)
   }
 
+  /** Resolves when the backup has the present keys and settings. */
+  async backUp(): Promise<void> {
+    await this.#init.host.backUp()
+  }
+
+  /** A new file in the place of a lost one would hide the loss from `recover`. */
+  async #assertNotLost(file: string): Promise<void> {
+    if ((await this.#init.host.backUp()).includes(resolve(file)))
+      fail('SERVICE_DAMAGED', `${file} is lost, and the backup has it`)
+  }
+
   /** It never replaces a file, also when another process writes one at the same time. */
   #create(file: string, content: string | Uint8Array): Promise<void> {
     const created = this.#creating.then(async () => {
       if (existsSync(file)) return undefined
+      await this.#assertNotLost(file)
       let isNew = true
       writeDurably(file, content, (draft) => {
         try {

@@ -7,6 +7,9 @@ import { selectorOf } from '@bcos-ts/protocol/abi'
 import { type Call, GroupVotes, type Voter } from './group-votes.ts'
 import type { SelectedFunction } from './vote-transactions.ts'
 
+/** After the selector and the account. */
+const SUCCESSOR_AT = 36
+
 /** The votes of all closed groups of a node, cast with the own account of its organisation. */
 export class ClosedGroupVotes implements ChainVotes {
   readonly #user: Voter
@@ -26,7 +29,8 @@ export class ClosedGroupVotes implements ChainVotes {
   async sign(request: VoteCall & { readonly account: string }): Promise<string | undefined> {
     const { client, account } = this.#user
     const [votes, call] = [this.#of(request.group), callOf(request)]
-    if (votes.functionOf(call) === undefined) return undefined
+    const called = votes.functionOf(call)
+    if (called === undefined || namesSuccessor(called, call)) return undefined
     const sealers = await votes.sealers()
     const own = await votes.membersOf(bareHex(request.account), sealers)
     if (own.length > 0 || !sealers.ids.includes(account.address)) return undefined
@@ -49,6 +53,11 @@ export class ClosedGroupVotes implements ChainVotes {
     this.#groups.set(group, votes)
     return votes
   }
+}
+
+/** That is no vote. It is the owner's own order, and gives the successor all property of the account. */
+function namesSuccessor({ name }: SelectedFunction, { data }: Call): boolean {
+  return name === 'retireAccount' && data.subarray(SUCCESSOR_AT).some((byte) => byte !== 0)
 }
 
 function callOf({ to, data }: VoteCall): Call {
