@@ -14,8 +14,6 @@ const EXAMPLE = fileURLToPath(
   new URL('../../service/examples/FinanceInvoice.java', import.meta.url),
 )
 const GUIDE = fileURLToPath(new URL('../../../docs/guides/service.md', import.meta.url))
-/** Every status 4xx is a refusal. A status 5xx is none. */
-const REFUSALS = '[checks.negative_data_rejection]\nexpected-statuses = ["4xx"]\n'
 const INVOICE = Buffer.from(Array.from({ length: 70_000 }, (_, at) => at % 251))
 
 const missing = ['javac', 'mvn', 'python3'].filter(
@@ -96,10 +94,7 @@ describe.skipIf(note !== '')(`clients of the service${note}`, { timeout: 900_000
     // Random names find nothing, so the second run gets those of the financed invoice.
     const known = 'group = "trade"\nasset = "cny"\ndocument = "0"\nreceivable = 1\nwait = 0\n'
     for (const parameters of ['wait = 0\n', known]) {
-      writeFileSync(
-        join(members.parent, 'schemathesis.toml'),
-        `${REFUSALS}[parameters]\n${parameters}`,
-      )
+      writeFileSync(join(members.parent, 'schemathesis.toml'), `[parameters]\n${parameters}`)
       const report = await run(
         'python/bin/st',
         'run',

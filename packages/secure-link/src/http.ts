@@ -19,6 +19,8 @@ export interface HttpListenerInit {
   readonly stallMs?: number
   /** How long a client may take for a body that its handler has allowed to be slow, ms. @default `deadlineMs` */
   readonly slowBodyMs?: number
+  /** The most bytes in the address and the headers of a request. By default, the limit of Node.js. */
+  readonly headerBytesMax?: number
 }
 
 /** A running server. */
@@ -73,6 +75,7 @@ export async function serveHttp(
   const options = {
     requestTimeout: slowBodyMs ?? deadlineMs,
     headersTimeout: deadlineMs,
+    maxHeaderSize: init.headerBytesMax,
     connectionsCheckingInterval: Math.min(deadlineMs, 1000),
   }
   const server = createServer(options, (request, response) => {

@@ -62,11 +62,13 @@ it('makes a token anew with its role, and none for an administrator', async () =
   ])
 })
 
-it('limits wrong tokens, and still serves a right one from that address', async () => {
+it('refuses every wrong token, and still serves a right one from that address', async () => {
   const token = await addWebToken(test.dataFolder, { name: 'erp' })
-  await expect
-    .poll(() => test.ask(bearer('wrong'), 'balances'), { interval: 1 })
-    .toEqual({ status: 429, body: problem('SERVICE_BUSY') })
+  for (let count = 0; count < 30; count++)
+    expect(await test.ask(bearer('wrong'), 'balances')).toEqual({
+      status: 401,
+      body: problem('SERVICE_NO_LOGIN'),
+    })
   expect(await status(bearer(token), 'balances')).toBe(200)
   expect(await status(test.link, 'balances')).toBe(200)
 })

@@ -84,7 +84,7 @@ function operationOf(operationId: string, route: Route): object {
         202: { description: 'The operation is stored, and its outcome is not known yet.', content },
       }),
       ...Object.fromEntries(failures),
-      431: { description: 'The address and the headers have more than 16 KiB.' },
+      431: { description: 'The address and the headers have more than 64 KiB.' },
     },
   }
 }

@@ -23,12 +23,6 @@ import { rightsOf, type WebUser } from './roles.ts'
 import { bearerOf, TokenCheck } from './token-check.ts'
 import type { Tokens } from './tokens.ts'
 
-const TOO_MANY_TOKENS: Problem = {
-  code: 'SERVICE_BUSY',
-  message: 'this API token is not valid, and this address has sent too many such tokens',
-  remedy: 'Send a token from the page Settings of the web console. A valid one works at once.',
-}
-
 /** The link of the command stands for the user of the machine, as the commands do. */
 function actorOf({ name, credential = '', isProgram = false }: WebUser): Actor {
   return name === '' ? LOCAL_ACTOR : { name, credential, isPerson: !isProgram }
@@ -93,23 +87,16 @@ export class MemberService {
       return sendJson(exchange, 200, openApiDocument())
     if (isOfForeignPage(exchange.request.headers))
       return refuseOrigin(exchange, 'pages of other origins cannot use the console')
-    const found = this.#callerOf(exchange, nobody)
-    // The API reports a failure in its own form.
-    if ((await found.catch(() => {})) === 'limit') {
-      exchange.response.setHeader('Retry-After', '60')
-      return sendJson(exchange, 429, TOO_MANY_TOKENS)
-    }
-    return this.#api.serve(exchange, async () => {
-      const caller = await found
-      return caller === 'limit' ? undefined : this.#apiCallerOf(caller)
-    })
+    return this.#api.serve(exchange, async () =>
+      this.#apiCallerOf(await this.#callerOf(exchange, nobody)),
+    )
   }
 
   async stop(): Promise<void> {
     await this.#gateway?.close()
   }
 
-  async #callerOf(exchange: Exchange, nobody: Caller): Promise<Caller | 'limit'> {
+  async #callerOf(exchange: Exchange, nobody: Caller): Promise<Caller> {
     const token = bearerOf(exchange)
     if (token !== undefined) return this.#tokenCheck.callerOf(token, nobody)
     const user = await this.#init.login.userOf(exchange)

@@ -20,12 +20,12 @@ export class TokenCheck {
     this.#limit = new LoginRateLimit(clock)
   }
 
-  /** A wrong token gives `nobody`, or `limit` after too many. A right one always passes, because back ends can share an address. */
-  async callerOf(token: string, nobody: Caller): Promise<Caller | 'limit'> {
+  /** A wrong token gives `nobody`. Only the first ones of an address are logged, so that strangers cannot fill the disk. */
+  async callerOf(token: string, nobody: Caller): Promise<Caller> {
     const user = await this.#tokens?.userOf(token)
     if (user !== undefined) return nobody.as(user)
     const address = shareOf(nobody.address)
-    if (!this.#limit.mayTry(address)) return 'limit'
+    if (!this.#limit.mayTry(address)) return nobody
     this.#limit.noteFailure(address)
     await nobody.note('loginFailed', { reason: 'wrong API token' })
     return nobody

@@ -115,6 +115,8 @@ const ALERT_PERIOD_MS = 10_000
 const DEADLINE_MS = 30_000
 /** For a document of 1 GiB. */
 const UPLOAD_MS = 3_600_000
+/** The query of a document names its recipients, and a character can take twelve bytes there. */
+const HEADER_BYTES_MAX = 65_536
 
 /** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen, `CLI_FILE_UNWRITABLE` for `dataFolder`, and `CLI_FILE_UNREADABLE` for `oidcFile`. */
 export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole> {
@@ -151,7 +153,13 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   ])
   const answer = dispatcher({ routes, service, login, origins, files, callerOf })
   const server = await serveHttp(
-    { host, port: init.port ?? 0, deadlineMs: DEADLINE_MS, slowBodyMs: UPLOAD_MS },
+    {
+      host,
+      port: init.port ?? 0,
+      deadlineMs: DEADLINE_MS,
+      slowBodyMs: UPLOAD_MS,
+      headerBytesMax: HEADER_BYTES_MAX,
+    },
     answer,
   )
   history.start(systemTimers)
