@@ -54,10 +54,15 @@ async function confirm(page: Page, outcome = 'Done.', button = 'Confirm'): Promi
   await press(dialog(page), 'Close')
 }
 
+/** A form loads its assets after it has appeared, and cannot be sent before. This waits for them. */
+async function chooseCny(form: Locator): Promise<void> {
+  await form.getByLabel('Asset').selectOption({ label: 'cny, issued by Harbour Bank' })
+}
+
 async function enterPayment(page: Page, amount: string): Promise<void> {
   await press(page, 'Pay')
   await dialog(page).getByLabel('Receiver').selectOption({ label: 'River Motors (buyer)' })
-  await dialog(page).getByLabel('Asset').selectOption({ label: 'cny, issued by Harbour Bank' })
+  await chooseCny(dialog(page))
   await dialog(page).getByLabel('Amount').fill(amount)
   await press(dialog(page), 'Continue')
 }
@@ -186,6 +191,7 @@ describe.skipIf(reason !== undefined)(
       await panel(page, 'Create an asset').getByLabel('Name').fill('CNY')
       await press(panel(page, 'Create an asset'), 'Continue')
       await confirm(page)
+      await chooseCny(panel(page, 'Issue money'))
       await panel(page, 'Issue money').getByLabel('Amount').fill('90,000,000')
       await press(panel(page, 'Issue money'), 'Continue')
       await confirm(page)
@@ -276,6 +282,7 @@ describe.skipIf(reason !== undefined)(
 
     it('buys the receivable with the approval of a second person', async () => {
       await press(clerk, 'Buy')
+      await chooseCny(dialog(clerk))
       await dialog(clerk).getByLabel('Price').fill('47,318,642.57')
       await press(dialog(clerk), 'Continue')
       await sees(
