@@ -51,7 +51,7 @@ try {
   await bank.machine.do('account', 'register', account.address0x, '--label', 'program')
   await bank.write('payments', { to: 'bank/program', amount: '1000000', asset: 'usd' }, 'fund')
 
-  const token = readFileSync(bank.pathOf('node0/local.token'), 'utf8').trim()
+  const token = bank.localToken()
   const bySdk = (transport: Transport): (() => Promise<unknown>) => {
     const client = new Client({ transport, groupId: GROUP, suite })
     const contract = new Contract(result.address, { client, account, abi: TOKEN_ABIS.erc20 })

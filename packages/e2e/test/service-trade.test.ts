@@ -2,9 +2,14 @@
 /** The services of three members with their agents: invoices, cheating parties, and accounts with other keys. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
+import { utf8 } from '@bcos-ts/common'
+import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
+import { LOCAL_ACTOR, ServiceClient, ServiceGateway } from '@bcos-ts/service/internal'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { until } from '../../common/test/until.ts'
 import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
+import { HoldingLink, quickTime } from '../../service/test/support.ts'
 import { type Answer, type Member, Members } from './service/members.ts'
 
 const PRICE = { receivable: 1, amount: '900.50', asset: 'cny' }
@@ -162,6 +167,48 @@ describe('the services of an alliance', () => {
     expect(await supplier.askNode('getTransactionByHash', json.transaction)).toMatchObject({
       from: next,
     })
+  })
+
+  it('deliver a document whose transaction has waited longer than the node keeps its upload', async () => {
+    await supplier.killConsole()
+    const open = (shiftMs: number, isHolding: boolean) => {
+      const transport = new HoldingLink(supplier.nodeUrl, supplier.localToken())
+      transport.isHolding = isHolding
+      const time = { ...quickTime, nowMs: () => quickTime.nowMs() + shiftMs }
+      const init = { ...serviceInitOf(supplier.pathOf(''))!, parts: { transport, time } }
+      return {
+        transport,
+        client: new ServiceClient(new ServiceGateway(init, { hasThread: false }), LOCAL_ACTOR),
+      }
+    }
+    const before = open(0, true)
+    const stored = await before.client.gateway.storeUpload(Readable.from([utf8('late')]), 4)
+    const request = { group: 'trade', name: 'late.txt', to: 'buyer', wait: 0 }
+    const { id } = await before.client.call('sendDocument', request, {
+      key: 'late',
+      upload: stored,
+    })
+    await until('the transaction is signed', () => before.transport.held.length > 0)
+    await before.client.gateway.close()
+
+    await supplier.killNode()
+    const uploads = readdirSync(supplier.pathOf('node0'), {
+      recursive: true,
+      encoding: 'utf8',
+    }).filter((file) => file.endsWith('.upload'))
+    expect(uploads).toHaveLength(1)
+    rmSync(supplier.pathOf(`node0/${uploads[0]}`))
+    await supplier.startNode()
+
+    const { client } = open(2 * 86_400_000, false)
+    const outcome = () =>
+      client.call('getOperation', { group: 'trade', id, wait: 5 }).catch(() => undefined)
+    await until('the document is sent', async () => (await outcome())?.state === 'succeeded')
+    await client.gateway.close()
+    await supplier.startConsole()
+    await expect
+      .poll(async () => (await buyer.ask('documents')).json.items?.[0])
+      .toMatchObject({ name: 'late.txt', size: 4 })
   })
 
   it('keep a new approval rule through the loss of secret and settings', async () => {

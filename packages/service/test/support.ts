@@ -43,8 +43,8 @@ export class HoldingLink implements Transport {
   readonly held: string[] = []
   readonly #node: Transport
 
-  constructor(url: string) {
-    this.#node = httpTransport({ url })
+  constructor(url: string, token?: string) {
+    this.#node = httpTransport({ url, ...(token !== undefined && { token }) })
   }
 
   async request(method: string, params: readonly unknown[]): Promise<unknown> {

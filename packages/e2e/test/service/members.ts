@@ -117,10 +117,13 @@ export class Member {
     })
   }
 
+  localToken(): string {
+    return readFileSync(this.pathOf('node0/local.token'), 'utf8').trim()
+  }
+
   /** The result of a JSON-RPC method of its node, in the group. */
   async askNode(method: string, ...params: readonly unknown[]): Promise<unknown> {
-    const token = readFileSync(this.pathOf('node0/local.token'), 'utf8').trim()
-    const transport = httpTransport({ url: this.nodeUrl, token })
+    const transport = httpTransport({ url: this.nodeUrl, token: this.localToken() })
     try {
       return await transport.request(method, [GROUP, ...params])
     } finally {

@@ -37,6 +37,8 @@ export interface Plan extends Unsigned {
   /** The key that reads the amount, if that is hidden. */
   readonly viewingKey?: Uint8Array | undefined
   readonly result?: Result | undefined
+  /** How long its preparing steps stay in effect. After that time the transaction is prepared again, and not resent. */
+  readonly validMs?: number | undefined
   /** Signs in place of the account of the step. */
   readonly signer?: SigningAccount | undefined
 }

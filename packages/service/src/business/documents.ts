@@ -15,6 +15,8 @@ import { rootOf } from './parties.ts'
 
 /** The records that one page looks at. */
 const SEARCHED_MAX = 2000
+/** A node removes an upload after a day without its transaction. This is half of that. */
+const UPLOAD_VALID_MS = 43_200_000
 
 /** By id or number. Throws `SERVICE_NOT_FOUND`. */
 export async function findDocument(
@@ -143,7 +145,11 @@ export const DOCUMENTS: Actions<'sendDocument'> = {
         { name, content, to: members.map(rootOf) },
         contract,
       )
-      return { ...group.unsigned(DOCUMENTS_ADDRESS, call), result: { document: id } }
+      return {
+        ...group.unsigned(DOCUMENTS_ADDRESS, call),
+        result: { document: id },
+        validMs: UPLOAD_VALID_MS,
+      }
     },
     text: ({ name, to }) =>
       `Send the document ${JSON.stringify(name)} to ${to?.replaceAll(',', ', ')}`,

@@ -43,6 +43,8 @@ export interface OperationRecord extends Facts {
   readonly rule?: StoredRule | undefined
   /** The signed bytes in Base64, while their outcome is unknown. */
   readonly raw?: string | undefined
+  /** The time after which those bytes are not sent again. */
+  readonly validUntilMs?: number | undefined
   readonly transaction?: string | undefined
   readonly block?: number | undefined
   readonly problem?: Problem | undefined

@@ -130,7 +130,8 @@ export class Runner {
     const blockLimit = Math.min(height + BLOCKS_AHEAD, taken?.lastBlock ?? Infinity)
     if (blockLimit <= height)
       fail('SERVICE_REFUSED', 'other transactions have taken all its nonces')
-    const next = { ...record, taken, result: plan.result }
+    const validUntilMs = plan.validMs && scope.group.nowMs() + plan.validMs
+    const next = { ...record, taken, result: plan.result, validUntilMs }
     const signed = await signer.sign({
       nonce: marks.nonceOf(next),
       gasPrice: GAS,
@@ -180,6 +181,7 @@ export class Runner {
 
   async #deliver(record: OperationRecord, progress: Progress): Promise<void> {
     const { scope, scanner, book } = this.#parts
+    if (scope.group.nowMs() > (record.validUntilMs ?? Infinity)) return this.#prepareAgain(record)
     const [{ client }, { isUnsent }, raw] = [
       scope.group,
       progress,
@@ -199,6 +201,14 @@ export class Runner {
       throw error
     }
     return undefined
+  }
+
+  /** The new transaction has the same nonce, so at most one of the two is executed. */
+  async #prepareAgain(record: OperationRecord): Promise<void> {
+    const { scanner, book } = this.#parts
+    await scanner.scan()
+    if (this.#isUnchanged(record))
+      await book.save({ ...record, state: 'preparing', raw: undefined, transaction: undefined })
   }
 
   /** The same nonce and block limit in other bytes. No group charges the price of gas in them. */
