@@ -12,8 +12,8 @@ import { every, isBcosError, recordOf, sleep, systemTimers } from '@bcos-ts/comm
 import { Thread } from '@bcos-ts/common/threads'
 import { DOCUMENT_BYTES_MAX } from '@bcos-ts/protocol/internal/documents'
 import { Client, Documents, httpTransport, type OpenDocument } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
 import { localTokenOf } from '@bcos-ts/shell/internal'
+import { findGroup } from './business/group-names.ts'
 import type { RunningService, ServiceCall } from './call.ts'
 import { fail } from './errors.ts'
 import type { ServiceInit } from './host.ts'
@@ -120,11 +120,7 @@ export class ServiceGateway {
   async openDocument(call: ServiceCall): Promise<OpenDocument> {
     const { id } = recordOf(await this.send(call))
     const { nodeUrl: url, nodeFolder, host } = this.#init
-    const wanted = foldedName(String(call.input['group']))
-    const { number: groupId = 0 } =
-      (await host.groups()).findLast(({ name, number }) =>
-        [foldedName(name), String(number)].includes(wanted),
-      ) ?? {}
+    const groupId = findGroup(await host.groups(), String(call.input['group']))?.number ?? 0
     const client = new Client({
       transport: httpTransport({ url, getToken: localTokenOf(nodeFolder) }),
       groupId,

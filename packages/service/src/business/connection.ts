@@ -5,13 +5,13 @@
 import { type Clock, monotonicClock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { Client, httpTransport, type Transport } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { Cache } from '../cache.ts'
 import { fail } from '../errors.ts'
 import type { HostedGroup, NamedMember, ServiceInit } from '../host.ts'
 import { Keys } from '../store/keys.ts'
+import { findGroup } from './group-names.ts'
 import { Group } from './group.ts'
 
 const VALID_MS = 2000
@@ -64,10 +64,7 @@ export class Connection {
 
   /** By name or number. Throws `SERVICE_NOT_FOUND`. */
   async groupNamed(text: string): Promise<Group> {
-    const find = async () =>
-      (await this.hostedGroups()).findLast(({ name, number }) =>
-        [foldedName(name), String(number)].includes(foldedName(text)),
-      )
+    const find = async () => findGroup(await this.hostedGroups(), text)
     const found = (await find()) ?? (this.refresh(), await find())
     if (found !== undefined) return this.group(found.number)
     const names = (await this.hostedGroups()).map(({ name }) => name).join(', ')

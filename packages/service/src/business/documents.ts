@@ -5,7 +5,12 @@
 import { openAsBlob } from 'node:fs'
 import { isBcosError } from '@bcos-ts/common'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
-import { type DocumentRecord, Documents, type ListedDocument } from '@bcos-ts/sdk'
+import {
+  type DocumentRecord,
+  Documents,
+  type ListedDocument,
+  type OpenDocument,
+} from '@bcos-ts/sdk'
 import { uploadDocument } from '@bcos-ts/sdk/internal'
 import type { Document, Page } from '../api/types.ts'
 import { fail, unlessRefused } from '../errors.ts'
@@ -39,7 +44,7 @@ export async function shownDocument(
   record: DocumentRecord & { readonly position?: number },
 ): Promise<Document> {
   const { id, position, erasedBlock, sentMs } = record
-  const { parties, client } = group
+  const { parties } = group
   const sender = await parties.ofAddress(record.sender)
   const recipients = await Promise.all(
     record.recipients.map(async ({ member, status }) => ({
@@ -49,9 +54,7 @@ export async function shownDocument(
   )
   const isParty = sender.isOwn || recipients.some(({ party }) => party.isOwn)
   // The node says why it lacks the content when that is read.
-  const content = isParty
-    ? await new Documents({ client }).open(id).catch(unlessMissing)
-    : undefined
+  const content = isParty ? await findContent(group, id) : undefined
   return {
     id,
     number: position,
@@ -63,6 +66,10 @@ export async function shownDocument(
     time: new Date(sentMs).toISOString(),
   }
 }
+
+/** `undefined` if the document is erased, or the node lacks it. */
+export const findContent = ({ client }: Group, id: string): Promise<OpenDocument | undefined> =>
+  new Documents({ client }).open(id).catch(unlessMissing)
 
 function unlessMissing(error: unknown): undefined {
   if (isBcosError(error, 'SDK_RPC_ERROR') || isBcosError(error, 'PROTOCOL_DOCUMENT'))

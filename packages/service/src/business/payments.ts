@@ -21,7 +21,7 @@ import type { Scope } from './action.ts'
 import { amountText } from './amounts.ts'
 import type { Group } from './group.ts'
 
-const NOBODY = `0x${ZERO_ADDRESS}`
+const NO_PARTY = `0x${ZERO_ADDRESS}`
 /** In the order of their keys in the log of a payment. */
 const READERS = ['sender', 'receiver', 'auditor'] as const
 /** Evidence is final with a later block, which a busy group makes in this time. */
@@ -104,8 +104,8 @@ export async function shownPayment(
       ? await readHidden(group, transfer)
       : { units: transfer.amount, offer: undefined }
   return {
-    from: from === NOBODY ? undefined : await group.parties.ofAddress(from),
-    to: to === NOBODY ? undefined : await group.parties.ofAddress(to),
+    from: from === NO_PARTY ? undefined : await group.parties.ofAddress(from),
+    to: to === NO_PARTY ? undefined : await group.parties.ofAddress(to),
     asset: asset?.name ?? token,
     amount: units === undefined ? undefined : amountText(units, asset ?? { decimals: 0 }),
     smallestUnits: units === undefined ? undefined : String(units),

@@ -3,12 +3,12 @@
  * @module
  */
 import { createHash } from 'node:crypto'
-import { bytesToBigInt, isBcosError } from '@bcos-ts/common'
-import { Documents, everyItem, type OpenDocument } from '@bcos-ts/sdk'
+import { bytesToBigInt } from '@bcos-ts/common'
+import { everyItem, type OpenDocument } from '@bcos-ts/sdk'
 import type { Page, Receivable } from '../api/types.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import type { Actions, Plan, Step } from './action.ts'
-import { findDocument, shownDocument } from './documents.ts'
+import { findContent, findDocument, shownDocument } from './documents.ts'
 import type { Group } from './group.ts'
 import { actingFor } from './money.ts'
 import { ensureShared, findShared } from './shipped.ts'
@@ -88,7 +88,7 @@ async function assertNoCopy(
     const other = BigInt(topics[1] ?? 0)
     const [itsCreditor, , id = ''] = await claimOf(group, register, other)
     if (itsCreditor !== creditor.address || id === document) continue
-    const [own, earlier] = await Promise.all([document, id].map((one) => openDocument(group, one)))
+    const [own, earlier] = await Promise.all([document, id].map((one) => findContent(group, one)))
     if (own === undefined || earlier?.size !== own.size) continue
     if ((digest ??= await digestOf(own)) === (await digestOf(earlier)))
       fail(
@@ -97,14 +97,6 @@ async function assertNoCopy(
       )
   }
 }
-
-/** `undefined` for one that is erased, or that the node lacks. */
-const openDocument = ({ client }: Group, id: string): Promise<OpenDocument | undefined> =>
-  new Documents({ client })
-    .open(id)
-    .catch((error: unknown) =>
-      isBcosError(error, 'SDK_RPC_ERROR') ? undefined : unlessOutage(error),
-    )
 
 async function digestOf(document: OpenDocument): Promise<string> {
   const hash = createHash('sha256')

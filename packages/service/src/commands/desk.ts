@@ -6,6 +6,7 @@ import type { Clock, Timers } from '@bcos-ts/common'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { tableOf, type Terminal, UsageError, utcTime } from '@bcos-ts/shell'
 import type { Page } from '../api/types.ts'
+import { findGroup } from '../business/group-names.ts'
 import type { ServiceClient } from '../client.ts'
 import { fail } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
@@ -37,19 +38,15 @@ export interface Desk extends DeskInit {
 /** Chooses the group. Throws `CLI_USAGE` if the member has several and none is named. */
 export async function openDesk(init: DeskInit): Promise<Desk> {
   const { groups } = await init.client.call('getMember', {})
-  const wanted = init.group === undefined ? undefined : foldedName(init.group)
-  const found = groups.filter(
-    ({ name, number }) =>
-      wanted === undefined || [foldedName(name), String(number)].includes(wanted),
-  )
   const names = safe(groups.map(({ name }) => name).join(', '))
-  const group = found.at(-1)
+  const only = groups.length === 1 ? groups[0] : undefined
+  const group = init.group === undefined ? only : findGroup(groups, init.group)
   if (groups.length === 0)
     fail(
       'SERVICE_UNAVAILABLE',
       `this member runs no group now; "bcos-ts doctor ${init.folder}" says why`,
     )
-  if (group === undefined || (wanted === undefined && found.length > 1))
+  if (group === undefined)
     throw new UsageError('--group', `name one of the groups of this member: ${names}`)
   return { ...init, group: String(group.number), account: init.account && foldedName(init.account) }
 }

@@ -1,0 +1,8 @@
+import { foldedName } from '@bcos-ts/sdk/audit'
+import type { HostedGroup } from '../host.ts'
+
+/** The group with this name or number. Of several with one name, it is the newest. */
+export function findGroup(groups: readonly HostedGroup[], text: string): HostedGroup | undefined {
+  const wanted = foldedName(text)
+  return groups.findLast(({ name, number }) => [foldedName(name), String(number)].includes(wanted))
+}
