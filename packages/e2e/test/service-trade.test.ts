@@ -171,9 +171,8 @@ describe('the services of an alliance', () => {
 
   it('deliver a document whose transaction has waited longer than the node keeps its upload', async () => {
     await supplier.killConsole()
-    const open = (shiftMs: number, isHolding: boolean) => {
+    const open = (shiftMs: number) => {
       const transport = new HoldingLink(supplier.nodeUrl, supplier.localToken())
-      transport.isHolding = isHolding
       const time = { ...quickTime, nowMs: () => quickTime.nowMs() + shiftMs }
       const init = { ...serviceInitOf(supplier.pathOf(''))!, parts: { transport, time } }
       return {
@@ -181,7 +180,12 @@ describe('the services of an alliance', () => {
         client: new ServiceClient(new ServiceGateway(init, { hasThread: false }), LOCAL_ACTOR),
       }
     }
-    const before = open(0, true)
+    const before = open(0)
+    // The preparing steps of the account must not be held.
+    const prepare = () =>
+      before.client.call('openAccount', { group: 'trade', name: 'main' }, { key: 'ready' })
+    await until('the account is ready', async () => (await prepare()).state === 'succeeded')
+    before.transport.isHolding = true
     const stored = await before.client.gateway.storeUpload(Readable.from([utf8('late')]), 4)
     const request = { group: 'trade', name: 'late.txt', to: 'buyer', wait: 0 }
     const { id } = await before.client.call('sendDocument', request, {
@@ -200,7 +204,7 @@ describe('the services of an alliance', () => {
     rmSync(supplier.pathOf(`node0/${uploads[0]}`))
     await supplier.startNode()
 
-    const { client } = open(2 * 86_400_000, false)
+    const { client } = open(2 * 86_400_000)
     const outcome = () =>
       client.call('getOperation', { group: 'trade', id, wait: 5 }).catch(() => undefined)
     await until('the document is sent', async () => (await outcome())?.state === 'succeeded')
