@@ -86,6 +86,20 @@ async function underLoad(fault: () => Promise<void>): Promise<void> {
   }
 }
 
+/** Returns a function that waits until the log has this text once more than now. */
+function whenLogged(text: string): () => Promise<void> {
+  const count = (): number => logOf(node).split(text).length
+  const before = count()
+  return () => until(`the log says "${text}"`, 120_000, () => count() > before)
+}
+
+/** Cuts the cable of the last router when the node sends a command, until the node has logged the outage. */
+async function cutNetwork(command: string, outage: string): Promise<void> {
+  const logged = whenLogged(outage)
+  await cables[0]!.cutAt(command)
+  await logged().finally(() => cables[0]!.mend())
+}
+
 /** The settings of the node on another machine. */
 function copyOfNode(): string {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-copy-'))
@@ -178,15 +192,16 @@ describe.skipIf(!hasMongo)(`a node on a MongoDB cluster${MONGO_NOTE}`, () => {
     })
   })
 
-  it('pauses while the network is cut, and goes on by itself', async () => {
-    const pauses = (): number => logOf(node).split('the group is paused').length
-    const continuations = (): number => logOf(node).split('The data can be written again').length
+  it('goes on by itself after the network was cut during a read', async () => {
+    await underLoad(() => cutNetwork('find\0', 'the group continues when it can'))
+  })
+
+  it('pauses when the network is cut during a write, and goes on by itself', async () => {
     await underLoad(async () => {
-      const before = [pauses(), continuations()] as const
-      cables[0]!.cut()
-      await until('the group is paused', 120_000, () => pauses() > before[0])
-      cables[0]!.mend()
-      await until('the group continues', 120_000, () => continuations() > before[1])
+      const continued = whenLogged('The data can be written again')
+      // Each transaction begins with this command.
+      await cutNetwork('findAndModify', 'the group is paused')
+      await continued()
     })
   })
 

@@ -7,6 +7,8 @@ import { HOST } from './cluster.ts'
 export interface Cable {
   readonly port: number
   cut(): void
+  /** Cuts the network when a client next sends this text, which the server then does not get. Resolves then. */
+  cutAt(text: string): Promise<void>
   /** Connections that have lost bytes stay silent. */
   mend(): void
   /** Closes the next connection that sends this text, after the server has answered. Resolves then. */
@@ -22,6 +24,7 @@ export async function layCable(to: { readonly port: number }): Promise<Cable> {
   let isCut = false
   let wanted: { readonly text: string; readonly resolve: () => void } | undefined
   let stall: typeof wanted
+  let cutting: typeof wanted
   const proxy = createServer({ noDelay: true }, (client) => {
     const server = connect({ port: to.port, host: HOST, noDelay: true })
     let isSilent = false
@@ -31,6 +34,11 @@ export async function layCable(to: { readonly port: number }): Promise<Cable> {
         client.pause()
         stall.resolve()
         stall = undefined
+      }
+      if (cutting !== undefined && data.includes(cutting.text)) {
+        isCut = true
+        cutting.resolve()
+        cutting = undefined
       }
       if (wanted !== undefined && data.includes(wanted.text))
         [onAnswer, wanted] = [wanted.resolve, undefined]
@@ -53,6 +61,7 @@ export async function layCable(to: { readonly port: number }): Promise<Cable> {
   return {
     port,
     cut: () => void (isCut = true),
+    cutAt: (text) => new Promise((resolve) => void (cutting = { text, resolve })),
     mend: () => void (isCut = false),
     loseAnswerTo: (text) => new Promise((resolve) => void (wanted = { text, resolve })),
     stallAt: (text) => new Promise((resolve) => void (stall = { text, resolve })),
