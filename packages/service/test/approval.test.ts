@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { systemTimers } from '@bcos-ts/common'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Actor } from '../src/index.ts'
@@ -44,7 +46,7 @@ const setRule = (rule: ApprovalRule, key: string) =>
 const WAITING = { state: 'awaitingApproval', outcome: 'unknown' }
 
 beforeAll(async () => {
-  members = await startMembers(['bank', 'shop'])
+  members = await startMembers(['bank', 'shop', 'other'])
   ;[maker, shop] = [members.open('bank', { actor: actor('maker'), parts }), members.open('shop')]
   await write(shop, 'openAccount', { name: 'main' })
   await write(maker, 'openAccount', { name: 'petty' })
@@ -72,6 +74,39 @@ describe('an approval rule', () => {
       'succeeded',
     ])
     await expectBalance(shop, 'usd', '250.00')
+  })
+
+  it('still knows the sum of the day when the journal is lost', async () => {
+    const payments = async (amounts: readonly string[]) => {
+      const states = []
+      for (const amount of amounts)
+        states.push((await write(lost, 'pay', { to: 'shop', amount, asset: 'gbp' })).state)
+      return states
+    }
+    let lost = members.open('other', { actor: actor('maker'), parts })
+    await write(lost, 'createAsset', { name: 'gbp', decimals: 2 })
+    await write(lost, 'issue', { asset: 'gbp', amount: '10000', reference: 'before the rule' })
+    await write(shop, 'openAccount', { name: 'main', asset: 'gbp' })
+    await lost.gateway.close()
+    const time = { ...parts.time, nowMs: () => parts.time.nowMs() + 86_400_000 }
+    lost = members.open('other', { actor: actor('maker'), parts: { time } })
+    const limits = [{ asset: 'gbp', amount: '100', perDay: '250' }]
+    await lost.call(
+      'setApprovalRule',
+      { group, people: RULE.people, limits },
+      { key: 'rule', knownActors },
+    )
+    const { id } = await write(lost, 'pay', { to: 'shop', amount: '1000', asset: 'gbp' })
+    await new ServiceClient(lost.gateway, actor('checker')).call(
+      'approveOperation',
+      { group, id, wait: 60 },
+      { key: 'yes' },
+    )
+    expect(await payments(['100', '100'])).toEqual(['succeeded', 'succeeded'])
+    await lost.gateway.close()
+    rmSync(join(members.initOf('other').folder, 'service', 'local'), { recursive: true })
+    lost = members.open('other', { actor: actor('maker'), parts: { time } })
+    expect(await payments(['50.01', '50'])).toEqual(['awaitingApproval', 'succeeded'])
   })
 
   it('pays once when another of its people approves', async () => {

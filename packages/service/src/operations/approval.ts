@@ -7,12 +7,12 @@ import type { ApprovalRule, Kind, Terms } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { amountText, unitsOf } from '../business/amounts.ts'
 import type { KnownAsset } from '../business/names.ts'
-import { fail } from '../errors.ts'
+import { fail, unlessOutage } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { MAIN } from '../store/keys.ts'
 import type { StoredRule } from '../store/settings.ts'
 import type { Book } from './book.ts'
-import { ACTIONS } from './record.ts'
+import { ACTIONS, type Facts } from './record.ts'
 
 const DAY_MS = 86_400_000
 
@@ -38,25 +38,47 @@ interface Asked {
   readonly timeMs: number
 }
 
+const dayOf = (timeMs: number): number => Math.floor(timeMs / DAY_MS)
+const sumOfDay = (timeMs: number, { id }: KnownAsset): string => `paid/${dayOf(timeMs)}/${id}`
+
+const isExempt = (rule: StoredRule, { kind, terms }: Pick<Asked, 'kind' | 'terms'>): boolean =>
+  ACTIONS[kind].approval === 'never' || rule.exemptAccounts.includes(terms.account ?? MAIN)
+
 /** Whether one caller may do this alone. If so, its amount counts towards the limit of the day. */
 export function takeAllowance(
   rule: StoredRule,
   book: Book,
   { kind, terms, asset, timeMs }: Asked,
 ): boolean {
-  const { approval } = ACTIONS[kind]
-  if (approval === 'never' || rule.exemptAccounts.includes(terms.account ?? MAIN)) return true
+  if (isExempt(rule, { kind, terms })) return true
   const limit = rule.limits.find(({ id }) => id === asset?.id)
-  if (approval === 'always' || asset === undefined || limit === undefined) return false
+  if (ACTIONS[kind].approval === 'always' || asset === undefined || limit === undefined)
+    return false
   const unitsIn = (amount: string): bigint => parseAmount(amount, asset.decimals) ?? 0n
   const units = unitsIn(terms.amount ?? '')
   if (units > unitsIn(limit.amount)) return false
   if (limit.perDay === undefined) return true
-  const counter = `paid/${Math.floor(timeMs / DAY_MS)}/${asset.id}`
+  const counter = sumOfDay(timeMs, asset)
   const sum = book.counter(counter) + units
   if (sum > unitsIn(limit.perDay)) return false
   book.setCounter(counter, sum)
   return true
+}
+
+/** Adds an operation that the journal had lost to the sum of the day, if one caller has done it alone today. */
+export async function countAgain(
+  rule: StoredRule | undefined,
+  { book, scope }: { readonly book: Book; readonly scope: Scope },
+  { kind, terms, approvedBy, timeMs }: Facts,
+): Promise<void> {
+  if (rule === undefined || kind === 'unreadable' || isExempt(rule, { kind, terms })) return
+  if (approvedBy.length > 0 || dayOf(timeMs) !== dayOf(scope.group.nowMs())) return
+  if (ACTIONS[kind].approval !== 'byAmount') return
+  const asset = await scope.names.asset(terms.asset ?? '').catch(unlessOutage)
+  if (asset === undefined) return
+  const counter = sumOfDay(timeMs, asset)
+  const units = parseAmount(terms.amount ?? '', asset.decimals) ?? 0n
+  book.setCounter(counter, book.counter(counter) + units)
 }
 
 /** Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */

@@ -17,6 +17,7 @@ type Place =
   | 'address'
   | 'uploads'
   | 'commands'
+  | 'hsmPublicKeys'
 
 /** Backups have all but `service/local`, which the service rebuilds from the chain. */
 export function placesIn(folder: string): Readonly<Record<Place, string>> {
@@ -30,6 +31,7 @@ export function placesIn(folder: string): Readonly<Record<Place, string>> {
     address: join(local, 'address.json'),
     uploads: join(local, 'uploads'),
     commands: join(local, 'commands'),
+    hsmPublicKeys: join(local, 'hsm'),
   }
 }
 

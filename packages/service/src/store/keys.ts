@@ -12,7 +12,6 @@ import { publicViewingKey } from '@bcos-ts/privacy'
 import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
 import {
   accountFilesIn,
-  openTokenKey,
   readAccountFileName,
   readBytes,
   readText,
@@ -22,6 +21,7 @@ import {
 import { fail } from '../errors.ts'
 import type { ServiceInit } from '../host.ts'
 import { placesIn, writeDurably } from './files.ts'
+import { hsmSigner } from './hsm-signer.ts'
 
 /** The account that signs unless a request names another. */
 export const MAIN = 'main'
@@ -159,7 +159,7 @@ export class Keys {
     const known = this.#signers.get(file)
     if (known?.text === text) return known.account
     const account = isPkcs11Uri(text)
-      ? accountOfSigner(await openTokenKey(text, async () => pinFor(file)), suite)
+      ? accountOfSigner(hsmSigner(text, { folder: this.#places.hsmPublicKeys, suite }), suite)
       : accountOf(secretKeyIn(file, suite), suite)
     this.#signers.set(file, { text, account })
     return account
@@ -172,13 +172,6 @@ function pemFilesIn(folder: string): readonly string[] {
         .filter((name) => name.endsWith('.pem'))
         .toSorted()
     : []
-}
-
-function pinFor(file: string): string {
-  return (
-    process.env['BCOS_TS_PIN'] ??
-    fail('SERVICE_DAMAGED', `the address in ${file} needs pin-source, or BCOS_TS_PIN must be set`)
-  )
 }
 
 function secretKeyIn(file: string, suite: CryptoSuite): Uint8Array {

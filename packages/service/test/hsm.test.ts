@@ -1,0 +1,46 @@
+// @module-tag system
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { until } from '../../common/test/until.ts'
+import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
+import { GROUP as group, startMembers } from './members.ts'
+import { expectBalance, write } from './support.ts'
+
+it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
+  `an HSM that is down stops only its own account, also after a restart${SOFTHSM_HINT}`,
+  async () => {
+    const [token, members] = [createSoftToken(), await startMembers(['bank', 'shop'])]
+    onTestFinished(() => members.stop().finally(() => token.dispose()))
+    const accounts = join(members.initOf('bank').folder, 'keys', 'service')
+    mkdirSync(accounts, { recursive: true })
+    writeFileSync(join(accounts, 'vault.pem'), token.generateKey('vault'))
+    let [bank, shop] = [members.open('bank'), members.open('shop')]
+    await write(shop, 'openAccount', { name: 'main' })
+    await write(bank, 'openAccount', { name: 'vault' })
+    await write(bank, 'createAsset', { name: 'usd', decimals: 0, isPublic: true })
+    await write(bank, 'issue', { asset: 'usd', amount: '100' })
+    await write(bank, 'pay', { asset: 'usd', amount: '50', to: 'bank/vault' })
+
+    for (const restarts of [false, true]) {
+      token.setPresent(false)
+      if (restarts) await bank.gateway.close()
+      if (restarts) bank = members.open('bank')
+      const [request, key] = [
+        { asset: 'usd', amount: '1', to: 'shop', account: 'vault' },
+        `${restarts}`,
+      ]
+      let cause: string | undefined
+      await until('the payment shows why it waits', async () => {
+        cause = (await bank.call('pay', { group, ...request, wait: 0 }, { key })).problem?.message
+        return cause !== undefined
+      })
+      expect(cause).toMatch(/PKCS#11 module/)
+      await write(bank, 'pay', { asset: 'usd', amount: '10', to: 'shop' })
+      expect((await bank.call('listBalances', { group, asset: 'usd' })).items).toHaveLength(2)
+      token.setPresent(true)
+      await write(bank, 'pay', { ...request, retry: true }, key)
+    }
+    await expectBalance(shop, 'usd', '22')
+  },
+)
