@@ -145,3 +145,14 @@ it('retires a key without an owner by the votes of the sealers, and releases it'
   })
   expect(await bank.do('account', 'register', address)).toContain('may write')
 }, 300_000)
+
+it('says that a key keeps its rights in a group that the node does not run', async () => {
+  const [{ address }, fresh] = [await newAccount(rival), await newAccount(rival)]
+  await rival.do('account', 'register', address)
+  await promisify(execFile)('sh', [join(folderOf(rival), 'node0', 'stop.sh')])
+  for (const words of [
+    ['replace', address, fresh.address],
+    ['retire', address],
+  ])
+    expect((await rival.run('account', ...words)).err).toContain('does not run group 1, trade now')
+})

@@ -3,6 +3,7 @@
  * @module
  */
 import type { AccountRight } from '@bcos-ts/protocol'
+import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import type { Replacement } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
@@ -10,11 +11,35 @@ import { nameOf, notesOf } from '../log/notes.ts'
 import { accountOf, register, type Registrar, runningGroup } from './accounts.ts'
 import { type GroupRules, rulesOf } from './ports.ts'
 
-async function closedGroups({ state, host }: Registrar): Promise<readonly AgreedGroup[]> {
-  const closed: AgreedGroup[] = []
-  for (const group of agreedGroups(state))
-    if ((await host.rolesOf(group.number))?.closed !== undefined) closed.push(group)
-  return closed
+interface ClosedGroups {
+  readonly running: readonly AgreedGroup[]
+  /** Those in which the organisation writes, and which its node does not run now. */
+  readonly missing: readonly AgreedGroup[]
+}
+
+async function closedGroups({ state, self, host }: Registrar): Promise<ClosedGroups> {
+  const running: AgreedGroup[] = []
+  const missing: AgreedGroup[] = []
+  for (const group of agreedGroups(state)) {
+    const roles = await host.rolesOf(group.number)
+    const writes = group.members.some((one) => one.member === self && mayWrite(one))
+    if (roles?.closed !== undefined) running.push(group)
+    else if (roles === undefined && writes && group.protection === 'closed') missing.push(group)
+  }
+  return { running, missing }
+}
+
+/** A stolen key would keep its rights in a group that was left out. The others come first, because they must not wait for it. */
+function assertComplete(
+  missing: readonly AgreedGroup[],
+  done: readonly { readonly group: string }[],
+): void {
+  if (missing.length === 0) return
+  const others =
+    done.length === 0 ? '' : ` It is done in ${done.map(({ group }) => group).join(', ')}.`
+  throw new RefusedError(
+    `this node does not run ${missing.map(({ name }) => name).join(', ')} now, so the account is unchanged there.${others} Repeat the command when "bcos-ts doctor" finds no fault`,
+  )
 }
 
 /** Whether an account has no owner, and can accept the organisation as its owner. */
@@ -43,7 +68,8 @@ export async function replaceAccount(
   const [account, by] = [accountOf(given.account), accountOf(given.by)]
   if (account === by) throw new RefusedError('the new account is the old one')
   const planned: (readonly [AgreedGroup, AccountRight])[] = []
-  for (const group of await closedGroups(registrar)) {
+  const { running, missing } = await closedGroups(registrar)
+  for (const group of running) {
     const right = await rightToPass(registrar, group, [account, by])
     if (right !== undefined) planned.push([group, right])
   }
@@ -53,6 +79,7 @@ export async function replaceAccount(
     const old = await endAccount(registrar, group, [account, by])
     done.push({ group: group.name, account: by, right, ...(old && { old }) })
   }
+  assertComplete(missing, done)
   if (done.length === 0)
     throw new RefusedError(
       `this organisation has not registered 0x${account} in a closed group; see "bcos-ts account registered"`,
@@ -112,11 +139,15 @@ export async function setRetired(
   const [account, rules] = [accountOf(init.account), rulesOf(registrar.host)]
   const chosen = groups?.map((one) => runningGroup(registrar.state, one))
   const done: { readonly group: string; readonly isDone: boolean }[] = []
-  for (const group of chosen ?? (await closedGroups(registrar))) {
+  const { running, missing } = chosen
+    ? { running: chosen, missing: [] }
+    : await closedGroups(registrar)
+  for (const group of running) {
     const { number, name } = group
     if (!chosen && !(await rules.knows({ group: number, isClosed: true }, account))) continue
     done.push({ group: name, isDone: await (isRetired ? retire : release)(rules, group, account) })
   }
+  assertComplete(missing, done)
   if (done.length > 0) return done
   throw new RefusedError(`no member has registered 0x${account} in a closed group`)
 }
