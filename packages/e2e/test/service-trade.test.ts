@@ -18,9 +18,9 @@ const members = new Members()
 let [bank, buyer, supplier] = [] as Member[] as [Member, Member, Member]
 let keys = 0
 
-async function upload(content: string, key: string): Promise<Answer> {
+async function upload(content: string, key: string, to = 'buyer,BANK'): Promise<Answer> {
   const response = await fetch(
-    `${supplier.url}/api/v1/groups/trade/documents?name=发票.txt&to=buyer,BANK&wait=60`,
+    `${supplier.url}/api/v1/groups/trade/documents?name=发票.txt&to=${to}&wait=60`,
     {
       method: 'POST',
       headers: { Authorization: `Bearer ${supplier.token}`, 'Idempotency-Key': key },
@@ -60,6 +60,9 @@ describe('the services of an alliance', () => {
     ]
     expect([first.status, again]).toEqual([200, first])
     expect((await upload('9,000 yuan', 'invoice')).status).toBe(409)
+    expect((await upload('1 yuan', 'own', 'buyer,supplier')).json.message).toContain(
+      'supplier is the sender',
+    )
     for (const path of ['/home/ann/17.pdf', 'C:\\invoices\\17.pdf'])
       expect((await upload(JSON.stringify(path), 'path')).json.message).toContain(
         'the path of a file',

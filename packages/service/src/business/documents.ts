@@ -139,6 +139,12 @@ export const DOCUMENTS: Actions<'sendDocument'> = {
     approval: 'never',
     check: async ({ name, to }, { group }) => {
       const members = await Promise.all(to.split(/[,，]/).map((one) => group.parties.member(one)))
+      const self = members.find(({ isSelf }) => isSelf)
+      if (self !== undefined)
+        fail(
+          'SERVICE_INVALID_REQUEST',
+          `to: ${self.name} is the sender, and keeps the document anyway`,
+        )
       return { name, to: [...new Set(members.map((one) => one.name))].join(',') }
     },
     plan: async ({ group, terms: { name = '', to = '' }, payload: { upload = '' }, account }) => {

@@ -24,6 +24,12 @@ it.each([
   for (const text of texts) expect(readAmount(text, 2), text).toEqual({ problem })
 })
 
+it('refuses one comma where it can also mark the decimals', () => {
+  expect(readAmount('1,234', 2)).toEqual({ amount: '1234.00' })
+  expect(readAmount('1,234', 3)).toEqual({ problem: 'amountSeparators' })
+  expect(readAmount('1,234.0', 3)).toEqual({ amount: '1234.000' })
+})
+
 it('shows separators and the usual decimals', () => {
   expect(groupedAmount('47318642.5', 2)).toBe('47,318,642.50')
   expect(groupedAmount('1000.12345', 18)).toBe('1,000.12345')

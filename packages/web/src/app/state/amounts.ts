@@ -31,6 +31,7 @@ export function readAmount(typed: string, decimals: number): TypedAmount {
   const [, whole, , given = ''] = AMOUNT.exec(text) ?? []
   if (whole === undefined)
     return { problem: /^\d[\d,. '’]*\d$/.test(text) ? 'amountSeparators' : 'amountUnreadable' }
+  if (decimals >= 3 && /^\d+,\d{3}$/.test(text)) return { problem: 'amountSeparators' }
   if (decimals < 3 && /^[1-9]\d{0,2}\.\d{3}$/.test(text)) return { problem: 'amountPoint' }
   if (given.replace(/0+$/, '').length > decimals) return { problem: 'amountDecimals' }
   const digits = String(BigInt(whole.replaceAll(/\D/g, '')))
