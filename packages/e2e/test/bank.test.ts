@@ -98,7 +98,19 @@ describe('the bank', () => {
       ['switch ownership', 'key retire', 'key a payment by delegation refused', 'key new root'],
     ],
     [3066, ['table written', 'table refused', 'table grant', 'seat witness']],
-    [4004, ['service order', 'service restore', 'service repeat']],
+    [
+      4004,
+      [
+        'service order',
+        'service restore',
+        'service repeat',
+        'approval payment succeeded',
+        'approval payment declined',
+        'approval change of the rule succeeded',
+        'approval loss of keys/service.secret',
+        'approval loss of service/settings.json',
+      ],
+    ],
   ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)
 
   it('finds the faults of a group without the extension ownership', { tags: 'long' }, async () => {

@@ -10,6 +10,7 @@ import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { Client } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import { type DatabaseServer, type DatabaseSystem, reservePorts } from '@bcos-ts/testing/servers'
+import { ApprovalSteps } from './approvals.ts'
 import { audit } from './audit.ts'
 import { claimPublicAssets, endDelegations } from './bank-run.ts'
 import { Books } from './books.ts'
@@ -38,7 +39,7 @@ import {
 } from './plan.ts'
 import { Seats } from './seats.ts'
 import { select } from './servers.ts'
-import { ServiceSteps } from './service.ts'
+import { type ServiceParts, ServiceSteps } from './service.ts'
 import { contractNames, contractOf, setUpContracts, setUpRights } from './set-up.ts'
 import { Settlement } from './settlement.ts'
 import { flood, type FloodParts, sendHeavy } from './shares.ts'
@@ -124,6 +125,7 @@ class Bank {
   #keys: Keys | undefined
   #tables: OwnedTables | undefined
   #service: ServiceSteps | undefined
+  #approvals: ApprovalSteps | undefined
   #mayHavePausedSenders = false
 
   constructor(init: NetworkInit) {
@@ -230,10 +232,10 @@ class Bank {
         return clients.retry()
       case 'flood':
         this.#note('flood', true)
-        return flood(this.#floodParts(step.group), step.count)
+        return flood(this.#partsOf(step.group), step.count)
       case 'heavy':
         this.#note('heavy', true)
-        return sendHeavy(this.#floodParts(step.group))
+        return sendHeavy(this.#partsOf(step.group))
       case 'replay':
         return clients.sendAgain(group, step.which)
       case 'delegate': {
@@ -259,7 +261,7 @@ class Bank {
     }
   }
 
-  #floodParts(id: GroupId): FloodParts {
+  #partsOf(id: GroupId): FloodParts & ServiceParts {
     return { ...this.#init, books: this.#books[id], clients: this.#clients, network: this.#network }
   }
 
@@ -292,6 +294,7 @@ class Bank {
     else if (step.kind === 'seat') await this.#changeSeat(step)
     else if (step.kind === 'table') await this.#useTable(step)
     else if (step.kind === 'service') await this.#useService(step)
+    else if (step.kind === 'approval') await this.#useApprovals(step)
     else if (step.kind === 'switchOn') await this.#switchOn(step)
     else if (step.kind === 'relay') this.#note('relay', await this.#bridge?.relay())
     else if (step.kind === 'prove')
@@ -335,12 +338,15 @@ class Bank {
   }
 
   async #useService(step: Step & { readonly kind: 'service' }): Promise<void> {
-    this.#service ??= new ServiceSteps({
-      ...this.#init,
-      books: this.#books[step.group],
-      network: this.#network,
-    })
+    const { act, group } = step
+    this.#service ??= new ServiceSteps(this.#partsOf(group))
     this.#note(`service ${await this.#service.take(step)}`, true)
+    if (act !== 'order' && act !== 'repeat') await this.#approvals?.maintain(act)
+  }
+
+  async #useApprovals(step: Step & { readonly kind: 'approval' }): Promise<void> {
+    this.#approvals ??= new ApprovalSteps(this.#partsOf(step.group))
+    this.#note(`approval ${await this.#approvals.take(step)}`, true)
   }
 
   async #switchOn(step: Step & { readonly kind: 'switchOn' }): Promise<void> {
@@ -389,6 +395,7 @@ class Bank {
     for (const id of GROUP_IDS) this.#network.leaders[id].cheat = undefined
     await this.#clients.retry()
     await this.#service?.settle()
+    await this.#approvals?.settle()
     await this.#bridge?.settle(report)
     this.#subscriber.isFailing = false
     for (const id of GROUP_IDS) await this.#makeBlock(id)
@@ -437,6 +444,7 @@ class Bank {
   async stop(): Promise<void> {
     await this.#subscriber.stop()
     await this.#service?.stop()
+    await this.#approvals?.stop()
     for (const id of GROUP_IDS) await this.#books[id].group.client.close()
     await this.#network.stop()
   }

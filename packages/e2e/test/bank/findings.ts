@@ -10,6 +10,7 @@
  * - `outcome`: a client learns that a transaction can never run, when the chain proves it.
  * - `rights`: rights change only by the votes that the manual names.
  * - `keys`: a retired key, a frozen account and an account outside an access list do nothing, and only an owner names a successor.
+ * - `approval`: a service pays exactly what its approval rule allows, and nothing while it lacks its secret or its settings.
  * - `audit`: a list equals the model, or says what it lacks.
  * - `evidence`: it verifies exactly when the transaction took effect in that group.
  * - `events`: a subscriber gets every event once, in order.
@@ -25,6 +26,7 @@ export type Rule =
   | 'outcome'
   | 'rights'
   | 'keys'
+  | 'approval'
   | 'audit'
   | 'evidence'
   | 'events'

@@ -3,6 +3,7 @@
  * @module
  */
 import { Prng } from '@bcos-ts/testing/simulator'
+import { withApprovals } from './approval-plan.ts'
 import { withDocuments } from './documents.ts'
 import { withKeys } from './key-plan.ts'
 import {
@@ -44,10 +45,19 @@ type Topic = (typeof TOPICS)[number]
 /** A weight, and what to make when it is drawn. */
 type Choice<T> = readonly [weight: number, make: () => T]
 
+/** In this order, each adds the steps of its feature to the seeds that have it. */
+const ADDITIONS: readonly ((plan: Plan) => Plan)[] = [
+  withDocuments,
+  withSettlement,
+  withTampering,
+  withKeys,
+  withTableOwners,
+  withService,
+  withApprovals,
+]
+
 export const planOf = (seed: number): Plan =>
-  withService(
-    withTableOwners(withKeys(withTampering(withSettlement(withDocuments(drawPlan(seed)))))),
-  )
+  ADDITIONS.reduce((plan, add) => add(plan), drawPlan(seed))
 
 function drawPlan(seed: number): Plan {
   const random = new Prng(seed)

@@ -4,6 +4,7 @@
  */
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { ConsensusType } from '@bcos-ts/protocol'
+import type { ApprovalAction } from './approval-plan.ts'
 import type { DocumentAction } from './document-plan.ts'
 import type { KeyAction } from './key-plan.ts'
 
@@ -110,7 +111,7 @@ export interface TableAction {
 }
 /**
  * A step of the service of `bank`. `order` pays, and `repeat` sends the requests of the latest orders again. `restore` brings back
- * the journal of the last `backup`, or none.
+ * the journal of the last `backup`, or none. These two and `restart` also concern the service of `bob`.
  */
 export interface ServiceAction {
   readonly kind: 'service'
@@ -176,6 +177,7 @@ export type Action =
   | KeyAction
   | TableAction
   | ServiceAction
+  | ApprovalAction
   | { readonly kind: 'flood'; readonly count: number }
   /** An honest user sends as much as the limits allow, and with a wallet also more. */
   | { readonly kind: 'heavy' }

@@ -2,22 +2,14 @@
  * The service of the member `bank`, with a program that repeats its requests. Every order must take effect exactly once.
  * @module
  */
-import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { equalBytes, isBcosError, toHex } from '@bcos-ts/common'
+import { equalBytes, isBcosError } from '@bcos-ts/common'
 import { NoConnectionError, RpcError, type Transport } from '@bcos-ts/sdk'
-import type { ServiceInit } from '@bcos-ts/service'
-import {
-  type Api,
-  LOCAL_ACTOR,
-  type Operation,
-  operationOf,
-  ServiceClient,
-  ServiceGateway,
-} from '@bcos-ts/service/internal'
+import { type Api, type Operation, operationOf } from '@bcos-ts/service/internal'
 import { Prng } from '@bcos-ts/testing/simulator'
 import type { Books } from './books.ts'
 import type { Message } from './group.ts'
+import { MemberService } from './member-service.ts'
 import type { Network, NetworkInit } from './network.ts'
 import { GROUP_IDS, type Plan, type ServiceAction, type Step } from './plan.ts'
 import { until } from './time.ts'
@@ -82,38 +74,39 @@ interface Order {
   readonly message: Message | undefined
 }
 
-interface StepsInit extends NetworkInit {
+export interface ServiceParts extends NetworkInit {
   readonly books: Books
   readonly network: Network
 }
 
 export class ServiceSteps {
-  readonly #init: StepsInit
-  readonly #folder: string
+  readonly #init: ServiceParts
   readonly #group: string
   readonly #orders: Order[] = []
   /** Transactions that a node has kept back. It can still propose them. */
   readonly #held = new Set<string>()
-  #service: ServiceClient
+  readonly #service: MemberService
   #answer: ServiceAction['answer']
   #sent = 0
   #hasAsset = false
 
-  constructor(init: StepsInit) {
-    const { folder, network, books } = init
+  constructor(init: ServiceParts) {
+    const { folder, network, books, time } = init
+    const { group } = books
     this.#init = init
-    this.#folder = join(folder, 'member', 'alliance')
-    this.#group = String(books.group.id)
-    mkdirSync(join(this.#folder, 'keys', 'service'), { recursive: true })
-    for (const [name, key] of [
-      ['main', 'bank'],
-      ['savings', 'relay'],
-    ] as const)
-      writeFileSync(
-        join(this.#folder, 'keys', 'service', `${name}.pem`),
-        toHex(network.keysOf(key).secretKey),
-      )
-    this.#service = this.#start()
+    this.#group = String(group.id)
+    this.#service = new MemberService({
+      folder: join(folder, 'bank'),
+      group: group.id,
+      self: 'bank',
+      members: {
+        bank: { main: group.address('bank'), savings: group.address('relay') },
+        bob: { main: group.address('bob') },
+      },
+      keys: { main: network.keysOf('bank').secretKey, savings: network.keysOf('relay').secretKey },
+      time,
+      connect: () => this.#transport(),
+    })
   }
 
   /** Resolves with what has happened, for the counts. */
@@ -128,15 +121,7 @@ export class ServiceSteps {
       await this.#release()
       return act
     }
-    await this.#service.gateway.close()
-    const [journal, copy] = [
-      join(this.#folder, 'service', 'local'),
-      join(this.#folder, '..', 'copy'),
-    ]
-    const [from, to] = act === 'backup' ? [journal, copy] : [copy, journal]
-    if (act !== 'restart') rmSync(to, { recursive: true, force: true })
-    if (act !== 'restart' && existsSync(from)) cpSync(from, to, { recursive: true })
-    this.#service = this.#start()
+    await this.#service.maintain(act)
     return act
   }
 
@@ -162,7 +147,7 @@ export class ServiceSteps {
       .filter(({ message }) => message === undefined)
       .reduce((sum, { request }) => sum + Number(request.amount), 0)
     const { items = [] } = this.#hasAsset
-      ? await this.#service.call('listBalances', { group: this.#group, asset: ASSET })
+      ? await this.#service.client().call('listBalances', { group: this.#group, asset: ASSET })
       : {}
     const balances = items.map(({ amount }) => Number(amount))
     if (this.#hasAsset && String(balances) !== String([ISSUED - hidden, hidden]))
@@ -174,7 +159,7 @@ export class ServiceSteps {
     const keys = new Set<string | undefined>()
     let cursor: string | undefined
     await until(time, 'the messages of the service have a receipt for each order', async () => {
-      const page = await this.#service.call('listMessages', { group: this.#group, cursor })
+      const page = await this.#service.client().call('listMessages', { group: this.#group, cursor })
       for (const { operation } of page.items)
         if (operation?.state === 'succeeded') keys.add(operation.key)
       cursor = page.next
@@ -183,7 +168,7 @@ export class ServiceSteps {
   }
 
   stop(): Promise<void> {
-    return this.#service.gateway.close()
+    return this.#service.stop()
   }
 
   async #order({
@@ -221,7 +206,7 @@ export class ServiceSteps {
   async #createAsset(): Promise<void> {
     const [group, retry] = [this.#group, true]
     this.#answer = undefined
-    const service = this.#service
+    const service = this.#service.client()
     const writes = [
       () =>
         service.call('createAsset', { group, retry, name: ASSET, decimals: 2 }, { key: 'asset' }),
@@ -252,6 +237,7 @@ export class ServiceSteps {
 
   #pay({ request }: Order, wait: number): Promise<Operation | undefined> {
     return this.#service
+      .client()
       .call('pay', { ...request, wait }, { key: request.amount })
       .catch(unlessRepeatable)
   }
@@ -260,40 +246,6 @@ export class ServiceSteps {
     const { client } = this.#init.books.group
     for (const raw of this.#held) await client.transactRaw(raw).catch(() => {})
     this.#held.clear()
-  }
-
-  #start(): ServiceClient {
-    const {
-      books: { group },
-      time,
-    } = this.#init
-    const accountOf = (name: string, label: string) => ({
-      address: `0x${group.address(name)}`,
-      group: group.id,
-      label,
-    })
-    const members = [
-      {
-        name: 'bank',
-        isSelf: true,
-        accounts: [accountOf('bank', 'main'), accountOf('relay', 'savings')],
-      },
-      { name: 'bob', isSelf: false, accounts: [accountOf('bob', 'main')] },
-    ].map((one) => Object.assign(one, { displayName: one.name, isFormer: false }))
-    const init: ServiceInit = {
-      folder: this.#folder,
-      nodeFolder: this.#folder,
-      nodeUrl: '',
-      host: {
-        members: async () => members,
-        groups: async () => [{ number: group.id, name: 'bank', mayWrite: true }],
-        register: async () => ({}),
-        backUp: async () => [],
-        keepKey: async () => {},
-      },
-      parts: { time, transport: this.#transport() },
-    }
-    return new ServiceClient(new ServiceGateway(init, { hasThread: false }), LOCAL_ACTOR)
   }
 
   /** A node that takes the next transaction, and may answer something else or keep it back. */

@@ -1,0 +1,107 @@
+/**
+ * What becomes of each request under an approval rule. It predicts from the manual (guides/service), and reads neither the
+ * service nor the chain.
+ * @module
+ */
+import type { Caller, Requester, Size } from './approval-plan.ts'
+import type { Maintenance } from './member-service.ts'
+
+export const LISTED: readonly Caller[] = ['ann', 'bo', 'cy', 'erp']
+const APPROVERS: ReadonlySet<Caller> = new Set(['ann', 'bo', 'cy'])
+/** No other step pays as much from `bob` to `alice`. */
+export const SMALL = 3000
+const FIRST_LIMIT = 8000
+
+export const perDayOf = (limit: number): number => 2 * limit + SMALL
+
+export interface Request {
+  readonly key: string
+  readonly what: 'payment' | 'change of the rule'
+  readonly by: Requester
+  /** Of the payment, or the limit of the new rule. */
+  readonly amount: number
+}
+
+export interface Status {
+  readonly state: 'awaitingApproval' | 'succeeded' | 'declined'
+  readonly approvedBy: readonly Caller[]
+}
+
+export class ApprovalModel {
+  limit: number = FIRST_LIMIT
+  /** The chain has these, so no restore forgets them. */
+  readonly #paid = new Map<Request, Status>()
+  #journal = new Map<Request, Status>()
+  #backup = new Map<Request, Status>()
+  /** What single callers have paid today. */
+  #sum = 0
+  #isRestoredToday = false
+
+  get paidAmounts(): readonly number[] {
+    return [...this.#paid.keys()].map(({ amount }) => amount)
+  }
+
+  amountOf(size: Size): number {
+    return { small: SMALL, limit: this.limit, above: this.limit + 1 }[size]
+  }
+
+  /** `undefined` for a request that a restore has forgotten. */
+  statusOf(request: Request): Status | undefined {
+    return this.#paid.get(request) ?? this.#journal.get(request)
+  }
+
+  /** `hasPassed` is what the service has done. It counts only where the model allows both outcomes. */
+  submit(request: Request, { isRetry, hasPassed }: { isRetry: boolean; hasPassed: boolean }): void {
+    const known = this.statusOf(request)
+    if (known !== undefined && !(isRetry && known.state === 'declined')) return
+    const { what, amount } = request
+    const isAlone =
+      what === 'payment' && amount <= this.limit && (this.#fitsSumOfDay(amount) ?? hasPassed)
+    if (isAlone) {
+      this.#sum += amount
+      this.#succeed(request, [])
+    } else this.#journal.set(request, { state: 'awaitingApproval', approvedBy: [] })
+  }
+
+  /** `undefined` allows both outcomes: a restored service may have forgotten the sum of the day. */
+  #fitsSumOfDay(amount: number): boolean | undefined {
+    if (this.#isRestoredToday) return undefined
+    return this.#sum + amount <= perDayOf(this.limit)
+  }
+
+  approve(request: Request, by: Caller, isBackupBroken: boolean): void {
+    const status = this.statusOf(request)
+    if (status?.state !== 'awaitingApproval') return
+    if (!APPROVERS.has(by) || by === request.by || status.approvedBy.includes(by)) return
+    const approvedBy = [...status.approvedBy, by]
+    const listed = [request.by, ...approvedBy].filter((one) => LISTED.includes(one))
+    if (listed.length < 2) this.#journal.set(request, { ...status, approvedBy })
+    else if (request.what === 'payment' || !isBackupBroken) this.#succeed(request, approvedBy)
+  }
+
+  decline(request: Request, by: Caller): void {
+    const status = this.statusOf(request)
+    if (status?.state === 'awaitingApproval' && (APPROVERS.has(by) || by === request.by))
+      this.#journal.set(request, { ...status, state: 'declined' })
+  }
+
+  nextDay(): void {
+    this.#sum = 0
+    this.#isRestoredToday = false
+  }
+
+  /** The rule is not in the journal, so it stays. */
+  maintain(act: Maintenance): void {
+    if (act === 'backup') this.#backup = new Map(this.#journal)
+    if (act !== 'restore') return
+    this.#journal = new Map(this.#backup)
+    this.#isRestoredToday = true
+  }
+
+  #succeed(request: Request, approvedBy: readonly Caller[]): void {
+    const status = { state: 'succeeded', approvedBy } as const
+    if (request.what === 'payment') return void this.#paid.set(request, status)
+    this.#journal.set(request, status)
+    this.limit = request.amount
+  }
+}
