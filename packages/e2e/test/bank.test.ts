@@ -113,6 +113,18 @@ describe('the bank', () => {
     ],
   ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)
 
+  it('confirms an invoice once, and signs no theft as a vote', { tags: 'long' }, async () => {
+    const plan = planOf(4010)
+    const steps = plan.steps.filter(({ kind }) => kind === 'invoices' || kind === 'agentVote')
+    const { findings, counts } = await runPlan({ ...plan, steps }, servers)
+    expect(findings).toEqual([])
+    expect(Object.fromEntries(counts)).toMatchObject({
+      'invoice confirmed': 2,
+      'invoice refused': 2,
+      'agent vote': 1,
+    })
+  })
+
   it('finds the faults of a group without the extension ownership', { tags: 'long' }, async () => {
     const { findings } = await runPlan(withoutOwnership(planOf(2163)), servers)
     expect(findings.map(({ fault }) => fault)).toEqual(

@@ -10,6 +10,7 @@ import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { Client } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import { type DatabaseServer, type DatabaseSystem, reservePorts } from '@bcos-ts/testing/servers'
+import { askAgentForVote } from './agent-vote.ts'
 import { ApprovalSteps } from './approvals.ts'
 import { audit } from './audit.ts'
 import { claimPublicAssets, endDelegations } from './bank-run.ts'
@@ -23,6 +24,7 @@ import { switchOn } from './extension.ts'
 import { type Finding, type Report, Violation } from './findings.ts'
 import { Group } from './group.ts'
 import { HiddenAsset } from './hidden.ts'
+import { claimInvoices } from './invoices.ts'
 import { auditSuccessors, claimHoldings } from './key-run.ts'
 import { Keys } from './keys.ts'
 import { Crossings } from './model.ts'
@@ -295,6 +297,12 @@ class Bank {
     else if (step.kind === 'table') await this.#useTable(step)
     else if (step.kind === 'service') await this.#useService(step)
     else if (step.kind === 'approval') await this.#useApprovals(step)
+    else if (step.kind === 'invoices')
+      this.#happened.push(
+        ...(await claimInvoices(this.#partsOf(step.group), this.#documents, step)),
+      )
+    else if (step.kind === 'agentVote')
+      this.#note('agent vote', await askAgentForVote(this.#partsOf(step.group)))
     else if (step.kind === 'switchOn') await this.#switchOn(step)
     else if (step.kind === 'relay') this.#note('relay', await this.#bridge?.relay())
     else if (step.kind === 'prove')

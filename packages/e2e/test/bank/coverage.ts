@@ -52,6 +52,7 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
     ChainGovernance: 'revokeCommitteeMember revokeOperator',
     Documents: 'expire',
     Messenger: 'deliver acknowledge',
+    Receivables: 'issue confirm',
     SystemConfig: 'setValueByKey',
   },
   'Another contract calls it in a step, and only outermost calls are counted.': {
@@ -91,10 +92,12 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
       Messenger:
         'close pause resume replaceClient setGuardians setLimit decideAnswer prove proveEarlier split',
     },
+  'No step sells a receivable. These functions are those of OpenZeppelin.': {
+    Receivables: 'approve setApprovalForAll transferFrom safeTransferFrom',
+  },
   'No plan deploys this contract.': {
     HiddenRowSale: 'sell',
     JointWrite: 'add begin cancel complete onAnswer onMessage repeat resend',
-    Receivables: 'issue confirm approve setApprovalForAll transferFrom safeTransferFrom',
     RemoteAccount: 'callAcross onAnswer onMessage setOwner setPeer',
     Swap: 'claim lock refund',
   },

@@ -10,6 +10,8 @@ export type DocumentAction = { readonly kind: 'document'; readonly node: number 
       readonly action: 'send'
       readonly to: number
       readonly bytes: number
+      /** The beginning of the content. Without it, each document has its own. */
+      readonly text?: string
       readonly isBrief: boolean
       /** `offline`: the node of the recipient is stopped. With the other two, no node gives the regulator the content. */
       readonly trouble: 'none' | 'offline' | 'withhold' | 'garble'

@@ -77,6 +77,10 @@ export class DocumentSteps {
     this.#network = network
   }
 
+  get latestId(): string | undefined {
+    return this.#sent.at(-1)?.id
+  }
+
   async take(step: DocumentAction): Promise<void> {
     const { isSingle, groups } = this.#init.features
     // A shrunk plan may have lost these features.
@@ -131,12 +135,12 @@ export class DocumentSteps {
     await Promise.all([0, 1, 2].map((one) => cast(new Documents(this.#user(one)))))
   }
 
-  async #send({ node, to: wanted, bytes, isBrief, trouble, trick }: Send): Promise<void> {
+  async #send({ node, to: wanted, bytes, text, isBrief, trouble, trick }: Send): Promise<void> {
     const { time, report } = this.#init
     const to = wanted === node ? (node + 1) % 3 : wanted
     const regulator = this.#regulator!
     const documents = new Documents(this.#user(node))
-    const content = utf8(String(this.#sent.length).padEnd(bytes, SECRET).slice(0, bytes))
+    const content = utf8((text ?? String(this.#sent.length)).padEnd(bytes, SECRET).slice(0, bytes))
     const terms = {
       to: [this.#address(to)],
       eraseAfterSeconds: isBrief ? BRIEF_SECONDS : undefined,

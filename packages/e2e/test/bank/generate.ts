@@ -3,8 +3,10 @@
  * @module
  */
 import { Prng } from '@bcos-ts/testing/simulator'
+import { withAgentVote } from './agent-vote.ts'
 import { withApprovals } from './approval-plan.ts'
 import { withDocuments } from './documents.ts'
+import { withInvoices } from './invoices.ts'
 import { withKeys } from './key-plan.ts'
 import {
   type AccountName,
@@ -54,6 +56,8 @@ const ADDITIONS: readonly ((plan: Plan) => Plan)[] = [
   withTableOwners,
   withService,
   withApprovals,
+  withInvoices,
+  withAgentVote,
 ]
 
 export const planOf = (seed: number): Plan =>

@@ -122,6 +122,20 @@ export interface ServiceAction {
   readonly answer?: Answer | 'held'
   readonly cheat?: Cheat
 }
+interface Claim {
+  /** The content of its invoice. */
+  readonly text: string
+  /** It names the document of the claim before it. Otherwise the creditor sends a new document. */
+  readonly isSameDocument?: boolean
+  /** The service of the debtor has lost its journal since the claim before it. */
+  readonly isAfterRestore?: boolean
+}
+
+/** A creditor claims invoices, and asks the debtor to confirm each claim. */
+export interface InvoiceAction {
+  readonly kind: 'invoices'
+  readonly claims: readonly Claim[]
+}
 /** The member of an evidence file that a forger takes from another one. */
 export type Forgery = 'anchors' | 'later' | 'changes' | 'receipt' | 'abandoned'
 
@@ -178,6 +192,9 @@ export type Action =
   | TableAction
   | ServiceAction
   | ApprovalAction
+  | InvoiceAction
+  /** An administrator asks the agent of its member for a signature that would give it the money of the member. */
+  | { readonly kind: 'agentVote' }
   | { readonly kind: 'flood'; readonly count: number }
   /** An honest user sends as much as the limits allow, and with a wallet also more. */
   | { readonly kind: 'heavy' }
