@@ -116,7 +116,8 @@ describe('the bank', () => {
   it('confirms an invoice once, and signs no theft as a vote', { tags: 'long' }, async () => {
     const plan = planOf(4010)
     const steps = plan.steps.filter(({ kind }) => kind === 'invoices' || kind === 'agentVote')
-    const { findings, counts } = await runPlan({ ...plan, steps }, servers)
+    const features = { ...plan.features, hasBridge: false }
+    const { findings, counts } = await runPlan({ ...plan, features, steps }, servers)
     expect(findings).toEqual([])
     expect(Object.fromEntries(counts)).toMatchObject({
       'invoice confirmed': 2,
