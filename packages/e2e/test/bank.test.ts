@@ -98,8 +98,33 @@ describe('the bank', () => {
       ['switch ownership', 'key retire', 'key a payment by delegation refused', 'key new root'],
     ],
     [3066, ['table written', 'table refused', 'table grant', 'seat witness']],
-    [4004, ['service order', 'service restore', 'service repeat']],
+    [
+      4004,
+      [
+        'service order',
+        'service restore',
+        'service repeat',
+        'approval payment succeeded',
+        'approval payment declined',
+        'approval change of the rule succeeded',
+        'approval loss of keys/service.secret',
+        'approval loss of service/settings.json',
+      ],
+    ],
   ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)
+
+  it('confirms an invoice once, and signs no theft as a vote', { tags: 'long' }, async () => {
+    const plan = planOf(4010)
+    const steps = plan.steps.filter(({ kind }) => kind === 'invoices' || kind === 'agentVote')
+    const features = { ...plan.features, hasBridge: false }
+    const { findings, counts } = await runPlan({ ...plan, features, steps }, servers)
+    expect(findings).toEqual([])
+    expect(Object.fromEntries(counts)).toMatchObject({
+      'invoice confirmed': 2,
+      'invoice refused': 2,
+      'agent vote': 1,
+    })
+  })
 
   it('finds the faults of a group without the extension ownership', { tags: 'long' }, async () => {
     const { findings } = await runPlan(withoutOwnership(planOf(2163)), servers)

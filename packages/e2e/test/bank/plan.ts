@@ -4,6 +4,7 @@
  */
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { ConsensusType } from '@bcos-ts/protocol'
+import type { ApprovalAction } from './approval-plan.ts'
 import type { DocumentAction } from './document-plan.ts'
 import type { KeyAction } from './key-plan.ts'
 
@@ -110,7 +111,7 @@ export interface TableAction {
 }
 /**
  * A step of the service of `bank`. `order` pays, and `repeat` sends the requests of the latest orders again. `restore` brings back
- * the journal of the last `backup`, or none.
+ * the journal of the last `backup`, or none. These two and `restart` also concern the service of `bob`.
  */
 export interface ServiceAction {
   readonly kind: 'service'
@@ -120,6 +121,20 @@ export interface ServiceAction {
   readonly isInterrupted?: boolean
   readonly answer?: Answer | 'held'
   readonly cheat?: Cheat
+}
+interface Claim {
+  /** The content of its invoice. */
+  readonly text: string
+  /** It names the document of the claim before it. Otherwise the creditor sends a new document. */
+  readonly isSameDocument?: boolean
+  /** The service of the debtor has lost its journal since the claim before it. */
+  readonly isAfterRestore?: boolean
+}
+
+/** A creditor claims invoices, and asks the debtor to confirm each claim. */
+export interface InvoiceAction {
+  readonly kind: 'invoices'
+  readonly claims: readonly Claim[]
 }
 /** The member of an evidence file that a forger takes from another one. */
 export type Forgery = 'anchors' | 'later' | 'changes' | 'receipt' | 'abandoned'
@@ -176,6 +191,10 @@ export type Action =
   | KeyAction
   | TableAction
   | ServiceAction
+  | ApprovalAction
+  | InvoiceAction
+  /** An administrator asks the agent of its member for a signature that would give it the money of the member. */
+  | { readonly kind: 'agentVote' }
   | { readonly kind: 'flood'; readonly count: number }
   /** An honest user sends as much as the limits allow, and with a wallet also more. */
   | { readonly kind: 'heavy' }
