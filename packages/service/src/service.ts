@@ -164,8 +164,10 @@ export class Service {
     // The gateway has checked the input with the schemas of this route.
     if (!isKind(name)) return Reflect.apply(READS[name], undefined, [desk, input, actor])
     const submission = {
-      ...call,
       kind: name,
+      actor,
+      upload: call.upload,
+      knownActors: call.knownActors,
       key: call.key ?? '',
       request: Object(request),
       isRetry: retry === true,

@@ -35,7 +35,6 @@ export class ApprovalModel {
   #backup = new Map<Request, Status>()
   /** What single callers have paid today. */
   #sum = 0
-  #isRestoredToday = false
 
   get paidAmounts(): readonly number[] {
     return [...this.#paid.keys()].map(({ amount }) => amount)
@@ -50,23 +49,16 @@ export class ApprovalModel {
     return this.#paid.get(request) ?? this.#journal.get(request)
   }
 
-  /** `hasPassed` is what the service has done. It counts only where the model allows both outcomes. */
-  submit(request: Request, { isRetry, hasPassed }: { isRetry: boolean; hasPassed: boolean }): void {
+  submit(request: Request, isRetry: boolean): void {
     const known = this.statusOf(request)
     if (known !== undefined && !(isRetry && known.state === 'declined')) return
     const { what, amount } = request
     const isAlone =
-      what === 'payment' && amount <= this.limit && (this.#fitsSumOfDay(amount) ?? hasPassed)
+      what === 'payment' && amount <= this.limit && this.#sum + amount <= perDayOf(this.limit)
     if (isAlone) {
       this.#sum += amount
       this.#succeed(request, [])
     } else this.#journal.set(request, { state: 'awaitingApproval', approvedBy: [] })
-  }
-
-  /** `undefined` allows both outcomes: a restored service may have forgotten the sum of the day. */
-  #fitsSumOfDay(amount: number): boolean | undefined {
-    if (this.#isRestoredToday) return undefined
-    return this.#sum + amount <= perDayOf(this.limit)
   }
 
   approve(request: Request, by: Caller, isBackupBroken: boolean): void {
@@ -87,15 +79,12 @@ export class ApprovalModel {
 
   nextDay(): void {
     this.#sum = 0
-    this.#isRestoredToday = false
   }
 
-  /** The rule is not in the journal, so it stays. */
+  /** The rule is not in the journal, and the chain shows the sum of the day, so both stay. */
   maintain(act: Maintenance): void {
     if (act === 'backup') this.#backup = new Map(this.#journal)
-    if (act !== 'restore') return
-    this.#journal = new Map(this.#backup)
-    this.#isRestoredToday = true
+    if (act === 'restore') this.#journal = new Map(this.#backup)
   }
 
   #succeed(request: Request, approvedBy: readonly Caller[]): void {

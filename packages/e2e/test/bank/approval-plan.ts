@@ -79,6 +79,8 @@ const SECOND_PERSON: Story = [
   BACKUP,
   approve('bo'),
   RESTORE,
+  { kind, act: 'decline', by: 'cy', which: 0 },
+  RESTORE,
   approve('cy'),
   repeat(),
 ]

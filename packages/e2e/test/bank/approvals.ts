@@ -30,6 +30,7 @@ export class ApprovalSteps {
   readonly #service: MemberService
   readonly #group: string
   readonly #requests: Request[] = []
+  readonly #ids = new Map<Request, string>()
   /** The clock of this service begins at midnight, so that only the step `nextDay` ends a day. */
   #clockShiftMs: number
   #hasRule = false
@@ -142,7 +143,8 @@ export class ApprovalSteps {
   async #submit(request: Request, isRetry: boolean): Promise<void> {
     const answer = await answerOf(this.#send(request, isRetry))
     const operation = await this.#operationOf(request)
-    this.#model.submit(request, { isRetry, hasPassed: operation?.state === 'succeeded' })
+    this.#model.submit(request, isRetry)
+    if (operation !== undefined) this.#ids.set(request, operation.id)
     await this.#compare(request, operation, answer)
   }
 
@@ -160,14 +162,12 @@ export class ApprovalSteps {
     this.#service.putBack(file)
   }
 
-  /** A person finds the operation in the list, and decides it. */
+  /** A person decides on a page that may be older than the last restore. */
   async #decide(
     request: Request,
     { act, by, isBackupBroken = false }: ApprovalAction & { readonly act: 'approve' | 'decline' },
   ): Promise<void> {
-    const listed = await this.#operationOf(request)
-    if (listed === undefined) return this.#compare(request, listed, 'the list lacks it')
-    const input = { group: this.#group, id: listed.id }
+    const input = { group: this.#group, id: this.#ids.get(request) ?? '' }
     const [client, key] = [this.#service.client(ACTORS[by]), act]
     this.#service.isBackupBroken = isBackupBroken
     const answer = await answerOf(
@@ -176,6 +176,8 @@ export class ApprovalSteps {
         : client.call('declineOperation', input, { key }),
     )
     this.#service.isBackupBroken = false
+    if (answer === 'declined' && this.#model.statusOf(request)?.state === 'succeeded')
+      throw new Violation('approval', 'a service declines what it has done', request.key)
     if (act === 'approve') this.#model.approve(request, by, isBackupBroken)
     else this.#model.decline(request, by)
     return this.#compare(request, await this.#operationOf(request), `${act} by ${by}: ${answer}`)

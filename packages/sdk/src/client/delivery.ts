@@ -23,7 +23,7 @@ import {
   mayBeAccepted,
   mayBeBehind,
   mayBeSettled,
-  readPushedReceipt,
+  pushedRefusal,
   refusalOf,
   refusalStatus,
   senderReason,
@@ -240,10 +240,10 @@ export class Delivery<T> {
       const submission = await this.#pastQueue(() => push.submit(method, params))
       const json = await this.#inTime(submission.receipt)
       if (json === undefined) return {}
-      const { receipt, isRefusal } = readPushedReceipt(method, json)
-      return isRefusal
-        ? { status: receipt.status, reason: senderReason(recordOf(json)['statusMsg']) }
-        : { json }
+      const status = pushedRefusal(method, json)
+      return status === undefined
+        ? { json }
+        : { status, reason: senderReason(recordOf(json)['statusMsg']) }
     } catch (error) {
       const status = refusalStatus(error)
       if (status !== undefined) return { status, reason: senderReason(messageOf(error)) }

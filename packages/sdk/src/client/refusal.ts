@@ -10,8 +10,7 @@ import {
   type RpcError,
   TransactionRefusedError,
 } from '../errors.ts'
-import { readReceipt } from '../json/receipt.ts'
-import type { TransactionReceipt } from '../receipt.ts'
+import { JsonReader } from '../json/read.ts'
 
 const INTERNAL_ERROR = -32_603
 /** The transaction is in the pool of one node only. */
@@ -129,11 +128,8 @@ export function refusalOf(hash: string, error: unknown): TransactionRefusedError
   return new TransactionRefusedError(hash, status, senderReason(messageOf(error)))
 }
 
-/** A pushed receipt. For a refused transaction only the status is set. */
-export function readPushedReceipt(
-  method: string,
-  value: unknown,
-): { readonly receipt: TransactionReceipt; readonly isRefusal: boolean } {
-  const receipt = readReceipt(method, value)
-  return { receipt, isRefusal: /^0x0*$/.test(receipt.blockHash) }
+/** The status of a pushed receipt that is in no block, and so stands for a refusal; `undefined` for any other. */
+export function pushedRefusal(method: string, value: unknown): number | undefined {
+  const json = new JsonReader(method, value)
+  return /^0x0*$/.test(json.text('blockHash')) ? json.number('status') : undefined
 }

@@ -1,11 +1,12 @@
 import { to0x } from '@bcos-ts/common'
 import type { CryptoSuite, Transaction } from '@bcos-ts/protocol'
 import { type FullyProvenReceipt, readFullyProvenReceipt } from '../json/proof.ts'
+import { readReceipt } from '../json/receipt.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import { Delivery, type DeliveryInit, type DeliveryParts } from './delivery.ts'
 import { BlockNonces, NonceSearch } from './nonce-search.ts'
 import { ReceiptWatch } from './receipt-watch.ts'
-import { hasLeft, readPushedReceipt, refusalOf } from './refusal.ts'
+import { hasLeft, refusalOf } from './refusal.ts'
 import { type KnownTransaction, withUnknownOutcome } from './unknown-outcome.ts'
 
 /** How safely a transaction must be stored before its submission counts as done. */
@@ -111,10 +112,10 @@ export class Submitter {
   ): Promise<TransactionReceipt> {
     const method = 'sendRawTransaction'
     return new Delivery(this.#parts, {
-      ...init,
       method,
-      readPushed: (json) => readPushedReceipt(method, json).receipt,
+      readPushed: (json) => readReceipt(method, json),
       request: (hash) => this.#parts.queries.getTransactionReceipt(hash),
+      ...init,
     }).result()
   }
 

@@ -5,8 +5,8 @@ import { JsonReader, readBytes } from './read.ts'
 export function readReceipt(method: string, value: unknown): TransactionReceipt {
   const json = new JsonReader(method, value)
   const summary = summaryOf(json)
-  return {
-    ...summary,
+  // A literal that begins with a spread and then adds members gets a new hidden class each time on Node.js 20.
+  return Object.assign(summary, {
     blockNumber: json.number('blockNumber'),
     blockHash: json.text('blockHash'),
     input: json.bytes('input'),
@@ -14,7 +14,7 @@ export function readReceipt(method: string, value: unknown): TransactionReceipt 
     logsBloom: json.bytes('logsBloom'),
     statusMessage: json.has('statusMsg') ? json.text('statusMsg') : statusMessage(summary.status),
     remainGas: json.has('remainGas') ? json.bigint('remainGas') : 0n,
-  }
+  })
 }
 
 function readReceiptSummary(method: string, value: unknown): ReceiptSummary {

@@ -1,5 +1,5 @@
 import { isBcosError } from '@bcos-ts/common'
-import { readPushedReceipt } from '../client/refusal.ts'
+import { pushedRefusal } from '../client/refusal.ts'
 import type { PushTransport, Transport } from '../transport.ts'
 import { AnswerVerifier, type AnswerVerifierInit } from './answer-verifier.ts'
 
@@ -36,7 +36,7 @@ function verifiedPush(push: PushTransport): PushTransport {
     submit: async (method, params) => {
       const { hash, receipt } = await push.submit(method, params)
       const refusal = receipt.then((json) =>
-        json !== undefined && readPushedReceipt(method, json).isRefusal ? json : undefined,
+        json !== undefined && pushedRefusal(method, json) !== undefined ? json : undefined,
       )
       return { hash, receipt: refusal }
     },

@@ -189,7 +189,7 @@ async function readInput(
   const body =
     (await readBody(exchange.request, bodyBytesMax)) ??
     fail('SERVICE_TOO_LARGE', `the body can have ${bodyBytesMax} bytes`)
-  return { ...recordOf(checked(route.body, parseJsonText(body), 'body')), ...input }
+  return Object.assign({}, checked(route.body, parseJsonText(body), 'body'), input)
 }
 
 function decoded(text: string): string {

@@ -1,5 +1,8 @@
 /**
  * The operations of one group in the journal (protocol/service §3).
+ *
+ * LevelDB rewrites the values of random keys again and again. So only the time of an operation is stored under its id, and all
+ * other keys begin with a time or a position in the chain.
  * @module
  */
 import { rmSync } from 'node:fs'
@@ -14,6 +17,9 @@ export interface Position {
   readonly index: number
 }
 
+/** Gets `undefined` if the outcome could not be stored. */
+type Listener = (finished: OperationRecord | undefined) => void
+
 const ABSENT_MAX = 10_000
 
 export class Book {
@@ -25,7 +31,7 @@ export class Book {
   /** A new request looks for its id several times. */
   readonly #absent = new Set<string>()
   readonly #counts = new Map<string, number>()
-  readonly #waiters = new Map<string, Set<() => void>>()
+  readonly #waiters = new Map<string, Set<Listener>>()
   #endedMs = 0
 
   private constructor(journal: Journal, group: number, clock: Clock) {
@@ -47,7 +53,8 @@ export class Book {
   get(id: string): OperationRecord | undefined {
     const known = this.#unfinished.get(id)
     if (known !== undefined || this.#absent.has(id)) return known
-    const text = this.#journal.get(`operation/${this.#group}/${id}`)
+    const time = this.#journal.get(`time/${this.#group}/${id}`)
+    const text = time && this.#journal.get(`list/${this.#place({ id, timeMs: Number(time) })}`)
     if (text !== undefined) return JSON.parse(text)
     if (this.#absent.size >= ABSENT_MAX) this.#absent.clear()
     this.#absent.add(id)
@@ -63,13 +70,13 @@ export class Book {
   }
 
   /** Whether the journal has the outcome of this transaction. */
-  knows(hash: string): boolean {
-    return this.#journal.get(`transaction/${hash}`) !== undefined
+  knows(position: Position): boolean {
+    return this.#journal.get(`transaction/${this.#inChain(position)}`) === position.hash
   }
 
   /** Stores an operation, and the transaction that has just got its outcome. Resolves when that is durable. */
   save(record: OperationRecord, position?: Position): Promise<void> {
-    const [group, { id, payload }] = [this.#group, record]
+    const { id, payload } = record
     const before = this.get(id)
     const isOver = isFinished(record)
     const kept = payload?.arguments && { arguments: payload.arguments }
@@ -77,20 +84,16 @@ export class Book {
       ? { ...record, raw: undefined, signers: undefined, rule: undefined, payload: kept }
       : record
     const changes: Change[] = [
-      [`operation/${group}/${id}`, JSON.stringify(stored)],
       ...this.#listed(record, before),
+      [`list/${this.#place(record)}`, JSON.stringify(stored)],
     ]
-    if (position !== undefined) changes.push([`transaction/${position.hash}`, id])
+    if (position !== undefined)
+      changes.push([`transaction/${this.#inChain(position)}`, position.hash])
     if (isOver)
       changes.push(
         ...(position === undefined
           ? this.#ended(id)
-          : [
-              [
-                `committed/${group}/${padded(position.block)}${padded(position.index)}`,
-                id,
-              ] as const,
-            ]),
+          : [[`committed/${this.#inChain(position)}`, id] as const]),
       )
     this.#note(record)
     this.#absent.delete(id)
@@ -98,8 +101,8 @@ export class Book {
     const upload = before?.payload?.upload
     if (isOver)
       saved.then(
-        () => this.#release(id, upload),
-        () => this.#release(id, undefined),
+        () => this.#release(id, stored, upload),
+        () => this.#release(id, undefined, undefined),
       )
     return saved
   }
@@ -116,7 +119,7 @@ export class Book {
   }
 
   /** Calls the listener once, when the operation has a durable outcome. Returns a function that cancels this. */
-  whenFinished(id: string, listener: () => void): () => void {
+  whenFinished(id: string, listener: Listener): () => void {
     const waiters = this.#waiters.get(id) ?? new Set()
     this.#waiters.set(id, waiters.add(listener))
     return () => void (waiters.delete(listener) && waiters.size === 0 && this.#waiters.delete(id))
@@ -131,12 +134,12 @@ export class Book {
     { gt = '', lt = '~', ...range }: Partial<KeyRange>,
   ): AsyncGenerator<readonly [place: string, record: OperationRecord]> {
     const prefix = `${name}/${this.#group}/`
-    for await (const [key, id] of this.#journal.entries({
+    for await (const [key, value] of this.#journal.entries({
       ...range,
       gt: prefix + gt,
       lt: prefix + lt,
     })) {
-      const record = this.get(id)
+      const record = this.get(name === 'list' ? key.slice(prefix.length + padded(0).length) : value)
       if (record !== undefined) yield [key.slice(prefix.length), record]
     }
   }
@@ -155,17 +158,27 @@ export class Book {
     return this.#endedMs
   }
 
-  /** The changes of the lists of all operations and of the unfinished ones. */
+  #place({ timeMs, id }: Pick<OperationRecord, 'timeMs' | 'id'>): string {
+    return `${this.#group}/${padded(timeMs)}${id}`
+  }
+
+  #inChain({ block, index }: Position): string {
+    return `${this.#group}/${padded(block)}${padded(index)}`
+  }
+
+  /** The changes of the time of an operation, and of the list of the unfinished ones. */
   #listed(record: OperationRecord, before: OperationRecord | undefined): readonly Change[] {
     const [{ id }, isOver] = [record, isFinished(record)]
-    const place = ({ timeMs }: OperationRecord): string => `${this.#group}/${padded(timeMs)}${id}`
-    const unfinished: Change = [`unfinished/${place(record)}`, isOver ? undefined : id]
+    const unfinished: Change = [`unfinished/${this.#place(record)}`, isOver ? undefined : id]
     if (before?.timeMs === record.timeMs) return isOver || isFinished(before) ? [unfinished] : []
     const former =
       before === undefined
         ? []
-        : ['list', 'unfinished'].map((name): Change => [`${name}/${place(before)}`, undefined])
-    return [...former, [`list/${place(record)}`, id], unfinished]
+        : ['list', 'unfinished'].map((name): Change => [
+            `${name}/${this.#place(before)}`,
+            undefined,
+          ])
+    return [...former, [`time/${this.#group}/${id}`, String(record.timeMs)], unfinished]
   }
 
   /** Times are the places, so that a position in this list stays valid with a new journal. */
@@ -187,9 +200,9 @@ export class Book {
     this.#unfinished.set(record.id, record)
   }
 
-  #release(id: string, upload: string | undefined): void {
+  #release(id: string, record: OperationRecord | undefined, upload: string | undefined): void {
     if (upload !== undefined) rmSync(upload, { force: true })
-    for (const listener of this.#waiters.get(id) ?? []) listener()
+    for (const listener of this.#waiters.get(id) ?? []) listener(record)
     this.#waiters.delete(id)
   }
 }

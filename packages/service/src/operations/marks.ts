@@ -10,8 +10,8 @@ import {
   createHmac,
   createSecretKey,
   type KeyObject,
-  randomBytes,
 } from 'node:crypto'
+import { systemRandom } from '@bcos-ts/common'
 import type { Facts, OperationRecord } from './record.ts'
 
 const [FINGERPRINT_BYTES, ID_BYTES, ROUND_BYTES, IV_BYTES, TAG_BYTES] = [4, 16, 4, 12, 16]
@@ -79,7 +79,7 @@ export class Marks {
       this.fingerprint + record.id + record.round.toString(16).padStart(2 * ROUND_BYTES, '0'),
       'hex',
     )
-    const iv = randomBytes(IV_BYTES)
+    const iv = systemRandom.bytes(IV_BYTES)
     const cipher = createCipheriv(
       CIPHER,
       viewingKey === undefined ? this.#publicCipherKey : this.#cipherKey(viewingKey),

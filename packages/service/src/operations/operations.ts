@@ -3,7 +3,7 @@
  * @module
  */
 import { createHash } from 'node:crypto'
-import { messageOf, recordOf, type Timers } from '@bcos-ts/common'
+import { messageOf, recordOf, sleep, type Timers } from '@bcos-ts/common'
 import type { Kind, Operation, Page, Requests } from '../api/types.ts'
 import type { Payload } from '../business/action.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
@@ -20,8 +20,10 @@ import {
 import { ACTIONS, isFinished, type OperationRecord, shownOperation } from './record.ts'
 import { Runner } from './runner.ts'
 import { Scanner, type ScannerParts } from './scanner.ts'
+import { Slices } from './slices.ts'
 
 const UNFINISHED_MAX = 10_000
+const [CATCH_UP_TRIES, CATCH_UP_MS] = [50, 100]
 /** A transaction also fails when the account has changed since its proof. The next preparation shows a lasting cause. */
 const REPEATS = 3
 const REPEATED: ReadonlySet<Kind> = new Set(['pay', 'makeOffer', 'acceptOffer'])
@@ -45,6 +47,7 @@ export class Operations {
   readonly scanner: Scanner
   readonly #parts: ScannerParts & { readonly timers: Timers }
   readonly #runner: Runner
+  readonly #slices = new Slices()
 
   /** It continues the operations that were unfinished at the last stop. */
   constructor(parts: ScannerParts & { readonly timers: Timers }) {
@@ -69,6 +72,7 @@ export class Operations {
   /** Stores the operation unless its key is known. Resolves with its id when it is durable. Throws `SERVICE_KEY_REUSED`. */
   async submit(submission: Submission): Promise<string> {
     const { book, marks, scope } = this.#parts
+    await this.#slices.enter()
     const id = marks.idOf(scope.group.number, submission.key)
     const digest = digestOf(submission)
     const isNeeded = (): boolean => this.#isNeeded(book.get(id), digest, submission.isRetry)
@@ -90,19 +94,20 @@ export class Operations {
   async outcome(id: string, waitSeconds: number, submission?: Submission): Promise<Operation> {
     const { book, timers } = this.#parts
     const first = this.#get(id)
-    if (!isFinished(first) && first.state !== 'awaitingApproval' && waitSeconds > 0) {
-      const cancels: (() => void)[] = []
-      await new Promise<void>(
-        (resolve) =>
-          void cancels.push(
-            book.whenFinished(id, resolve),
-            timers.after(1000 * waitSeconds, resolve),
-          ),
-      )
-      for (const cancel of cancels) cancel()
-    }
-    const record = this.#get(id)
-    if (isFinished(first) || !isFinished(record)) await book.durable()
+    const cancels: (() => void)[] = []
+    const mustWait = !isFinished(first) && first.state !== 'awaitingApproval' && waitSeconds > 0
+    const finished = mustWait
+      ? await new Promise<OperationRecord | void>(
+          (resolve) =>
+            void cancels.push(
+              book.whenFinished(id, resolve),
+              timers.after(1000 * waitSeconds, resolve),
+            ),
+        )
+      : undefined
+    for (const cancel of cancels) cancel()
+    const record = finished ?? this.#get(id)
+    if (finished === undefined) await book.durable()
     if (submission !== undefined && record.digest !== first.digest)
       this.#isNeeded(record, digestOf(submission), false)
     return shownOperation(record)
@@ -110,6 +115,7 @@ export class Operations {
 
   /** A repeated decision changes nothing. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
   async decide(id: string, actor: Actor, isApproved: boolean): Promise<void> {
+    await this.#readChain()
     const [record, { rule }] = [this.#get(id), this]
     const { signers = [], approvedBy, requestedBy } = record
     if (isApproved ? approvedBy.includes(actor.name) : record.state === 'declined')
@@ -190,6 +196,14 @@ export class Operations {
     }
   }
 
+  /** After a restore, the chain can have a payment that still waits for approval in the journal. */
+  async #readChain(): Promise<void> {
+    for (let tries = 1; !(await this.scanner.catchUp()); tries++) {
+      if (tries === CATCH_UP_TRIES) fail('SERVICE_UNAVAILABLE', 'the index lacks the latest block')
+      await sleep(this.#parts.timers, CATCH_UP_MS)
+    }
+  }
+
   #get(id: string): OperationRecord {
     return this.#parts.book.get(id) ?? fail('SERVICE_NOT_FOUND', 'the group has no such operation')
   }
@@ -235,7 +249,7 @@ export class Operations {
 
   #accept(
     { kind, key, actor }: Submission,
-    { asset, ...checked }: Checked,
+    { asset, terms, payload, rule: newRule }: Checked,
     { id, digest }: Pick<OperationRecord, 'id' | 'digest'>,
   ): Promise<void> {
     const [{ book, scope }, { rule }] = [this.#parts, this]
@@ -243,8 +257,11 @@ export class Operations {
       fail('SERVICE_BUSY', `a caller can have ${UNFINISHED_MAX} unfinished operations`)
     const before = book.get(id)
     const round = (before?.round ?? 0) + (before?.state === 'failed' ? 1 : 0)
-    const record: OperationRecord = {
-      ...checked,
+    // With every member, all copies have one hidden class. On Node.js 20, a copy that adds one gets its own.
+    const record: Required<OperationRecord> = {
+      terms,
+      payload,
+      rule: newRule,
       id,
       key,
       digest,
@@ -257,8 +274,16 @@ export class Operations {
       requestedBy: actor.name,
       approvedBy: [],
       timeMs: scope.group.nowMs(),
+      signers: undefined,
+      raw: undefined,
+      validUntilMs: undefined,
+      transaction: undefined,
+      block: undefined,
+      result: undefined,
+      problem: undefined,
     }
-    const isAllowed = rule === undefined || takeAllowance(rule, book, { ...record, kind, asset })
+    const isAllowed =
+      rule === undefined || takeAllowance(rule, book, { kind, terms, asset, timeMs: record.timeMs })
     return isAllowed ? this.#begin(record) : book.save({ ...record, signers: [actor] })
   }
 

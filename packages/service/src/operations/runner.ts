@@ -17,6 +17,7 @@ import { fail, problemOf, ServiceError } from '../errors.ts'
 import { Lanes } from './lanes.ts'
 import { ACTIONS, type OperationRecord } from './record.ts'
 import type { Scanner, ScannerParts } from './scanner.ts'
+import { Slices } from './slices.ts'
 
 const BLOCKS_AHEAD = 500
 const GAS = 300_000_000n
@@ -41,6 +42,7 @@ interface Progress {
 export class Runner {
   readonly #parts: ScannerParts & { readonly scanner: Scanner; readonly timers: Timers }
   readonly #lanes = new Lanes()
+  readonly #receipts = new Slices()
   readonly #running = new Map<string, Progress>()
   #isStopped = false
 
@@ -105,7 +107,7 @@ export class Runner {
       const account = await scope.group.writer(terms.account ?? '')
       const address = `0x${account.address}`
       scanner.addSender(address)
-      const plan = await ACTIONS[kind].plan({ ...scope, terms, payload, account, round })
+      const plan = await ACTIONS[kind].plan({ terms, payload, account, round, ...scope })
       next =
         plan === undefined
           ? { ...record, state: 'succeeded', result: { address } }
@@ -190,7 +192,9 @@ export class Runner {
     progress.isUnsent = false
     try {
       if (!isUnsent) await book.durable()
-      await scanner.settle(record, await (isUnsent ? client.transactRaw(raw) : client.resend(raw)))
+      const receipt = await (isUnsent ? client.transactRaw(raw) : client.resend(raw))
+      await this.#receipts.enter()
+      await scanner.settle(record, receipt)
     } catch (error) {
       if (isNeverCommitted(error)) return this.#afterNever(record, error, progress)
       if (isBcosError(error, 'SDK_REQUEST_TOO_LONG') && isUnsent) return this.#refuse(record, error)

@@ -71,6 +71,12 @@ export class Scanner {
     return this.#running
   }
 
+  /** Scans, and resolves with whether that has reached the latest block of the node. */
+  async catchUp(): Promise<boolean> {
+    const latest = await this.#parts.scope.group.client.getBlockNumber()
+    return (await this.scan()) >= latest
+  }
+
   /** Stores the outcome that a transaction of the service shows. Resolves with the id of its operation, if it has a mark. */
   async adopt(hash: string): Promise<string | undefined> {
     const { scope, marks, book, settings } = this.#parts
@@ -93,7 +99,7 @@ export class Scanner {
       fail('SERVICE_UNAVAILABLE', `the node lacks the receipt of ${hash}`)
     const { id, round, facts } = mark
     // The sum comes first, so that a crash in between cannot raise the allowance.
-    if (facts !== undefined && facts.digest !== book.get(id)?.digest)
+    if (facts !== undefined && facts.timeMs !== book.get(id)?.timeMs)
       await countAgain(settings.content.approvalRules[group], this.#parts, facts)
     const known = book.get(id)
     const isSame = known !== undefined && (facts === undefined || facts.digest === known.digest)
@@ -118,7 +124,7 @@ export class Scanner {
     const { book } = this.#parts
     const { transactionHash: hash, blockNumber: block, transactionIndex: index } = receipt
     const outcome = await this.#outcomeOf(record, receipt)
-    if (book.knows(hash)) return book.durable()
+    if (book.knows({ hash, block, index })) return book.durable()
     const present = book.get(record.id)
     const isLater =
       present !== undefined && (present.state === 'succeeded' || present.round > record.round)
@@ -194,7 +200,10 @@ export class Scanner {
         limit: 1000,
       })
       if (page.indexedBlock < toBlock) fail('SERVICE_UNAVAILABLE', 'the index is being built again')
-      const unknown = page.items.filter(({ transactionHash }) => !book.knows(transactionHash))
+      const unknown = page.items.filter(
+        ({ transactionHash: hash, blockNumber: block, transactionIndex: index }) =>
+          !book.knows({ hash, block, index }),
+      )
       while (unknown.length > 0)
         await Promise.all(
           unknown.splice(0, AT_ONCE).map(({ transactionHash }) => this.adopt(transactionHash)),

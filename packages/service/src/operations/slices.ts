@@ -1,0 +1,27 @@
+const SLICE = 32
+
+/**
+ * Lets a burst of work through in slices, one in each turn of the event loop. The first operations of a burst then reach the
+ * journal, the node and their callers while the later ones are still being signed, and do not miss a block because of those.
+ */
+export class Slices {
+  readonly #waiting = new Set<() => void>()
+  #taken = 0
+
+  /** `undefined` if the present slice has room. */
+  enter(): Promise<void> | undefined {
+    if (this.#taken === SLICE) return new Promise((resolve) => void this.#waiting.add(resolve))
+    if (this.#taken++ === 0) setImmediate(() => this.#next())
+    return undefined
+  }
+
+  #next(): void {
+    this.#taken = 0
+    for (const resolve of this.#waiting) {
+      if (this.#taken === SLICE) break
+      this.#waiting.delete(resolve)
+      void this.enter()
+      resolve()
+    }
+  }
+}
