@@ -1,9 +1,10 @@
 /**
  * Public payments of one member through its service, and through the SDK, on one node. Needs a build and Linux:
  *
- *     pnpm --filter @bcos-ts/e2e service-rate [--payments 20000] [--open 500] [--rounds 3]
+ *     pnpm --filter @bcos-ts/e2e service-rate [--payments 20000] [--open 500] [--rounds 3] [--batch 100] [--no-http]
  *
  * Both keep the same number of payments open, and wait for each receipt. The SDK runs with each of its transports.
+ * With `--batch`, each request to the service has that many payments.
  */
 import { readFileSync } from 'node:fs'
 import { Agent, request } from 'node:http'
@@ -21,18 +22,29 @@ const { values: options } = parseArgs({
   options: {
     payments: { type: 'string', default: '20000' },
     open: { type: 'string', default: '500' },
+    batch: { type: 'string', default: '1' },
+    'no-http': { type: 'boolean', default: false },
     rounds: { type: 'string', default: '3' },
   },
 })
 
-async function rateOf(pay: () => Promise<unknown>, count: number): Promise<number> {
+interface Route {
+  readonly pay: () => Promise<unknown>
+  /** Of one call. */
+  readonly payments: number
+}
+
+async function rateOf({ pay, payments }: Route, count: number): Promise<number> {
   const startMs = monotonicClock.nowMs()
   let left = count
   const work = async (): Promise<void> => {
-    while (left-- > 0) await pay()
+    while (left > 0) {
+      left -= payments
+      await pay()
+    }
   }
-  await Promise.all(Array.from({ length: Number(options.open) }, work))
-  return (1000 * count) / (monotonicClock.nowMs() - startMs)
+  await Promise.all(Array.from({ length: Number(options.open) / payments }, work))
+  return (1000 * (count - left)) / (monotonicClock.nowMs() - startMs)
 }
 
 const median = (all: readonly number[]): number =>
@@ -52,17 +64,23 @@ try {
   await bank.write('payments', { to: 'bank/program', amount: '1000000', asset: 'usd' }, 'fund')
 
   const token = bank.localToken()
-  const bySdk = (transport: Transport): (() => Promise<unknown>) => {
+  const bySdk = (transport: Transport): Route => {
     const client = new Client({ transport, groupId: GROUP, suite })
     const contract = new Contract(result.address, { client, account, abi: TOKEN_ABIS.erc20 })
     clients.push(client)
-    return () => contract.send('transfer', shop, 1)
+    return { pay: () => contract.send('transfer', shop, 1), payments: 1 }
   }
 
   // With a timeout, the agent drops an idle connection before the server does.
   const agent = new Agent({ keepAlive: true, timeout: 60_000 })
-  const body = JSON.stringify({ to: 'bank/shop', amount: '0.01', asset: 'usd' })
+  const [batch, payment] = [
+    Number(options.batch),
+    { to: 'bank/shop', amount: '0.01', asset: 'usd' },
+  ]
   let keys = 0
+  const batchOf = () => ({
+    payments: Array.from({ length: batch }, () => ({ key: `payment-${keys++}`, ...payment })),
+  })
   const byService = (): Promise<void> =>
     new Promise((resolve, reject) => {
       const headers = {
@@ -70,7 +88,7 @@ try {
         'Idempotency-Key': `payment-${keys++}`,
       }
       request(
-        `${bank.url}/api/v1/groups/trade/payments`,
+        `${bank.url}/api/v1/groups/trade/${batch > 1 ? 'payment-batches' : 'payments'}`,
         { method: 'POST', agent, headers },
         (answer) => {
           answer
@@ -83,12 +101,14 @@ try {
         },
       )
         .on('error', reject)
-        .end(body)
+        .end(JSON.stringify(batch > 1 ? batchOf() : payment))
     })
 
   const routes = {
-    service: byService,
-    'SDK over HTTP': bySdk(httpTransport({ url: bank.nodeUrl, token })),
+    service: { pay: byService, payments: batch },
+    ...(!options['no-http'] && {
+      'SDK over HTTP': bySdk(httpTransport({ url: bank.nodeUrl, token })),
+    }),
     'SDK over WebSocket': bySdk(
       webSocketTransport({ url: bank.nodeUrl.replace('http', 'ws'), token }),
     ),

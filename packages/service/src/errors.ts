@@ -2,16 +2,24 @@ import { BcosError, isBcosError, messageOf } from '@bcos-ts/common'
 import type { Operation, Problem } from './api/types.ts'
 import { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
 
-/** A refusal of the service. `operation` is the one that it concerns, as JSON. */
+/** A refusal of the service. `operation` is the one that it concerns, and `operations` are all of its batch, both as JSON. */
 export class ServiceError extends BcosError<
   ServiceErrorCode,
-  { readonly operation: string | null }
+  { readonly operation: string | null; readonly operations: string | null }
 > {
   override readonly name = 'ServiceError'
 
-  constructor(code: ServiceErrorCode, message: string, operation?: Operation) {
+  constructor(
+    code: ServiceErrorCode,
+    message: string,
+    operation?: Operation,
+    batch?: readonly Operation[],
+  ) {
     super(code, message, {
-      details: { operation: operation === undefined ? null : JSON.stringify(operation) },
+      details: {
+        operation: operation === undefined ? null : JSON.stringify(operation),
+        operations: batch === undefined ? null : JSON.stringify(batch),
+      },
     })
   }
 }
@@ -19,6 +27,12 @@ export class ServiceError extends BcosError<
 /** The operation that an error concerns, also when the error has come from another thread or process. */
 export function operationOf(error: unknown): Operation | undefined {
   const text = isBcosError(error) ? error.details['operation'] : undefined
+  return typeof text === 'string' ? JSON.parse(text) : undefined
+}
+
+/** The same for all operations of a batch that has ended with failures. */
+export function operationsOf(error: unknown): readonly Operation[] | undefined {
+  const text = isBcosError(error) ? error.details['operations'] : undefined
   return typeof text === 'string' ? JSON.parse(text) : undefined
 }
 

@@ -21,10 +21,11 @@ import type { ServiceCall } from './call.ts'
 import { fail, ServiceError } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
 import { shownRule } from './operations/approval.ts'
+import { payMany } from './operations/batch.ts'
 import { Book } from './operations/book.ts'
 import { Marks } from './operations/marks.ts'
 import { listMessages } from './operations/messages.ts'
-import { Operations } from './operations/operations.ts'
+import { type CheckedSubmission, Operations } from './operations/operations.ts'
 import { isKind } from './operations/record.ts'
 import { makeFolder, placesIn } from './store/files.ts'
 import { below, Journal } from './store/journal.ts'
@@ -41,7 +42,8 @@ interface Desk extends Scope {
   readonly operations: Operations
 }
 
-type Reads = {
+/** The routes that are not exactly one operation. */
+type Handlers = {
   readonly [TName in Exclude<RouteName, Kind | 'getMember'>]: (
     desk: Desk,
     input: Api[TName][0],
@@ -63,10 +65,16 @@ function unlessFailed(operation: Operation): Operation {
   throw new ServiceError(problem?.code ?? 'SERVICE_REFUSED', problem?.message ?? state, operation)
 }
 
-const getDocument: Reads['getDocument'] = async ({ group }, { document }) =>
+const getDocument: Handlers['getDocument'] = async ({ group }, { document }) =>
   shownDocument(group, await findDocument(group, document))
 
-const READS: Reads = {
+const HANDLERS: Handlers = {
+  payMany: ({ operations }, batch, actor) =>
+    payMany(operations, batch, {
+      actor,
+      isRetry: batch.retry === true,
+      wait: batch.wait ?? WAIT_SECONDS,
+    }),
   listParties: async ({ group }) => ({ items: await group.parties.list() }),
   listAssets,
   getAsset: async ({ names }, { asset }) => shownAsset(await names.asset(asset)),
@@ -162,7 +170,7 @@ export class Service {
     const { group, wait, retry, ...request } = input
     const desk = await this.#desk((await this.#connection.groupNamed(String(group))).number)
     // The gateway has checked the input with the schemas of this route.
-    if (!isKind(name)) return Reflect.apply(READS[name], undefined, [desk, input, actor])
+    if (!isKind(name)) return Reflect.apply(HANDLERS[name], undefined, [desk, input, actor])
     const submission = {
       kind: name,
       actor,
@@ -172,8 +180,15 @@ export class Service {
       request: Object(request),
       isRetry: retry === true,
     }
-    const id = await desk.operations.submit(submission).finally(() => this.#dropUpload(desk, call))
-    return unlessFailed(await desk.operations.outcome(id, Number(wait ?? WAIT_SECONDS), submission))
+    let checked: CheckedSubmission
+    try {
+      checked = await desk.operations.check(submission)
+      await checked.start()
+    } finally {
+      this.#dropUpload(desk, call)
+    }
+    const seconds = Number(wait ?? WAIT_SECONDS)
+    return unlessFailed(await desk.operations.outcome(checked.id, seconds, checked.digest))
   }
 
   #dropUpload({ book, group }: Desk, { upload, key = '' }: ServiceCall): void {

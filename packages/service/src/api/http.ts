@@ -6,16 +6,15 @@ import { pipeline } from 'node:stream/promises'
 import { type Clock, parseJsonText, recordOf } from '@bcos-ts/common'
 import { type Exchange, readBody, sendJson } from '@bcos-ts/secure-link/http'
 import type { ServiceErrorCode } from '../error-guide.ts'
-import { fail, operationOf, problemOf } from '../errors.ts'
+import { fail, operationOf, operationsOf, problemOf } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'
 import type { Actor } from '../host.ts'
 import { API_PATH, isRouteName, type Route, ROUTES } from './routes.ts'
+import { KEY_PATTERN } from './schemas.ts'
 import type { Right, RouteName } from './types.ts'
 
 const BODY_BYTES_MAX = 65_536
 const REQUESTS_PER_SECOND = 10_000
-
-export const KEY_PATTERN: RegExp = /^[!-~]{1,255}$/
 
 export const STATUSES: Readonly<Record<ServiceErrorCode, number>> = {
   SERVICE_INVALID_REQUEST: 400,
@@ -37,8 +36,8 @@ export const STATUSES: Readonly<Record<ServiceErrorCode, number>> = {
 export interface ApiCaller {
   readonly actor: Actor
   readonly rights: readonly Right[]
-  /** Writes a line to the log of actions. The request is refused if that fails. */
-  note(action: string, details: Readonly<Record<string, unknown>>): Promise<void>
+  /** Writes a line to the log of actions for each of the details. The request is refused if that fails. */
+  note(action: string, ...details: readonly Readonly<Record<string, unknown>>[]): Promise<void>
   /** All users and API tokens, from which an approval rule chooses. */
   knownActors(): Promise<readonly Actor[]>
 }
@@ -84,20 +83,24 @@ export class HttpApi {
       sendJson(exchange, status, {
         ...problem,
         operation: operationOf(error),
+        operations: operationsOf(error),
       })
     }
   }
 
-  async #permit(caller: ApiCaller, name: RouteName): Promise<void> {
-    const { actor, rights } = caller
+  #count({ actor }: ApiCaller, requests: number): void {
     const second = Math.floor(this.#clock.nowMs() / 1000)
     if (second !== this.#second) [this.#second, this.#requests] = [second, new Map()]
-    const count = (this.#requests.get(actor.name) ?? 0) + 1
+    const count = (this.#requests.get(actor.name) ?? 0) + requests
     this.#requests.set(actor.name, count)
     if (count > REQUESTS_PER_SECOND)
-      fail('SERVICE_BUSY', `a caller can send ${REQUESTS_PER_SECOND} requests a second`)
+      fail('SERVICE_BUSY', `a caller can send ${REQUESTS_PER_SECOND} requests or payments a second`)
+  }
+
+  async #permit(caller: ApiCaller, name: RouteName): Promise<void> {
+    this.#count(caller, 1)
     const { right } = ROUTES[name]
-    if (rights.includes(right)) return
+    if (caller.rights.includes(right)) return
     const reason = `this needs a role with the right "${right}"`
     await caller.note('refused', { operation: name, reason })
     fail('SERVICE_FORBIDDEN', reason)
@@ -118,6 +121,7 @@ export class HttpApi {
     const { isWrite, isLogged, body, answer, reportsOutcome } = ROUTES[name]
     const key = isWrite && keyOf(exchange)
     if (isWrite ?? isLogged) await caller.note(name, { key, ...input, artifact: undefined })
+    if (name === 'payMany') await this.#noteBatch(caller, input)
     const call = { name, input, key, actor: caller.actor }
     if (answer === 'content') return sendContent(exchange, await gateway.openDocument(call))
     if (body === 'content') exchange.allowSlowBody?.()
@@ -131,12 +135,20 @@ export class HttpApi {
       }),
       ...(name === 'setApprovalRule' && { knownActors: await caller.knownActors() }),
     })
-    return sendJson(
-      exchange,
-      reportsOutcome && recordOf(result)['outcome'] === 'unknown' ? 202 : 200,
-      result,
-    )
+    return sendJson(exchange, reportsOutcome && hasUnknownOutcome(result) ? 202 : 200, result)
   }
+
+  /** The rate and the log take each payment for a request of its own. */
+  #noteBatch(caller: ApiCaller, { payments, ...others }: Record<string, unknown>): Promise<void> {
+    const all = Array.isArray(payments) ? payments : []
+    this.#count(caller, all.length - 1)
+    return caller.note('pay', ...all.map((one) => Object.assign({}, one, others)))
+  }
+}
+
+function hasUnknownOutcome(answer: unknown): boolean {
+  const { outcome, operations } = recordOf(answer)
+  return Array.isArray(operations) ? operations.some(hasUnknownOutcome) : outcome === 'unknown'
 }
 
 function findRoute({ url, request, response }: Exchange): {

@@ -3,9 +3,9 @@
  * @module
  */
 import { z } from 'zod'
-import { KEY_PATTERN, STATUSES } from './http.ts'
+import { STATUSES } from './http.ts'
 import { API_PATH, type Route, ROUTES } from './routes.ts'
-import { Failure, NAMED } from './schemas.ts'
+import { Failure, KEY_PATTERN, NAMED } from './schemas.ts'
 
 const DESCRIPTION = `The service of one member of an alliance. It holds the keys, and does the steps that prepare a transaction.
 
@@ -77,11 +77,13 @@ function operationOf(operationId: string, route: Route): object {
     }),
     responses: {
       200: {
-        description: route.reportsOutcome ? 'The operation has succeeded.' : 'The answer.',
+        description: route.reportsOutcome
+          ? 'Each operation of the request has succeeded.'
+          : 'The answer.',
         content,
       },
       ...(route.reportsOutcome && {
-        202: { description: 'The operation is stored, and its outcome is not known yet.', content },
+        202: { description: 'The request is stored, and an outcome is not known yet.', content },
       }),
       ...Object.fromEntries(failures),
       431: { description: 'The address and the headers have more than 64 KiB.' },

@@ -21,15 +21,15 @@ export interface Route {
   readonly body?: z.ZodType | 'content'
   readonly bodyBytesMax?: number
   readonly answer: z.ZodType | 'content'
-  /** A write needs an idempotency key, and is logged. */
-  readonly isWrite?: true
+  /** A write needs an idempotency key, and is logged. In a batch, that holds for each payment. */
+  readonly isWrite?: true | undefined
   /** The status of its answer says whether the operation has succeeded. */
   readonly reportsOutcome?: true
   /** A read that the log of actions has. */
   readonly isLogged?: true
 }
 
-const CODE_BYTES_MAX = 4 * 1024 * 1024
+const LONG_BODY_BYTES = 4 * 1024 * 1024
 const group = text('The name or the number of a group.')
 const id = text('The id of the operation.')
 const document = text('The id or the number of the document.')
@@ -113,11 +113,11 @@ const WRITES: Readonly<Record<Kind, Route>> = {
   releaseOffer: write('/releases', 'Decline or release an offer', BODIES.releaseOffer),
   deploy: {
     ...write('/deployments', 'Deploy a contract', BODIES.deploy, 'contracts'),
-    bodyBytesMax: CODE_BYTES_MAX,
+    bodyBytesMax: LONG_BODY_BYTES,
   },
   call: {
     ...write('/calls', 'Send a transaction to a published contract', BODIES.call, 'contracts'),
-    bodyBytesMax: CODE_BYTES_MAX,
+    bodyBytesMax: LONG_BODY_BYTES,
   },
   setApprovalRule: write(
     '/approval-rule',
@@ -136,6 +136,12 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
     parameters: {},
   },
   ...WRITES,
+  payMany: {
+    ...write('/payment-batches', 'Make up to 1,000 payments', Schema.PaymentBatch),
+    answer: Schema.BatchOutcome,
+    bodyBytesMax: LONG_BODY_BYTES,
+    isWrite: undefined,
+  },
   listParties: read(
     '/parties',
     'List the members and their named accounts',

@@ -58,6 +58,32 @@ export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<
   ).optional(),
 }
 
+const PAYMENT = { to: party('The receiver'), amount, asset, ...BY_ACCOUNT }
+
+export const KEY_PATTERN: RegExp = /^[!-~]{1,255}$/
+const BATCH_MAX = 1000
+
+export const PaymentBatch: z.ZodType<Api.PaymentBatch> = named(
+  'PaymentBatch',
+  'Payments that succeed or fail each by itself.',
+  z.strictObject({
+    payments: z
+      .array(
+        named(
+          'BatchPayment',
+          'A payment with its idempotency key.',
+          z.strictObject({
+            key: z.string().regex(KEY_PATTERN, 'must be 1 to 255 visible ASCII characters'),
+            ...PAYMENT,
+          }),
+        ),
+      )
+      .min(1)
+      .max(BATCH_MAX)
+      .readonly(),
+  }),
+)
+
 const isCode = (code: string): code is ServiceErrorCode => code in serviceErrorGuide
 const problemShape = {
   code: z.enum(Object.keys(serviceErrorGuide).filter(isCode)),
@@ -311,11 +337,7 @@ export const BODIES: {
       ...BY_ACCOUNT,
     }),
   ),
-  pay: named(
-    'NewPayment',
-    'A payment.',
-    z.strictObject({ to: party('The receiver'), amount, asset, ...BY_ACCOUNT }),
-  ),
+  pay: named('NewPayment', 'A payment.', z.strictObject(PAYMENT)),
   createReceivable: named(
     'NewReceivable',
     'A claim for an invoice that the debtor has been sent.',
@@ -410,12 +432,21 @@ export const Operation: z.ZodType<Api.Operation> = named(
   }),
 )
 
+const operations = list(Operation).describe('Those of a batch, in the order of its payments.')
+
+export const BatchOutcome: z.ZodType = named(
+  'BatchOutcome',
+  'Where the payments of a batch stand.',
+  z.object({ operations }),
+)
+
 export const Failure: z.ZodType = named(
   'Failure',
   'The answer to a request that has not succeeded.',
   z.object({
     ...problemShape,
     operation: Operation.optional(),
+    operations: operations.optional(),
   }),
 )
 

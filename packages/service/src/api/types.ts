@@ -134,6 +134,11 @@ export interface Requests {
   readonly setApprovalRule: ApprovalRule
 }
 
+/** Payments, each with its idempotency key. */
+export interface PaymentBatch {
+  readonly payments: readonly (Requests['pay'] & { readonly key: string })[]
+}
+
 /** What an operation does. */
 export type Kind = keyof Requests
 
@@ -224,13 +229,12 @@ export interface EvidenceFile extends Optional<{ disclosure: Readonly<Record<str
 
 type InGroup<T = unknown> = { readonly group: string } & T
 type Paged<T = unknown> = InGroup<Optional<{ cursor: string; limit: number }> & T>
-type Write<TKind extends Kind> = [
-  InGroup<Requests[TKind] & Optional<{ wait: number; retry: boolean }>>,
-  Operation,
-]
+type Written<T> = InGroup<T & Optional<{ wait: number; retry: boolean }>>
+type Write<TKind extends Kind> = [Written<Requests[TKind]>, Operation]
 
 /** The input and the answer of each route. */
 export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
+  readonly payMany: [Written<PaymentBatch>, { readonly operations: readonly Operation[] }]
   readonly getMember: [object, Member]
   readonly listParties: [InGroup, Page<Party>]
   readonly listAssets: [InGroup, Page<Asset>]

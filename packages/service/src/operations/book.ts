@@ -8,6 +8,7 @@
 import { rmSync } from 'node:fs'
 import type { Clock } from '@bcos-ts/common'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
+import { IdFilter } from './id-filter.ts'
 import { isFinished, type OperationRecord } from './record.ts'
 
 /** Where a transaction is in the chain. */
@@ -20,16 +21,13 @@ export interface Position {
 /** Gets `undefined` if the outcome could not be stored. */
 type Listener = (finished: OperationRecord | undefined) => void
 
-const ABSENT_MAX = 10_000
-
 export class Book {
   readonly #journal: Journal
   readonly #group: number
   readonly #clock: Clock
   /** The operations whose outcome is unknown, the oldest first. */
   readonly #unfinished = new Map<string, OperationRecord>()
-  /** A new request looks for its id several times. */
-  readonly #absent = new Set<string>()
+  readonly #ids = new IdFilter(() => this.#allIds())
   readonly #counts = new Map<string, number>()
   readonly #waiters = new Map<string, Set<Listener>>()
   #endedMs = 0
@@ -52,13 +50,18 @@ export class Book {
 
   get(id: string): OperationRecord | undefined {
     const known = this.#unfinished.get(id)
-    if (known !== undefined || this.#absent.has(id)) return known
+    if (known !== undefined || this.#ids.isAbsent(id)) return known
     const time = this.#journal.get(`time/${this.#group}/${id}`)
     const text = time && this.#journal.get(`list/${this.#place({ id, timeMs: Number(time) })}`)
     if (text !== undefined) return JSON.parse(text)
-    if (this.#absent.size >= ABSENT_MAX) this.#absent.clear()
-    this.#absent.add(id)
+    // The journal has closed, or its next write reports the failure.
+    this.#ids.noteMiss().catch(() => {})
     return undefined
+  }
+
+  /** It reads no disk. */
+  getUnfinished(id: string): OperationRecord | undefined {
+    return this.#unfinished.get(id)
   }
 
   unfinished(): readonly OperationRecord[] {
@@ -96,7 +99,7 @@ export class Book {
           : [[`committed/${this.#inChain(position)}`, id] as const]),
       )
     this.#note(record)
-    this.#absent.delete(id)
+    this.#ids.add(id)
     const saved = this.#journal.write(changes)
     const upload = before?.payload?.upload
     if (isOver)
@@ -156,6 +159,11 @@ export class Book {
   /** The place of the latest operation in the list `ended`. */
   get lastEnded(): number {
     return this.#endedMs
+  }
+
+  async *#allIds(): AsyncGenerator<string> {
+    const prefix = `time/${this.#group}/`
+    for await (const [key] of this.#journal.entries(below(prefix))) yield key.slice(prefix.length)
   }
 
   #place({ timeMs, id }: Pick<OperationRecord, 'timeMs' | 'id'>): string {

@@ -39,7 +39,12 @@ export interface Submission {
   readonly knownActors?: readonly Actor[] | undefined
 }
 
-type Checked = Pick<OperationRecord, 'terms' | 'payload' | 'rule'> & {
+export interface CheckedSubmission extends Pick<OperationRecord, 'id' | 'digest'> {
+  /** Stores the operation unless its key is known, and resolves when that is durable. Throws `SERVICE_KEY_REUSED` and `SERVICE_BUSY`. */
+  start(): Promise<void>
+}
+
+type Resolved = Pick<OperationRecord, 'terms' | 'payload' | 'rule'> & {
   readonly asset: Parameters<typeof takeAllowance>[2]['asset']
 }
 
@@ -69,29 +74,32 @@ export class Operations {
     return settings.content.approvalRules[scope.group.number]
   }
 
-  /** Stores the operation unless its key is known. Resolves with its id when it is durable. Throws `SERVICE_KEY_REUSED`. */
-  async submit(submission: Submission): Promise<string> {
+  /** It starts nothing. Throws `SERVICE_KEY_REUSED`, and the error of a wrong request. */
+  async check(submission: Submission): Promise<CheckedSubmission> {
     const { book, marks, scope } = this.#parts
-    await this.#slices.enter()
     const id = marks.idOf(scope.group.number, submission.key)
     const digest = digestOf(submission)
     const isNeeded = (): boolean => this.#isNeeded(book.get(id), digest, submission.isRetry)
     if (isNeeded()) await this.scanner.height()
     const checked = isNeeded()
-      ? await this.#check(submission).catch(async (error: unknown) => {
+      ? await this.#resolve(submission).catch(async (error: unknown) => {
           // What the request needs may be gone because it has had its effect, before a restore.
           await this.scanner.scan()
           if (isNeeded()) throw error
         })
       : undefined
-    if (checked !== undefined && isNeeded()) await this.#accept(submission, checked, { id, digest })
-    else if (submission.isRetry) this.#runner.start(id)
-    await book.durable()
-    return id
+    const start = async (): Promise<void> => {
+      await this.#slices.enter()
+      if (checked !== undefined && isNeeded())
+        await this.#accept(submission, checked, { id, digest })
+      else if (submission.isRetry) this.#runner.start(id)
+      await book.durable()
+    }
+    return { id, digest, start }
   }
 
-  /** Waits for the outcome, but not for people. With `submission`, it throws if the chain has another request for its key. */
-  async outcome(id: string, waitSeconds: number, submission?: Submission): Promise<Operation> {
+  /** Waits for the outcome, but not for people. With the `digest` of a request, it throws if the chain has another one for its key. */
+  async outcome(id: string, waitSeconds: number, digest?: string): Promise<Operation> {
     const { book, timers } = this.#parts
     const first = this.#get(id)
     const cancels: (() => void)[] = []
@@ -108,8 +116,7 @@ export class Operations {
     for (const cancel of cancels) cancel()
     const record = finished ?? this.#get(id)
     if (finished === undefined) await book.durable()
-    if (submission !== undefined && record.digest !== first.digest)
-      this.#isNeeded(record, digestOf(submission), false)
+    if (digest !== undefined) this.#isNeeded(record, digest, false)
     return shownOperation(record)
   }
 
@@ -221,7 +228,7 @@ export class Operations {
     )
   }
 
-  async #check({ kind, request, upload, knownActors = [] }: Submission): Promise<Checked> {
+  async #resolve({ kind, request, upload, knownActors = [] }: Submission): Promise<Resolved> {
     const { scope } = this.#parts
     const { account, reference, arguments: values, artifact } = recordOf(request)
     const checked = await ACTIONS[kind].check(request, scope)
@@ -249,7 +256,7 @@ export class Operations {
 
   #accept(
     { kind, key, actor }: Submission,
-    { asset, terms, payload, rule: newRule }: Checked,
+    { asset, terms, payload, rule: newRule }: Resolved,
     { id, digest }: Pick<OperationRecord, 'id' | 'digest'>,
   ): Promise<void> {
     const [{ book, scope }, { rule }] = [this.#parts, this]

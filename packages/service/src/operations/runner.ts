@@ -17,7 +17,6 @@ import { fail, problemOf, ServiceError } from '../errors.ts'
 import { Lanes } from './lanes.ts'
 import { ACTIONS, type OperationRecord } from './record.ts'
 import type { Scanner, ScannerParts } from './scanner.ts'
-import { Slices } from './slices.ts'
 
 const BLOCKS_AHEAD = 500
 const GAS = 300_000_000n
@@ -42,7 +41,6 @@ interface Progress {
 export class Runner {
   readonly #parts: ScannerParts & { readonly scanner: Scanner; readonly timers: Timers }
   readonly #lanes = new Lanes()
-  readonly #receipts = new Slices()
   readonly #running = new Map<string, Progress>()
   #isStopped = false
 
@@ -64,7 +62,7 @@ export class Runner {
   }
 
   #current(id: string): OperationRecord | undefined {
-    const record = this.#isStopped ? undefined : this.#parts.book.get(id)
+    const record = this.#isStopped ? undefined : this.#parts.book.getUnfinished(id)
     return record?.state === 'preparing' || record?.state === 'sent' ? record : undefined
   }
 
@@ -192,9 +190,7 @@ export class Runner {
     progress.isUnsent = false
     try {
       if (!isUnsent) await book.durable()
-      const receipt = await (isUnsent ? client.transactRaw(raw) : client.resend(raw))
-      await this.#receipts.enter()
-      await scanner.settle(record, receipt)
+      await scanner.settle(record, await (isUnsent ? client.transactRaw(raw) : client.resend(raw)))
     } catch (error) {
       if (isNeverCommitted(error)) return this.#afterNever(record, error, progress)
       if (isBcosError(error, 'SDK_REQUEST_TOO_LONG') && isUnsent) return this.#refuse(record, error)

@@ -124,7 +124,8 @@ export class Scanner {
     const { book } = this.#parts
     const { transactionHash: hash, blockNumber: block, transactionIndex: index } = receipt
     const outcome = await this.#outcomeOf(record, receipt)
-    if (book.knows({ hash, block, index })) return book.durable()
+    const isAwaited = book.getUnfinished(record.id)?.transaction === hash
+    if (!isAwaited && book.knows({ hash, block, index })) return book.durable()
     const present = book.get(record.id)
     const isLater =
       present !== undefined && (present.state === 'succeeded' || present.round > record.round)

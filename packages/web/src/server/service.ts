@@ -109,7 +109,7 @@ export class MemberService {
       user && {
         actor: actorOf(user),
         rights: rightsOf(user.role),
-        note: (action, details) => caller.note(action, details),
+        note: (action, ...details) => caller.note(action, ...details),
         knownActors: async () =>
           [
             ...(await login.users()),

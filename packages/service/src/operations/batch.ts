@@ -1,0 +1,47 @@
+/**
+ * Many payments in one request. Each is an operation of its own, the same as if it had come alone.
+ * @module
+ */
+import type { Operation, PaymentBatch } from '../api/types.ts'
+import { fail, operationOf, problemOf, ServiceError } from '../errors.ts'
+import type { CheckedSubmission, Operations, Submission } from './operations.ts'
+
+/** It starts none unless all are valid. While one outcome is unknown, it reports no failure of another. */
+export async function payMany(
+  operations: Operations,
+  { payments }: PaymentBatch,
+  { actor, isRetry, wait }: Pick<Submission, 'actor' | 'isRetry'> & { readonly wait: number },
+): Promise<{ readonly operations: readonly Operation[] }> {
+  const keys = new Set<string>()
+  const checked: CheckedSubmission[] = []
+  for (const [at, { key, ...request }] of payments.entries()) {
+    if (keys.has(key))
+      fail('SERVICE_INVALID_REQUEST', `payments.${at}: an earlier payment has the same key`)
+    keys.add(key)
+    const submission = { kind: 'pay', key, request, actor, isRetry } as const
+    checked.push(await operations.check(submission).catch((error: unknown) => failAt(at, error)))
+  }
+  const all = await Promise.all(
+    checked.map((one, at) =>
+      one
+        .start()
+        .then(() => operations.outcome(one.id, wait, one.digest))
+        .catch((error: unknown) => failAt(at, error)),
+    ),
+  )
+  const failures = all.filter(({ state }) => state !== 'succeeded')
+  const [first] = failures
+  if (first === undefined || all.some(({ outcome }) => outcome === 'unknown'))
+    return { operations: all }
+  throw new ServiceError(
+    first.problem?.code ?? 'SERVICE_REFUSED',
+    `${failures.length} of ${all.length} payments have not succeeded; payments.${all.indexOf(first)}: ${first.problem?.message}`,
+    first,
+    all,
+  )
+}
+
+function failAt(at: number, error: unknown): never {
+  const { code, message } = problemOf(error)
+  throw new ServiceError(code, `payments.${at}: ${message}`, operationOf(error))
+}
