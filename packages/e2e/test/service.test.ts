@@ -93,6 +93,13 @@ describe('the service of a member', () => {
       const copies = Array.from({ length: 1 + random.below(2) }, () =>
         payer.write('payments', paymentOf(number), `payment-${number}`),
       )
+      const payments = [{ key: `payment-${number}`, ...paymentOf(number) }]
+      if (random.chance(0.2))
+        copies.push(
+          payer
+            .write('payment-batches', { payments }, 'unused')
+            .then(({ operations }) => operations[0]),
+        )
       for (const { transaction } of await Promise.all(copies)) {
         expect(transactions.get(number) ?? transaction).toBe(transaction)
         transactions.set(number, transaction)

@@ -152,6 +152,12 @@ describe('an approval rule', () => {
     const operations = [
       await pay(maker, '101', token),
       await pay(maker, '0.01', 'eur'),
+      ...(
+        await maker.call('payMany', {
+          group,
+          payments: [{ key: 'batch', to: 'shop', amount: '1', asset: 'usd' }],
+        })
+      ).operations,
       await write(maker, 'issue', { asset: 'usd', amount: '101', to: 'shop' }),
       await write(maker, 'call', {
         contract: 'usd',

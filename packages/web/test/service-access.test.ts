@@ -114,7 +114,7 @@ it('gives each role its routes of the service', async () => {
     [
       payers,
       {},
-      'payments offers acceptances releases accounts documents receivables confirmations',
+      'payments payment-batches offers acceptances releases accounts documents receivables confirmations',
     ],
     [payers, {}, 'operations/x/approval operations/x/refusal'],
     [programs, {}, 'calls deployments assets issues'],

@@ -115,8 +115,9 @@ export class ServiceSteps {
     if (act === 'order') return this.#order(step)
     if (act === 'repeat') {
       this.#answer = undefined
-      for (const order of this.#orders.slice(-REPEATED))
-        await this.#finish(() => this.#pay(order, 1))
+      const orders = this.#orders.slice(-REPEATED)
+      if (orders.length > 1) await this.#payMany(orders)
+      for (const order of orders) await this.#finish(() => this.#pay(order, 1))
       // The originals arrive when the service has signed again.
       await this.#release()
       return act
@@ -240,6 +241,18 @@ export class ServiceSteps {
       .client()
       .call('pay', { ...request, wait }, { key: request.amount })
       .catch(unlessRepeatable)
+  }
+
+  /** A batch has the same keys as the single requests. */
+  async #payMany(orders: readonly Order[]): Promise<void> {
+    const payments = orders.map(({ request: { to, amount, asset } }) => ({
+      key: amount,
+      to,
+      amount,
+      asset,
+    }))
+    const batch = { group: this.#group, payments, retry: true, wait: 0 }
+    await this.#service.client().call('payMany', batch).catch(unlessRepeatable)
   }
 
   async #release(): Promise<void> {

@@ -30,6 +30,7 @@ export const isAddress = (text: string): boolean => ADDRESS.test(text)
 export class Parties {
   readonly #directory: Directory
   readonly #hidden: NativeContract
+  readonly #usual: Cache<string>
   readonly #resolved: Cache<string>
   readonly #owners = new WeakMap<
     readonly NamedMember[],
@@ -39,6 +40,7 @@ export class Parties {
   constructor(directory: Directory, hidden: NativeContract) {
     this.#directory = directory
     this.#hidden = hidden
+    this.#usual = new Cache(directory.clock, VALID_MS)
     this.#resolved = new Cache(directory.clock, VALID_MS)
   }
 
@@ -96,7 +98,9 @@ export class Parties {
 
   /** The usual form of `MEMBER`, `MEMBER/ACCOUNT` or an address. A mistyped address would lose money, so an unknown one is refused. */
   checked(text: string): Promise<string> {
-    return this.#checked(text).catch(() => (this.refresh(), this.#checked(text)))
+    return this.#usual.get(text, () =>
+      this.#checked(text).catch(() => (this.refresh(), this.#checked(text))),
+    )
   }
 
   async #checked(text: string): Promise<string> {

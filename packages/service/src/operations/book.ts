@@ -161,9 +161,10 @@ export class Book {
     return this.#endedMs
   }
 
-  async *#allIds(): AsyncGenerator<string> {
+  async *#allIds(): AsyncGenerator<readonly string[]> {
     const prefix = `time/${this.#group}/`
-    for await (const [key] of this.#journal.entries(below(prefix))) yield key.slice(prefix.length)
+    for await (const keys of this.#journal.keys(below(prefix)))
+      yield keys.map((key) => key.slice(prefix.length))
   }
 
   #place({ timeMs, id }: Pick<OperationRecord, 'timeMs' | 'id'>): string {

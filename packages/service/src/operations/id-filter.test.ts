@@ -13,7 +13,7 @@ it('calls no stored id absent, also none that arrives while it loads', async () 
     for (const [at, id] of stored.entries()) {
       expect(filter.isAbsent(id)).toBe(false)
       filter.add(arriving[at]!)
-      yield id
+      yield [id]
     }
   })
   await Promise.all(stored.map(() => filter.noteMiss()))

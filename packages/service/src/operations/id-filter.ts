@@ -13,12 +13,12 @@ const bitOf = (id: string, start: number): number =>
  * reads pass, at a cost that grows with the journal.
  */
 export class IdFilter {
-  readonly #readAll: () => AsyncIterable<string>
+  readonly #readAll: () => AsyncIterable<readonly string[]>
   #bits: Uint8Array | undefined
   #isComplete = false
   #misses = 0
 
-  constructor(readAll: () => AsyncIterable<string>) {
+  constructor(readAll: () => AsyncIterable<readonly string[]>) {
     this.#readAll = readAll
   }
 
@@ -44,7 +44,7 @@ export class IdFilter {
   async noteMiss(): Promise<void> {
     if (++this.#misses !== MISSES_BEFORE_LOAD) return
     this.#bits = new Uint8Array(BITS / 8)
-    for await (const id of this.#readAll()) this.add(id)
+    for await (const ids of this.#readAll()) for (const id of ids) this.add(id)
     this.#isComplete = true
   }
 }

@@ -2,7 +2,7 @@
  * The entrance for all writes in one group: idempotency keys, the second person, and the wait for an outcome.
  * @module
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { messageOf, recordOf, sleep, type Timers } from '@bcos-ts/common'
 import type { Kind, Operation, Page, Requests } from '../api/types.ts'
 import type { Payload } from '../business/action.ts'
@@ -330,8 +330,8 @@ const sorted = (_: string, value: unknown): unknown =>
 
 /** The order of the members of an object does not count. */
 function digestOf({ kind, request, upload }: Submission): string {
-  return createHash('sha256')
-    .update(JSON.stringify([kind, request, upload?.digest], sorted))
-    .digest()
-    .toString('base64url', 0, 15)
+  return hash('sha256', JSON.stringify([kind, request, upload?.digest], sorted), 'base64url').slice(
+    0,
+    20,
+  )
 }

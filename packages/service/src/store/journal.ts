@@ -7,6 +7,8 @@ import { ClassicLevel } from 'classic-level'
 import { ServiceError } from '../errors.ts'
 import { makeFolder } from './files.ts'
 
+const KEYS_AT_ONCE = 1000
+
 /** A value of `undefined` removes its key. */
 export type Change = readonly [key: string, value: string | undefined]
 
@@ -76,6 +78,17 @@ export class Journal {
   async *entries(range: KeyRange): AsyncGenerator<readonly [key: string, value: string]> {
     await this.#last
     yield* this.#db.iterator(range)
+  }
+
+  /** Many at a time. */
+  async *keys(range: KeyRange): AsyncGenerator<readonly string[]> {
+    await this.#last
+    const iterator = this.#db.keys(range)
+    try {
+      for (let keys; (keys = await iterator.nextv(KEYS_AT_ONCE)).length > 0;) yield keys
+    } finally {
+      await iterator.close()
+    }
   }
 
   async close(): Promise<void> {
