@@ -2,11 +2,21 @@ import { type Clock, LruMap } from '@bcos-ts/common'
 
 const ENTRIES_MAX = 10_000
 
-/** Answers that stay valid for a while. Callers share a running request, and a failure is not remembered. */
+interface Entry<T> {
+  answer: Promise<T>
+  untilMs: number
+  /** From this time on, a caller starts the next read. */
+  prefetchMs: number
+}
+
+/**
+ * Answers that stay valid for a while. Callers share a running request, and a failure is not remembered. An answer in use is read
+ * again in the second half of its time, so that a stream of payments does not stop for it.
+ */
 export class Cache<T> {
   readonly #clock: Clock
   readonly #validMs: number
-  readonly #entries = new LruMap<string, { answer: Promise<T>; untilMs: number }>(ENTRIES_MAX)
+  readonly #entries = new LruMap<string, Entry<T>>(ENTRIES_MAX)
 
   constructor(clock: Clock, validMs: number) {
     this.#clock = clock
@@ -14,19 +24,34 @@ export class Cache<T> {
   }
 
   get(key: string, read: () => Promise<T>): Promise<T> {
-    const known = this.#entries.get(key)
-    if (known !== undefined && this.#clock.nowMs() < known.untilMs) return known.answer
-    const entry = { answer: read(), untilMs: Infinity }
-    this.#entries.set(key, entry)
-    entry.answer.then(
-      () => (entry.untilMs = this.#clock.nowMs() + this.#validMs),
-      () => (entry.untilMs = -Infinity),
-    )
-    return entry.answer
+    const [known, nowMs] = [this.#entries.get(key), this.#clock.nowMs()]
+    if (known === undefined || nowMs >= known.untilMs) {
+      const entry = { answer: read(), untilMs: Infinity, prefetchMs: Infinity }
+      this.#entries.set(key, entry)
+      this.#keep(entry, entry.answer)
+      return entry.answer
+    }
+    if (nowMs >= known.prefetchMs) {
+      known.prefetchMs = Infinity
+      this.#keep(known, read())
+    }
+    return known.answer
   }
 
   /** The next caller reads again. */
   forget(key: string): void {
     this.#entries.delete(key)
+  }
+
+  #keep(entry: Entry<T>, answer: Promise<T>): void {
+    answer.then(
+      () => {
+        const nowMs = this.#clock.nowMs()
+        entry.answer = answer
+        entry.untilMs = nowMs + this.#validMs
+        return (entry.prefetchMs = nowMs + this.#validMs / 2)
+      },
+      () => (entry.untilMs = -Infinity),
+    )
   }
 }

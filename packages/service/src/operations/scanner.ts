@@ -16,7 +16,7 @@ import type { Book } from './book.ts'
 import type { Marks } from './marks.ts'
 import { ACTIONS, type Facts, type OperationRecord } from './record.ts'
 
-const FRESH_MS = 1000
+const FRESH_MS = 2000
 /** While the index lacks more blocks than this, nothing is signed. */
 const LAG_MAX = 100
 const AT_ONCE = 50
@@ -53,12 +53,15 @@ export class Scanner {
     this.#last = undefined
   }
 
-  /** The height of a scan that has ended within the last second. Throws `SERVICE_UNAVAILABLE` and `SERVICE_DAMAGED`. */
+  /** The height of a scan that has ended within the last two seconds. Throws `SERVICE_UNAVAILABLE` and `SERVICE_DAMAGED`. */
   height(): Promise<number> | number {
     const last = this.#last
-    return last !== undefined && this.#parts.scope.group.clock.nowMs() - last.atMs < FRESH_MS
-      ? last.height
-      : this.scan()
+    const ageMs = this.#parts.scope.group.clock.nowMs() - (last?.atMs ?? -Infinity)
+    if (last === undefined || ageMs >= FRESH_MS) return this.scan()
+    // A stream of payments need not stop for the next scan. After its failure, the next caller scans and gets the cause.
+    if (ageMs >= FRESH_MS / 2 && this.#running === undefined)
+      this.scan().catch(() => (this.#last = undefined))
+    return last.height
   }
 
   /** The same for a scan that begins after this call. */
