@@ -190,7 +190,10 @@ export class Runner {
     progress.isUnsent = false
     try {
       if (!isUnsent) await book.durable()
-      await scanner.settle(record, await (isUnsent ? client.transactRaw(raw) : client.resend(raw)))
+      await scanner.takeReceipt(
+        record,
+        await (isUnsent ? client.transactRaw(raw) : client.resend(raw)),
+      )
     } catch (error) {
       if (isNeverCommitted(error)) return this.#afterNever(record, error, progress)
       if (isBcosError(error, 'SDK_REQUEST_TOO_LONG') && isUnsent) return this.#refuse(record, error)

@@ -15,6 +15,7 @@ import { countAgain } from './approval.ts'
 import type { Book } from './book.ts'
 import type { Marks } from './marks.ts'
 import { ACTIONS, type Facts, type OperationRecord } from './record.ts'
+import { Slices } from './slices.ts'
 
 const FRESH_MS = 2000
 /** While the index lacks more blocks than this, nothing is signed. */
@@ -36,6 +37,7 @@ const failed = (reason: string) =>
 
 export class Scanner {
   readonly #parts: ScannerParts
+  readonly #receipts = new Slices()
   #last: { readonly height: number; readonly atMs: number } | undefined
   #running: Promise<number> | undefined
   #next: Promise<number> | undefined
@@ -115,15 +117,21 @@ export class Scanner {
       approvedBy: [],
       timeMs: 0,
     }
-    await this.settle(
+    await this.#settle(
       { ...(isSame ? known : unreadable), ...facts, id, group, round, state: 'sent' },
       receipt,
     )
     return id
   }
 
-  /** Stores the outcome of the transaction of a record. The record may be older than the journal. */
-  async settle(record: OperationRecord, receipt: TransactionReceipt): Promise<void> {
+  /** Stores the outcome of a transaction that the service has sent. The receipts of a block arrive in a burst. */
+  async takeReceipt(record: OperationRecord, receipt: TransactionReceipt): Promise<void> {
+    await this.#receipts.enter()
+    await this.#settle(record, receipt)
+  }
+
+  /** The record may be older than the journal. */
+  async #settle(record: OperationRecord, receipt: TransactionReceipt): Promise<void> {
     const { book } = this.#parts
     const { transactionHash: hash, blockNumber: block, transactionIndex: index } = receipt
     const outcome = await this.#outcomeOf(record, receipt)
@@ -204,6 +212,8 @@ export class Scanner {
         limit: 1000,
       })
       if (page.indexedBlock < toBlock) fail('SERVICE_UNAVAILABLE', 'the index is being built again')
+      // The receipts that have arrived come first, so that they need not be requested.
+      await this.#receipts.enter()
       const unknown = page.items.filter(
         ({ transactionHash: hash, blockNumber: block, transactionIndex: index }) =>
           !book.knows({ hash, block, index }),

@@ -1,4 +1,4 @@
-const SLICE = 32
+const SLICE = 16
 
 /**
  * Lets a burst of work through in slices, one in each turn of the event loop. The first operations of a burst then reach the

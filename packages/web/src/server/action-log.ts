@@ -3,7 +3,9 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
+import { appendFileSync, closeSync, fdatasync, fstatSync, openSync, readSync } from 'node:fs'
 import { open } from 'node:fs/promises'
+import { promisify } from 'node:util'
 import type { Clock } from '@bcos-ts/common'
 import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { membersOf } from './input.ts'
@@ -99,16 +101,17 @@ export class ActionLog {
     }
     try {
       // Opened each time, so that an operator can move the file away.
-      const handle = await open(this.#file, 'a+', OWNER_ONLY)
+      const descriptor = openSync(this.#file, 'a+', OWNER_ONLY)
       try {
-        const { size } = await handle.stat()
+        // Only the wait for the disk is asynchronous, because on a busy server each such step takes a long turn of the event loop.
+        const { size } = fstatSync(descriptor)
         const last = Buffer.of(LINE_FEED)
-        if (size > 0) await handle.read(last, 0, 1, size - 1)
+        if (size > 0) readSync(descriptor, last, 0, 1, size - 1)
         // A crash can leave half a line.
-        await handle.appendFile(last[0] === LINE_FEED ? text : `\n${text}`)
-        await handle.datasync()
+        appendFileSync(descriptor, last[0] === LINE_FEED ? text : `\n${text}`)
+        await promisify(fdatasync)(descriptor)
       } finally {
-        await handle.close()
+        closeSync(descriptor)
       }
     } catch (error) {
       const reason = `${systemReasonOf(error)}; the console refuses what it cannot log`
