@@ -1,5 +1,5 @@
 /**
- * Long tests that repeat the same code on other platforms, in an installation, in the site or with the clients of others. A run leaves one out when it has
+ * Long tests that repeat the same code on other platforms or database clusters, in an installation, in the site or with the clients of others. A run leaves one out when it has
  * passed with the same inputs before. `platform-passes.json` records those inputs.
  * @module
  */
@@ -16,7 +16,16 @@ const DEPENDENCIES = ['pnpm-lock.yaml', 'packages/*/package.json']
 const BINARIES = ['wasm', 'native', 'prebuilds', 'scripts'].map((one) => `packages/crypto/${one}`)
 const PACKAGING = [...DEPENDENCIES, 'package.json', 'scripts/*.mjs', 'packages/cli/bin']
 
+const MONGODB = [
+  'pnpm-lock.yaml',
+  ...['storage-mongodb', 'storage-crud', 'testing', 'protocol', 'common'].map(
+    (one) => `packages/${one}`,
+  ),
+]
+
 const INPUTS: PlatformInputs = {
+  'packages/storage-mongodb/test/shards.test.ts': MONGODB,
+  'packages/storage-mongodb/test/replica-set.test.ts': MONGODB,
   'packages/e2e/test/docs/installation.test.ts': [...PACKAGING, 'docs/guides/install.md'],
   'packages/e2e/test/docs/registry.test.ts': [
     ...PACKAGING,
