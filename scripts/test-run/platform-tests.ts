@@ -25,7 +25,6 @@ const MONGODB = [
 
 const INPUTS: PlatformInputs = {
   'packages/storage-mongodb/test/shards.test.ts': MONGODB,
-  'packages/storage-mongodb/test/replica-set.test.ts': MONGODB,
   'packages/e2e/test/docs/installation.test.ts': [...PACKAGING, 'docs/guides/install.md'],
   'packages/e2e/test/docs/registry.test.ts': [
     ...PACKAGING,
