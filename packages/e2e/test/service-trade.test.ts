@@ -148,6 +148,20 @@ describe('the services of an alliance', () => {
     },
   )
 
+  it('name a retired account, and go on with the others', async () => {
+    const { address } = (await write(bank, 'accounts', { name: 'old', asset: 'cny' })).result
+    await bank.machine.do('account', 'retire', address)
+    await expect
+      .poll(async () => (await bank.ask('balances')).json)
+      .toMatchObject({
+        items: [{ account: 'main' }],
+        gaps: [expect.stringContaining('the account old is retired')],
+      })
+    await expect(
+      write(bank, 'payments', { to: 'bank/old', amount: '1', asset: 'cny' }),
+    ).rejects.toThrow('bank/old is retired')
+  })
+
   it('sign with the successor of a replaced account, and still know the earlier operations', async () => {
     const { machine } = supplier
     const addresses = () =>
@@ -232,15 +246,20 @@ describe('the services of an alliance', () => {
       rmSync(bank.pathOf(path), { recursive: true })
     const pay = ['pay', 'supplier', '1', 'cny']
     expect((await machine.run(...pay)).err).toContain('service.secret is lost')
-    await machine.do(
-      'recover',
-      'bank.recovery',
-      '--passphrase-file',
-      join(members.parent, 'passphrase'),
-    )
+    const recover = () =>
+      machine.do(
+        'recover',
+        'bank.recovery',
+        '--passphrase-file',
+        join(members.parent, 'passphrase'),
+      )
+    await recover()
     expect(await machine.run(...pay)).toMatchObject({
       exitCode: 3,
       out: expect.stringContaining('awaits a second person'),
     })
+    writeFileSync(bank.pathOf('service/settings.json'), '{}')
+    await recover()
+    expect((await machine.run('pay', 'supplier', '2', 'cny')).exitCode).toBe(3)
   })
 })

@@ -106,6 +106,7 @@ export function isDamaged(before: FileEntry, bytes: Uint8Array): boolean {
 
 function isDamagedSetting(path: string, text: string): boolean {
   if (text.trim() === '' || text.includes('\0')) return true
+  if (path === 'service/settings.json' && !text.includes('"approvalRules"')) return true
   if (path.endsWith('.json')) return attempt<unknown>(() => JSON.parse(text)) === undefined
   if (path.endsWith('.crt')) return attempt(() => certificatesFromPem(text)) === undefined
   if (path === CONFIG_PATH) return !/^\s*\[p2p\]/m.test(text)

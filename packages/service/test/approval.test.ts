@@ -76,7 +76,7 @@ describe('an approval rule', () => {
     await expectBalance(shop, 'usd', '250.00')
   })
 
-  it('still knows the sum of the day when the journal is lost', async () => {
+  it('counts only payments with an effect towards the day, also when the journal is lost', async () => {
     const payments = async (amounts: readonly string[]) => {
       const states = []
       for (const amount of amounts)
@@ -84,6 +84,7 @@ describe('an approval rule', () => {
       return states
     }
     let lost = members.open('other', { actor: actor('maker'), parts })
+    await write(lost, 'openAccount', { name: 'empty' })
     await write(lost, 'createAsset', { name: 'gbp', decimals: 2 })
     await write(lost, 'issue', { asset: 'gbp', amount: '10000', reference: 'before the rule' })
     await write(shop, 'openAccount', { name: 'main', asset: 'gbp' })
@@ -102,6 +103,8 @@ describe('an approval rule', () => {
       { group, id, wait: 60 },
       { key: 'yes' },
     )
+    const lacking = { to: 'shop', amount: '100', asset: 'gbp', account: 'empty' }
+    await expect(write(lost, 'pay', lacking)).rejects.toThrow('the account has only')
     expect(await payments(['100', '100'])).toEqual(['succeeded', 'succeeded'])
     await lost.gateway.close()
     rmSync(join(members.initOf('other').folder, 'service', 'local'), { recursive: true })

@@ -91,7 +91,8 @@ describe('an idempotency key', () => {
     )
     paid.usd += 3
     expect(new Set(all.map(({ transaction }) => transaction)).size).toBe(1)
-    await expect(write(bank, 'pay', payment(4), 'a')).rejects.toMatchObject({
+    expect(await write(bank, 'pay', { ...payment(3), amount: '03.00' }, 'a')).toEqual(all[0])
+    await expect(write(bank, 'pay', payment(30), 'a')).rejects.toMatchObject({
       code: 'SERVICE_KEY_REUSED',
       message: expect.stringContaining('Pay 3 usd to shop'),
     })

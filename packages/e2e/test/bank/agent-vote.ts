@@ -48,6 +48,8 @@ export async function askAgentForVote(parts: KeyParts): Promise<boolean> {
   }
   if ((await signRetirement(group.address('alice'), ZERO_ADDRESS)) === undefined)
     report('access', 'an agent does not sign the vote to retire an account without an owner')
+  if ((await signRetirement(till, ZERO_ADDRESS)) !== undefined)
+    report('keys', 'an agent signs the retirement of its own account as a vote')
   const raw = await signRetirement(till, administrator.address)
   if (raw !== undefined) {
     report('keys', 'an agent signs the naming of a successor as a vote')

@@ -45,6 +45,8 @@ const hex = (digits: string): Hex => `0x${digits}`
 export class Clients {
   /** Everything that was sent to a node. Any member can read it, and send it again. */
   readonly signed: { readonly raw: string; readonly method: string }[] = []
+  /** Orders whose nonce another transaction has taken, as a cheating leader can. */
+  readonly displaced: Set<Message> = new Set()
   readonly #network: Network
   readonly #time: Time
   readonly #open = new Set<Order>()
@@ -106,7 +108,7 @@ export class Clients {
       order.isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
       if (isOutcomeUnknown(error)) order.raw = error.raw ?? raw
       else if (!isNeverCommitted(error)) throw error
-      else if (error.details.never === 'replaced') return
+      else if (error.details.never === 'replaced') return void this.displaced.add(message)
       else order.raw = undefined
       this.#open.add(order)
     } finally {

@@ -133,7 +133,9 @@ export class Settlement {
       !clients.isOpen(this.#messages) &&
       this.model.demands(deal, this.#offers.findLast(({ story }) => story === deal.story)?.offer) &&
       (await this.#hasMeans(deal))
+    const known = this.#messages.length
     const failure = await this.#attempt(() => this.#perform(deal))
+    if (this.#messages.slice(known).some((one) => clients.displaced.has(one))) return
     if (isDemanded && failure !== undefined && !clients.isOpen(this.#messages))
       this.#init.report('access', `the act ${deal.act} fails without a reason`, failure)
   }

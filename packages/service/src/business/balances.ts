@@ -41,7 +41,7 @@ export async function hiddenAssetsOf(group: Group, address: string): Promise<Rea
 export async function listAssets(scope: Scope): Promise<Page<Asset>> {
   const found = new Map<string, KnownAsset>()
   const gaps: string[] = []
-  for (const [, account] of await scope.group.accounts())
+  for (const [, account] of await scope.group.accounts(gaps))
     for (const asset of await assetsOf(scope, account, gaps)) found.set(asset.id, asset)
   for (const name of (await createdAssets(scope.group)).names) {
     const asset = await scope.names.asset(name).catch(unlessOutage)
@@ -54,7 +54,7 @@ export async function listBalances(scope: Scope, only: string | undefined): Prom
   const named = only === undefined ? undefined : [await scope.names.asset(only)]
   const items: Balance[] = []
   const gaps: string[] = []
-  for (const [name, account] of await scope.group.accounts()) {
+  for (const [name, account] of await scope.group.accounts(gaps)) {
     for (const asset of named ?? (await assetsOf(scope, account, gaps))) {
       const amounts = await amountsOf(scope.group, account, asset).catch(
         (error: unknown) => unlessOutage(error) ?? { problem: messageOf(error) },

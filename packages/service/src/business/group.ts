@@ -2,7 +2,7 @@
  * One group, and the accounts that the service has in it.
  * @module
  */
-import { bareHex, type Clock, concatBytes, toHex } from '@bcos-ts/common'
+import { bareHex, type Clock, concatBytes, isBcosError, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { HIDDEN_ASSET_ADDRESS, HiddenWallet, TransferProofs } from '@bcos-ts/privacy'
 import { readAccount } from '@bcos-ts/privacy/internal'
@@ -93,12 +93,20 @@ export class Group {
     )
   }
 
-  /** The accounts that exist. Until `main` does, the account of the console stands for it. */
-  async accounts(): Promise<readonly (readonly [name: string, account: SigningAccount])[]> {
+  /** The accounts that can sign; `gaps` gets why others cannot. Until `main` exists, the account of the console stands for it. */
+  async accounts(
+    gaps: string[] = [],
+  ): Promise<readonly (readonly [name: string, account: SigningAccount])[]> {
     const names = this.keys.accountNames()
-    const found = await Promise.all(
-      names.map(async (name) => [name, await this.#present(name)] as const),
-    )
+    const found: (readonly [string, SigningAccount])[] = []
+    for (const name of names) {
+      try {
+        found.push([name, await this.#present(name)])
+      } catch (error) {
+        if (!isBcosError(error, 'SERVICE_REFUSED')) throw error
+        gaps.push(error.message)
+      }
+    }
     const [address] = names.includes(MAIN) ? [] : ((await this.consoleAccount()) ?? [])
     const main = address === undefined ? undefined : await this.keys.accountAt(address, this.suite)
     return main === undefined ? found : [[MAIN, main], ...found]
@@ -221,7 +229,7 @@ export class Group {
         (address === undefined ? undefined : await this.keys.accountAt(address, this.suite)) ??
         fail(
           'SERVICE_REFUSED',
-          `the account ${name} is retired; save the key of its successor as keys/service/${name}.pem`,
+          `the account ${name} is retired; name a successor with "bcos-ts account replace", or save the key of the present one as keys/service/${name}.pem`,
         )
       )
     })

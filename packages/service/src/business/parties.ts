@@ -127,9 +127,7 @@ export class Parties {
     return this.#resolved.get(`${text} ${hiddenAsset}`, async () => {
       const { client } = this.#hidden
       const usable: Account[] = []
-      for (const account of await this.#candidates(text)) {
-        if (!isAddress(text) && (await ownershipOf(client, account.address))?.isRetired === true)
-          continue
+      for (const account of await this.#unlessRetired(text)) {
         const isOpen =
           hiddenAsset === undefined ||
           (await readAccount(this.#hidden, hiddenAsset, account.address).catch(unlessRefused)) !==
@@ -151,6 +149,19 @@ export class Parties {
       await assertPayable(client, chosen.address)
       return chosen.address
     })
+  }
+
+  /** Throws `SERVICE_REFUSED` if all accounts of that name are retired. */
+  async #unlessRetired(text: string): Promise<readonly Account[]> {
+    const all = await this.#candidates(text)
+    if (isAddress(text)) return all
+    const active: Account[] = []
+    for (const account of all)
+      if ((await ownershipOf(this.#hidden.client, account.address))?.isRetired !== true)
+        active.push(account)
+    return active.length > 0 || all.length === 0
+      ? active
+      : fail('SERVICE_REFUSED', `${text} is retired, and has no successor with this name`)
   }
 
   async #candidates(text: string): Promise<readonly Account[]> {

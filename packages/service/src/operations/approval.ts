@@ -12,7 +12,7 @@ import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { MAIN } from '../store/keys.ts'
 import type { StoredRule } from '../store/settings.ts'
 import type { Book } from './book.ts'
-import { ACTIONS, type Facts } from './record.ts'
+import { ACTIONS, type Facts, type OperationRecord } from './record.ts'
 
 const DAY_MS = 86_400_000
 
@@ -39,46 +39,49 @@ interface Asked {
 }
 
 const dayOf = (timeMs: number): number => Math.floor(timeMs / DAY_MS)
-const sumOfDay = (timeMs: number, { id }: KnownAsset): string => `paid/${dayOf(timeMs)}/${id}`
 
 const isExempt = (rule: StoredRule, { kind, terms }: Pick<Asked, 'kind' | 'terms'>): boolean =>
   ACTIONS[kind].approval === 'never' || rule.exemptAccounts.includes(terms.account ?? MAIN)
 
-/** Whether one caller may do this alone. If so, its amount counts towards the limit of the day. */
-export function takeAllowance(
-  rule: StoredRule,
-  book: Book,
-  { kind, terms, asset, timeMs }: Asked,
-): boolean {
-  if (isExempt(rule, { kind, terms })) return true
-  const limit = rule.limits.find(({ id }) => id === asset?.id)
-  if (ACTIONS[kind].approval === 'always' || asset === undefined || limit === undefined)
-    return false
-  const unitsIn = (amount: string): bigint => parseAmount(amount, asset.decimals) ?? 0n
-  const units = unitsIn(terms.amount ?? '')
-  if (units > unitsIn(limit.amount)) return false
-  if (limit.perDay === undefined) return true
-  const counter = sumOfDay(timeMs, asset)
-  const sum = book.counter(counter) + units
-  if (sum > unitsIn(limit.perDay)) return false
-  book.setCounter(counter, sum)
-  return true
+function countedOf({ terms, timeMs }: Pick<Asked, 'terms' | 'timeMs'>, asset: KnownAsset) {
+  const units = parseAmount(terms.amount ?? '', asset.decimals) ?? 0n
+  return { counter: `paid/${dayOf(timeMs)}/${asset.id}`, units: String(units) }
 }
 
-/** Adds an operation that the journal had lost to the sum of the day, if one caller has done it alone today. */
-export async function countAgain(
+/** `undefined` unless one caller may do this alone. Save the operation at once, because that adds it to the sum of the day. */
+export function allowanceFor(
   rule: StoredRule | undefined,
-  { book, scope }: { readonly book: Book; readonly scope: Scope },
-  { kind, terms, approvedBy, timeMs }: Facts,
-): Promise<void> {
-  if (rule === undefined || kind === 'unreadable' || isExempt(rule, { kind, terms })) return
-  if (approvedBy.length > 0 || dayOf(timeMs) !== dayOf(scope.group.nowMs())) return
-  if (ACTIONS[kind].approval !== 'byAmount') return
-  const asset = await scope.names.asset(terms.asset ?? '').catch(unlessOutage)
-  if (asset === undefined) return
-  const counter = sumOfDay(timeMs, asset)
-  const units = parseAmount(terms.amount ?? '', asset.decimals) ?? 0n
-  book.setCounter(counter, book.counter(counter) + units)
+  book: Book,
+  asked: Asked,
+): Pick<OperationRecord, 'counted'> | undefined {
+  if (rule === undefined || isExempt(rule, asked)) return {}
+  const { kind, asset } = asked
+  const limit = rule.limits.find(({ id }) => id === asset?.id)
+  if (ACTIONS[kind].approval === 'always' || asset === undefined || limit === undefined)
+    return undefined
+  const exceeds = (units: bigint, amount: string | undefined): boolean =>
+    amount !== undefined && units > (parseAmount(amount, asset.decimals) ?? 0n)
+  const counted = countedOf(asked, asset)
+  const units = BigInt(counted.units)
+  return exceeds(units, limit.amount) ||
+    exceeds(book.counter(counted.counter) + units, limit.perDay)
+    ? undefined
+    : { counted }
+}
+
+/** What an operation from the chain adds to the sum of the day: its amount, if one caller has done it alone today. */
+export async function countedAgain(
+  rule: StoredRule | undefined,
+  { group, names }: Scope,
+  facts: Facts,
+): Promise<OperationRecord['counted']> {
+  const { kind, terms, approvedBy, timeMs } = facts
+  if (rule === undefined || kind === 'unreadable' || isExempt(rule, { kind, terms }))
+    return undefined
+  if (approvedBy.length > 0 || dayOf(timeMs) !== dayOf(group.nowMs())) return undefined
+  if (ACTIONS[kind].approval !== 'byAmount') return undefined
+  const asset = await names.asset(terms.asset ?? '').catch(unlessOutage)
+  return asset && countedOf(facts, asset)
 }
 
 /** Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */

@@ -90,6 +90,8 @@ export class Book {
       ...this.#listed(record, before),
       [`list/${this.#place(record)}`, JSON.stringify(stored)],
     ]
+    this.#count(before, -1n)
+    this.#count(record, 1n)
     if (position !== undefined)
       changes.push([`transaction/${this.#inChain(position)}`, position.hash])
     if (isOver)
@@ -159,6 +161,13 @@ export class Book {
   /** The place of the latest operation in the list `ended`. */
   get lastEnded(): number {
     return this.#endedMs
+  }
+
+  #count(record: OperationRecord | undefined, sign: bigint): void {
+    if (record?.counted === undefined || (isFinished(record) && record.state !== 'succeeded'))
+      return
+    const { counter, units } = record.counted
+    this.setCounter(counter, this.counter(counter) + sign * BigInt(units))
   }
 
   async *#allIds(): AsyncGenerator<readonly string[]> {

@@ -10,12 +10,12 @@ import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
 import {
+  allowanceFor,
   hasTwoPeople,
   isListed,
   renewedPeople,
   shownRule,
   storedRuleOf,
-  takeAllowance,
 } from './approval.ts'
 import { ACTIONS, isFinished, type OperationRecord, shownOperation } from './record.ts'
 import { Runner } from './runner.ts'
@@ -45,7 +45,7 @@ export interface CheckedSubmission extends Pick<OperationRecord, 'id' | 'digest'
 }
 
 type Resolved = Pick<OperationRecord, 'terms' | 'payload' | 'rule'> & {
-  readonly asset: Parameters<typeof takeAllowance>[2]['asset']
+  readonly asset: Parameters<typeof allowanceFor>[2]['asset']
 }
 
 export class Operations {
@@ -264,6 +264,8 @@ export class Operations {
       fail('SERVICE_BUSY', `a caller can have ${UNFINISHED_MAX} unfinished operations`)
     const before = book.get(id)
     const round = (before?.round ?? 0) + (before?.state === 'failed' ? 1 : 0)
+    const timeMs = scope.group.nowMs()
+    const allowance = allowanceFor(rule, book, { kind, terms, asset, timeMs })
     // With every member, all copies have one hidden class. On Node.js 20, a copy that adds one gets its own.
     const record: Required<OperationRecord> = {
       terms,
@@ -280,7 +282,8 @@ export class Operations {
       taken: before?.state === 'failed' ? undefined : before?.taken,
       requestedBy: actor.name,
       approvedBy: [],
-      timeMs: scope.group.nowMs(),
+      timeMs,
+      counted: allowance?.counted,
       signers: undefined,
       raw: undefined,
       validUntilMs: undefined,
@@ -289,9 +292,9 @@ export class Operations {
       result: undefined,
       problem: undefined,
     }
-    const isAllowed =
-      rule === undefined || takeAllowance(rule, book, { kind, terms, asset, timeMs: record.timeMs })
-    return isAllowed ? this.#begin(record) : book.save({ ...record, signers: [actor] })
+    return allowance === undefined
+      ? book.save({ ...record, signers: [actor] })
+      : this.#begin(record)
   }
 
   #begin(record: OperationRecord): Promise<void> {
@@ -323,13 +326,17 @@ export class Operations {
   }
 }
 
+const bareAmount = (text: string): string =>
+  (text.includes('.') ? text.replace(/\.?0*$/, '') : text).replace(/^0+(?=\d)/, '')
+
 const sorted = (_: string, value: unknown): unknown =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
     ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
     : value
 
-/** The order of the members of an object does not count. */
-function digestOf({ kind, request, upload }: Submission): string {
+/** Neither the order of the members of an object counts, nor the zeros around an amount. */
+function digestOf({ kind, request: given, upload }: Submission): string {
+  const request = 'amount' in given ? { ...given, amount: bareAmount(given.amount) } : given
   return hash('sha256', JSON.stringify([kind, request, upload?.digest], sorted), 'base64url').slice(
     0,
     20,

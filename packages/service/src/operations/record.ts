@@ -38,6 +38,8 @@ export interface OperationRecord extends Facts {
   readonly lastRound?: number | undefined
   /** The people who have requested and approved it, while it waits for more. */
   readonly signers?: readonly Actor[] | undefined
+  /** What it adds to the sum of a day, until it has ended without effect. */
+  readonly counted?: { readonly counter: string; readonly units: string } | undefined
   readonly payload?: Payload | undefined
   /** The new approval rule. */
   readonly rule?: StoredRule | undefined

@@ -11,7 +11,7 @@ import { reasonOf } from '@bcos-ts/sdk/internal'
 import type { Scope } from '../business/action.ts'
 import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import type { Settings } from '../store/settings.ts'
-import { countAgain } from './approval.ts'
+import { countedAgain } from './approval.ts'
 import type { Book } from './book.ts'
 import type { Marks } from './marks.ts'
 import { ACTIONS, type Facts, type OperationRecord } from './record.ts'
@@ -103,9 +103,8 @@ export class Scanner {
       (await client.getTransactionReceipt(hash)) ??
       fail('SERVICE_UNAVAILABLE', `the node lacks the receipt of ${hash}`)
     const { id, round, facts } = mark
-    // The sum comes first, so that a crash in between cannot raise the allowance.
-    if (facts !== undefined && facts.timeMs !== book.get(id)?.timeMs)
-      await countAgain(settings.content.approvalRules[group], this.#parts, facts)
+    const counted =
+      facts && (await countedAgain(settings.content.approvalRules[group], scope, facts))
     const known = book.get(id)
     const isSame = known !== undefined && (facts === undefined || facts.digest === known.digest)
     const unreadable: Facts = {
@@ -118,7 +117,15 @@ export class Scanner {
       timeMs: 0,
     }
     await this.#settle(
-      { ...(isSame ? known : unreadable), ...facts, id, group, round, state: 'sent' },
+      {
+        ...(isSame ? known : unreadable),
+        ...facts,
+        id,
+        group,
+        round,
+        counted: (isSame ? known.counted : undefined) ?? counted,
+        state: 'sent',
+      },
       receipt,
     )
     return id

@@ -73,7 +73,10 @@ export class Settings {
       if (error !== undefined) throw new Error(z.prettifyError(error).replaceAll(/\s+/g, ' '))
       this.#content = data
     } catch (error) {
-      fail('SERVICE_DAMAGED', `${this.file} cannot be read: ${messageOf(error)}`)
+      fail(
+        'SERVICE_DAMAGED',
+        `${this.file} cannot be read: ${messageOf(error)}. If you have edited it, correct it`,
+      )
     }
   }
 

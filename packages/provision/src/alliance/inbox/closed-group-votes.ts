@@ -4,11 +4,12 @@ import { bareHex, fromHex, to0x, toHex } from '@bcos-ts/common'
 import type { NodeSuites } from '@bcos-ts/crypto/node'
 import { votedFunctions } from '@bcos-ts/node/internal'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { ownershipOf } from '@bcos-ts/sdk'
 import { type Call, GroupVotes, type Voter } from './group-votes.ts'
 import type { SelectedFunction } from './vote-transactions.ts'
 
-/** After the selector and the account. */
-const SUCCESSOR_AT = 36
+/** In a call of `retireAccount`: the address of the account, and the word of its successor. */
+const [ACCOUNT_AT, SUCCESSOR_AT] = [16, 36]
 
 /** The votes of all closed groups of a node, cast with the own account of its organisation. */
 export class ClosedGroupVotes implements ChainVotes {
@@ -30,7 +31,8 @@ export class ClosedGroupVotes implements ChainVotes {
     const { client, account } = this.#user
     const [votes, call] = [this.#of(request.group), callOf(request)]
     const called = votes.functionOf(call)
-    if (called === undefined || namesSuccessor(called, call)) return undefined
+    if (called === undefined || (await this.#isOwnersOrder(request.group, called, call)))
+      return undefined
     const sealers = await votes.sealers()
     const own = await votes.membersOf(bareHex(request.account), sealers)
     if (own.length > 0 || !sealers.ids.includes(account.address)) return undefined
@@ -40,6 +42,23 @@ export class ClosedGroupVotes implements ChainVotes {
   async count(request: VoteCall): Promise<VoteCount | undefined> {
     const [votes, call] = [this.#of(request.group), callOf(request)]
     return votes.functionOf(call) && votes.count(call)
+  }
+
+  /** That is no vote: it retires an account of the organisation at once, and gives a successor all its property. */
+  async #isOwnersOrder(
+    group: number,
+    { name }: SelectedFunction,
+    { data }: Call,
+  ): Promise<boolean> {
+    if (name !== 'retireAccount') return false
+    if (data.length < SUCCESSOR_AT || data.subarray(SUCCESSOR_AT).some((byte) => byte !== 0))
+      return true
+    const { client, account } = this.#user
+    const found = await ownershipOf(
+      client.group(group),
+      to0x(data.subarray(ACCOUNT_AT, SUCCESSOR_AT)),
+    )
+    return found?.owner === `0x${account.address}`
   }
 
   #of(group: number): GroupVotes {
@@ -53,11 +72,6 @@ export class ClosedGroupVotes implements ChainVotes {
     this.#groups.set(group, votes)
     return votes
   }
-}
-
-/** That is no vote. It is the owner's own order, and gives the successor all property of the account. */
-function namesSuccessor({ name }: SelectedFunction, { data }: Call): boolean {
-  return name === 'retireAccount' && data.subarray(SUCCESSOR_AT).some((byte) => byte !== 0)
 }
 
 function callOf({ to, data }: VoteCall): Call {
