@@ -160,6 +160,11 @@ describe('the services of an alliance', () => {
     await expect(
       write(bank, 'payments', { to: 'bank/old', amount: '1', asset: 'cny' }),
     ).rejects.toThrow('bank/old is retired')
+    expect((await bank.ask('offers')).json.gaps).toEqual([
+      expect.stringContaining('old is retired'),
+    ])
+    const query = { contract: 'Receivables', function: 'claims', arguments: ['1'], account: 'old' }
+    expect((await bank.ask('queries', query)).json.message).toContain('the account old is retired')
   })
 
   it('sign with the successor of a replaced account, and still know the earlier operations', async () => {

@@ -113,7 +113,7 @@ export class ApprovalSteps {
     const { group } = this.#parts.books
     const isPayment = step.act === 'pay'
     const amount = isPayment ? this.#model.amountOf(step.size) : this.#model.limit + step.raise
-    // The books must know these bytes, also if nobody approves them.
+    // Registers the call with the books, so that they can decode it if it is ever committed.
     if (isPayment) await group.encode({ do: 'pay', asset: 'token', to: 'alice', amount }, group)
     const what = isPayment ? 'payment' : 'change of the rule'
     const request: Request = { key: `request-${this.#requests.length}`, what, by: step.by, amount }

@@ -53,8 +53,10 @@ export async function query({ group, names }: Scope, call: ContractCall): Promis
   const address = await names.contract(call.contract, { isPinned: false })
   const { abi, item, data } = await encodeCall(group, address, call.function, call)
   const name = group.accountNamed(call.account)
-  const [, from = group.hidden.account] =
-    (await group.accounts()).find(([one]) => one === name) ?? []
+  // A retired account must give its error, and not the answer for another caller.
+  const from = group.keys.accountNames().includes(name)
+    ? await group.present(name)
+    : ((await group.accounts()).find(([one]) => one === name)?.[1] ?? group.hidden.account)
   return {
     values: decodeResult(
       item,

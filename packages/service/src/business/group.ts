@@ -101,7 +101,7 @@ export class Group {
     const found: (readonly [string, SigningAccount])[] = []
     for (const name of names) {
       try {
-        found.push([name, await this.#present(name)])
+        found.push([name, await this.present(name)])
       } catch (error) {
         if (!isBcosError(error, 'SERVICE_REFUSED')) throw error
         gaps.push(error.message)
@@ -129,7 +129,7 @@ export class Group {
           this.suite,
           name === MAIN ? (await this.consoleAccount())?.[1] : undefined,
         )
-      const account = await this.#present(name)
+      const account = await this.present(name)
       const label = (await this.parties.hasLabel(`0x${account.address}`)) ? undefined : name
       const { owner } = await this.#around.init.host.register({
         account: account.address,
@@ -139,7 +139,7 @@ export class Group {
       if (owner !== undefined) await acceptOwner({ client: this.client, account }, owner)
       if (label !== undefined) this.#around.refresh()
     })
-    return this.#present(name)
+    return this.present(name)
   }
 
   /** A contract whose `write` sends a transaction at once. It is for steps that can be repeated. */
@@ -215,7 +215,7 @@ export class Group {
   }
 
   /** The key of a name, or that of its last successor if the member has it. */
-  #present(name: string): Promise<SigningAccount> {
+  present(name: string): Promise<SigningAccount> {
     return this.#accounts.get(name, async () => {
       const first = await this.keys.account(name, this.suite)
       let address: string | undefined = `0x${first.address}`

@@ -97,11 +97,12 @@ async function* lockedOffers(
 export async function listOffers(scope: Scope): Promise<Page<Offer>> {
   const { group } = scope
   const items = new Map<string, Offer>()
-  for (const [, { address }] of await group.accounts())
+  const gaps: string[] = []
+  for (const [, { address }] of await group.accounts(gaps))
     for (const asset of await hiddenAssetsOf(group, address))
       for await (const stored of lockedOffers(group, asset, address))
         items.set(stored.offer.id, await shownOffer(scope, stored))
-  return { items: [...items.values()] }
+  return { items: [...items.values()], ...(gaps.length > 0 && { gaps }) }
 }
 
 async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {

@@ -151,17 +151,21 @@ export class Parties {
     })
   }
 
-  /** Throws `SERVICE_REFUSED` if all accounts of that name are retired. */
+  /** Throws `SERVICE_REFUSED` if all accounts of that name are retired without a successor. */
   async #unlessRetired(text: string): Promise<readonly Account[]> {
     const all = await this.#candidates(text)
     if (isAddress(text)) return all
     const active: Account[] = []
-    for (const account of all)
-      if ((await ownershipOf(this.#hidden.client, account.address))?.isRetired !== true)
-        active.push(account)
-    return active.length > 0 || all.length === 0
+    // A successor gets the name a moment after the retirement, so a payment waits for that.
+    let hasSuccessor = false
+    for (const account of all) {
+      const found = await ownershipOf(this.#hidden.client, account.address)
+      if (found?.isRetired !== true) active.push(account)
+      hasSuccessor ||= found?.successor !== undefined
+    }
+    return active.length > 0 || all.length === 0 || hasSuccessor
       ? active
-      : fail('SERVICE_REFUSED', `${text} is retired, and has no successor with this name`)
+      : fail('SERVICE_REFUSED', `${text} is retired, and has no successor`)
   }
 
   async #candidates(text: string): Promise<readonly Account[]> {

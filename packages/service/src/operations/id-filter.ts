@@ -1,4 +1,4 @@
-/** Of ten million ids, a tenth of the absent ones pass. */
+/** Of ten million ids, a fifth of the absent ones pass. */
 const BITS = 2 ** 25
 /** An idle service, or that of a single command, never reads all ids. */
 const MISSES_BEFORE_LOAD = 1000
