@@ -1,87 +1,86 @@
-// Writes `dist` of every package: code, declarations and their source maps. `isolatedDeclarations` lets each file be
-// compiled alone, so no type is checked here. `npm test` checks the types.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { basename, dirname, join, relative, sep } from 'node:path'
-import { transformSync } from 'oxc-transform'
-import { commonJsOf } from './commonjs.mjs'
-import { PACKAGES, ROOT } from './workspace.mjs'
+// Writes `dist` of the named packages, or of all: node scripts/build-code.mjs [NAME …]
+// One process builds all packages several times faster than turbo, which starts one for each.
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { chunksOf } from './build/chunks.mjs'
+import { commonJsOf } from './build/commonjs.mjs'
+import { declarationsOf, modulesOf } from './build/modules.mjs'
+import { filesIn, writeOutputs } from './build/outputs.mjs'
+import { manifestOf, neighboursOf, PACKAGES, publicPackages, ROOT, run, SCOPE } from './workspace.mjs'
 
-const OPTIONS = {
-  target: 'es2022',
-  sourcemap: true,
-  typescript: { onlyRemoveTypeImports: true, rewriteImportExtensions: 'rewrite' },
-}
-const NOT_CODE = /\.(?:test|bench|d)\.ts$/
+const TEST = /\.(?:test|bench)\.tsx?$/
 /** The pages of the web console and the copy in CommonJS have build steps of their own. */
-const BUILT_APART = /^(?:app|cjs)[/\\]/
+const hasOwnStep = (path) => /^(?:app|cjs)\//.test(path)
 
-function filesIn(folder) {
-  if (!existsSync(folder)) return []
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => relative(folder, join(entry.parentPath, entry.name)))
-    .filter((path) => !BUILT_APART.test(path))
-}
-
-/** A file and its map. The map names the source, which the package ships too. */
-function withMap(output, text, map, source) {
-  const sources = [relative(dirname(output), source).replaceAll(sep, '/')]
-  const { names, mappings } = map
-  return [
-    [output, `${text}//# sourceMappingURL=${basename(output)}.map\n`],
-    [
-      `${output}.map`,
-      JSON.stringify({ version: 3, file: basename(output), sources, names, mappings }),
-    ],
-  ]
-}
-
-/** The outputs of a source file as pairs of path and text. Errors are printed and fail the build. */
-function compile(source, stem, hasDeclarations) {
-  const typescript = { ...OPTIONS.typescript, ...(hasDeclarations && { declaration: {} }) }
-  const result = transformSync(source, readFileSync(source, 'utf8'), { ...OPTIONS, typescript })
-  for (const { codeframe, message } of result.errors) {
-    console.error(codeframe ?? `${source}: ${message}`)
-    process.exitCode = 1
-  }
-  if (result.errors.length > 0) return []
-  const code = withMap(`${stem}.js`, result.code, result.map, source)
-  if (!hasDeclarations) return code
-  return [...code, ...withMap(`${stem}.d.ts`, result.declaration, result.declarationMap, source)]
-}
-
-/** Leaves exactly these outputs in a folder. Unchanged files are not written, because running nodes and tests may read them. */
-function write(folder, outputs) {
-  const stale = new Set(filesIn(folder).map((path) => join(folder, path)))
-  for (const [file, text] of outputs) {
-    if (stale.delete(file) && readFileSync(file, 'utf8') === text) continue
-    mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(file, text)
-  }
-  for (const file of stale) rmSync(file)
-}
-
-/** Returns the number of sources. */
-function build(folder, hasDeclarations) {
-  const [src, dist] = [join(folder, 'src'), join(folder, 'dist')]
-  const sources = filesIn(src).filter((path) => path.endsWith('.ts') && !NOT_CODE.test(path))
-  const outputs = sources.flatMap((path) =>
-    compile(join(src, path), join(dist, path.slice(0, -'.ts'.length)), hasDeclarations),
+const sourcesIn = (folder) =>
+  filesIn(join(folder, 'src')).filter(
+    (path) => /(?<!\.d)\.ts$/.test(path) && !TEST.test(path) && !hasOwnStep(path),
   )
-  write(dist, outputs)
-  return sources.length
+
+/** The digest of these files, and of those in these folders, without tests. */
+function digestOf(base, files, folders) {
+  const inner = folders.flatMap((one) => filesIn(join(base, one)).map((path) => `${one}/${path}`))
+  const hash = createHash('sha256')
+  for (const path of [...files, ...inner].filter((one) => !TEST.test(one)))
+    hash.update(`${path}\0`).update(readFileSync(join(base, path)))
+  return hash.digest('hex')
 }
 
-const packages = readdirSync(PACKAGES).filter((name) => existsSync(join(PACKAGES, name, 'src')))
-let count = 0
-for (const name of packages) count += build(join(PACKAGES, name), true)
-if (process.exitCode === undefined) {
-  for (const name of packages) {
-    const folder = join(PACKAGES, name, 'dist', 'cjs')
-    write(folder, await commonJsOf(name, folder))
-  }
+const TOOLS = digestOf(ROOT, ['pnpm-lock.yaml', 'scripts/build-code.mjs'], ['scripts/build'])
+const stampOf = (name) => join(PACKAGES, name, 'dist', '.inputs')
+const readStamp = (name) => (existsSync(stampOf(name)) ? readFileSync(stampOf(name), 'utf8') : '')
+
+/** Only the pages of the web console contain code of other packages. */
+function inputsOf(name) {
+  const own = digestOf(join(PACKAGES, name), ['package.json'], ['src', 'scripts', 'wasm'])
+  const included = name === 'web' ? Array.from(neighboursOf(name), readStamp) : []
+  return createHash('sha256').update([TOOLS, own, ...included].join()).digest('hex')
 }
-// Its threads load the parts of the node from built files.
-const example = join(ROOT, 'examples', '04-own-node')
-if (existsSync(example)) build(example, false)
-console.log(`Compiled ${count} files of ${packages.length} packages.`)
+
+function runScript(name, script) {
+  if (run(process.execPath, [join(PACKAGES, name, 'scripts', script)]) !== 0)
+    throw new Error(`${script} has failed; the lines above say why`)
+}
+
+async function buildPackage(name) {
+  const folder = join(PACKAGES, name)
+  const [dist, commonJs] = [join(folder, 'dist'), join(folder, 'dist', 'cjs')]
+  rmSync(stampOf(name), { force: true })
+  if (name === 'crypto') runScript(name, 'build-wasm.mjs')
+  const inputs = inputsOf(name)
+  const sources = sourcesIn(folder)
+  const entries = Object.values(manifestOf(name).exports)
+  const entrySources = entries.flatMap((one) => one[`${SCOPE}source`]?.slice('./src/'.length) ?? [])
+  const outputs = [
+    ...declarationsOf(folder, sources),
+    // A bundler leaves out an unused module whole, but often cannot prove that a part of a chunk is unused.
+    ...(entries.some((one) => one.browser) ? modulesOf(folder, sources, 'for-browsers/') : []),
+    ...(await chunksOf(folder, sources, entrySources)),
+  ]
+  writeOutputs(dist, outputs, hasOwnStep)
+  writeOutputs(commonJs, await commonJsOf(name, commonJs))
+  if (name === 'web') runScript(name, 'build-app.mjs')
+  writeFileSync(stampOf(name), inputs)
+}
+
+/** Returns the number of packages that had changed. */
+async function buildChanged(names) {
+  const changed = names.filter((name) => readStamp(name) !== inputsOf(name))
+  await Promise.all(changed.map(buildPackage))
+  return changed.length
+}
+
+const names = process.argv.length > 2 ? process.argv.slice(2) : publicPackages()
+try {
+  let count = await buildChanged(names.filter((name) => name !== 'web'))
+  count += await buildChanged(names.filter((name) => name === 'web'))
+  // The threads of this example load its parts from built files, and tests of `node` use them too.
+  const example = join(ROOT, 'examples', '04-own-node')
+  if (names.includes('node'))
+    writeOutputs(join(example, 'dist'), modulesOf(example, sourcesIn(example)))
+  console.log(`Packages built: ${count}. Unchanged: ${names.length - count}.`)
+} catch (error) {
+  console.error(error.message)
+  process.exitCode = 1
+}

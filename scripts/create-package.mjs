@@ -1,7 +1,7 @@
 // Lays out a new package in the shape all packages share: node scripts/create-package.mjs NAME "DESCRIPTION" [dependency …]
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { sharedFields } from './manifests.mjs'
+import { sharedFields, withDerivedFields } from './manifests.mjs'
 import { manifestOf } from './workspace.mjs'
 
 const [name, description, ...dependencies] = process.argv.slice(2)
@@ -39,6 +39,6 @@ const tsconfig = {
   references: dependencies.map((one) => ({ path: `../${one}` })),
 }
 const write = (file, text) => writeFileSync(join(folder, file), text, { flag: 'wx' })
-write('package.json', `${JSON.stringify(manifest, null, 2)}\n`)
+write('package.json', `${JSON.stringify(withDerivedFields(manifest), null, 2)}\n`)
 write('tsconfig.json', `${JSON.stringify(tsconfig, null, 2)}\n`)
 write('README.md', `# @bcos-ts/${name}\n\n${description}.\n`)

@@ -1,7 +1,7 @@
 // The fields that all published manifests share. `homepage` of the root's package.json is the address of the repository.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ROOT } from './workspace.mjs'
+import { ROOT, SCOPE } from './workspace.mjs'
 
 export const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'))
 export const writeJson = (path, value) => writeFileSync(path, `${JSON.stringify(value, null, 2)}\n`)
@@ -18,4 +18,41 @@ export function sharedFields(name) {
     publishConfig: { access: 'public' },
     engines,
   }
+}
+
+/** Packages with entries that run in a browser. Bundlers for browsers get their single modules instead of chunks. */
+const FOR_BROWSERS = new Set([
+  'alliance', 'common', 'consensus', 'console', 'crypto', 'evm-adapter', 'executor', 'ledger', 'light-client', 'network', 'precompiled', 'privacy', 'protocol', 'rpc', 'sdk', 'service', 'shell', 'solidity', 'storage-crud',
+])
+
+/** Every path into a package must lead a bundler to the same copy, or its classes would exist twice. */
+function withBrowserCondition(target) {
+  if (typeof target === 'string') return target
+  const { default: file, browser: _, ...others } = target
+  const both = { browser: file.replace('./dist/', './dist/for-browsers/'), default: file }
+  return {
+    ...others,
+    ...(others.require && { require: { ...others.require, module: both } }),
+    ...both,
+  }
+}
+
+/** A manifest with the fields that follow from its name and its entries. */
+export function withDerivedFields(manifest) {
+  const name = manifest.name.slice(SCOPE.length)
+  const result = structuredClone(manifest)
+  for (const targets of FOR_BROWSERS.has(name) ? [result.exports, result.imports ?? {}] : [])
+    for (const path of Object.keys(targets)) targets[path] = withBrowserCondition(targets[path])
+  // With `"module": "commonjs"`, TypeScript 5 does not read `exports`.
+  const types = Object.entries(manifest.exports)
+    .filter(([path, target]) => path !== '.' && target.types !== undefined)
+    .map(([path, target]) => [path.slice('./'.length), [target.types]])
+  if (types.length > 0) result.typesVersions = { '*': Object.fromEntries(types) }
+  else delete result.typesVersions
+  result.scripts = {
+    ...manifest.scripts,
+    build: `node ../../scripts/build-code.mjs ${name}`,
+    test: `node ../../scripts/test.mjs --package=${name}`,
+  }
+  return result
 }

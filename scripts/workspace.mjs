@@ -10,6 +10,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, isAbsolute, join } from 'node:path'
 
 export const ROOT = join(import.meta.dirname, '..')
@@ -80,12 +81,15 @@ function installIfChanged() {
   writeFileSync(STAMP, lock)
 }
 
-/** Installs and builds. That takes a few seconds when nothing has changed. */
+/** Installs and builds. That takes a moment when nothing has changed. */
 export function ensureBuilt() {
   installIfChanged()
-  console.log('Building the packages and the web console (about ten seconds) …')
-  must(pnpm(['run', '--silent', 'build']), 'the build')
+  console.log('Building the packages and the web console (about ten seconds, the first time) …')
+  must(run(process.execPath, ['scripts/build-code.mjs']), 'the build')
 }
+
+/** The bundler. It exists only after the installation. */
+export const rolldown = () => createRequire(join(ROOT, 'tools', 'package.json'))('rolldown')
 
 /** The package.json of a package, by the name of its folder. */
 export function manifestOf(name) {

@@ -2,6 +2,7 @@
  * Distribution of a node's CPU time, from the samples of a CPU profile.
  * @module
  */
+import { sourcePosition } from '@bcos-ts/shell/internal/process'
 
 /** The used part of V8's CPU profile format. */
 export interface CpuProfile {
@@ -14,7 +15,10 @@ export interface CpuProfile {
 
 interface ProfileNode {
   readonly id: number
-  readonly callFrame: { readonly functionName: string; readonly url: string }
+  readonly callFrame: { readonly functionName: string; readonly url: string
+/** Both count from 0. */
+readonly lineNumber?: number
+readonly columnNumber?: number }
   readonly children?: readonly number[]
 }
 
@@ -79,11 +83,12 @@ function stagesOfNodes(nodes: readonly ProfileNode[]): ReadonlyMap<number, strin
   return stages
 }
 
-function stageOfFrame({ functionName, url }: ProfileNode['callFrame']): string | undefined {
+function stageOfFrame(frame: ProfileNode['callFrame']): string | undefined {
+  const { functionName, url, lineNumber = 0, columnNumber = 0 } = frame
   if (functionName === '(idle)') return IDLE
   if (functionName === '(garbage collector)') return 'garbage collection'
   if (functionName === '(program)') return 'system calls and native code'
-  const ours = OF_OURS.exec(url)
+  const ours = OF_OURS.exec(sourcePosition({ url, line: lineNumber + 1, column: columnNumber + 1 }).url)
   if (ours !== null) {
     const place = `${ours[1]}/${ours[2]}`
     return PLACES.find(([pattern]) => pattern.test(place))?.[1]

@@ -2,6 +2,7 @@ import { open, readFile, writeFile } from 'node:fs/promises'
 import { messageOf, textOfFile } from '@bcos-ts/common'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import { OutputExistsError, UnreadableFileError, UnwritableFileError } from './errors.ts'
+import { systemCodeOf } from './system-code.ts'
 
 /** Maximum size, far above that of keys, certificates and host lists. */
 const FILE_BYTES_MAX = 4 * 1024 * 1024
@@ -14,12 +15,6 @@ const REASONS: Readonly<Record<string, string>> = {
   ENOTDIR: 'a part of its path is not a folder',
   EPERM: 'permission denied',
   EROFS: 'the disk is read-only',
-}
-
-/** The code of a system error, such as `ENOENT`. */
-export function systemCodeOf(error: unknown): string | undefined {
-  const hasCode = typeof error === 'object' && error !== null && 'code' in error
-  return hasCode && typeof error.code === 'string' ? error.code : undefined
 }
 
 /** Readable reason of a system error. */

@@ -39,7 +39,6 @@ export {
   readBytes,
   readPemText,
   readText,
-  systemCodeOf,
   systemReasonOf,
   writeJson,
   writeNew,
@@ -49,6 +48,7 @@ export { managingWebSocket, nodeTransport } from './node-transport.ts'
 export { existingPassword, newPassword } from './password.ts'
 export { reportError } from './report-error.ts'
 export { readSdkFiles } from './sdk-files.ts'
+export { systemCodeOf } from './system-code.ts'
 export { fieldsOf, tableOf } from './table.ts'
 export {
   type InputStream,

@@ -16,7 +16,8 @@ import {
   type Stats,
 } from 'node:fs'
 import { join } from 'node:path'
-import { systemCodeOf, systemReasonOf } from './files.ts'
+import { systemReasonOf } from './files.ts'
+import { systemCodeOf } from './system-code.ts'
 
 type Owner = Pick<Stats, 'uid' | 'gid'>
 

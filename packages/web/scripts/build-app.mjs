@@ -14,9 +14,13 @@ await build({
     emptyOutDir: true,
     target: 'es2022',
     assetsInlineLimit: 0,
+    // test/app-size.test.ts has the limits.
+    chunkSizeWarningLimit: Infinity,
+    reportCompressedSize: false,
     modulePreload: { polyfill: false },
     // What the first page needs anyway compresses better as one file.
     rolldownOptions: {
+      checks: { bundlerTimings: false },
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
     },
   },

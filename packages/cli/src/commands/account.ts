@@ -38,7 +38,7 @@ interface ShowOptions {
 
 export function addAccount(context: CommandContext): void {
   const { program, terminal } = context
-  const account = program.command('account').description('create, show, list and register accounts')
+  const account = program.command('account')
   account
     .command('new')
     .description('create an account: a private key and its address')

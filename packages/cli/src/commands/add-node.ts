@@ -33,7 +33,6 @@ interface AddNodeFlags {
 export function addAddNode({ program, terminal, clock }: CommandContext): void {
   program
     .command('add-node')
-    .description('create a node for a chain, start it and add it to the groups')
     .argument(
       '<folder>',
       'folder of the chain, created by build-chain, or of an organisation in an alliance',

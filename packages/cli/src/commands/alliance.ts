@@ -90,7 +90,6 @@ const MEMBERS_MAX = 1000
 export function addAlliance({ program, ...context }: CommandContext): void {
   const alliance = program
     .command('alliance')
-    .description('run a chain together with other organisations: invite, join, approve')
   const parts: Parts = { ...context, alliance }
   addCreate(parts)
   addInvite(parts)

@@ -15,7 +15,6 @@ interface ApproveFlags extends FolderFlag {
 export function addApprove({ program, action, ...context }: CommandContext): void {
   program
     .command('approve')
-    .description('decide what waits for this member: members, groups, settings and extensions')
     .argument('[item]', 'its id, or the name of an organisation that asks to join (default: all)')
     .argument('[words...]', 'the words or digits that the organisation has read to you')
     .option('--decline', 'decline the item')

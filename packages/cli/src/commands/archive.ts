@@ -17,7 +17,6 @@ interface ArchiveOptions {
 export function addArchive({ program, terminal }: CommandContext): void {
   program
     .command('archive')
-    .description('move old blocks of a stopped node into files, which the node still reads')
     .argument('<folder>', 'folder of the node')
     .requiredOption('-b, --before <number>', 'the first block that stays in the database')
     .requiredOption(

@@ -20,7 +20,6 @@ interface AutostartOptions {
 export function addAutostart({ program, terminal, clock, timers }: CommandContext): void {
   program
     .command('autostart')
-    .description('start an organisation with the machine, and again after a crash')
     .argument(...ORGANISATION_FOLDER)
     .addOption(new Option('--remove', 'remove its systemd unit').conflicts(['print', 'watch']))
     .addOption(new Option('--print', 'only show the unit').conflicts('watch'))

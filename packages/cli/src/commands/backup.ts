@@ -35,7 +35,6 @@ interface BackupOptions {
 export function addBackup({ program, terminal, clock }: CommandContext): void {
   program
     .command('backup')
-    .description('back up the groups of a node, running or stopped; later only the changes')
     .argument('<folder>', 'folder of the node')
     .requiredOption('-t, --to <folder>', 'folder for the backups')
     .option('-g, --group <id>', 'only this group')

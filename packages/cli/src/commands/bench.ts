@@ -59,7 +59,6 @@ const KNOWN = [...WORKLOADS, HIDDEN_WORKLOAD]
 export function addBench(context: CommandContext): void {
   context.program
     .command('bench')
-    .description('send load to a new or a running chain, and measure its speed')
     .option('-n, --nodes <count>', 'number of nodes of the new chain', '4')
     .option('--cores <counts>', 'chart the speed by cores of each node, such as 1,2,4,8 (Linux)')
     .option('--block-size <count>', 'most transactions in a block of the new chain (default: 1000)')

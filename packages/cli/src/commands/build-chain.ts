@@ -71,7 +71,6 @@ const NODE_ID_SHOWN = 8
 export function addBuildChain({ program, terminal, clock }: CommandContext): void {
   const command = program
     .command('build-chain')
-    .description('create the files of a chain: keys, certificates, configuration, scripts')
     .option('-l, --hosts <ip:n,…>', 'hosts, with the number of nodes on each')
     .option('-f, --hosts-file <file>', 'lines "ip:n agency groups p2p,channel,rpc"')
     .option('-v, --supported-version <x.y.z>', 'format of the chain, from 2.0.0 to 2.11.1')

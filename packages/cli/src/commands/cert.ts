@@ -22,7 +22,7 @@ import type { CommandContext } from './context.ts'
 import { daysOf } from './options.ts'
 
 export function addCert({ program, terminal, clock }: CommandContext): void {
-  const cert = program.command('cert').description('show, issue and renew certificates')
+  const cert = program.command('cert')
   addIssue(cert, terminal)
   addRenew(cert, terminal)
   cert

@@ -6,7 +6,6 @@ import { ORGANISATION_FOLDER, requireOrganisation } from './organisation-folder.
 export function addClosePorts({ program, terminal }: CommandContext): void {
   program
     .command('close-ports')
-    .description('let the node of an organisation serve only clients that log in')
     .argument(...ORGANISATION_FOLDER)
     .action((given: string) => {
       const folder = requireOrganisation(given)

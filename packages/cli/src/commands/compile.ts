@@ -4,7 +4,6 @@ import type { CommandContext } from './context.ts'
 export function addCompile({ program, terminal }: CommandContext): void {
   program
     .command('compile')
-    .description('compile Solidity into artifacts with TypeScript types, for both suites')
     .argument('[paths...]', 'files and folders (default: contracts, or the files of this folder)')
     .option('-o, --output <folder>', 'where the artifacts are written', 'artifacts')
     .option('--ethereum', 'compile for Osaka, for groups with the extension ethereum')

@@ -25,7 +25,6 @@ interface Flags extends Omit<ConsoleOptions, 'group'> {
 export function addConsole({ program, terminal, clock, action }: CommandContext): void {
   program
     .command('console')
-    .description('query a chain, deploy and call contracts, manage nodes and groups')
     .argument('[folder]', 'folder of a node or of an organisation, instead of its address')
     .option('--url <url>', 'JSON-RPC address of a node (default: "http://127.0.0.1:8545")')
     .option('--channel <host:port>', 'connect with the Channel protocol instead')

@@ -17,7 +17,6 @@ interface DemoOptions {
 export function addDemo({ program, terminal }: CommandContext): void {
   program
     .command('demo')
-    .description('create and run a chain of four nodes on this machine, and demonstrate it')
     .option('--alliance', 'instead: three banks and their regulator, who finance an invoice')
     .option('--once', 'exit after the demonstration')
     .option('-g, --guomi', 'national cryptography: SM2, SM3 and SM4, also between the nodes')

@@ -40,7 +40,6 @@ const WITHOUT_TOOLS = "For today's Solidity and Ethereum's tools, use: bcos-ts d
 export function addDev({ program, terminal, action }: CommandContext): void {
   const command = program
     .command('dev')
-    .description('run a chain of one node in memory, with accounts, for development and tests')
     .option('-p, --port <number>', 'port of JSON-RPC and WebSocket; 0: any free port', '8545')
     .option('--host <address>', 'IP address to listen on; in a container: 0.0.0.0', '127.0.0.1')
     .option('-a, --accounts <count>', 'number of accounts', '10')

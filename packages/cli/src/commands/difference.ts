@@ -16,7 +16,6 @@ interface DifferenceOptions {
 export function addDifference({ program, terminal, action }: CommandContext): void {
   program
     .command('difference')
-    .description('show where the execution of this node differs from its group')
     .argument('[folder]', 'folder with config.ini', '.')
     .option('-g, --group <id>', 'number, or name in an alliance', '1')
     .option('-n, --height <number>', 'block (default: the latest report)')

@@ -30,7 +30,6 @@ interface DoctorOptions {
 export function addDoctor({ program, terminal, clock, timers, action }: CommandContext): void {
   program
     .command('doctor')
-    .description('check files, process, peers and groups of a node, or the connection of an SDK')
     .argument('[folder]', 'folder of a node, of an organisation, or with relay.json', '.')
     .option('--sdk <folder>', 'folder with ca.crt, sdk.crt and sdk.key: connect as an SDK')
     .option('--connect <host:port>', 'with --sdk: Channel port of a node')

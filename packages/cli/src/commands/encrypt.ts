@@ -19,7 +19,6 @@ interface EncryptOptions {
 export function addEncrypt({ program, terminal }: CommandContext): void {
   program
     .command('encrypt')
-    .description('encrypt the data and the private keys of a stopped node')
     .argument('<folder>', 'folder with config.ini')
     .option('--key-manager <host:port>', 'key manager, if config.ini names none', '127.0.0.1:20000')
     .option(

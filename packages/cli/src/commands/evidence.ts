@@ -51,7 +51,6 @@ interface VerifyOptions {
 export function addEvidence({ program, terminal, action }: CommandContext): void {
   const evidence = program
     .command('evidence')
-    .description('export the proof of a transaction, or verify one without a node')
   evidence
     .command('export')
     .description('write a file that proves a transaction, its result and its events')

@@ -8,7 +8,6 @@ const QUERY_LENGTH_MAX = 200
 export function addExplain({ program, terminal }: CommandContext): void {
   program
     .command('explain')
-    .description('explain an error code or number; without one, list all errors')
     .argument('[code]', 'CONFIG_SYNTAX, -40011, 0x16, RevertInstruction, …')
     // Negative numbers are codes, not options.
     .allowUnknownOption()

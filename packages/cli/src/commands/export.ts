@@ -17,7 +17,6 @@ interface ExportOptions {
 export function addExport({ program, terminal }: CommandContext): void {
   program
     .command('export')
-    .description('write the tables of a group as CSV, JSON or Parquet files')
     .argument('<folder>', 'folder of the node, running or stopped')
     .requiredOption('-t, --to <folder>', 'folder for the files')
     .option('--table <names...>', 'only these tables')

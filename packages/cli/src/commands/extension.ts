@@ -1,6 +1,5 @@
 import { previewEthereum } from '@bcos-ts/chain-data'
 import { executionOf } from '@bcos-ts/node'
-import { extensionNames } from '@bcos-ts/protocol/internal/groups'
 import {
   applyProposal,
   assertFitsEthereum,
@@ -28,7 +27,6 @@ const PASSWORD = ['--password-file <file>', 'password of the account'] as const
 export function addExtension(context: CommandContext): void {
   const { program, terminal, action } = context
   const extension = program.command('extension')
-  extension.description(`switch one of these on: ${extensionNames().join(', ')}`)
   extension
     .command('propose <extension> [others...]')
     .description('ask the members of an alliance, or write the file that all nodes sign')

@@ -18,7 +18,6 @@ type Parts = Pick<CommandContext, 'terminal'> & {
 export function addGroup({ program, terminal, clock }: CommandContext): void {
   const group = program
     .command('group')
-    .description('create groups with members of the alliance, and change who takes part')
   const parts: Parts = { group, terminal }
   addCreate(parts)
   addAnswers(parts)

@@ -26,7 +26,6 @@ export function addIndex(context: CommandContext): void {
   const { program, terminal, clock } = context
   const index = program
     .command('index')
-    .description('find payments, events and transactions by organisation, contract and time')
   addIndexQueries(index, context)
   index
     .command('serve')

@@ -30,7 +30,6 @@ const OWNER_ONLY = 0o600
 export function addKeyManager({ program, terminal, clock }: CommandContext): void {
   program
     .command('key-manager')
-    .description('return data keys to the nodes of an organisation, for disk encryption')
     .requiredOption('-k, --super-key <file>', 'file with the super key in its first line')
     .option('--new', 'create the file with a new super key')
     .option(

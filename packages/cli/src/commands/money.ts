@@ -29,7 +29,7 @@ interface PayFlags extends DeskFlags {
 type Flags<T> = DeskFlags & Partial<T>
 
 export function addAsset({ program, action, ...parts }: CommandContext): void {
-  const asset = program.command('asset').description('create, issue and list kinds of money')
+  const asset = program.command('asset')
   paying(asset.command('create'))
     .description('create an asset, which only this member issues')
     .argument('<name>', 'such as cny')
@@ -66,7 +66,6 @@ export function addAsset({ program, action, ...parts }: CommandContext): void {
 
 export function addBalance({ program, action, ...parts }: CommandContext): void {
   reading(program.command('balance'))
-    .description('show the money of this member')
     .argument('[asset]', 'only this asset')
     .option('--account <name>', 'only this account')
     .action(
@@ -79,7 +78,6 @@ export function addBalance({ program, action, ...parts }: CommandContext): void 
 export function addPay({ program, action, ...parts }: CommandContext): void {
   type Given = string | undefined
   paying(program.command('pay'))
-    .description('pay a member, or a list of them; an interrupted command can be typed again')
     .argument('[receiver]', 'a member, or MEMBER/ACCOUNT')
     .argument('[amount]', 'such as 1250.50')
     .argument('[asset]', 'such as cny')
@@ -122,7 +120,6 @@ function payList(
 
 export function addPayments({ program, action, ...parts }: CommandContext): void {
   listing(program.command('payments'))
-    .description('list the payments of this member, the newest first')
     .option('--all', 'those of all members; a regulator reads their hidden amounts')
     .action(
       action((flags: Flags<{ all: boolean }>) =>
@@ -136,7 +133,6 @@ export function addPayments({ program, action, ...parts }: CommandContext): void
 export function addOperations({ program, action, ...parts }: CommandContext): void {
   const operations = program
     .command('operations')
-    .description('list unfinished payments and other operations; approve or decline one')
   listing(operations.command('list', { isDefault: true }))
     .description('list the unfinished operations of this member (the default)')
     .option('--all', 'also the finished ones, the newest first')

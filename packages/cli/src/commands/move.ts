@@ -36,7 +36,6 @@ export function addMove({ program, terminal }: CommandContext): void {
   const keyOptions = Object.entries(KEY_OPTIONS).map(([flags, text]) => new Option(flags, text))
   const command = program
     .command('move')
-    .description('move a group of a stopped node to another storage engine or database')
     .argument('<folder>', 'folder of the node')
     .requiredOption('-t, --to <type>', 'embedded, mysql, postgres or mongodb')
     .option('-g, --group <id>', 'number, or name in an alliance', '1')

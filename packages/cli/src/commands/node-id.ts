@@ -5,7 +5,6 @@ import type { CommandContext } from './context.ts'
 export function addNodeId({ program, terminal }: CommandContext): void {
   program
     .command('node-id')
-    .description('print the node id in a key, a certificate or a node.nodeid file')
     .argument('<file>', 'node.key, node.crt, gmnode.key, …')
     .action(async (file: string) => {
       terminal.print(await nodeIdOfFile(certificateFileOf(file)))

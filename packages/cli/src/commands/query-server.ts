@@ -14,7 +14,6 @@ interface QueryServerOptions {
 export function addQueryServer({ program, terminal }: CommandContext): void {
   program
     .command('query-server')
-    .description('answer queries from the database server of a node, without load on the node')
     .argument(
       '<folder>',
       'folder with config.ini and conf/group.* of the node; keys of the chain are not needed',

@@ -13,9 +13,6 @@ interface RecoverFlags extends Omit<RecoverMemberRequest, 'file' | 'askPassphras
 export function addRecover({ program, terminal, clock }: CommandContext): void {
   program
     .command('recover')
-    .description(
-      'find out what a member of an alliance has lost, and bring it back from its backups',
-    )
     .argument('<file>', 'the recovery file, or the folder of the backups')
     .option('--passphrase-file <file>', 'read the passphrase from this file (default: ask for it)')
     .option('--backups <folder|bucket>', 'where the backups are (default: where the file says)')

@@ -13,7 +13,6 @@ import { addGuardianCommands } from './relay/guardian-commands.ts'
 export function addRelay({ program, ...context }: CommandContext): void {
   const relay = program
     .command('relay')
-    .description('relay messages between chains, whose contracts verify each other')
   const parts: RelayContext = { ...context, relay }
   addConnect(parts)
   addConnectEthereum(parts)

@@ -26,7 +26,6 @@ interface ReplayOptions {
 export function addReplay({ program, terminal, clock, action }: CommandContext): void {
   program
     .command('replay')
-    .description('execute a recorded chain and compare blocks, receipts and rows')
     .argument(
       '<folder>',
       'folder of a recording, folder with one for each group, or that of an organisation',

@@ -17,7 +17,6 @@ interface RestoreOptions {
 export function addRestore({ program, terminal }: CommandContext): void {
   program
     .command('restore')
-    .description('restore the groups of a stopped node from backups')
     .argument('<folder>', 'folder of the node')
     .requiredOption('-f, --from <folder>', 'folder with the backups')
     .option('-g, --group <id>', 'only this group')

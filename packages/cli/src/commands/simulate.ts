@@ -21,9 +21,6 @@ const MS = 1000
 export function addSimulate({ program, terminal, clock, action }: CommandContext): void {
   program
     .command('simulate')
-    .description(
-      'simulate groups with faults and dishonest nodes from a seed, and check the consensus rules',
-    )
     .option('-s, --seeds <list>', 'seeds and ranges, such as 7,20-29', '1-10')
     .option('-n, --nodes <count>', 'number of sealers', '4')
     .option('-g, --groups <count>', 'groups on the same nodes', '1')

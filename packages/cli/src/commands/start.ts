@@ -29,7 +29,6 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
   const say = (text: string): void => terminal.print(`[${localTime(clock.nowMs())}] ${text}`)
   program
     .command('start')
-    .description('start a node and run until SIGINT or SIGTERM')
     .option('-c, --config <file>', 'config.ini of the node', 'config.ini')
     .option('--parts <module>', 'module with own parts (default: parts.module of config.ini)')
     .option('--standby', 'wait until no other process uses the database servers of this node')

@@ -33,7 +33,6 @@ const UNIT_MS: Readonly<Record<string, number>> = {
 export function addToken({ program, terminal, clock }: CommandContext): void {
   const token = program
     .command('token')
-    .description('create, list and revoke the access tokens of JSON-RPC, also while the node runs')
   token
     .command('create')
     .description('print a new token; the node keeps only its hash')

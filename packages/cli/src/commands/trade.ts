@@ -25,7 +25,6 @@ type Flags<T> = DeskFlags & Partial<T>
 export function addInvoice({ program, action, ...parts }: CommandContext): void {
   const invoice = program
     .command('invoice')
-    .description('send, confirm and read invoices, whose receivables can be sold')
   writing(invoice.command('send'))
     .description('send an invoice as a document, and create its receivable')
     .argument('<file>', 'the invoice')
@@ -68,7 +67,7 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
 }
 
 export function addOffer({ program, action, ...parts }: CommandContext): void {
-  const offer = program.command('offer').description('buy and sell the receivables of invoices')
+  const offer = program.command('offer')
   const priced = (name: string) =>
     paying(offer.command(name))
       .argument(...INVOICE)
@@ -124,7 +123,7 @@ export function addOffer({ program, action, ...parts }: CommandContext): void {
 }
 
 export function addDocument({ program, action, ...parts }: CommandContext): void {
-  const document = program.command('document').description('send, list and save private documents')
+  const document = program.command('document')
   writing(document.command('send'))
     .description('send a file; only its recipients and the regulator can read it')
     .argument('<file>', 'up to 1 GiB')

@@ -18,7 +18,6 @@ const PROGRESS_BLOCKS = 1000
 export function addVerify({ program, terminal }: CommandContext): void {
   program
     .command('verify')
-    .description('check all blocks, transactions and receipts of a node, or of its backups')
     .argument('<folder>', 'folder of the node, running or stopped')
     .option(
       '-g, --group <id>',

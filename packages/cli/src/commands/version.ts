@@ -17,7 +17,6 @@ export function versionText(): string {
 export function addVersion({ program, terminal }: CommandContext): void {
   program
     .command('version')
-    .description('show the release, as -v does')
     .action(async () => {
       terminal.print(versionText())
     })

@@ -65,7 +65,6 @@ const ROLE_HELP: Readonly<Record<WebRole, string>> = {
 export function addWeb({ program, terminal, clock }: CommandContext): void {
   program
     .command('web')
-    .description('open a running node in the browser: blocks, contracts, tables, permissions')
     .argument('[folder]', 'folder of a node or of an organisation (default: the current one)')
     .option('--url <url>', 'JSON-RPC address of a node, instead of a folder')
     .option(...TOKEN_FILE)

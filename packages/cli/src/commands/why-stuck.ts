@@ -9,7 +9,6 @@ import type { CommandContext } from './context.ts'
 export function addWhyStuck({ program, terminal }: CommandContext): void {
   const command = program.command('why-stuck')
   command
-    .description('show why a running node has no new block')
     .argument('[folder]', 'folder with config.ini, or that of an organisation', '.')
     .option(
       '-g, --group <id>',

@@ -68,10 +68,8 @@ const IMPORT_SDK = `node --input-type=module -e "import { generateAccount } from
 describe('an empty project', { timeout: TIMEOUT_MS }, () => {
   const shell = new Shell([])
   const modulesOf = (name: string): string => join(shell.root, name, 'node_modules')
-  // A clone of this checkout need not build the same sources again.
-  const cache = process.env['TURBO_CACHE_DIR'] ?? join(ROOT, '.turbo/cache')
   const run = (folder: string, command: string): Promise<string> =>
-    shell.run(`(export TURBO_CACHE_DIR='${cache}'; cd '${folder}' && ${command}\n)`)
+    shell.run(`(cd '${folder}' && ${command}\n)`)
   const project = async (name: string): Promise<void> => {
     await shell.run(`mkdir -p ${name}`)
     await run(name, `echo '{"name":"app","version":"1.0.0","type":"module"}' >package.json`)

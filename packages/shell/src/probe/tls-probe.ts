@@ -8,7 +8,7 @@ import {
   type LinkFailureKind,
   secureLinks,
 } from '@bcos-ts/secure-link'
-import { systemCodeOf } from '../files.ts'
+import { systemCodeOf } from '../system-code.ts'
 
 const TIMEOUT_MS = 8000
 

@@ -4,8 +4,8 @@
  */
 import { createMetrics, type Metrics, type Recorder, type Series } from '@bcos-ts/common'
 import type { NodeService } from '@bcos-ts/protocol/ports'
-import { Counter, Gauge, Histogram, Registry } from 'prom-client'
 import { FAMILIES, type Family } from './families.ts'
+import { Counter, Gauge, Histogram, Registry } from './prom-client.ts'
 import { type Sample, samplesOfNode, samplesOfSnapshot } from './samples.ts'
 
 const SECONDS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60]

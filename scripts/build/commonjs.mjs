@@ -2,17 +2,13 @@
 // asks for that with the condition `require`. Node.js and bundlers take `module-sync` and `module` there, so that they
 // load each package once, however it is imported.
 import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { basename, isAbsolute, join, relative, sep } from 'node:path'
-import { manifestOf, PACKAGES, ROOT } from './workspace.mjs'
-
-const { build } = createRequire(join(ROOT, 'tools', 'package.json'))('rolldown')
+import { basename, isAbsolute, join } from 'node:path'
+import { manifestOf, PACKAGES, rolldown, ROOT } from '../workspace.mjs'
+import { pathBetween } from './outputs.mjs'
 
 /** The packages of noble exist only as ES modules, so the copy contains what it uses of them. */
 const INCLUDED = /^(?:[.#]|@noble\/)/
 const FOREIGN_PACKAGE = /^.*[/\\]node_modules[/\\]@noble[/\\][^/\\]+/
-
-const pathBetween = (folder, file) => relative(folder, file).replaceAll(sep, '/')
 
 /** Each module keeps the address of its original, beside which it finds addons and the programs of threads. */
 const keepAddresses = (folder) => ({
@@ -28,11 +24,11 @@ const keepAddresses = (folder) => ({
   },
 })
 
-function licencesOf(chunks, folder) {
+function licencesOf(chunks) {
   const modules = chunks.flatMap(({ moduleIds }) => moduleIds)
   const packages = new Set(modules.flatMap((file) => FOREIGN_PACKAGE.exec(file) ?? []))
   return Array.from(packages, (one) => [
-    join(folder, `LICENSE-noble-${basename(one)}`),
+    `LICENSE-noble-${basename(one)}`,
     readFileSync(join(one, 'LICENSE'), 'utf8'),
   ])
 }
@@ -50,13 +46,14 @@ export async function commonJsOf(name, folder) {
     .filter((entry) => entry.require !== undefined)
     .map((entry) => [stemOf(entry.require.default), join(PACKAGES, name, entry.default)])
   if (entries.length === 0) return []
-  const { output } = await build({
+  const { output } = await rolldown().build({
     cwd: ROOT,
     input: Object.fromEntries(entries),
     platform: 'node',
     tsconfig: false,
     external: (id) => !isAbsolute(id) && !INCLUDED.test(id),
     plugins: [keepAddresses(folder)],
+    checks: { bundlerTimings: false },
     write: false,
     output: {
       format: 'cjs',
@@ -68,11 +65,11 @@ export async function commonJsOf(name, folder) {
     },
   })
   return [
-    ...output.map(({ fileName, code }) => [join(folder, fileName), code]),
+    ...output.map(({ fileName, code }) => [fileName, code]),
     ...entries.map(([stem, file]) => [
-      join(folder, `${stem}.d.cts`),
+      `${stem}.d.cts`,
       `export * from '${pathBetween(folder, file)}'\n`,
     ]),
-    ...licencesOf(output, folder),
+    ...licencesOf(output),
   ]
 }

@@ -1,0 +1,95 @@
+// Joins the modules of a package into a few chunks, because Node.js spends more time on finding a module than on running it.
+// Each module is in exactly one chunk, so a class is the same however it is imported. Other packages stay outside.
+// `dist/NAME.js` still exports what `src/NAME.ts` does, from its chunk, so tests of single modules run the shipped code.
+import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { rolldown } from '../workspace.mjs'
+import { pathBetween, stemOf } from './outputs.mjs'
+
+/** A path that starts at the module itself, in one of the two forms that a chunk can keep. */
+const RELATIVE_PATH =
+  /(?<=new URL\(')[^']+(?=', import\.meta\.url\))|(?<=createRequire\(import\.meta\.url\)\(')\.[^']+/g
+const OTHER_PATH = /import\.meta\.(?:dirname|filename)|[^'"], import\.meta\.url\)/
+const MARKED_PATH = /<dist>([^"]+)/g
+
+/** A module may get into a chunk in another folder. Its paths to programs and files must then start there. */
+const rebasePaths = (src) => ({
+  name: 'rebase-paths',
+  transform: {
+    filter: { code: 'import.meta' },
+    handler(code, file) {
+      const mark = (path) => `<dist>${pathBetween(src, resolve(dirname(file), path))}`
+      return { code: code.replaceAll(RELATIVE_PATH, mark), map: null }
+    },
+  },
+  renderChunk: {
+    filter: { code: 'import.meta' },
+    handler(code, { fileName, moduleIds }) {
+      const folder = dirname(join(src, fileName))
+      for (const file of moduleIds) {
+        if (dirname(file) !== folder && OTHER_PATH.test(this.getModuleInfo(file).code))
+          this.error(`${file} has a path that cannot move: write new URL('PATH', import.meta.url)`)
+      }
+      const rebase = (_, path) => `./${pathBetween(folder, join(src, path))}`
+      return { code: code.replaceAll(MARKED_PATH, rebase), map: null }
+    },
+  },
+})
+
+/**
+ * Names the chunk of each module. Modules share a chunk if the same roots import them, so a root loads no code that it
+ * would not load without chunks. A root is an entry, the target of an `import()`, or a program that no module imports.
+ */
+function nameChunks(src, modules, entries) {
+  const rootsOf = new Map(Array.from(modules.keys(), (file) => [file, []]))
+  for (const [root, { importers, dynamicImporters }] of modules) {
+    if (!entries.includes(root) && dynamicImporters.length === 0 && importers.length > 0) continue
+    const reached = new Set([root])
+    for (const file of reached) {
+      rootsOf.get(file).push(root)
+      for (const next of modules.get(file).importedIds) if (modules.has(next)) reached.add(next)
+    }
+  }
+  // A chunk is named after its root, if it contains one, and otherwise after its first module.
+  const namesakes = new Map()
+  for (const [file, roots] of rootsOf)
+    if (roots.includes(file) || !namesakes.has(roots.join())) namesakes.set(roots.join(), file)
+  const nameOf = (roots) => stemOf(pathBetween(src, namesakes.get(roots.join())))
+  return new Map(Array.from(rootsOf, ([file, roots]) => [file, nameOf(roots).replaceAll('/', '.')]))
+}
+
+/** The code of a package for Node.js. `sources` and `entries` are paths in its folder `src`. */
+export async function chunksOf(folder, sources, entries) {
+  const src = join(folder, 'src')
+  const [files, entryFiles] = [sources, entries].map((all) => all.map((path) => join(src, path)))
+  let names
+  const chunkOf = (file, graph) => {
+    names ??= nameChunks(src, new Map(files.map((id) => [id, graph.getModuleInfo(id)])), entryFiles)
+    return names.get(file)
+  }
+  const { output } = await rolldown().build({
+    cwd: folder,
+    input: Object.fromEntries(sources.map((path, at) => [stemOf(path), files[at]])),
+    platform: 'neutral',
+    tsconfig: false,
+    transform: { target: 'es2022' },
+    external: (id) => !isAbsolute(id) && !id.startsWith('.'),
+    treeshake: { moduleSideEffects: 'no-external' },
+    preserveEntrySignatures: 'allow-extension',
+    plugins: [rebasePaths(src)],
+    checks: { bundlerTimings: false },
+    write: false,
+    output: {
+      dir: join(folder, 'dist'),
+      chunkFileNames: '[name].chunk.js',
+      codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: chunkOf, debugName: 'roots' }] },
+      // Errors take their names from their classes.
+      keepNames: true,
+      minify: false,
+      minifyInternalExports: false,
+      comments: { jsdoc: false },
+      sourcemap: true,
+      sourcemapExcludeSources: true,
+    },
+  })
+  return output.map((file) => [file.fileName, file.code ?? file.source])
+}
