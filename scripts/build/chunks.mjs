@@ -84,6 +84,8 @@ export async function chunksOf(folder, sources, entries) {
       codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: chunkOf, debugName: 'roots' }] },
       // Errors take their names from their classes.
       keepNames: true,
+      // The bundler of a user must still find a plain `require`.
+      polyfillRequire: false,
       minify: false,
       minifyInternalExports: false,
       comments: { jsdoc: false },

@@ -6,8 +6,8 @@ import module from 'node:module'
 // From Node.js 22.8 on, the second start of a command need not compile its code again.
 module.enableCompileCache?.()
 
-if (existsSync(new URL('../dist/main.js', import.meta.url))) {
-  const { runProcess } = await import('../dist/main.js')
+if (existsSync(new URL('../dist/run-process.js', import.meta.url))) {
+  const { runProcess } = await import('../dist/run-process.js')
   await runProcess()
 } else {
   process.stderr.write('bcos-ts is not built yet: run "pnpm install" and "pnpm build" first\n')

@@ -29,7 +29,7 @@ import {
   type Timers,
   utf8,
 } from '@bcos-ts/common'
-import { type WebSocket, WebSocketServer } from 'ws'
+import type { WebSocket, WebSocketServer } from 'ws'
 import type { Visitor } from './access/gate.ts'
 import { Refusal, tooMuch } from './access/refusal.ts'
 import type { ClientListener } from './channel/server.ts'
@@ -73,12 +73,17 @@ export interface WebSocketListenerInit {
   readonly limits?: Partial<AcceptLimits>
 }
 
+/** A program that imports the node and starts none does not load the library. */
+async function createServer(maxPayload: number): Promise<WebSocketServer> {
+  const ws = await import('ws')
+  return new ws.WebSocketServer({ noServer: true, clientTracking: false, perMessageDeflate: false, maxPayload })
+}
+
 /** Accepts SDKs over WebSocket. */
 export class WebSocketListener implements ClientListener {
   readonly #init: WebSocketListenerInit
   readonly #origins: WebOrigins
   readonly #log: Logger
-  readonly #server: WebSocketServer
   readonly #share: ConnectionShare
   readonly #memory: ClientMemory
   readonly #open = new Set<WebSocketConnection>()
@@ -98,18 +103,13 @@ export class WebSocketListener implements ClientListener {
     this.#share = new ConnectionShare({ connectionsMax, connectionsPerAddressMax }, this.#log)
     const parts = { clock: systemClock, logger }
     this.#memory = requestMemory(parts, init.messagesBytesMax ?? MESSAGES_BYTES_MAX)
-    this.#server = new WebSocketServer({
-      noServer: true,
-      clientTracking: false,
-      perMessageDeflate: false,
-      maxPayload: init.messageBytesMax ?? MESSAGE_BYTES_MAX,
-    })
   }
 
   /** Receives clients from the HTTP server, before or after its start. */
-  listen(onClient: (connection: ClientConnection) => void): Promise<void> {
+  async listen(onClient: (connection: ClientConnection) => void): Promise<void> {
+    const server = createServer(this.#init.messageBytesMax ?? MESSAGE_BYTES_MAX)
     this.#stops = [
-      this.#init.http.onUpgrade((upgrade) => void this.#admit(upgrade, onClient)),
+      this.#init.http.onUpgrade((upgrade) => void this.#admit(upgrade, server, onClient)),
       every(this.#timers, PING_MS, () => {
         for (const one of this.#open) one.ping()
       }),
@@ -117,7 +117,7 @@ export class WebSocketListener implements ClientListener {
         for (const one of this.#open) one.checkToken()
       }),
     ]
-    return Promise.resolve()
+    await server
   }
 
   close(): Promise<void> {
@@ -128,6 +128,7 @@ export class WebSocketListener implements ClientListener {
 
   async #admit(
     { request, socket, head }: HttpUpgrade,
+    loading: Promise<WebSocketServer>,
     onClient: (connection: ClientConnection) => void,
   ): Promise<void> {
     const { origin } = request.headers
@@ -140,13 +141,13 @@ export class WebSocketListener implements ClientListener {
     const address = gate.proxies.addressOf(request)
     const place = this.#share.enter(address, () => socket.destroy())
     socket.once('close', place.leave)
-    const visitor = await gate.identify(request, address)
+    const [visitor, server] = await Promise.all([gate.identify(request, address), loading])
     if (visitor instanceof Refusal) return refuse(socket, visitor)
     const { grant } = visitor
     if (grant?.takeBytes(0) === false) return refuse(socket, tooMuch(grant.inputWaitMs()))
     if (this.#stops.length === 0) return void socket.destroy()
     socket.on('data', place.touch)
-    return this.#server.handleUpgrade(request, socket, head, (client) => {
+    return server.handleUpgrade(request, socket, head, (client) => {
       const remote = `${address.includes(':') ? `[${address}]` : address}:${request.socket.remotePort}`
       const refusal = gate.managementRefusal(request)
       const parts = {

@@ -22,7 +22,7 @@ import { isBundled } from './imports.ts'
 
 const PACKAGES = join(import.meta.dirname, '..', '..', '..')
 const COMMAND = join(PACKAGES, 'cli/bin/bcos-ts.js')
-const MAIN = join(PACKAGES, 'cli/dist/main.js')
+const MAIN = join(PACKAGES, 'cli/dist/run-process.js')
 const THREADS = [
   'crypto/dist/node/batches/batch-worker.js',
   'evm-ethereumjs/dist/evm-thread.js',
@@ -116,7 +116,7 @@ export async function setup({ vitest }: TestProject): Promise<(() => void) | und
     writeFileSync(starterOf(folder, program), text, { mode: 0o755 })
   }
   for (const file of THREADS) writeStarter(file, `('${basename(file)}')`)
-  writeStarter(COMMAND, "('main.js').runProcess()")
+  writeStarter(COMMAND, "('run-process.js').runProcess()")
   process.env['BCOS_TS_TEST_COMMAND'] = starterOf(folder, COMMAND)
   return () => rmSync(folder, { recursive: true })
 }

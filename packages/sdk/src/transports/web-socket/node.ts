@@ -1,6 +1,5 @@
 import { recordOf } from '@bcos-ts/common'
 import { FRAME_BYTES_MAX } from '@bcos-ts/protocol'
-import { WebSocket } from 'ws'
 import { credentialHeaders, type NodeAddress, tokenOf, withoutLogin } from '../credentials.ts'
 import {
   closeAdvice,
@@ -19,6 +18,7 @@ export async function openWebSocket(address: NodeAddress, handler: WireHandler):
   // The error of the library would repeat the address.
   if (!URL.canParse(url)) throw new DialError('Invalid URL', 'write ws://HOST:PORT', undefined)
   const headers = credentialHeaders(address.url, await tokenOf(address))
+  const { WebSocket } = await import('ws')
   return new Promise((resolve, reject) => {
     const socket = new WebSocket(url, {
       headers,
