@@ -9,6 +9,8 @@ import { pathBetween, stemOf } from './outputs.mjs'
 const RELATIVE_PATH =
   /(?<=new URL\(')[^']+(?=', import\.meta\.url\))|(?<=createRequire\(import\.meta\.url\)\(')\.[^']+/g
 const OTHER_PATH = /import\.meta\.(?:dirname|filename)|[^'"], import\.meta\.url\)/
+/** Errors take their names from their classes. The option `keepNames` would also slow down the creation of closures. */
+const RENAMED_ERROR = /\w+(?=\$\d+ = class extends )/
 const MARKED_PATH = /<dist>([^"]+)/g
 
 /** A module may get into a chunk in another folder. Its paths to programs and files must then start there. */
@@ -82,8 +84,6 @@ export async function chunksOf(folder, sources, entries) {
       dir: join(folder, 'dist'),
       chunkFileNames: '[name].chunk.js',
       codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: chunkOf, debugName: 'roots' }] },
-      // Errors take their names from their classes.
-      keepNames: true,
       // The bundler of a user must still find a plain `require`.
       polyfillRequire: false,
       minify: false,
@@ -93,5 +93,7 @@ export async function chunksOf(folder, sources, entries) {
       sourcemapExcludeSources: true,
     },
   })
+  const [renamed] = output.flatMap(({ code = '' }) => RENAMED_ERROR.exec(code) ?? [])
+  if (renamed !== undefined) throw new Error(`${renamed} has two meanings in ${src}: rename one`)
   return output.map((file) => [file.fileName, file.code ?? file.source])
 }
