@@ -4,10 +4,10 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 import { HANG_MS } from './packages/common/test/until.ts'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
 import { findCompilerCache } from './scripts/test-run/compiler-cache.ts'
-import { PlatformTests } from './scripts/test-run/platform-tests.ts'
-import { SlowestFirst } from './scripts/test-run/slowest-first.ts'
+import { RecordedPasses } from './scripts/test-run/recorded-passes.ts'
+import { SlowestFirst, timeRecorder } from './scripts/test-run/slowest-first.ts'
 import { SummaryReporter } from './scripts/test-run/summary-reporter.ts'
-import { findOtherFiles, tierGuard } from './scripts/test-run/tiers.ts'
+import { findOtherFiles, findPlatformFiles, tierGuard } from './scripts/test-run/tiers.ts'
 
 /** The tiers of a run of `scripts/test.mjs`, with commas between them. It builds first, and tests the built code. */
 const run = process.env['BCOS_TS_TEST_RUN']
@@ -15,9 +15,17 @@ const run = process.env['BCOS_TS_TEST_RUN']
 const isBuilt = run !== undefined
 const conditions = [...(isBuilt ? [] : ['@bcos-ts/source']), ...defaultServerConditions]
 
-const platformTests = new PlatformTests(import.meta.dirname)
-const isSelective = run === 'long' && process.env['BCOS_TS_PLATFORMS'] === 'changed'
-const leftOut = isSelective ? platformTests.unchanged() : []
+const recordedPasses = new RecordedPasses(import.meta.dirname)
+const isSelective = run === 'long' && process.env['BCOS_TS_ALL'] !== '1'
+const leftOut = isSelective ? recordedPasses.unchanged() : []
+const notRun = [
+  ...leftOut.map(
+    (file) => `the long tests of ${file}, whose inputs are unchanged (--all runs them)`,
+  ),
+  ...(isSelective ? findPlatformFiles(import.meta.dirname) : []).map(
+    (file) => `the platform tests of ${file} (.ci/run platform runs them)`,
+  ),
+]
 const tiers = run?.split(',') ?? ['quick', 'system']
 const excluded = [
   '**/node_modules/**',
@@ -88,7 +96,7 @@ const projects: TestProjectInlineConfiguration[] = [
       name: 'installation',
       include: [INSTALLATION],
       exclude: excluded,
-      // It runs after all others. Its commands load unbundled code, and starve beside the nodes of other files.
+      // It runs after all others. Its installations and builds starve beside the nodes of other files.
       sequence: { groupOrder: 1 },
       benchmark: { include: [] },
     },
@@ -107,9 +115,20 @@ export default defineConfig({
         description: 'Needs other programs or many processes, or takes many seconds.',
       },
       { name: 'long', description: 'Repeats a feature at length.', timeout: 600_000 },
+      {
+        name: 'platform',
+        description: 'Installs the product, or runs it on another platform.',
+        timeout: 600_000,
+      },
       { name: 'processor', description: 'Needs a feature of the processor.' },
     ],
-    reporters: ['default', platformTests, tierGuard, new SummaryReporter(tiers, leftOut)],
+    reporters: [
+      'default',
+      recordedPasses,
+      timeRecorder,
+      tierGuard,
+      new SummaryReporter(tiers, notRun),
+    ],
     server: { deps: { external: [BUILT_FILES] } },
     // A worker loads the packages once for all its files, so a test must undo what it changes in its process.
     isolate: false,

@@ -7,7 +7,15 @@ import { chunksOf } from './build/chunks.mjs'
 import { commonJsOf } from './build/commonjs.mjs'
 import { declarationsOf, modulesOf } from './build/modules.mjs'
 import { filesIn, writeOutputs } from './build/outputs.mjs'
-import { manifestOf, neighboursOf, PACKAGES, publicPackages, ROOT, run, SCOPE } from './workspace.mjs'
+import {
+  manifestOf,
+  neighboursOf,
+  PACKAGES,
+  publicPackages,
+  ROOT,
+  run,
+  SCOPE,
+} from './workspace.mjs'
 
 const TEST = /\.(?:test|bench)\.tsx?$/
 /** The pages of the web console and the copy in CommonJS have build steps of their own. */
@@ -35,7 +43,9 @@ const readStamp = (name) => (existsSync(stampOf(name)) ? readFileSync(stampOf(na
 function inputsOf(name) {
   const own = digestOf(join(PACKAGES, name), ['package.json'], ['src', 'scripts', 'wasm'])
   const included = name === 'web' ? Array.from(neighboursOf(name), readStamp) : []
-  return createHash('sha256').update([TOOLS, own, ...included].join()).digest('hex')
+  return createHash('sha256')
+    .update([TOOLS, own, ...included].join())
+    .digest('hex')
 }
 
 function runScript(name, script) {

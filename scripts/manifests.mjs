@@ -22,7 +22,25 @@ export function sharedFields(name) {
 
 /** Packages with entries that run in a browser. Bundlers for browsers get their single modules instead of chunks. */
 const FOR_BROWSERS = new Set([
-  'alliance', 'common', 'consensus', 'console', 'crypto', 'evm-adapter', 'executor', 'ledger', 'light-client', 'network', 'precompiled', 'privacy', 'protocol', 'rpc', 'sdk', 'service', 'shell', 'solidity', 'storage-crud',
+  'alliance',
+  'common',
+  'consensus',
+  'console',
+  'crypto',
+  'evm-adapter',
+  'executor',
+  'ledger',
+  'light-client',
+  'network',
+  'precompiled',
+  'privacy',
+  'protocol',
+  'rpc',
+  'sdk',
+  'service',
+  'shell',
+  'solidity',
+  'storage-crud',
 ])
 
 /** Every path into a package must lead a bundler to the same copy, or its classes would exist twice. */
@@ -52,7 +70,7 @@ export function withDerivedFields(manifest) {
   result.scripts = {
     ...manifest.scripts,
     build: `node ../../scripts/build-code.mjs ${name}`,
-    test: `node ../../scripts/test.mjs --package=${name}`,
+    test: `node ../../scripts/test.mjs --no-build packages/${name}/`,
   }
   return result
 }

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag platform
 /** Builds the site as a user does, and reads it in Chromium. A broken link of the API reference fails the build. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'

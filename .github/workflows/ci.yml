@@ -4,10 +4,11 @@ on:
   push:
     branches: [main]
   pull_request:
-  # Nightly, also the platform tests whose inputs have not changed.
+  # Nightly, by hand and for a release, all tests run: also the tier platform, and those with a recorded pass.
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -43,17 +44,22 @@ jobs:
       - run: npm test
 
   tests:
-    name: ${{ matrix.tier }} tests ${{ matrix.shard }}
+    name: .ci/run ${{ matrix.part }}
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { tier: system, shard: 1/2 }
-          - { tier: system, shard: 2/2 }
-          - { tier: long, shard: 1/4 }
-          - { tier: long, shard: 2/4 }
-          - { tier: long, shard: 3/4 }
-          - { tier: long, shard: 4/4 }
+        all:
+          - ${{ github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+        part:
+          - system --shard=1/2
+          - system --shard=2/2
+          - long --shard=1/4
+          - long --shard=2/4
+          - long --shard=3/4
+          - long --shard=4/4
+          - platform
+        exclude:
+          - { all: false, part: platform }
     runs-on: ubuntu-latest
     timeout-minutes: 45
     # .ci/run installs Debian packages, so it needs Debian and root. This image has both.
@@ -85,9 +91,7 @@ jobs:
           folder="$(mktemp -d)"
           curl --fail --silent --show-error --location "$URL" | tar -xz -C "$folder"
           echo "BCOS_TS_ETHEREUM_TESTS=$folder" >> "$GITHUB_ENV"
-      - run: >-
-          .ci/run ${{ matrix.tier }} --shard=${{ matrix.shard }}
-          ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '--all' || '' }}
+      - run: .ci/run ${{ matrix.part }} ${{ matrix.all && '--all' || '' }}
 
   cores:
     name: speed by cores

@@ -12,8 +12,11 @@ concurrency: release
 jobs:
   # The job that may publish runs no test, so that it runs less code of others.
   test:
+    uses: ./.github/workflows/ci.yml
+
+  version:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 5
     steps:
       - uses: actions/checkout@v5
         with:
@@ -26,10 +29,9 @@ jobs:
           version=$(node -p "require('./packages/cli/package.json').version")
           test "$GITHUB_REF_NAME" = "v$version"
           test -f "scripts/releases/$version.json.br"
-      - run: npm run test:long -- packages/e2e/test/docs/registry.test.ts scripts/packages.test.ts
 
   publish:
-    needs: test
+    needs: [test, version]
     runs-on: ubuntu-latest
     timeout-minutes: 20
     environment: npm

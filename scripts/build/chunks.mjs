@@ -83,7 +83,10 @@ export async function chunksOf(folder, sources, entries) {
     output: {
       dir: join(folder, 'dist'),
       chunkFileNames: '[name].chunk.js',
-      codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: chunkOf, debugName: 'roots' }] },
+      codeSplitting: {
+        includeDependenciesRecursively: false,
+        groups: [{ name: chunkOf, debugName: 'roots' }],
+      },
       // The bundler of a user must still find a plain `require`.
       polyfillRequire: false,
       minify: false,

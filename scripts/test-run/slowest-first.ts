@@ -1,13 +1,15 @@
-import { readFileSync } from 'node:fs'
-import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { relative } from 'node:path'
+import { BaseSequencer, type Reporter, type TestModule, type TestSpecification } from 'vitest/node'
+import { secondsOfFiles } from './summary-reporter.ts'
 
-/**
- * The ends of the paths of slow files, for each tier. Files with many processes alternate with others. A missing
- * or stale line only costs time.
- */
-const SLOW_FILES: Readonly<Record<string, readonly string[]>> = JSON.parse(
-  readFileSync(new URL('slow-files.json', import.meta.url), 'utf8'),
-)
+const RECORD = new URL('slow-files.json', import.meta.url)
+const SLOW_SECONDS = 5
+const tier = process.env['BCOS_TS_TEST_RUN'] ?? 'quick'
+
+/** The seconds of the slow files of each tier. A missing or stale line only costs time. */
+const readRecord = (): Record<string, Record<string, number>> =>
+  JSON.parse(readFileSync(RECORD, 'utf8'))
 
 /**
  * Starts the slowest files first, so that no core waits for one of them at the end. In a fresh clone Vitest goes by size,
@@ -15,14 +17,23 @@ const SLOW_FILES: Readonly<Record<string, readonly string[]>> = JSON.parse(
  */
 export class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const slow = SLOW_FILES[process.env['BCOS_TS_TEST_RUN'] ?? 'quick'] ?? []
-    const rank = ({ moduleId }: TestSpecification): number => {
-      const index = slow.findIndex((name) => moduleId.endsWith(`/${name}.test.ts`))
-      return index === -1 ? slow.length : index
-    }
+    const slow = readRecord()[tier] ?? {}
+    const seconds = ({ moduleId }: TestSpecification): number =>
+      slow[relative(this.ctx.config.root, moduleId).replaceAll('\\', '/')] ?? 0
     // A change of project replaces a worker, so the files of a project stay together.
     const place = ({ project }: TestSpecification): number => this.ctx.projects.indexOf(project)
     // oxlint-disable-next-line unicorn/no-array-sort -- a method of the sequencer
-    return (await super.sort(files)).toSorted((a, b) => place(a) - place(b) || rank(a) - rank(b))
+    const bySize = await super.sort(files)
+    return bySize.toSorted((a, b) => place(a) - place(b) || seconds(b) - seconds(a))
   }
 }
+
+/** With `--record-times`, a run replaces the record of its tier. */
+export const timeRecorder = {
+  onTestRunEnd(modules: readonly TestModule[]): void {
+    if (process.env['BCOS_TS_RECORD_TIMES'] !== '1') return
+    const slow = secondsOfFiles(modules).filter(([, seconds]) => seconds >= SLOW_SECONDS)
+    const record = { ...readRecord(), [tier]: Object.fromEntries(slow) }
+    writeFileSync(RECORD, `${JSON.stringify(record, null, 2)}\n`)
+  },
+} satisfies Reporter

@@ -14,12 +14,12 @@ const CAUSE_LENGTH_MAX = 800
  */
 export class SummaryReporter implements Reporter {
   readonly #tiers: readonly string[]
-  readonly #leftOut: readonly string[]
+  readonly #notRun: readonly string[]
 
   /** The tests of other tiers do not count as skipped, because they belong to another run. */
-  constructor(tiers: readonly string[], leftOut: readonly string[] = []) {
+  constructor(tiers: readonly string[], notRun: readonly string[] = []) {
     this.#tiers = tiers
-    this.#leftOut = leftOut
+    this.#notRun = notRun
   }
 
   onTestRunEnd(modules: readonly TestModule[]): void {
@@ -29,8 +29,7 @@ export class SummaryReporter implements Reporter {
     const withState = (state: string) => tests.filter((test) => test.result().state === state)
     const skipped = withState('skipped')
     console.log(`${listSlowest(modules)}\n${listOf(skipped)}`)
-    for (const file of this.#leftOut)
-      console.log(`Left out, because it has passed with the same inputs (--all runs it): ${file}`)
+    for (const what of this.#notRun) console.log(`Not run: ${what}`)
     const isStrict = process.env['BCOS_TS_NO_SKIPS'] === '1'
     const refused = isStrict ? skipped.filter((test) => !maySkip(test)).length : 0
     if (refused > 0) {
@@ -71,16 +70,20 @@ function maySkip(test: TestCase): boolean {
   )
 }
 
-/** The time of a file includes its imports and hooks. */
-function listSlowest(modules: readonly TestModule[]): string {
-  const lines = modules
-    .map((module) => {
+/** The slowest file is first. The time of a file includes its imports and hooks. */
+export function secondsOfFiles(modules: readonly TestModule[]): [file: string, seconds: number][] {
+  return modules
+    .map((module): [string, number] => {
       const { duration, collectDuration } = module.diagnostic()
-      return { file: module.relativeModuleId, seconds: (duration + collectDuration) / 1000 }
+      return [module.relativeModuleId, Math.round((duration + collectDuration) / 1000)]
     })
-    .toSorted((a, b) => b.seconds - a.seconds)
+    .toSorted(([, a], [, b]) => b - a)
+}
+
+function listSlowest(modules: readonly TestModule[]): string {
+  const lines = secondsOfFiles(modules)
     .slice(0, SLOWEST_COUNT)
-    .map(({ file, seconds }) => `${seconds.toFixed(0).padStart(5)} s  ${file}`)
+    .map(([file, seconds]) => `${String(seconds).padStart(5)} s  ${file}`)
   return ['The slowest files:', ...lines].join('\n')
 }
 

@@ -1,5 +1,5 @@
 /**
- * The three tiers of tests, and the files that each one loads. Vitest would load every file only to skip its tests.
+ * The four tiers of tests, and the files that each one loads. Vitest would load every file only to skip its tests.
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -8,11 +8,12 @@ import type { Reporter, TestModule } from 'vitest/node'
 import { listSourceFiles } from '../source-files.ts'
 
 const MODULE_TAG = /(?<=^\/\/ @module-tag )\w+/gm
+const PLATFORM_TAG = /^\/\/ @module-tag platform$|\btags: .*'platform'/m
 const RELATIVE_IMPORT = /from '(\.[^']*\.ts)'/g
 
 /** A test has exactly one tier: the slowest one that its tags name. */
 export function tierOf(tags: readonly string[]): string {
-  return ['long', 'system'].find((tier) => tags.includes(tier)) ?? 'quick'
+  return ['platform', 'long', 'system'].find((tier) => tags.includes(tier)) ?? 'quick'
 }
 
 /** A tier loads a file whose tests have that tier by default, or that names its tag, itself or in a helper. */
@@ -32,11 +33,18 @@ function isLoadedBy(tier: string, file: string): boolean {
   return false
 }
 
+const listTestFiles = (root: string): string[] =>
+  listSourceFiles(root).filter((file) => file.endsWith('.test.ts'))
+
+/** The files with tests of the tier `platform`, relative to the root. */
+export const findPlatformFiles = (root: string): string[] =>
+  listTestFiles(root).filter((file) => PLATFORM_TAG.test(readFileSync(join(root, file), 'utf8')))
+
 /** The test files that a run of these tiers leaves out, relative to the root. */
 export function findOtherFiles(root: string, tiers: readonly string[]): string[] {
-  return listSourceFiles(root)
-    .filter((file) => file.endsWith('.test.ts'))
-    .filter((file) => !tiers.some((tier) => isLoadedBy(tier, join(root, file))))
+  return listTestFiles(root).filter(
+    (file) => !tiers.some((tier) => isLoadedBy(tier, join(root, file))),
+  )
 }
 
 /** Some tier loads every file. That run fails if the file has a test that its own tier would not find. */

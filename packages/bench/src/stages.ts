@@ -15,10 +15,13 @@ export interface CpuProfile {
 
 interface ProfileNode {
   readonly id: number
-  readonly callFrame: { readonly functionName: string; readonly url: string
-/** Both count from 0. */
-readonly lineNumber?: number
-readonly columnNumber?: number }
+  readonly callFrame: {
+    readonly functionName: string
+    readonly url: string
+    /** Both count from 0. */
+    readonly lineNumber?: number
+    readonly columnNumber?: number
+  }
   readonly children?: readonly number[]
 }
 
@@ -88,7 +91,9 @@ function stageOfFrame(frame: ProfileNode['callFrame']): string | undefined {
   if (functionName === '(idle)') return IDLE
   if (functionName === '(garbage collector)') return 'garbage collection'
   if (functionName === '(program)') return 'system calls and native code'
-  const ours = OF_OURS.exec(sourcePosition({ url, line: lineNumber + 1, column: columnNumber + 1 }).url)
+  const ours = OF_OURS.exec(
+    sourcePosition({ url, line: lineNumber + 1, column: columnNumber + 1 }).url,
+  )
   if (ours !== null) {
     const place = `${ours[1]}/${ours[2]}`
     return PLACES.find(([pattern]) => pattern.test(place))?.[1]

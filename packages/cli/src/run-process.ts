@@ -1,4 +1,10 @@
-import { EXIT_OK, exitCodeOf, processTerminal, systemCodeOf, withSourcePositions } from '@bcos-ts/shell/internal/process'
+import {
+  EXIT_OK,
+  exitCodeOf,
+  processTerminal,
+  systemCodeOf,
+  withSourcePositions,
+} from '@bcos-ts/shell/internal/process'
 import { main } from './main.ts'
 
 /** Runs the command line of this process. */

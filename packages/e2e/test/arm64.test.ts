@@ -52,7 +52,7 @@ const PROGRAM = `
 
 it.skipIf(!isThere)(
   `Linux arm64 signs with libsecp256k1 and OpenSSL, and stores in LevelDB${note}`,
-  { tags: 'long', timeout: 180_000 },
+  { tags: 'platform', timeout: 180_000 },
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-arm64-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag platform
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -25,7 +25,7 @@ const note =
 
 describe.skipIf(programs.length === 0)(
   `on other releases of Node.js${note}`,
-  { tags: 'long' },
+  { tags: 'platform' },
   () => {
     let folder: string
     beforeAll(async () => {

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag platform
 /** Programs of others that know only the OpenAPI document of the service. The test installs them into its folder. */
 import { Buffer } from 'node:buffer'
 import { execFile, spawnSync } from 'node:child_process'

@@ -76,7 +76,12 @@ export interface WebSocketListenerInit {
 /** A program that imports the node and starts none does not load the library. */
 async function createServer(maxPayload: number): Promise<WebSocketServer> {
   const ws = await import('ws')
-  return new ws.WebSocketServer({ noServer: true, clientTracking: false, perMessageDeflate: false, maxPayload })
+  return new ws.WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    perMessageDeflate: false,
+    maxPayload,
+  })
 }
 
 /** Accepts SDKs over WebSocket. */

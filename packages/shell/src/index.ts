@@ -35,14 +35,7 @@ export {
   UnwritableFileError,
   UsageError,
 } from './errors.ts'
-export {
-  readBytes,
-  readPemText,
-  readText,
-  systemReasonOf,
-  writeJson,
-  writeNew,
-} from './files.ts'
+export { readBytes, readPemText, readText, systemReasonOf, writeJson, writeNew } from './files.ts'
 export { keyOfFile, nodeIdOfFile, openAccountFile, readAccount } from './key-material.ts'
 export { managingWebSocket, nodeTransport } from './node-transport.ts'
 export { existingPassword, newPassword } from './password.ts'

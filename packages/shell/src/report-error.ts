@@ -1,6 +1,6 @@
 import { InvariantViolation, isBcosError, messageOf } from '@bcos-ts/common'
-import { systemCodeOf } from './system-code.ts'
 import { withSourcePositions } from './source-positions.ts'
+import { systemCodeOf } from './system-code.ts'
 import type { Terminal } from './terminal.ts'
 import { visible } from './visible.ts'
 
@@ -21,7 +21,8 @@ export function reportError(terminal: Terminal, error: unknown, isVerbose: boole
     return
   }
   for (const cause of causesOf(error)) terminal.say(`  because: ${visible(describe(cause))}`)
-  if (isOurFault && error instanceof Error && error.stack !== undefined) terminal.say(withSourcePositions(error.stack))
+  if (isOurFault && error instanceof Error && error.stack !== undefined)
+    terminal.say(withSourcePositions(error.stack))
 }
 
 function causesOf(error: unknown): readonly unknown[] {

@@ -88,8 +88,7 @@ const HOURS_MAX = 8760
 const MEMBERS_MAX = 1000
 
 export function addAlliance({ program, ...context }: CommandContext): void {
-  const alliance = program
-    .command('alliance')
+  const alliance = program.command('alliance')
   const parts: Parts = { ...context, alliance }
   addCreate(parts)
   addInvite(parts)

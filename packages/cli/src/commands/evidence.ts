@@ -49,8 +49,7 @@ interface VerifyOptions {
 }
 
 export function addEvidence({ program, terminal, action }: CommandContext): void {
-  const evidence = program
-    .command('evidence')
+  const evidence = program.command('evidence')
   evidence
     .command('export')
     .description('write a file that proves a transaction, its result and its events')

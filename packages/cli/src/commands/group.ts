@@ -16,8 +16,7 @@ type Parts = Pick<CommandContext, 'terminal'> & {
 }
 
 export function addGroup({ program, terminal, clock }: CommandContext): void {
-  const group = program
-    .command('group')
+  const group = program.command('group')
   const parts: Parts = { group, terminal }
   addCreate(parts)
   addAnswers(parts)

@@ -24,8 +24,7 @@ interface ServeOptions extends AccessFiles {
 
 export function addIndex(context: CommandContext): void {
   const { program, terminal, clock } = context
-  const index = program
-    .command('index')
+  const index = program.command('index')
   addIndexQueries(index, context)
   index
     .command('serve')

@@ -131,8 +131,7 @@ export function addPayments({ program, action, ...parts }: CommandContext): void
 }
 
 export function addOperations({ program, action, ...parts }: CommandContext): void {
-  const operations = program
-    .command('operations')
+  const operations = program.command('operations')
   listing(operations.command('list', { isDefault: true }))
     .description('list the unfinished operations of this member (the default)')
     .option('--all', 'also the finished ones, the newest first')

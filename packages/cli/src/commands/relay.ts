@@ -11,8 +11,7 @@ import { addConnect, addConnectEthereum, warnOfOldContracts } from './relay/conn
 import { addGuardianCommands } from './relay/guardian-commands.ts'
 
 export function addRelay({ program, ...context }: CommandContext): void {
-  const relay = program
-    .command('relay')
+  const relay = program.command('relay')
   const parts: RelayContext = { ...context, relay }
   addConnect(parts)
   addConnectEthereum(parts)

@@ -31,8 +31,7 @@ const UNIT_MS: Readonly<Record<string, number>> = {
 }
 
 export function addToken({ program, terminal, clock }: CommandContext): void {
-  const token = program
-    .command('token')
+  const token = program.command('token')
   token
     .command('create')
     .description('print a new token; the node keeps only its hash')

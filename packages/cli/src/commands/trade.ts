@@ -23,8 +23,7 @@ const BUYER = ['--buyer <member>', 'whose offer, if there are several'] as const
 type Flags<T> = DeskFlags & Partial<T>
 
 export function addInvoice({ program, action, ...parts }: CommandContext): void {
-  const invoice = program
-    .command('invoice')
+  const invoice = program.command('invoice')
   writing(invoice.command('send'))
     .description('send an invoice as a document, and create its receivable')
     .argument('<file>', 'the invoice')

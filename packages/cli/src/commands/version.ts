@@ -15,9 +15,7 @@ export function versionText(): string {
 }
 
 export function addVersion({ program, terminal }: CommandContext): void {
-  program
-    .command('version')
-    .action(async () => {
-      terminal.print(versionText())
-    })
+  program.command('version').action(async () => {
+    terminal.print(versionText())
+  })
 }

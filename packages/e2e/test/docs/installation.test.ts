@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag platform
 /**
  * What a user installs in empty projects, with the commands of the guides: the archives of `npm run pack` with three
  * package managers, and the command from a git address. All TypeScript snippets run there.

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag platform
 /** Publishes all packages to a registry on loopback, with the command of the workflow, and uses them in empty folders. */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

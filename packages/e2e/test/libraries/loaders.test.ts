@@ -88,7 +88,7 @@ it('gives `require` and `import` the same instance on Node.js', async () => {
   expect(await node(HERE, '-e', script)).toBe('true')
 })
 
-describe('installed from the archives', { tags: 'long' }, () => {
+describe('installed from the archives', { tags: 'platform' }, () => {
   let project = ''
 
   beforeAll(async () => {

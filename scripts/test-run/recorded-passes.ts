@@ -1,6 +1,6 @@
 /**
- * Long tests that repeat the same code on other platforms or database clusters, in an installation, in the site or with the clients of others. A run leaves one out when it has
- * passed with the same inputs before. `platform-passes.json` records those inputs.
+ * Three long tests whose inputs are few and known. A run leaves one out when it has passed with the same inputs before, and
+ * calls it "not run". `platform-passes.json` records those inputs.
  * @module
  */
 import { spawnSync } from 'node:child_process'
@@ -10,54 +10,34 @@ import { join } from 'node:path'
 import type { Reporter, TestModule } from 'vitest/node'
 
 /** Git pathspecs by test file. The test file is an input too. */
-export type PlatformInputs = Readonly<Record<string, readonly string[]>>
+export type TestInputs = Readonly<Record<string, readonly string[]>>
 
-const DEPENDENCIES = ['pnpm-lock.yaml', 'packages/*/package.json']
-const BINARIES = ['wasm', 'native', 'prebuilds', 'scripts'].map((one) => `packages/crypto/${one}`)
-const PACKAGING = [...DEPENDENCIES, 'package.json', 'scripts/*.mjs', 'packages/cli/bin']
-
-const MONGODB = [
-  'pnpm-lock.yaml',
-  ...['storage-mongodb', 'storage-crud', 'testing', 'protocol', 'common'].map(
-    (one) => `packages/${one}`,
-  ),
+const TOOLS = ['pnpm-lock.yaml', 'scripts/build', 'scripts/build-code.mjs']
+const packages = (...names: string[]): string[] => [
+  ...TOOLS,
+  ...names.map((one) => `packages/${one}`),
 ]
 
-const INPUTS: PlatformInputs = {
-  'packages/storage-mongodb/test/shards.test.ts': MONGODB,
-  'packages/e2e/test/docs/installation.test.ts': [...PACKAGING, 'docs/guides/install.md'],
-  'packages/e2e/test/docs/registry.test.ts': [
-    ...PACKAGING,
-    'packages/e2e/test/docs/local-registry.ts',
-  ],
-  'packages/e2e/test/libraries/loaders.test.ts': [
-    ...PACKAGING,
-    'packages/crypto/src/node',
-    'packages/sdk/src/transports',
-  ],
-  'packages/e2e/test/service-clients.test.ts': [
-    'pnpm-lock.yaml',
-    'packages/service/src/api',
-    'packages/service/examples',
-  ],
-  'scripts/site.test.ts': [
-    'site',
-    'scripts/site',
-    'scripts/docs.mjs',
-    'scripts/write-api-reference.ts',
-  ],
-  'packages/e2e/test/arm64.test.ts': [...DEPENDENCIES, ...BINARIES, 'packages/crypto/src'],
-  'packages/e2e/test/node-releases.test.ts': [...DEPENDENCIES, ...BINARIES, 'packages/cli/bin'],
-  'packages/crypto/test/wasm-binaries.test.ts': [...DEPENDENCIES, ...BINARIES],
-  'packages/crypto/test/x64.test.ts': [...BINARIES, 'packages/crypto/src'],
+const INPUTS: TestInputs = {
+  'packages/storage-mongodb/test/shards.test.ts': packages(
+    'storage-mongodb',
+    'storage-crud',
+    'testing',
+    'test-core',
+    'protocol',
+    'crypto',
+    'common',
+  ),
+  'packages/crypto/test/wasm-binaries.test.ts': packages('crypto'),
+  'packages/crypto/test/x64.test.ts': packages('crypto', 'common'),
 }
 
 const RECORD = 'scripts/test-run/platform-passes.json'
 
-/** Knows which platform tests of a checkout have passed with their present inputs. As a reporter, it records passes. */
-export class PlatformTests implements Reporter {
+/** Knows which of these tests of a checkout have passed with their present inputs. As a reporter, it records passes. */
+export class RecordedPasses implements Reporter {
   readonly #root: string
-  readonly #inputs: PlatformInputs
+  readonly #inputs: TestInputs
 
   constructor(root: string, inputs = INPUTS) {
     this.#root = root

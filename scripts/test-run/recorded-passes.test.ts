@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { PlatformTests } from './platform-tests.ts'
+import { RecordedPasses } from './recorded-passes.ts'
 
 const VITEST = join(import.meta.dirname, '..', '..', 'node_modules', 'vitest', 'vitest.mjs')
 const TESTS = {
@@ -14,8 +14,8 @@ const TESTS = {
 }
 const INPUTS = Object.fromEntries(Object.keys(TESTS).map((file) => [file, ['native']]))
 const CONFIG = `
-import { PlatformTests } from ${JSON.stringify(join(import.meta.dirname, 'platform-tests.ts'))}
-const reporters = [new PlatformTests(process.cwd(), ${JSON.stringify(INPUTS)})]
+import { RecordedPasses } from ${JSON.stringify(join(import.meta.dirname, 'recorded-passes.ts'))}
+const reporters = [new RecordedPasses(process.cwd(), ${JSON.stringify(INPUTS)})]
 export default { test: { globals: true, isolate: false, maxWorkers: 1, tags: [{ name: 'long' }], reporters } }`
 
 it('leaves out only a file that has passed completely, until an input changes or appears', () => {
@@ -28,7 +28,7 @@ it('leaves out only a file that has passed completely, until an input changes or
   write('vitest.config.mjs', CONFIG)
   write('native/a.c', 'one')
   execFileSync('git', ['init', '--quiet'], { cwd })
-  const tests = new PlatformTests(cwd, INPUTS)
+  const tests = new RecordedPasses(cwd, INPUTS)
   expect(tests.unchanged()).toEqual([])
 
   spawnSync(process.execPath, [VITEST, 'run'], { cwd, env: { PATH: process.env['PATH'] } })
