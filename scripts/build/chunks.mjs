@@ -9,8 +9,6 @@ import { pathBetween, stemOf } from './outputs.mjs'
 const RELATIVE_PATH =
   /(?<=new URL\(')[^']+(?=', import\.meta\.url\))|(?<=createRequire\(import\.meta\.url\)\(')\.[^']+/g
 const OTHER_PATH = /import\.meta\.(?:dirname|filename)|[^'"], import\.meta\.url\)/
-/** Errors take their names from their classes. The option `keepNames` would also slow down the creation of closures. */
-const RENAMED_ERROR = /\w+(?=\$\d+ = class extends )/
 const MARKED_PATH = /<dist>([^"]+)/g
 
 /** A module may get into a chunk in another folder. Its paths to programs and files must then start there. */
@@ -28,7 +26,7 @@ const rebasePaths = (src) => ({
     handler(code, { fileName, moduleIds }) {
       const folder = dirname(join(src, fileName))
       for (const file of moduleIds) {
-        if (dirname(file) !== folder && OTHER_PATH.test(this.getModuleInfo(file).code))
+        if (dirname(file) !== folder && OTHER_PATH.test(this.getModuleInfo(file)?.code))
           this.error(`${file} has a path that cannot move: write new URL('PATH', import.meta.url)`)
       }
       const rebase = (_, path) => `./${pathBetween(folder, join(src, path))}`
@@ -96,7 +94,5 @@ export async function chunksOf(folder, sources, entries) {
       sourcemapExcludeSources: true,
     },
   })
-  const [renamed] = output.flatMap(({ code = '' }) => RENAMED_ERROR.exec(code) ?? [])
-  if (renamed !== undefined) throw new Error(`${renamed} has two meanings in ${src}: rename one`)
   return output.map((file) => [file.fileName, file.code ?? file.source])
 }

@@ -98,8 +98,6 @@ export async function setup({ vitest }: TestProject): Promise<(() => void) | und
     write: false,
     bundle: true,
     platform: 'node',
-    // Errors take their names from their classes.
-    keepNames: true,
     supported: { 'dynamic-import': false },
     minifyWhitespace: true,
     lineLimit: 200,
