@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { chunksOf } from './build/chunks.mjs'
 import { commonJsOf } from './build/commonjs.mjs'
 import { declarationsOf, modulesOf } from './build/modules.mjs'
-import { filesIn, writeOutputs } from './build/outputs.mjs'
+import { filesIn, hasOwnStep, TEST, writeOutputs } from './build/outputs.mjs'
 import {
   manifestOf,
   neighboursOf,
@@ -16,15 +16,6 @@ import {
   run,
   SCOPE,
 } from './workspace.mjs'
-
-const TEST = /\.(?:test|bench)\.tsx?$/
-/** The pages of the web console and the copy in CommonJS have build steps of their own. */
-const hasOwnStep = (path) => /^(?:app|cjs)\//.test(path)
-
-const sourcesIn = (folder) =>
-  filesIn(join(folder, 'src')).filter(
-    (path) => /(?<!\.d)\.ts$/.test(path) && !TEST.test(path) && !hasOwnStep(path),
-  )
 
 /** The digest of these files, and of those in these folders, without tests. */
 function digestOf(base, files, folders) {
@@ -59,14 +50,12 @@ async function buildPackage(name) {
   rmSync(stampOf(name), { force: true })
   if (name === 'crypto') runScript(name, 'build-wasm.mjs')
   const inputs = inputsOf(name)
-  const sources = sourcesIn(folder)
   const entries = Object.values(manifestOf(name).exports)
-  const entrySources = entries.flatMap((one) => one[`${SCOPE}source`]?.slice('./src/'.length) ?? [])
   const outputs = [
-    ...declarationsOf(folder, sources),
+    ...declarationsOf(folder),
     // A bundler leaves out an unused module whole, but often cannot prove that a part of a chunk is unused.
-    ...(entries.some((one) => one.browser) ? modulesOf(folder, sources, 'for-browsers/') : []),
-    ...(await chunksOf(folder, sources, entrySources)),
+    ...(entries.some((one) => one.browser) ? modulesOf(folder, 'for-browsers/') : []),
+    ...(await chunksOf(folder)),
   ]
   writeOutputs(dist, outputs, hasOwnStep)
   writeOutputs(commonJs, await commonJsOf(name, commonJs))
@@ -88,7 +77,7 @@ try {
   // The threads of this example load its parts from built files, and tests of `node` use them too.
   const example = join(ROOT, 'examples', '04-own-node')
   if (names.includes('node'))
-    writeOutputs(join(example, 'dist'), modulesOf(example, sourcesIn(example)))
+    writeOutputs(join(example, 'dist'), modulesOf(example))
   console.log(`Packages built: ${count}. Unchanged: ${names.length - count}.`)
 } catch (error) {
   console.error(error.message)

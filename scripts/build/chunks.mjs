@@ -2,8 +2,9 @@
 // Each module is in exactly one chunk, so a class is the same however it is imported. Other packages stay outside.
 // `dist/NAME.js` still exports what `src/NAME.ts` does, from its chunk, so tests of single modules run the shipped code.
 import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { readJson } from '../manifests.mjs'
 import { rolldown } from '../workspace.mjs'
-import { pathBetween, stemOf } from './outputs.mjs'
+import { pathBetween, sourcesIn, stemOf } from './outputs.mjs'
 
 /** A path that starts at the module itself, in one of the two forms that a chunk can keep. */
 const RELATIVE_PATH =
@@ -57,10 +58,13 @@ function nameChunks(src, modules, entries) {
   return new Map(Array.from(rootsOf, ([file, roots]) => [file, nameOf(roots).replaceAll('/', '.')]))
 }
 
-/** The code of a package for Node.js. `sources` and `entries` are paths in its folder `src`. */
-export async function chunksOf(folder, sources, entries) {
-  const src = join(folder, 'src')
-  const [files, entryFiles] = [sources, entries].map((all) => all.map((path) => join(src, path)))
+/** The code for Node.js of the package in a folder. */
+export async function chunksOf(folder) {
+  const [src, sources] = [join(folder, 'src'), sourcesIn(folder)]
+  const files = sources.map((path) => join(src, path))
+  const entryFiles = Object.values(readJson(join(folder, 'package.json')).exports)
+    .flatMap((entry) => entry['@bcos-ts/source'] ?? [])
+    .map((path) => join(folder, path))
   let names
   const chunkOf = (file, graph) => {
     names ??= nameChunks(src, new Map(files.map((id) => [id, graph.getModuleInfo(id)])), entryFiles)

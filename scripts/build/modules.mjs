@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { isolatedDeclarationSync, transformSync } from 'oxc-transform'
-import { pathBetween, stemOf } from './outputs.mjs'
+import { pathBetween, sourcesIn, stemOf } from './outputs.mjs'
 
 const OPTIONS = {
   target: 'es2022',
@@ -11,8 +11,8 @@ const OPTIONS = {
 }
 
 /** An output and its map for each source. The map names the source, which the package ships too. */
-function compileEach(folder, sources, outputOf, compile) {
-  return sources.flatMap((path) => {
+function compileEach(folder, outputOf, compile) {
+  return sourcesIn(folder).flatMap((path) => {
     const source = join(folder, 'src', path)
     const { code, map, errors } = compile(source, readFileSync(source, 'utf8'))
     if (errors.length > 0)
@@ -28,19 +28,17 @@ function compileEach(folder, sources, outputOf, compile) {
   })
 }
 
-export const declarationsOf = (folder, sources) =>
+export const declarationsOf = (folder) =>
   compileEach(
     folder,
-    sources,
     (stem) => `${stem}.d.ts`,
     (file, text) => isolatedDeclarationSync(file, text, { sourcemap: true }),
   )
 
 /** One module for each source, with a prefix before its path. */
-export const modulesOf = (folder, sources, prefix = '') =>
+export const modulesOf = (folder, prefix = '') =>
   compileEach(
     folder,
-    sources,
     (stem) => `${prefix}${stem}.js`,
     (file, text) => transformSync(file, text, OPTIONS),
   )

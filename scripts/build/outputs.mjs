@@ -14,6 +14,16 @@ export function filesIn(folder) {
     .toSorted()
 }
 
+export const TEST = /\.(?:test|bench)\.tsx?$/
+/** The pages of the web console and the copy in CommonJS have build steps of their own. */
+export const hasOwnStep = (path) => /^(?:app|cjs)\//.test(path)
+
+/** The modules of the package in a folder, relative to its `src`. */
+export const sourcesIn = (folder) =>
+  filesIn(join(folder, 'src')).filter(
+    (path) => /(?<!\.d)\.ts$/.test(path) && !TEST.test(path) && !hasOwnStep(path),
+  )
+
 /**
  * Leaves exactly these outputs in a folder, besides the files for which `isKept` holds. Unchanged files are not written,
  * because running nodes and tests may read them.

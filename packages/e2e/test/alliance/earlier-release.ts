@@ -3,7 +3,7 @@
  * @module
  */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 
 const ROOT = join(import.meta.dirname, '../../../..')
@@ -32,8 +32,7 @@ export function buildEarlierRelease(folder: string, commit: string = EARLIER_REL
   }
   symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'))
   symlinkSync(join(ROOT, 'node_modules/.pnpm/node_modules'), join(folder, 'node_modules'))
-  cpSync(join(ROOT, 'scripts'), join(cwd, 'scripts'), { recursive: true })
-  execFileSync(process.execPath, ['scripts/build-code.mjs'], { cwd })
+  execFileSync(process.execPath, [join(ROOT, 'scripts/build-other-release.mjs'), cwd])
   return join(cwd, 'packages/cli/bin/bcos-ts.js')
 }
 
