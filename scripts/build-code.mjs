@@ -7,15 +7,7 @@ import { chunksOf } from './build/chunks.mjs'
 import { commonJsOf } from './build/commonjs.mjs'
 import { declarationsOf, modulesOf } from './build/modules.mjs'
 import { filesIn, hasOwnStep, TEST, writeOutputs } from './build/outputs.mjs'
-import {
-  manifestOf,
-  neighboursOf,
-  PACKAGES,
-  publicPackages,
-  ROOT,
-  run,
-  SCOPE,
-} from './workspace.mjs'
+import { manifestOf, neighboursOf, PACKAGES, publicPackages, ROOT, run } from './workspace.mjs'
 
 /** The digest of these files, and of those in these folders, without tests. */
 function digestOf(base, files, folders) {
@@ -76,8 +68,7 @@ try {
   count += await buildChanged(names.filter((name) => name === 'web'))
   // The threads of this example load its parts from built files, and tests of `node` use them too.
   const example = join(ROOT, 'examples', '04-own-node')
-  if (names.includes('node'))
-    writeOutputs(join(example, 'dist'), modulesOf(example))
+  if (names.includes('node')) writeOutputs(join(example, 'dist'), modulesOf(example))
   console.log(`Packages built: ${count}. Unchanged: ${names.length - count}.`)
 } catch (error) {
   console.error(error.message)

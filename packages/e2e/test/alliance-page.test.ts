@@ -5,8 +5,6 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Browser, Locator, Page } from 'playwright-core'
@@ -14,7 +12,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
 import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { deployCounter } from '../../web/test/deploy-counter.ts'
-import { Machine } from './alliance/machines.ts'
+import { TestAlliance } from './alliance/fixture.ts'
+import type { Machine } from './alliance/machines.ts'
 import { COMMAND } from './chain-kit.ts'
 
 /** Machines of continuous integration can be slow. */
@@ -25,12 +24,12 @@ const note = reason === undefined ? '' : ` (skipped: ${reason})`
 const pictures = process.env['BCOS_TS_SCREENSHOTS']
 
 describe.skipIf(reason !== undefined)(`an alliance in a browser${note}`, () => {
-  const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-alliance-page-'))
-  const machines: Machine[] = []
+  let alliance: TestAlliance
   const commands: ChildProcess[] = []
   let browser: Browser
 
   beforeAll(async () => {
+    alliance = await TestAlliance.open()
     browser = await openBrowser()
   }, PATIENCE_MS)
 
@@ -41,14 +40,12 @@ describe.skipIf(reason !== undefined)(`an alliance in a browser${note}`, () => {
       command.kill('SIGTERM')
       await once(command, 'exit')
     }
-    for (const machine of machines) machine.stop()
-    rmSync(parent, { recursive: true, force: true })
+    await alliance.dispose()
   }, PATIENCE_MS)
 
   /** Opens the console of an organisation that does not exist yet. */
   async function openConsole(name: string): Promise<{ machine: Machine; page: Page }> {
-    const machine = new Machine(join(parent, name), undefined, [])
-    machines.push(machine)
+    const machine = alliance.addMachine(name)
     const command = spawn(process.execPath, [COMMAND, 'web', '--new', '-p', '0'], {
       cwd: machine.folder,
       stdio: ['ignore', 'pipe', 'inherit'],

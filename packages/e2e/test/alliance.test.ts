@@ -163,7 +163,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       await until('the others drop it', async () => {
         return !configOf(a).includes(nodeId) && String(await a.ask('getObserverList', 2)) === ''
       })
-      b.script('../alliance-2/stop_all.sh')
+      await b.script('../alliance-2/stop_all.sh')
     },
     LONG_MS,
   )
@@ -201,11 +201,11 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
         'network namespaces need root and the ip command: apt-get install iproute2',
       )
       const restartWith = (hasTunnels: boolean): void => {
-        c.script('node0/stop.sh')
+        await c.script('node0/stop.sh')
         setKeys(join(c.folder, 'alliance/node0/config.ini'), {
           'p2p.enable_tunnels': String(hasTunnels),
         })
-        c.script('node0/start.sh')
+        await c.script('node0/start.sh')
       }
       restartWith(false)
       await until('one hears the other', async () =>
@@ -272,7 +272,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
   async function connectStranger(): Promise<void> {
     await stranger.create('stranger')
     // Its agent would correct the files.
-    stranger.script('agent/stop.sh')
+    await stranger.script('agent/stop.sh')
     const node = join(stranger.folder, 'alliance', 'node0')
     const peer = /node\.0=(.*)/.exec(configOf(a))?.[1] ?? ''
     const authorities = join(node, 'conf', 'ca.crt')
@@ -288,7 +288,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
     await until('the member refuses the stranger', () =>
       readdirSync(log).some((name) => refusal.test(readFileSync(join(log, name), 'utf8'))),
     )
-    stranger.script('stop_all.sh')
+    await stranger.script('stop_all.sh')
   }
 
   it(
@@ -297,10 +297,10 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       const invitation = await c.do('alliance', 'invite', 'bank-e')
       const words = await e.startJoining(invitation)
       await until('the fourth is a sealer', async () => (await sealersOf(a, 1)).length === 4)
-      b.script('node0/stop.sh')
+      await b.script('node0/stop.sh')
       await admit(e, { words, name: 'bank-e', by: [a, c, d] })
       await until('the fifth is a sealer', async () => (await sealersOf(e, 1)).length === 5)
-      b.script('node0/start.sh')
+      await b.script('node0/start.sh')
     },
     LONG_MS,
   )

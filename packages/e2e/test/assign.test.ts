@@ -1,16 +1,14 @@
 // @module-tag long
 /** A member gives a group to its further node, and goes on using the folder of its first node. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
+import { TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
 import { startTwoNodes, type TwoNodes } from './alliance/two-nodes.ts'
 
 const LONG_MS = 600_000
-const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-assign-'))
+const alliance = await TestAlliance.open()
 let machine: Machine
 let nodes: TwoNodes
 
@@ -21,13 +19,11 @@ const statusAt = async (node: 0 | 1, group: number) =>
   (await clientAt(node).node.queryGroupStatus(group)).status
 
 beforeAll(async () => {
-  nodes = await startTwoNodes(parent, (one) => (machine = one))
+  nodes = await startTwoNodes(alliance)
+  machine = nodes.machine
 }, LONG_MS)
 
-afterAll(() => {
-  machine.stop()
-  rmSync(parent, { recursive: true, force: true })
-}, LONG_MS)
+afterAll(() => alliance.dispose(), LONG_MS)
 
 describe('a group that is assigned to a further node', { timeout: LONG_MS }, () => {
   it('runs only there, with its data', async () => {
@@ -51,7 +47,7 @@ describe('a group that is assigned to a further node', { timeout: LONG_MS }, () 
   })
 
   it('takes the commands of the first folder, also after a restart', async () => {
-    for (const script of ['stop_all.sh', 'start_all.sh']) machine.script(script)
+    for (const script of ['stop_all.sh', 'start_all.sh']) await machine.script(script)
     await until(
       'the first node answers',
       async () => (await inConsole('getBlockNumber')).exitCode === 0,
@@ -79,15 +75,15 @@ describe('a group that is assigned to a further node', { timeout: LONG_MS }, () 
   })
 
   it('names the cause while that node is down', async () => {
-    machine.script('../alliance-2/stop_all.sh')
+    await machine.script('../alliance-2/stop_all.sh')
     await expect(clientAt(0).getBlockNumber()).rejects.toThrow(/The node that executes group 2/)
-    machine.script('../alliance-2/start_all.sh')
+    await machine.script('../alliance-2/start_all.sh')
     await until('the node is back', async () => (await inConsole('getBlockNumber')).exitCode === 0)
   })
 
   it('returns to all nodes', async () => {
     await machine.do('group', 'assign', 'loans', 'all')
-    machine.script('../alliance-2/stop_all.sh')
+    await machine.script('../alliance-2/stop_all.sh')
     expect(await inConsole('update t_loans set amount = 700 where id = a')).toMatchObject({
       exitCode: 0,
     })

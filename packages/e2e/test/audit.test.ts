@@ -5,8 +5,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { systemClock, to0x, toHex, utf8 } from '@bcos-ts/common'
@@ -22,7 +21,8 @@ import {
   whyNoBrowser,
 } from '../../web/test/browser.ts'
 import { type Banks, GROUP, startBanks } from './alliance/banks.ts'
-import { type Machine } from './alliance/machines.ts'
+import { TestAlliance } from './alliance/fixture.ts'
+import type { Machine } from './alliance/machines.ts'
 import { COMMAND } from './chain-kit.ts'
 
 const DEADLINE_MS = 300_000
@@ -46,8 +46,7 @@ describe.skipIf(reason !== undefined)(
   `a regulator's viewer${reason ? ` (skipped: ${reason})` : ''}`,
   { timeout: DEADLINE_MS },
   () => {
-    const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-audit-'))
-    const machines: Machine[] = []
+    let alliance: TestAlliance
     let banks: Banks
     let web: ChildProcess | undefined
     let browser: Browser
@@ -75,7 +74,8 @@ describe.skipIf(reason !== undefined)(
     }
 
     beforeAll(async () => {
-      banks = await startBanks(parent, machines)
+      alliance = await TestAlliance.open()
+      banks = await startBanks(alliance)
       const { china, treasury, trade, regulator } = banks
       await banks.pay(treasury, trade, 9_000_000, 'before the period')
       await nextSecond((await banks.pay(treasury, china, 3_000_000, 'before the period')).timeMs)
@@ -132,8 +132,7 @@ describe.skipIf(reason !== undefined)(
       await browser?.close()
       await banks?.client.close()
       if (web?.kill('SIGTERM') === true) await once(web, 'exit')
-      for (const machine of machines) machine.stop()
-      rmSync(parent, { recursive: true, force: true })
+      await alliance.dispose()
     }, DEADLINE_MS)
 
     it('sees members, assets and recent payments first', async () => {
@@ -353,7 +352,11 @@ describe.skipIf(reason !== undefined)(
     })
 
     it('cannot read an invoice, which its administrator reads also after the sender has erased it', async () => {
-      const [china, harbour, regulator] = [machines[0]!, machines[1]!, banks.regulator]
+      const [china, harbour, regulator] = [
+        alliance.machines[0]!,
+        alliance.machines[1]!,
+        banks.regulator,
+      ]
       const invoice = `发票 7731\r\n${MARKUP}`
       const type = (machine: Machine, line: string) =>
         machine.do('console', 'alliance', '-g', String(GROUP), '-c', line)
@@ -430,7 +433,7 @@ describe.skipIf(reason !== undefined)(
       expect(
         await regulator.do('backup', 'alliance', '-g', String(GROUP), '--to', 'backups'),
       ).toContain('group2-documents: 2,')
-      for (const { folder } of machines)
+      for (const { folder } of alliance.machines)
         rmSync(join(folder, 'alliance/node0/data/group2/documents'), { recursive: true })
       expect(JSON.stringify(await regulator.run('doctor', 'alliance'))).toContain(
         'damaged on this node: 2',
@@ -440,9 +443,9 @@ describe.skipIf(reason !== undefined)(
     it('sees when the group stops, and verifies the evidence when no node runs', async () => {
       const { regulator } = banks
       const genesis = await banks.client.getBlockHashByNumber(0)
-      machines[1]!.stop()
+      await alliance.machines[1]!.stop()
       await page.getByRole('link', { name: '群组已停止出块' }).waitFor()
-      for (const machine of machines) machine.stop()
+      await Promise.all(alliance.machines.map((machine) => machine.stop()))
       await page.getByRole('link', { name: '节点离线' }).waitFor()
       const output = await regulator.do('evidence', 'verify', 'evidence.json', '--genesis', genesis)
       expect(output).toMatch(/^PROVEN\n.*cargo 7731/s)

@@ -5,16 +5,15 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { reservePorts } from '@bcos-ts/testing/servers'
 import { setWebPassword, type WebRole } from '@bcos-ts/web'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
-import { Machine } from './alliance/machines.ts'
+import { invitationsIn, TestAlliance } from './alliance/fixture.ts'
+import type { Machine } from './alliance/machines.ts'
 import { COMMAND } from './chain-kit.ts'
 
 /** Machines of continuous integration can be slow. */
@@ -91,8 +90,8 @@ describe.skipIf(reason !== undefined)(
   `an invoice in a browser${note}`,
   { timeout: PATIENCE_MS },
   () => {
-    const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-business-pages-'))
-    const backups = join(parent, 'backups')
+    let alliance: TestAlliance
+    let backups: string
     const machines = new Map<string, Machine>()
     const urls = new Map<string, string>()
     const commands: ChildProcess[] = []
@@ -102,37 +101,22 @@ describe.skipIf(reason !== undefined)(
     let supplier: Page
 
     async function createAlliance(): Promise<void> {
+      alliance = await TestAlliance.open()
+      backups = join(alliance.folder, 'backups')
       mkdirSync(backups)
-      const first = await reservePorts(16)
-      for (const [at, name] of Object.keys(MEMBERS).entries()) {
-        const ports = [0, 1, 2, 3].map((offset) => first + 4 * at + offset).join()
+      for (const [name, [displayName]] of Object.entries(MEMBERS))
         machines.set(
           name,
-          new Machine(join(parent, name), undefined, [
-            '--host',
-            '127.0.0.1',
-            '--ports',
-            ports,
-            '--backup-to',
-            backups,
-          ]),
+          alliance.addMachine(name, '--backup-to', backups, '--display-name', displayName),
         )
-      }
       const bank = machines.get('bank')!
       const invited = ['--invite', 'supplier,buyer', '--regulator', 'authority', '--approvals', '1']
-      const printed = await bank.create('bank', '--display-name', MEMBERS.bank[0], ...invited)
-      const lines = printed.match(/bcos-ts alliance join \S+/g) ?? []
-      const admit = async (name: Member, at: number): Promise<void> => {
-        const machine = machines.get(name)!
-        const words = await machine.startJoining(
-          lines[at] ?? '',
-          '--display-name',
-          MEMBERS[name][0],
-        )
-        await bank.do('alliance', 'approve', name, words)
-        expect(await machine.joined()).toMatchObject({ exitCode: 0 })
-      }
-      await Promise.all((['supplier', 'buyer', 'authority'] as const).map(admit))
+      const lines = invitationsIn(await bank.create('bank', ...invited))
+      await Promise.all(
+        ['supplier', 'buyer', 'authority'].map((name, at) =>
+          alliance.admitInvited(machines.get(name)!, name, lines[at] ?? ''),
+        ),
+      )
       for (const name of ['supplier', 'buyer'])
         await machines.get(name)?.do('group', 'accept', 'business')
     }
@@ -141,14 +125,14 @@ describe.skipIf(reason !== undefined)(
       string,
       (typeof MEMBERS)[Member],
     ]): Promise<void> {
-      const file = join(parent, member, 'users')
+      const file = join(alliance.folder, member, 'users')
       for (const [name, role] of Object.entries(users))
         await setWebPassword(file, { name, role, password: PASSWORD })
       const command = spawn(
         process.execPath,
         [COMMAND, 'web', 'alliance', '-p', '0', '--users', file],
         {
-          cwd: join(parent, member),
+          cwd: join(alliance.folder, member),
           stdio: ['ignore', 'pipe', 'inherit'],
         },
       )
@@ -181,8 +165,7 @@ describe.skipIf(reason !== undefined)(
       await browser?.close()
       const running = commands.filter(({ exitCode }) => exitCode === null)
       await Promise.all(running.map((command) => (command.kill('SIGTERM'), once(command, 'exit'))))
-      for (const machine of machines.values()) machine.stop()
-      rmSync(parent, { recursive: true, force: true })
+      await alliance.dispose()
     }, PATIENCE_MS)
 
     it('lets an administrator issue an asset, and require a second person', async () => {
@@ -258,7 +241,7 @@ describe.skipIf(reason !== undefined)(
     it('sends an invoice, whose debtor reads and confirms it', async () => {
       await press(supplier, 'Send an invoice')
       const name = 'invoice-2026-0417.txt'
-      const file = join(parent, name)
+      const file = join(alliance.folder, name)
       writeFileSync(file, INVOICE)
       await dialog(supplier).getByLabel('File of the invoice').setInputFiles(file)
       await dialog(supplier).getByLabel('Debtor').selectOption({ label: 'River Motors (buyer)' })

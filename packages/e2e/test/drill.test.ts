@@ -4,8 +4,7 @@
  * depends on the load of the machine, so it is reported. `BCOS_TS_DRILL_PAUSE=15` makes it a limit in seconds.
  */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { systemClock } from '@bcos-ts/common'
@@ -22,7 +21,6 @@ import {
 } from '@bcos-ts/sdk'
 import {
   type DatabaseServer,
-  reservePorts,
   startDatabaseServer,
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
@@ -34,7 +32,8 @@ import {
   EARLIER_RELEASE,
   hasEarlierRelease,
 } from './alliance/earlier-release.ts'
-import { Machine } from './alliance/machines.ts'
+import { invitationsIn, TestAlliance } from './alliance/fixture.ts'
+import type { Machine } from './alliance/machines.ts'
 import { Payments } from './alliance/payments.ts'
 import { COMMAND } from './chain-kit.ts'
 
@@ -44,15 +43,13 @@ const DAY_MS = 86_400_000
 const LONG_MS = 600_000
 const [payer, ofD] = [generateAccount(standardSuite), generateAccount(standardSuite)]
 
-let parent: string
-let firstPort: number
+let alliance: TestAlliance
 let all: readonly Machine[] = []
 let a: Machine, b: Machine, c: Machine, d: Machine, regulator: Machine
 let payments: Payments
 let token: string
 let database: DatabaseServer | undefined
 
-const portsOf = (at: number): string => [0, 1, 2, 3].map((one) => firstPort + 4 * at + one).join()
 const folderOf = (machine: Machine): string => join(machine.folder, 'alliance')
 const viewOf = (machine: Machine) => connectAgent(folderOf(machine)).view()
 /** Does not block the payments. */
@@ -60,7 +57,7 @@ const script = (machine: Machine, name: string) =>
   promisify(execFile)('sh', [join(folderOf(machine), name)])
 
 function clientOf(machine: Machine, groupId = GROUP): Client {
-  const url = `http://127.0.0.1:${firstPort + 4 * all.indexOf(machine) + 2}`
+  const url = alliance.rpcUrlOf(all.indexOf(machine))
   return new Client({ transport: httpTransport({ url }), groupId, suite: standardSuite })
 }
 
@@ -93,28 +90,16 @@ async function formAlliance(): Promise<void> {
     (await a.do('alliance', 'invite', ...NAMES.slice(1, 4))) +
     (await a.do('alliance', 'invite', 'regulator', '--observer'))
   await Promise.all(
-    lines
-      .trim()
-      .split('\n')
-      .map(async (line, at) => {
-        await a.do('alliance', 'approve', NAMES[at + 1]!, await all[at + 1]!.startJoining(line))
-        await all[at + 1]!.joined()
-      }),
+    invitationsIn(lines).map((line, at) =>
+      alliance.admitInvited(all[at + 1]!, NAMES[at + 1]!, line),
+    ),
   )
-  await a.do(
-    'group',
-    'create',
+  await alliance.createGroup(
     'payments',
     '--with',
     NAMES.slice(1, 4).join(),
     '--observers',
     'regulator',
-  )
-  await Promise.all(
-    all.slice(1).map(async (one) => {
-      await until('it is asked', async () => (await viewOf(one)).groups.length > 0)
-      await one.do('group', 'accept', 'payments')
-    }),
   )
   await sealersAre(idsOf(a, b, c, d))
 }
@@ -160,20 +145,9 @@ describe.skipIf(note !== '')(
   { timeout: LONG_MS },
   () => {
     beforeAll(async () => {
-      parent = mkdtempSync(join(tmpdir(), 'bcos-ts-drill-'))
-      firstPort = await reservePorts(4 * (NAMES.length + 1))
-      const program = buildEarlierRelease(parent)
-      all = NAMES.map((name, at) =>
-        Object.assign(
-          new Machine(join(parent, name), undefined, [
-            '--host',
-            '127.0.0.1',
-            '--ports',
-            portsOf(at),
-          ]),
-          { program },
-        ),
-      )
+      alliance = await TestAlliance.open()
+      const program = buildEarlierRelease(alliance.folder)
+      all = NAMES.map((name) => Object.assign(alliance.addMachine(name), { program }))
       ;[a, b, c, d, regulator] = all as [Machine, Machine, Machine, Machine, Machine]
       await formAlliance()
       await startPayments()
@@ -186,14 +160,8 @@ describe.skipIf(note !== '')(
 
     afterAll(async () => {
       payments?.abort()
-      await Promise.allSettled(
-        all.flatMap((one) => [
-          script(one, 'stop_all.sh'),
-          script(one, '../alliance-2/stop_all.sh'),
-        ]),
-      )
+      await alliance.dispose()
       await database?.dispose()
-      rmSync(parent, { recursive: true, force: true })
     }, LONG_MS)
 
     it(`upgrades its nodes one by one from ${EARLIER_RELEASE}`, async () => {
@@ -237,7 +205,7 @@ describe.skipIf(note !== '')(
         'alliance',
         '--standby',
         '--ports',
-        portsOf(NAMES.length),
+        alliance.portsOf(NAMES.length).join(),
       )
       const [, standby = ''] = /node id (\w+)/.exec(added) ?? []
       await until('the standby has the blocks', async () => {

@@ -1,27 +1,17 @@
 // @module-tag long
 /** Two banks and a further node decide a setting and extensions with `bcos-ts approve`, with real nodes and agents. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Inbox } from '@bcos-ts/alliance'
 import { recordOf } from '@bcos-ts/common'
 import { connectAgent } from '@bcos-ts/provision/organisation'
-import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
-import { Machine } from './alliance/machines.ts'
+import { TestAlliance } from './alliance/fixture.ts'
 
-const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-inbox-'))
-const first = await reservePorts(12)
-const portsAt = (at: number): string => [0, 1, 2, 3].map((one) => first + at + one).join()
-const machine = (name: string, at: number) =>
-  new Machine(join(parent, name), undefined, ['--host', '127.0.0.1', '--ports', portsAt(at)])
-const [a, b] = [machine('a', 0), machine('b', 4)]
+const alliance = await TestAlliance.open()
+const [a, b] = [alliance.addMachine('a'), alliance.addMachine('b')]
 
-afterAll(() => {
-  for (const one of [a, b]) one.stop()
-  rmSync(parent, { recursive: true, force: true })
-})
+afterAll(() => alliance.dispose())
 
 async function approveNext(): Promise<string> {
   const control = connectAgent(join(b.folder, 'alliance'))
@@ -35,7 +25,7 @@ it('needs no voting account and no file, also with a further node', async () => 
   const words = await b.startJoining(await a.do('alliance', 'invite', 'b'))
   expect(await a.do('approve', 'b', words)).toContain('b is a member.')
   await b.joined()
-  await b.do('add-node', 'alliance', '--ports', portsAt(8))
+  await b.do('add-node', 'alliance', '--ports', alliance.portsOf(2).join())
   await until('the group has all nodes', async () => {
     const { ledger } = await connectAgent(join(a.folder, 'alliance')).view()
     return ledger?.chain?.nodes.map(({ role }) => role).join() === 'sealer,sealer,observer'

@@ -1,8 +1,7 @@
 // @module-tag long
 /** Two banks follow the guide "When something is lost" after the theft of an account key, with real nodes and agents. */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { standardSuite } from '@bcos-ts/crypto'
@@ -18,13 +17,13 @@ import {
   Contract,
   httpTransport,
 } from '@bcos-ts/sdk'
-import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
-import { Machine } from './alliance/machines.ts'
+import { TestAlliance } from './alliance/fixture.ts'
+import type { Machine } from './alliance/machines.ts'
 
-const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-lost-account-'))
-let bank: Machine, rival: Machine
+const alliance = await TestAlliance.open()
+const [bank, rival] = [alliance.addMachine('bank'), alliance.addMachine('rival')]
 let client: Client
 
 const folderOf = (machine: Machine): string => join(machine.folder, 'alliance')
@@ -40,31 +39,19 @@ const succeeds = (machine: Machine, commands: string): Promise<string> =>
   machine.do('console', 'alliance', '-g', '2', '-c', commands)
 
 beforeAll(async () => {
-  const first = await reservePorts(8)
-  const machine = (name: string, at: number) => {
-    const ports = [0, 1, 2, 3].map((one) => first + at + one).join()
-    return new Machine(join(parent, name), undefined, ['--host', '127.0.0.1', '--ports', ports])
-  }
-  ;[bank, rival] = [machine('bank', 0), machine('rival', 4)]
   await bank.create('bank')
-  const words = await rival.startJoining(await bank.do('alliance', 'invite', 'rival'))
-  await bank.do('alliance', 'approve', 'rival', words)
-  await rival.joined()
-  await bank.do('group', 'create', 'trade', '--with', 'rival', '--ethereum', '7001')
+  await alliance.admit(rival, 'rival')
+  await alliance.createGroup('trade', '--with', 'rival', '--ethereum', '7001')
   const groupOf = async (one: Machine) => (await connectAgent(folderOf(one)).view()).groups[0]
-  await until('it is asked', async () => (await groupOf(rival)) !== undefined)
-  await rival.do('group', 'accept', 'trade')
   for (const one of [bank, rival])
     await until('it runs the group', async () => (await groupOf(one))?.chain !== undefined)
-  const transport = httpTransport({ url: `http://127.0.0.1:${first + 2}` })
+  const transport = httpTransport({ url: alliance.rpcUrlOf(0) })
   client = new Client({ transport, groupId: 2, suite: standardSuite })
 }, 300_000)
 
 afterAll(async () => {
   await client?.close()
-  const stop = (one: Machine) => promisify(execFile)('sh', [join(folderOf(one), 'stop_all.sh')])
-  await Promise.allSettled([bank, rival].map(stop))
-  rmSync(parent, { recursive: true, force: true })
+  await alliance.dispose()
 }, 120_000)
 
 it('moves the coin, tokens and NFTs of a stolen key to its successor', async () => {

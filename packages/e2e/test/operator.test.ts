@@ -2,21 +2,17 @@
 /** One organisation on its way into production: closed ports, names, the doctor, and restarts after a crash. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
-import { Machine } from './alliance/machines.ts'
+import { TestAlliance } from './alliance/fixture.ts'
 import { COMMAND } from './chain-kit.ts'
 
-const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-operator-'))
-const first = await reservePorts(4)
-const ports = [0, 1, 2, 3].map((one) => first + one).join()
-const bank = new Machine(join(parent, 'bank'), undefined, ['--host', '127.0.0.1', '--ports', ports])
+const alliance = await TestAlliance.open()
+const bank = alliance.addMachine('bank')
 const folder = join(bank.folder, 'alliance')
-const url = `http://127.0.0.1:${first + 2}`
+const url = alliance.rpcUrlOf(0)
 const stopAll = () => spawnSync('sh', [join(folder, 'stop_all.sh')])
 const pidOf = (file: string): string =>
   existsSync(join(folder, file)) ? readFileSync(join(folder, file), 'utf8').trim() : ''
@@ -30,10 +26,9 @@ beforeAll(async () => {
   await bank.do('group', 'create', 'Trade', '--hidden-transfers')
 })
 
-afterAll(() => {
+afterAll(async () => {
   watcher?.kill('SIGKILL')
-  stopAll()
-  rmSync(parent, { recursive: true })
+  await alliance.dispose()
 })
 
 it('says why a member is not ready, and fails only with --production', async () => {

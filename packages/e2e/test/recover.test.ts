@@ -1,57 +1,32 @@
 // @module-tag system
 /** A member loses its machine, and has only backups from before its last node key. Real nodes and agents. */
-import { execFile } from 'node:child_process'
 import {
   cpSync,
   existsSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { promisify } from 'node:util'
-import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
-import { Machine } from './alliance/machines.ts'
+import { TestAlliance } from './alliance/fixture.ts'
 
-const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-recover-'))
-const first = await reservePorts(8)
-const machine = (name: string, at: number): Machine =>
-  new Machine(join(parent, name), undefined, [
-    '--host',
-    '127.0.0.1',
-    '--ports',
-    [0, 1, 2, 3].map((one) => first + at + one).join(),
-  ])
-const [bank, lost, spare] = [machine('bank', 0), machine('lost', 4), machine('spare', 4)]
-const stop = (one: Machine) =>
-  promisify(execFile)('sh', [join(one.folder, 'alliance', 'stop_all.sh')])
+const alliance = await TestAlliance.open()
+const backups = join(alliance.folder, 'backups')
+const bank = alliance.addMachine('bank')
+const lost = alliance.addMachine('lost', '--backup-to', backups)
+const spare = alliance.addMachine('spare')
 
-afterAll(async () => {
-  await Promise.allSettled([bank, lost, spare].map(stop))
-  rmSync(parent, { recursive: true, force: true })
-}, 120_000)
+afterAll(() => alliance.dispose())
 
 it('brings a member back from a backup that is older than its node key', async () => {
-  const [backups, old, words] = [
-    join(parent, 'backups'),
-    join(parent, 'old'),
-    join(parent, 'words'),
-  ]
+  const [old, words] = [join(alliance.folder, 'old'), join(alliance.folder, 'words')]
   await bank.create('bank')
-  const line = await bank.do('alliance', 'invite', 'member', '--observer')
-  await bank.do(
-    'alliance',
-    'approve',
-    'member',
-    await lost.startJoining(line, '--backup-to', backups),
-  )
-  writeFileSync(words, /Passphrase: (.*)/.exec((await lost.joined()).out)?.[1] ?? '')
+  const printed = await alliance.admit(lost, 'member', '--observer')
+  writeFileSync(words, /Passphrase: (.*)/.exec(printed)?.[1] ?? '')
   const [, account = ''] = /(alliance\S+\.pem)\b/.exec(await lost.do('account', 'new')) ?? []
   const key = readFileSync(join(lost.folder, account), 'utf8')
   await lost.do('alliance', 'backup')
@@ -67,7 +42,7 @@ it('brings a member back from a backup that is older than its node key', async (
       ),
   )
   const next = lost.nodeId()
-  await stop(lost)
+  await lost.stop()
   rmSync(backups, { recursive: true })
   renameSync(old, backups)
 

@@ -118,9 +118,9 @@ try {
   })
   await check('only bcos-ts', [a, b, c])
 
-  c.script('node0/stop.sh')
+  await c.script('node0/stop.sh')
   useCppNode(c, program)
-  c.script('node0/start.sh')
+  await c.script('node0/start.sh')
   await check('with a C++ node', [a, b, c])
 
   await revoke(b, 'bank-b')
@@ -128,8 +128,8 @@ try {
   await check('after two revocations', [a, b, c])
 
   await admit(d, 'bank-d', [a, b])
-  c.script('node0/stop.sh')
-  c.script('node0/start.sh')
+  await c.script('node0/stop.sh')
+  await c.script('node0/start.sh')
   await sealersAre('four organisations', [a, b, c, d])
   await until('the C++ node is connected to the fourth', async () => {
     const ids = await c.ask('getNodeIDList', 1)
@@ -137,6 +137,6 @@ try {
   })
   await check('after a restart', [a, b, c])
 } finally {
-  machines.dispose()
+  await machines.dispose()
 }
 exit(0)

@@ -7,18 +7,17 @@
  * @module
  */
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { monotonicClock, toHex, utf8 } from '@bcos-ts/common'
 import { sha256, standardSuite as suite } from '@bcos-ts/crypto'
+import { TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
 import { startTwoNodes } from './alliance/two-nodes.ts'
 
 const TRANSACTIONS = Number(process.argv[2] ?? 20_000)
 const [ROUNDS, ACCOUNTS, MICROSECONDS_PER_TICK] = [3, 16, 10_000]
-const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-capacity-'))
-let started: Machine | undefined
+const alliance = await TestAlliance.open()
 let runs = 0
 
 function ticksOf(pid: string): number {
@@ -67,7 +66,7 @@ async function measure(machine: Machine, pids: readonly string[], urls: readonly
 
 try {
   process.env['BCOS_TS_CORES'] = '1'
-  const { machine, urls, further } = await startTwoNodes(parent, (one) => (started = one))
+  const { machine, urls, further } = await startTwoNodes(alliance)
   const pids = ['alliance', 'alliance-2'].map((folder) =>
     readFileSync(join(machine.folder, folder, 'node0', 'node.pid'), 'utf8').trim(),
   )
@@ -86,6 +85,5 @@ try {
       `${unit}: ${one[name]} on one node, ${two[name]} on two, ratio ${(two[name] / one[name]).toFixed(2)}\n`,
     )
 } finally {
-  started?.stop()
-  rmSync(parent, { recursive: true, force: true })
+  await alliance.dispose()
 }

@@ -15,7 +15,8 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { TOKEN_ABIS } from '@bcos-ts/protocol/abi'
 import { Client, Contract, generateAccount, httpTransport, type Transport } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
-import { GROUP, Members } from './service/members.ts'
+import { TestAlliance } from './alliance/fixture.ts'
+import { GROUP, type Member, startMembers } from './service/members.ts'
 
 const { values: options } = parseArgs({
   allowPositionals: true,
@@ -50,11 +51,12 @@ async function rateOf({ pay, payments }: Route, count: number): Promise<number> 
 const median = (all: readonly number[]): number =>
   all.toSorted((a, b) => a - b)[all.length >> 1] ?? 0
 
-const members = new Members()
+const alliance = await TestAlliance.open()
+let members: Member[]
 const clients: Client[] = []
 try {
-  await members.start(['bank'])
-  const bank = members.all[0]!
+  members = await startMembers(alliance, ['bank'])
+  const bank = members[0]!
   const { result } = await bank.write('assets', { name: 'usd', decimals: 2, isPublic: true }, 'usd')
   await bank.write('issues', { asset: 'usd', amount: '1000000000' }, 'issue')
   const shop: string = (await bank.write('accounts', { name: 'shop' }, 'shop')).result.address
@@ -133,5 +135,5 @@ try {
   agent.destroy()
 } finally {
   await Promise.all(clients.map((client) => client.close()))
-  await members.stop()
+  await alliance.dispose()
 }

@@ -6,7 +6,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Members } from './service/members.ts'
+import { TestAlliance } from './alliance/fixture.ts'
+import { type Member, startMembers } from './service/members.ts'
 
 const GENERATOR = 'org.openapitools:openapi-generator-cli:7.16.0'
 const SCHEMATHESIS = 'schemathesis==4.32.5'
@@ -23,24 +24,30 @@ const note =
   missing.length === 0 ? '' : ` (skipped: the tools of clients lack ${missing.join(', ')})`
 
 describe.skipIf(note !== '')(`clients of the service${note}`, { timeout: 900_000 }, () => {
-  const members = new Members()
+  let alliance: TestAlliance
+  let members: Member[]
   const env = { ...process.env }
   const run = (program: string, ...args: string[]): Promise<string> =>
     new Promise((resolve, reject) => {
-      execFile(program, args, { cwd: members.parent, env, maxBuffer: 2 ** 26 }, (error, out, err) =>
-        error === null ? resolve(out) : reject(new Error(`${program} has failed:\n${out}${err}`)),
+      execFile(
+        program,
+        args,
+        { cwd: alliance.folder, env, maxBuffer: 2 ** 26 },
+        (error, out, err) =>
+          error === null ? resolve(out) : reject(new Error(`${program} has failed:\n${out}${err}`)),
       )
     })
-  const definition = (): string => `${members.all[0]!.url}/api/v1/openapi.json`
+  const definition = (): string => `${members[0]!.url}/api/v1/openapi.json`
 
   beforeAll(async () => {
-    await members.start(['bank', 'buyer', 'supplier'])
-    for (const { name, url, token } of members.all) {
+    alliance = await TestAlliance.open()
+    members = await startMembers(alliance, ['bank', 'buyer', 'supplier'])
+    for (const { name, url, token } of members) {
       env[`${name.toUpperCase()}_URL`] = url
       env[`${name.toUpperCase()}_TOKEN`] = token
     }
   }, 600_000)
-  afterAll(() => members.stop())
+  afterAll(() => alliance.dispose())
 
   it('finances an invoice once with a Java client from openapi-generator', async () => {
     const [options = ''] = /--additional-properties=\S+/.exec(readFileSync(GUIDE, 'utf8')) ?? []
@@ -67,7 +74,7 @@ describe.skipIf(note !== '')(`clients of the service${note}`, { timeout: 900_000
       options,
     )
     await run('mvn', '-B', '-q', '-f', 'client', 'dependency:copy-dependencies')
-    const sources = readdirSync(join(members.parent, 'client/src/main/java'), {
+    const sources = readdirSync(join(alliance.folder, 'client/src/main/java'), {
       recursive: true,
       encoding: 'utf8',
     })
@@ -75,13 +82,13 @@ describe.skipIf(note !== '')(`clients of the service${note}`, { timeout: 900_000
       .map((file) => `client/src/main/java/${file}`)
     const classPath = ['-cp', ['classes', 'client/target/dependency/*'].join(delimiter)]
     await run('javac', ...classPath, '-encoding', 'UTF-8', '-d', 'classes', EXAMPLE, ...sources)
-    writeFileSync(join(members.parent, 'invoice 17.pdf'), INVOICE)
+    writeFileSync(join(alliance.folder, 'invoice 17.pdf'), INVOICE)
 
     for (const _ of ['first run', 'second run'])
       expect(await run('java', ...classPath, 'FinanceInvoice', 'invoice 17.pdf')).toBe(
         'bank owns the claim of invoice 17.pdf, and the supplier has 47318642.57 cny.\n',
       )
-    const bank = members.all[0]!
+    const bank = members[0]!
     expect((await bank.ask('balances')).json.items).toMatchObject([{ amount: '2681357.43' }])
     const headers = { Authorization: `Bearer ${bank.token}` }
     const content = await fetch(`${bank.url}/api/v1/groups/trade/documents/0/content`, { headers })
@@ -94,12 +101,12 @@ describe.skipIf(note !== '')(`clients of the service${note}`, { timeout: 900_000
     // Random names find nothing, so the second run gets those of the financed invoice.
     const known = 'group = "trade"\nasset = "cny"\ndocument = "0"\nreceivable = 1\nwait = 0\n'
     for (const parameters of ['wait = 0\n', known]) {
-      writeFileSync(join(members.parent, 'schemathesis.toml'), `[parameters]\n${parameters}`)
+      writeFileSync(join(alliance.folder, 'schemathesis.toml'), `[parameters]\n${parameters}`)
       const report = await run(
         'python/bin/st',
         'run',
         definition(),
-        `--header=Authorization: Bearer ${members.all[0]!.token}`,
+        `--header=Authorization: Bearer ${members[0]!.token}`,
         '--checks=all',
         // A request of the right form can still name what does not exist.
         '--exclude-checks=positive_data_acceptance',

@@ -10,11 +10,13 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { until } from '../../common/test/until.ts'
 import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
 import { HoldingLink, quickTime } from '../../service/test/support.ts'
-import { type Answer, type Member, Members } from './service/members.ts'
+import { TestAlliance } from './alliance/fixture.ts'
+import { type Answer, type Member, startMembers } from './service/members.ts'
 
 const PRICE = { receivable: 1, amount: '900.50', asset: 'cny' }
 
-const members = new Members()
+const alliance = await TestAlliance.open()
+let members: Member[]
 let [bank, buyer, supplier] = [] as Member[] as [Member, Member, Member]
 let keys = 0
 
@@ -45,12 +47,12 @@ async function expectBalances(of: Member, items: readonly object[]): Promise<voi
 }
 
 beforeAll(async () => {
-  await members.start(['bank', 'buyer', 'supplier'])
-  ;[bank, buyer, supplier] = [members.all[0]!, members.all[1]!, members.all[2]!]
+  members = await startMembers(alliance, ['bank', 'buyer', 'supplier'])
+  ;[bank, buyer, supplier] = [members[0]!, members[1]!, members[2]!]
   await write(bank, 'assets', { name: 'cny', decimals: 2 })
   await write(bank, 'issues', { asset: 'cny', amount: '5000' })
 }, 600_000)
-afterAll(() => members.stop())
+afterAll(() => alliance.dispose())
 
 describe('the services of an alliance', () => {
   it('send a document once, and refuse other content for its key and the path of a file', async () => {
@@ -256,7 +258,7 @@ describe('the services of an alliance', () => {
         'recover',
         'bank.recovery',
         '--passphrase-file',
-        join(members.parent, 'passphrase'),
+        join(alliance.folder, 'passphrase'),
       )
     await recover()
     expect(await machine.run(...pay)).toMatchObject({

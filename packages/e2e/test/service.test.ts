@@ -8,7 +8,8 @@ import { type HttpListener, readBody, sendJson, serveHttp } from '@bcos-ts/secur
 import { Prng } from '@bcos-ts/testing/simulator'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
-import { GROUP, type Member, Members } from './service/members.ts'
+import { TestAlliance } from './alliance/fixture.ts'
+import { GROUP, type Member, startMembers } from './service/members.ts'
 
 const PAYMENTS = 1000
 /** Every such payment is hidden. */
@@ -17,7 +18,8 @@ const AT_ONCE = 25
 const KILLS = ['console', 'node', 'console', 'sealer', 'console', 'both', 'console'] as const
 const SECRET = 'the key of the webhook'
 
-const members = new Members()
+const alliance = await TestAlliance.open()
+let members: Member[]
 let [bank, payer] = [] as Member[] as [Member, Member]
 let receiver: HttpListener
 /** The keys of the receipts that the webhook has got, and their blocks, in the order of the first deliveries. */
@@ -51,8 +53,8 @@ beforeAll(async () => {
     if (state === 'succeeded' && !receipts.has(key)) receipts.set(key, block)
     return sendJson(exchange, 200, {})
   })
-  await members.start(['bank', 'payer'])
-  ;[bank, payer] = [members.all[0]!, members.all[1]!]
+  members = await startMembers(alliance, ['bank', 'payer'])
+  ;[bank, payer] = [members[0]!, members[1]!]
   for (const [name, isPublic] of [
     ['cny', false],
     ['usd', true],
@@ -79,7 +81,7 @@ beforeAll(async () => {
 }, 600_000)
 
 afterAll(async () => {
-  await members.stop()
+  await alliance.dispose()
   await receiver.stop()
 })
 
@@ -134,8 +136,8 @@ describe('the service of a member', () => {
 
   it('pays none again after the recovery of its machine', async () => {
     await payer.killConsole()
-    payer.machine.stop()
-    renameSync(payer.pathOf(''), join(members.parent, 'lost'))
+    await payer.machine.stop()
+    renameSync(payer.pathOf(''), join(alliance.folder, 'lost'))
     await payer.machine.do('recover', 'payer.recovery', '--passphrase-file', '../passphrase')
     await payer.startConsole()
     for (const number of numbers.filter((one) => one % 10 === 0)) {

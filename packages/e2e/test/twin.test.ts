@@ -1,8 +1,7 @@
 // @module-tag long
 /** A bank with twins pays in a group of two sealers, which needs its vote for every block. Pauses are reported. `BCOS_TS_TWIN_SERVER` selects another server. */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { systemClock } from '@bcos-ts/common'
@@ -11,11 +10,11 @@ import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { connectAgent } from '@bcos-ts/provision/organisation'
 import { compiledContract } from '@bcos-ts/relay'
 import { Client, Contract, everyItem, generateAccount, httpTransport } from '@bcos-ts/sdk'
-import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
 import { type Cable, layCable } from './alliance/cable.ts'
-import { Machine } from './alliance/machines.ts'
+import { TestAlliance } from './alliance/fixture.ts'
+import type { Machine } from './alliance/machines.ts'
 import { Payments } from './alliance/payments.ts'
 import { type AnyServer, startServer, type System, whyNoServer } from './use-database.ts'
 
@@ -25,8 +24,7 @@ const SITES: readonly string[] = [FIRST, SECOND, PARTNER]
 const LONG_MS = 300_000
 const payer = generateAccount(standardSuite)
 
-let parent: string
-let firstPort: number
+let alliance: TestAlliance
 let a: Machine, b: Machine
 let server: AnyServer
 let cable: Cable
@@ -34,12 +32,14 @@ let payments: Payments
 let token: string
 
 const portsOf = (site: string): number[] =>
-  [0, 1, 2, 3].map((one) => firstPort + 4 * SITES.indexOf(site) + one)
+  alliance.portsOf([FIRST, PARTNER, SECOND].findIndex((one) => one === site))
 const read = (site: string, file: string): string =>
-  readFileSync(join(parent, site, file), 'utf8').trim()
-const script = (site: string, name: string) => promisify(execFile)('sh', [join(parent, site, name)])
-const viewOf = (site: string) => connectAgent(join(parent, site)).view()
-const waits = (site: string): boolean => isWaiting(join(parent, site, 'node0'), systemClock.nowMs())
+  readFileSync(join(alliance.folder, site, file), 'utf8').trim()
+const script = (site: string, name: string) =>
+  promisify(execFile)('sh', [join(alliance.folder, site, name)])
+const viewOf = (site: string) => connectAgent(join(alliance.folder, site)).view()
+const waits = (site: string): boolean =>
+  isWaiting(join(alliance.folder, site, 'node0'), systemClock.nowMs())
 
 function clientOf(site: string): Client {
   const url = `http://127.0.0.1:${portsOf(site)[2]}`
@@ -48,7 +48,7 @@ function clientOf(site: string): Client {
 
 function editTwin(from: string, to: string): void {
   const file = 'node0/conf/group.1.ini'
-  writeFileSync(join(parent, SECOND, file), read(SECOND, file).replace(from, to))
+  writeFileSync(join(alliance.folder, SECOND, file), read(SECOND, file).replace(from, to))
 }
 
 /** One payment may have had its votes already. */
@@ -62,18 +62,10 @@ const note = obstacle === undefined ? '' : ` (skipped: ${obstacle})`
 
 describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
   beforeAll(async () => {
-    parent = mkdtempSync(join(tmpdir(), 'bcos-ts-twin-'))
-    firstPort = await reservePorts(13)
-    const machine = (site: string) =>
-      new Machine(join(parent, site, '..'), undefined, [
-        '--host',
-        '127.0.0.1',
-        '--ports',
-        portsOf(site).join(),
-      ])
-    ;[a, b] = [machine(FIRST), machine(PARTNER)]
+    alliance = await TestAlliance.open()
+    ;[a, b] = [alliance.addMachine('a'), alliance.addMachine('b')]
     ;[server] = await Promise.all([startServer(SYSTEM), a.create('bank-a')])
-    cable = await layCable(firstPort + 12, server.port)
+    cable = await layCable(alliance.sparePortOf(0), server.port)
   }, LONG_MS)
 
   afterEach(({ task }) => {
@@ -87,10 +79,9 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
   afterAll(async () => {
     payments?.abort()
     cable.setCut(false)
-    await Promise.allSettled(SITES.map((site) => script(site, 'stop_all.sh')))
+    await alliance.dispose()
     cable.close()
     await server.dispose()
-    rmSync(parent, { recursive: true, force: true })
   }, LONG_MS)
 
   it('start only on one shared database', async () => {
@@ -101,12 +92,12 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
     const login =
       server.user === '' ? '' : ` --db-username ${server.user} --db-passwd-file password`
     await a.do(
-      ...`move alliance --to ${SYSTEM} --db-name twins --db-ip 127.0.0.1 --db-port ${firstPort + 12}${login}`.split(
+      ...`move alliance --to ${SYSTEM} --db-name twins --db-ip 127.0.0.1 --db-port ${alliance.sparePortOf(0)}${login}`.split(
         ' ',
       ),
     )
     expect(await a.do(...add)).toContain('also the root key')
-    editTwin(`db_port=${firstPort + 12}`, `db_port=${server.port}`)
+    editTwin(`db_port=${alliance.sparePortOf(0)}`, `db_port=${server.port}`)
     expect((await a.run('move', 'alliance-2', '--to', 'embedded')).err).toContain('twins share')
     editTwin('db_name=twins', 'db_name=other')
     await expect(script(SECOND, 'node0/start.sh')).rejects.toMatchObject({
@@ -118,13 +109,7 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
   })
 
   it('learn of later members and groups while they wait', async () => {
-    await a.do(
-      'alliance',
-      'approve',
-      'bank-b',
-      await b.startJoining(await a.do('alliance', 'invite', 'bank-b')),
-    )
-    await b.joined()
+    await alliance.admit(b, 'bank-b')
     await b.do('group', 'create', 'payments', '--with', 'bank-a')
     await until('both are asked', async () =>
       (await Promise.all(SITES.map(viewOf))).every(({ groups }) => groups.length > 0),
@@ -171,7 +156,7 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
 
   it('both get the next key', async () => {
     const old = a.nodeId()
-    await connectAgent(join(parent, waits(FIRST) ? SECOND : FIRST)).revoke({ node: old })
+    await connectAgent(join(alliance.folder, waits(FIRST) ? SECOND : FIRST)).revoke({ node: old })
     await until('both have it', () =>
       [FIRST, SECOND].every(
         (site) =>

@@ -15,9 +15,9 @@ import {
   Tables,
 } from '@bcos-ts/sdk'
 import { compileContract, sourcesOfFile } from '@bcos-ts/solidity'
-import { reservePorts } from '@bcos-ts/testing/servers'
 import { until } from '../../../common/test/until.ts'
-import { Machine } from './machines.ts'
+import type { TestAlliance } from './fixture.ts'
+import type { Machine } from './machines.ts'
 
 const SOURCE = `// SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.20;
@@ -62,30 +62,14 @@ export interface Banks {
   ): Promise<{ hash: string; timeMs: number }>
 }
 
-/** `machines` receives each machine before it starts, so that the caller can stop all of them. */
-export async function startBanks(parent: string, machines: Machine[]): Promise<Banks> {
-  const first = await reservePorts(4 * NAMES.length)
-  for (const [at, [name]] of NAMES.entries()) {
-    const ports = [0, 1, 2, 3].map((offset) => first + 4 * at + offset).join(',')
-    machines.push(
-      new Machine(join(parent, name), undefined, ['--host', '127.0.0.1', '--ports', ports]),
-    )
-  }
+export async function startBanks(alliance: TestAlliance): Promise<Banks> {
+  const machines = NAMES.map(([name, shown]) => alliance.addMachine(name, '--display-name', shown))
   const [a, b, regulator] = [machines[0]!, machines[1]!, machines[2]!]
-  await a.create('bank-a', '--display-name', NAMES[0][1], '--approvals', '1')
-  for (const [machine, [name, displayName], ...options] of [
-    [b, NAMES[1]],
-    [regulator, NAMES[2], '--observer'],
-  ] as const) {
-    const [line = ''] =
-      /bcos-ts alliance join \S+/.exec(await a.do('alliance', 'invite', name, ...options)) ?? []
-    const words = await machine.startJoining(line, '--display-name', displayName)
-    await a.do('alliance', 'approve', name, words)
-    await machine.joined()
-  }
+  await a.create('bank-a', '--approvals', '1')
+  await alliance.admit(b, 'bank-b')
+  await alliance.admit(regulator, 'regulator', '--observer')
   const terms = ['--with', 'bank-b', '--observers', 'regulator', '--documents']
-  await a.do('group', 'create', 'payments', ...terms)
-  await Promise.all([b, regulator].map((machine) => machine.do('group', 'accept', 'payments')))
+  await alliance.createGroup('payments', ...terms)
   await until('the group runs', async () =>
     (await Promise.all(machines.map((one) => one.ask('getBlockNumber', GROUP)))).every(Boolean),
   )
@@ -99,13 +83,13 @@ export async function startBanks(parent: string, machines: Machine[]): Promise<B
   await b.do('account', 'register', trade.address, '--label', 'trade finance')
 
   const client = new Client({
-    transport: httpTransport({ url: `http://127.0.0.1:${first + 2}` }),
+    transport: httpTransport({ url: alliance.rpcUrlOf(0) }),
     groupId: GROUP,
   })
-  const file = join(parent, 'Settlement.sol')
+  const file = join(alliance.folder, 'Settlement.sol')
   writeFileSync(file, SOURCE)
   const { abi, code, source } = compileContract({
-    ...(await sourcesOfFile(file, parent)),
+    ...(await sourcesOfFile(file, alliance.folder)),
     contract: 'Settlement',
   })
   const publish = { name: 'Settlement', source }

@@ -168,15 +168,15 @@ export class Machine {
   }
 
   /** Stops node and agent. */
-  stop(): void {
+  async stop(): Promise<void> {
     this.#relay?.end()
-    this.script('stop_all.sh')
-    this.script('../alliance-2/stop_all.sh')
+    await Promise.all([this.script('stop_all.sh'), this.script('../alliance-2/stop_all.sh')])
   }
 
-  script(path: string): void {
+  /** Ignores a failure, and a missing script. */
+  async script(path: string): Promise<void> {
     const child = this.#command('sh', [join(this.folder, 'alliance', path)])
-    spawnSync(child.file, child.args, { stdio: 'ignore' })
+    await once(spawn(child.file, child.args, { stdio: 'ignore' }), 'close')
   }
 
   /** Replaces the address of this machine. */
@@ -228,7 +228,7 @@ export interface Machines {
   readonly all: readonly Machine[]
   /** Whether every machine has its own network. */
   readonly areSeparate: boolean
-  dispose(): void
+  dispose(): Promise<void>
 }
 
 /** Needs Linux, for namespaces or further loopback addresses. */
@@ -245,8 +245,8 @@ export async function createMachines(): Promise<Machines> {
   return {
     all,
     areSeparate,
-    dispose: () => {
-      for (const machine of all) machine.stop()
+    dispose: async () => {
+      await Promise.all(all.map((machine) => machine.stop()))
       if (areSeparate) removeNamespaces()
       rmSync(parent, { recursive: true, force: true })
     },

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../../common/test/until.ts'
 import { type Block, blocksOf, commandsOf } from './blocks.ts'
-import { Members, typistOf } from './members.ts'
+import { GuideMembers, typistOf } from './guide-members.ts'
 import { ALLIANCE } from './pages.ts'
 import { Reader } from './reader.ts'
 import type { Job } from './shell.ts'
@@ -20,7 +20,7 @@ const LONG_MS = 900_000
 const nowMs = (): number => performance.now()
 
 /** Follows the guide, and keeps what a careful reader keeps: the recovery file and its passphrase. */
-function guideOf(members: Members, flags: string): (block: Block) => Promise<string> {
+function guideOf(members: GuideMembers, flags: string): (block: Block) => Promise<string> {
   const lines = new Map<string, string>()
   const joins = new Map<string, { readonly job: Job; readonly words: string }>()
   const keepSecret = (name: string, output: string): void => {
@@ -60,7 +60,7 @@ function guideOf(members: Members, flags: string): (block: Block) => Promise<str
 }
 
 /** bank-a pays bank-b 1, 2, 3 and so on, until it is stopped. */
-function steadyPayments(members: Members) {
+function steadyPayments(members: GuideMembers) {
   const ends = [nowMs()]
   const state = { isOn: true, sum: 0 }
   const running = (async () => {
@@ -90,7 +90,7 @@ function steadyPayments(members: Members) {
 }
 
 /** Resolves with the key manager, which runs on the machine of the bank. */
-async function encryptBank(members: Members): Promise<Job> {
+async function encryptBank(members: GuideMembers): Promise<Job> {
   const keyManager = members.start(
     'bank-b',
     'bcos-ts key-manager --super-key super.key --new --guomi --port 20000',
@@ -109,7 +109,7 @@ describe.each([
   ['standard', ''],
   ['national and encrypted', '--guomi'],
 ])('three banks and their regulator, %s', { timeout: LONG_MS }, (_, flags) => {
-  let members: Members
+  let members: GuideMembers
   let paid = 2500
 
   const recover = (name: string, words = `../${name}.words`, exitCode = 0): Promise<string> =>
@@ -118,7 +118,7 @@ describe.each([
     })
 
   beforeAll(async () => {
-    members = new Members(await Reader.open(), NAMES)
+    members = new GuideMembers(await Reader.open(), NAMES)
   })
 
   afterAll(() => members.reader.shell.close(), LONG_MS)

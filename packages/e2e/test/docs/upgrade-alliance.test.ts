@@ -6,7 +6,7 @@ import { until } from '../../../common/test/until.ts'
 import { buildEarlierRelease, hasEarlierRelease } from '../alliance/earlier-release.ts'
 import { COMMAND } from '../chain-kit.ts'
 import { blocksOf, commandsOf } from './blocks.ts'
-import { Members, typistOf } from './members.ts'
+import { GuideMembers, typistOf } from './guide-members.ts'
 import { Reader } from './reader.ts'
 
 const RELEASE = '9eb2a5cb'
@@ -16,7 +16,7 @@ const note = hasEarlierRelease
   ? ''
   : ` (skipped: the history lacks ${RELEASE}; run git fetch --unshallow)`
 
-async function foundWith(members: Members, program: string): Promise<void> {
+async function foundWith(members: GuideMembers, program: string): Promise<void> {
   const old = `'${process.execPath}' '${program}'`
   await members.type('bank-a', `${old} alliance create bank-a --approvals 1`)
   await Promise.all(
@@ -51,7 +51,11 @@ async function foundWith(members: Members, program: string): Promise<void> {
 }
 
 /** The other banks approve all that waits for them, until the condition holds. */
-async function approveUntil(members: Members, command: string, expected: RegExp): Promise<void> {
+async function approveUntil(
+  members: GuideMembers,
+  command: string,
+  expected: RegExp,
+): Promise<void> {
   await until(`${command} shows ${expected}`, async () => {
     for (const name of ['bank-b', 'bank-c'])
       await members.type(name, 'bcos-ts approve', { input: 'yes\n'.repeat(9) })
@@ -64,7 +68,7 @@ describe.skipIf(!hasEarlierRelease)(`an alliance of ${RELEASE}${note}`, () => {
     'reaches the state of a new one by the steps of the page',
     { timeout: 900_000 },
     async (test) => {
-      const members = new Members(await Reader.during(test), NAMES)
+      const members = new GuideMembers(await Reader.during(test), NAMES)
       await foundWith(members, buildEarlierRelease(members.path('backups'), RELEASE))
       for (const name of NAMES)
         writeFileSync(

@@ -4,16 +4,14 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { httpTransport } from '@bcos-ts/sdk'
-import { reservePorts } from '@bcos-ts/testing/servers'
 import { until } from '../../../common/test/until.ts'
-import { Machine } from '../alliance/machines.ts'
+import type { TestAlliance } from '../alliance/fixture.ts'
+import type { Machine } from '../alliance/machines.ts'
 
 export const GROUP = 2
-const PORTS = 5
 
 export interface Answer {
   readonly status: number
@@ -30,24 +28,23 @@ export class Member {
   console: ChildProcess | undefined
   #printed = ''
 
-  constructor(parent: string, name: string, port: number) {
-    const ports = [0, 1, 2, 3].map((offset) => port + offset).join(',')
-    const backups = [
-      '--backup-to',
-      join(parent, 'backups'),
-      '--passphrase-file',
-      join(parent, 'passphrase'),
+  constructor(alliance: TestAlliance, name: string) {
+    const slot = alliance.machines.length
+    const [backups, passphrase] = [
+      join(alliance.folder, 'backups'),
+      join(alliance.folder, 'passphrase'),
     ]
     this.name = name
-    this.machine = new Machine(join(parent, name), undefined, [
-      '--host',
-      '127.0.0.1',
-      '--ports',
-      ports,
-      ...backups,
-    ])
-    this.nodeUrl = `http://127.0.0.1:${port + 2}`
-    this.url = `http://127.0.0.1:${port + 4}`
+    this.machine = alliance.addMachine(
+      name,
+      '--backup-to',
+      backups,
+      '--passphrase-file',
+      passphrase,
+    )
+    this.nodeUrl = alliance.rpcUrlOf(slot)
+    this.url = `http://127.0.0.1:${alliance.sparePortOf(slot)}`
+    alliance.beforeDisposal(() => this.killConsole())
   }
 
   pathOf(path: string): string {
@@ -179,46 +176,23 @@ export class Member {
   }
 }
 
-export class Members {
-  readonly parent: string = mkdtempSync(join(tmpdir(), 'bcos-ts-service-'))
-  readonly all: Member[] = []
-
-  async start(names: readonly string[]): Promise<void> {
-    const port = await reservePorts(PORTS * names.length)
-    writeFileSync(join(this.parent, 'passphrase'), 'a passphrase for tests')
-    this.all.push(...names.map((name, at) => new Member(this.parent, name, port + PORTS * at)))
-    const [{ machine: founder, name }, ...others] = [this.all[0]!, ...this.all.slice(1)]
-    await founder.create(name, '--approvals', '1')
-    for (const other of others) {
-      const [line = ''] =
-        /bcos-ts alliance join \S+/.exec(
-          await founder.do('alliance', 'invite', other.name, '--participant'),
-        ) ?? []
-      await founder.do('alliance', 'approve', other.name, await other.machine.startJoining(line))
-      await other.machine.joined()
-    }
-    await founder.do(
-      'group',
-      'create',
-      'trade',
-      '--business',
-      ...(others.length > 0 ? ['--writers', names.slice(1).join()] : []),
-    )
-    await Promise.all(others.map(({ machine }) => machine.do('group', 'accept', 'trade')))
-    await Promise.all(
-      this.all.map(async (member) => {
-        member.token = (await member.machine.do('web', 'alliance', '--add-token', 'erp')).trim()
-        await member.startConsole()
-        await until('the group runs', async () => (await member.ask('operations')).status === 200)
-      }),
-    )
-  }
-
-  async stop(): Promise<void> {
-    for (const member of this.all) {
-      await member.killConsole()
-      member.machine.stop()
-    }
-    rmSync(this.parent, { recursive: true, force: true })
-  }
+export async function startMembers(
+  alliance: TestAlliance,
+  names: readonly string[],
+): Promise<Member[]> {
+  writeFileSync(join(alliance.folder, 'passphrase'), 'a passphrase for tests')
+  const members = names.map((name) => new Member(alliance, name))
+  const [founder, ...others] = [members[0]!, ...members.slice(1)]
+  await founder.machine.create(founder.name, '--approvals', '1')
+  for (const { machine, name } of others) await alliance.admit(machine, name, '--participant')
+  const writers = others.length > 0 ? ['--writers', names.slice(1).join()] : []
+  await alliance.createGroup('trade', '--business', ...writers)
+  await Promise.all(
+    members.map(async (member) => {
+      member.token = (await member.machine.do('web', 'alliance', '--add-token', 'erp')).trim()
+      await member.startConsole()
+      await until('the group runs', async () => (await member.ask('operations')).status === 200)
+    }),
+  )
+  return members
 }

@@ -12,7 +12,7 @@ import type { Job } from './shell.ts'
 
 const PORTS = [30_300, 20_200, 8545, 30_400]
 
-export class Members {
+export class GuideMembers {
   readonly reader: Reader
   readonly names: readonly string[]
 
