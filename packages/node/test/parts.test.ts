@@ -145,6 +145,80 @@ describe('own JSON-RPC methods', () => {
     const answers = await Promise.all(codes.map(([name, ...params]) => node!.ask(name, ...params)))
     expect(answers).toMatchObject([-32_602, -40_001, -32_603].map((code) => ({ error: { code } })))
   })
+
+  it('take lists, return bytes as hex, and keep the codes of their errors', async () => {
+    const bytes = Uint8Array.of(0, 197, 1)
+    const fail = (members: unknown) => Promise.reject(Object.assign(new Error('no'), members))
+    const rpcMethods: Parts['rpcMethods'] = {
+      echo: { params: ['array'], run: (_, [list]) => list },
+      bytes: { params: [], run: () => Buffer.from(bytes) },
+      nested: { params: [], run: () => ({ all: [bytes.subarray(1), bytes.buffer, Buffer.of()] }) },
+      fail: { params: ['object'], run: (_, [members]) => fail(members) },
+      failWithBytes: { params: [], run: () => fail({ code: 7, data: { bytes } }) },
+      failWithoutJson: { params: [], run: () => fail({ code: 7, data: 1n }) },
+    }
+    const [node] = (
+      await started({ size: 1, groups: { 1: [0] }, parts: { module: '', rpcMethods } })
+    ).nodes
+    expect(await node!.result('echo', [1, ['a']])).toEqual([1, ['a']])
+    expect(await node!.result('bytes')).toBe('0x00c501')
+    expect(await node!.result('nested')).toEqual({ all: ['0xc501', '0x00c501', '0x'] })
+    for (const [name, params, error] of [
+      ['echo', [{}], { code: -32_602 }],
+      ['fail', [{ code: -32_602, data: 'id' }], { code: -32_602, message: 'no', data: 'id' }],
+      ['fail', [{ code: 'SOLD_OUT' }], { code: -32_603, data: { code: 'SOLD_OUT' } }],
+      ['fail', [{ code: 1.5 }], { code: -32_603, message: 'INTERNAL_ERROR: no', data: null }],
+      ['failWithBytes', [], { code: 7, data: { bytes: '0x00c501' } }],
+      ['failWithoutJson', [], { code: 7, data: null }],
+    ] as const) {
+      expect(await node!.ask(name, ...params)).toMatchObject({ error })
+    }
+  })
+})
+
+describe('parts in CommonJS', () => {
+  const MARK = 'Object.defineProperty(exports, "__esModule", { value: true })'
+  const PARTS = `{ rpcMethods: {
+    isMain: { isOfGroup: true, params: [], run: () => require('node:worker_threads').isMainThread },
+    pack: { isOfGroup: true, params: ['array'], run: (_, [list]) => [{ bytes: Buffer.from(list) }] },
+    refuse: { isOfGroup: true, params: [], run() { throw Object.assign(new Error('sold out'), { code: 4001 }) } },
+  } }`
+
+  function moduleWith(exporting: string): string {
+    const file = join(mkdtempSync(join(folder, 'module ')), 'parts.cjs')
+    writeFileSync(file, `const parts = ${PARTS};\n${exporting}`)
+    return file
+  }
+
+  it.each([
+    'module.exports = parts',
+    'exports.default = parts',
+    `${MARK}; exports.default = parts; exports.helper = 1`,
+    `${MARK}; Object.defineProperty(exports, 'default', { enumerable: true, get: () => parts })`,
+    `${MARK}; exports.default = { __esModule: true, default: parts }`,
+    'exports.__esModule = true; exports.default = parts',
+    'exports.__esModule = true; exports.rpcMethods = parts.rpcMethods',
+    'module.exports = parts; module.exports.default = parts',
+  ])('load from %s', async (exporting) => {
+    const { rpcMethods = {} } = await loadParts(moduleWith(exporting))
+    expect(Object.keys(rpcMethods)).toEqual(['isMain', 'pack', 'refuse'])
+  })
+
+  it('answer with bytes and error codes from the thread of a group', async () => {
+    const {
+      nodes: [node],
+    } = await started({
+      size: 1,
+      groups: { 1: [0] },
+      parts: await loadParts(moduleWith(`${MARK}; exports.default = parts`)),
+      alterSettings: (text) => `${text}\n[tx_execute]\n    own_thread=true\n`,
+    })
+    expect(await node!.result('isMain', 1)).toBe(false)
+    expect(await node!.result('pack', 1, [197, 1])).toEqual([{ bytes: '0xc501' }])
+    expect(await node!.ask('refuse', 1)).toMatchObject({
+      error: { code: 4001, message: 'sold out' },
+    })
+  })
 })
 
 describe('a module of parts is refused', () => {

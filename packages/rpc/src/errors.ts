@@ -1,4 +1,5 @@
 import { BcosError, type ErrorDetails, listenAdvice } from '@bcos-ts/common'
+import type { JsonObject } from '@bcos-ts/protocol/json'
 
 /** Number and message of each error in JSON-RPC (protocol/json-rpc §3, §4). */
 const FAILURES = {
@@ -73,6 +74,19 @@ export class RpcError extends BcosError<RpcErrorCode> {
     const [number, message] = FAILURES[code]
     super(code, message + text, { details: { number } })
     this.number = number
+  }
+}
+
+/** An exception of an own method that has a code. */
+export class OwnMethodError extends RpcError {
+  /** The member `error` of the answer. */
+  readonly answer: JsonObject
+
+  /** `cause` is a failure that the node logs, because the method has not meant it as an answer. */
+  constructor(answer: JsonObject, cause?: unknown) {
+    super('RPC_INTERNAL')
+    this.answer = answer
+    this.cause = cause
   }
 }
 

@@ -142,12 +142,13 @@ export function rawOf({ kind, content }: SubmissionRequest): Uint8Array {
   return typeof content === 'string' ? kind.bytesOf(content) : content
 }
 
-/** Parameter types of protocol/json-rpc §1: integer, string, boolean, object. */
+/** Parameter types of protocol/json-rpc §1: integer, string, boolean, object. Only own methods take an array. */
 export interface ParamTypes {
   readonly i: number
   readonly s: string
   readonly b: boolean
   readonly o: JsonObject
+  readonly a: readonly JsonValue[]
 }
 
 export type ParamLetter = keyof ParamTypes
@@ -174,6 +175,7 @@ const CHECKS: Readonly<Record<ParamLetter, (value: JsonValue) => boolean>> = {
   s: (value) => typeof value === 'string',
   b: (value) => typeof value === 'boolean',
   o: isJsonObject,
+  a: Array.isArray,
 }
 
 /** A method with declared parameters. Their number and types are checked first. */

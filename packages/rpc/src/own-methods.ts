@@ -2,20 +2,25 @@
  * JSON-RPC methods that a program adds to those of 2.x.
  * @module
  */
+import { InvariantViolation, messageOf, readyOf, recordOf, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
+import { OwnMethodError, RpcError } from './errors.ts'
 import { memberGroupOf, method, type RoutedMethod } from './method.ts'
 import { methods } from './methods/index.ts'
 
-const LETTERS = { integer: 'i', string: 's', boolean: 'b', object: 'o' } as const
+const LETTERS = { integer: 'i', string: 's', boolean: 'b', object: 'o', array: 'a' } as const
 
 interface Declared {
   /** Types of the parameters. Other requests get error -32602. */
   readonly params: readonly (keyof typeof LETTERS)[]
 }
 
-/** A method about the node. Its result must be JSON, and an exception becomes error -32603. */
+/**
+ * A method about the node. Its result must be JSON, in which bytes become hexadecimal text with `0x`. An exception with
+ * an integer `code` keeps its code, message and `data`. Any other becomes error -32603, with a textual code in `data.code`.
+ */
 export interface NodeMethod extends Declared {
   readonly isOfGroup?: false
   run(
@@ -57,20 +62,61 @@ export function methodOf(own: NodeMethod | GroupMethod): RoutedMethod {
     return {
       target: 'node',
       method: method(letters, ({ node, suite }, params) =>
-        jsonOf(own.run({ node, suite }, params)),
+        resultOf(() => own.run({ node, suite }, params)),
       ),
     }
   }
   return {
     target: 'group',
     method: method(['i', ...letters], (call, [groupId, ...params]) =>
-      jsonOf(own.run({ group: memberGroupOf(call, groupId), suite: call.suite }, params)),
+      resultOf(() => own.run({ group: memberGroupOf(call, groupId), suite: call.suite }, params)),
     ),
   }
 }
 
 /** Fails here for a result that is no JSON, and not when the whole answer is written. */
-async function jsonOf(result: unknown): Promise<JsonValue> {
-  const json: JsonValue = JSON.parse(JSON.stringify((await result) ?? null))
+async function resultOf(run: () => unknown): Promise<JsonValue> {
+  try {
+    return jsonOf(await run())
+  } catch (error) {
+    throw withOwnCode(error)
+  }
+}
+
+function jsonOf(value: unknown): JsonValue {
+  const json: JsonValue = JSON.parse(JSON.stringify(value ?? null, bytesAsHex))
   return json
+}
+
+/** Reads the member again, because `toJSON` has already turned a `Buffer` into an object. */
+function bytesAsHex(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
+  const original = this[key]
+  const isBytes = original instanceof Uint8Array || original instanceof ArrayBuffer
+  return isBytes ? `0x${toHex(new Uint8Array(original))}` : value
+}
+
+function withOwnCode(error: unknown): unknown {
+  const isOfNode =
+    error instanceof RpcError || error instanceof InvariantViolation || readyOf(error) !== undefined
+  // The number of a DOMException, such as that of a timeout, is not meant for clients.
+  if (isOfNode || error instanceof DOMException) return error
+  const { code, data, message: text } = recordOf(error)
+  const message = messageOf(text ?? error)
+  if (typeof code === 'number' && Number.isSafeInteger(code))
+    return new OwnMethodError({ code, data: dataOf(data), message })
+  if (typeof code !== 'string') return error
+  const internal = new RpcError('RPC_INTERNAL', message)
+  return new OwnMethodError(
+    { code: internal.number, data: { code }, message: internal.message },
+    error,
+  )
+}
+
+/** Data that are no JSON must not hide the code and the message of their error. */
+function dataOf(data: unknown): JsonValue {
+  try {
+    return jsonOf(data)
+  } catch {
+    return null
+  }
 }

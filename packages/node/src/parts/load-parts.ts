@@ -49,7 +49,7 @@ async function importParts({ href }: URL): Promise<Parts | undefined> {
   })
   try {
     const exported: { readonly default?: Parts } = await Promise.race([import(href), late])
-    return exported.default
+    return unwrapDefault(exported.default)
   } catch (error) {
     const hint = /\.[cm]?ts$/.test(href) ? '; compile it to JavaScript first' : ''
     throw new InvalidPartsError(
@@ -60,6 +60,18 @@ async function importParts({ href }: URL): Promise<Parts | undefined> {
   } finally {
     clearTimeout(timer)
   }
+}
+
+type CompiledExports = Parts & { readonly default?: CompiledExports; readonly __esModule?: boolean }
+
+/**
+ * Node.js takes all of `module.exports` for the default export of CommonJS, while compilers put `export default` into
+ * its member `default`. A module that exports this again can add a level, and some let the member refer to its object.
+ */
+function unwrapDefault(exported: CompiledExports | undefined): Parts | undefined {
+  if (!isObject(exported)) return exported
+  const { default: inner, __esModule: _, ...parts } = exported
+  return 'default' in exported && inner !== exported ? unwrapDefault(inner) : parts
 }
 
 /** Throws `NODE_INVALID_PARTS` when a worker thread cannot load the module. Most threads start much later. */

@@ -5,7 +5,7 @@
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { compactJson, type JsonObject, type JsonValue, quoteJson } from '@bcos-ts/protocol/json'
 import type { ParsedRequest } from '@bcos-ts/protocol/ports'
-import { RpcError } from '../errors.ts'
+import { OwnMethodError, RpcError } from '../errors.ts'
 
 export interface Dialect {
   /** `null` for an id that is missing or invalid. */
@@ -36,6 +36,8 @@ const of2x: Dialect = {
   },
   success: (id, result) => `{"id":${compact(id)},"jsonrpc":"2.0","result":${compact(result)}}`,
   failure: (id, thrown) => {
+    if (thrown instanceof OwnMethodError)
+      return compact({ error: thrown.answer, id, jsonrpc: '2.0' })
     const { number: code, message } =
       thrown instanceof RpcError ? thrown : new RpcError('RPC_INTERNAL', messageOf(thrown))
     const error = BEFORE_THE_CALL.has(code) ? { code, message } : { code, data: null, message }

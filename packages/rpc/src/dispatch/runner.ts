@@ -101,9 +101,10 @@ export class Runner {
   /** Only a broken invariant is thrown again. */
   fail({ dialect, id, method }: Omit<ParsedRequest, 'params'>, error: unknown): string {
     if (error instanceof InvariantViolation) throw error
-    if (!(error instanceof RpcError)) {
-      const level = isBcosError(error) ? 'debug' : 'error'
-      this.#log.log(level, 'Method failed', { method, reason: messageOf(error) })
+    const failure = error instanceof RpcError ? (error.cause ?? error) : error
+    if (!(failure instanceof RpcError)) {
+      const level = isBcosError(failure) ? 'debug' : 'error'
+      this.#log.log(level, 'Method failed', { method, reason: messageOf(failure) })
     }
     return DIALECTS[dialect].failure(id, error)
   }
