@@ -1,5 +1,5 @@
 /**
- * Cipher block chaining (NIST SP 800-38A §6.2) with the padding of PKCS#7 (RFC 5652 §6.3).
+ * Cipher block chaining (NIST SP 800-38A §6.2) with or without the padding of PKCS#7 (RFC 5652 §6.3).
  * @module
  */
 import { bytesArgument } from '@bcos-ts/common/internal'
@@ -13,7 +13,7 @@ export interface BlockCipher {
   decryptBlock(input: Uint8Array, at: number, output: Uint8Array): void
 }
 
-/** A cipher in CBC mode with PKCS#7 padding. */
+/** A cipher in CBC mode. It pads with PKCS#7, unless its name ends in `NoPadding`. */
 export interface CbcEngine {
   /** Name of the implementation, for the start-up log. */
   readonly engine: string
@@ -25,6 +25,16 @@ export interface CbcEngine {
   decrypt(key: Uint8Array, iv: Uint8Array, cipherText: Uint8Array): Uint8Array
 }
 
+/** Without padding, a plain text must fill whole blocks. */
+export type Padding = 'pkcs7' | 'none'
+
+export function paddingError(isSm4: boolean): CipherError {
+  const hint = isSm4
+    ? '; for a text without padding, use the NoPadding engine of its mode, such as portableSm4EcbNoPadding'
+    : ''
+  return new CipherError(`the padding is wrong: another key, or damaged data${hint}`)
+}
+
 /** Adds 1 to `blockBytes` bytes, each of which holds their number. */
 export function pad(plain: Uint8Array, blockBytes: number): Uint8Array {
   const padding = blockBytes - (plain.length % blockBytes)
@@ -33,19 +43,25 @@ export function pad(plain: Uint8Array, blockBytes: number): Uint8Array {
   return padded
 }
 
+/** Serves SM4, whose blocks have 16 bytes, and DES, whose blocks have 8. */
 export function unpad(padded: Uint8Array, blockBytes: number): Uint8Array {
   const padding = padded.at(-1) ?? 0
   const isGood =
     padding > 0 &&
     padding <= blockBytes &&
     padded.subarray(padded.length - padding).every((byte) => byte === padding)
-  if (!isGood) throw new CipherError('the padding is wrong: another key, or damaged data')
+  if (!isGood) throw paddingError(blockBytes === 16)
   return padded.slice(0, padded.length - padding)
 }
 
-function cbcEncrypt(cipher: BlockCipher, iv: Uint8Array, plain: Uint8Array): Uint8Array {
+function cbcEncrypt(
+  cipher: BlockCipher,
+  iv: Uint8Array,
+  plain: Uint8Array,
+  padding: Padding,
+): Uint8Array {
   const { blockBytes } = cipher
-  const text = pad(plain, blockBytes)
+  const text = padding === 'none' ? new Uint8Array(plain) : pad(plain, blockBytes)
   const block = new Uint8Array(iv)
   for (let at = 0; at < text.length; at += blockBytes) {
     for (let i = 0; i < blockBytes; i++) block[i] = (block[i] ?? 0) ^ (text[at + i] ?? 0)
@@ -56,7 +72,12 @@ function cbcEncrypt(cipher: BlockCipher, iv: Uint8Array, plain: Uint8Array): Uin
 }
 
 /** Throws `CRYPTO_CIPHER` when the padding is invalid. */
-function cbcDecrypt(cipher: BlockCipher, iv: Uint8Array, cipherText: Uint8Array): Uint8Array {
+function cbcDecrypt(
+  cipher: BlockCipher,
+  iv: Uint8Array,
+  cipherText: Uint8Array,
+  padding: Padding,
+): Uint8Array {
   const { blockBytes } = cipher
   const plain = new Uint8Array(cipherText.length)
   const block = new Uint8Array(blockBytes)
@@ -65,7 +86,7 @@ function cbcDecrypt(cipher: BlockCipher, iv: Uint8Array, cipherText: Uint8Array)
     const before = at === 0 ? iv : cipherText.subarray(at - blockBytes, at)
     for (let i = 0; i < blockBytes; i++) plain[at + i] = (block[i] ?? 0) ^ (before[i] ?? 0)
   }
-  return unpad(plain, blockBytes)
+  return padding === 'none' ? plain : unpad(plain, blockBytes)
 }
 
 /** Returns bytes that fill whole blocks, at least `least` of them. Throws `CRYPTO_CIPHER`. */
@@ -83,16 +104,22 @@ export function cipherArgument(value: unknown, argument: string, length: number)
 }
 
 /** Adds the checks of all arguments to an implementation. */
-export function checkedCbc(engine: CbcEngine): CbcEngine {
+export function checkedCbc(engine: CbcEngine, padding: Padding = 'pkcs7'): CbcEngine {
   const { keyBytes, blockBytes } = engine
   const keyAndIv = (key: unknown, iv: unknown) =>
     [cipherArgument(key, 'key', keyBytes), cipherArgument(iv, 'IV', blockBytes)] as const
   return {
     ...engine,
     encrypt: (key, iv, plain) =>
-      engine.encrypt(...keyAndIv(key, iv), bytesArgument(plain, 'plain')),
+      engine.encrypt(
+        ...keyAndIv(key, iv),
+        padding === 'none' ? blocksArgument(plain, blockBytes) : bytesArgument(plain, 'plain'),
+      ),
     decrypt: (key, iv, cipherText) =>
-      engine.decrypt(...keyAndIv(key, iv), blocksArgument(cipherText, blockBytes, 1)),
+      engine.decrypt(
+        ...keyAndIv(key, iv),
+        blocksArgument(cipherText, blockBytes, padding === 'none' ? 0 : 1),
+      ),
   }
 }
 
@@ -119,11 +146,15 @@ export function blockCipherOf(
 export function portableCbc(
   sizes: { readonly keyBytes: number; readonly blockBytes: number },
   withKey: (key: Uint8Array) => BlockCipher,
+  padding: Padding = 'pkcs7',
 ): CbcEngine {
-  return checkedCbc({
-    engine: '@bcos-ts/crypto',
-    ...sizes,
-    encrypt: (key, iv, plain) => cbcEncrypt(withKey(key), iv, plain),
-    decrypt: (key, iv, cipherText) => cbcDecrypt(withKey(key), iv, cipherText),
-  })
+  return checkedCbc(
+    {
+      engine: '@bcos-ts/crypto',
+      ...sizes,
+      encrypt: (key, iv, plain) => cbcEncrypt(withKey(key), iv, plain, padding),
+      decrypt: (key, iv, cipherText) => cbcDecrypt(withKey(key), iv, cipherText, padding),
+    },
+    padding,
+  )
 }

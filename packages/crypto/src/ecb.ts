@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
 
-/** A cipher in ECB mode with PKCS#7 padding. */
+/** A cipher in ECB mode. It pads with PKCS#7, unless its name ends in `NoPadding`. */
 export interface EcbEngine {
   /** Throws `CRYPTO_CIPHER` for an invalid length of the key. */
   encrypt(key: Uint8Array, plain: Uint8Array): Uint8Array

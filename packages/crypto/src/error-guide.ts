@@ -49,7 +49,8 @@ const GUIDE = {
     cause:
       'The data cannot be decrypted, because the key is wrong or the data are damaged. Also thrown for a key, IV or nonce of a wrong length.',
     evidence: '`encryption or decryption failed: …`.',
-    remedy: 'Use the key that encrypted the data, and a complete copy of the data.',
+    remedy:
+      'Use the key that encrypted the data, and a complete copy of the data. For SM4 without padding, use an engine whose name ends in `NoPadding`, such as `portableSm4CbcNoPadding`.',
   },
   CRYPTO_FOREIGN_SIGNATURE: {
     cause:

@@ -119,6 +119,13 @@ export const portableSm4Cbc: CbcEngine = /* @__PURE__ */ portableCbc(
   sm4,
 )
 
+/** SM4-CBC for texts of whole blocks of 16 bytes: `SM4/CBC/NoPadding` of Java. It cannot notice a wrong key. */
+export const portableSm4CbcNoPadding: CbcEngine = /* @__PURE__ */ portableCbc(
+  { keyBytes: KEY_BYTES, blockBytes: BLOCK_BYTES },
+  sm4,
+  'none',
+)
+
 export type { EcbEngine }
 
 function eachBlock(
@@ -147,4 +154,11 @@ export const portableSm4Ecb: EcbEngine = /* @__PURE__ */ refusingIv({
       eachBlock(sm4(key), 'decryptBlock', blocksArgument(cipherText, BLOCK_BYTES, 1)),
       BLOCK_BYTES,
     ),
+})
+
+/** {@link portableSm4Ecb} for texts of whole blocks of 16 bytes: `SM4/ECB/NoPadding` of Java. It cannot notice a wrong key. */
+export const portableSm4EcbNoPadding: EcbEngine = /* @__PURE__ */ refusingIv({
+  encrypt: (key, plain) => eachBlock(sm4(key), 'encryptBlock', blocksArgument(plain, BLOCK_BYTES)),
+  decrypt: (key, cipherText) =>
+    eachBlock(sm4(key), 'decryptBlock', blocksArgument(cipherText, BLOCK_BYTES)),
 })

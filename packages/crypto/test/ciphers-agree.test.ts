@@ -5,9 +5,21 @@ import { sm4 as smCryptoSm4 } from 'sm-crypto'
 import { describe, expect, it } from 'vitest'
 import { portableAes256Cbc, portableAesCbc } from '../src/aes.ts'
 import type { CbcEngine } from '../src/cbc.ts'
+import type { EcbEngine } from '../src/ecb.ts'
 import { tripleDesCbc } from '../src/key-file/triple-des.ts'
-import { opensslAes256Cbc, opensslSm4Cbc } from '../src/node/index.ts'
-import { portableSm4Cbc } from '../src/sm4.ts'
+import {
+  opensslAes256Cbc,
+  opensslSm4Cbc,
+  opensslSm4CbcNoPadding,
+  opensslSm4Ecb,
+  opensslSm4EcbNoPadding,
+} from '../src/node/index.ts'
+import {
+  portableSm4Cbc,
+  portableSm4CbcNoPadding,
+  portableSm4Ecb,
+  portableSm4EcbNoPadding,
+} from '../src/sm4.ts'
 
 const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length })
 const anyMessage = fc.uint8Array({ maxLength: 100 })
@@ -67,4 +79,45 @@ it('pads a message of whole blocks with a block more', () => {
   const key = fromHex('0123456789abcdeffedcba9876543210')
   expect(portableSm4Cbc.encrypt(key, key, new Uint8Array(0))).toHaveLength(16)
   expect(portableSm4Cbc.encrypt(key, key, new Uint8Array(16))).toHaveLength(32)
+})
+
+const IV = fromHex('000102030405060708090a0b0c0d0e0f')
+const withIv = (cbc: CbcEngine): EcbEngine => ({
+  encrypt: (key, plain) => cbc.encrypt(key, IV, plain),
+  decrypt: (key, cipherText) => cbc.decrypt(key, IV, cipherText),
+})
+
+describe.each([
+  ['portable', 'ecb', portableSm4EcbNoPadding, portableSm4Ecb],
+  ['OpenSSL', 'ecb', opensslSm4EcbNoPadding()!, opensslSm4Ecb()!],
+  ['portable', 'cbc', withIv(portableSm4CbcNoPadding), withIv(portableSm4Cbc)],
+  ['OpenSSL', 'cbc', withIv(opensslSm4CbcNoPadding()!), withIv(opensslSm4Cbc()!)],
+] as const)('%s sm4-%s without padding', (_, mode, engine, padded) => {
+  const zeros = new Uint8Array(16)
+
+  it('agrees with OpenSSL and sm-crypto, both ways', () => {
+    const blocks = fc.nat(5).chain((count) => bytes(16 * count))
+    const options = {
+      padding: 'none',
+      output: 'array',
+      ...(mode === 'cbc' && { mode, iv: toHex(IV) }),
+    } as const
+    fc.assert(
+      fc.property(bytes(16), blocks, (key, plain) => {
+        const ours = engine.encrypt(key, plain)
+        const openssl = createCipheriv(`sm4-${mode}`, key, mode === 'cbc' ? IV : null)
+        expect(toHex(ours)).toBe(toHex(openssl.setAutoPadding(false).update(plain)))
+        expect([...ours]).toEqual(smCryptoSm4.encrypt([...plain], toHex(key), options))
+        expect(engine.decrypt(key, ours)).toEqual(plain)
+      }),
+    )
+  })
+
+  it.each(['encrypt', 'decrypt'] as const)('refuses to %s a part of a block', (step) => {
+    expect(() => engine[step](zeros, new Uint8Array(17))).toThrow('17 bytes are not whole blocks')
+  })
+
+  it('is named by the engine that expects padding', () => {
+    expect(() => padded.decrypt(zeros, engine.encrypt(zeros, zeros))).toThrow('NoPadding')
+  })
 })

@@ -25,7 +25,9 @@ export {
   nodeDiskCipherEngines,
   opensslAes256Cbc,
   opensslSm4Cbc,
+  opensslSm4CbcNoPadding,
   opensslSm4Ecb,
+  opensslSm4EcbNoPadding,
 } from './openssl-ciphers.ts'
 export { type NodeSm2, nodeSm2 } from './node-sm2.ts'
 export { nodeSm4Gcm } from './node-sm4-gcm.ts'

@@ -1,47 +1,77 @@
 import { createCipheriv, createDecipheriv, getCiphers } from 'node:crypto'
 import { concatBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import { blocksArgument, type CbcEngine, checkedCbc, cipherArgument } from '../cbc.ts'
+import {
+  blocksArgument,
+  type CbcEngine,
+  checkedCbc,
+  cipherArgument,
+  type Padding,
+  paddingError,
+} from '../cbc.ts'
 import { type DiskCipherEngines, portableDiskCipherEngines } from '../disk-encryption.ts'
 import { type EcbEngine, refusingIv } from '../ecb.ts'
 import { type BlockEncryptor, type BlockEngines, portableBlockEngines } from '../entry-cipher.ts'
-import { CipherError } from '../errors.ts'
 
-function encrypt(name: string, key: Uint8Array, iv: Uint8Array | null, plain: Uint8Array) {
-  const cipher = createCipheriv(name, key, iv)
-  return concatBytes(cipher.update(plain), cipher.final())
-}
-
-function decrypt(name: string, key: Uint8Array, iv: Uint8Array | null, cipherText: Uint8Array) {
-  const decipher = createDecipheriv(name, key, iv)
-  const plain = decipher.update(cipherText)
-  try {
-    return concatBytes(plain, decipher.final())
-  } catch {
-    throw new CipherError('the padding is wrong: another key, or damaged data')
+/** The two directions of a cipher, without checks. `undefined` if OpenSSL was built without it. */
+function opensslCipher(name: string, padding: Padding) {
+  if (!getCiphers().includes(name)) return undefined
+  return {
+    encrypt: (key: Uint8Array, iv: Uint8Array | null, plain: Uint8Array) => {
+      const cipher = createCipheriv(name, key, iv).setAutoPadding(padding !== 'none')
+      return concatBytes(cipher.update(plain), cipher.final())
+    },
+    decrypt: (key: Uint8Array, iv: Uint8Array | null, cipherText: Uint8Array) => {
+      const decipher = createDecipheriv(name, key, iv).setAutoPadding(padding !== 'none')
+      const plain = decipher.update(cipherText)
+      try {
+        return concatBytes(plain, decipher.final())
+      } catch {
+        throw paddingError(name.startsWith('sm4'))
+      }
+    },
   }
 }
 
-function opensslCbc(name: string, keyBytes: number): CbcEngine | undefined {
-  if (!getCiphers().includes(name)) return undefined
-  return checkedCbc({
-    engine: 'node:crypto',
-    keyBytes,
-    blockBytes: 16,
-    encrypt: (key, iv, plain) => encrypt(name, key, iv, plain),
-    decrypt: (key, iv, cipherText) => decrypt(name, key, iv, cipherText),
+function opensslCbc(
+  name: string,
+  keyBytes: number,
+  padding: Padding = 'pkcs7',
+): CbcEngine | undefined {
+  const cipher = opensslCipher(name, padding)
+  return (
+    cipher && checkedCbc({ engine: 'node:crypto', keyBytes, blockBytes: 16, ...cipher }, padding)
+  )
+}
+
+function sm4Ecb(padding: Padding): EcbEngine | undefined {
+  const cipher = opensslCipher('sm4-ecb', padding)
+  if (cipher === undefined) return undefined
+  return refusingIv({
+    encrypt: (key, plain) => {
+      const text = padding === 'none' ? blocksArgument(plain, 16) : bytesArgument(plain, 'plain')
+      return cipher.encrypt(cipherArgument(key, 'key', 16), null, text)
+    },
+    decrypt: (key, cipherText) => {
+      const text = blocksArgument(cipherText, 16, padding === 'none' ? 0 : 1)
+      return cipher.decrypt(cipherArgument(key, 'key', 16), null, text)
+    },
   })
 }
 
 /** SM4-ECB of Node's OpenSSL, **for exchange only** like `portableSm4Ecb`; `undefined` if it was built without. */
 export function opensslSm4Ecb(): EcbEngine | undefined {
-  if (!getCiphers().includes('sm4-ecb')) return undefined
-  return refusingIv({
-    encrypt: (key, plain) =>
-      encrypt('sm4-ecb', cipherArgument(key, 'key', 16), null, bytesArgument(plain, 'plain')),
-    decrypt: (key, cipherText) =>
-      decrypt('sm4-ecb', cipherArgument(key, 'key', 16), null, blocksArgument(cipherText, 16, 1)),
-  })
+  return sm4Ecb('pkcs7')
+}
+
+/** {@link opensslSm4Ecb} without padding, for texts of whole blocks of 16 bytes. */
+export function opensslSm4EcbNoPadding(): EcbEngine | undefined {
+  return sm4Ecb('none')
+}
+
+/** {@link opensslSm4Cbc} without padding, for texts of whole blocks of 16 bytes. */
+export function opensslSm4CbcNoPadding(): CbcEngine | undefined {
+  return opensslCbc('sm4-cbc', 16, 'none')
 }
 
 /** SM4-CBC of Node's OpenSSL; `undefined` if it was built without. */

@@ -15,7 +15,13 @@ import * as secp256k1 from '@bcos-ts/crypto/secp256k1'
 import * as sm2 from '@bcos-ts/crypto/sm2'
 import * as encryption from '@bcos-ts/crypto/sm2-encryption'
 import { hmacSm3 } from '@bcos-ts/crypto/sm3'
-import { portableSm4Cbc, portableSm4Ecb, sm4 } from '@bcos-ts/crypto/sm4'
+import {
+  portableSm4Cbc,
+  portableSm4CbcNoPadding,
+  portableSm4Ecb,
+  portableSm4EcbNoPadding,
+  sm4,
+} from '@bcos-ts/crypto/sm4'
 import * as gcm from '@bcos-ts/crypto/sm4-gcm'
 import { vrfText } from '@bcos-ts/crypto/vrf'
 import * as wasm from '@bcos-ts/crypto/wasm'
@@ -223,6 +229,12 @@ for (const [i, ecb] of present(portableSm4Ecb, node.opensslSm4Ecb()).entries()) 
     (random) => [ones(16), ecb.encrypt(ones(16), random(35))],
     ecb.decrypt.bind(ecb),
   )
+}
+for (const step of ['encrypt', 'decrypt'] as const) {
+  for (const cbc of present(portableSm4CbcNoPadding, node.opensslSm4CbcNoPadding()))
+    add(`CBC in ${cbc.engine} ${step}s without padding`, [16, 16, 48], cbc[step].bind(cbc))
+  for (const [i, ecb] of present(portableSm4EcbNoPadding, node.opensslSm4EcbNoPadding()).entries())
+    add(`ECB ${i} ${step}s without padding`, [16, 48], ecb[step].bind(ecb))
 }
 for (const withKey of present(wasm.wasmSm4CbcDecryption()))
   add('CBC in WebAssembly', [16, 16, 48], (key, iv, text) => withKey(key)(iv, text))
