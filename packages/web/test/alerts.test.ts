@@ -101,6 +101,7 @@ it('signs a test message, follows no redirect, and keeps the address secret', as
   expect(metrics.filter((line) => line.startsWith('bcos_'))).toEqual([
     'bcos_webhook_failures_total 2',
     'bcos_webhook_waiting_messages 0',
+    'bcos_oidc_failures_total 0',
   ])
   for (const settings of [
     { url: 'file:///hush' },

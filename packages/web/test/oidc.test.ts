@@ -80,6 +80,10 @@ it('starts while the provider is down, and logs in once it is back', async () =>
   expect((await test.ask(test.link, 'balances')).status).toBe(200)
   provider.isDown = false
   expect(await enter('1')).toMatchObject({ user: 'oidc:ann', role: 'clerk', failure: '' })
+  const metrics = await fetch(new URL('metrics', test.web.url), {
+    headers: { connection: 'close' },
+  })
+  expect(await metrics.text()).toContain('\nbcos_oidc_failures_total 1\n')
 })
 
 it.each([

@@ -148,7 +148,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
     ...backupRoutes(init.backups, clock),
     ...keyRoutes(init.keyBackups),
     ...administrationRoutes(log, passwords, tokens),
-    ...alertRoutes(alerts),
+    ...alertRoutes(alerts, oidc),
     ...(await nameRoutes(init.dataFolder, init.alliance)),
   ])
   const answer = dispatcher({ routes, service, login, origins, files, callerOf })

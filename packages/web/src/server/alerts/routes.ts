@@ -2,6 +2,7 @@ import { UsageError } from '@bcos-ts/shell'
 import type { Route } from '../caller.ts'
 import { type Exchange, sendJson } from '../exchange.ts'
 import { answerInput, type Input } from '../input.ts'
+import type { OidcLogin } from '../oidc/oidc-login.ts'
 import type { AlertSettings } from './alert-file.ts'
 import type { Alerts } from './alerts.ts'
 import { BUSINESS_KINDS } from './business.ts'
@@ -12,7 +13,10 @@ const NAME_MAX = 64
 const KINDS: readonly string[] = [...STATE_KINDS, 'event', ...BUSINESS_KINDS]
 
 /** `change` is `add`, `remove` or `test`. */
-export function alertRoutes(alerts: Alerts): readonly (readonly [string, Route])[] {
+export function alertRoutes(
+  alerts: Alerts,
+  oidc: OidcLogin | undefined,
+): readonly (readonly [string, Route])[] {
   const change: Route = (exchange, caller) =>
     answerInput(exchange, async (input) => {
       const [kind, name] = [input.text('change'), input.text('name')]
@@ -35,12 +39,12 @@ export function alertRoutes(alerts: Alerts): readonly (readonly [string, Route])
   return [
     ['GET /api/alerts', (exchange) => sendJson(exchange, 200, alerts.view())],
     ['POST /api/alerts', change],
-    ['GET /metrics', (exchange) => sendMetrics(exchange, alerts)],
+    ['GET /metrics', (exchange) => sendMetrics(exchange, alerts, oidc)],
   ]
 }
 
 /** Prometheus cannot log in, so the metrics name no alert and no address. */
-function sendMetrics({ response }: Exchange, alerts: Alerts): void {
+function sendMetrics({ response }: Exchange, alerts: Alerts, oidc: OidcLogin | undefined): void {
   const { failures, waiting } = alerts.totals()
   response.writeHead(200, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' })
   response.end(`# HELP bcos_webhook_failures_total Failed requests to webhooks.
@@ -49,6 +53,9 @@ bcos_webhook_failures_total ${failures}
 # HELP bcos_webhook_waiting_messages Messages that no webhook has taken yet.
 # TYPE bcos_webhook_waiting_messages gauge
 bcos_webhook_waiting_messages ${waiting}
+# HELP bcos_oidc_failures_total Logins without a valid answer of the OpenID provider.
+# TYPE bcos_oidc_failures_total counter
+bcos_oidc_failures_total ${oidc?.providerFailures ?? 0}
 `)
 }
 

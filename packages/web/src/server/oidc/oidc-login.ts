@@ -56,6 +56,7 @@ export class OidcLogin {
   readonly #parts: Parts
   readonly #key: Uint8Array
   readonly #limit: LoginRateLimit
+  #providerFailures = 0
 
   private constructor(parts: Parts) {
     this.publicUrl = parts.settings.publicUrl
@@ -78,6 +79,11 @@ export class OidcLogin {
   /** The target of the button. It has the public host name, because the cookie must come back there. */
   get startUrl(): string {
     return new URL('api/oidc/start', this.publicUrl).href
+  }
+
+  /** Logins for which the provider has given no answer, or no valid one. */
+  get providerFailures(): number {
+    return this.#providerFailures
   }
 
   users(): readonly WebUser[] {
@@ -143,6 +149,7 @@ export class OidcLogin {
     failure: Failure,
     details?: Readonly<Record<string, string>>,
   ): Promise<void> {
+    if (failure === 'provider') this.#providerFailures++
     const address = shareOf(caller.address)
     if (details !== undefined && this.#limit.mayTry(address)) {
       this.#limit.noteFailure(address)
