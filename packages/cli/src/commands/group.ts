@@ -2,6 +2,7 @@ import { type AllianceControl, type AllianceView, type Role } from '@bcos-ts/all
 import { requestFieldsOf } from '@bcos-ts/protocol/internal/groups'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import { askYesNo, isTty, UsageError } from '@bcos-ts/shell'
+import { APPROVE_HELP } from './alliance/approve-help.ts'
 import { addAssign } from './alliance/assign.ts'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
@@ -139,6 +140,7 @@ function addAnswers({ group, terminal }: Parts): void {
     group
       .command(isYes ? 'accept' : 'decline')
       .description(isYes ? 'accept to take part in groups' : 'decline to take part in groups')
+      .addHelpText('after', APPROVE_HELP)
       .argument('<groups...>', 'names of the groups')
       .option(...FOLDER_OPTION)
       .action(async (groups: readonly string[], { folder }: FolderFlag) => {
@@ -196,6 +198,7 @@ function addRoles({ group, terminal }: Parts): void {
   group
     .command('invite')
     .description('vote to ask an organisation to take part in groups')
+    .addHelpText('after', APPROVE_HELP)
     .argument('<organisation>', 'its name')
     .argument('<groups...>', 'names of the groups')
     .option('--observer', 'as observer, for example a regulator')
@@ -212,6 +215,7 @@ function addRoles({ group, terminal }: Parts): void {
     const command = group
       .command(name)
       .description(description)
+      .addHelpText('after', APPROVE_HELP)
       .argument('<organisation>', 'its name')
       .argument('<groups...>', 'names of the groups')
     if (role === 'sealer') command.option(...WITNESS_OPTION)
@@ -250,6 +254,7 @@ function addClose({ group, terminal }: Parts): void {
     .description(
       'vote to let only registered accounts write in open groups, and only votes change them; all sealers must vote, and all nodes need this release',
     )
+    .addHelpText('after', APPROVE_HELP)
     .argument(
       '<groups...>',
       'names or numbers; 1 is the alliance itself, and decides for new groups',

@@ -8,6 +8,7 @@ import type { AccountRight } from '@bcos-ts/protocol'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import { tableOf } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
+import { APPROVE_HELP } from './approve-help.ts'
 import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 import { sayOfOldAccount, warnOfAssets, warnOfUnowned } from './warnings.ts'
 
@@ -107,6 +108,7 @@ function addRetirements({ program, terminal }: Pick<CommandContext, 'program' | 
     program
       .command(name)
       .description(description)
+      .addHelpText('after', APPROVE_HELP)
       .argument('<address>', 'address of the account')
       .option(GROUPS_OPTION[0], 'names or numbers (default: all in which it was registered)')
       .option(...FOLDER_OPTION)

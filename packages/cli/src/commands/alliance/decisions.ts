@@ -3,6 +3,7 @@ import { type AllianceControl, RefusedError, type RequestView } from '@bcos-ts/a
 import { isBcosError } from '@bcos-ts/common'
 import { connectAgent } from '@bcos-ts/provision/organisation'
 import { isTty, type Terminal, UsageError } from '@bcos-ts/shell'
+import { APPROVE_HELP } from './approve-help.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 import { printRequests, requestText } from './print-view.ts'
 
@@ -11,6 +12,7 @@ export function addDecisions({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('approve')
     .description('approve the request of an organisation, or show all requests')
+    .addHelpText('after', APPROVE_HELP)
     .argument('[organisation]', 'its name')
     .argument('[words...]', 'the words or digits that the organisation has read to you')
     .option(...FOLDER_OPTION)
@@ -45,6 +47,7 @@ export function addDecisions({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('decline')
     .description('decline the request of an organisation')
+    .addHelpText('after', APPROVE_HELP)
     .argument('<organisation>', 'its name, or the id of the request if it has several')
     .option(...FOLDER_OPTION)
     .action(async (name: string, { folder }: FolderFlag) => {

@@ -8,6 +8,7 @@ import {
 } from '@bcos-ts/provision/organisation'
 import { askYesNo, isTty } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
+import { APPROVE_HELP } from './approve-help.ts'
 import { printMembers, printTrouble } from './print-view.ts'
 import { warnOfAssets, warnOfFewSealers } from './warnings.ts'
 
@@ -80,6 +81,7 @@ function addRemoval({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('remove')
     .description('vote to remove a member')
+    .addHelpText('after', APPROVE_HELP)
     .argument('<organisation>', 'its name')
     .option(...FOLDER_OPTION)
     .action(async (member: string, { folder }: FolderFlag) => {
@@ -101,6 +103,7 @@ function addRevocation({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('revoke')
     .description('revoke the certificate of a node, which then gets a new key and certificate')
+    .addHelpText('after', APPROVE_HELP)
     .argument('<node>', 'name of its organisation, or node id')
     .option(...FOLDER_OPTION)
     .action(async (node: string, { folder }: FolderFlag) => {
