@@ -1,8 +1,9 @@
-// Writes the sources of the site into site/pages: the Markdown files of the repository, the files that they link to, and the error pages.
+// Writes the sources of the site into site/pages: the Markdown files of the repository, the files that they link to, and the generated reference.
 import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, posix } from 'node:path'
 import { errorPages } from '../error-pages.ts'
 import { listSourceFiles } from '../source-files.ts'
+import { addCommandTables, CONSOLE } from './console-page.ts'
 import { ERRORS, findAddress, locate, rewriteLinks } from './pages.ts'
 import { listSidebars } from './sidebar.ts'
 
@@ -19,6 +20,8 @@ const pages = new Map(
     .filter((file) => file.endsWith('.md') && !file.startsWith('.'))
     .map((file) => [file, readFileSync(join(ROOT, file), 'utf8')]),
 )
+
+pages.set(CONSOLE, addCommandTables(pages.get(CONSOLE) ?? ''))
 
 const errorAddresses = new Map<string, string>()
 for (const { name, title, codes, text } of errorPages()) {

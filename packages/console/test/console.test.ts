@@ -16,7 +16,6 @@ import { History } from '../src/history.ts'
 import { namesOf } from '../src/interpreter.ts'
 import { splitCommands } from '../src/line.ts'
 import { fields, json, message, table, value } from '../src/output.ts'
-import { usageOf } from '../src/parameter.ts'
 import { dataOf, render } from '../src/render.ts'
 import { jsonReporter, textReporter } from '../src/report.ts'
 import { parseSql } from '../src/sql/parse.ts'
@@ -42,8 +41,6 @@ revokeCNSManager revokeCharger revokeCommitteeMember revokeContractStatusManager
 revokeDeployAndCreateManager revokeNodeManager revokeOperator revokeSysConfigManager revokeUserTableManager select
 setSystemConfigByKey startGroup stopGroup unfreezeAccount unfreezeContract update updateCommitteeMemberWeight updateThreshold
 grantPermissionManager listPermissionManager revokePermissionManager getClientVersion`
-
-const REFERENCE = join(import.meta.dirname, '../../../docs/reference/console.md')
 
 let folder: string
 
@@ -83,16 +80,6 @@ describe('the table of commands', () => {
       if (command.isText === true) expect(parseSql(text).kind).toBe(command.name)
     },
   )
-
-  it('is the reference: the page names every command, how it is called, and its other names', () => {
-    const page = readFileSync(REFERENCE, 'utf8')
-    for (const command of COMMANDS) {
-      // A bar would end the cell of a table in Markdown.
-      expect(page).toContain(`\`${usageOf(command).replaceAll('|', String.raw`\|`)}\``)
-      expect(page).toContain(command.summary)
-      for (const alias of command.aliases ?? []) expect(page).toContain(`\`${alias}\``)
-    }
-  })
 
   it('refuses what is too little, too much, or of another form, and tells the usage', () => {
     const find = (name: string) => COMMANDS.find((command) => command.name === name)!

@@ -28,11 +28,11 @@ import {
   coveringSetups,
   REASONS,
   REFUSED_PAIRS,
+  REFUSED_ROWS,
   refusalOf,
   refusalOn,
   type Setup,
   setupWith,
-  tableOf,
 } from './combinations/choices.ts'
 import { logOf, setKeys } from './node-files.ts'
 import {
@@ -251,8 +251,9 @@ describe('a node with', () => {
   })
 })
 
-it('the manual prints these tables', () => {
+it('the manual names these choices, commands and refusals', () => {
   const page = readFileSync(join(ROOT, 'docs', 'reference', 'combinations.md'), 'utf8')
-  expect(page).toContain(tableOf(CHOICES.slice(2)))
-  expect(page).toContain(tableOf(COMMANDS))
+  expect([...CHOICES, ...COMMANDS].filter((name) => !page.includes(name))).toEqual([])
+  const rows = page.split('## Reasons')[1]?.match(/^\|[^|]+\|[^|]+\|/gm)
+  expect(rows?.slice(2)).toEqual(REFUSED_ROWS)
 })

@@ -27,7 +27,7 @@ export const COMMANDS = [
 ] as const
 export type Command = (typeof COMMANDS)[number]
 
-/** Parts of the messages. The page numbers them in this order. */
+/** Parts of the messages. */
 export const REASONS = {
   server: 'the data of the group are in a database server',
   unsigned: 'have no signatures',
@@ -113,18 +113,8 @@ export function coveringSetups(): readonly Setup[] {
   return setups
 }
 
-/** A table of the page. Columns in which nothing is refused are in it too. */
-export function tableOf(columns: readonly (Choice | Command)[]): string {
-  const isChoice = (one: string): one is Choice => CHOICES.some((choice) => choice === one)
-  const cell = (row: Choice, column: Choice | Command): string => {
-    if (isChoice(column) && !isPair(row, column)) return ''
-    const reason = refusalOf(row, column)
-    return reason === undefined ? 'yes' : `**no** (${Object.keys(REASONS).indexOf(reason) + 1})`
-  }
-  const lines = [
-    ['', ...columns],
-    ['---', ...columns.map(() => '---')],
-    ...CHOICES.map((row) => [row as string].concat(columns.map((column) => cell(row, column)))),
-  ]
-  return lines.map((cells) => `| ${cells.join(' | ')} |\n`).join('')
-}
+/** The first two cells of each row in the page's table of refusals. */
+export const REFUSED_ROWS: readonly string[] = REFUSALS.map(([choices, others]) => {
+  const names = others.map((one) => (has(COMMANDS, one) ? `\`${one}\`` : one))
+  return `| ${choices.join(', ')} | ${names.join(', ')} |`
+})
