@@ -3,7 +3,7 @@ import { methods } from '../../packages/rpc/src/methods/index.ts'
 import { configurationKeys } from './configuration-keys.ts'
 import { type Outline, outlineText } from './outline.ts'
 
-const PARAMETERS = { i: 'integer', s: 'string', b: 'boolean', o: 'object' } as const
+const PARAMETERS = { i: 'integer', s: 'string', b: 'boolean', o: 'object', a: 'array' } as const
 
 function rpcMethods(): readonly Outline[] {
   return [...methods].map(

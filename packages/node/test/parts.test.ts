@@ -1,5 +1,6 @@
 // @module-tag system
 /** Own parts in this process. `packages/e2e/test/own-parts.test.ts` runs them on threads and in processes. */
+import { Buffer } from 'node:buffer'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
