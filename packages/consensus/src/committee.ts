@@ -1,6 +1,6 @@
 import type { NodeId } from '@bcos-ts/protocol'
+import { maxFaulty, quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import type { Membership } from '@bcos-ts/protocol/ports'
-import { maxFaulty, quorumOf } from './quorum.ts'
 
 /** Index of a node that is not a sealer. */
 export const NOT_A_SEALER = 65_535

@@ -28,7 +28,7 @@ export type {
 } from './ordering/init.ts'
 export { createOrderer } from './ordering/orderer.ts'
 export * from './pbft/index.ts'
-export { maxFaulty, quorumOf } from './quorum.ts'
+export { maxFaulty, quorumOf } from '@bcos-ts/protocol/internal/quorum'
 export * from './raft/index.ts'
 export { rotationDue, type RotationDue } from './rpbft/due.ts'
 export { createRpbftEngine, rpbftParts } from './rpbft/engine.ts'

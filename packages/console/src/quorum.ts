@@ -3,6 +3,7 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type { Client, RpcError } from '@bcos-ts/sdk'
 
 /** Error of a node for the view of a group without one. */
@@ -16,7 +17,7 @@ export interface SealerCount {
 
 /** Number of voters that may fail without stopping the group. */
 export function toleranceOf({ voters, isRaft }: SealerCount): number {
-  return Math.max(0, Math.floor((voters - 1) / (isRaft ? 2 : 3)))
+  return isRaft ? Math.max(0, Math.floor((voters - 1) / 2)) : maxFaulty(voters)
 }
 
 /**

@@ -1,9 +1,11 @@
-import { toHex } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { BlockSignature, CryptoSuite, NodeId } from '@bcos-ts/protocol'
-
-/** A sealer may have signed more than once. This limits the work for a dishonest list. */
-const SIGNATURES_PER_SEALER = 4
+import {
+  boundedSignatures,
+  byRecoveredKey,
+  countSigners,
+  quorumOf,
+} from '@bcos-ts/protocol/internal/quorum'
 
 /** The members of `sealers` that have signed the hash. The indices are ignored: in rPBFT they belong to another list. */
 export function signersOf(
@@ -14,13 +16,8 @@ export function signersOf(
 ): ReadonlySet<NodeId> {
   hash = bytesArgument(hash, 'hash')
   const members = new Set(sealers)
-  const signers = new Set<NodeId>()
-  for (const { signature } of signatures.slice(0, SIGNATURES_PER_SEALER * members.size)) {
-    const key = suite.recover(bytesArgument(signature, 'signature'), hash)
-    const id = key && toHex(key)
-    if (id !== undefined && members.has(id)) signers.add(id)
-  }
-  return signers
+  const first = boundedSignatures(signatures, members.size)
+  return countSigners(hash, first, byRecoveredKey(members, suite)).signers
 }
 
 /**
@@ -30,10 +27,5 @@ export function signersOf(
 export type TrustLevel = 'third' | 'quorum'
 
 export function knownNeeded(count: number, level: TrustLevel = 'third'): number {
-  return Math.max(1, level === 'quorum' ? count - faultyOf(count) : Math.floor(count / 3) + 1)
-}
-
-/** How many of `count` sealers may be dishonest. */
-export function faultyOf(count: number): number {
-  return count < 1 ? 0 : Math.floor((count - 1) / 3)
+  return Math.max(1, level === 'quorum' ? quorumOf(count) : Math.floor(count / 3) + 1)
 }

@@ -13,6 +13,7 @@ import {
   type CryptoSuite,
   hashHeader,
 } from '@bcos-ts/protocol'
+import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import {
   type LightClientError,
   NotLinkedError,
@@ -20,7 +21,7 @@ import {
   SealersReplacedError,
   TooFewSignaturesError,
 } from './errors.ts'
-import { faultyOf, knownNeeded, signersOf, type TrustLevel } from './signers.ts'
+import { knownNeeded, signersOf, type TrustLevel } from './signers.ts'
 import type { TrustedBlock } from './trusted-block.ts'
 
 /** The rules by which headers are accepted. They stay the same for the life of a client. */
@@ -126,7 +127,7 @@ function signatureError(
 ): LightClientError | undefined {
   const { number, sealerList } = header
   const signers = signersOf(hash, signatures, sealerList, config.suite)
-  const quorum = sealerList.length - faultyOf(sealerList.length)
+  const quorum = quorumOf(sealerList.length)
   if (signers.size < quorum) {
     return new TooFewSignaturesError({ number, found: signers.size, needed: quorum })
   }

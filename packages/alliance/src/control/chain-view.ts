@@ -2,10 +2,11 @@
  * What the chain of a group says, which can differ from what the log says.
  * @module
  */
+import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import { type AgreedGroup, nodesOf, withSeats } from '../log/agreed-group.ts'
 import type { Protection, Role } from '../log/content.ts'
 import { nameOf, notesOf } from '../log/notes.ts'
-import { type ActualRoles, hasQuorum, quorumOf } from '../log/plan.ts'
+import { type ActualRoles, hasQuorum } from '../log/plan.ts'
 import type { AllianceState } from '../log/state.ts'
 
 /** What an agent has last seen of a group that its node runs. */

@@ -3,6 +3,7 @@
  * @module
  */
 import type { ClosedGroup } from '@bcos-ts/protocol'
+import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import type { Place, Role } from './content.ts'
 import { furtherNodes, notesOf } from './notes.ts'
 import type { AllianceGroup, AllianceState, GroupGenesis, Member } from './state.ts'
@@ -114,18 +115,14 @@ export interface ActualRoles {
   readonly pending?: number
 }
 
-/** Sealers that a block of PBFT needs. */
-export function quorumOf(sealers: number): number {
-  return sealers - Math.floor((sealers - 1) / 3)
-}
-
 /** Whether a group of this size keeps its quorum while one sealer is down. */
 export function canLoseOne(sealers: number): boolean {
   return quorumOf(sealers) < sealers
 }
 
 export function hasQuorum({ sealers, connected }: ActualRoles): boolean {
-  return sealers.filter((nodeId) => connected.has(nodeId)).length >= quorumOf(sealers.length)
+  const online = sealers.filter((nodeId) => connected.has(nodeId)).length
+  return online > 0 && online >= quorumOf(sealers.length)
 }
 
 /**

@@ -1,6 +1,7 @@
-import { equalBytes, fromHex } from '@bcos-ts/common'
+import { equalBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import { type Block, type BlockSignature, encodeHeader } from '@bcos-ts/protocol'
+import { type Block, encodeHeader } from '@bcos-ts/protocol'
+import { byIndex, countSigners } from '@bcos-ts/protocol/internal/quorum'
 import type { CryptoSuite, SyncedBlockEvidence, SyncedBlockVerdict } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { type ChainSource, viewChain } from '../driver/chain-view.ts'
@@ -65,21 +66,12 @@ export function checkSyncedBlock(
   const refusal = refusesSyncedHeader(block, hash, terms)
   if (refusal !== undefined) return { refusal }
   const { committee, suite } = terms
-  const { working, sealers, quorum } = committee
-  const agreed = new Map<number, BlockSignature>()
-  for (const signed of block.signatures) {
-    if (agreed.size >= quorum) break
-    const { index, signature } = signed
-    const signer = sealers[index]
-    if (signer === undefined || agreed.has(index) || !working.includes(index)) continue
-    if (suite.verify(signature, hash, fromHex(signer))) agreed.set(index, signed)
-  }
-  if (agreed.size < quorum) {
-    return { refusal: `${agreed.size} valid signatures, ${quorum} are needed` }
-  }
+  const { valid, isEnough } = countSigners(hash, block.signatures, byIndex(committee, suite))
+  if (!isEnough)
+    return { refusal: `${valid.length} valid signatures, ${committee.quorum} are needed` }
   const decision = decisionOn({ number: block.header.number, hash }, evidence, terms)
   if (decision === 'another') return { refusal: 'the group has committed another block' }
-  return { signatures: [...agreed.values()], isDecided: decision === 'this' }
+  return { signatures: valid, isDecided: decision === 'this' }
 }
 
 const NO_EVIDENCE: SyncedBlockEvidence = { claims: new Map() }

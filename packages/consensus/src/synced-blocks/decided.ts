@@ -10,6 +10,7 @@
  */
 import { equalBytes, fromHex, toHex } from '@bcos-ts/common'
 import type { BlockSignature, HashText, NodeId } from '@bcos-ts/protocol'
+import { countSigners } from '@bcos-ts/protocol/internal/quorum'
 import type { CryptoSuite, SuccessorClaim, SyncedBlockEvidence } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { provesCommit } from '../pbft/commit-proof.ts'
@@ -65,13 +66,13 @@ function decisionOfClaims(
  */
 function isSignedByHonest({ hash, signatures }: SuccessorClaim, terms: DecisionTerms): boolean {
   const { workingIds, maxFaulty } = terms.committee
-  const signers = new Set<NodeId>()
-  for (const signed of signatures) {
-    const signer = signerOf(signed, hash, terms)
-    if (signer !== undefined && workingIds.includes(signer)) signers.add(signer)
-    if (signers.size > maxFaulty) return true
-  }
-  return false
+  return countSigners(hash, signatures, {
+    signerOf(signed) {
+      const signer = signerOf(signed, hash, terms)
+      return workingIds.find((id) => id === signer)
+    },
+    isEnough: (signers) => signers > maxFaulty,
+  }).isEnough
 }
 
 /** The index of a signature refers to the sealers after the block, which are unknown until it is executed. */

@@ -6,8 +6,14 @@
  * when they have executed the one before it.
  * @module
  */
-import { fromHex } from '@bcos-ts/common'
 import type { Block, BlockSignature, CryptoSuite, NodeId } from '@bcos-ts/protocol'
+import {
+  boundedSignatures,
+  bySearch,
+  countSigners,
+  maxFaulty,
+  quorumOf,
+} from '@bcos-ts/protocol/internal/quorum'
 import { CorruptChainError } from './errors.ts'
 
 /** A block that enough of these sealers must have signed. */
@@ -40,8 +46,8 @@ export class SealerCheck {
         throw new CorruptChainError('block 1 has other sealers than the genesis block')
       }
       const by = this.#sealers
-      this.#blocks.push({ ...this.#last, by, needed: quorumOf(by) })
-      this.#blocks.push({ number, hash, by, needed: faultyOf(by) + 1 })
+      this.#blocks.push({ ...this.#last, by, needed: quorumOf(by.length) })
+      this.#blocks.push({ number, hash, by, needed: maxFaulty(by.length) + 1 })
       this.#sealers = sealers
     }
     this.#last = { number, hash }
@@ -55,17 +61,8 @@ export class SealerCheck {
   /** The blocks whose signatures prove these sealers. The last one is the latest block. */
   blocks(): readonly SealedBlock[] {
     const by = this.#sealers
-    return [...this.#blocks, { ...this.#last, by, needed: quorumOf(by) }]
+    return [...this.#blocks, { ...this.#last, by, needed: quorumOf(by.length) }]
   }
-}
-
-/** Maximum number of malicious sealers that a group tolerates. */
-export function faultyOf(sealers: readonly NodeId[]): number {
-  return Math.floor((sealers.length - 1) / 3)
-}
-
-function quorumOf(sealers: readonly NodeId[]): number {
-  return sealers.length - faultyOf(sealers)
 }
 
 /** Throws `LEDGER_CORRUPT` unless a quorum of the sealers in the header has signed. The hash of a block does not cover its signatures. */
@@ -74,9 +71,8 @@ export function assertSealed(
   hash: Uint8Array,
   suite: Pick<CryptoSuite, 'verify'>,
 ): void {
-  // A C++ node stores at most a few unchecked votes beside its quorum. A longer list would only cost time.
-  const first = signatures.slice(0, 2 * by.length)
-  assertSigned({ number, hash, by, needed: quorumOf(by) }, first, suite)
+  const first = boundedSignatures(signatures, by.length)
+  assertSigned({ number, hash, by, needed: quorumOf(by.length) }, first, suite)
 }
 
 /** Throws `LEDGER_CORRUPT` when signatures are missing. */
@@ -85,15 +81,8 @@ export function assertSigned(
   signatures: readonly BlockSignature[],
   suite: Pick<CryptoSuite, 'verify'>,
 ): void {
-  const signers = new Set<NodeId>()
-  for (const { index, signature } of signatures) {
-    // In rPBFT the index belongs to the list of all sealers, which headers do not contain.
-    const likely = by[index]
-    const order = likely === undefined ? by : [likely, ...by]
-    const signer = order.find((id) => suite.verify(signature, hash, fromHex(id)))
-    if (signer !== undefined) signers.add(signer)
-  }
-  if (signers.size < needed) {
+  const { signers, isEnough } = countSigners(hash, signatures, bySearch(by, needed, suite))
+  if (!isEnough) {
     const found = `${signers.size} of ${by.length} sealers have signed it, ${needed} are needed`
     throw new CorruptChainError(`block ${number}: ${found}`)
   }

@@ -1,5 +1,6 @@
 import type { Clock } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type { MeasuringPeerClock } from './peer-clock.ts'
 
 /** Status messages are late, and exact only to a second. Smaller offsets are not corrected. */
@@ -59,7 +60,7 @@ class GroupClock implements MeasuringPeerClock {
     const { self, sealers } = this.#init
     const all = sealers()
     const offsets = [0, ...this.#offsetsOf(all.filter((id) => id !== self))]
-    const liarsMax = Math.floor((all.length - 1) / 3)
+    const liarsMax = maxFaulty(all.length)
     const offsetMs = offsets.length > 2 * liarsMax ? median(offsets) : 0
     this.#correctionMs = Math.abs(offsetMs) < OFFSET_MIN_MS ? 0 : offsetMs
   }

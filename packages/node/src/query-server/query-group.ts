@@ -1,6 +1,7 @@
 import { assert, type Logger, type Startable, systemTimers } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { TransactionStatus } from '@bcos-ts/protocol'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type {
   CallRequest,
   CallResult,
@@ -177,7 +178,7 @@ export class QueryGroup implements GroupService, Startable {
     return {
       nodeCount: workingSealers.length,
       index: NO_SEALER,
-      maxFaulty: Math.floor((workingSealers.length - 1) / 3),
+      maxFaulty: maxFaulty(workingSealers.length),
       consensusNumber: this.chain.height() + 1,
       isSealer: false,
       view: 0,

@@ -9,6 +9,7 @@ import { replaceFile } from '@bcos-ts/chain-data'
 import { type Clock, equalBytes, isBcosError, monotonicClock, toHex } from '@bcos-ts/common'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { encryptNewKeys } from '@bcos-ts/node/internal'
+import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import { Client } from '@bcos-ts/sdk'
 import { nodeTransport, UsageError } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
@@ -117,8 +118,7 @@ async function voteAfterNextBlock(
       const sealers = await client.group(group).getSealerList()
       const { peers, blockNumber, knownHighestNumber } = await client.group(group).getSyncStatus()
       const heard = peers.filter(({ nodeId }) => sealers.includes(nodeId))
-      if (blockNumber < knownHighestNumber || heard.length < Math.floor((2 * sealers.length) / 3))
-        continue
+      if (blockNumber < knownHighestNumber || heard.length < quorumOf(sealers.length) - 1) continue
       holdVotes(folder, group, Math.max(blockNumber, ...heard.map((peer) => peer.blockNumber)) + 1)
       break
     }

@@ -4,6 +4,7 @@
  * @module
  */
 import type { NodeId } from '@bcos-ts/protocol'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type {
   BlockSyncState,
   BlockSyncTransition,
@@ -155,7 +156,7 @@ export function credibleBlock(state: BlockSyncState, nowMs: number): ChainPoint 
   }
   // No known sealer is connected: this node may have been offline for long.
   if (claims.length === 0) return highest(ahead, head)
-  const faulty = Math.floor((view.sealers.length - 1) / 3)
+  const faulty = maxFaulty(view.sealers.length)
   const ranked = claims.toSorted((a, b) => b.number - a.number)
   const claimed = ranked[Math.min(faulty, ranked.length - 1)] ?? head
   const best = claimed.number > proven.number ? claimed : proven

@@ -5,6 +5,7 @@
  */
 import type { Timers } from '@bcos-ts/common'
 import type { HashText, NodeId, Transaction } from '@bcos-ts/protocol'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import { type GroupView, shuffled } from '../group-view.ts'
 
 /** Time for peers to receive and check a transaction before they are asked. */
@@ -116,7 +117,7 @@ export class Holders {
  * the transaction may fail.
  */
 function holdersNeeded(sealers: number): number {
-  return Math.min(sealers, Math.max(2, Math.floor((sealers - 1) / 3) + 1))
+  return Math.min(sealers, Math.max(2, maxFaulty(sealers) + 1))
 }
 
 function settleAll(wanted: Wanted | undefined, isHeld: boolean): void {

@@ -1,6 +1,7 @@
 import { LruMap } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import { type CompletePool } from '@bcos-ts/protocol/internal/parts'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type { Hazard } from '@bcos-ts/protocol/ports'
 
 /** Number of transactions whose reports are kept. */
@@ -30,7 +31,7 @@ export class WorkReports {
     const report = `${hash}${hazard ?? ''}`
     const reporters = (this.#reporters.get(report) ?? new Set<NodeId>()).add(from)
     this.#reporters.set(report, reporters)
-    const liarsMax = this.#toleratesLiars ? Math.floor((sealers.length - 1) / 3) : 0
+    const liarsMax = this.#toleratesLiars ? maxFaulty(sealers.length) : 0
     if (reporters.size <= liarsMax) return
     // The transaction may come again, and then needs new reports.
     this.#reporters.delete(report)

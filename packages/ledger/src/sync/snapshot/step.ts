@@ -4,7 +4,7 @@
  * @module
  */
 import type { NodeId } from '@bcos-ts/protocol'
-import { faultyOf } from '../../chain/sealer-check.ts'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type { SnapshotPoint } from '../packet.ts'
 import {
   BLOCKS_PER_TASK_MAX,
@@ -106,7 +106,7 @@ function advance(state: JoinState, nowMs: number): JoinTransition {
 function look(state: JoinState, nowMs: number): JoinTransition {
   const { options, peers, refused, sinceMs } = state
   const highest = Math.max(0, ...Array.from(peers.values(), ({ height }) => height))
-  const isKnown = peers.size > faultyOf(options.genesisSealers)
+  const isKnown = peers.size > maxFaulty(options.genesisSealers.length)
   const isOver = nowMs - sinceMs > OFFERS_MS
   if (highest === 0 && refused.size > 0 && isOver) {
     return giveUp(state, 'all members have sent false data')
@@ -149,7 +149,7 @@ function candidates(state: JoinState): readonly Candidate[] {
   return [...points.values()]
     .filter(({ height }) => height >= options.blocksMin)
     .map((target) => ({ target, by: supporters(state, target) }))
-    .filter(({ by }) => by.length > faultyOf(options.genesisSealers))
+    .filter(({ by }) => by.length > maxFaulty(options.genesisSealers.length))
     .toSorted((a, b) => b.target.height - a.target.height)
 }
 
@@ -175,14 +175,14 @@ function confirm(state: JoinState, nowMs: number): JoinTransition {
   const { target, sealers } = state
   if (target === undefined) return stay(state)
   const by = supporters(state, target).filter((id) => sealers.includes(id))
-  if (by.length > faultyOf(sealers)) {
+  if (by.length > maxFaulty(sealers.length)) {
     return {
       state: { ...state, phase: 'waiting', work: 'pieces' },
       effects: [report({ type: 'confirmed', target, by }), prepare('pieces', target)],
     }
   }
   if (nowMs - state.sinceMs > OFFERS_MS) {
-    const needed = faultyOf(sealers) + 1
+    const needed = maxFaulty(sealers.length) + 1
     return giveUp(state, `${by.length} sealers confirm the snapshot, ${needed} are needed`)
   }
   return askOffers(state, nowMs)

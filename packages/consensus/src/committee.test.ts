@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { committeeOf, leaderOf, NOT_A_SEALER } from './committee.ts'
-import { maxFaulty, quorumOf } from './quorum.ts'
+import { maxFaulty, quorumOf } from './index.ts'
 
 const ids = ['0a', '0b', '0c', '0d', '0e'].map((part) => part.repeat(64))
 
