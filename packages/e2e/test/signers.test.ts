@@ -1,7 +1,7 @@
 /** One table of signature lists for every check of a block's signers. */
 import { fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import { checkSyncedBlock, committeeOf } from '@bcos-ts/consensus'
-import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { signersOf } from '@bcos-ts/light-client'
 import { type Block, type BlockSignature, type CryptoSuite, hashHeader } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
@@ -65,7 +65,9 @@ const VECTORS: readonly (readonly [name: string, list: string, acceptedBy: reado
 ]
 const SECP256K1_ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n
 
-describe.each([standardSuite, guomiSuite])('with the suite $name', (suite) => {
+const { standard, guomi } = await createNodeSuites()
+
+describe.each([standard, guomi])('with the suite $name', (suite) => {
   const keys = [1, 2, 3, 4, 5]
     .map((seed) => suite.keyPair(new Uint8Array(32).fill(seed)))
     .toSorted((a, b) => toHex(a.publicKey).localeCompare(toHex(b.publicKey)))
@@ -79,7 +81,7 @@ describe.each([standardSuite, guomiSuite])('with the suite $name', (suite) => {
 
   /** ECDSA has a second form with the negated `s`. The key that an SM2 signature carries is not verified. */
   function otherForm(signature: Uint8Array, mark: string): Uint8Array {
-    if (suite === guomiSuite) return signature.slice().fill(mark.charCodeAt(0), 64)
+    if (suite.name === 'guomi') return signature.slice().fill(mark.charCodeAt(0), 64)
     const negated = SECP256K1_ORDER - BigInt(`0x${toHex(signature.subarray(32, 64))}`)
     const s = fromHex(negated.toString(16).padStart(64, '0'))
     return Uint8Array.of(...signature.subarray(0, 32), ...s, signature[64]! ^ 1)
