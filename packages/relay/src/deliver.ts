@@ -3,6 +3,7 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
+import { hasReason } from '@bcos-ts/common/internal'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { encodeContents } from './encode.ts'
 import type { ChannelEnd } from './routes.ts'
@@ -57,9 +58,7 @@ async function runAfterPause(port: TargetPort, call: ContractCall): Promise<read
     try {
       return await port.run([call])
     } catch (error) {
-      const isPaused =
-        isBcosError(error, 'SDK_TRANSACTION_REFUSED') && error.message.includes('SenderPaused')
-      if (!isPaused || attempt === PAUSED_ATTEMPTS_MAX) throw error
+      if (!hasReason(error, 'senderPaused') || attempt === PAUSED_ATTEMPTS_MAX) throw error
     }
   }
 }

@@ -1,4 +1,5 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
+import { detailsOfText } from '@bcos-ts/common/internal'
 import { resultCodeMessage, statusMessage, TransactionStatus } from '@bcos-ts/protocol'
 import type { ContractError } from './contract/contract-error.ts'
 import type { SdkErrorCode } from './error-guide.ts'
@@ -39,13 +40,15 @@ export interface NoConnectionCause {
   readonly advice?: string | undefined
 }
 
-/** The node refused a request. Code and text are those of the node. */
+/** The node refused a request. Code and text are those of the node. `reason` can be `callCancelled`, `invalidCursor` or `tooManyUploads`. */
 export class RpcError extends SdkError<
   'SDK_RPC_ERROR',
-  { readonly method: string; readonly rpcCode: number }
+  { readonly method: string; readonly rpcCode: number; readonly reason?: string }
 > {
   constructor(method: string, rpcCode: number, message: string) {
-    super('SDK_RPC_ERROR', `${method}: ${message} (${rpcCode})`, { details: { method, rpcCode } })
+    super('SDK_RPC_ERROR', `${method}: ${message} (${rpcCode})`, {
+      details: { method, rpcCode, ...detailsOfText('SDK_RPC_ERROR', message) },
+    })
   }
 }
 

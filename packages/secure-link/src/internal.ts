@@ -3,3 +3,4 @@
  * @module
  */
 export { isAddressRange, isLoopback, shareOf, TrustedProxies } from './client-address.ts'
+export { serveLoopback } from './loopback-server.ts'

@@ -1,4 +1,5 @@
 import { BcosError, isBcosError, messageOf } from '@bcos-ts/common'
+import { hasReason } from '@bcos-ts/common/internal'
 import type { Operation, Problem } from './api/types.ts'
 import { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
 
@@ -71,7 +72,7 @@ export function unlessRefused(error: unknown): undefined {
 
 /** For `catch`: ignores every error but an outage. A contract of another member can also make a node cancel a call. */
 export function unlessOutage(error: unknown): undefined {
-  const isCancelled = /the call (?:was cancelled|needs more)/.test(messageOf(error))
+  const isCancelled = hasReason(error, 'callCancelled')
   if (isCancelled || problemOf(error).code !== 'SERVICE_UNAVAILABLE') return undefined
   throw error
 }

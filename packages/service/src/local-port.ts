@@ -2,17 +2,16 @@
  * One process at a time is the service of a folder. The other processes of its user reach it on a port of the loopback address.
  * @module
  */
-import { randomBytes, timingSafeEqual } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { readFileSync, rmSync } from 'node:fs'
-import { errorOf, messageOf, plainErrorOf, utf8 } from '@bcos-ts/common'
-import { readBody, sendJson, serveHttp } from '@bcos-ts/secure-link/http'
+import { errorOf, messageOf, type PlainError, plainErrorOf, recordOf } from '@bcos-ts/common'
+import { callLoopback } from '@bcos-ts/common/internal'
+import { serveLoopback } from '@bcos-ts/secure-link/internal'
 import type { RunningService, ServiceCall } from './call.ts'
 import { ServiceError } from './errors.ts'
 import { placesIn, writeDurably } from './store/files.ts'
 
 const BODY_BYTES_MAX = 2 ** 24
-/** Far above the longest wait of a request. */
-const DEADLINE_MS = 240_000
 
 /** Offers a service to other processes, until it is closed. */
 export async function shareService(
@@ -22,16 +21,15 @@ export async function shareService(
   const { address: file } = placesIn(folder)
   const token = `Bearer ${randomBytes(32).toString('hex')}`
   try {
-    const listener = await serveHttp({ host: '127.0.0.1', port: 0 }, async (exchange) => {
-      const given = utf8(exchange.request.headers.authorization ?? '')
-      if (given.length !== token.length || !timingSafeEqual(given, utf8(token)))
-        return sendJson(exchange, 401, {})
-      const call: ServiceCall = JSON.parse((await readBody(exchange.request, BODY_BYTES_MAX)) ?? '')
-      const answer = await service.answer(call).then(
-        (result) => ({ result }),
-        (error: unknown) => ({ error: plainErrorOf(error) }),
-      )
-      return sendJson(exchange, 200, answer)
+    const listener = await serveLoopback({
+      authorization: token,
+      bodyBytesMax: BODY_BYTES_MAX,
+      refuse: (status) => ({ status, body: {} }),
+      answer: (text) =>
+        service.answer(JSON.parse(text)).then(
+          (result) => ({ status: 200, body: { result } }),
+          (error: unknown) => ({ status: 200, body: { error: plainErrorOf(error) } }),
+        ),
     })
     const close = async (): Promise<void> => {
       rmSync(file, { force: true })
@@ -53,21 +51,14 @@ export async function shareService(
 
 /** The service that another process runs. `onLost` is called before a call fails because that process does not answer. */
 export function remoteService(folder: string, onLost: () => void): RunningService {
-  const post = async (
-    call: ServiceCall,
-  ): Promise<{ result?: unknown; error?: Parameters<typeof errorOf>[0] }> => {
+  const post = async (call: ServiceCall): Promise<{ result?: unknown; error?: PlainError }> => {
     const { port, token }: { port: number; token: string } = JSON.parse(
       readFileSync(placesIn(folder).address, 'utf8'),
     )
-    const response = await fetch(`http://127.0.0.1:${port}/`, {
-      method: 'POST',
-      headers: { Authorization: token },
-      body: JSON.stringify(call),
-      redirect: 'manual',
-      signal: AbortSignal.timeout(DEADLINE_MS),
-    })
-    if (!response.ok) throw new Error(`status ${response.status}`)
-    return JSON.parse(await response.text())
+    const target = { url: `http://127.0.0.1:${port}/`, authorization: token }
+    const { status, body } = await callLoopback(target, call)
+    if (status !== 200) throw new Error(`status ${status}`)
+    return recordOf(body)
   }
   return {
     close: async () => {},

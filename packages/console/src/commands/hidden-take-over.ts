@@ -2,7 +2,8 @@
  * The command with which a successor gets the hidden money of a retired account.
  * @module
  */
-import { equalBytes, isBcosError } from '@bcos-ts/common'
+import { equalBytes } from '@bcos-ts/common'
+import { hasReason } from '@bcos-ts/common/internal'
 import { HiddenWallet, publicViewingKey, releaseHiddenOffer } from '@bcos-ts/privacy'
 import { accountOfSuccessor } from '@bcos-ts/sdk'
 import type { Arguments } from '../arguments.ts'
@@ -34,8 +35,7 @@ async function takeOver(session: Session, args: Arguments): Promise<Output> {
   const before = await old.balance()
   // This also fails for a wrong key of the successor, before any money moves.
   await next.balance().catch((error: unknown) => {
-    if (!isBcosError(error, 'SDK_CALL_FAILED') || !error.message.includes('unknown account'))
-      throw error
+    if (!hasReason(error, 'unknownAccount')) throw error
     return next.open()
   })
   if (before.isPaused === true) await old.cancelKeyChange()

@@ -3,7 +3,7 @@
  * @module
  */
 import { fromHex, isBcosError } from '@bcos-ts/common'
-import { copyOfArgument } from '@bcos-ts/common/internal'
+import { copyOfArgument, hasReason } from '@bcos-ts/common/internal'
 import type { AbiItem, AbiValue, DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { HIDDEN_ASSET_ADDRESS as ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { InvalidPrivacyInputError, OldHiddenRulesError } from '../errors.ts'
@@ -202,7 +202,7 @@ export async function readAccount(
       outputs: ['bytes', 'bytes', 'bytes', 'uint256', 'uint256', 'bytes'],
     })
     .catch((error: unknown) => {
-      if (isBcosError(error, 'SDK_CALL_FAILED') && error.message.includes('unknown account'))
+      if (isBcosError(error) && hasReason(error, 'unknownAccount'))
         error.message += `: 0x${bareAddress(owner)} has opened none in "${asset}", or there is no such asset`
       throw error
     })

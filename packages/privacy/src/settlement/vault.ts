@@ -3,7 +3,7 @@
  * @module
  */
 import { concatBytes, EMPTY_BYTES, isBcosError, textToBytes } from '@bcos-ts/common'
-import { copyOfArgument } from '@bcos-ts/common/internal'
+import { copyOfArgument, hasReason } from '@bcos-ts/common/internal'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { InvalidPrivacyInputError } from '../errors.ts'
@@ -132,10 +132,7 @@ async function restrictionsOf(
 
 /** The code of a token can exceed the time or memory that a node gives to a call. That must not stop an audit. */
 export function isCancelled(error: unknown): boolean {
-  return (
-    isBcosError(error, 'SDK_RPC_ERROR') &&
-    /the call (?:was cancelled|needs more)/.test(error.message)
-  )
+  return isBcosError(error, 'SDK_RPC_ERROR') && hasReason(error, 'callCancelled')
 }
 
 /** `undefined` unless a token or the coin backs the asset. */

@@ -11,6 +11,7 @@ import {
   systemTimers,
   type Timers,
 } from '@bcos-ts/common'
+import { hasReason } from '@bcos-ts/common/internal'
 import { NoConnectionError } from '../errors.ts'
 import type { PushTransport, Transport } from '../transport.ts'
 import { hasLeft } from './refusal.ts'
@@ -95,7 +96,7 @@ function waitMsOf(error: unknown): number | undefined {
     rpcCode === OVER_RATE ||
     retryAfterMs !== undefined ||
     (rpcCode === ETHEREUM_LIMIT && /QPS|\brate\b|too many requests/i.test(message)) ||
-    (wasSent === false && message.includes('status 429'))
+    (wasSent === false && hasReason(error, 'tooManyRequests'))
   if (!isOverRate) return undefined
   return Number(/try again in (\d+) ms/.exec(message)?.[1] ?? retryAfterMs ?? 0)
 }

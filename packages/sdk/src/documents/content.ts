@@ -2,8 +2,8 @@
  * Moves the content of a document between a program and its own node, a piece at a time.
  * @module
  */
-import { concatBytes, fromHex, messageOf, sleep, systemRandom, to0x, utf8 } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { concatBytes, fromHex, sleep, systemRandom, to0x, utf8 } from '@bcos-ts/common'
+import { bytesArgument, hasReason } from '@bcos-ts/common/internal'
 import {
   decodeManifest,
   DOCUMENT_BYTES_MAX,
@@ -117,7 +117,7 @@ export class Upload {
       try {
         return await this.#client.request('beginDocument', account, to0x(manifest))
       } catch (error) {
-        if (count === ATTEMPTS_MAX || !messageOf(error).includes('uploads are open')) throw error
+        if (count === ATTEMPTS_MAX || !hasReason(error, 'tooManyUploads')) throw error
         await sleep(this.#client.timers, BUSY_MS)
       }
     }

@@ -1,4 +1,5 @@
-import { bareHex, concatBytes, isBcosError, recordOf, toHex } from '@bcos-ts/common'
+import { bareHex, concatBytes, recordOf, toHex } from '@bcos-ts/common'
+import { hasReason } from '@bcos-ts/common/internal'
 import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import {
@@ -154,8 +155,7 @@ export class Documents {
     try {
       return decodeDocumentRetention(await this.#view('retention()', 'string'))
     } catch (error) {
-      if (isBcosError(error, 'SDK_CALL_FAILED') && error.message.includes('no such function'))
-        return undefined
+      if (hasReason(error, 'noSuchFunction')) return undefined
       throw error
     }
   }

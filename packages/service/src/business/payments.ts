@@ -2,7 +2,8 @@
  * Payments that have happened, with the amounts that the viewing keys of the member read, and their evidence.
  * @module
  */
-import { messageOf, toHex } from '@bcos-ts/common'
+import { toHex } from '@bcos-ts/common'
+import { hasReason } from '@bcos-ts/common/internal'
 import { discloseAuditedPayment, HiddenWallet, publicViewingKey } from '@bcos-ts/privacy'
 import {
   countRecords,
@@ -129,7 +130,7 @@ export async function listPayments(
   const page = await group.client.index
     .transfers({ ...filter, party, fromBlock: block, toBlock: block })
     .catch((error: unknown) => {
-      if (/cursor/.test(messageOf(error)))
+      if (hasReason(error, 'invalidCursor'))
         fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
       throw error
     })
