@@ -1983,6 +1983,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../rpc
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
@@ -2017,9 +2020,6 @@ importers:
       '@bcos-ts/privacy':
         specifier: workspace:^
         version: link:../privacy
-      '@bcos-ts/rpc':
-        specifier: workspace:^
-        version: link:../rpc
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud

@@ -72,6 +72,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
   service: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'secure-link', 'shell'],
   web: [
+    'rpc',
     'service',
     'indexer',
     'common',

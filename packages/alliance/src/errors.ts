@@ -48,8 +48,9 @@ export class UntrustedError extends AllianceError<
 
 /** A statement that all members ignore. */
 export class RefusedError extends AllianceError<'ALLIANCE_REFUSED', { readonly reason: string }> {
-  constructor(reason: string) {
-    super('ALLIANCE_REFUSED', `the alliance does not accept this: ${reason}`, {
+  /** `text` explains a `reason` that is a name for programs, such as `wrongWords`. */
+  constructor(reason: string, text: string = reason) {
+    super('ALLIANCE_REFUSED', `the alliance does not accept this: ${text}`, {
       details: { reason },
     })
   }

@@ -2,7 +2,15 @@
  * What only other packages of bcos-ts use. It can change in any release.
  * @module
  */
+export { completeControl } from './control/complete-control.ts'
 export { type Founding, invitePartner, invitePartners, partnersOf } from './control/founding.ts'
+export {
+  type CompleteControl,
+  readAccountInGroup,
+  type WebCall,
+  webCallOf,
+} from './control/methods.ts'
+export { Fields } from './log/fields.ts'
 export { SINCE } from './log/notes.ts'
 export { NO_BYTES, type PhraseName, sentenceOf } from './inbox/item.ts'
 export {

@@ -39,7 +39,10 @@ describe('the inbox', () => {
     const words = phraseOf(log.lastId)
     expect(JSON.stringify(await at(b).inbox())).not.toContain(words)
     expect(await textsOf(authority)).toEqual([])
-    await expect(answerFirst(b, true, 'other words')).rejects.toThrow('not the words')
+    await expect(answerFirst(b, true, 'other words')).rejects.toMatchObject({
+      message: expect.stringContaining('not the words'),
+      details: { reason: 'wrongWords' },
+    })
     const [before] = await itemsOf(c)
     expect(await answerFirst(b, true, words)).toEqual({
       status: 'counted',

@@ -17,4 +17,5 @@ export {
 } from './access/rights.ts'
 export { checkTlsPair } from './access/tls-chain.ts'
 export { type TokenEntry, TokenFolder } from './access/token-folder.ts'
+export { type BuiltInMethod, methods } from './methods/index.ts'
 export { parseOrigin } from './web-origins.ts'

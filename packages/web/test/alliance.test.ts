@@ -102,6 +102,11 @@ describe('calls for the agent of an organisation', () => {
       400,
       { method: 'changeRole', input: { groups: [], member: 'b', role: '' } },
     ],
+    [
+      'a flag that is no boolean',
+      400,
+      { method: 'changeRole', input: { groups: [], member: 'b', role: 'none', isWriter: 'yes' } },
+    ],
     ['a list of other things', 400, { method: 'answer', input: { groups: [1], isYes: true } }],
   ])('are refused for %s', async (_, status, request) => {
     const reply = await call(request)
@@ -114,6 +119,20 @@ describe('calls for the agent of an organisation', () => {
     const reply = await call({ method: 'invite', input: { name: 'bank b', hours: 24 } })
     expect(reply.status).toBe(400)
     expect(JSON.parse(reply.body).reason).toContain('"bank b" is not a name')
+    expect(JSON.parse(reply.body)).toMatchObject({
+      code: 'ALLIANCE_REFUSED',
+      details: { reason: '"bank b" is not a name' },
+    })
+  })
+
+  it.each([
+    ['inbox', { result: { items: [], moreFrom: [], unread: [] } }],
+    ['history', { result: [] }],
+    ['registerKey', { result: {} }],
+    ['rename', { reason: expect.stringContaining('lacks the method rename') }],
+  ])('answer %s, which an older control lacks', async (method, answer) => {
+    const reply = await call({ method, input: { account: 'a', group: 2, displayName: 'A' } })
+    expect(JSON.parse(reply.body)).toMatchObject(answer)
   })
 })
 

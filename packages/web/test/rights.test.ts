@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { agentClient, type AllianceControl } from '@bcos-ts/alliance'
+import { methods } from '@bcos-ts/rpc/internal'
 import { type HttpListener, readBody, sendJson, serveHttp } from '@bcos-ts/secure-link/http'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { methods } from '../../rpc/src/methods/index.ts'
 import { startWebConsole, WEB_ROLES, type WebConsole } from '../src/index.ts'
 import { cookieOf, send } from './support.ts'
 
@@ -32,18 +32,13 @@ const ask = (role: string, path: string, request?: unknown) =>
     ...(request !== undefined && { body: JSON.stringify(request) }),
   })
 
+const REFUSAL =
+  /^\{"reason":"(?:login"|this needs the role|the console does not pass|there is nothing)/
+
 async function rolesOf(path: string, request?: unknown): Promise<string> {
-  const roles: string[] = []
-  for (const role of cookies.keys()) {
-    const { body } = await ask(role, path, request)
-    if (
-      !/^\{"reason":"(?:login"|this needs the role|the console does not pass|there is nothing)/.test(
-        body,
-      )
-    )
-      roles.push(role)
-  }
-  return roles.join(' ')
+  const roles = [...cookies.keys()]
+  const replies = await Promise.all(roles.map((role) => ask(role, path, request)))
+  return roles.filter((_, at) => !REFUSAL.test(replies[at]!.body)).join(' ')
 }
 
 async function logInAll(): Promise<void> {

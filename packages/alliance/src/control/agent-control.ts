@@ -1,4 +1,5 @@
 import { type Clock, isBcosError, isHex, type RandomSource } from '@bcos-ts/common'
+import type { ErrorReason } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { register, registeredAccounts, type Registrar, runningGroup } from '../agent/accounts.ts'
 import type { AllianceAgent } from '../agent/agent.ts'
@@ -210,10 +211,13 @@ export class AgentControl implements AllianceControl {
       )
     }
     if (isFor && !isPhraseOf(id, words)) {
+      if (words.trim() === '')
+        throw new RefusedError(
+          `an approval needs the words or digits that ${candidate.name} reads to you`,
+        )
       throw new RefusedError(
-        words.trim() === ''
-          ? `an approval needs the words or digits that ${candidate.name} reads to you`
-          : `these are not the words of the request; ask ${candidate.name} again, and decline it if they still differ`,
+        'wrongWords' satisfies ErrorReason,
+        `these are not the words of the request; ask ${candidate.name} again, and decline it if they still differ`,
       )
     }
     await this.#declare({ kind: 'vote', request: id, isFor })

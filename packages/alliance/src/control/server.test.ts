@@ -1,14 +1,17 @@
 import { once } from 'node:events'
 import { request } from 'node:http'
 import { systemRandom, utf8 } from '@bcos-ts/common'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { readBody, sendJson, serveHttp } from '@bcos-ts/secure-link/http'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { RefusedError } from '../errors.ts'
 import { controlClient } from './client.ts'
 import type { AllianceControl } from './control.ts'
 import { ControlServer } from './server.ts'
 
 const removed: string[] = []
 const target = { url: '', token: '', noAnswer: (cause: unknown) => new Error(String(cause)) }
-const control: Pick<AllianceControl, 'remove'> = {
+const control: Pick<AllianceControl, 'remove' | 'vote'> = {
+  vote: () => Promise.reject(new RefusedError('wrongWords', 'they differ')),
   remove: async ({ member }) => void removed.push(member),
 }
 const server = new ControlServer({
@@ -47,4 +50,44 @@ it('refuses a wrong token and an unknown method', async () => {
   ).rejects.toThrow('a token is needed')
   await expect(controlClient(target).view()).rejects.toMatchObject({ code: 'ALLIANCE_REFUSED' })
   expect(removed).toEqual([])
+})
+
+const VOTE = { request: 'ab', isFor: true }
+
+it('passes the reason of a refusal, beside the code and message that a client of 0.2.0 reads', async () => {
+  await expect(controlClient(target).vote(VOTE)).rejects.toMatchObject({
+    details: { reason: 'wrongWords' },
+  })
+  const headers = { Authorization: `Bearer ${target.token}` }
+  const answer = await fetch(`${target.url}/vote`, {
+    method: 'POST',
+    headers,
+    body: JSON.stringify(VOTE),
+  })
+  expect([answer.status, await answer.json()]).toMatchObject([
+    400,
+    {
+      error: {
+        code: 'ALLIANCE_REFUSED',
+        message: 'the alliance does not accept this: they differ',
+      },
+    },
+  ])
+})
+
+it('calls an agent of 0.2.0, and finds the reason in its text', async () => {
+  const error = { code: 'ALLIANCE_REFUSED', message: 'these are not the words of the request' }
+  const received: unknown[] = []
+  const older = await serveHttp({ host: '127.0.0.1', port: 0 }, async (exchange) => {
+    const { url, headers } = exchange.request
+    received.push(url, headers.authorization, await readBody(exchange.request, 1000))
+    sendJson(exchange, 400, { error })
+  })
+  onTestFinished(() => older.stop())
+  const client = controlClient({ ...target, url: `http://127.0.0.1:${older.port}`, token: 'a' })
+  await expect(client.vote(VOTE)).rejects.toMatchObject({
+    ...error,
+    details: { reason: 'wrongWords' },
+  })
+  expect(received).toEqual(['/vote', 'Bearer a', '{"request":"ab","isFor":true}'])
 })

@@ -30,6 +30,11 @@ export class Fields {
     return typeof value === 'boolean' ? value : this.#fail(name)
   }
 
+  /** A boolean that is `false` when it is missing or `null`. */
+  flag(name: string): boolean {
+    return this.has(name) && this.#values[name] !== null && this.boolean(name)
+  }
+
   inner(name: string): Fields {
     return new Fields(this.#values[name])
   }

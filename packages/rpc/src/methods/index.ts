@@ -16,16 +16,31 @@ import * as tables from './tables.ts'
 import { getTransactionTrace } from './trace.ts'
 import * as transactions from './transactions.ts'
 
-type BuiltInMethod = Declaration & RoutedMethod
+/** A row of the table. */
+export type BuiltInMethod = Declaration &
+  RoutedMethod & {
+    /** The web console passes a method by its `access`. `none`: it does not pass it. `upload`: only for those who may send documents. */
+    readonly web?: 'none' | 'upload'
+  }
 
 const TABLE: Readonly<Record<string, BuiltInMethod>> = {
   addPeers: { access: 'management', target: 'node', method: peers.addPeers },
-  beginDocument: { access: 'documents', target: 'group', method: documents.beginDocument },
+  beginDocument: {
+    access: 'documents',
+    web: 'upload',
+    target: 'group',
+    method: documents.beginDocument,
+  },
   call: { access: 'read', target: 'group', method: execution.call },
-  checkDocuments: { access: 'documents', target: 'group', method: documents.checkDocuments },
+  checkDocuments: {
+    access: 'documents',
+    web: 'none',
+    target: 'group',
+    method: documents.checkDocuments,
+  },
   erasePeers: { access: 'management', target: 'node', method: peers.erasePeers },
   generateGroup: { access: 'management', target: 'node', method: groups.generateGroup },
-  getBalance: { access: 'read', target: 'group', method: chain.getBalance },
+  getBalance: { access: 'read', web: 'none', target: 'group', method: chain.getBalance },
   getBatchReceiptsByBlockHashAndRange: {
     access: 'read',
     target: 'group',
@@ -65,6 +80,7 @@ const TABLE: Readonly<Record<string, BuiltInMethod>> = {
   getPeers: { access: 'node', target: 'node', method: node.getPeers },
   getPendingTransactions: {
     access: 'node',
+    web: 'none',
     target: 'group',
     method: transactions.getPendingTransactions,
   },
@@ -111,18 +127,24 @@ const TABLE: Readonly<Record<string, BuiltInMethod>> = {
   },
   getTransactionTimes: {
     access: 'node',
+    web: 'none',
     target: 'group',
     method: transactions.getTransactionTimes,
   },
   getTransactionTrace: { access: 'trace', target: 'group', method: getTransactionTrace },
-  putDocumentPiece: { access: 'documents', target: 'group', method: documents.putDocumentPiece },
+  putDocumentPiece: {
+    access: 'documents',
+    web: 'upload',
+    target: 'group',
+    method: documents.putDocumentPiece,
+  },
   queryGroupStatus: {
     access: 'node',
     target: 'node',
     namesGroup: true,
     method: groups.queryGroupStatus,
   },
-  queryPeers: { access: 'node', target: 'node', method: node.queryPeers },
+  queryPeers: { access: 'node', web: 'none', target: 'node', method: node.queryPeers },
   recoverGroup: {
     access: 'management',
     target: 'node',
@@ -135,10 +157,11 @@ const TABLE: Readonly<Record<string, BuiltInMethod>> = {
     namesGroup: true,
     method: groups.removeGroup,
   },
-  rpc_modules: { access: 'read', target: 'node', method: node.rpcModules },
+  rpc_modules: { access: 'read', web: 'none', target: 'node', method: node.rpcModules },
   sendRawTransaction: { access: 'send', target: 'intake', method: execution.sendRawTransaction },
   sendRawTransactionAndGetProof: {
     access: 'send',
+    web: 'none',
     target: 'intake',
     method: execution.sendRawTransactionAndGetProof,
   },
@@ -151,6 +174,7 @@ const TABLE: Readonly<Record<string, BuiltInMethod>> = {
   stopGroup: { access: 'management', target: 'node', namesGroup: true, method: groups.stopGroup },
 }
 
+/** The built-in methods of the dialect 2.x, by name. */
 export const methods: ReadonlyMap<string, BuiltInMethod> = new Map<string, BuiltInMethod>([
   ...Object.entries(TABLE),
   ...Object.entries(indexMethods).map(

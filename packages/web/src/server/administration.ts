@@ -4,7 +4,7 @@
  */
 import { UsageError } from '@bcos-ts/shell'
 import type { ActionLog } from './action-log.ts'
-import type { Route } from './caller.ts'
+import type { DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
 import type { PasswordFile } from './password-file.ts'
@@ -18,10 +18,11 @@ export function administrationRoutes(
   log: ActionLog,
   passwords: PasswordFile | undefined,
   tokens: Tokens | undefined,
-): readonly (readonly [string, Route])[] {
+): readonly DeclaredRoute[] {
   return [
     [
       'GET /api/actions',
+      'administrator',
       async (exchange) => {
         const before = exchange.url.searchParams.get('before') ?? ''
         const page = await log.read(/^\d{1,15}$/.test(before) ? Number(before) : undefined)
@@ -30,11 +31,16 @@ export function administrationRoutes(
     ],
     [
       'GET /api/users',
+      'administrator',
       async (exchange) => sendJson(exchange, 200, (await passwords?.users()) ?? []),
     ],
-    ['POST /api/users', changeUser(passwords)],
-    ['GET /api/tokens', async (exchange) => sendJson(exchange, 200, (await tokens?.list()) ?? [])],
-    ['POST /api/tokens', changeToken(tokens)],
+    ['POST /api/users', 'administrator', changeUser(passwords)],
+    [
+      'GET /api/tokens',
+      'administrator',
+      async (exchange) => sendJson(exchange, 200, (await tokens?.list()) ?? []),
+    ],
+    ['POST /api/tokens', 'administrator', changeToken(tokens)],
   ]
 }
 

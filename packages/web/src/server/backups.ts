@@ -3,7 +3,7 @@
  * @module
  */
 import { type Clock, messageOf } from '@bcos-ts/common'
-import type { Route } from './caller.ts'
+import type { DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 
 const MINUTE_MS = 60_000
@@ -43,7 +43,7 @@ const withoutSecrets = (text: string): string =>
 export function backupRoutes(
   backups: MemberBackups | undefined,
   clock: Clock,
-): readonly (readonly [string, Route])[] {
+): readonly DeclaredRoute[] {
   let isRunning = false
   let failure: { readonly message: string; readonly ms: number } | undefined
   const show: Route = async (exchange) => {
@@ -77,7 +77,7 @@ export function backupRoutes(
     return sendJson(exchange, 200, {})
   }
   return [
-    ['GET /api/backups', show],
-    ['POST /api/backups', start],
+    ['GET /api/backups', 'operator', show],
+    ['POST /api/backups', 'operator', start],
   ]
 }

@@ -1,7 +1,7 @@
 import { messageOf } from '@bcos-ts/common'
 import type { Action, ActionLog } from './action-log.ts'
 import { type Exchange, sendJson } from './exchange.ts'
-import { mayDo, rolesFor, type WebUser } from './roles.ts'
+import { mayDo, type NeededRole, rolesFor, type WebUser } from './roles.ts'
 
 type Details = Action['details']
 
@@ -26,11 +26,11 @@ export class Caller {
     return new Caller(this.#exchange, user, this.#log, this.address)
   }
 
-  /** Whether the table of roles allows an operation. If not, the request has been answered. */
-  async permit(operation: string): Promise<boolean> {
+  /** Whether the user has the role for an operation. If not, the request has been answered. */
+  async permit(operation: string, needed: NeededRole): Promise<boolean> {
     if (this.user === undefined) sendJson(this.#exchange, 401, { reason: 'login' })
-    else if (mayDo(this.user.role, operation)) return true
-    else await this.refuse(`this needs the role ${rolesFor(operation)}`, { operation })
+    else if (mayDo(this.user.role, needed)) return true
+    else await this.refuse(`this needs the role ${rolesFor(needed)}`, { operation })
     return false
   }
 
@@ -58,5 +58,8 @@ export class Caller {
   }
 }
 
-/** Answers a request that the table of roles has allowed. */
+/** Answers a request of a caller who has the role of the route. */
 export type Route = (exchange: Exchange, caller: Caller) => void | Promise<void>
+
+/** A route under its name, such as `GET /api/names`. A `public` one needs no login. */
+export type DeclaredRoute = readonly [name: string, role: NeededRole | 'public', route: Route]

@@ -1,4 +1,4 @@
-import type { AllianceControl } from '@bcos-ts/alliance'
+import type { CompleteControl } from '@bcos-ts/alliance/internal'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { createEvidence } from '@bcos-ts/sdk'
 import type { Route } from './caller.ts'
@@ -12,7 +12,7 @@ const SUCCESSOR_WAIT_MS = 2000
 /** Makes evidence for `{ group, hash, abi }`. The ABI is that of the called contract as JSON text, or empty. */
 export function evidenceRoute(
   node: NodeProxy,
-  alliance: (() => AllianceControl) | undefined,
+  alliance: (() => CompleteControl) | undefined,
 ): Route {
   return (exchange, caller) =>
     answerInput(exchange, async (input) => {
@@ -32,12 +32,12 @@ export function evidenceRoute(
 
 /** The organisations of the sender and of the nodes. Evidence is complete without them. */
 async function namesOf(
-  alliance: (() => AllianceControl) | undefined,
+  alliance: (() => CompleteControl) | undefined,
   sender: string,
   group: number,
 ): Promise<Readonly<Record<string, string>>> {
   try {
-    const { organisations = [] } = (await alliance?.().directory?.()) ?? {}
+    const { organisations = [] } = (await alliance?.().directory()) ?? {}
     const names = organisations.flatMap(({ displayName, nodeIds, accounts }) => {
       const isSender = accounts.some(
         (one) => one.address === sender && (one.group ?? group) === group,

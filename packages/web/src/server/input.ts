@@ -1,5 +1,6 @@
 import { RefusedError } from '@bcos-ts/alliance'
-import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
+import { Fields } from '@bcos-ts/alliance/internal'
+import { type BcosError, isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 
 const BODY_BYTES_MAX = 65_536
@@ -16,6 +17,11 @@ export class Input {
   /** The members for the log of actions: all but secrets. */
   logged(): Readonly<Record<string, unknown>> {
     return Object.fromEntries(Object.entries(this.#members).filter(([name]) => !SECRET.test(name)))
+  }
+
+  /** The same members, for the checks of the agent's methods. */
+  fields(): Fields {
+    return new Fields(this.#members)
   }
 
   inner(name: string): Input {
@@ -57,10 +63,11 @@ function isText(value: unknown): value is string {
   return typeof value === 'string'
 }
 
-/** Passes the JSON of a request to `answer`. A request that is too long, or a typed error, is answered with its reason. */
+/** Passes the JSON of a request to `answer`. A request that is too long, or a typed error, is answered with its reason, and with the members of `furtherOf`. */
 export async function answerInput(
   exchange: Exchange,
   answer: (input: Input) => Promise<void>,
+  furtherOf?: (error: BcosError) => object,
 ): Promise<void> {
   const body = await readBody(exchange.request, BODY_BYTES_MAX)
   if (body === undefined) return sendJson(exchange, 413, { reason: 'the request is too long' })
@@ -68,7 +75,7 @@ export async function answerInput(
     return await answer(new Input(parseJsonText(body)))
   } catch (error) {
     if (!isBcosError(error)) throw error
-    return sendJson(exchange, 400, { reason: error.message })
+    return sendJson(exchange, 400, { reason: error.message, ...furtherOf?.(error) })
   }
 }
 

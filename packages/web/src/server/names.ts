@@ -4,11 +4,12 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { AllianceControl, AllianceDirectory, NamedOrganisation } from '@bcos-ts/alliance'
+import type { AllianceDirectory, NamedOrganisation } from '@bcos-ts/alliance'
+import type { CompleteControl } from '@bcos-ts/alliance/internal'
 import { isBcosError, recordOf } from '@bcos-ts/common'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { UsageError } from '@bcos-ts/shell'
-import type { Route } from './caller.ts'
+import type { DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
 import { readJsonFile } from './json-file.ts'
@@ -29,8 +30,8 @@ interface OwnName {
 
 export async function nameRoutes(
   folder: string | undefined,
-  alliance: (() => AllianceControl) | undefined,
-): Promise<readonly (readonly [string, Route])[]> {
+  alliance: (() => CompleteControl) | undefined,
+): Promise<readonly DeclaredRoute[]> {
   const file = folder && join(folder, 'names.json')
   let own = await readNames(file)
   let agreed: AllianceDirectory = { groups: [], organisations: [] }
@@ -38,7 +39,7 @@ export async function nameRoutes(
   const read: Route = async (exchange) => {
     let problem: string | undefined
     try {
-      agreed = (await alliance?.().directory?.()) ?? agreed
+      agreed = (await alliance?.().directory()) ?? agreed
     } catch (error) {
       if (!isBcosError(error)) throw error
       problem = error.message
@@ -71,8 +72,8 @@ export async function nameRoutes(
       sendJson(exchange, 200, {})
     })
   return [
-    ['GET /api/names', read],
-    ['POST /api/names', change],
+    ['GET /api/names', 'viewer', read],
+    ['POST /api/names', 'administrator', change],
   ]
 }
 

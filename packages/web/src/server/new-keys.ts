@@ -3,11 +3,12 @@
  * @module
  */
 import { createHash } from 'node:crypto'
-import type { Route } from './caller.ts'
+import type { DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
 import { mayDo } from './roles.ts'
 
+const KEEPING_ROLE = 'developer'
 const KEY_FILE =
   /^-----BEGIN [A-Z ]*PRIVATE KEY-----[\w\s+/=]{1,2000}-----END [A-Z ]*PRIVATE KEY-----\s*$/
 
@@ -19,10 +20,10 @@ export interface KeyBackups {
 }
 
 /** A browser sends a key only after the first route has said that it will be backed up. */
-export function keyRoutes(backups: KeyBackups | undefined): readonly (readonly [string, Route])[] {
+export function keyRoutes(backups: KeyBackups | undefined): readonly DeclaredRoute[] {
   const ask: Route = (exchange, { user }) => {
     const isKept =
-      backups?.hasBackups() === true && user !== undefined && mayDo(user.role, 'POST /api/keys')
+      backups?.hasBackups() === true && user !== undefined && mayDo(user.role, KEEPING_ROLE)
     sendJson(exchange, 200, { isKept })
   }
   const keep: Route = (exchange, caller) =>
@@ -37,7 +38,7 @@ export function keyRoutes(backups: KeyBackups | undefined): readonly (readonly [
       return sendJson(exchange, 200, {})
     })
   return [
-    ['GET /api/keys', ask],
-    ['POST /api/keys', keep],
+    ['GET /api/keys', 'viewer', ask],
+    ['POST /api/keys', KEEPING_ROLE, keep],
   ]
 }

@@ -5,62 +5,29 @@
 import { fromHex, isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
+import type { BuiltInMethod } from '@bcos-ts/rpc/internal'
 import type { Caller } from './caller.ts'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 import type { NodeProxy } from './node-proxy.ts'
+import type { NeededRole } from './roles.ts'
 
-const READING: readonly string[] = [
-  'call',
-  'getBatchReceiptsByBlockHashAndRange',
-  'getBatchReceiptsByBlockNumberAndRange',
-  'getBlockByHash',
-  'getBlockByNumber',
-  'getBlockHashByNumber',
-  'getBlockHeaderByHash',
-  'getBlockHeaderByNumber',
-  'getBlockLanes',
-  'getBlockNumber',
-  'getClientVersion',
-  'getCode',
-  'getConsensusProgress',
-  'getConsensusStatus',
-  'getDocumentCopies',
-  'getEpochSealersList',
-  'getExecutionDifference',
-  'getExtensions',
-  'getGroupList',
-  'getGroupPeers',
-  'getNodeIDList',
-  'getNodeInfo',
-  'getObserverList',
-  'getPbftView',
-  'getPeers',
-  'getPendingTxSize',
-  'getSealerList',
-  'getSyncStatus',
-  'getSystemConfigByKey',
-  'getTableRows',
-  'getTables',
-  'getTotalTransactionCount',
-  'getTransactionByBlockHashAndIndex',
-  'getTransactionByBlockNumberAndIndex',
-  'getTransactionByHash',
-  'getTransactionByHashWithProof',
-  'getTransactionReceipt',
-  'getTransactionTrace',
-  'getTransactionReceiptByHashWithProof',
-  'queryGroupStatus',
-]
-const SUBMITTING: readonly string[] = ['sendRawTransaction', 'sendRawTransactionAndHold']
-const UPLOADING: readonly string[] = ['beginDocument', 'putDocumentPiece']
-const OF_CONTENT: readonly string[] = [...UPLOADING, 'getDocumentPiece']
-const PASSED: ReadonlySet<string> = new Set([
-  ...READING,
-  ...Object.values(INDEX_METHODS),
-  ...SUBMITTING,
-  ...OF_CONTENT,
-])
+type Kind = 'read' | 'submit' | 'upload' | 'documents'
+
+/** The kind of a request follows from the `access` of its method, unless the method declares `web`. */
+const KINDS: Readonly<Record<BuiltInMethod['access'], Kind | 'none'>> = {
+  read: 'read',
+  node: 'read',
+  trace: 'read',
+  send: 'submit',
+  documents: 'documents',
+  management: 'none',
+}
+const ROLES: Readonly<Record<Kind, NeededRole>> = {
+  read: 'viewer',
+  submit: 'developer',
+  upload: ['developer', 'clerk'],
+  documents: ['developer', 'clerk', 'auditor'],
+}
 const BATCH_MAX = 200
 /** Transactions have up to 8 MB, in hexadecimal digits. */
 const BODY_BYTES_MAX = 16_777_216
@@ -75,9 +42,19 @@ export async function forwardRequests(
   if (body === undefined) return sendJson(exchange, 413, { reason: 'the request is too long' })
   const checked = checkRequests(body)
   if ('refusal' in checked) return caller.refuse(checked.refusal)
-  const submitted = checked.requests.filter(({ method }) => SUBMITTING.includes(String(method)))
-  if (!(await caller.permit(submitted.length > 0 ? 'rpc submit' : 'rpc read'))) return undefined
-  if (!(await permitContent(caller, checked.requests))) return undefined
+  // The table comes with the code of the methods, for which the start of the console should not wait.
+  const { methods } = await import('@bcos-ts/rpc/internal')
+  const submitted: Request[] = []
+  for (const request of checked.requests) {
+    const kind = kindOf(
+      typeof request.method === 'string' ? methods.get(request.method) : undefined,
+    )
+    if (kind === 'none')
+      return caller.refuse(`the console does not pass the method ${JSON.stringify(request.method)}`)
+    if (!(await caller.permit(`rpc ${kind}`, ROLES[kind]))) return undefined
+    if (kind === 'submit') submitted.push(request)
+  }
+  await notePieces(caller, checked.requests)
   const transactions = submitted
     .map(({ params }) => transactionIn(params))
     .filter((one) => one !== undefined)
@@ -86,11 +63,12 @@ export async function forwardRequests(
   return node.forward(exchange, checked.text)
 }
 
+function kindOf(method: BuiltInMethod | undefined): Kind | 'none' {
+  return method === undefined ? 'none' : (method.web ?? KINDS[method.access])
+}
+
 /** Every piece is logged, because a reader can skip any of them. */
-async function permitContent(caller: Caller, requests: readonly Request[]): Promise<boolean> {
-  if (!requests.some(({ method }) => OF_CONTENT.includes(String(method)))) return true
-  const isUpload = requests.some(({ method }) => UPLOADING.includes(String(method)))
-  if (!(await caller.permit(isUpload ? 'rpc upload' : 'rpc documents'))) return false
+async function notePieces(caller: Caller, requests: readonly Request[]): Promise<void> {
   const read = requests.flatMap(({ method, params }) => {
     if (method !== 'getDocumentPiece' || !Array.isArray(params)) return []
     const [group, id, piece] = params
@@ -99,7 +77,6 @@ async function permitContent(caller: Caller, requests: readonly Request[]): Prom
     return [{ group, id, piece }]
   })
   if (read.length > 0) await caller.note('document', ...read)
-  return true
 }
 
 /** What the log says about a transaction. Its signature fits only one of the suites. */
@@ -139,10 +116,6 @@ function checkRequests(body: string): CheckedRequests {
     return { refusal: `a batch has 1 to ${BATCH_MAX} requests` }
   }
   const requests = all.map(requestOf)
-  const refused = requests.find(({ method }) => typeof method !== 'string' || !PASSED.has(method))
-  if (refused !== undefined) {
-    return { refusal: `the console does not pass the method ${JSON.stringify(refused.method)}` }
-  }
   return { requests, text: JSON.stringify(Array.isArray(parsed) ? requests : requests[0]) }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Who may do what. Every request passes this table.
+ * The roles of users. Each route and each method of the agent declares the one that it needs.
  * @module
  */
 
@@ -32,62 +32,8 @@ export interface WebUser {
   readonly isProgram?: boolean
 }
 
-/** The routes that need no login. */
-export const PUBLIC_ROUTES: ReadonlySet<string> = new Set([
-  'POST /api/login',
-  'POST /api/logout',
-  'GET /api/session',
-  'GET /api/oidc/start',
-  'GET /api/oidc/callback',
-  'GET /metrics',
-])
-
-/**
- * The least role for a route, for the requests to the node (`requests.ts` sorts them), and for a call of the agent.
- * Whatever has no line here is only for administrators. A call that a viewer may not make is logged.
- */
-const LEAST_ROLES: ReadonlyMap<string, WebRole> = new Map<string, WebRole>([
-  ['GET /api/backups', 'operator'],
-  ['POST /api/backups', 'operator'],
-  ['GET /api/history', 'viewer'],
-  ['GET /api/keys', 'viewer'],
-  ['POST /api/keys', 'developer'],
-  ['GET /api/names', 'viewer'],
-  ['GET /api/setup', 'viewer'],
-  ['GET /api/sources', 'viewer'],
-  ['GET /api/times', 'viewer'],
-  ['GET /api/verify', 'viewer'],
-  ['POST /api/verify', 'developer'],
-  ['GET /solidity', 'viewer'],
-  ['POST /api/compile', 'viewer'],
-  ['POST /api/evidence', 'viewer'],
-  ['POST /api/examine', 'viewer'],
-
-  ['POST /api/rpc', 'viewer'],
-  ['rpc read', 'viewer'],
-  ['rpc submit', 'developer'],
-  ['rpc documents', 'developer'],
-  ['rpc upload', 'developer'],
-
-  ['POST /api/alliance', 'viewer'],
-  ['alliance directory', 'viewer'],
-  ['alliance history', 'viewer'],
-  ['alliance holdings', 'viewer'],
-  ['alliance inbox', 'viewer'],
-  ['alliance view', 'viewer'],
-  ['alliance registerKey', 'developer'],
-])
-
-function leastRoleOf(operation: string): WebRole {
-  return LEAST_ROLES.get(operation) ?? 'administrator'
-}
-
-/** What a role may do beyond {@link LEAST_ROLES}. */
-const FURTHER: Readonly<Partial<Record<WebRole, readonly string[]>>> = {
-  clerk: ['rpc documents', 'rpc upload'],
-  auditor: ['rpc documents'],
-  operator: ['alliance decide'],
-}
+/** The roles that may do something, beside the administrator. `viewer` stands for all. */
+export type NeededRole = WebRole | readonly WebRole[]
 
 /** A developer has none, because it must not gain the money of the organisation with a new release. */
 const SERVICE_RIGHTS: Readonly<Record<WebRole, readonly Right[]>> = {
@@ -100,18 +46,13 @@ const SERVICE_RIGHTS: Readonly<Record<WebRole, readonly Right[]>> = {
   administrator: ['read', 'pay', 'contracts', 'manage'],
 }
 
-export function mayDo(role: WebRole, operation: string): boolean {
-  const least = leastRoleOf(operation)
-  return (
-    ['administrator', least].includes(role) ||
-    least === 'viewer' ||
-    FURTHER[role]?.includes(operation) === true
-  )
+export function mayDo(role: WebRole, needed: NeededRole): boolean {
+  return role === 'administrator' || [needed].flat().some((one) => one === role || one === 'viewer')
 }
 
 /** The roles that may do an operation, as text. */
-export function rolesFor(operation: string): string {
-  const roles = WEB_ROLES.filter((role) => mayDo(role, operation))
+export function rolesFor(needed: NeededRole): string {
+  const roles = WEB_ROLES.filter((role) => mayDo(role, needed))
   return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(roles)
 }
 

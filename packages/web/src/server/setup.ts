@@ -56,10 +56,13 @@ export interface Setup {
   forgetSecrets?(): void
 }
 
+/** Who may start the setup. */
+export const SETUP_ROLE = 'administrator'
+
 /** The state as a user sees it. Its secrets are only for those who could have started the setup. */
 export async function setupStateFor(caller: Caller, setup: Setup): Promise<SetupState> {
   const state = await setup.state()
-  const maySee = mayDo(caller.user?.role ?? 'viewer', 'POST /api/setup')
+  const maySee = mayDo(caller.user?.role ?? 'viewer', SETUP_ROLE)
   return maySee ? state : { ...state, invitations: undefined, recovery: undefined }
 }
 

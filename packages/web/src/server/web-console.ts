@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import type { AllianceControl } from '@bcos-ts/alliance'
+import { type CompleteControl, completeControl } from '@bcos-ts/alliance/internal'
 import {
   type Clock,
   type RandomSource,
@@ -19,7 +20,7 @@ import { Alerts } from './alerts/alerts.ts'
 import { alertRoutes } from './alerts/routes.ts'
 import { forwardCall } from './alliance-calls.ts'
 import { backupRoutes, type MemberBackups } from './backups.ts'
-import { Caller, type Route } from './caller.ts'
+import { Caller, type DeclaredRoute, type Route } from './caller.ts'
 import { serveCompiler, ServerCompiler, serveSources } from './compilers.ts'
 import { evidenceRoute } from './evidence.ts'
 import { type Exchange, sendJson } from './exchange.ts'
@@ -34,9 +35,9 @@ import { PasswordFile } from './password-file.ts'
 import type { Problem } from './problem.ts'
 import { makePrivateFolder } from './replace-file.ts'
 import { forwardRequests } from './requests.ts'
-import { PUBLIC_ROUTES, rightsOf, type WebRole, type WebUser } from './roles.ts'
+import { rightsOf, type WebRole, type WebUser } from './roles.ts'
 import { isApiPath, MemberService, refuseOrigin } from './service.ts'
-import { isSetupShown, type Setup, setupStateFor, startSetup } from './setup.ts'
+import { isSetupShown, type Setup, SETUP_ROLE, setupStateFor, startSetup } from './setup.ts'
 import { SECURITY_HEADERS, StaticFiles } from './static-files.ts'
 import { Tokens } from './tokens.ts'
 import { sendTransactionTimes } from './transaction-times.ts'
@@ -128,7 +129,8 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const passwords = passwordFile === undefined ? undefined : new PasswordFile(passwordFile, random)
   const log = await openLog(init.dataFolder, clock)
   const login = new Login({ clock, random, passwords })
-  const { alliance, examine, dataFolder } = init
+  const { alliance: connect, examine, dataFolder } = init
+  const alliance = connect && (() => completeControl(connect()))
   const oidc = await openOidc(init, clock, random)
   const origins = originsOf(init, oidc)
   const files = await StaticFiles.read()
@@ -142,15 +144,16 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const alerts = await Alerts.open({ file, ...sources, clock, random })
   const callerOf: Dispatched['callerOf'] = (exchange, user) =>
     new Caller(exchange, user, log, proxies.addressOf(exchange.request))
-  const routes = new Map([
-    ...routesOf({ node, others, history, login, oidc, compiler, verifier, service, init }),
+  const parts = { node, others, history, login, oidc, compiler, verifier, service }
+  const routes = [
+    ...routesOf({ ...parts, alliance, init }),
     ...(oidc?.routes(login) ?? []),
     ...backupRoutes(init.backups, clock),
     ...keyRoutes(init.keyBackups),
     ...administrationRoutes(log, passwords, tokens),
     ...alertRoutes(alerts),
-    ...(await nameRoutes(init.dataFolder, init.alliance)),
-  ])
+    ...(await nameRoutes(dataFolder, alliance)),
+  ]
   const answer = dispatcher({ routes, service, login, origins, files, callerOf })
   const server = await serveHttp(
     {
@@ -187,7 +190,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
 }
 
 interface Dispatched extends Pick<Parts, 'service' | 'login'> {
-  readonly routes: ReadonlyMap<string, Route>
+  readonly routes: readonly DeclaredRoute[]
   readonly origins: OriginCheck
   readonly files: StaticFiles
   readonly callerOf: (exchange: Exchange, user: WebUser | undefined) => Caller
@@ -216,11 +219,12 @@ function dispatcher({
     const isReading = method === 'GET' || method === 'HEAD'
     const isCompiler = isReading && pathname.startsWith('/solidity/')
     const name = isCompiler ? 'GET /solidity' : `${method} ${pathname}`
-    const route = routes.get(name)
-    if (route !== undefined) {
+    const declared = routes.find(([one]) => one === name)
+    if (declared !== undefined) {
+      const [, role, route] = declared
       const user = name === 'POST /api/login' ? undefined : await login.userOf(exchange)
       const caller = callerOf(exchange, user)
-      const isAllowed = PUBLIC_ROUTES.has(name) || (await caller.permit(name))
+      const isAllowed = role === 'public' || (await caller.permit(name, role))
       return isAllowed ? route(exchange, caller) : undefined
     }
     if (isReading && (await files.serve(exchange))) return undefined
@@ -297,33 +301,35 @@ interface Parts {
   readonly compiler: ServerCompiler
   readonly verifier: SourceVerifier
   readonly service: MemberService
-  readonly init: Pick<WebConsoleInit, 'examine' | 'alliance' | 'setup'>
+  readonly alliance: (() => CompleteControl) | undefined
+  readonly init: Pick<WebConsoleInit, 'examine' | 'setup'>
 }
 
-/** A new route is only for administrators until it has a line in `roles.ts`. */
-function routesOf(parts: Parts): ReadonlyMap<string, Route> {
-  const { node, others, history, login, compiler, verifier } = parts
-  const { examine, alliance, setup } = parts.init
+function routesOf(parts: Parts): readonly DeclaredRoute[] {
+  const { node, others, history, login, compiler, verifier, alliance } = parts
+  const { examine, setup } = parts.init
   const examineOnce = examine && singleFlight(examine)
-  return new Map<string, Route>([
-    ['POST /api/login', (exchange, caller) => login.open(exchange, caller)],
-    ['POST /api/logout', (exchange, caller) => login.close(exchange, caller)],
-    ['GET /api/session', sessionRoute(parts)],
-    ['POST /api/rpc', (exchange, caller) => forwardRequests(exchange, caller, node)],
-    ['GET /api/times', (exchange) => sendTransactionTimes(exchange, [node, ...others])],
-    ['POST /api/evidence', evidenceRoute(node, alliance)],
-    ['GET /api/sources', serveSources],
+  return [
+    ['POST /api/login', 'public', (exchange, caller) => login.open(exchange, caller)],
+    ['POST /api/logout', 'public', (exchange, caller) => login.close(exchange, caller)],
+    ['GET /api/session', 'public', sessionRoute(parts)],
+    ['POST /api/rpc', 'viewer', (exchange, caller) => forwardRequests(exchange, caller, node)],
+    ['GET /api/times', 'viewer', (exchange) => sendTransactionTimes(exchange, [node, ...others])],
+    ['POST /api/evidence', 'viewer', evidenceRoute(node, alliance)],
+    ['GET /api/sources', 'viewer', serveSources],
     [
       'GET /solidity',
+      'viewer',
       async (exchange) => {
         if (!(await serveCompiler(exchange))) sendJson(exchange, 404, {})
       },
     ],
-    ['POST /api/compile', (exchange) => compiler.serve(exchange)],
-    ['GET /api/verify', (exchange) => verifier.serve(exchange, node)],
-    ['POST /api/verify', (exchange) => verifier.serve(exchange, node)],
+    ['POST /api/compile', 'viewer', (exchange) => compiler.serve(exchange)],
+    ['GET /api/verify', 'viewer', (exchange) => verifier.serve(exchange, node)],
+    ['POST /api/verify', 'developer', (exchange) => verifier.serve(exchange, node)],
     [
       'GET /api/history',
+      'viewer',
       (exchange) => {
         const groupId = Number(exchange.url.searchParams.get('group') ?? 1)
         sendJson(exchange, 200, history.columns(groupId))
@@ -331,30 +337,34 @@ function routesOf(parts: Parts): ReadonlyMap<string, Route> {
     ],
     [
       'POST /api/examine',
+      'viewer',
       async (exchange) => sendJson(exchange, 200, (await examineOnce?.()) ?? []),
     ],
     [
       'GET /api/setup',
+      'viewer',
       async (exchange, caller) =>
         sendJson(exchange, 200, setup && (await setupStateFor(caller, setup))),
     ],
     [
       'POST /api/setup',
+      SETUP_ROLE,
       (exchange, caller) =>
         setup === undefined ? sendJson(exchange, 404, {}) : startSetup(exchange, caller, setup),
     ],
     [
       'POST /api/alliance',
+      'viewer',
       (exchange, caller) =>
         alliance === undefined
           ? sendJson(exchange, 404, { reason: 'the console was started without an organisation' })
           : forwardCall(exchange, caller, alliance),
     ],
-  ])
+  ]
 }
 
 /** Tells the pages who has logged in, and what this console offers. */
-function sessionRoute({ login, oidc, service, init: { examine, alliance, setup } }: Parts): Route {
+function sessionRoute({ login, oidc, service, alliance, init: { examine, setup } }: Parts): Route {
   return async (exchange, caller) =>
     sendJson(exchange, 200, {
       user: caller.user?.name ?? null,

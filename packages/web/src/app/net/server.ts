@@ -1,4 +1,4 @@
-import { recordOf } from '@bcos-ts/common'
+import { BcosError, recordOf } from '@bcos-ts/common'
 
 /** An answer of the console's server. */
 export interface ServerAnswer {
@@ -21,9 +21,15 @@ export async function askServer(path: string, request?: unknown): Promise<Server
 /** The answer of a route. Throws an error with the reason of a refusal. */
 export async function callServer<T = unknown>(path: string, request?: unknown): Promise<T> {
   const { status, body } = await askServer(path, request)
-  if (status !== 200) throw new Error(memberOf(body, 'reason') || `status ${status}`)
+  if (status !== 200) throw refusalIn({ status, body })
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
   return body as T
+}
+
+function refusalIn({ status, body }: ServerAnswer): Error {
+  const [code, message] = [memberOf(body, 'code'), memberOf(body, 'reason') || `status ${status}`]
+  const details = { reason: memberOf(recordOf(body)['details'], 'reason') }
+  return code === '' ? new Error(message) : new BcosError(code, message, { details })
 }
 
 /** A member of an answer, as text. */

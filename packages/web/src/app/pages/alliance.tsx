@@ -1,5 +1,5 @@
 import type { AllianceView, MemberView, RequestView } from '@bcos-ts/alliance'
-import { messageOf } from '@bcos-ts/common'
+import { hasReason } from '@bcos-ts/common/internal'
 import { alliance } from '../net/alliance.ts'
 import { GroupTrouble } from '../parts/alliance-chain.tsx'
 import { AllianceGroupsPanel } from '../parts/alliance-groups.tsx'
@@ -259,9 +259,7 @@ function VoteForm({
   const approve = ({ text }: FormValues): Promise<void> =>
     decide(() =>
       alliance.vote({ request: id, isFor: true, words: text('words') }).catch((error: unknown) => {
-        throw messageOf(error).includes('not the words')
-          ? new Error(t('wordsDiffer', { name }))
-          : error
+        throw hasReason(error, 'wrongWords') ? new Error(t('wordsDiffer', { name })) : error
       }),
     )
   return (

@@ -1,5 +1,5 @@
 import type { InboxItem, InboxOutcome } from '@bcos-ts/alliance'
-import { messageOf } from '@bcos-ts/common'
+import { hasReason } from '@bcos-ts/common/internal'
 import { useEffect, useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { Form } from '../parts/form.tsx'
@@ -74,9 +74,7 @@ function AnswerForm(props: {
           text: outcomeText(await alliance.decide({ id, isApproved, words }), t),
         }
       } catch (error) {
-        throw messageOf(error).includes('not the words')
-          ? new Error(t('wordsDiffer', { name }))
-          : error
+        throw hasReason(error, 'wrongWords') ? new Error(t('wordsDiffer', { name })) : error
       } finally {
         inbox.reload()
         allianceView.reload()

@@ -1,5 +1,5 @@
 import { UsageError } from '@bcos-ts/shell'
-import type { Route } from '../caller.ts'
+import type { DeclaredRoute, Route } from '../caller.ts'
 import { type Exchange, sendJson } from '../exchange.ts'
 import { answerInput, type Input } from '../input.ts'
 import type { AlertSettings } from './alert-file.ts'
@@ -12,7 +12,7 @@ const NAME_MAX = 64
 const KINDS: readonly string[] = [...STATE_KINDS, 'event', ...BUSINESS_KINDS]
 
 /** `change` is `add`, `remove` or `test`. */
-export function alertRoutes(alerts: Alerts): readonly (readonly [string, Route])[] {
+export function alertRoutes(alerts: Alerts): readonly DeclaredRoute[] {
   const change: Route = (exchange, caller) =>
     answerInput(exchange, async (input) => {
       const [kind, name] = [input.text('change'), input.text('name')]
@@ -33,9 +33,9 @@ export function alertRoutes(alerts: Alerts): readonly (readonly [string, Route])
       return sendJson(exchange, 200, {})
     })
   return [
-    ['GET /api/alerts', (exchange) => sendJson(exchange, 200, alerts.view())],
-    ['POST /api/alerts', change],
-    ['GET /metrics', (exchange) => sendMetrics(exchange, alerts)],
+    ['GET /api/alerts', 'administrator', (exchange) => sendJson(exchange, 200, alerts.view())],
+    ['POST /api/alerts', 'administrator', change],
+    ['GET /metrics', 'public', (exchange) => sendMetrics(exchange, alerts)],
   ]
 }
 

@@ -10,7 +10,7 @@ import { type Clock, messageOf, type RandomSource, recordOf, toHex } from '@bcos
 import { rolesInClaim } from '@bcos-ts/common/internal'
 import { shareOf } from '@bcos-ts/secure-link/internal'
 import { UsageError } from '@bcos-ts/shell'
-import type { Caller, Route } from '../caller.ts'
+import type { Caller, DeclaredRoute } from '../caller.ts'
 import { readCookie, setCookie } from '../cookies.ts'
 import { type Exchange, sendJson } from '../exchange.ts'
 import type { Login } from '../login.ts'
@@ -84,12 +84,16 @@ export class OidcLogin {
     return this.#parts.people.users()
   }
 
-  routes(login: Login): readonly (readonly [string, Route])[] {
+  routes(login: Login): readonly DeclaredRoute[] {
     const list = (): object => this.users().map(({ name, role }) => ({ name, role }))
     return [
-      ['GET /api/oidc/start', (exchange, caller) => this.#start(exchange, caller)],
-      [`GET ${CALLBACK_PATH}`, (exchange, caller) => this.#finish(exchange, caller, login)],
-      ['GET /api/oidc/users', (exchange) => sendJson(exchange, 200, list())],
+      ['GET /api/oidc/start', 'public', (exchange, caller) => this.#start(exchange, caller)],
+      [
+        `GET ${CALLBACK_PATH}`,
+        'public',
+        (exchange, caller) => this.#finish(exchange, caller, login),
+      ],
+      ['GET /api/oidc/users', 'administrator', (exchange) => sendJson(exchange, 200, list())],
     ]
   }
 
