@@ -200,14 +200,14 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
           !cuts.every(([machine, address]) => machine.cutOff(address, 'add')),
         'network namespaces need root and the ip command: apt-get install iproute2',
       )
-      const restartWith = (hasTunnels: boolean): void => {
+      const restartWith = async (hasTunnels: boolean): Promise<void> => {
         await c.script('node0/stop.sh')
         setKeys(join(c.folder, 'alliance/node0/config.ini'), {
           'p2p.enable_tunnels': String(hasTunnels),
         })
         await c.script('node0/start.sh')
       }
-      restartWith(false)
+      await restartWith(false)
       await until('one hears the other', async () =>
         (await b.do('alliance', 'members')).includes('online through others'),
       )
@@ -228,7 +228,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
           /loans.*running/.test(list)
         )
       })
-      restartWith(true)
+      await restartWith(true)
       await until('the pair is connected', async () =>
         /pair[^\n:]*running/.test(await b.do('group', 'list')),
       )
