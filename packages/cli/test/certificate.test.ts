@@ -6,7 +6,7 @@ import { systemClock } from '@bcos-ts/common'
 import { certificatesOfFile } from '@bcos-ts/crypto/certificate'
 import { type ChainPlan, writeChain } from '@bcos-ts/provision'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { planOrganisation } from '../../provision/src/alliance/plan-organisation.ts'
+import { planOrganisation } from '../../provision/src/alliance/create/plan-organisation.ts'
 import { planChain, textOf } from '../../provision/test/support.ts'
 import { bcosTs } from './support.ts'
 

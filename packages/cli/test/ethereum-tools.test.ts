@@ -13,7 +13,7 @@ import { openConnection } from '../../console/src/connection.ts'
 import { Interpreter } from '../../console/src/interpreter.ts'
 import { runScript } from '../../console/src/script.ts'
 import { Session } from '../../console/src/session.ts'
-import { ChainLog, createChainLog } from '../../provision/src/alliance/chain-log.ts'
+import { ChainLog, createChainLog } from '../../provision/src/alliance/agent/chain-log.ts'
 import { reservePorts } from '../../testing/src/servers/ports.ts'
 import { bcosTs } from './support.ts'
 

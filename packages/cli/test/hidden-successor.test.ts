@@ -8,7 +8,7 @@ import { type DevNodeInit, startDevNode } from '@bcos-ts/node'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
-import { hiddenAssetsOf } from '../../provision/src/alliance/hidden-holdings.ts'
+import { hiddenAssetsOf } from '../../provision/src/alliance/agent/hidden-holdings.ts'
 import { bcosTs } from './support.ts'
 
 async function start(extensions: DevNodeInit['extensions'] & {}) {

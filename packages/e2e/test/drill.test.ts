@@ -28,7 +28,7 @@ import {
 } from '@bcos-ts/testing/servers'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
-import { issueNodeCertificates } from '../../provision/src/alliance/node-certificates.ts'
+import { issueNodeCertificates } from '../../provision/src/alliance/keys/node-certificates.ts'
 import {
   buildEarlierRelease,
   EARLIER_RELEASE,

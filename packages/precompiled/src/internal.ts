@@ -4,4 +4,4 @@
  */
 export { type VotedFunction, votedFunctionsOf } from './closed-group/voted-functions.ts'
 export { VOTE_LIFETIME_BLOCKS, votesNeeded } from './closed-group/votes.ts'
-export { hiddenClaimReader } from './contracts/hidden-claims.ts'
+export { hiddenClaimReader } from './hidden/claims.ts'

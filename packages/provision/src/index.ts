@@ -21,8 +21,8 @@ export {
   followRequest,
   hasAskedWith,
   type OrganisationRequest,
-} from './alliance/create-organisation.ts'
-export { runAgent } from './alliance/run-agent.ts'
+} from './alliance/create/create-organisation.ts'
+export { runAgent } from './alliance/agent/run-agent.ts'
 export { buildChain, type ChainPlan, type PlannedNode } from './build-chain/build-chain.ts'
 export { describeCertificate, describeChain } from './build-chain/describe-certificate.ts'
 export { parseEthereum } from './build-chain/ethereum.ts'
@@ -44,4 +44,4 @@ export { writeChain } from './build-chain/write-chain.ts'
 export { listenObstacle } from './free-port.ts'
 export { type LocalChain, prepareChain } from './local-chain/local-chain.ts'
 export { endProcess, NodeProcess, startNodes, until } from './local-chain/node-process.ts'
-export { type AddedNode, addFurtherNode, type FurtherNodeRequest } from './alliance/further-node.ts'
+export { type AddedNode, addFurtherNode, type FurtherNodeRequest } from './alliance/create/further-node.ts'

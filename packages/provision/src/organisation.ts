@@ -4,7 +4,7 @@
  */
 export { connectAgent } from './alliance/connect-agent.ts'
 export { followAgent } from './alliance/follow-agent.ts'
-export { forwardedSealers } from './alliance/forwarded-sealers.ts'
+export { forwardedSealers } from './alliance/agent/forwarded-sealers.ts'
 export { groupNumber, namesIn } from './alliance/group-names.ts'
 export { registerOwnAccount } from './alliance/own-accounts.ts'
 export {

@@ -17,7 +17,7 @@ import { listsOf } from '../../alliance/src/control/view.ts'
 import type { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
 import { HttpServer } from '../../rpc/src/http.ts'
 import { plainHttp } from '../../sdk/test/plain-http.ts'
-import { FileNodeHost } from '../src/alliance/file-node-host.ts'
+import { FileNodeHost } from '../src/alliance/agent/file-node-host.ts'
 import { extensionsSection } from '../src/build-chain/extensions.ts'
 
 const suites = await createNodeSuites()

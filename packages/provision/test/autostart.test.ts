@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { stopAgentScript } from '../src/alliance/agent-scripts.ts'
+import { stopAgentScript } from '../src/alliance/create/agent-scripts.ts'
 import {
   findAutostart,
   installAutostart,

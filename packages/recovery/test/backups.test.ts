@@ -13,7 +13,7 @@ import { dirname, join } from 'node:path'
 import { silentLogger } from '@bcos-ts/common'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { checkBackups } from '../../doctor/src/backups.ts'
-import { ownKeysOf } from '../../provision/src/alliance/own-keys.ts'
+import { ownKeysOf } from '../../provision/src/alliance/keys/own-keys.ts'
 import {
   backUpDocumentKey,
   BackupSchedule,

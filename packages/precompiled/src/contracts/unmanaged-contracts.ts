@@ -13,7 +13,7 @@ import { accessTable } from './access-rows.ts'
 import { managersOf, removeAllManagers, viewAccount } from './account-rows.ts'
 import { type Proposal, voteOfTwo } from './committee-votes.ts'
 import { committedNodes, NodeType } from './consensus.ts'
-import { VAULT_TABLE } from './hidden-settlement-rows.ts'
+import { VAULT_TABLE } from '../hidden/settlement-rows.ts'
 
 /** Fails the call for a contract that is frozen or has an access list, because without managers it would stay so. */
 export function assertUnrestricted(call: NativeFrame, contract: Address): void {

@@ -1,6 +1,6 @@
 /**
  * Makes, takes and releases offers in a wallet (protocol/hidden-settlement §3). The rules are those of the native contract, in
- * precompiled/src/contracts/hidden-offers.ts. The chain cannot see amounts, so this module adds the checks that only a wallet can make.
+ * precompiled/src/hidden/offers.ts. The chain cannot see amounts, so this module adds the checks that only a wallet can make.
  *
  * Invariants:
  * - A wallet takes an offer only after it has opened the amount with its own key, and compared amount, asset and delivery with the agreed ones.

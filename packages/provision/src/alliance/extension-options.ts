@@ -5,7 +5,7 @@
 import { UsageError } from '@bcos-ts/shell'
 import { resolveGroup } from './known-groups.ts'
 import { organisationAt } from './own-accounts.ts'
-import { rootFileOf } from './root-key.ts'
+import { rootFileOf } from './keys/root-key.ts'
 import { readSettings } from './settings.ts'
 
 interface Options {

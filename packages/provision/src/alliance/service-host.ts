@@ -4,7 +4,7 @@
  */
 import type { AllianceView, NamedOrganisation } from '@bcos-ts/alliance'
 import { connectAgent } from './connect-agent.ts'
-import { ownKeysOf } from './own-keys.ts'
+import { ownKeysOf } from './keys/own-keys.ts'
 import { filesOf, readSettings } from './settings.ts'
 
 interface OwnGroup {

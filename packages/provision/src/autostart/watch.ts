@@ -8,7 +8,7 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { every, type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
-import { runScript } from '../alliance/next-node.ts'
+import { runScript } from '../alliance/keys/next-node.ts'
 import { filesOf } from '../alliance/settings.ts'
 
 /** The folders of the processes, and their files with the process id. */

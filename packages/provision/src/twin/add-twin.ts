@@ -10,9 +10,9 @@ import { readNodeFolder } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { UsageError } from '@bcos-ts/shell'
 import { startScript } from '../add-node/join-groups.ts'
-import type { OrganisationParts } from '../alliance/create-organisation.ts'
-import { type AddedNode, type FurtherNodeRequest, planSite } from '../alliance/further-node.ts'
-import { runScript } from '../alliance/next-node.ts'
+import type { OrganisationParts } from '../alliance/create/create-organisation.ts'
+import { type AddedNode, type FurtherNodeRequest, planSite } from '../alliance/create/further-node.ts'
+import { runScript } from '../alliance/keys/next-node.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../alliance/settings.ts'
 import {
   hasTwin,
@@ -20,7 +20,7 @@ import {
   type TwinFile,
   twinFileOf,
   twinSecretOf,
-} from '../alliance/twin-files.ts'
+} from '../alliance/agent/twin-files.ts'
 
 /** What belongs to the processes of one site. */
 const LOCAL =

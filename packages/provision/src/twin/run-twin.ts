@@ -24,7 +24,7 @@ import {
   waitForDatabases,
 } from '@bcos-ts/node/internal/standby'
 import { UsageError } from '@bcos-ts/shell'
-import { readTwinFile, waitingFileOf } from '../alliance/twin-files.ts'
+import { readTwinFile, waitingFileOf } from '../alliance/agent/twin-files.ts'
 
 const TICK_MS = 1000
 /** A twin stops its node after this many ticks without an answer of the database. That is about the term of a lease. */

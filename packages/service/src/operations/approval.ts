@@ -11,7 +11,7 @@ import { fail, unlessOutage } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { MAIN } from '../store/keys.ts'
 import type { StoredRule } from '../store/settings.ts'
-import type { Book } from './book.ts'
+import type { Book } from './operation-store.ts'
 import { ACTIONS, type Facts, type OperationRecord } from './record.ts'
 
 const DAY_MS = 86_400_000

@@ -15,7 +15,7 @@ import { shownOffer } from '../business/offers.ts'
 import { shownPayment } from '../business/payments.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
-import type { Book } from './book.ts'
+import type { Book } from './operation-store.ts'
 import { isFinished, type OperationRecord, shownOperation } from './record.ts'
 
 /** A page ends with the block in which one source reaches this number. */

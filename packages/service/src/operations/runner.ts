@@ -14,7 +14,7 @@ import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
 import type { Plan } from '../business/action.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
-import { Lanes } from './lanes.ts'
+import { Lanes } from './keyed-queue.ts'
 import { ACTIONS, type OperationRecord } from './record.ts'
 import type { Scanner, ScannerParts } from './scanner.ts'
 

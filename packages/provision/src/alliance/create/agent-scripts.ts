@@ -1,0 +1,29 @@
+/**
+ * Scripts for the agent, next to those of the node. `start_all.sh` runs both.
+ * @module
+ */
+import {
+  type BackgroundProcess,
+  startProcessScript,
+  stopProcessScript,
+} from '../../process-scripts.ts'
+
+const AGENT: BackgroundProcess = { name: 'agent', pidFile: 'agent.pid', file: 'settings.json' }
+
+export function startAgentScript(): string {
+  return startProcessScript(AGENT, {
+    remark:
+      'Starts the agent of this organisation in the background; does nothing when it runs already.',
+    prepare: 'rm -f control.json',
+    command: '../bcos-ts alliance agent "$folder/settings.json"',
+    isReady: '[ -s control.json ]',
+    seconds: 60,
+  })
+}
+
+export function stopAgentScript(): string {
+  return stopProcessScript(AGENT, {
+    remark: 'Stops the agent of this organisation and waits until it has ended.',
+    leftovers: ['control.json'],
+  })
+}

@@ -1,0 +1,167 @@
+/**
+ * A further node of a member. Its folder has the form of that of the organisation, without the key of the organisation.
+ * @module
+ */
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { isHost, type MemberView, nodeDigest } from '@bcos-ts/alliance'
+import type { AgentMemory } from '@bcos-ts/alliance/agent'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { isBcosError, toHex } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import { readNodeFiles } from '@bcos-ts/node'
+import { OutputExistsError, UsageError } from '@bcos-ts/shell'
+import { startScript } from '../../add-node/join-groups.ts'
+import { isThisMachine } from '../../add-node/neighbours.ts'
+import { readGivenAuthority } from '../../build-chain/given-authority.ts'
+import { writeChain } from '../../build-chain/write-chain.ts'
+import { choosePorts, parseAlliancePorts, USUAL_PORTS } from './choose-ports.ts'
+import { closePorts, hasClosedPorts } from '../close-ports.ts'
+import { connectAgent } from '../connect-agent.ts'
+import type { OrganisationParts } from './create-organisation.ts'
+import { writeNetworkFiles } from '../agent/network-files.ts'
+import { planOrganisation } from './plan-organisation.ts'
+import { type AllianceSettings, filesOf, readJson, readSettings } from '../settings.ts'
+import { openTokenKeys } from '../keys/token-keys.ts'
+
+/** A further node for the organisation in `folder`. */
+export interface FurtherNodeRequest {
+  readonly folder: string
+  /** Folder to create. Default: beside that of the organisation, such as `alliance-2`. */
+  readonly output?: string | undefined
+  /** Default: the machine of the first node. */
+  readonly host?: string | undefined
+  readonly ports?: string | undefined
+  /** Whether it seals when the first node fails. */
+  readonly isStandby?: boolean | undefined
+  /** Address of its key in a PKCS#11 token. Default: a new file. */
+  readonly nodeKey?: string | undefined
+  /** Whether to start it, if it is on this machine. */
+  readonly start: boolean
+}
+
+/** A further node that the alliance knows. */
+export interface AddedNode {
+  readonly folder: string
+  readonly nodeId: string
+  readonly settings: AllianceSettings
+  readonly isStarted: boolean
+}
+
+/** Creates its folder and announces it. A refused node leaves nothing behind. Throws `CLI_…` and `ALLIANCE_…`. */
+export async function addFurtherNode(
+  request: FurtherNodeRequest,
+  { command, clock, onProgress }: OrganisationParts,
+): Promise<AddedNode> {
+  const { folder } = request
+  const { output, title, own, isHere, place } = await planSite(request)
+  const first = readSettings(folder)
+  const { name, isGuomi } = first
+  // The origin is never used, because the agent of this node begins as a member.
+  const origin = { kind: 'founder', title, approvals: 'majority' } as const
+  const settings = { name, ...place, isLocalHost: false, isGuomi, origin, furtherNodeOf: own.id }
+  onProgress('creating keys and certificates')
+  const authorities = {
+    standard: await readGivenAuthority(join(folder, 'cert'), 'secp256k1'),
+    guomi: isGuomi ? await readGivenAuthority(join(folder, 'gmcert'), 'sm2') : undefined,
+  }
+  const files = await planOrganisation(
+    { settings, command, nowMs: clock.nowMs(), ...openTokenKeys(request, first) },
+    {
+      standard: { authority: authorities.standard.authority },
+      guomi: authorities.guomi && { authority: authorities.guomi.authority },
+    },
+  )
+  await writeChain({ files }, output)
+  if (hasClosedPorts(folder)) closePorts(output)
+  const keys = openPrivateKey(readNodeFiles(filesOf(output).config).node.key)
+  const nodeId = toHex(keys.publicKey)
+  const suite = isGuomi ? guomiSuite : standardSuite
+  try {
+    copyMembership(folder, output, settings)
+    onProgress('announcing the node')
+    const proof = toHex(suite.sign(nodeDigest(own.id, suite), keys))
+    await connectAgent(folder).addNode({
+      nodeId,
+      host: place.host,
+      port: place.ports.p2p,
+      proof,
+      isStandby: request.isStandby,
+    })
+  } catch (error) {
+    // A queued statement can still count.
+    if (!isBcosError(error, 'ALLIANCE_WAITING')) rmSync(output, { recursive: true, force: true })
+    throw error
+  }
+  const isStarted = isHere && request.start
+  if (isStarted) {
+    onProgress('starting the node and its agent')
+    startScript(filesOf(output).startAll)
+  }
+  return { folder: output, nodeId, settings, isStarted }
+}
+
+interface Site {
+  readonly output: string
+  readonly title: string
+  readonly own: MemberView
+  readonly firstHost: string
+  readonly isHere: boolean
+  readonly place: Pick<AllianceSettings, 'host' | 'ports'>
+}
+
+/** Chooses the folder and the address of another node of a member. Throws `CLI_…` and `ALLIANCE_NO_AGENT`. */
+export async function planSite(request: FurtherNodeRequest): Promise<Site> {
+  const { folder, output = freeName(folder) } = request
+  const first = readSettings(folder)
+  if (first.furtherNodeOf !== undefined) {
+    throw new UsageError(folder, 'this is a further node; name the folder of the first one')
+  }
+  if (existsSync(output)) throw new OutputExistsError(output, '--output')
+  const { title, members, phase } = await connectAgent(folder).view()
+  const own = members.find(({ isSelf }) => isSelf)
+  if (phase === 'member' && members.length === 0)
+    throw new UsageError(
+      folder,
+      'the agent has not read the log yet; start the node, and repeat this',
+    )
+  if (own === undefined) throw new UsageError(folder, 'this organisation is not a member')
+  const firstHost = own.endpoint.replaceAll(/^\[|\]?:\d+$/g, '')
+  const { isHere, ...place } = await placeOf(request, firstHost)
+  return { output, title, own, firstHost, isHere, place }
+}
+
+async function placeOf({ host: given, ports }: FurtherNodeRequest, firstHost: string) {
+  const host = given ?? firstHost
+  if (!isHost(host)) throw new UsageError('--host', `"${host}" is not a host name or IP address`)
+  const isHere = host === firstHost || isThisMachine(host)
+  if (ports !== undefined) return { host, isHere, ports: parseAlliancePorts(ports) }
+  return { host, isHere, ports: isHere ? await choosePorts(host) : USUAL_PORTS }
+}
+
+function freeName(folder: string): string {
+  const plain = /^\.*\/*$|\/\.+\/*$/.test(folder) ? resolve(folder) : folder.replace(/\/+$/, '')
+  let number = 2
+  while (existsSync(`${plain}-${number}`)) number++
+  return `${plain}-${number}`
+}
+
+/** What the node needs until it has fetched the log: the first block, the authorities and the addresses of the members. */
+function copyMembership(from: string, to: string, settings: AllianceSettings): void {
+  const [source, target] = [filesOf(from), filesOf(to)]
+  const genesis = 'group.1.genesis'
+  replaceFile(join(target.conf, genesis), readFileSync(join(source.conf, genesis)))
+  const { log } = readJson<AgentMemory>(source.memory)
+  replaceFile(target.memory, `${JSON.stringify({ log, isMember: true })}\n`)
+  const { config, node } = readNodeFiles(source.config)
+  const authorities = certificatesFromPem(node.ca).map(({ der }) => toHex(der))
+  const plan = {
+    authorities,
+    nodeIds: config.allowed,
+    revokedIds: config.denied,
+    peers: config.p2p.peers,
+  }
+  writeNetworkFiles(to, plan, settings)
+}

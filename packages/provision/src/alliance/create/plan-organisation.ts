@@ -1,0 +1,155 @@
+/**
+ * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
+ * @module
+ */
+import { fromUtf8, systemRandom, toHex } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import {
+  type Authority,
+  certificatesToPem,
+  issueChainCa,
+  issueLeaf,
+} from '@bcos-ts/crypto/certificate'
+import { type Curve, type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
+import { extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
+import { buildChain, type ChainPlan } from '../../build-chain/build-chain.ts'
+import { extensionsSection, settingsOfAllianceGroup } from '../../build-chain/extensions.ts'
+import {
+  dataFile,
+  type PlannedFile,
+  programFile,
+  secretFile,
+  within,
+} from '../../build-chain/planned-file.ts'
+import { startAgentScript, stopAgentScript } from './agent-scripts.ts'
+import { withTunnels } from '../agent/network-files.ts'
+import { type AllianceSettings, withHistory } from '../settings.ts'
+import { keyTextOf, type TokenKeys } from '../keys/token-keys.ts'
+import { newViewingKeyFile } from '../keys/viewing-key.ts'
+
+export interface OrganisationPlan extends TokenKeys {
+  readonly settings: AllianceSettings
+  /** Program and first arguments with which scripts call bcos-ts. */
+  readonly command: readonly string[]
+  readonly nowMs: number
+}
+
+/** An authority of an organisation. `keyPem`: only if its key belongs in the folder. */
+export interface OwnAuthority {
+  readonly authority: Authority
+  readonly keyPem?: string
+}
+
+/** With `given` authorities, it is the folder of a further node, which does not get their keys. */
+export async function planOrganisation(
+  plan: OrganisationPlan,
+  given?: { readonly standard: OwnAuthority; readonly guomi: OwnAuthority | undefined },
+): Promise<readonly PlannedFile[]> {
+  const { settings, command, nowMs, nodeKey } = plan
+  const { host, ports, isGuomi, origin, protection } = settings
+  const { standard, guomi } = given ?? newAuthorities(plan)
+  const chain = await buildChain({
+    hosts: [{ host, count: 1, agency: 'agency', groups: [1] }],
+    ports,
+    command,
+    nowMs,
+    isGuomi,
+    isIpv6: host.includes(':'),
+    // Without agencies, the authority of the organisation signs its nodes, and its name is that of their agency.
+    hasAgencies: false,
+    chainCa: { authority: standard.authority },
+    ...(guomi && { guomiChainCa: { authority: guomi.authority } }),
+    // Organisations on the loopback network of one machine are separate too.
+    ...(host.startsWith('127.') && { listenAddress: host }),
+  })
+  const { authority } = guomi ?? standard
+  const files = nodeKey === undefined ? chain.files : withNodeKey(chain, nodeKey, authority, nowMs)
+  const { key } = authority.certificate
+  const self =
+    key.kind === 'ec' ? toHex((isGuomi ? guomiSuite : standardSuite).address(key.publicKey)) : ''
+  const section =
+    origin.kind === 'founder' ? sectionOfFounder(origin, protection === 'closed', self) : ''
+  const own = files.map(({ path, content, mode }) => {
+    const whole = path.endsWith('.genesis')
+      ? textOf(content) + section
+      : withSettings(path, content)
+    return { path: path.replace(`${host}/`, ''), content: whole, mode }
+  })
+  return [
+    // A candidate receives the genesis file when it is admitted.
+    ...own.filter(({ path }) => origin.kind === 'founder' || !path.endsWith('.genesis')),
+    ...keyFile('cert/ca.key', standard),
+    ...keyFile('gmcert/gmca.key', guomi),
+    ...(given === undefined ? [newViewingKeyFile()] : []),
+    ...within('agent', [
+      dataFile('settings.json', `${JSON.stringify(settings, undefined, 2)}\n`),
+      programFile('start.sh', startAgentScript()),
+      programFile('stop.sh', stopAgentScript()),
+    ]),
+  ]
+}
+
+/** The section `[extensions]` of group 1, whose only sealer is the founder. */
+function sectionOfFounder(
+  {
+    approvals,
+    ethereumChainId,
+  }: Extract<OrganisationPlan['settings']['origin'], { kind: 'founder' }>,
+  isClosed: boolean,
+  self: string,
+): string {
+  const group = { closed: isClosed ? { approvals, members: [self] } : undefined, ethereumChainId }
+  return extensionsSection(
+    extensionsOfNewGroup(extensionsOf(group)),
+    settingsOfAllianceGroup(group),
+  )
+}
+
+function withSettings(path: string, content: PlannedFile['content']): PlannedFile['content'] {
+  if (path.endsWith('config.ini')) return withTunnels(textOf(content))
+  return path.endsWith('group.1.ini') ? withHistory(textOf(content)) : content
+}
+
+function newAuthorities({ settings: { name, isGuomi }, nowMs, organisationKey }: OrganisationPlan) {
+  return {
+    standard: newAuthority(name, 'secp256k1', nowMs, isGuomi ? undefined : organisationKey),
+    guomi: isGuomi ? newAuthority(name, 'sm2', nowMs, organisationKey) : undefined,
+  }
+}
+
+/** The files of a chain of one node, with this key in place of the generated one. */
+function withNodeKey(
+  { files, nodes }: ChainPlan,
+  keys: EcKeyPair,
+  authority: Authority,
+  fromMs: number,
+): readonly PlannedFile[] {
+  const stem = keys.curve === 'sm2' ? 'conf/gmnode' : 'conf/node'
+  const leaf = issueLeaf({ name: 'node0', role: 'node' }, keys, authority, { fromMs })
+  const contentOf = ({ path, content }: PlannedFile): string => {
+    if (path.endsWith(`${stem}.key`)) return keyTextOf(keys)
+    if (path.endsWith(`${stem}.crt`)) return certificatesToPem(leaf, authority.certificate)
+    return textOf(content).replaceAll(nodes[0]!.nodeId, toHex(keys.publicKey))
+  }
+  return files.map((file) => ({ path: file.path, mode: file.mode, content: contentOf(file) }))
+}
+
+function keyFile(path: string, own: OwnAuthority | undefined): readonly PlannedFile[] {
+  return own?.keyPem === undefined ? [] : [secretFile(path, own.keyPem)]
+}
+
+export function textOf(content: PlannedFile['content']): string {
+  return typeof content === 'string' ? content : fromUtf8(content)
+}
+
+export function newAuthority(
+  name: string,
+  curve: Curve,
+  fromMs: number,
+  keys: EcKeyPair = generateNodeKey(curve, systemRandom),
+): OwnAuthority {
+  return {
+    authority: issueChainCa(name, keys, { fromMs }),
+    keyPem: keyTextOf(keys),
+  }
+}

@@ -1,0 +1,162 @@
+/**
+ * The key of the next node of an organisation, after the certificate of the present one was revoked.
+ * @module
+ */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { systemRandom, toHex } from '@bcos-ts/common'
+import type { KeyPair } from '@bcos-ts/crypto'
+import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import { passFirstNodeId } from '@bcos-ts/node/internal'
+import { NodeNotAddedError, UsageError } from '@bcos-ts/shell'
+import { saveKeyCopy } from './key-copy.ts'
+import { rootFileOf } from './root-key.ts'
+import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
+import { keyTextOf, openTokenKeys } from './token-keys.ts'
+
+type Suite = Pick<AllianceSettings, 'isGuomi'>
+type PresentNode = Suite & { readonly nodeKeys?: KeyPair }
+
+const SECRET_MODE = 0o600
+
+/** The first key is that of the node id. */
+function keyNames({ isGuomi }: Suite): readonly [string, ...string[]] {
+  return isGuomi ? ['gmnode', 'gmennode'] : ['node']
+}
+
+function nextFolder(folder: string): string {
+  return join(filesOf(folder).conf, 'next')
+}
+
+const nextKeyFile = (folder: string, suite: Suite): string =>
+  join(nextFolder(folder), `${keyNames(suite)[0]}.key`)
+
+/** Prepares a key in a token, or a new one for the word `file`. Returns the node id. Throws `CLI_USAGE` and the errors of the token. */
+export function nameNextKey(folder: string, address: string): string {
+  const settings = readSettings(folder)
+  if (settings.furtherNodeOf !== undefined)
+    throw new UsageError(
+      folder,
+      'a further node is replaced with "alliance remove-node" and "add-node"',
+    )
+  const { nodeKey = generateNodeKey(settings.isGuomi ? 'sm2' : 'secp256k1', systemRandom) } =
+    address === 'file' ? {} : openTokenKeys({ nodeKey: address }, settings)
+  const nodeId = toHex(nodeKey.publicKey)
+  const file = nextKeyFile(folder, settings)
+  if (existsSync(file)) {
+    if (readFileSync(file, 'utf8') === keyTextOf(nodeKey)) return nodeId
+    throw new UsageError(
+      file,
+      'another key is prepared; delete this file, unless "alliance members" already shows its node id',
+    )
+  }
+  const [{ key: root }] = certificatesFromPem(
+    readFileSync(rootFileOf(folder, settings, 'crt'), 'utf8'),
+  )
+  // The lists of config.ini name the present and the revoked nodes.
+  if (
+    (root.kind === 'ec' && root.nodeId === nodeId) ||
+    readFileSync(filesOf(folder).config, 'utf8').includes(nodeId)
+  ) {
+    throw new UsageError(
+      '--node-key',
+      'a node or the organisation has used this key; name a new one',
+    )
+  }
+  mkdirSync(nextFolder(folder), { recursive: true })
+  replaceFile(file, keyTextOf(nodeKey), SECRET_MODE)
+  return nodeId
+}
+
+/** A file never follows a key in a token unasked. `nodeKeys` tells of a key whose file is encrypted. Throws `CLI_USAGE`. */
+export function assertNextKey(folder: string, node: PresentNode): void {
+  const file = join(filesOf(folder).conf, `${keyNames(node)[0]}.key`)
+  const isInToken =
+    node.nodeKeys?.token !== undefined ||
+    (existsSync(file) && isPkcs11Uri(readFileSync(file, 'utf8').trim()))
+  if (!isInToken || existsSync(nextKeyFile(folder, node))) return
+  throw new UsageError(
+    file,
+    'the key is in a token; name its successor with "bcos-ts alliance next-key --node-key ADDRESS"',
+  )
+}
+
+export function preparedNodeId(folder: string, suite: Suite): string | undefined {
+  const file = nextKeyFile(folder, suite)
+  return existsSync(file) ? nodeIdIn(file) : undefined
+}
+
+/** Creates the keys unless they exist. `given` is that of the node id. Returns the node id. Throws as {@link assertNextKey} does. */
+export function prepareNodeKeys(folder: string, suite: PresentNode, given?: EcKeyPair): string {
+  assertNextKey(folder, suite)
+  const next = nextFolder(folder)
+  mkdirSync(next, { recursive: true })
+  const names = keyNames(suite)
+  for (const name of names) {
+    const file = join(next, `${name}.key`)
+    if (existsSync(file)) continue
+    const keys =
+      (name === names[0] ? given : undefined) ??
+      generateNodeKey(suite.isGuomi ? 'sm2' : 'secp256k1', systemRandom)
+    replaceFile(file, privateKeyToPem(keys), SECRET_MODE)
+  }
+  return nodeIdIn(nextKeyFile(folder, suite))
+}
+
+/** Moves the keys to their places. Continues after an interruption. */
+export function usePreparedKeys(folder: string, suite: Suite): void {
+  const { conf } = filesOf(folder)
+  const next = nextFolder(folder)
+  const names = keyNames(suite)
+  if (existsSync(nextKeyFile(folder, suite))) {
+    const keys = openPrivateKey(readFileSync(nextKeyFile(folder, suite), 'utf8'))
+    const idFile = join(conf, `${names[0]}.nodeid`)
+    const nodeId = toHex(keys.publicKey)
+    const former = existsSync(idFile) ? readFileSync(idFile, 'utf8').trim() : nodeId
+    if (former !== nodeId) passFirstNodeId(conf, former, nodeId)
+    replaceFile(idFile, `${nodeId}\n`)
+    // A recovery would otherwise overwrite this key with the old one.
+    saveKeyCopy(folder, keys)
+  }
+  for (const name of names) {
+    const file = join(next, `${name}.key`)
+    if (existsSync(file)) renameSync(file, join(conf, `${name}.key`))
+  }
+  rmSync(next, { recursive: true, force: true })
+}
+
+function nodeIdIn(file: string): string {
+  return toHex(openPrivateKey(readFileSync(file, 'utf8')).publicKey)
+}
+
+/** Runs a script in a session of its own, so that a started node does not end with the agent. */
+export async function runScript(file: string): Promise<void> {
+  const child = spawn('sh', [file], { detached: true, stdio: ['ignore', 'pipe', 'ignore'] })
+  const [output] = await Promise.all([text(child.stdout), once(child, 'close')])
+  if (child.exitCode !== 0) throw new NodeNotAddedError(`${file}: ${output.trim()}`)
+}
+
+/** A key manager in the folder keeps running, because the keys of the node need it. */
+export async function stopNodeAndAgent(folder: string): Promise<void> {
+  for (const name of ['agent', 'node0']) await runScript(join(folder, name, 'stop.sh'))
+}
+
+/** Puts a recovered key in its place. The key of a next node stays prepared. */
+export function restoreNodeKey(folder: string, keys: EcKeyPair): void {
+  const { conf } = filesOf(folder)
+  const [name, second] = keyNames({ isGuomi: keys.curve === 'sm2' })
+  replaceFile(join(conf, `${name}.key`), keyTextOf(keys), SECRET_MODE)
+  replaceFile(join(conf, `${name}.nodeid`), `${toHex(keys.publicKey)}\n`)
+  if (second === undefined || existsSync(join(conf, `${second}.key`))) return
+  replaceFile(
+    join(conf, `${second}.key`),
+    privateKeyToPem(generateNodeKey('sm2', systemRandom)),
+    SECRET_MODE,
+  )
+}

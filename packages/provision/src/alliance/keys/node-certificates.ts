@@ -1,0 +1,66 @@
+/**
+ * Certificates with which a node connects to other members. They are valid for a year and renewed before they expire.
+ * @module
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { systemRandom } from '@bcos-ts/common'
+import { certificatesFromPem, certificatesToPem, type LeafRole } from '@bcos-ts/crypto/certificate'
+import { generateRsaKey } from '@bcos-ts/crypto/node'
+import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import { certify } from '../../build-chain/pki.ts'
+import { readAgency } from '../../build-chain/read-authorities.ts'
+import { openCredentials } from './node-credentials.ts'
+import { filesOf } from '../settings.ts'
+
+const DAYS = 365
+/** Certificates are renewed when less than this part of their time is left. */
+const LEFT_MIN = 1 / 3
+
+interface NodeCertificate {
+  readonly name: string
+  readonly role: LeafRole
+}
+
+const STANDARD: readonly NodeCertificate[] = [{ name: 'node', role: 'node' }]
+const GUOMI: readonly NodeCertificate[] = [
+  { name: 'gmnode', role: 'node' },
+  { name: 'gmennode', role: 'ennode' },
+]
+
+/** Issues new certificates for the keys of the node if they are due. Returns whether they were. */
+export async function renewIfDue(
+  folder: string,
+  { isGuomi, nowMs }: { readonly isGuomi: boolean; readonly nowMs: number },
+): Promise<boolean> {
+  const { conf } = filesOf(folder)
+  const certificates = isGuomi ? GUOMI : STANDARD
+  const isDue = certificates.some(({ name }) => {
+    const [{ notBeforeMs, notAfterMs }] = certificatesFromPem(
+      readFileSync(join(conf, `${name}.crt`), 'utf8'),
+    )
+    return notAfterMs - nowMs < LEFT_MIN * (notAfterMs - notBeforeMs)
+  })
+  if (isDue) await issueNodeCertificates(folder, { isGuomi, nowMs })
+  return isDue
+}
+
+/** Signs new certificates with the authority of the organisation. The keys, and so the node id, stay the same. */
+export async function issueNodeCertificates(
+  folder: string,
+  { isGuomi, nowMs }: { readonly isGuomi: boolean; readonly nowMs: number },
+): Promise<void> {
+  const { conf } = filesOf(folder)
+  const settings = { days: DAYS, nowMs, random: systemRandom, newRsaKey: generateRsaKey }
+  const { name: agency, authorities } = await readAgency(folder, undefined, settings)
+  const pki = (isGuomi ? authorities.guomi : undefined) ?? authorities.standard
+  const { key, encryptionKey = key } = await openCredentials(folder, { isGuomi })
+  for (const { name, role } of isGuomi ? GUOMI : STANDARD) {
+    const keys = openPrivateKey(role === 'ennode' ? encryptionKey : key)
+    const { certificate, chainPem } = certify(pki, agency, { name: 'node0', role, key: keys })
+    // The second certificate of national TLS stands alone in its file.
+    const text = role === 'ennode' ? certificatesToPem(certificate) : chainPem
+    replaceFile(join(conf, `${name}.crt`), text)
+  }
+}

@@ -1,0 +1,43 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
+import { openNodeFolder } from '@bcos-ts/node'
+import type { Credentials } from '@bcos-ts/secure-link'
+import { UnreadableFileError } from '@bcos-ts/shell'
+import { type AllianceSettings, filesOf } from '../settings.ts'
+
+/** Key and certificates of a node, which also identify the agent. `read` returns a file of its `conf` folder. */
+export function nodeCredentials(
+  read: (name: string) => string,
+  { isGuomi }: Pick<AllianceSettings, 'isGuomi'>,
+): Credentials {
+  const key = read(isGuomi ? 'gmnode.key' : 'node.key')
+  const own = { key, tokenKey: tokenKeyOf(key) }
+  if (!isGuomi) return { ca: read('ca.crt'), certificate: read('node.crt'), ...own }
+  return {
+    ca: read('gmca.crt'),
+    certificate: read('gmnode.crt'),
+    ...own,
+    encryptionCertificate: read('gmennode.crt'),
+    encryptionKey: read('gmennode.key'),
+  }
+}
+
+/** The same from the folder of an organisation. Keys that `bcos-ts encrypt` has encrypted need the key manager. */
+export async function openCredentials(
+  folder: string,
+  settings: Pick<AllianceSettings, 'isGuomi'>,
+  keyManager?: Parameters<typeof openNodeFolder>[1],
+): Promise<Credentials> {
+  const { conf, config } = filesOf(folder)
+  const keyFile = join(conf, settings.isGuomi ? 'gmnode.key' : 'node.key')
+  if (!existsSync(keyFile))
+    throw new UnreadableFileError(
+      keyFile,
+      `it is missing; run "bcos-ts alliance recover --folder ${folder}"`,
+    )
+  const stored = nodeCredentials((name) => readFileSync(join(conf, name), 'utf8'), settings)
+  if (stored.tokenKey !== undefined || stored.key.includes('-----BEGIN')) return stored
+  const { node } = (await openNodeFolder(config, keyManager)).files
+  return { ...node, tokenKey: tokenKeyOf(node.key) }
+}

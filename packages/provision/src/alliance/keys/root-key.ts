@@ -1,0 +1,32 @@
+import { join } from 'node:path'
+import { isBcosError } from '@bcos-ts/common'
+import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
+import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import { readPemText, UnreadableFileError } from '@bcos-ts/shell'
+import type { AllianceSettings } from '../settings.ts'
+
+/** The root key of an organisation, or its certificate. */
+export function rootFileOf(
+  folder: string,
+  { isGuomi }: Pick<AllianceSettings, 'isGuomi'>,
+  kind: 'key' | 'crt',
+): string {
+  return isGuomi ? join(folder, 'gmcert', `gmca.${kind}`) : join(folder, 'cert', `ca.${kind}`)
+}
+
+/** Throws `CLI_FILE_UNREADABLE`, and the errors of a token. */
+export async function readRootKey(
+  file: string,
+): Promise<{ readonly keys: EcKeyPair; readonly text: string }> {
+  try {
+    const text = await readPemText(file)
+    return { keys: openPrivateKey(text), text }
+  } catch (error) {
+    if (!isBcosError(error) || error.code === 'CRYPTO_KEY_MODULE') throw error
+    throw new UnreadableFileError(
+      file,
+      'it is missing, or is not a root key. Use its backup. Without one, another member runs "bcos-ts alliance invite NAME --new-key"',
+      error,
+    )
+  }
+}

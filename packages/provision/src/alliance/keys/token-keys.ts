@@ -1,0 +1,74 @@
+/**
+ * Checks the keys in PKCS#11 tokens that an organisation names, before anything depends on them.
+ * @module
+ */
+import { equalBytes, isBcosError, systemRandom } from '@bcos-ts/common'
+import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
+import { UsageError } from '@bcos-ts/shell'
+import { decryptNodeKey, encryptNodeKey } from './key-copy.ts'
+import type { AllianceSettings } from '../settings.ts'
+
+type Chain = Pick<AllianceSettings, 'isGuomi' | 'protection'>
+
+/** Without one, that key is created as a file. */
+export interface TokenKeys<TKey = EcKeyPair> {
+  readonly organisationKey?: TKey | undefined
+  readonly nodeKey?: TKey | undefined
+}
+
+/** Opens keys by their addresses. Throws `CLI_USAGE` and the errors of the token. */
+export function openTokenKeys(addresses: TokenKeys<string>, chain: Chain): TokenKeys {
+  const organisationKey = open('--organisation-key', addresses.organisationKey, chain)
+  const nodeKey = open('--node-key', addresses.nodeKey, chain)
+  if (nodeKey?.curve === 'secp256k1' && chain.protection === 'committee') {
+    throw new UsageError('--node-key', 'C++ nodes refuse a node whose key is in a token')
+  }
+  if (organisationKey === undefined) return { nodeKey }
+  if (nodeKey === undefined) assertDerives(organisationKey)
+  else if (equalBytes(nodeKey.publicKey, organisationKey.publicKey)) {
+    throw new UsageError('--node-key', 'it is the key of the organisation; the node needs its own')
+  }
+  return { organisationKey, nodeKey }
+}
+
+/** The content of the key file. */
+export function keyTextOf(keys: EcKeyPair): string {
+  return keys.token === undefined ? privateKeyToPem(keys) : `${keys.token.address}\n`
+}
+
+function open(
+  option: string,
+  address: string | undefined,
+  { isGuomi }: Chain,
+): EcKeyPair | undefined {
+  if (address === undefined) return undefined
+  const keys = tokenKeyOf(address)
+  if (keys === undefined)
+    throw new UsageError(
+      option,
+      'it needs an address such as pkcs11:token=bank;object=key?module-path=/…',
+    )
+  if ((keys.curve === 'sm2') !== isGuomi) {
+    throw new UsageError(option, `this alliance needs a key on ${isGuomi ? 'SM2' : 'secp256k1'}`)
+  }
+  // A token may show a key that it does not let sign.
+  keys.token?.sign(systemRandom.bytes(32))
+  return keys
+}
+
+/** The root key must be able to open the copy of a node key that is a file. */
+function assertDerives(root: EcKeyPair): void {
+  let reason = 'the token derives another secret than plain ECDH'
+  try {
+    const copy = encryptNodeKey(generateNodeKey(root.curve, systemRandom), root.publicKey)
+    if (decryptNodeKey(copy, root) !== undefined) return
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    reason = error.message
+  }
+  throw new UsageError(
+    '--organisation-key',
+    `it could not recover a lost node key (${reason}). The key needs CKA_DERIVE, and the token CKM_ECDH1_DERIVE with CKD_NULL, and CKM_AES_ECB. Otherwise add --node-key`,
+  )
+}

@@ -1,0 +1,131 @@
+/**
+ * Connects the backups of an organisation to its node and its agent.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import type { AllianceAgent } from '@bcos-ts/alliance/agent'
+import { type Clock, type Logger, type Startable, systemClock, systemTimers } from '@bcos-ts/common'
+import { openNodeFolder } from '@bcos-ts/node'
+import {
+  backUpAll,
+  backUpDocumentKey,
+  type BackupIndex,
+  type BackupRequest,
+  BackupSchedule,
+  chainSourceOf,
+  clientOfRunning,
+  type NodeData,
+  planBackups,
+  readBackupSettings,
+  startBackups,
+} from '@bcos-ts/recovery'
+import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
+import { urlOfNode } from '../../url-of-node.ts'
+import { MEMBERS_PATH } from './known-members.ts'
+import { runScript } from '../keys/next-node.ts'
+import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
+import { isWaiting } from '../agent/twin-files.ts'
+
+/** What the user must keep. */
+export interface BackupsStarted {
+  readonly destination: string
+  readonly recoveryFile: string
+  /** The generated passphrase of a new recovery file. */
+  readonly words: string | undefined
+  readonly isNewFile: boolean
+}
+
+/** Checks the request before the folder exists. The function that it resolves with starts the backups. Both throw `RECOVERY_…`. */
+export async function prepareBackups(
+  folder: string,
+  { name, isGuomi }: Pick<AllianceSettings, 'name' | 'isGuomi'>,
+  request: BackupRequest,
+): Promise<(clock: Clock) => Promise<BackupsStarted>> {
+  const plan = await planBackups({ folder, name, suite: isGuomi ? 'guomi' : 'standard' }, request)
+  return async (clock) => {
+    await startBackups(plan, clock)
+    const { words, continued, settings } = plan
+    return {
+      destination: settings.file.destination,
+      recoveryFile: settings.recoveryFile,
+      words,
+      isNewFile: continued === undefined,
+    }
+  }
+}
+
+/** Starts the backups of an existing organisation, or changes their destination. Throws `RECOVERY_…` and `CLI_…`. */
+export async function setUpBackups(
+  folder: string,
+  request: BackupRequest,
+  clock: Clock,
+): Promise<BackupsStarted> {
+  const settings = readSettings(folder)
+  if (settings.furtherNodeOf !== undefined)
+    throw new UsageError(
+      folder,
+      'this is a further node, which "add-node" makes again; back up the first node',
+    )
+  const start = await prepareBackups(folder, settings, request)
+  // An agent of an earlier release makes no backups, and does not note the members that a recovery asks.
+  if (existsSync(filesOf(folder).control) && !existsSync(join(folder, MEMBERS_PATH)))
+    for (const script of ['stop.sh', 'start.sh']) await runScript(join(folder, 'agent', script))
+  return start(clock)
+}
+
+/** Makes a complete backup now, of a running or stopped node. Throws `CLI_USAGE` for an organisation without backups. */
+export async function backUpNow(folder: string, clock: Clock): Promise<BackupIndex> {
+  readSettings(folder)
+  const settings = readBackupSettings(folder)
+  if (settings === undefined)
+    throw new UsageError(
+      folder,
+      'it has no backups yet; name their folder or bucket with --backup-to',
+    )
+  return backUpAll({ folder, settings, clock }, () => openNodeData(folder))
+}
+
+export async function openNodeData(
+  folder: string,
+): Promise<NodeData & { readonly isRunning: boolean }> {
+  const node = await openNodeFolder(filesOf(folder).config)
+  const url = urlOfNode(node.files)
+  const client = await clientOfRunning(node.files, url)
+  return {
+    node,
+    source: chainSourceOf(node, client && { client, url }),
+    isRunning: client !== undefined,
+  }
+}
+
+/** The regular backups of an agent. */
+export function backupsOfAgent(
+  folder: string,
+  agent: AllianceAgent,
+  { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
+): Startable {
+  return new BackupSchedule({
+    folder,
+    clock,
+    logger,
+    timers: systemTimers,
+    isActive: () => !isWaiting(filesOf(folder).node, clock.nowMs()),
+    isNodeReady: () => agent.statuses.size > 0 || agent.phase === 'former',
+    open: async () => {
+      const data = await openNodeData(folder)
+      // The agent must not lock the data of a node that may start at any moment.
+      if (!data.isRunning) throw new ProbeFailedError('the node does not answer')
+      return data
+    },
+  })
+}
+
+/** Creates the key for the documents of a new group, and backs it up. Throws `RECOVERY_KEY_NOT_BACKED_UP`. */
+export function prepareDocumentKey(folder: string, group: number): Promise<void> {
+  return backUpDocumentKey(
+    folder,
+    systemClock,
+    join(filesOf(folder).conf, `documents.${group}.key`),
+  )
+}

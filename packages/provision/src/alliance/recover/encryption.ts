@@ -1,0 +1,110 @@
+/**
+ * Gives the data key in a backup to a key manager, so that a recovered node stays encrypted.
+ * @module
+ */
+import { existsSync, mkdirSync } from 'node:fs'
+import { basename, join, resolve } from 'node:path'
+import { endpointOf } from '@bcos-ts/alliance'
+import { replaceFile, requestCipher, requestDataKey } from '@bcos-ts/chain-data'
+import { equalBytes, fromUtf8, isBcosError, systemRandom, toHex } from '@bcos-ts/common'
+import { parseNodeConfig } from '@bcos-ts/node'
+import { writeSecurity } from '@bcos-ts/node/internal'
+import { parseEndpointText, UsageError } from '@bcos-ts/shell'
+import { isLoopback } from '../../add-node/neighbours.ts'
+import { quote } from '../../build-chain/scripts.ts'
+import { startProcessScript, stopProcessScript } from '../../process-scripts.ts'
+import { runScript } from '../keys/next-node.ts'
+import { filesOf } from '../settings.ts'
+
+const MANAGER = { name: 'key-manager', pidFile: 'key-manager.pid', file: 'key-manager.log' }
+
+type Address = { readonly host: string; readonly port: number }
+
+interface Request {
+  readonly folder: string
+  /** The text of `config.ini`. */
+  readonly config: string
+  readonly dataKey: Uint8Array | undefined
+  /** `HOST:PORT` of a key manager that the user has named. */
+  readonly keyManager: string | undefined
+  readonly isNewMachine: boolean
+}
+
+/** Changes nothing. Call the result when the files are back; it resolves with a note for the user. Throws `CLI_USAGE`, `NODE_KEY_MANAGER`. */
+export async function planEncryption(request: Request): Promise<() => Promise<string | undefined>> {
+  const { folder, dataKey, keyManager: given } = request
+  const { encryption, chain } = parseNodeConfig(request.config, 'config.ini')
+  if (encryption === undefined || dataKey === undefined) return () => Promise.resolve(undefined)
+  const address =
+    given === undefined ? encryption.keyManager : parseEndpointText(given, '--key-manager')
+  const knowsKey = async (cipherDataKey: string): Promise<boolean> => {
+    const found = await requestDataKey({ keyManager: address, cipherDataKey }, { waitMs: 0 }).catch(
+      ifRefused,
+    )
+    return found !== undefined && equalBytes(found, dataKey)
+  }
+  const use = async (cipher: string): Promise<string> => {
+    if (!(await knowsKey(cipher)))
+      throw new UsageError('--key-manager', `${endpointOf(address)} does not return the data key`)
+    const values = {
+      key_manager_ip: address.host,
+      key_manager_port: String(address.port),
+      cipher_data_key: cipher,
+    }
+    writeSecurity(filesOf(folder).config, values)
+    return `The node stays encrypted, with the key manager at ${endpointOf(address)}.`
+  }
+  if (await knowsKey(encryption.cipherDataKey))
+    return () => (given === undefined ? Promise.resolve(undefined) : use(encryption.cipherDataKey))
+  const wrap = (): Promise<string> => requestCipher(address, fromUtf8(dataKey))
+  // Whoever has the former address of a key manager on another machine must not get the data key unasked.
+  const isHere = isLoopback(address.host)
+  const cipher =
+    given === undefined ? (isHere ? await wrap().catch(ifRefused) : undefined) : await wrap()
+  if (cipher !== undefined) return () => use(cipher)
+  if (!isHere || !(request.isNewMachine || existsSync(join(folder, MANAGER.name)))) {
+    const start = `bcos-ts key-manager --super-key FILE --new${chain.isGuomi ? ' --guomi' : ''}`
+    throw new UsageError(
+      '--key-manager',
+      `the node is encrypted, and the key manager at ${endpointOf(address)} does not return its key. Start it. If it is lost, start a new one with "${start}", and name its address with this option`,
+    )
+  }
+  return async () => {
+    const superKey = await startOwnManager(folder, address, chain.isGuomi)
+    return `${await use(await wrap())} That one was lost too, so start_all.sh now starts one with the super key in ${superKey}. Move that key to another disk or machine: here it does not protect a stolen disk.`
+  }
+}
+
+function ifRefused(error: unknown): undefined {
+  if (!isBcosError(error, 'NODE_KEY_MANAGER')) throw error
+  return undefined
+}
+
+/** Resolves with the file of the super key, which lies beside the folder, so that no copy of the folder contains it. */
+async function startOwnManager(
+  folder: string,
+  { host, port }: Address,
+  isGuomi: boolean,
+): Promise<string> {
+  const superKey = `${resolve(folder)}.super-key`
+  if (!existsSync(superKey)) replaceFile(superKey, `${toHex(systemRandom.bytes(32))}\n`, 0o600)
+  const own = join(folder, MANAGER.name)
+  mkdirSync(own, { recursive: true })
+  const options = `--super-key ${quote(`../../${basename(superKey)}`)} --host ${quote(host)} --port ${port}${isGuomi ? ' --guomi' : ''}`
+  const start = startProcessScript(MANAGER, {
+    remark:
+      'Starts the key manager of this organisation in the background; does nothing when it runs already.',
+    prepare: '',
+    command: `../bcos-ts key-manager ${options} --audit "$folder/${MANAGER.file}"`,
+    isReady: "output | grep -q 'Key manager:'",
+    seconds: 60,
+  })
+  replaceFile(join(own, 'start.sh'), start, 0o755)
+  replaceFile(
+    join(own, 'stop.sh'),
+    stopProcessScript(MANAGER, { remark: 'Stops the key manager of this organisation.' }),
+    0o755,
+  )
+  await runScript(join(own, 'start.sh'))
+  return superKey
+}

@@ -1,0 +1,57 @@
+/**
+ * Keeps a node with a restored key and without its votes from voting a second time on a block.
+ *
+ * A group that needs every sealer is safe, because the other sealers still know their votes. In a larger group the node
+ * stays silent until it has a new key, or until the group has committed the last block on which it may have voted.
+ * @module
+ */
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { votesFolder } from '@bcos-ts/chain-data'
+import { LOST_VOTES_FILE, waitFor } from '@bcos-ts/chain-data/internal'
+import { readNodeFiles } from '@bcos-ts/node'
+import { filesOf } from '../settings.ts'
+
+/** No chain reaches this height. */
+const NEVER = 999_999_999_999_999
+
+function dataPathOf(folder: string): string {
+  const files = readNodeFiles(filesOf(folder).config)
+  return resolve(files.folder, files.config.group.dataPath)
+}
+
+const votesOf = (folder: string, group: number): string =>
+  votesFolder(join(dataPathOf(folder), `group${group}`), 'pbft')
+
+export const hasVotes = (folder: string, group: number): boolean =>
+  existsSync(votesOf(folder, group))
+
+/** Call it when the stopped node has got its old key back. */
+export function holdLostVotes(
+  folder: string,
+  { continuing }: { readonly continuing: readonly number[] },
+): void {
+  for (const group of continuing) if (!hasVotes(folder, group)) holdVotes(folder, group, NEVER)
+}
+
+/** The node does not vote in a group before that has this height. It reads this at its next start. */
+export function holdVotes(folder: string, group: number, height: number): void {
+  waitFor(votesOf(folder, group), height)
+}
+
+/** The groups in which the node waits for a new key. */
+export function heldGroups(folder: string): readonly number[] {
+  const data = dataPathOf(folder)
+  const groups = (existsSync(data) ? readdirSync(data) : []).flatMap(
+    (name) => /^group(\d+)$/.exec(name)?.[1] ?? [],
+  )
+  return groups.map(Number).filter((group) => {
+    const file = join(votesOf(folder, group), LOST_VOTES_FILE)
+    return existsSync(file) && readFileSync(file, 'utf8').includes(String(NEVER))
+  })
+}
+
+/** Call it when the stopped node has a new key, which has never voted. */
+export function releaseVotes(folder: string): void {
+  for (const group of heldGroups(folder)) rmSync(join(votesOf(folder, group), LOST_VOTES_FILE))
+}

@@ -1,0 +1,188 @@
+/**
+ * Finds out what an organisation has lost, from its folder, its backup and the other members. It changes nothing.
+ * @module
+ */
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { endpointOf, RefusedError } from '@bcos-ts/alliance'
+import type { AgentMemory } from '@bcos-ts/alliance/agent'
+import { isBcosError, textOfFile, toHex } from '@bcos-ts/common'
+import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
+import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import { readNodeFiles } from '@bcos-ts/node'
+import {
+  clientOfRunning,
+  findLostFiles,
+  isNodeKey,
+  type LostFile,
+  newestTextIn,
+  type OpenBackup,
+  textIn,
+} from '@bcos-ts/recovery'
+import { UsageError } from '@bcos-ts/shell'
+import { urlOfNode } from '../../url-of-node.ts'
+import { askMembers, type MembersAnswer } from './ask-members.ts'
+import type { OrganisationParts } from '../create/create-organisation.ts'
+import { MEMBERS_PATH, parseKnownMembers, readKnownMembers } from './known-members.ts'
+import { preparedNodeId } from '../keys/next-node.ts'
+import { openCredentials } from '../keys/node-credentials.ts'
+import { rootFileOf } from '../keys/root-key.ts'
+import { type AllianceSettings, filesOf } from '../settings.ts'
+
+/** While this file exists, a recovery has not yet given the node its place again. */
+export const unfinishedFileOf = (folder: string): string => join(folder, 'agent', 'recovering')
+
+export interface Losses {
+  readonly settings: AllianceSettings
+  /** The text of `config.ini`. */
+  readonly config: string
+  readonly root: { readonly keys: EcKeyPair; readonly text: string }
+  readonly isMachineLost: boolean
+  readonly files: readonly LostFile[]
+  /** The file of the node key is lost, or the log names a later node. */
+  readonly isNodeKeyLost: boolean
+  readonly isFormerMember: boolean
+  /** Whether an agent has noted the other members, even if there are none. */
+  readonly knowsMembers: boolean
+  /** The addresses that were asked. */
+  readonly asked: readonly string[]
+  readonly members: MembersAnswer | undefined
+}
+
+interface Request {
+  readonly folder: string
+  readonly from?: string | undefined
+}
+
+/** Throws `CLI_USAGE` for the folder of another organisation, and `ALLIANCE_REFUSED` while the node runs elsewhere. */
+export async function findLosses(
+  backup: OpenBackup,
+  { folder, from }: Request,
+  parts: OrganisationParts,
+): Promise<Losses> {
+  const files = findLostFiles(folder, backup)
+  const present = async (path: string): Promise<string | undefined> =>
+    files.some(({ entry }) => entry.path === path) || !existsSync(join(folder, path))
+      ? textIn(backup, path)
+      : textOfFile(readFileSync(join(folder, path)))
+  const needed = async (path: string): Promise<string> => {
+    const text = await present(path)
+    if (text !== undefined) return text
+    throw new UsageError(
+      path,
+      'neither the folder nor the backup has an intact copy; use another backup, or "bcos-ts alliance recover" with the root key',
+    )
+  }
+  const isGuomi = backup.keys.file.suite === 'guomi'
+  await assertOwnFolder(folder, backup, rootFileOf('.', { isGuomi }, 'crt'), files)
+  const settings: AllianceSettings = JSON.parse(await needed('agent/settings.json'))
+  const memory: AgentMemory = JSON.parse((await present('agent/memory.json')) ?? '{}')
+  const text = await needed(rootFileOf('.', settings, 'key'))
+  const root = { keys: openPrivateKey(text), text }
+  const isFormerMember = memory.isMember === false
+  const known = [
+    readKnownMembers(folder),
+    parseKnownMembers(await newestTextIn(backup, MEMBERS_PATH)),
+  ]
+  const all = [...new Set(known.flatMap(({ addresses }) => addresses))]
+  const asked = isFormerMember ? [] : from === undefined ? all : [from]
+  const members = await askMembers(asked, root.keys, parts)
+  const isMachineLost = !existsSync(filesOf(folder).node) && !existsSync(filesOf(folder).settings)
+  if (!(await isRunningHere(folder))) await members?.assertOffline()
+  if (isMachineLost && members === undefined) await assertAgentGone(settings, root.keys, parts)
+  const isNodeKeyLost =
+    files.some(({ entry }) => isNodeKey(entry.path) && entry.path.endsWith('.key')) ||
+    (await isKeyUnusable(folder, settings, members))
+  return {
+    settings,
+    config: await needed('node0/config.ini'),
+    root,
+    isMachineLost,
+    files,
+    isNodeKeyLost,
+    isFormerMember,
+    knowsMembers: known.some(({ entries }) => entries > 0),
+    asked,
+    members,
+  }
+}
+
+async function assertOwnFolder(
+  folder: string,
+  backup: OpenBackup,
+  certificate: string,
+  lost: readonly LostFile[],
+): Promise<void> {
+  const names = existsSync(folder)
+    ? readdirSync(folder).filter((name) => !/^\.|^lost\+found$/.test(name))
+    : []
+  const isOther =
+    names.length > 0 &&
+    !backup.index.files.some(({ path }) => names.includes(path.split('/')[0] ?? '')) &&
+    !names.includes('web-console')
+  const file = join(folder, certificate)
+  const isIntact = existsSync(file) && !lost.some(({ entry }) => entry.path === certificate)
+  const own = isIntact ? await textIn(backup, certificate) : undefined
+  // A certificate may be damaged in a way that still parses, but then the root key is the same.
+  const isKeyOther =
+    !existsSync(file.replace(/crt$/, 'key')) ||
+    lost.some(({ entry }) => entry.path === certificate.replace(/crt$/, 'key'))
+  if (isOther || (own !== undefined && own !== readFileSync(file, 'utf8') && isKeyOther))
+    throw new UsageError(
+      folder,
+      `this is not the folder of ${backup.keys.file.name} with this recovery file; name another one with --folder`,
+    )
+}
+
+/** A node whose files are damaged still has its process. */
+async function isRunningHere(folder: string): Promise<boolean> {
+  try {
+    const files = readNodeFiles(filesOf(folder).config)
+    if ((await clientOfRunning(files, urlOfNode(files))) !== undefined) return true
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+  }
+  try {
+    const pid = Number(readFileSync(join(filesOf(folder).node, 'node.pid'), 'utf8'))
+    return pid > 0 && process.kill(pid, 0)
+  } catch {
+    return false
+  }
+}
+
+/** Without another member, only the old agent itself can tell that its machine still runs. */
+async function assertAgentGone(
+  { host, ports }: AllianceSettings,
+  keys: EcKeyPair,
+  parts: OrganisationParts,
+): Promise<void> {
+  const address = endpointOf({ host, port: ports.reception })
+  const answer = await askMembers([address], keys, parts).catch((error: unknown) => {
+    // Another organisation may have this address by now.
+    if (!isBcosError(error)) throw error
+    return undefined
+  })
+  if (answer !== undefined)
+    throw new RefusedError(
+      `this organisation is online at ${address}, and a second node would vote with its key; stop it, and try again`,
+    )
+}
+
+/** Whether the key does not fit the id of the node, or the log names another node. */
+async function isKeyUnusable(
+  folder: string,
+  settings: AllianceSettings,
+  members: MembersAnswer | undefined,
+): Promise<boolean> {
+  const idFile = join(filesOf(folder).conf, settings.isGuomi ? 'gmnode.nodeid' : 'node.nodeid')
+  try {
+    const nodeId = toHex(openPrivateKey((await openCredentials(folder, settings)).key).publicKey)
+    const wanted =
+      members?.found.member.place.nodeId ??
+      (existsSync(idFile) ? readFileSync(idFile, 'utf8').trim() : nodeId)
+    return wanted !== nodeId && wanted !== preparedNodeId(folder, settings)
+  } catch (error) {
+    // Other failures concern files that come back, or the key manager.
+    return isBcosError(error) && /^CRYPTO_(?!KEY_MODULE)|^NODE_KEY_ENCRYPTED$/.test(error.code)
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * Adapts the restored files of an organisation to the machine that has them now.
+ * @module
+ */
+import { readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { editTextFile } from '@bcos-ts/common'
+import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
+import { LAUNCHER, launcherScript } from '../../build-chain/scripts.ts'
+import { placeOnThisMachine } from '../create/create-organisation.ts'
+import { localAddresses } from '../own-address.ts'
+import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
+
+type Place = Pick<AllianceSettings, 'host' | 'isLocalHost' | 'ports'>
+
+/** The former address stays, unless it belonged to the lost machine. Throws `CLI_USAGE`. */
+export function placeAfter(
+  former: Place,
+  given: { readonly host?: string | undefined; readonly ports?: string | undefined },
+): Promise<Place> {
+  const isGone = former.isLocalHost && !localAddresses().includes(former.host)
+  const { p2p, channel, rpc, reception } = former.ports
+  return placeOnThisMachine({
+    host: given.host ?? (isGone ? undefined : former.host),
+    ports: given.ports ?? [p2p, channel, rpc, reception].join(','),
+  })
+}
+
+/** `command` runs bcos-ts on this machine. */
+export function moveFolder(folder: string, place: Place, command: readonly string[]): void {
+  const former = readSettings(folder)
+  const { settings, config } = filesOf(folder)
+  const { host, ports } = place
+  const everywhere = host.includes(':') ? '::' : '0.0.0.0'
+  const edit = (text: string): string => {
+    const ini = parseIni(text, config)
+    const listen = (key: string): string => {
+      const before = ini.text(key, everywhere)
+      if (host === former.host || ![former.host, '0.0.0.0'].includes(before)) return before
+      return host.startsWith('127.') ? host : everywhere
+    }
+    return withKeys(
+      withKeys(text, 'p2p', { listen_ip: listen('p2p.listen_ip'), listen_port: String(ports.p2p) }),
+      'rpc',
+      {
+        channel_listen_ip: listen('rpc.channel_listen_ip'),
+        channel_listen_port: String(ports.channel),
+        jsonrpc_listen_port: String(ports.rpc),
+      },
+    )
+  }
+  replaceFile(config, editTextFile(readFileSync(config), edit), statSync(config).mode)
+  replaceFile(settings, `${JSON.stringify({ ...former, ...place }, undefined, 2)}\n`)
+  replaceFile(join(folder, LAUNCHER), launcherScript(command), 0o755)
+}

@@ -1,0 +1,343 @@
+/**
+ * Brings an organisation back from its recovery file and its backups, after any loss.
+ * @module
+ */
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, join, relative, resolve } from 'node:path'
+import { RefusedError } from '@bcos-ts/alliance'
+import { historyOf } from '@bcos-ts/chain-data'
+import { isBcosError } from '@bcos-ts/common'
+import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
+import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import type { NodeFolder, StoredGroup } from '@bcos-ts/node'
+import { readableKey } from '@bcos-ts/node/internal'
+import {
+  type BackupChoice,
+  dataKeyIn,
+  findLostDocuments,
+  isNodeKey,
+  lossOfBlocks,
+  type LostFile,
+  nodeKeysIn,
+  type OpenBackup,
+  openBackup,
+  restoreBlocks,
+  restoreDocuments,
+  restoreFiles,
+  saveOwnersKeys,
+  textIn,
+} from '@bcos-ts/recovery'
+import { UsageError } from '@bcos-ts/shell'
+import { openNodeData } from './backups.ts'
+import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
+import { hasVotes } from './held-votes.ts'
+import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
+import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node.ts'
+import { planEncryption } from './encryption.ts'
+import { recoverFromMember } from './from-other-member.ts'
+import { findLosses, type Losses, unfinishedFileOf } from './losses.ts'
+import { moveFolder, placeAfter } from './place.ts'
+import { resumeNode } from './recover-organisation.ts'
+import { rootFileOf } from '../keys/root-key.ts'
+import { filesOf, FOLDER_DEFAULT, isOrganisation } from '../settings.ts'
+
+/** The options of `bcos-ts recover`. */
+export interface RecoverMemberRequest extends BackupChoice {
+  /** @default the current folder if it is an organisation, and otherwise the name that the folder had */
+  readonly folder?: string | undefined
+  /** The address of the only member to ask. */
+  readonly from?: string | undefined
+  readonly host?: string | undefined
+  readonly ports?: string | undefined
+  readonly nodeKey?: string | undefined
+  readonly keyManager?: string | undefined
+  /** Also the groups that other members run get their blocks from the backup. */
+  readonly blocksFromBackup?: boolean | undefined
+  /** Every member has lost its machine, so none can be asked. */
+  readonly allLost?: boolean | undefined
+  /** A new folder that gets only the accounts and other keys of the owner. Nothing else is restored or started. */
+  readonly keysTo?: string | undefined
+}
+
+/** `onReport` gets the lines for the user. */
+export interface RecoverMemberParts extends OrganisationParts {
+  readonly onReport: (line: string) => void
+}
+
+interface Run extends RecoverMemberParts {
+  readonly request: RecoverMemberRequest
+  readonly folder: string
+  readonly backup: OpenBackup
+  readonly losses: Losses
+}
+
+/** Nothing changes before the whole backup was read and the members were asked. Throws `RECOVERY_…`, `CLI_…` and `ALLIANCE_…`. */
+export async function recoverMember(
+  request: RecoverMemberRequest,
+  parts: RecoverMemberParts,
+): Promise<void> {
+  const { clock, onProgress, onReport } = parts
+  const backup = await openBackup({ ...request, onProgress }, clock)
+  for (const line of describeBackup(backup)) onReport(line)
+  if (request.keysTo === undefined) return restoreMember(backup, request, parts)
+  for (const file of await saveOwnersKeys(request.keysTo, backup)) onReport(`Saved: ${file}`)
+  return undefined
+}
+
+async function restoreMember(
+  backup: OpenBackup,
+  request: RecoverMemberRequest,
+  parts: RecoverMemberParts,
+): Promise<void> {
+  const { onReport } = parts
+  const folder = request.folder ?? (await usualFolder(backup))
+  const losses = await findLosses(backup, { ...request, folder }, parts)
+  const run = { ...parts, request, folder, backup, losses }
+  const isResumed = existsSync(unfinishedFileOf(folder))
+  const isMoved = await restoreFolder(run)
+  const data = await findLostData(run)
+  const needsKey = losses.isMachineLost || losses.isNodeKeyLost || isResumed || data.hasLostVotes
+  if (needsKey || isMoved || data.groups.length > 0) {
+    if (data.hasLostVotes) assertMembersAnswer(run)
+    await stopNode(run, needsKey)
+    await restoreData(run, data)
+  } else if (losses.files.length === 0) onReport(`Nothing is lost in ${folder}.`)
+  if (needsKey && !losses.isFormerMember) await restoreSeat(run, data.node)
+  else startOrganisation(folder)
+  rmSync(unfinishedFileOf(folder), { force: true })
+  const { name } = losses.settings
+  onReport(
+    losses.isFormerMember
+      ? `${name} runs in ${folder} as a former member, and only answers for the past. It has left, or its root key was replaced; then a later recovery file exists.`
+      : `${name} runs in ${folder}, and its backups continue.`,
+  )
+}
+
+/** A node that will get another key must be gone for the other members too. */
+async function stopNode({ folder, losses }: Run, needsKey: boolean): Promise<void> {
+  if (needsKey) writeFileSync(unfinishedFileOf(folder), '')
+  await stopNodeAndAgent(folder)
+  if (needsKey) await losses.members?.untilOffline()
+}
+
+function describeBackup({ index, keys, damaged }: OpenBackup): readonly string[] {
+  const state = damaged.length === 0 ? 'intact' : 'damaged'
+  return [
+    `Backup ${index.number} of ${keys.file.name}, made ${new Date(index.timeMs).toISOString()}, is ${state}.`,
+    ...damaged.map((what) => `Damaged, and left out: ${what}`),
+  ]
+}
+
+async function usualFolder(backup: OpenBackup): Promise<string> {
+  if (isOrganisation('.')) return '.'
+  const { folderName = FOLDER_DEFAULT }: { readonly folderName?: string } = JSON.parse(
+    (await textIn(backup, 'agent/backup.json')) ?? '{}',
+  )
+  return basename(folderName)
+}
+
+/** Only the other members know whether the old node still runs, and which key it has. */
+function assertMembersAnswer({ losses, request }: Run): void {
+  const { members, asked, config, isFormerMember } = losses
+  // The agent of an earlier release has noted no addresses, but the allow list of its node shows that there are others.
+  const isAlone = asked.length === 0 && (losses.knowsMembers || !/^\s*cal\.1\s*=/m.test(config))
+  if (members !== undefined || isFormerMember || isAlone || request.allLost === true) return
+  const reason =
+    asked.length === 0
+      ? 'the backup has no address of another member'
+      : `no member answers at ${asked.join(', ')}`
+  throw new RefusedError(
+    `${reason}, so the node could vote twice. Try again, or name the present address of a member with --from. Add --all-lost only if every member has lost its machine`,
+  )
+}
+
+/** Makes the remaining checks, and then writes the files. Resolves with whether the node gets another address. */
+async function restoreFolder(run: Run): Promise<boolean> {
+  const { request, folder, backup, losses, onReport } = run
+  const { isMachineLost, settings, files } = losses
+  const isMoved = isMachineLost || existsSync(unfinishedFileOf(folder))
+  if (isMoved) assertMembersAnswer(run)
+  if (!isMoved && (request.host ?? request.ports) !== undefined)
+    throw new UsageError(
+      '--host and --ports',
+      `they are for a new folder, and ${folder} exists; use "bcos-ts alliance move"`,
+    )
+  const inHardware = backup.index.files
+    .filter((entry) => entry.isInHardware)
+    .map(({ path }) => path)
+  if (isMachineLost && request.nodeKey === undefined && inHardware.some((path) => isNodeKey(path)))
+    throw new UsageError(
+      '--node-key',
+      'the node key was in an HSM, and is in no backup; name a new key in an HSM, or the word "file"',
+    )
+  const place = isMoved ? await placeAfter(settings, request) : undefined
+  const { config } = losses
+  const encrypt = await planEncryption({
+    folder,
+    config,
+    dataKey: await dataKeyIn(backup),
+    keyManager: request.keyManager,
+    isNewMachine: isMoved,
+  })
+  for (const line of describeLosses(folder, losses)) onReport(line)
+  for (const path of inHardware)
+    onReport(`Not in the backup: the key of ${path}, which is in an HSM.`)
+  await restoreFiles(folder, backup, files, isMachineLost ? unfinishedFileOf(folder) : undefined)
+  useKeyCopy(run)
+  if (place !== undefined) moveFolder(folder, place, run.command)
+  const note = await encrypt()
+  if (note !== undefined) onReport(note)
+  return isMoved
+}
+
+/** The file of a node key may be damaged in a way that only its use shows, and the backup may have taken that file. */
+function useKeyCopy({ folder, losses }: Run): void {
+  if (losses.isMachineLost || !losses.isNodeKeyLost) return
+  const file = keyCopyFile(folder)
+  const keys = existsSync(file)
+    ? decryptNodeKey(readFileSync(file, 'utf8').trim(), losses.root.keys)
+    : undefined
+  if (keys !== undefined) restoreNodeKey(folder, keys)
+}
+
+const shown = (file: string): string => (file.startsWith(resolve()) ? relative('.', file) : file)
+
+function describeLosses(
+  folder: string,
+  { isMachineLost, isNodeKeyLost, files, settings }: Losses,
+): readonly string[] {
+  const isElsewhere = ({ entry, file }: LostFile): boolean => resolve(folder, entry.path) !== file
+  const keys = files.flatMap((one) => {
+    const kind = kindOf(one.entry.path, settings)
+    if (kind === undefined) return []
+    const from = isElsewhere(one) ? ` (it was ${one.entry.path})` : ''
+    return [
+      `${isMachineLost ? 'Restored' : 'Lost and restored'}: ${kind} ${shown(one.file)}${from}`,
+    ]
+  })
+  const others = files.filter(
+    ({ entry }) =>
+      kindOf(entry.path, settings) === undefined &&
+      !isNodeKey(entry.path) &&
+      !entry.path.endsWith('.pub'),
+  )
+  if (isMachineLost)
+    return [
+      'Lost: the whole machine.',
+      ...keys,
+      `Restored: ${others.length} files with settings, certificates and tokens`,
+    ]
+  return [
+    ...(isNodeKeyLost ? ['Lost: the node key.'] : []),
+    ...keys,
+    ...others.map(({ file }) => `Lost and restored: ${shown(file)}`),
+  ]
+}
+
+function kindOf(path: string, settings: Losses['settings']): string | undefined {
+  if (path === rootFileOf('.', settings, 'key')) return 'the root key'
+  if (/0x[0-9a-f]{40}\.(?:pem|p12)$/.test(path)) return 'the account'
+  return /^(?:keys|\.\.)?\//.test(path) && !path.endsWith('.pub') ? 'the key' : undefined
+}
+
+interface LostData {
+  readonly node: NodeFolder
+  /** The groups that have lost blocks or documents. */
+  readonly groups: readonly {
+    readonly group: StoredGroup
+    readonly blocks: 'intact' | 'fetch' | 'restore'
+  }[]
+  readonly hasLostVotes: boolean
+}
+
+/** The node fetches the groups that other members run, because only the execution of all blocks gives it their history of state. */
+async function findLostData({
+  folder,
+  backup,
+  losses,
+  request,
+  onProgress,
+}: Run): Promise<LostData> {
+  onProgress('checking blocks and documents')
+  const { node, source } = await openNodeData(folder)
+  const shared = losses.members?.found.shared ?? []
+  const fetched = request.blocksFromBackup === true ? [] : shared
+  const groups: LostData['groups'][number][] = []
+  for (const groupId of node.registry.ids()) {
+    const group = node.group(groupId)
+    const loss = await lossOfBlocks(backup, source, group, shared.includes(groupId))
+    const isFetched =
+      fetched.includes(groupId) &&
+      (loss === 'behind' || (loss === 'missing' && !existsSync(historyOf(group.dataFolder))))
+    const blocks =
+      loss === undefined || (isFetched && loss === 'behind')
+        ? 'intact'
+        : isFetched
+          ? 'fetch'
+          : 'restore'
+    if (
+      blocks !== 'intact' ||
+      losses.isMachineLost ||
+      (await findLostDocuments(backup, group)).size > 0
+    )
+      groups.push({ group, blocks })
+  }
+  // A database server loses the votes with the blocks. Votes in the folder are then from before a move.
+  const hasLostVotes = groups.some(
+    ({ group, blocks }) =>
+      blocks !== 'intact' &&
+      (group.storage.remote !== undefined || !hasVotes(folder, group.genesis.groupId)),
+  )
+  return { node, groups, hasLostVotes }
+}
+
+async function restoreData(
+  { folder, backup, losses, onProgress, onReport }: Run,
+  { groups }: LostData,
+): Promise<void> {
+  const self = readFileSync(
+    join(filesOf(folder).conf, losses.settings.isGuomi ? 'gmnode.nodeid' : 'node.nodeid'),
+    'utf8',
+  ).trim()
+  for (const { group, blocks } of groups) {
+    const name = `group ${group.genesis.groupId}`
+    onProgress(`restoring ${name}`)
+    const height = blocks === 'restore' ? await restoreBlocks(backup, group, self) : undefined
+    if (height !== undefined)
+      onReport(`Lost and restored: the data of ${name}, up to block ${height}`)
+    else if (blocks !== 'intact')
+      onReport(`Lost: the data of ${name}. The node fetches its blocks from the other members.`)
+    const count = await restoreDocuments(backup, group)
+    if (count > 0)
+      onReport(`Lost and restored: ${count} ${count === 1 ? 'document' : 'documents'} of ${name}`)
+  }
+}
+
+/** The node gets a new key, because the old one may be stolen, and its votes may be lost. */
+async function restoreSeat(run: Run, node: NodeFolder): Promise<void> {
+  const { request, folder, backup, losses, onReport } = run
+  const { members, root, isMachineLost } = losses
+  const knownKeys = (await nodeKeysIn(backup)).flatMap((text) => keyIn(text, node))
+  if (request.nodeKey !== undefined) nameNextKey(folder, request.nodeKey)
+  const isMoved = isMachineLost || (request.host ?? request.ports) !== undefined
+  const old =
+    members === undefined
+      ? keyIn(node.files.node.key, node)[0]
+      : await recoverFromMember({ folder, root, from: members.from, knownKeys, isMoved }, run)
+  const obstacle = await resumeNode({ folder, old, isMoved }, run)
+  onReport(
+    obstacle === undefined
+      ? 'The node has a new key and its roles. The old key is revoked.'
+      : `The node runs again, but with its old key: ${obstacle}.`,
+  )
+}
+
+/** Nothing for a key that cannot be opened here, such as one in a lost HSM. */
+function keyIn(text: string, { encryption }: NodeFolder): readonly EcKeyPair[] {
+  try {
+    return [openPrivateKey(readableKey(text, 'the backup', encryption?.files))]
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return []
+  }
+}

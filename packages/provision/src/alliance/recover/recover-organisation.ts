@@ -1,0 +1,271 @@
+/**
+ * Brings an organisation back whose node key or whose whole folder is lost. It needs only the root key.
+ * @module
+ */
+import { existsSync, readFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type AllianceView, stopText } from '@bcos-ts/alliance'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { type Clock, equalBytes, isBcosError, monotonicClock, toHex } from '@bcos-ts/common'
+import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
+import { encryptNewKeys } from '@bcos-ts/node/internal'
+import { Client } from '@bcos-ts/sdk'
+import { nodeTransport, UsageError } from '@bcos-ts/shell'
+import { localTokenOf } from '@bcos-ts/shell/internal'
+import { readCertificates } from '../../build-chain/given-authority.ts'
+import { askMembers, type MembersAnswer } from './ask-members.ts'
+import { connectAgent } from '../connect-agent.ts'
+import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
+import { heldGroups, holdLostVotes, holdVotes } from './held-votes.ts'
+import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
+import { readKnownMembers } from './known-members.ts'
+import {
+  assertNextKey,
+  nameNextKey,
+  preparedNodeId,
+  restoreNodeKey,
+  stopNodeAndAgent,
+} from '../keys/next-node.ts'
+import { issueNodeCertificates } from '../keys/node-certificates.ts'
+import { recoverFromMember } from './from-other-member.ts'
+import { readRootKey, rootFileOf } from '../keys/root-key.ts'
+import { filesOf, readSettings } from '../settings.ts'
+import { hasTwin } from '../agent/twin-files.ts'
+
+const POLL_MS = 500
+/** An agent reports problems while its node starts. Only later ones are shown. */
+const QUIET_MS = 30_000
+
+/** The options of `bcos-ts alliance recover`. */
+export interface RecoverRequest {
+  readonly folder: string
+  /** File of the root key. Default: that in the folder. */
+  readonly key?: string | undefined
+  /** Address of the new node key in a PKCS#11 token. */
+  readonly nodeKey?: string | undefined
+  /** Address of another member. */
+  readonly from?: string | undefined
+  readonly host?: string | undefined
+  readonly ports?: string | undefined
+}
+
+/** Resolves when the node has its roles again: with the reason, if it keeps its old key. Throws `CLI_…` and `ALLIANCE_…`. */
+export async function recoverOrganisation(
+  request: RecoverRequest,
+  parts: OrganisationParts,
+): Promise<string | undefined> {
+  const { folder } = request
+  const isMoved = !existsSync(folder)
+  const old = await (isMoved ? recoverFolder(request, parts) : recoverKey(request, parts))
+  return resumeNode({ folder, old, isMoved }, parts)
+}
+
+interface RecoveredNode {
+  readonly folder: string
+  /** The lost key, if the node starts with it. */
+  readonly old: EcKeyPair | undefined
+  readonly isMoved: boolean
+}
+
+/** Starts a node that has a key again, and replaces an old one. Resolves as {@link recoverOrganisation} does. */
+export async function resumeNode(
+  { folder, old, isMoved }: RecoveredNode,
+  { clock, onProgress }: OrganisationParts,
+): Promise<string | undefined> {
+  const { isGuomi, furtherNodeOf, host, ports } = readSettings(folder)
+  if (furtherNodeOf === undefined)
+    await issueNodeCertificates(folder, { isGuomi, nowMs: clock.nowMs() })
+  await encryptNewKeys(filesOf(folder).config)
+  onProgress('starting the node and the agent')
+  await stopNodeAndAgent(folder)
+  startOrganisation(folder)
+  if (furtherNodeOf !== undefined)
+    return 'a further node is replaced with "alliance remove-node" and "add-node"'
+  await untilInGroups(folder, undefined, onProgress)
+  if (old === undefined) return undefined
+  // The lost key may be stolen, so it is revoked.
+  const node = toHex(old.publicKey)
+  try {
+    if (isMoved)
+      await connectAgent(folder).move({ host, port: ports.p2p, reception: ports.reception })
+    await connectAgent(folder).revoke({ node })
+  } catch (error) {
+    if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
+    const { members } = await connectAgent(folder).view()
+    if (members.some(({ nodeId, isRevoked }) => nodeId === node && !isRevoked)) {
+      await voteAfterNextBlock(folder, onProgress)
+      return error.message
+    }
+  }
+  await untilInGroups(folder, node, onProgress)
+  return undefined
+}
+
+/** A node that keeps its old key cannot have voted beyond the block after the highest one of its group. */
+async function voteAfterNextBlock(
+  folder: string,
+  onProgress: (text: string) => void,
+): Promise<void> {
+  const groups = heldGroups(folder)
+  if (groups.length === 0) return
+  const { node } = filesOf(folder)
+  const url = `http://127.0.0.1:${readSettings(folder).ports.rpc}`
+  const client = new Client({ transport: nodeTransport({ url, getToken: localTokenOf(node) }) })
+  for (const group of groups) {
+    onProgress(`waiting: the sealers of group ${group} tell their heights`)
+    for (; ; await sleep(POLL_MS)) {
+      const sealers = await client.group(group).getSealerList()
+      const { peers, blockNumber, knownHighestNumber } = await client.group(group).getSyncStatus()
+      const heard = peers.filter(({ nodeId }) => sealers.includes(nodeId))
+      if (blockNumber < knownHighestNumber || heard.length < Math.floor((2 * sealers.length) / 3))
+        continue
+      holdVotes(folder, group, Math.max(blockNumber, ...heard.map((peer) => peer.blockNumber)) + 1)
+      break
+    }
+  }
+  await stopNodeAndAgent(folder)
+  startOrganisation(folder)
+  await untilInGroups(folder, undefined, onProgress)
+}
+
+async function recoverFolder(
+  request: RecoverRequest,
+  parts: OrganisationParts,
+): Promise<EcKeyPair | undefined> {
+  const { folder, key, from } = request
+  if (key === undefined || from === undefined) {
+    throw new UsageError(
+      folder,
+      'it does not exist; to create it again, add --key with the backup of the root key, and --from with the address of another member',
+    )
+  }
+  return recoverFromMember({ ...request, from, root: await readRootKey(key) }, parts)
+}
+
+async function recoverKey(
+  request: RecoverRequest,
+  parts: OrganisationParts,
+): Promise<EcKeyPair | undefined> {
+  const { folder, from } = request
+  const settings = readSettings(folder)
+  const isFurther = settings.furtherNodeOf !== undefined
+  if (request.host !== undefined || request.ports !== undefined)
+    throw new UsageError('--host and --ports', `they are for a new folder, and ${folder} exists`)
+  if (isFurther && (request.key === undefined || from !== undefined)) {
+    throw new UsageError(
+      folder,
+      'this is a further node; its key needs only --key, and a new first node needs another --folder',
+    )
+  }
+  const root = await ownRootKey(request)
+  if (request.nodeKey !== undefined) nameNextKey(folder, request.nodeKey)
+  if (from !== undefined) return recoverFromMember({ folder, from, root }, parts)
+  return recoverOwnCopy(folder, root, parts)
+}
+
+/** Uses the copy of the node key in the folder, unless the members know a later node. The folder may come from an old backup. */
+async function recoverOwnCopy(
+  folder: string,
+  root: Awaited<ReturnType<typeof readRootKey>>,
+  parts: OrganisationParts,
+): Promise<EcKeyPair | undefined> {
+  const settings = readSettings(folder)
+  const file = keyCopyFile(folder)
+  const open = () =>
+    decryptNodeKey(existsSync(file) ? readFileSync(file, 'utf8').trim() : '', root.keys)
+  const members = await askKnownMembers(folder, root.keys, parts)
+  if (open() === undefined) assertNextKey(folder, settings)
+  // A running agent could replace the key meanwhile.
+  if ((members ?? open()) !== undefined) await stopNodeAndAgent(folder)
+  const old = open()
+  if (members !== undefined) {
+    await members.untilOffline()
+    const own = old === undefined ? [] : [toHex(old.publicKey), preparedNodeId(folder, settings)]
+    if (!own.includes(members.found.member.place.nodeId))
+      return recoverFromMember({ folder, from: members.from, root }, parts)
+  }
+  if (old === undefined)
+    throw new UsageError(
+      file,
+      'it has no copy of the node key; add --from with the address of another member',
+    )
+  restoreNodeKey(folder, old)
+  if (members !== undefined) holdLostVotes(folder, members.found)
+  return old
+}
+
+/** The log names neither a further node as the member, nor which of two twins is online. */
+async function askKnownMembers(
+  folder: string,
+  keys: EcKeyPair,
+  parts: OrganisationParts,
+): Promise<MembersAnswer | undefined> {
+  if (readSettings(folder).furtherNodeOf !== undefined || hasTwin(filesOf(folder).node))
+    return undefined
+  const members = await askMembers(readKnownMembers(folder).addresses, keys, parts).catch(
+    (error: unknown) => {
+      // A member with an earlier release refuses, and the copy in the folder may still serve.
+      if (!isBcosError(error)) throw error
+      return undefined
+    },
+  )
+  if (members === undefined)
+    parts.onProgress(
+      'no other member answers. If this folder comes from a backup, add --from with the address of one',
+    )
+  return members
+}
+
+/** A first node gets its root key back, if that is lost too. */
+async function ownRootKey({ folder, key: given }: RecoverRequest): ReturnType<typeof readRootKey> {
+  const settings = readSettings(folder)
+  const file = rootFileOf(folder, settings, 'key')
+  const root = await readRootKey(given ?? file)
+  const [{ key }] = await readCertificates(rootFileOf(folder, settings, 'crt'))
+  if (key.kind !== 'ec' || !equalBytes(key.publicKey, root.keys.publicKey))
+    throw new UsageError(given ?? file, `it is not the root key of ${settings.name}`)
+  if (settings.furtherNodeOf === undefined && !existsSync(file)) replaceFile(file, root.text, 0o600)
+  return root
+}
+
+/** The agent restarts when the node changes. `revoked` is a node that does not count. */
+async function untilInGroups(
+  folder: string,
+  revoked: string | undefined,
+  onProgress: (text: string) => void,
+  clock: Clock = monotonicClock,
+): Promise<void> {
+  const quietUntilMs = clock.nowMs() + QUIET_MS
+  for (let shown = ''; ; await sleep(POLL_MS)) {
+    let reason: string | undefined = 'the agent starts'
+    try {
+      const view = await connectAgent(folder).view()
+      reason = reasonToWait(view, revoked)
+      if (reason !== undefined && view.problem !== undefined && clock.nowMs() > quietUntilMs)
+        reason = view.problem
+    } catch (error) {
+      if (!isBcosError(error, 'ALLIANCE_NO_AGENT')) throw error
+    }
+    if (reason === undefined) return
+    if (reason !== shown) onProgress(`waiting: ${(shown = reason)}`)
+  }
+}
+
+function reasonToWait(
+  { self, phase, members, ledger, groups }: AllianceView,
+  revoked: string | undefined,
+): string | undefined {
+  if (phase !== 'member') throw new UsageError(self, 'this organisation is not a member')
+  const own = members.find(({ isSelf }) => isSelf)
+  if (own === undefined) return 'the node starts, and fetches the log'
+  if (own.nodeId === revoked || own.isOnline !== true) return 'the node gets its key'
+  const joined = groups.filter(
+    (group) => group.status === 'running' && group.members.some(({ name }) => name === self),
+  )
+  for (const { name, chain } of [{ name: 'group 1', ...ledger }, ...joined]) {
+    if (chain === undefined) return `the node fetches ${name}`
+    if (chain.nodes.some((node) => node.name === self && node.role !== node.agreedRole))
+      return stopText(chain) ?? `the sealers of ${name} vote on the node`
+  }
+  return ledger?.chain && stopText(ledger.chain)
+}
