@@ -1202,9 +1202,6 @@ importers:
       '@bcos-ts/test-core':
         specifier: workspace:^
         version: link:../test-core
-      snappyjs:
-        specifier: 'catalog:'
-        version: 0.7.0
     devDependencies:
       '@bcos-ts/testing':
         specifier: workspace:^
@@ -1215,6 +1212,9 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      snappyjs:
+        specifier: 'catalog:'
+        version: 0.7.0
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
