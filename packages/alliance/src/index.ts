@@ -63,6 +63,7 @@ export type {
   Content,
   Expected,
   MemberKind,
+  MemberStanding,
   Organisation,
   Place,
   Protection,

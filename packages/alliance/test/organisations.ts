@@ -4,7 +4,7 @@ import { issueChainCa } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { applyEntry, type Outcome } from '../src/log/apply.ts'
-import type { Asked, Content, Founded, Organisation, Standing } from '../src/log/content.ts'
+import type { Asked, Content, Founded, Organisation, MemberStanding } from '../src/log/content.ts'
 import { type AllianceState, NO_ALLIANCE } from '../src/log/state.ts'
 import { idOf, proofDigest, signStatement, statementId } from '../src/log/statement.ts'
 
@@ -89,7 +89,12 @@ export class TestLog {
   }
 
   /** Invites and returns the key of the invitation. */
-  invite(by: TestOrganisation, name: string, hours = 24, as: boolean | Standing = false): KeyPair {
+  invite(
+    by: TestOrganisation,
+    name: string,
+    hours = 24,
+    as: boolean | MemberStanding = false,
+  ): KeyPair {
     const keys = generateNodeKey(by.suite.name === 'guomi' ? 'sm2' : 'secp256k1')
     const invitation = idOf(keys.publicKey, by.suite)
     const untilMs = this.nowMs + hours * HOUR_MS
@@ -115,7 +120,7 @@ export class TestLog {
   admit(
     candidate: TestOrganisation,
     members: readonly TestOrganisation[],
-    as: boolean | Standing = false,
+    as: boolean | MemberStanding = false,
   ): void {
     this.ask(candidate, this.invite(members[0]!, candidate.name, 24, as))
     const request = this.lastId

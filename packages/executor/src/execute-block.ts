@@ -26,7 +26,7 @@ import {
   type Hazard,
   type ImportResult,
   type Patience,
-  type Standing,
+  type SenderStanding,
   type TrackedTables,
 } from '@bcos-ts/protocol/ports'
 import { InvalidBlockError, WrongParentError } from './errors.ts'
@@ -100,7 +100,11 @@ class TableBlockExecutor implements BlockExecutor {
     return hasSameRoots(block, executed.block) ? executed : undefined
   }
 
-  standingOf(transaction: Transaction, sender: Address, reserved: bigint): Standing | ImportResult {
+  standingOf(
+    transaction: Transaction,
+    sender: Address,
+    reserved: bigint,
+  ): SenderStanding | ImportResult {
     const head = this.#components.chain.head()
     if (this.#standings?.head !== head) this.#standings = { head, all: this.#standingsAt(head) }
     return this.#standings.all.of(transaction, sender, reserved)

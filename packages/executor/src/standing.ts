@@ -16,7 +16,7 @@ import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import { mayWrite } from '@bcos-ts/protocol/internal/groups'
-import type { ImportResult, Standing } from '@bcos-ts/protocol/ports'
+import type { ImportResult, SenderStanding } from '@bcos-ts/protocol/ports'
 import { committedConfig } from './committed-config.ts'
 import { feeOf } from './ethereum/fees.ts'
 import { leastGas } from './ethereum/least-gas.ts'
@@ -24,9 +24,9 @@ import { intrinsicGas } from './execute-transaction.ts'
 import { committee } from './gas-charging.ts'
 import type { World } from './world.ts'
 
-const ORDINARY: Standing = {}
-const VOTE: Standing = { isVote: true }
-const OF_NODES: Standing = { isVote: true, member: 'nodes' }
+const ORDINARY: SenderStanding = {}
+const VOTE: SenderStanding = { isVote: true }
+const OF_NODES: SenderStanding = { isVote: true, member: 'nodes' }
 const GOVERNANCE: Address = addressOfNative('chainGovernance')
 /** Tables keep what they have read, and strangers choose the keys. */
 const LOOKUPS_MAX = 10_000
@@ -41,7 +41,7 @@ export class Standings {
   readonly #committee: ReadonlySet<Address>
   readonly #isPriced: boolean
   /** Registered accounts of a closed group, in their ordinary transactions. */
-  readonly #registered = new Map<Address, Standing>()
+  readonly #registered = new Map<Address, SenderStanding>()
   #world: World
   #lookups = 0
 
@@ -55,7 +55,7 @@ export class Standings {
   }
 
   /** `reserved` is the sum of the fees of the other waiting transactions of the sender. */
-  of(transaction: Transaction, sender: Address, reserved: bigint): Standing | ImportResult {
+  of(transaction: Transaction, sender: Address, reserved: bigint): SenderStanding | ImportResult {
     const { to, ethereum } = transaction
     const is2x = ethereum === undefined
     // The pool takes heartbeats only from sealers.
@@ -75,7 +75,11 @@ export class Standings {
     return this.#world
   }
 
-  #ofMember(group: ClosedGroup, sender: Address, to: Address | undefined): Standing | ImportResult {
+  #ofMember(
+    group: ClosedGroup,
+    sender: Address,
+    to: Address | undefined,
+  ): SenderStanding | ImportResult {
     const known = this.#registered.get(sender)
     if (known !== undefined) return known
     const reason = this.#lookUp().native.gate?.refusalOf(sender, to)

@@ -44,4 +44,8 @@ export { writeChain } from './build-chain/write-chain.ts'
 export { listenObstacle } from './free-port.ts'
 export { type LocalChain, prepareChain } from './local-chain/local-chain.ts'
 export { endProcess, NodeProcess, startNodes, until } from './local-chain/node-process.ts'
-export { type AddedNode, addFurtherNode, type FurtherNodeRequest } from './alliance/create/further-node.ts'
+export {
+  type AddedNode,
+  addFurtherNode,
+  type FurtherNodeRequest,
+} from './alliance/create/further-node.ts'

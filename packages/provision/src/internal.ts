@@ -6,7 +6,10 @@ export { assignGroup } from './alliance/assign-group.ts'
 export { type ChainIdUse, usesOf } from './extension/chain-ids.ts'
 export { type GroupExtensions, readExtensions } from './extension/group-extensions.ts'
 export { allConnected } from './local-chain/node-process.ts'
-export { recoverOrganisation, type RecoverRequest } from './alliance/recover/recover-organisation.ts'
+export {
+  recoverOrganisation,
+  type RecoverRequest,
+} from './alliance/recover/recover-organisation.ts'
 export { groupToVoteIn, withOrganisation } from './alliance/extension-options.ts'
 export { assertNextKey, nameNextKey } from './alliance/keys/next-node.ts'
 export { freePorts } from './local-chain/local-chain.ts'

@@ -22,9 +22,9 @@ import { fail, ServiceError } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
-import { Book } from './operations/operation-store.ts'
 import { Marks } from './operations/marks.ts'
 import { listMessages } from './operations/messages.ts'
+import { OperationStore } from './operations/operation-store.ts'
 import { type CheckedSubmission, Operations } from './operations/operations.ts'
 import { isKind } from './operations/record.ts'
 import { makeFolder, placesIn } from './store/files.ts'
@@ -37,15 +37,15 @@ const RESUME_MS = 2000
 const UPLOAD_MS = 86_400_000
 
 /** What the routes of one group use. */
-interface Desk extends Scope {
-  readonly book: Book
+interface GroupContext extends Scope {
+  readonly store: OperationStore
   readonly operations: Operations
 }
 
 /** The routes that are not exactly one operation. */
 type Handlers = {
   readonly [TName in Exclude<RouteName, Kind | 'getMember'>]: (
-    desk: Desk,
+    context: GroupContext,
     input: Api[TName][0],
     actor: Actor,
   ) => Promise<Api[TName][1]>
@@ -78,9 +78,9 @@ const HANDLERS: Handlers = {
   listParties: async ({ group }) => ({ items: await group.parties.list() }),
   listAssets,
   getAsset: async ({ names }, { asset }) => shownAsset(await names.asset(asset)),
-  listBalances: (desk, { asset }) => listBalances(desk, asset),
-  listPayments: (desk, { cursor, limit = LIMIT_DEFAULT, all, transaction }) =>
-    listPayments(desk, { cursor, limit, all, transaction: transaction?.toLowerCase() }),
+  listBalances: (context, { asset }) => listBalances(context, asset),
+  listPayments: (context, { cursor, limit = LIMIT_DEFAULT, all, transaction }) =>
+    listPayments(context, { cursor, limit, all, transaction: transaction?.toLowerCase() }),
   listDocuments: ({ group }, { cursor, limit = LIMIT_DEFAULT }) =>
     listDocuments(group, before(cursor), limit),
   getDocument,
@@ -90,12 +90,12 @@ const HANDLERS: Handlers = {
   getReceivable: ({ group }, { receivable }) => getReceivable(group, receivable),
   listOffers,
   query,
-  getEvidence: (desk, { transaction, disclose = false }) =>
-    getEvidence(desk, transaction.toLowerCase(), disclose),
+  getEvidence: (context, { transaction, disclose = false }) =>
+    getEvidence(context, transaction.toLowerCase(), disclose),
   listOperations: ({ operations }, { limit = LIMIT_DEFAULT, ...filter }) =>
     operations.list({ ...filter, limit }),
-  getOperation: async ({ operations, book }, { id, wait = 0 }) => {
-    if (book.get(id) === undefined) await operations.scanner.scan()
+  getOperation: async ({ operations, store }, { id, wait = 0 }) => {
+    if (store.get(id) === undefined) await operations.scanner.scan()
     return operations.outcome(id, wait)
   },
   approveOperation: async ({ operations }, { id, wait = WAIT_SECONDS }, actor) => {
@@ -107,8 +107,8 @@ const HANDLERS: Handlers = {
     return operations.outcome(id, 0)
   },
   getApprovalRule: async ({ operations }) => shownRule(operations.rule),
-  listMessages: async (desk, { cursor }) =>
-    listMessages(desk, desk.book, await desk.operations.scanner.scan(), cursor),
+  listMessages: async (context, { cursor }) =>
+    listMessages(context, context.store, await context.operations.scanner.scan(), cursor),
 }
 
 export class Service {
@@ -116,8 +116,8 @@ export class Service {
   readonly #connection: Connection
   readonly #settings: Settings
   readonly #marks: Marks
-  readonly #desks: Cache<Desk>
-  readonly #opened: Desk[] = []
+  readonly #contexts: Cache<GroupContext>
+  readonly #opened: GroupContext[] = []
   #isClosed = false
 
   private constructor(journal: Journal, connection: Connection, settings: Settings, marks: Marks) {
@@ -125,7 +125,7 @@ export class Service {
     this.#connection = connection
     this.#settings = settings
     this.#marks = marks
-    this.#desks = new Cache(connection.clock, Infinity)
+    this.#contexts = new Cache(connection.clock, Infinity)
   }
 
   /** `undefined` while another process is the service of this folder. After `onFailure`, close it and open it again. */
@@ -168,9 +168,9 @@ export class Service {
     if (name.startsWith('list')) this.#connection.refresh()
     if (name === 'getMember') return this.#member(actor)
     const { group, wait, retry, ...request } = input
-    const desk = await this.#desk((await this.#connection.groupNamed(String(group))).number)
+    const context = await this.#contextOf((await this.#connection.groupNamed(String(group))).number)
     // The gateway has checked the input with the schemas of this route.
-    if (!isKind(name)) return Reflect.apply(HANDLERS[name], undefined, [desk, input, actor])
+    if (!isKind(name)) return Reflect.apply(HANDLERS[name], undefined, [context, input, actor])
     const submission = {
       kind: name,
       actor,
@@ -182,19 +182,19 @@ export class Service {
     }
     let checked: CheckedSubmission
     try {
-      checked = await desk.operations.check(submission)
+      checked = await context.operations.check(submission)
       await checked.start()
     } finally {
-      this.#dropUpload(desk, call)
+      this.#dropUpload(context, call)
     }
     const seconds = Number(wait ?? WAIT_SECONDS)
-    return unlessFailed(await desk.operations.outcome(checked.id, seconds, checked.digest))
+    return unlessFailed(await context.operations.outcome(checked.id, seconds, checked.digest))
   }
 
-  #dropUpload({ book, group }: Desk, { upload, key = '' }: ServiceCall): void {
+  #dropUpload({ store, group }: GroupContext, { upload, key = '' }: ServiceCall): void {
     if (
       upload === undefined ||
-      book.get(this.#marks.idOf(group.number, key))?.payload?.upload === upload.file
+      store.get(this.#marks.idOf(group.number, key))?.payload?.upload === upload.file
     )
       return
     rmSync(upload.file, { force: true })
@@ -210,26 +210,26 @@ export class Service {
     }
   }
 
-  #desk(number: number): Promise<Desk> {
-    return this.#desks.get(String(number), async () => {
+  #contextOf(number: number): Promise<GroupContext> {
+    return this.#contexts.get(String(number), async () => {
       const group = await this.#connection.group(number)
       const [settings, marks] = [this.#settings, this.#marks]
       const scope = { group, names: new Names(group, settings) }
-      const book = await Book.open(this.#journal, number, this.#connection.timeOfDay)
+      const store = await OperationStore.open(this.#journal, number, this.#connection.timeOfDay)
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
-      const desk = {
+      const context = {
         ...scope,
-        book,
+        store,
         operations: new Operations({
           scope,
-          book,
+          store,
           marks,
           settings,
           timers: this.#connection.timers,
         }),
       }
-      this.#opened.push(desk)
-      return desk
+      this.#opened.push(context)
+      return context
     })
   }
 
@@ -240,7 +240,9 @@ export class Service {
       groups.add(Number(key.split('/')[1]))
     const open = (number: number): void => {
       if (!this.#isClosed)
-        this.#desk(number).catch(() => this.#connection.timers.after(RESUME_MS, () => open(number)))
+        this.#contextOf(number).catch(() =>
+          this.#connection.timers.after(RESUME_MS, () => open(number)),
+        )
     }
     for (const number of groups) open(number)
     const { uploads } = placesIn(this.#connection.init.folder)

@@ -5,7 +5,7 @@
 import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
 import { type AgreedGroup, agreedGroups, sealingMembers } from '../log/agreed-group.ts'
 import { assignmentOf } from '../log/assignments.ts'
-import type { Expected, Protection, Role, Standing } from '../log/content.ts'
+import type { Expected, Protection, Role, MemberStanding } from '../log/content.ts'
 import { fieldsOfRole, type FullRole, fullRoleOf, regulatorsOf } from '../log/group-roles.ts'
 import {
   displayNameOf,
@@ -31,7 +31,7 @@ import { publicIdOf } from '../phrase.ts'
 import { type ChainView, chainView, type GroupStatus } from './chain-view.ts'
 
 /** A member of the alliance. */
-export interface MemberView extends Standing {
+export interface MemberView extends MemberStanding {
   readonly id: string
   readonly name: string
   readonly nodeId: string
@@ -62,7 +62,7 @@ export interface MemberView extends Standing {
 }
 
 /** The request of a candidate to join, with the votes on it. */
-export interface RequestView extends Standing {
+export interface RequestView extends MemberStanding {
   readonly id: string
   readonly name: string
   readonly endpoint: string

@@ -43,14 +43,17 @@ export type Protection = 'closed' | 'committee' | 'open'
 export type MemberKind = 'participant' | 'regulator' | 'witness'
 
 /** What an organisation is in the alliance. A bank has neither field. */
-export interface Standing {
+export interface MemberStanding {
   readonly memberKind?: MemberKind
   /** Whether it seals group 1 without a vote. A member of any kind can. */
   readonly isWitness?: boolean
 }
 
+/** @deprecated Use {@link MemberStanding}. */
+export type Standing = MemberStanding
+
 /** An organisation that takes part in the first group once it is a member. */
-export interface Expected extends Standing {
+export interface Expected extends MemberStanding {
   readonly name: string
 }
 
@@ -68,7 +71,7 @@ export interface Founded {
   readonly organisation: Organisation
 }
 
-export interface Invited extends Standing {
+export interface Invited extends MemberStanding {
   readonly kind: 'invite'
   /** Address of the key that the secret of the invitation stands for. */
   readonly invitation: string

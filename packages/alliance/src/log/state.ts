@@ -14,13 +14,13 @@ import type {
   Place,
   Protection,
   Role,
-  Standing,
+  MemberStanding,
 } from './content.ts'
 
 /** The ledger with the log of the alliance. */
 export const ALLIANCE_GROUP = 1
 
-export interface Member extends Organisation, Standing {
+export interface Member extends Organisation, MemberStanding {
   /** Address of its key, 40 digits. */
   readonly id: string
   /** A member that is no bank. It never invites or votes, and seals only as a witness. */
@@ -33,7 +33,7 @@ export interface Member extends Organisation, Standing {
   readonly viewingKey?: string
 }
 
-export interface OpenInvitation extends Standing {
+export interface OpenInvitation extends MemberStanding {
   readonly by: string
   readonly name: string
   readonly untilMs: number
@@ -270,7 +270,7 @@ export function votersAbout(group: AllianceGroup, member: string): readonly stri
 }
 
 /** Copies the fields that say what a member is. */
-export function standingOf({ memberKind, isWitness }: Standing): Standing {
+export function standingOf({ memberKind, isWitness }: MemberStanding): MemberStanding {
   return { ...(memberKind && { memberKind }), ...(isWitness === true && { isWitness }) }
 }
 

@@ -9,7 +9,14 @@ import { DOCUMENT_DAYS_MAX, VIEWING_KEY } from '@bcos-ts/protocol/internal/group
 import { isDisplayName } from '../display-names.ts'
 import { InvalidStatementError } from '../errors.ts'
 import { isHost, isName, isTitle } from '../names.ts'
-import type { Approvals, Content, Expected, Organisation, Place, Standing } from './content.ts'
+import type {
+  Approvals,
+  Content,
+  Expected,
+  Organisation,
+  Place,
+  MemberStanding,
+} from './content.ts'
 import { Fields } from './fields.ts'
 import { readGroupExtensions } from './group-extensions.ts'
 
@@ -257,7 +264,7 @@ function readContent(fields: Fields): Content {
 }
 
 /** Never throws, because earlier releases ignore these fields. */
-function readStanding(fields: Fields): Standing {
+function readStanding(fields: Fields): MemberStanding {
   const memberKind = MEMBER_KINDS.find((kind) => fields.is('memberKind', kind))
   if (memberKind === undefined) return {}
   const isWitness = memberKind === 'witness' || fields.is('isWitness', true)

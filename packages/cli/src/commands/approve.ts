@@ -3,7 +3,7 @@ import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/shell'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
 import { assertNewAgent } from './alliance/warnings.ts'
 import { Answers } from './approve/answers.ts'
-import { decideNamed, type Desk, printInbox } from './approve/decide.ts'
+import { decideNamed, type ApprovalSession, printInbox } from './approve/decide.ts'
 import { walkThrough } from './approve/walk.ts'
 import type { CommandContext } from './context.ts'
 
@@ -33,11 +33,11 @@ export function addApprove({ program, action, ...context }: CommandContext): voi
           context.terminal.clearStatus()
         }
         const answers = new Answers(context)
-        const desk: Desk = { ...context, control, folder, isJson: json, answers }
+        const session: ApprovalSession = { ...context, control, folder, isJson: json, answers }
         try {
-          if (item !== undefined) return exitOf(await decideNamed(desk, item, words, !decline))
-          if (!json) return exitOf(await walkThrough(desk))
-          printInbox(desk, await control.inbox())
+          if (item !== undefined) return exitOf(await decideNamed(session, item, words, !decline))
+          if (!json) return exitOf(await walkThrough(session))
+          printInbox(session, await control.inbox())
           return EXIT_OK
         } finally {
           answers.close()

@@ -4,11 +4,11 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import type { Address, Transaction } from '@bcos-ts/protocol'
-import type { BlockExecutor, ImportResult, Standing } from '@bcos-ts/protocol/ports'
+import type { BlockExecutor, ImportResult, SenderStanding } from '@bcos-ts/protocol/ports'
 import { TOO_SHORT } from './results.ts'
 
 const SELECTOR_BYTES = 4
-const UNKNOWN: Standing = {}
+const UNKNOWN: SenderStanding = {}
 
 /** What a pool asks about the group of a transaction. */
 export interface SenderRules {
@@ -23,7 +23,7 @@ export function standingOf(
   transaction: Transaction,
   sender: Address,
   reserved: bigint,
-): Standing | ImportResult {
+): SenderStanding | ImportResult {
   if (rules.hasCppMembers?.() === true && isShortCall(transaction)) return TOO_SHORT
   try {
     return rules.standingOf?.(transaction, sender, reserved) ?? UNKNOWN

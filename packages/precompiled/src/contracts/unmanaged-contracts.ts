@@ -8,12 +8,12 @@ import { accountTable, type Address, ResultCode, SystemTableName } from '@bcos-t
 import type { StateTables, Table } from '@bcos-ts/protocol/ports'
 import type { Administration, NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
+import { VAULT_TABLE } from '../hidden/settlement-rows.ts'
 import { hasOwnership } from '../ownership.ts'
 import { accessTable } from './access-rows.ts'
 import { managersOf, removeAllManagers, viewAccount } from './account-rows.ts'
 import { type Proposal, voteOfTwo } from './committee-votes.ts'
 import { committedNodes, NodeType } from './consensus.ts'
-import { VAULT_TABLE } from '../hidden/settlement-rows.ts'
 
 /** Fails the call for a contract that is frozen or has an access list, because without managers it would stay so. */
 export function assertUnrestricted(call: NativeFrame, contract: Address): void {

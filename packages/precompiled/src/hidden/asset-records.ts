@@ -8,15 +8,10 @@ import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Entry, TableDefinition } from '@bcos-ts/protocol/ports'
+import { fieldOf, newRow, ownTable, putRow } from '../contracts/rows.ts'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import {
-  type AccountId,
-  type HiddenAccount,
-  NAME_BYTES_MAX,
-  type Tables,
-} from './asset-rows.ts'
-import { fieldOf, newRow, ownTable, putRow } from '../contracts/rows.ts'
+import { type AccountId, type HiddenAccount, NAME_BYTES_MAX, type Tables } from './asset-rows.ts'
 
 /** The number of holders of an asset, and of records of an account. */
 const COUNTS: TableDefinition = { name: 'h_counts', keyField: 'list', valueFields: 'count' }

@@ -5,9 +5,9 @@
 import { type ByteText, fromHex, toHex } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import type { Table, TableDefinition } from '@bcos-ts/protocol/ports'
+import { fieldOf, newRow, ownTable, putRow } from '../contracts/rows.ts'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { fieldOf, newRow, ownTable, putRow } from '../contracts/rows.ts'
 
 const ASSETS: TableDefinition = {
   name: 'h_assets',

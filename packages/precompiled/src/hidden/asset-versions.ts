@@ -6,11 +6,11 @@
 import type { ByteText } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { TableDefinition } from '@bcos-ts/protocol/ports'
+import { fieldOf, newRow, ownTable, putRow, systemTable } from '../contracts/rows.ts'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { keyOf, RECORD_TABLES } from './asset-records.ts'
 import { ASSET_TABLES, assetNamed } from './asset-rows.ts'
-import { fieldOf, newRow, ownTable, putRow, systemTable } from '../contracts/rows.ts'
 
 const UPGRADES: TableDefinition = { name: 'h_upgrades', keyField: 'asset', valueFields: 'block' }
 /** The keys of assets are hexadecimal. */

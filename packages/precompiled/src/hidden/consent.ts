@@ -9,14 +9,14 @@ import { giverOf, REQUIRED_AUDITORS_KEY } from '@bcos-ts/protocol/internal/group
 import { HIDDEN_ASSET_ADDRESS, POINT_BYTES } from '@bcos-ts/protocol/internal/hidden'
 import { runByVote } from '../closed-group/administration.ts'
 import { readGroup, readValue, rightsIn, sealersOf, writeValue } from '../closed-group/stored.ts'
+import { committeeOf } from '../contracts/access-rows.ts'
+import { voteOfTwo } from '../contracts/committee-votes.ts'
+import { committedConfig } from '../contracts/system-config.ts'
 import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
 import { CodeWord, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { committeeOf } from '../contracts/access-rows.ts'
-import { voteOfTwo } from '../contracts/committee-votes.ts'
 import { assetNamed, type Tables } from './asset-rows.ts'
 import { assertPlainCall } from './asset-versions.ts'
-import { committedConfig } from '../contracts/system-config.ts'
 
 const KEYS_MAX = 64
 const GAS = 20_000

@@ -26,6 +26,7 @@ import {
 import { SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { HIDDEN_ASSET_ADDRESS, POINT_BYTES } from '@bcos-ts/protocol/internal/hidden'
 import { runByVote } from '../closed-group/administration.ts'
+import { systemTable } from '../contracts/rows.ts'
 import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
 import { CodeWord, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
@@ -63,7 +64,6 @@ import {
   vaultManager,
 } from './settlement-rows.ts'
 import { chargeTransfer, chargeWork } from './transfers.ts'
-import { systemTable } from '../contracts/rows.ts'
 
 const PAIR_BYTES = 2 * POINT_BYTES
 const LINK_BYTES = 32

@@ -12,7 +12,7 @@
  * - The money of an offer is credited exactly once: to the receiver when it is settled, or to the sender when it is released.
  * - Only the contract in the terms can settle an offer, and only with exactly the agreed call.
  * - The sender cannot take an open offer back. The receiver can release it at any time, and anybody can once it is expired or void.
- * - The sender cannot replace its viewing key while one of its offers has not ended (hidden-keys.ts), so it can read a refund.
+ * - The sender cannot replace its viewing key while one of its offers has not ended (keys.ts), so it can read a refund.
  * - With the extension `ownership`, the same holds in the asset of the price of a swap, so the receiver can always pay it.
  * @module
  */

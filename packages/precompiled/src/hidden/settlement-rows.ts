@@ -5,13 +5,13 @@
 import { type ByteText, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
 import { type Address, EXTENSION_KEYS, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { StateTables, TableDefinition } from '@bcos-ts/protocol/ports'
+import { fieldOf, newRow, ownTable, putRow } from '../contracts/rows.ts'
+import { committedConfig } from '../contracts/system-config.ts'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { hasOwnership } from '../ownership.ts'
 import { keyOf } from './asset-records.ts'
 import type { AccountId, Tables } from './asset-rows.ts'
-import { fieldOf, newRow, ownTable, putRow } from '../contracts/rows.ts'
-import { committedConfig } from '../contracts/system-config.ts'
 
 export function hasSettlement(tables: StateTables): boolean {
   return committedConfig(tables, EXTENSION_KEYS.hidden_settlement) !== undefined

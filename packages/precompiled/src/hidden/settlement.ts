@@ -5,12 +5,13 @@
 import { concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { removeAllManagers } from '../contracts/account-rows.ts'
+import { assertUnrestricted } from '../contracts/unmanaged-contracts.ts'
 import { builtIn, BY_OWN_VOTE } from '../framework/built-in-function.ts'
 import { type NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenSettlement, NativeHiddenTransfers } from '../native-hidden-transfers.ts'
 import { hasOwnership } from '../ownership.ts'
-import { removeAllManagers } from '../contracts/account-rows.ts'
 import type { AssetBook } from './asset-book.ts'
 import { finalRecord, keyOf } from './asset-records.ts'
 import { accountKey, assetNamed } from './asset-rows.ts'
@@ -25,7 +26,6 @@ import {
   settlementAccountOf,
   VAULTS,
 } from './settlement-rows.ts'
-import { assertUnrestricted } from '../contracts/unmanaged-contracts.ts'
 
 const OWNER = 'owner of the account'
 const NO_WORD = new Uint8Array(32)

@@ -81,7 +81,7 @@ export interface WorkWatch {
 }
 
 /** What the committed state says about a transaction that can run. */
-export interface Standing {
+export interface SenderStanding {
   /** In a closed group: the member for which its sender writes. */
   readonly member?: string
   /** It administers the group or keeps it running, and its sender may do that. */
@@ -89,6 +89,9 @@ export interface Standing {
   /** The least that a 2.x transaction pays, in wei or in account gas. */
   readonly fee?: bigint
 }
+
+/** @deprecated Use {@link SenderStanding}. */
+export type Standing = SenderStanding
 
 /**
  * Why sealers refuse a valid transaction. `undoneWrites`: a refused CREATE has undone earlier writes, and the transaction
@@ -123,7 +126,7 @@ export interface BlockExecutor {
     transaction: Transaction,
     sender: Address,
     reserved: bigint,
-  ): Standing | { readonly status: number; readonly reason: string }
+  ): SenderStanding | { readonly status: number; readonly reason: string }
   /** Executes serially and records the writes of each transaction. Slower, for reports. */
   trace?(block: Block): BlockTrace
   /** Which transactions can run at the same time, by the conflict keys that contracts declare now. */

@@ -3,9 +3,9 @@
  * @module
  */
 import { UsageError } from '@bcos-ts/shell'
+import { rootFileOf } from './keys/root-key.ts'
 import { resolveGroup } from './known-groups.ts'
 import { organisationAt } from './own-accounts.ts'
-import { rootFileOf } from './keys/root-key.ts'
 import { readSettings } from './settings.ts'
 
 interface Options {

@@ -10,10 +10,6 @@ import { readNodeFolder } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { UsageError } from '@bcos-ts/shell'
 import { startScript } from '../add-node/join-groups.ts'
-import type { OrganisationParts } from '../alliance/create/create-organisation.ts'
-import { type AddedNode, type FurtherNodeRequest, planSite } from '../alliance/create/further-node.ts'
-import { runScript } from '../alliance/keys/next-node.ts'
-import { type AllianceSettings, filesOf, readSettings } from '../alliance/settings.ts'
 import {
   hasTwin,
   saveTwinAddress,
@@ -21,6 +17,14 @@ import {
   twinFileOf,
   twinSecretOf,
 } from '../alliance/agent/twin-files.ts'
+import type { OrganisationParts } from '../alliance/create/create-organisation.ts'
+import {
+  type AddedNode,
+  type FurtherNodeRequest,
+  planSite,
+} from '../alliance/create/further-node.ts'
+import { runScript } from '../alliance/keys/next-node.ts'
+import { type AllianceSettings, filesOf, readSettings } from '../alliance/settings.ts'
 
 /** What belongs to the processes of one site. */
 const LOCAL =

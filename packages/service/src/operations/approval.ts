@@ -11,8 +11,8 @@ import { fail, unlessOutage } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { MAIN } from '../store/keys.ts'
 import type { StoredRule } from '../store/settings.ts'
-import type { Book } from './operation-store.ts'
-import { ACTIONS, type Facts, type OperationRecord } from './record.ts'
+import type { OperationStore } from './operation-store.ts'
+import { ACTIONS, type OnChainRequest, type OperationRecord } from './record.ts'
 
 const DAY_MS = 86_400_000
 
@@ -51,7 +51,7 @@ function countedOf({ terms, timeMs }: Pick<Asked, 'terms' | 'timeMs'>, asset: Kn
 /** `undefined` unless one caller may do this alone. Save the operation at once, because that adds it to the sum of the day. */
 export function allowanceFor(
   rule: StoredRule | undefined,
-  book: Book,
+  store: OperationStore,
   asked: Asked,
 ): Pick<OperationRecord, 'counted'> | undefined {
   if (rule === undefined || isExempt(rule, asked)) return {}
@@ -64,7 +64,7 @@ export function allowanceFor(
   const counted = countedOf(asked, asset)
   const units = BigInt(counted.units)
   return exceeds(units, limit.amount) ||
-    exceeds(book.counter(counted.counter) + units, limit.perDay)
+    exceeds(store.counter(counted.counter) + units, limit.perDay)
     ? undefined
     : { counted }
 }
@@ -73,15 +73,15 @@ export function allowanceFor(
 export async function countedAgain(
   rule: StoredRule | undefined,
   { group, names }: Scope,
-  facts: Facts,
+  request: OnChainRequest,
 ): Promise<OperationRecord['counted']> {
-  const { kind, terms, approvedBy, timeMs } = facts
+  const { kind, terms, approvedBy, timeMs } = request
   if (rule === undefined || kind === 'unreadable' || isExempt(rule, { kind, terms }))
     return undefined
   if (approvedBy.length > 0 || dayOf(timeMs) !== dayOf(group.nowMs())) return undefined
   if (ACTIONS[kind].approval !== 'byAmount') return undefined
   const asset = await names.asset(terms.asset ?? '').catch(unlessOutage)
-  return asset && countedOf(facts, asset)
+  return asset && countedOf(request, asset)
 }
 
 /** Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */

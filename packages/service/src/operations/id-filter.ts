@@ -1,4 +1,4 @@
-/** Of ten million ids, a fifth of the absent ones pass. */
+/** Size of the Bloom filter. With ten million ids, its false-positive rate is 20 %. */
 const BITS = 2 ** 25
 /** An idle service, or that of a single command, never reads all ids. */
 const MISSES_BEFORE_LOAD = 1000

@@ -12,7 +12,7 @@ import {
   type KeyObject,
 } from 'node:crypto'
 import { systemRandom } from '@bcos-ts/common'
-import type { Facts, OperationRecord } from './record.ts'
+import type { OnChainRequest, OperationRecord } from './record.ts'
 
 const [FINGERPRINT_BYTES, ID_BYTES, ROUND_BYTES, IV_BYTES, TAG_BYTES] = [4, 16, 4, 12, 16]
 const HEAD_BYTES = FINGERPRINT_BYTES + ID_BYTES + ROUND_BYTES
@@ -29,7 +29,7 @@ export interface Mark {
   readonly id: string
   readonly round: number
   /** `undefined` if none of the keys opens them. */
-  readonly facts: Facts | undefined
+  readonly request: OnChainRequest | undefined
 }
 
 export class Marks {
@@ -55,8 +55,8 @@ export class Marks {
   }
 
   /**
-   * The `extraData` of a transaction: JSON, or a further member of the description of a new contract. The facts of a hidden
-   * amount also need its viewing key, so they are closed to a thief once that is replaced.
+   * The `extraData` of a transaction: JSON, or a further member of the description of a new contract. The request of a hidden
+   * amount also needs its viewing key, so it is closed to a thief once that is replaced.
    */
   write(
     record: OperationRecord,
@@ -102,14 +102,14 @@ export class Marks {
       MARK.exec(Buffer.from(extraData.subarray(-MARK_LENGTH_MAX)).toString('latin1')) ?? []
     if (text === undefined) return undefined
     const bytes = Buffer.from(text, 'base64url')
-    let facts = opened(bytes, this.#publicCipherKey)
-    if (facts === undefined)
-      for (const key of viewingKeys()) facts ??= opened(bytes, this.#cipherKey(key))
+    let request = opened(bytes, this.#publicCipherKey)
+    if (request === undefined)
+      for (const key of viewingKeys()) request ??= opened(bytes, this.#cipherKey(key))
     return {
       fingerprint: bytes.toString('hex', 0, FINGERPRINT_BYTES),
       id: bytes.toString('hex', FINGERPRINT_BYTES, FINGERPRINT_BYTES + ID_BYTES),
       round: bytes.readUInt32BE(HEAD_BYTES - ROUND_BYTES),
-      facts,
+      request,
     }
   }
 
@@ -122,7 +122,7 @@ export class Marks {
   }
 }
 
-function opened(bytes: Buffer, cipherKey: Buffer): Facts | undefined {
+function opened(bytes: Buffer, cipherKey: Buffer): OnChainRequest | undefined {
   const start = HEAD_BYTES + IV_BYTES
   try {
     const cipher = createDecipheriv(CIPHER, cipherKey, bytes.subarray(HEAD_BYTES, start))

@@ -15,7 +15,7 @@ import { shownOffer } from '../business/offers.ts'
 import { shownPayment } from '../business/payments.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
-import type { Book } from './operation-store.ts'
+import type { OperationStore } from './operation-store.ts'
 import { isFinished, type OperationRecord, shownOperation } from './record.ts'
 
 /** A page ends with the block in which one source reaches this number. */
@@ -49,8 +49,11 @@ function receiptOf(record: OperationRecord, place: string): Message {
   }
 }
 
-async function* receipts(book: Book, { fromBlock, toBlock }: Blocks): AsyncGenerator<Entry> {
-  for await (const [place, record] of book.list('committed', {
+async function* receipts(
+  store: OperationStore,
+  { fromBlock, toBlock }: Blocks,
+): AsyncGenerator<Entry> {
+  for await (const [place, record] of store.list('committed', {
     gt: padded(fromBlock),
     lt: padded(toBlock + 1),
   })) {
@@ -174,18 +177,18 @@ async function* documents({ group }: Scope, { fromBlock, toBlock }: Blocks): Asy
 /** `height` is the block up to which the journal has all receipts. */
 export async function listMessages(
   scope: Scope,
-  book: Book,
+  store: OperationStore,
   height: number,
   cursor = '0.0',
 ): Promise<Page<Message> & { readonly next: string }> {
-  if (cursor === 'now') return { items: [], next: `${height + 1}.${Math.max(book.lastEnded, 0)}` }
+  if (cursor === 'now') return { items: [], next: `${height + 1}.${Math.max(store.lastEnded, 0)}` }
   const [, first, ended] =
     /^(\d{1,15})\.(\d{1,15})$/.exec(cursor) ??
     fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
   const blocks = { fromBlock: Number(first), toBlock: height }
   const entries: Entry[] = []
   const sources = [
-    () => receipts(book, blocks),
+    () => receipts(store, blocks),
     () => payments(scope, blocks),
     () => offers(scope, blocks, 'offer'),
     () => offers(scope, blocks, 'release'),
@@ -205,7 +208,7 @@ export async function listMessages(
   ))
     if (block <= blocks.toBlock) items.push(await load())
   let lastEnded = Number(ended)
-  for await (const [place, record] of book.list('ended', { gt: padded(lastEnded), limit: PAGE })) {
+  for await (const [place, record] of store.list('ended', { gt: padded(lastEnded), limit: PAGE })) {
     lastEnded = Number(place)
     if (isFinished(record) && record.block === undefined)
       items.push(receiptOf(record, String(lastEnded)))

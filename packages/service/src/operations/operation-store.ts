@@ -21,7 +21,7 @@ export interface Position {
 /** Gets `undefined` if the outcome could not be stored. */
 type Listener = (finished: OperationRecord | undefined) => void
 
-export class Book {
+export class OperationStore {
   readonly #journal: Journal
   readonly #group: number
   readonly #clock: Clock
@@ -38,14 +38,14 @@ export class Book {
     this.#clock = clock
   }
 
-  static async open(journal: Journal, group: number, clock: Clock): Promise<Book> {
-    const book = new Book(journal, group, clock)
+  static async open(journal: Journal, group: number, clock: Clock): Promise<OperationStore> {
+    const store = new OperationStore(journal, group, clock)
     for await (const [, id] of journal.entries(below(`unfinished/${group}/`))) {
-      const record = book.get(id)
-      if (record !== undefined) book.#note(record)
+      const record = store.get(id)
+      if (record !== undefined) store.#note(record)
     }
-    book.#endedMs = Number(journal.get(`lastEnded/${group}`) ?? 0)
-    return book
+    store.#endedMs = Number(journal.get(`lastEnded/${group}`) ?? 0)
+    return store
   }
 
   get(id: string): OperationRecord | undefined {

@@ -61,7 +61,7 @@ export class Operations {
     this.#runner = new Runner({ ...parts, scanner: this.scanner })
     // The transactions that are on their way come first, because later proofs depend on them.
     for (const state of ['sent', 'preparing'])
-      for (const record of parts.book.unfinished())
+      for (const record of parts.store.unfinished())
         if (record.state === state) this.#runner.start(record.id)
   }
 
@@ -76,10 +76,10 @@ export class Operations {
 
   /** It starts nothing. Throws `SERVICE_KEY_REUSED`, and the error of a wrong request. */
   async check(submission: Submission): Promise<CheckedSubmission> {
-    const { book, marks, scope } = this.#parts
+    const { store, marks, scope } = this.#parts
     const id = marks.idOf(scope.group.number, submission.key)
     const digest = digestOf(submission)
-    const isNeeded = (): boolean => this.#isNeeded(book.get(id), digest, submission.isRetry)
+    const isNeeded = (): boolean => this.#isNeeded(store.get(id), digest, submission.isRetry)
     if (isNeeded()) await this.scanner.height()
     const checked = isNeeded()
       ? await this.#resolve(submission).catch(async (error: unknown) => {
@@ -93,14 +93,14 @@ export class Operations {
       if (checked !== undefined && isNeeded())
         await this.#accept(submission, checked, { id, digest })
       else if (submission.isRetry) this.#runner.start(id)
-      await book.durable()
+      await store.durable()
     }
     return { id, digest, start }
   }
 
   /** Waits for the outcome, but not for people. With the `digest` of a request, it throws if the chain has another one for its key. */
   async outcome(id: string, waitSeconds: number, digest?: string): Promise<Operation> {
-    const { book, timers } = this.#parts
+    const { store, timers } = this.#parts
     const first = this.#get(id)
     const cancels: (() => void)[] = []
     const mustWait = !isFinished(first) && first.state !== 'awaitingApproval' && waitSeconds > 0
@@ -108,14 +108,14 @@ export class Operations {
       ? await new Promise<OperationRecord | void>(
           (resolve) =>
             void cancels.push(
-              book.whenFinished(id, resolve),
+              store.whenFinished(id, resolve),
               timers.after(1000 * waitSeconds, resolve),
             ),
         )
       : undefined
     for (const cancel of cancels) cancel()
     const record = finished ?? this.#get(id)
-    if (finished === undefined) await book.durable()
+    if (finished === undefined) await store.durable()
     if (digest !== undefined) this.#isNeeded(record, digest, false)
     return shownOperation(record)
   }
@@ -126,7 +126,7 @@ export class Operations {
     const [record, { rule }] = [this.#get(id), this]
     const { signers = [], approvedBy, requestedBy } = record
     if (isApproved ? approvedBy.includes(actor.name) : record.state === 'declined')
-      return this.#parts.book.durable()
+      return this.#parts.store.durable()
     if (record.state !== 'awaitingApproval')
       throw new ServiceError(
         'SERVICE_REFUSED',
@@ -142,7 +142,7 @@ export class Operations {
         `only these users decide, with the password that they had when the rule was set: ${rule?.people.flatMap(({ name, isPerson }) => (isPerson ? [name] : [])).join(', ')}`,
       )
     if (!isApproved)
-      return this.#parts.book.save({
+      return this.#parts.store.save({
         ...record,
         state: 'declined',
         problem: problemOf(new ServiceError('SERVICE_REFUSED', `${actor.name} has declined it`)),
@@ -154,7 +154,7 @@ export class Operations {
     }
     return rule === undefined || hasTwoPeople(rule, next.signers)
       ? this.#begin(next)
-      : this.#parts.book.save(next)
+      : this.#parts.store.save(next)
   }
 
   async list({
@@ -168,19 +168,19 @@ export class Operations {
     readonly key?: string | undefined
     readonly unfinished?: boolean | undefined
   }): Promise<Page<Operation>> {
-    const { book, marks, scope } = this.#parts
+    const { store, marks, scope } = this.#parts
     const gaps = await Promise.resolve(this.scanner.height()).then(
       () => undefined,
       (error: unknown) => (key === undefined ? [problemOf(error).message] : Promise.reject(error)),
     )
-    await book.durable()
+    await store.durable()
     if (key !== undefined)
       return {
-        items: [book.get(marks.idOf(scope.group.number, key)) ?? []].flat().map(shownOperation),
+        items: [store.get(marks.idOf(scope.group.number, key)) ?? []].flat().map(shownOperation),
       }
     const found: (readonly [string, OperationRecord])[] = []
     if (unfinished === true) {
-      const places = book
+      const places = store
         .unfinished()
         .map((record) => [`${record.timeMs}${record.id}`, record] as const)
       found.push(
@@ -190,7 +190,7 @@ export class Operations {
           .slice(0, limit),
       )
     } else
-      for await (const entry of book.list('list', {
+      for await (const entry of store.list('list', {
         reverse: true,
         limit,
         ...(cursor && { lt: cursor }),
@@ -212,7 +212,7 @@ export class Operations {
   }
 
   #get(id: string): OperationRecord {
-    return this.#parts.book.get(id) ?? fail('SERVICE_NOT_FOUND', 'the group has no such operation')
+    return this.#parts.store.get(id) ?? fail('SERVICE_NOT_FOUND', 'the group has no such operation')
   }
 
   /** Whether a request starts something. */
@@ -259,13 +259,13 @@ export class Operations {
     { asset, terms, payload, rule: newRule }: Resolved,
     { id, digest }: Pick<OperationRecord, 'id' | 'digest'>,
   ): Promise<void> {
-    const [{ book, scope }, { rule }] = [this.#parts, this]
-    if (book.unfinishedOf(actor.name) >= UNFINISHED_MAX)
+    const [{ store, scope }, { rule }] = [this.#parts, this]
+    if (store.unfinishedOf(actor.name) >= UNFINISHED_MAX)
       fail('SERVICE_BUSY', `a caller can have ${UNFINISHED_MAX} unfinished operations`)
-    const before = book.get(id)
+    const before = store.get(id)
     const round = (before?.round ?? 0) + (before?.state === 'failed' ? 1 : 0)
     const timeMs = scope.group.nowMs()
-    const allowance = allowanceFor(rule, book, { kind, terms, asset, timeMs })
+    const allowance = allowanceFor(rule, store, { kind, terms, asset, timeMs })
     // With every member, all copies have one hidden class. On Node.js 20, a copy that adds one gets its own.
     const record: Required<OperationRecord> = {
       terms,
@@ -293,36 +293,36 @@ export class Operations {
       problem: undefined,
     }
     return allowance === undefined
-      ? book.save({ ...record, signers: [actor] })
+      ? store.save({ ...record, signers: [actor] })
       : this.#begin(record)
   }
 
   #begin(record: OperationRecord): Promise<void> {
     if (record.rule !== undefined) return this.#changeRule(record, record.rule)
-    const saved = this.#parts.book.save({ ...record, state: 'preparing', signers: undefined })
+    const saved = this.#parts.store.save({ ...record, state: 'preparing', signers: undefined })
     this.#runner.start(record.id)
     return saved
   }
 
   /** A change succeeds only when the backup has it, because a recovery would otherwise undo it unnoticed. */
   async #changeRule(record: OperationRecord, rule: StoredRule): Promise<void> {
-    const [{ book, settings, scope }, before] = [this.#parts, this.rule]
-    const store = (next: StoredRule | undefined): void => {
+    const [{ store, settings, scope }, before] = [this.#parts, this.rule]
+    const saveRule = (next: StoredRule | undefined): void => {
       const { [record.group]: _, ...others } = settings.content.approvalRules
       settings.change({
         approvalRules: next?.people.length ? { ...others, [record.group]: next } : others,
       })
     }
-    store(rule)
+    saveRule(rule)
     const stored = this.rule
     await scope.group.keys.backUp().catch((error: unknown) => {
-      if (this.rule === stored) store(before)
+      if (this.rule === stored) saveRule(before)
       fail(
         'SERVICE_UNAVAILABLE',
         `the rule is unchanged, because its backup has failed: ${messageOf(error)}`,
       )
     })
-    await book.save({ ...record, state: 'succeeded' })
+    await store.save({ ...record, state: 'succeeded' })
   }
 }
 

@@ -14,9 +14,9 @@ import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
 
 /** What the transaction of an operation also carries, so that the chain can replace a lost journal. */
-export interface Facts {
+export interface OnChainRequest {
   readonly key: string
-  /** Of the request. It is empty if no key of the member reads the facts in a transaction. */
+  /** Of the request. It is empty if no key of the member can decrypt it from a transaction. */
   readonly digest: string
   readonly kind: Kind | 'unreadable'
   readonly terms: Terms
@@ -26,7 +26,7 @@ export interface Facts {
   readonly result?: Result | undefined
 }
 
-export interface OperationRecord extends Facts {
+export interface OperationRecord extends OnChainRequest {
   readonly id: string
   readonly group: number
   readonly state: State

@@ -14,7 +14,7 @@ import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
 import type { Plan } from '../business/action.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
-import { Lanes } from './keyed-queue.ts'
+import { KeyedQueue } from './keyed-queue.ts'
 import { ACTIONS, type OperationRecord } from './record.ts'
 import type { Scanner, ScannerParts } from './scanner.ts'
 
@@ -40,7 +40,7 @@ interface Progress {
 
 export class Runner {
   readonly #parts: ScannerParts & { readonly scanner: Scanner; readonly timers: Timers }
-  readonly #lanes = new Lanes()
+  readonly #queue = new KeyedQueue()
   readonly #running = new Map<string, Progress>()
   #isStopped = false
 
@@ -62,13 +62,13 @@ export class Runner {
   }
 
   #current(id: string): OperationRecord | undefined {
-    const record = this.#isStopped ? undefined : this.#parts.book.getUnfinished(id)
+    const record = this.#isStopped ? undefined : this.#parts.store.getUnfinished(id)
     return record?.state === 'preparing' || record?.state === 'sent' ? record : undefined
   }
 
-  /** An operation that must wait leaves its lane, so that it delays no other. */
+  /** An operation that must wait leaves the queue, so that it delays no other. */
   async #run(id: string, progress: Progress): Promise<void> {
-    const { timers, book, scope } = this.#parts
+    const { timers, store, scope } = this.#parts
     for (let record; (record = this.#current(id)) !== undefined;) {
       const { kind, terms } = record
       const isFree =
@@ -77,15 +77,15 @@ export class Runner {
           ({ isHidden }) => !isHidden,
           () => false,
         ))
-      const lane = isFree ? '' : `${kind === 'sendDocument'} ${terms.account}`
-      await this.#lanes.run(lane, isFree ? PAYMENTS_AT_ONCE : 1, async () => {
+      const queueKey = isFree ? '' : `${kind === 'sendDocument'} ${terms.account}`
+      await this.#queue.run(queueKey, isFree ? PAYMENTS_AT_ONCE : 1, async () => {
         try {
           for (let next; (next = this.#current(id)) !== undefined;)
             await (next.state === 'sent'
               ? this.#deliver(next, progress)
               : this.#prepare(next, progress))
         } catch (error) {
-          book.noteProblem(id, problemOf(error))
+          store.noteProblem(id, problemOf(error))
           // During an outage, the operations behind this one need not try it too.
           if (isBcosError(error, 'SDK_NO_CONNECTION')) await sleep(timers, PAUSE_MS)
         }
@@ -97,7 +97,7 @@ export class Runner {
   }
 
   async #prepare(record: OperationRecord, progress: Progress): Promise<void> {
-    const { scope, scanner, book } = this.#parts
+    const { scope, scanner, store } = this.#parts
     const { kind, terms, payload = {}, round } = record
     let next: OperationRecord
     try {
@@ -116,7 +116,7 @@ export class Runner {
     }
     if (!this.#isUnchanged(record)) return undefined
     Object.assign(progress, { isUnsent: true, isRefused: false })
-    return book.save({ ...next, problem: undefined })
+    return store.save({ ...next, problem: undefined })
   }
 
   async #sign(
@@ -180,7 +180,7 @@ export class Runner {
   }
 
   async #deliver(record: OperationRecord, progress: Progress): Promise<void> {
-    const { scope, scanner, book } = this.#parts
+    const { scope, scanner, store } = this.#parts
     if (scope.group.nowMs() > (record.validUntilMs ?? Infinity)) return this.#prepareAgain(record)
     const [{ client }, { isUnsent }, raw] = [
       scope.group,
@@ -189,7 +189,7 @@ export class Runner {
     ]
     progress.isUnsent = false
     try {
-      if (!isUnsent) await book.durable()
+      if (!isUnsent) await store.durable()
       await scanner.takeReceipt(
         record,
         await (isUnsent ? client.transactRaw(raw) : client.resend(raw)),
@@ -208,10 +208,10 @@ export class Runner {
 
   /** The new transaction has the same nonce, so at most one of the two is executed. */
   async #prepareAgain(record: OperationRecord): Promise<void> {
-    const { scanner, book } = this.#parts
+    const { scanner, store } = this.#parts
     await scanner.scan()
     if (this.#isUnchanged(record))
-      await book.save({ ...record, state: 'preparing', raw: undefined, transaction: undefined })
+      await store.save({ ...record, state: 'preparing', raw: undefined, transaction: undefined })
   }
 
   /** The same nonce and block limit in other bytes. No group charges the price of gas in them. */
@@ -238,7 +238,7 @@ export class Runner {
     })
     progress.replacements += 1
     if (signed !== undefined && this.#isUnchanged(record))
-      await this.#parts.book.save(withBytes(record, signed))
+      await this.#parts.store.save(withBytes(record, signed))
   }
 
   async #afterNever(
@@ -246,7 +246,7 @@ export class Runner {
     error: NeverCommitted,
     progress: Progress,
   ): Promise<void> {
-    const { scanner, book, scope } = this.#parts
+    const { scanner, store, scope } = this.#parts
     const { never, usedBy } = error.details
     let { taken } = record
     if (usedBy !== undefined) {
@@ -262,7 +262,7 @@ export class Runner {
     const next = { ...record, taken, raw: undefined, transaction: undefined }
     if (!this.#isUnchanged(record)) return undefined
     if (never === 'replaced' || progress.isRefused) return this.#refuse(record, error, next)
-    return book.save({ ...next, state: 'preparing' })
+    return store.save({ ...next, state: 'preparing' })
   }
 
   async #refuse(
@@ -273,7 +273,7 @@ export class Runner {
     const code = isBcosError(cause, 'SERVICE_NOT_READY') ? 'SERVICE_NOT_READY' : 'SERVICE_REFUSED'
     const problem = problemOf(new ServiceError(code, messageOf(cause)))
     if (this.#isUnchanged(record))
-      await this.#parts.book.save({ ...next, state: 'refused', transaction: undefined, problem })
+      await this.#parts.store.save({ ...next, state: 'refused', transaction: undefined, problem })
   }
 }
 

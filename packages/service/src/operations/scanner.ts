@@ -12,9 +12,9 @@ import type { Scope } from '../business/action.ts'
 import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import type { Settings } from '../store/settings.ts'
 import { countedAgain } from './approval.ts'
-import type { Book } from './operation-store.ts'
 import type { Marks } from './marks.ts'
-import { ACTIONS, type Facts, type OperationRecord } from './record.ts'
+import type { OperationStore } from './operation-store.ts'
+import { ACTIONS, type OnChainRequest, type OperationRecord } from './record.ts'
 import { Slices } from './slices.ts'
 
 const FRESH_MS = 2000
@@ -24,7 +24,7 @@ const AT_ONCE = 50
 
 export interface ScannerParts {
   readonly scope: Scope
-  readonly book: Book
+  readonly store: OperationStore
   readonly marks: Marks
   readonly settings: Settings
 }
@@ -84,7 +84,7 @@ export class Scanner {
 
   /** Stores the outcome that a transaction of the service shows. Resolves with the id of its operation, if it has a mark. */
   async adopt(hash: string): Promise<string | undefined> {
-    const { scope, marks, book, settings } = this.#parts
+    const { scope, marks, store, settings } = this.#parts
     const { client, keys, number: group } = scope.group
     const transaction =
       (await client.getTransactionByHash(hash)) ??
@@ -102,12 +102,12 @@ export class Scanner {
     const receipt =
       (await client.getTransactionReceipt(hash)) ??
       fail('SERVICE_UNAVAILABLE', `the node lacks the receipt of ${hash}`)
-    const { id, round, facts } = mark
+    const { id, round, request } = mark
     const counted =
-      facts && (await countedAgain(settings.content.approvalRules[group], scope, facts))
-    const known = book.get(id)
-    const isSame = known !== undefined && (facts === undefined || facts.digest === known.digest)
-    const unreadable: Facts = {
+      request && (await countedAgain(settings.content.approvalRules[group], scope, request))
+    const known = store.get(id)
+    const isSame = known !== undefined && (request === undefined || request.digest === known.digest)
+    const unreadable: OnChainRequest = {
       key: '',
       digest: '',
       kind: 'unreadable',
@@ -119,7 +119,7 @@ export class Scanner {
     await this.#settle(
       {
         ...(isSame ? known : unreadable),
-        ...facts,
+        ...request,
         id,
         group,
         round,
@@ -139,12 +139,12 @@ export class Scanner {
 
   /** The record may be older than the journal. */
   async #settle(record: OperationRecord, receipt: TransactionReceipt): Promise<void> {
-    const { book } = this.#parts
+    const { store } = this.#parts
     const { transactionHash: hash, blockNumber: block, transactionIndex: index } = receipt
     const outcome = await this.#outcomeOf(record, receipt)
-    const isAwaited = book.getUnfinished(record.id)?.transaction === hash
-    if (!isAwaited && book.knows({ hash, block, index })) return book.durable()
-    const present = book.get(record.id)
+    const isAwaited = store.getUnfinished(record.id)?.transaction === hash
+    if (!isAwaited && store.knows({ hash, block, index })) return store.durable()
+    const present = store.get(record.id)
     const isLater =
       present !== undefined && (present.state === 'succeeded' || present.round > record.round)
     if (isLater && (outcome.state === 'failed' || present.state === 'succeeded')) return undefined
@@ -162,7 +162,7 @@ export class Scanner {
           transaction: undefined,
         } as const)
       : { ...record, ...outcome, transaction: hash, block }
-    return book.save(next, { hash, block, index })
+    return store.save(next, { hash, block, index })
   }
 
   async #outcomeOf(
@@ -187,7 +187,7 @@ export class Scanner {
   }
 
   async #scanAll(): Promise<number> {
-    const { scope, book, settings } = this.#parts
+    const { scope, store, settings } = this.#parts
     const { client, keys, suite, clock } = scope.group
     for (const name of keys.accountNames())
       this.addSender(`0x${(await keys.account(name, suite)).address}`)
@@ -197,7 +197,7 @@ export class Scanner {
       fail('SERVICE_UNAVAILABLE', `the index has reached block ${height} of ${latestBlock}`)
     const starts = new Map<number, string[]>()
     for (const sender of senders) {
-      const start = Number(book.counter(`scanned/${sender}`)) + 1
+      const start = Number(store.counter(`scanned/${sender}`)) + 1
       if (start <= height) starts.set(start, [...(starts.get(start) ?? []), sender])
     }
     for (const [fromBlock, sender] of starts) await this.#scanRange(sender, fromBlock, height)
@@ -207,7 +207,7 @@ export class Scanner {
   }
 
   async #scanRange(sender: readonly string[], fromBlock: number, toBlock: number): Promise<void> {
-    const { scope, book } = this.#parts
+    const { scope, store } = this.#parts
     let cursor: string | undefined
     do {
       const page = await scope.group.client.index.transactions({
@@ -223,7 +223,7 @@ export class Scanner {
       await this.#receipts.enter()
       const unknown = page.items.filter(
         ({ transactionHash: hash, blockNumber: block, transactionIndex: index }) =>
-          !book.knows({ hash, block, index }),
+          !store.knows({ hash, block, index }),
       )
       while (unknown.length > 0)
         await Promise.all(
@@ -232,7 +232,7 @@ export class Scanner {
       cursor = page.next ?? undefined
       const done =
         cursor === undefined ? toBlock : (page.items.at(-1)?.blockNumber ?? fromBlock) - 1
-      for (const one of sender) book.setCounter(`scanned/${one}`, done)
+      for (const one of sender) store.setCounter(`scanned/${one}`, done)
     } while (cursor !== undefined)
   }
 }

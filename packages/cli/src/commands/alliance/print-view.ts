@@ -6,7 +6,7 @@ import {
   type ParticipantView,
   type RequestView,
   type RunningView,
-  type Standing,
+  type MemberStanding,
   stopText,
 } from '@bcos-ts/alliance'
 import { extensionsOf, optionalExtensions } from '@bcos-ts/protocol/internal/groups'
@@ -44,7 +44,7 @@ export function printMembers(terminal: Terminal, view: AllianceView): void {
 }
 
 /** What a member without a vote is. */
-function kindText({ memberKind, isWitness = false }: Standing): string {
+function kindText({ memberKind, isWitness = false }: MemberStanding): string {
   return `${memberKind ?? 'observer'}${isWitness && memberKind !== 'witness' ? ' and witness' : ''}`
 }
 

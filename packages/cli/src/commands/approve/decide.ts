@@ -19,7 +19,7 @@ import type { Answers } from './answers.ts'
 import { awaitGroup } from './await-group.ts'
 
 /** What the command works with. */
-export interface Desk extends Pick<CommandContext, 'terminal' | 'clock' | 'timers'> {
+export interface ApprovalSession extends Pick<CommandContext, 'terminal' | 'clock' | 'timers'> {
   readonly control: Pick<Required<AllianceControl>, 'inbox' | 'decide' | 'view'>
   readonly folder: string
   readonly isJson: boolean
@@ -28,8 +28,8 @@ export interface Desk extends Pick<CommandContext, 'terminal' | 'clock' | 'timer
 
 const NOTHING_WAITS = 'Nothing waits for a decision of this organisation.'
 
-export function printInbox(desk: Desk, inbox: Inbox): void {
-  const { terminal, folder, isJson } = desk
+export function printInbox(session: ApprovalSession, inbox: Inbox): void {
+  const { terminal, folder, isJson } = session
   if (isJson) return terminal.print(JSON.stringify(inbox))
   const place = folder === FOLDER_DEFAULT ? '' : ` --folder ${folder}`
   for (const { id, kind, name, text, isWithdrawn } of inbox.items) {
@@ -39,10 +39,10 @@ export function printInbox(desk: Desk, inbox: Inbox): void {
     terminal.print(`  bcos-ts approve ${id} --decline${place}`)
   }
   if (inbox.items.length === 0 && inbox.unread.length === 0) terminal.print(NOTHING_WAITS)
-  printGaps(desk, inbox)
+  printGaps(session, inbox)
 }
 
-export function printGaps({ terminal }: Desk, { moreFrom, unread }: Inbox): void {
+export function printGaps({ terminal }: ApprovalSession, { moreFrom, unread }: Inbox): void {
   if (moreFrom.length > 0)
     terminal.say(`More proposals of ${moreFrom.join(', ')} appear when these are decided.`)
   for (const { group, reason } of unread)
@@ -51,12 +51,12 @@ export function printGaps({ terminal }: Desk, { moreFrom, unread }: Inbox): void
 
 /** A name stands only for a request, whose words say exactly what is approved. Resolves with whether all went well. */
 export async function decideNamed(
-  desk: Desk,
+  session: ApprovalSession,
   name: string,
   given: readonly string[],
   isApproved: boolean,
 ): Promise<boolean> {
-  const named = (await desk.control.inbox()).items.filter(
+  const named = (await session.control.inbox()).items.filter(
     (one) =>
       one.id === name.toLowerCase() ||
       (one.kind === 'request' && one.name?.toLowerCase() === name.toLowerCase()),
@@ -71,20 +71,20 @@ export async function decideNamed(
     const ids = named.map(({ id }) => id).join(', ')
     throw new UsageError(name, `several requests have this name; name one of ${ids}`)
   }
-  if (!desk.isJson) for (const { text } of named) desk.terminal.print(text)
+  if (!session.isJson) for (const { text } of named) session.terminal.print(text)
   const isAsked = isApproved && first.kind === 'request' && given.length === 0
   const heard =
-    isAsked && (await desk.answers.exist()) && (await desk.answers.ask(wordsQuestion(first)))
+    isAsked && (await session.answers.exist()) && (await session.answers.ask(wordsQuestion(first)))
   const words = heard || given.join(' ')
   for (const item of named.slice(1)) {
     try {
-      return await decide(desk, item, { isApproved, words })
+      return await decide(session, item, { isApproved, words })
     } catch (error) {
       // Of several requests with one name, the words tell the right one.
       if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
     }
   }
-  return decide(desk, first, { isApproved, words })
+  return decide(session, first, { isApproved, words })
 }
 
 function wordsQuestion({ name }: InboxItem): string {
@@ -93,11 +93,11 @@ function wordsQuestion({ name }: InboxItem): string {
 
 /** Resolves with `false` if a group has started, and does not run in time. */
 export async function decide(
-  desk: Desk,
+  session: ApprovalSession,
   item: InboxItem,
   answer: Omit<InboxAnswer, 'id'>,
 ): Promise<boolean> {
-  const { control, terminal, isJson } = desk
+  const { control, terminal, isJson } = session
   const before = await control.view()
   const outcome = await control.decide({ ...answer, id: item.id })
   const after = await control.view()
@@ -111,7 +111,7 @@ export async function decide(
       ),
   )
   let isFine = true
-  for (const { name } of started) isFine = (await awaitGroup(desk, name)) && isFine
+  for (const { name } of started) isFine = (await awaitGroup(session, name)) && isFine
   return isFine
 }
 

@@ -5,7 +5,7 @@
 import type { InboxAnswer, InboxItem } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
 import { visible } from '@bcos-ts/shell'
-import { decide, type Desk, printGaps, printInbox } from './decide.ts'
+import { decide, type ApprovalSession, printGaps, printInbox } from './decide.ts'
 
 /** A person can try for ever. A pipe could be endless. */
 const PIPED_ATTEMPTS_MAX = 3
@@ -16,11 +16,11 @@ const LATER = /^(?:|later|skip)$/i
 type Result = 'done' | 'later' | 'failed' | 'ended'
 
 /** Reads the inbox again after each answer, because one decision can bring the next. Resolves with whether all went well. */
-export async function walkThrough(desk: Desk): Promise<boolean> {
-  const { control, terminal, answers } = desk
+export async function walkThrough(session: ApprovalSession): Promise<boolean> {
+  const { control, terminal, answers } = session
   let inbox = await control.inbox()
   if (inbox.items.length === 0 || !(await answers.exist())) {
-    printInbox(desk, inbox)
+    printInbox(session, inbox)
     return true
   }
   const asked = new Set<string>()
@@ -30,7 +30,7 @@ export async function walkThrough(desk: Desk): Promise<boolean> {
     if (item === undefined) break
     asked.add(item.id)
     terminal.print(item.text)
-    const [result, wasRefused] = await settle(desk, item)
+    const [result, wasRefused] = await settle(session, item)
     if (result === 'failed' || (wasRefused && result !== 'done' && !answers.isTerminal))
       isFine = false
     if (result === 'ended') break
@@ -39,13 +39,16 @@ export async function walkThrough(desk: Desk): Promise<boolean> {
   if (length > 0)
     terminal.print(`${length} still wait${length === 1 ? 's' : ''}; run bcos-ts approve again.`)
   else if (inbox.unread.length === 0) terminal.print('Nothing else waits.')
-  printGaps(desk, inbox)
+  printGaps(session, inbox)
   return isFine
 }
 
 /** Also resolves with whether an answer was refused. */
-async function settle(desk: Desk, item: InboxItem): Promise<readonly [Result, boolean]> {
-  const { control, terminal, answers } = desk
+async function settle(
+  session: ApprovalSession,
+  item: InboxItem,
+): Promise<readonly [Result, boolean]> {
+  const { control, terminal, answers } = session
   for (let attempt = 0; answers.isTerminal || attempt < PIPED_ATTEMPTS_MAX; attempt++) {
     const line = await answers.ask(questionOf(item))
     if (line === undefined) return ['ended', attempt > 0]
@@ -53,7 +56,7 @@ async function settle(desk: Desk, item: InboxItem): Promise<readonly [Result, bo
     const answer = answerOf(item, line)
     try {
       if (answer !== undefined)
-        return [(await decide(desk, item, answer)) ? 'done' : 'failed', false]
+        return [(await decide(session, item, answer)) ? 'done' : 'failed', false]
     } catch (error) {
       if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
       terminal.say(visible(error.message))

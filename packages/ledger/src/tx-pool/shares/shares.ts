@@ -32,7 +32,7 @@ import {
   type Transaction,
   TX_COUNT_LIMIT_DEFAULT,
 } from '@bcos-ts/protocol'
-import type { BlockStore, ImportResult, Standing } from '@bcos-ts/protocol/ports'
+import type { BlockStore, ImportResult, SenderStanding } from '@bcos-ts/protocol/ports'
 import { NO_SLOT, type Slot, SlotLinks } from '../../slots/slot-list.ts'
 import { SHARE_FULL } from '../results.ts'
 import type { Waiting } from '../waiting.ts'
@@ -67,7 +67,7 @@ export interface SharesParts {
 export interface AdmissionRequest {
   readonly sender: Address
   readonly bytes: number
-  readonly standing: Standing
+  readonly standing: SenderStanding
   readonly isOfClient: boolean
   /** The refusal to answer with if the pool is full; `undefined` while it has room. */
   readonly full: ImportResult | undefined

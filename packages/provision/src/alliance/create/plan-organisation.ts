@@ -21,11 +21,11 @@ import {
   secretFile,
   within,
 } from '../../build-chain/planned-file.ts'
-import { startAgentScript, stopAgentScript } from './agent-scripts.ts'
 import { withTunnels } from '../agent/network-files.ts'
-import { type AllianceSettings, withHistory } from '../settings.ts'
 import { keyTextOf, type TokenKeys } from '../keys/token-keys.ts'
 import { newViewingKeyFile } from '../keys/viewing-key.ts'
+import { type AllianceSettings, withHistory } from '../settings.ts'
+import { startAgentScript, stopAgentScript } from './agent-scripts.ts'
 
 export interface OrganisationPlan extends TokenKeys {
   readonly settings: AllianceSettings

@@ -15,9 +15,9 @@ import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypt
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { passFirstNodeId } from '@bcos-ts/node/internal'
 import { NodeNotAddedError, UsageError } from '@bcos-ts/shell'
+import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
 import { saveKeyCopy } from './key-copy.ts'
 import { rootFileOf } from './root-key.ts'
-import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
 import { keyTextOf, openTokenKeys } from './token-keys.ts'
 
 type Suite = Pick<AllianceSettings, 'isGuomi'>

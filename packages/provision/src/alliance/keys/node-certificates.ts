@@ -11,8 +11,8 @@ import { generateRsaKey } from '@bcos-ts/crypto/node'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { certify } from '../../build-chain/pki.ts'
 import { readAgency } from '../../build-chain/read-authorities.ts'
-import { openCredentials } from './node-credentials.ts'
 import { filesOf } from '../settings.ts'
+import { openCredentials } from './node-credentials.ts'
 
 const DAYS = 365
 /** Certificates are renewed when less than this part of their time is left. */

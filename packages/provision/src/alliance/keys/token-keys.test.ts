@@ -8,9 +8,9 @@ import { expect, it, onTestFinished } from 'vitest'
 import { createSoftToken, HAS_OPENSC, SOFTHSM } from '../../../../crypto/test/soft-token.ts'
 import { writeChain } from '../../build-chain/write-chain.ts'
 import { USUAL_PORTS as ports } from '../create/choose-ports.ts'
+import { planOrganisation } from '../create/plan-organisation.ts'
 import { decryptNodeKey, encryptNodeKey } from './key-copy.ts'
 import { nameNextKey, prepareNodeKeys, usePreparedKeys } from './next-node.ts'
-import { planOrganisation } from '../create/plan-organisation.ts'
 import { openTokenKeys } from './token-keys.ts'
 
 const isMissing = SOFTHSM === undefined || !HAS_OPENSC

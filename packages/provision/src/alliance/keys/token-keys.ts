@@ -6,8 +6,8 @@ import { equalBytes, isBcosError, systemRandom } from '@bcos-ts/common'
 import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
 import { UsageError } from '@bcos-ts/shell'
-import { decryptNodeKey, encryptNodeKey } from './key-copy.ts'
 import type { AllianceSettings } from '../settings.ts'
+import { decryptNodeKey, encryptNodeKey } from './key-copy.ts'
 
 type Chain = Pick<AllianceSettings, 'isGuomi' | 'protection'>
 

@@ -10,9 +10,9 @@ import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { UsageError } from '@bcos-ts/shell'
 import { USUAL_PORTS } from '../create/choose-ports.ts'
 import { contentOf, type OrganisationParts } from '../create/create-organisation.ts'
+import { planOrganisation } from '../create/plan-organisation.ts'
 import { nodeCredentials } from '../keys/node-credentials.ts'
 import { targetOf } from '../own-address.ts'
-import { planOrganisation } from '../create/plan-organisation.ts'
 
 /** Members need some seconds to notice that a node has stopped. */
 const OFFLINE_ATTEMPTS = 20

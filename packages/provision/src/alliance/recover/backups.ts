@@ -22,10 +22,10 @@ import {
 } from '@bcos-ts/recovery'
 import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
 import { urlOfNode } from '../../url-of-node.ts'
-import { MEMBERS_PATH } from './known-members.ts'
+import { isWaiting } from '../agent/twin-files.ts'
 import { runScript } from '../keys/next-node.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
-import { isWaiting } from '../agent/twin-files.ts'
+import { MEMBERS_PATH } from './known-members.ts'
 
 /** What the user must keep. */
 export interface BackupsStarted {

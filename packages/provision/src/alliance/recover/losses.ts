@@ -21,13 +21,13 @@ import {
 } from '@bcos-ts/recovery'
 import { UsageError } from '@bcos-ts/shell'
 import { urlOfNode } from '../../url-of-node.ts'
-import { askMembers, type MembersAnswer } from './ask-members.ts'
 import type { OrganisationParts } from '../create/create-organisation.ts'
-import { MEMBERS_PATH, parseKnownMembers, readKnownMembers } from './known-members.ts'
 import { preparedNodeId } from '../keys/next-node.ts'
 import { openCredentials } from '../keys/node-credentials.ts'
 import { rootFileOf } from '../keys/root-key.ts'
 import { type AllianceSettings, filesOf } from '../settings.ts'
+import { askMembers, type MembersAnswer } from './ask-members.ts'
+import { MEMBERS_PATH, parseKnownMembers, readKnownMembers } from './known-members.ts'
 
 /** While this file exists, a recovery has not yet given the node its place again. */
 export const unfinishedFileOf = (folder: string): string => join(folder, 'agent', 'recovering')

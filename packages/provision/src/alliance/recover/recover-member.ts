@@ -28,18 +28,18 @@ import {
   textIn,
 } from '@bcos-ts/recovery'
 import { UsageError } from '@bcos-ts/shell'
-import { openNodeData } from './backups.ts'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
-import { hasVotes } from './held-votes.ts'
 import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
 import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node.ts'
+import { rootFileOf } from '../keys/root-key.ts'
+import { filesOf, FOLDER_DEFAULT, isOrganisation } from '../settings.ts'
+import { openNodeData } from './backups.ts'
 import { planEncryption } from './encryption.ts'
 import { recoverFromMember } from './from-other-member.ts'
+import { hasVotes } from './held-votes.ts'
 import { findLosses, type Losses, unfinishedFileOf } from './losses.ts'
 import { moveFolder, placeAfter } from './place.ts'
 import { resumeNode } from './recover-organisation.ts'
-import { rootFileOf } from '../keys/root-key.ts'
-import { filesOf, FOLDER_DEFAULT, isOrganisation } from '../settings.ts'
 
 /** The options of `bcos-ts recover`. */
 export interface RecoverMemberRequest extends BackupChoice {

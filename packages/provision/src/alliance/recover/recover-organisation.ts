@@ -13,12 +13,10 @@ import { Client } from '@bcos-ts/sdk'
 import { nodeTransport, UsageError } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { readCertificates } from '../../build-chain/given-authority.ts'
-import { askMembers, type MembersAnswer } from './ask-members.ts'
+import { hasTwin } from '../agent/twin-files.ts'
 import { connectAgent } from '../connect-agent.ts'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
-import { heldGroups, holdLostVotes, holdVotes } from './held-votes.ts'
 import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
-import { readKnownMembers } from './known-members.ts'
 import {
   assertNextKey,
   nameNextKey,
@@ -27,10 +25,12 @@ import {
   stopNodeAndAgent,
 } from '../keys/next-node.ts'
 import { issueNodeCertificates } from '../keys/node-certificates.ts'
-import { recoverFromMember } from './from-other-member.ts'
 import { readRootKey, rootFileOf } from '../keys/root-key.ts'
 import { filesOf, readSettings } from '../settings.ts'
-import { hasTwin } from '../agent/twin-files.ts'
+import { askMembers, type MembersAnswer } from './ask-members.ts'
+import { recoverFromMember } from './from-other-member.ts'
+import { heldGroups, holdLostVotes, holdVotes } from './held-votes.ts'
+import { readKnownMembers } from './known-members.ts'
 
 const POLL_MS = 500
 /** An agent reports problems while its node starts. Only later ones are shown. */

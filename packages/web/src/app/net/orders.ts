@@ -35,7 +35,7 @@ export interface Order extends Draft {
 }
 
 /** `waiting` needs a second person, and `never` has had no effect. */
-export interface Standing {
+export interface OrderProgress {
   readonly outcome: 'done' | 'waiting' | 'unknown' | 'never'
   readonly operation?: Operation | undefined
   /** What the service or the browser has said. */
@@ -43,7 +43,7 @@ export interface Standing {
   readonly isFileLost?: boolean
 }
 
-function standingOf(operation: Operation): Standing {
+function progressOf(operation: Operation): OrderProgress {
   const { state, outcome, problem } = operation
   if (state === 'succeeded') return { outcome: 'done', operation }
   if (state === 'awaitingApproval') return { outcome: 'waiting', operation }
@@ -63,7 +63,7 @@ interface Write {
 }
 
 /** `isRepeated` says that an earlier request may have arrived, so that a refusal of this one proves nothing. */
-async function write(groupId: number, request: Write, isRepeated: boolean): Promise<Standing> {
+async function write(groupId: number, request: Write, isRepeated: boolean): Promise<OrderProgress> {
   const { path, key, query, body } = request
   const type = typeof body === 'string' ? 'application/json' : 'application/octet-stream'
   const response = await fetch(serviceUrl(groupId, path, query), {
@@ -74,7 +74,7 @@ async function write(groupId: number, request: Write, isRepeated: boolean): Prom
     ...(typeof body === 'string' && { signal: AbortSignal.timeout(ANSWER_MS) }),
   })
   const answer: Operation & { readonly operation?: Operation } = await response.json()
-  if (response.ok) return standingOf(answer)
+  if (response.ok) return progressOf(answer)
   const cause = memberOf(answer, 'message') || memberOf(answer, 'reason')
   if (response.status === TOO_MANY_REQUESTS || response.status >= SERVER_ERROR)
     return { outcome: 'unknown', cause }
@@ -82,15 +82,19 @@ async function write(groupId: number, request: Write, isRepeated: boolean): Prom
   const known = answer.operation ?? (isRepeated ? await findOperation(groupId, key) : undefined)
   return known === undefined || isOther
     ? { outcome: 'never', cause }
-    : { ...standingOf(known), cause }
+    : { ...progressOf(known), cause }
 }
 
 /** A reload loses the file, but the service may have it. */
-async function sendUpload(groupId: number, order: Order, isRepeated: boolean): Promise<Standing> {
+async function sendUpload(
+  groupId: number,
+  order: Order,
+  isRepeated: boolean,
+): Promise<OrderProgress> {
   const { name, to, file } = order.upload ?? {}
   const key = `${order.key}-document`
   const known = isRepeated ? await findOperation(groupId, key) : undefined
-  const before = known && standingOf(known)
+  const before = known && progressOf(known)
   if (before !== undefined && (before.outcome !== 'never' || order.isRetry !== true)) return before
   if (file === undefined) return { outcome: 'never', isFileLost: true }
   const query = { name, to, wait: WAIT_SECONDS, retry: order.isRetry }
@@ -102,7 +106,7 @@ export async function sendOrder(
   groupId: number,
   order: Order,
   isRepeated: boolean,
-): Promise<Standing> {
+): Promise<OrderProgress> {
   const { path, key, upload, isRetry } = order
   try {
     const uploaded = upload && (await sendUpload(groupId, order, isRepeated))
@@ -117,10 +121,13 @@ export async function sendOrder(
 }
 
 /** Waits for an accepted operation. Unlike a repeated request, that adds no line to the log of actions. */
-export async function awaitOperation(groupId: number, operation: Operation): Promise<Standing> {
+export async function awaitOperation(
+  groupId: number,
+  operation: Operation,
+): Promise<OrderProgress> {
   try {
     const query = { wait: WAIT_SECONDS }
-    return standingOf(await readService(groupId, `operations/${operation.id}`, query))
+    return progressOf(await readService(groupId, `operations/${operation.id}`, query))
   } catch (error) {
     // The service may have lost the operation with its journal, so the request itself is repeated next.
     return { outcome: 'unknown', cause: messageOf(error) }

@@ -1,4 +1,4 @@
-import type { AllianceView, NewInvitation, Standing } from '@bcos-ts/alliance'
+import type { AllianceView, NewInvitation, MemberStanding } from '@bcos-ts/alliance'
 import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { OutcomeText } from '../state/action.tsx'
@@ -14,7 +14,7 @@ import { Table } from './table.tsx'
 const HOURS_DEFAULT = 24
 const HOURS_MAX = 8760
 /** The choices beside a bank, by their texts. */
-const STANDINGS: ReadonlyMap<TextName, Standing> = new Map<TextName, Standing>([
+const STANDINGS: ReadonlyMap<TextName, MemberStanding> = new Map<TextName, MemberStanding>([
   ['inviteParticipant', { memberKind: 'participant' }],
   ['inviteRegulator', { memberKind: 'regulator' }],
   ['inviteSealingRegulator', { memberKind: 'regulator', isWitness: true }],

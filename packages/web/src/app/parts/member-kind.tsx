@@ -1,8 +1,8 @@
-import type { Standing } from '@bcos-ts/alliance'
+import type { MemberStanding } from '@bcos-ts/alliance'
 import { type TextName, useText } from '../state/language.ts'
 import { Badge } from './layout.tsx'
 
-type Kinded = Standing & { readonly isObserver?: boolean }
+type Kinded = MemberStanding & { readonly isObserver?: boolean }
 
 /** The texts of the four kinds of member. */
 const KINDS = {

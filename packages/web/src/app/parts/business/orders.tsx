@@ -11,7 +11,7 @@ import {
   findOperation,
   type Order,
   sendOrder,
-  type Standing,
+  type OrderProgress,
 } from '../../net/orders.ts'
 import { useChain } from '../../state/chain.ts'
 import { KeptOrders } from '../../state/kept-orders.ts'
@@ -79,7 +79,7 @@ interface DialogProps {
   readonly onClose: () => void
 }
 
-type Stage = Standing | 'asking' | 'sending' | 'notArrived' | 'notKept'
+type Stage = OrderProgress | 'asking' | 'sending' | 'notArrived' | 'notKept'
 
 const pause = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, PAUSE_MS))
 
@@ -91,19 +91,19 @@ function useStage({ order, kept, onChange }: DialogProps): readonly [Stage, () =
   const settle = async (sent: Order): Promise<void> => {
     const now = life.current
     now.isBusy = true
-    let standing: Standing | undefined
-    while (now.isOpen && (standing?.outcome ?? 'unknown') === 'unknown') {
-      if (standing !== undefined) await pause()
+    let progress: OrderProgress | undefined
+    while (now.isOpen && (progress?.outcome ?? 'unknown') === 'unknown') {
+      if (progress !== undefined) await pause()
       if (!now.isOpen) return
-      standing = await (standing?.operation === undefined
+      progress = await (progress?.operation === undefined
         ? sendOrder(groupId, sent, now.wasSent)
-        : awaitOperation(groupId, standing.operation))
+        : awaitOperation(groupId, progress.operation))
       now.wasSent = true
-      setStage(standing)
+      setStage(progress)
     }
     now.isBusy = false
     // A reload must not send again what the user knows as not done.
-    if (now.isOpen && standing?.outcome === 'never') kept.drop(sent)
+    if (now.isOpen && progress?.outcome === 'never') kept.drop(sent)
     onChange()
   }
   const send = (): void => {
