@@ -13,6 +13,7 @@ export {
   typeNameOf,
   unsignedArgument,
 } from './arguments.ts'
+export { until } from './until.ts'
 export { editDistance } from './edit-distance.ts'
 export { typedPath, withHome } from './typed-path.ts'
 export { commonErrorGuide } from './error-guide.ts'

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
-import { systemRandom } from '@bcos-ts/common'
+import { systemRandom, type Timers } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { parseIni } from '@bcos-ts/protocol/ini'
@@ -26,6 +26,8 @@ export interface JoinRequest {
   readonly role: 'sealer' | 'observer'
   readonly suite: CryptoSuite
   readonly progress: (text: string) => void
+  /** @default systemTimers */
+  readonly timers?: Timers | undefined
 }
 
 /** The cryptography of the node in a folder. Throws `CLI_FILE_UNREADABLE`. */
@@ -70,13 +72,13 @@ async function joinGroup(request: JoinRequest, groupId: number): Promise<void> {
   const account = accountOf(systemRandom.bytes(32), suite)
   const consensus = new Consensus({ client, account })
   progress(`group ${groupId}: waiting for the connection to its members`)
-  await until('its members do not see it', async () =>
+  await waitOrFail(request, 'its members do not see it', async () =>
     (await client.node.getNodeIDList()).includes(nodeId),
   )
   progress(`group ${groupId}: becoming an observer`)
   accept(await consensus.addObserver(nodeId), groupId)
   if (role === 'observer') return
-  await until('it does not fetch the blocks of the group', async () => {
+  await waitOrFail(request, 'it does not fetch the blocks of the group', async () => {
     const [own, all] = await Promise.all([self.getBlockNumber(), client.getBlockNumber()])
     progress(`group ${groupId}: fetching blocks, ${own} of ${all}`)
     return own >= all
@@ -91,16 +93,18 @@ function accept(
   if (code < 0) throw new NodeNotAddedError(`group ${groupId} refuses it: ${message} (${code})`)
 }
 
-async function until(problem: string, holds: () => Promise<boolean>): Promise<void> {
+async function waitOrFail(
+  { timers }: JoinRequest,
+  problem: string,
+  holds: () => Promise<boolean>,
+): Promise<void> {
   let last: unknown
-  for (let waitedMs = 0; waitedMs < CONNECT_MS; waitedMs += POLL_MS) {
-    try {
-      if (await holds()) return
-    } catch (error) {
+  const error = () => new NodeNotAddedError(`${problem} within ${CONNECT_MS / 1000} s`, last)
+  await until({ timers, periodMs: POLL_MS, limit: { ms: CONNECT_MS, error } }, () =>
+    holds().catch((cause: unknown) => {
       // The node may not be ready yet.
-      last = error
-    }
-    await sleep(POLL_MS)
-  }
-  throw new NodeNotAddedError(`${problem} within ${CONNECT_MS / 1000} s`, last)
+      last = cause
+      return false
+    }),
+  )
 }

@@ -3,9 +3,9 @@
  * blocks and its documents, so the work can be interrupted and repeated at any point.
  * @module
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type AllianceView, type GroupView, RefusedError, stopText } from '@bcos-ts/alliance'
-import { type Clock, isBcosError, recordOf } from '@bcos-ts/common'
+import { type Clock, isBcosError, recordOf, type Timers } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal'
 import { nodeTransport } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { connectAgent } from './connect-agent.ts'
@@ -34,6 +34,8 @@ export interface AssignRequest {
 
 interface AssignParts {
   readonly clock: Clock
+  /** @default systemTimers */
+  readonly timers?: Timers | undefined
   readonly onProgress: (text: string) => void
 }
 
@@ -99,17 +101,18 @@ async function untilFollowed(
 async function untilDocumentsAreThere(
   folder: string,
   group: number,
-  { clock, onProgress }: AssignParts,
+  { clock, timers, onProgress }: AssignParts,
 ): Promise<void> {
   const url = `http://127.0.0.1:${readSettings(folder).ports.rpc}`
   const transport = nodeTransport({ url, getToken: localTokenOf(filesOf(folder).node) })
   const { documents } = recordOf(await transport.request('getExtensions', [group]))
   const startMs = clock.nowMs()
   let best = { lacking: Infinity, atMs: startMs }
-  while (recordOf(documents)['isOn'] === true) {
+  await until({ timers, periodMs: DOCUMENT_CHECK_MS }, async () => {
+    if (recordOf(documents)['isOn'] !== true) return true
     const lacking = await transport.request('checkDocuments', [group]).then(lackingIn, unknownCount)
     const nowMs = clock.nowMs()
-    if (lacking === 0 && nowMs - startMs >= DOCUMENT_AGE_MS) break
+    if (lacking === 0 && nowMs - startMs >= DOCUMENT_AGE_MS) return true
     if (lacking !== best.lacking || lacking === 0) best = { lacking, atMs: nowMs }
     if (nowMs - best.atMs > NO_PROGRESS_MS) {
       throw new RefusedError(
@@ -119,8 +122,8 @@ async function untilDocumentsAreThere(
     onProgress(
       `waiting: the node fetches the documents${lacking > 0 && lacking < Infinity ? `, ${lacking} to go` : ''}`,
     )
-    await sleep(DOCUMENT_CHECK_MS)
-  }
+    return false
+  })
   await transport.close()
 }
 

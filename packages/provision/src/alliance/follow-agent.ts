@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { AllianceView } from '@bcos-ts/alliance'
-import { isBcosError } from '@bcos-ts/common'
+import { isBcosError, sleep, systemTimers, type Timers } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal'
 import { connectAgent } from './connect-agent.ts'
 import { filesOf } from './settings.ts'
 
@@ -12,28 +12,29 @@ const POLL_MS = 200
  * Waits until the view satisfies a condition, and reports each one. It also waits for an agent whose process runs but
  * does not answer yet. Throws `ALLIANCE_NO_AGENT`.
  */
-export async function followAgent(
+export function followAgent(
   folder: string,
   isDone: (view: AllianceView) => boolean,
   report: (view: AllianceView) => void = () => {},
+  timers: Timers = systemTimers,
 ): Promise<AllianceView> {
-  for (; ; await sleep(POLL_MS)) {
+  return until({ timers, periodMs: POLL_MS }, async () => {
     let view: AllianceView
     try {
       view = await connectAgent(folder).view()
     } catch (error) {
-      if (isBcosError(error, 'ALLIANCE_NO_AGENT') && (await runsAgent(folder))) continue
+      if (isBcosError(error, 'ALLIANCE_NO_AGENT') && (await runsAgent(folder, timers))) return false
       throw error
     }
     report(view)
-    if (isDone(view)) return view
-  }
+    return isDone(view) ? view : false
+  })
 }
 
 /** It looks twice, because a process has no command line while it changes its program. */
-async function runsAgent(folder: string): Promise<boolean> {
+async function runsAgent(folder: string, timers: Timers): Promise<boolean> {
   if (hasAgentProcess(folder)) return true
-  await sleep(POLL_MS)
+  await sleep(timers, POLL_MS)
   return hasAgentProcess(folder)
 }
 

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { until as poll } from '@bcos-ts/common/internal'
 import { Client } from '@bcos-ts/sdk'
 import { nodeTransport } from '@bcos-ts/shell'
 import { nodeEnvironment } from '../process-options.ts'
@@ -147,9 +147,9 @@ export async function until(
   timeoutMs: number,
   holds: () => Promise<boolean> | boolean,
 ): Promise<void> {
-  for (let waitedMs = 0; waitedMs <= timeoutMs; waitedMs += POLL_MS) {
-    if (await holds()) return
-    await sleep(POLL_MS)
-  }
-  throw new Error(`${what}: not within ${Math.round(timeoutMs / 1000)} s`)
+  const error = () => new Error(`${what}: not within ${Math.round(timeoutMs / 1000)} s`)
+  await poll(
+    { periodMs: POLL_MS, limit: { ms: timeoutMs, error } },
+    async () => (await holds()) || false,
+  )
 }

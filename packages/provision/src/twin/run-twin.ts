@@ -12,8 +12,15 @@
 import { once } from 'node:events'
 import { rmSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { assert, every, isBcosError, messageOf, systemTimers } from '@bcos-ts/common'
+import {
+  assert,
+  every,
+  isBcosError,
+  messageOf,
+  sleep,
+  systemTimers,
+  type Timers,
+} from '@bcos-ts/common'
 import type { RunningNode, StartedNode } from '@bcos-ts/node'
 import {
   inspectDatabase,
@@ -35,6 +42,8 @@ export interface TwinInit {
   readonly start: () => Promise<StartedNode>
   /** Is called with the reason each time that the twin waits for a new reason. */
   readonly report: (reason: string) => void
+  /** @default systemTimers */
+  readonly timers?: Timers | undefined
 }
 
 /** Returns at once, and runs in the background. An error that waiting cannot solve resolves `failure` of the result. */
@@ -48,11 +57,7 @@ export function runTwin(init: TwinInit): RunningNode {
     assert(node === undefined, 'the previous node of this twin has stopped')
     node = await init.start()
     const watch = new AbortController()
-    const reason = await Promise.race([
-      node.failure,
-      ended,
-      untilCutOff(init.configFile, watch.signal),
-    ])
+    const reason = await Promise.race([node.failure, ended, untilCutOff(init, watch.signal)])
     watch.abort()
     // Peers refuse the other twin while this node is connected with the same key. Groups without their database take
     // long to stop, so the connections are closed first.
@@ -81,7 +86,10 @@ export function runTwin(init: TwinInit): RunningNode {
 }
 
 /** Resolves when no other process holds the databases. Meanwhile it touches a file each second, which shows agent and doctor that it waits. */
-async function waitUntilFree({ configFile, report }: TwinInit, signal: AbortSignal): Promise<void> {
+async function waitUntilFree(
+  { configFile, report, timers = systemTimers }: TwinInit,
+  signal: AbortSignal,
+): Promise<void> {
   const folder = dirname(configFile)
   const file = waitingFileOf(folder)
   const databases = sharedDatabases(configFile)
@@ -93,7 +101,7 @@ async function waitUntilFree({ configFile, report }: TwinInit, signal: AbortSign
     }
   }
   touchFile()
-  const stopTouching = every(systemTimers, TICK_MS, touchFile)
+  const stopTouching = every(timers, TICK_MS, touchFile)
   try {
     await waitForDatabases(databases, report, signal)
   } finally {
@@ -112,7 +120,10 @@ async function waitUntilFree({ configFile, report }: TwinInit, signal: AbortSign
 }
 
 /** Resolves when the database has stopped answering. It counts ticks instead of time, so that a busy or suspended process does not give up. */
-async function untilCutOff(configFile: string, signal: AbortSignal): Promise<string> {
+async function untilCutOff(
+  { configFile, timers = systemTimers }: TwinInit,
+  signal: AbortSignal,
+): Promise<string> {
   const { database } = readNodeFolder(configFile).registry.read(1).config.storage
   let silent = 0
   const probe = async (): Promise<void> => {
@@ -125,7 +136,7 @@ async function untilCutOff(configFile: string, signal: AbortSignal): Promise<str
   }
   for (; silent < SILENT_TICKS_MAX && !signal.aborted; silent++) {
     if (silent % 2 === 1) void probe()
-    await sleep(TICK_MS)
+    await sleep(timers, TICK_MS)
   }
   return 'the database does not answer'
 }

@@ -3,10 +3,10 @@
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type AllianceView, stopText } from '@bcos-ts/alliance'
 import { replaceFile } from '@bcos-ts/chain-data'
 import { type Clock, equalBytes, isBcosError, monotonicClock, toHex } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { encryptNewKeys } from '@bcos-ts/node/internal'
 import { Client } from '@bcos-ts/sdk'
@@ -113,15 +113,15 @@ async function voteAfterNextBlock(
   const client = new Client({ transport: nodeTransport({ url, getToken: localTokenOf(node) }) })
   for (const group of groups) {
     onProgress(`waiting: the sealers of group ${group} tell their heights`)
-    for (; ; await sleep(POLL_MS)) {
+    await until({ periodMs: POLL_MS }, async () => {
       const sealers = await client.group(group).getSealerList()
       const { peers, blockNumber, knownHighestNumber } = await client.group(group).getSyncStatus()
       const heard = peers.filter(({ nodeId }) => sealers.includes(nodeId))
       if (blockNumber < knownHighestNumber || heard.length < Math.floor((2 * sealers.length) / 3))
-        continue
+        return false
       holdVotes(folder, group, Math.max(blockNumber, ...heard.map((peer) => peer.blockNumber)) + 1)
-      break
-    }
+      return true
+    })
   }
   await stopNodeAndAgent(folder)
   startOrganisation(folder)
@@ -236,7 +236,8 @@ async function untilInGroups(
   clock: Clock = monotonicClock,
 ): Promise<void> {
   const quietUntilMs = clock.nowMs() + QUIET_MS
-  for (let shown = ''; ; await sleep(POLL_MS)) {
+  let shown = ''
+  await until({ periodMs: POLL_MS }, async () => {
     let reason: string | undefined = 'the agent starts'
     try {
       const view = await connectAgent(folder).view()
@@ -246,9 +247,10 @@ async function untilInGroups(
     } catch (error) {
       if (!isBcosError(error, 'ALLIANCE_NO_AGENT')) throw error
     }
-    if (reason === undefined) return
+    if (reason === undefined) return true
     if (reason !== shown) onProgress(`waiting: ${(shown = reason)}`)
-  }
+    return false
+  })
 }
 
 function reasonToWait(
