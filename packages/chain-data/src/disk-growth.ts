@@ -6,8 +6,8 @@
 import { readFileSync, statfsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Clock, type Logger, messageOf, type Startable } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
-import { replaceFile } from './durable-file.ts'
 
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS

@@ -1,3 +1,4 @@
+import { publishFile } from '@bcos-ts/common/internal/files'
 /**
  * The stored data of a group beside its rows: backups, snapshots, archives, encryption, votes, reports on differences,
  * replay, the binary log, and the import of a C++ node. Everything works on any storage engine that declares the needed abilities.
@@ -32,7 +33,7 @@ export {
 } from './difference/compare-data.ts'
 export { differenceKeeper, readDifference } from './difference/difference-file.ts'
 export { whyNoRoom } from './disk-room.ts'
-export { publishFile, replaceFile } from './durable-file.ts'
+export { publishFile, replaceFile } from '@bcos-ts/common/internal/files'
 export {
   createDataEncryption,
   type DataEncryption,

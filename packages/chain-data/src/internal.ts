@@ -14,7 +14,6 @@ export {
 } from './archive/archive-state.ts'
 export { indexFilesIn } from './archive/index-files.ts'
 export { daysUntilFull, recordDiskUse } from './disk-growth.ts'
-export { setAside } from './durable-file.ts'
 export { embeddedEngineOf, isEmbedded } from './group-data.ts'
 export { changeEngine } from './move/change-engine.ts'
 export { MARKER as LOST_VOTES_FILE, waitFor } from './votes/lost-votes.ts'

@@ -1,17 +1,45 @@
 /**
- * Makes files and folders durable on every platform. Only for Node.js, and for the sibling packages.
+ * Durable changes of files: what a function has done survives a power failure. Only for Node.js, and for the sibling packages.
+ * The functions without `Async` block the thread until the disk has answered.
  * @module
  */
 /// <reference types="node" preserve="true" />
-import { closeSync, fsyncSync, openSync, promises } from 'node:fs'
+import { randomBytes } from 'node:crypto'
+import {
+  closeSync,
+  existsSync,
+  fchmodSync,
+  fchownSync,
+  fsyncSync,
+  linkSync,
+  mkdirSync,
+  openSync,
+  promises,
+  renameSync,
+  rmSync,
+  type Stats,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { recordOf } from './record.ts'
 
 export { describeDenial, isDenied } from './denied-permission.ts'
+
+type Content = string | Uint8Array
 
 /** Windows syncs only what is open for writing, so Node.js cannot sync a folder there. */
 const IS_WINDOWS = process.platform === 'win32'
 const FLAGS = IS_WINDOWS ? 'r+' : 'r'
+const MODE_DEFAULT = 0o644
+/** The errors of a folder that may be written but not read, and of file systems that sync no folders. */
+const CANNOT_SYNC = ['EACCES', 'EINVAL', 'ENOTSUP']
+/** The errors of file systems without hard links. There, a new file is written in its place. */
+const CANNOT_LINK = ['EPERM', 'ENOTSUP', 'ENOSYS', 'EISDIR']
+/** A draft begins with this much of the name of its file, so that the longest name leaves room for the suffix. */
+const DRAFT_NAME_MAX = 70
 
-/** Makes the content of a file durable. Blocks the thread. */
+/** Makes the content of a file durable. */
 export function syncFile(path: string): void {
   const descriptor = openSync(path, FLAGS)
   try {
@@ -21,22 +49,190 @@ export function syncFile(path: string): void {
   }
 }
 
-/** A new, renamed or removed name is durable only after its folder was synced. Blocks the thread. */
-export function syncFolder(path: string): void {
-  if (!IS_WINDOWS) syncFile(path)
-}
-
 /** {@link syncFile} without blocking. */
 export async function syncFileAsync(path: string): Promise<void> {
   const file = await promises.open(path, FLAGS)
+  await file.sync().finally(() => file.close())
+}
+
+/** A new, renamed or removed name is durable only after its folder was synced. */
+export function syncFolder(path: string): void {
   try {
-    await file.sync()
-  } finally {
-    await file.close()
+    if (!IS_WINDOWS) syncFile(path)
+  } catch (error) {
+    throwUnless(CANNOT_SYNC, error)
   }
 }
 
 /** {@link syncFolder} without blocking. */
 export async function syncFolderAsync(path: string): Promise<void> {
-  if (!IS_WINDOWS) await syncFileAsync(path)
+  if (!IS_WINDOWS) await syncFileAsync(path).catch((error) => throwUnless(CANNOT_SYNC, error))
+}
+
+/** Creates a folder and the missing ones above it. Returns the topmost new one. */
+export function makeFolder(path: string, mode = 0o777): string | undefined {
+  const topmost = mkdirSync(resolve(path), { recursive: true, mode })
+  for (const parent of parentsOfNew(path, topmost)) syncFolder(parent)
+  return topmost
+}
+
+/** {@link makeFolder} without blocking. */
+export async function makeFolderAsync(path: string, mode = 0o777): Promise<string | undefined> {
+  const topmost = await promises.mkdir(resolve(path), { recursive: true, mode })
+  for (const parent of parentsOfNew(path, topmost)) await syncFolderAsync(parent)
+  return topmost
+}
+
+/** Writes or replaces a file. A reader, also after a crash, finds the old or the whole new content. Root keeps its owner. */
+export function replaceFile(
+  path: string,
+  content: string | Uint8Array,
+  mode: number = MODE_DEFAULT,
+): void {
+  withDraft(path, content, mode, (draft) => moveFile(draft, path))
+}
+
+/** {@link replaceFile} without blocking. The content can come in pieces. */
+export async function replaceFileAsync(
+  path: string,
+  content: Content | AsyncIterable<Content>,
+  mode: number = MODE_DEFAULT,
+): Promise<void> {
+  const draft = draftOf(path)
+  const file = await promises.open(draft, 'wx', mode)
+  try {
+    try {
+      keepOwner(file.fd, await promises.stat(path).catch(() => undefined), mode)
+      await promises.writeFile(file, content)
+      await file.sync()
+    } finally {
+      await file.close()
+    }
+    await moveFileAsync(draft, path)
+  } catch (error) {
+    await promises.rm(draft, { force: true })
+    throw error
+  }
+}
+
+/** Writes a whole file unless it exists, and returns whether it has. Of two processes, the first one wins. */
+export function createFile(path: string, content: Content, mode: number = MODE_DEFAULT): boolean {
+  let isNew = true
+  try {
+    withDraft(path, content, mode, (draft) => {
+      try {
+        linkSync(draft, path)
+      } catch (error) {
+        throwUnless(CANNOT_LINK, error)
+        writeNew(path, content, mode)
+      }
+    })
+  } catch (error) {
+    throwUnless(['EEXIST'], error)
+    isNew = false
+  }
+  syncFolder(dirname(path))
+  return isNew
+}
+
+/** Renames a file or folder whose content is durable. */
+export function moveFile(from: string, to: string): void {
+  renameSync(from, to)
+  for (const folder of new Set([dirname(to), dirname(from)])) syncFolder(folder)
+}
+
+/** {@link moveFile} without blocking. */
+export async function moveFileAsync(from: string, to: string): Promise<void> {
+  await promises.rename(from, to)
+  for (const folder of new Set([dirname(to), dirname(from)])) await syncFolderAsync(folder)
+}
+
+/** Gives a complete file its final name. After a crash that name has the former file or the whole new one. */
+export function publishFile(draft: string, path: string): void {
+  syncFile(draft)
+  moveFile(draft, path)
+}
+
+/** Renames a file or folder to `PATH.former`. An earlier one of that name gets a number, so nothing is deleted. */
+export function setAside(path: string): void {
+  if (!existsSync(path)) return
+  const former = `${path}.former`
+  let number = 1
+  while (existsSync(`${former}.${number}`)) number += 1
+  if (existsSync(former)) renameSync(former, `${former}.${number}`)
+  moveFile(path, former)
+}
+
+/** Removes a file, if it exists. */
+export function removeFile(path: string): void {
+  try {
+    rmSync(path)
+    syncFolder(dirname(path))
+  } catch (error) {
+    throwUnless(['ENOENT'], error)
+  }
+}
+
+/** {@link removeFile} without blocking. */
+export async function removeFileAsync(path: string): Promise<void> {
+  try {
+    await promises.rm(path)
+    await syncFolderAsync(dirname(path))
+  } catch (error) {
+    throwUnless(['ENOENT'], error)
+  }
+}
+
+/** Writes the content beside `path`. `publish` gives that draft its name. */
+function withDraft(
+  path: string,
+  content: Content,
+  mode: number,
+  publish: (draft: string) => void,
+): void {
+  const draft = draftOf(path)
+  try {
+    writeNew(draft, content, mode, statSync(path, { throwIfNoEntry: false }))
+    publish(draft)
+  } finally {
+    rmSync(draft, { force: true })
+  }
+}
+
+function writeNew(path: string, content: Content, mode: number, former?: Stats): void {
+  const file = openSync(path, 'wx', mode)
+  try {
+    keepOwner(file, former, mode)
+    writeFileSync(file, content)
+    fsyncSync(file)
+  } finally {
+    closeSync(file)
+  }
+}
+
+/** Each writer has its own draft, so that none publishes the unfinished one of another. */
+function draftOf(path: string): string {
+  const name = basename(path).slice(0, DRAFT_NAME_MAX)
+  return join(dirname(path), `${name}.${randomBytes(4).toString('hex')}.new`)
+}
+
+/** The umask of root must not take the file away from a node that reads it as another user. */
+function keepOwner(file: number, former: Stats | undefined, mode: number): void {
+  if (former === undefined || process.geteuid?.() !== 0) return
+  try {
+    fchmodSync(file, mode & former.mode & 0o777)
+    fchownSync(file, former.uid, former.gid)
+  } catch {
+    // Some file systems and containers do not let root choose an owner. The content matters more.
+  }
+}
+
+function* parentsOfNew(path: string, topmost: string | undefined): Generator<string> {
+  if (topmost === undefined) return
+  for (let made = resolve(path); made.length >= topmost.length; made = dirname(made))
+    yield dirname(made)
+}
+
+function throwUnless(codes: readonly unknown[], error: unknown): void {
+  if (!codes.includes(recordOf(error)['code'])) throw error
 }

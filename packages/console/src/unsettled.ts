@@ -2,9 +2,10 @@
  * Keeps the signed bytes of transactions without a receipt, so that the user can name them by their hash.
  * @module
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { bareHex, to0x } from '@bcos-ts/common'
+import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import { ConsoleStateError } from './errors.ts'
 
 export class UnsettledTransactions {
@@ -17,8 +18,8 @@ export class UnsettledTransactions {
   /** Returns the text that names the transaction: its hash, or its bytes when they cannot be stored. */
   keep(hash: string, raw: Uint8Array): string {
     try {
-      mkdirSync(this.#folder, { recursive: true })
-      writeFileSync(join(this.#folder, bareHex(hash)), to0x(raw), { mode: 0o600 })
+      makeFolder(this.#folder)
+      replaceFile(join(this.#folder, bareHex(hash)), to0x(raw), 0o600)
       return hash
     } catch {
       // The screen is then the only place for them.

@@ -55,7 +55,7 @@ it('brings a member back from a backup that is older than its node key', async (
   const [, account = ''] = /(alliance\S+\.pem)\b/.exec(await lost.do('account', 'new')) ?? []
   const key = readFileSync(join(lost.folder, account), 'utf8')
   await lost.do('alliance', 'backup')
-  cpSync(backups, old, { recursive: true, filter: (path) => !path.endsWith('.partial') })
+  cpSync(backups, old, { recursive: true, filter: (path) => !path.endsWith('.new') })
   const backedUp = lost.nodeId()
   await lost.do('alliance', 'revoke', 'member')
   await until(

@@ -1,4 +1,5 @@
-import { rename, rm } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
+import { moveFileAsync } from '@bcos-ts/common/internal/files'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from './errors.ts'
 import { indexFolder } from './index-place.ts'
@@ -38,7 +39,7 @@ export class IndexDraft {
     const { problem = null } = (await this.#index?.status()) ?? {}
     if (problem !== null) throw new IndexUnavailableError(problem)
     await rm(this.#path, { recursive: true, force: true })
-    await rename(this.#draft, this.#path)
+    await moveFileAsync(this.#draft, this.#path)
   }
 
   async discard(): Promise<void> {

@@ -11,11 +11,11 @@ import {
   databaseOf,
   type DataEncryption,
   encryptGroup,
-  replaceFile,
   requestCipher,
   requestDataKey,
 } from '@bcos-ts/chain-data'
 import { editTextFile, fromUtf8, type RandomSource, toHex } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { openDocumentKey } from '@bcos-ts/documents'

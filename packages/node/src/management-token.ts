@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { type Logger, messageOf, type RandomSource, toHex } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { ManagementAccess } from '@bcos-ts/rpc/http'
 import type { NodeFiles } from './node-files.ts'
 import { writeToken } from './token-files.ts'

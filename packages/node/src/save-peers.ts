@@ -3,8 +3,8 @@
  * @module
  */
 import { readFileSync, realpathSync, statSync } from 'node:fs'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { editTextFile, messageOf, textOfFile } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { formatEndpoint } from '@bcos-ts/network'
 import { withPeers } from '@bcos-ts/protocol/ini'
 import { parseNodeConfig } from './config/node-config.ts'

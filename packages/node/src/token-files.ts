@@ -1,7 +1,6 @@
-import { mkdirSync, rmSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
-import { isDenied } from '@bcos-ts/common/internal/files'
+import { isDenied, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { NodeFiles } from './node-files.ts'
 
 const MODE = 0o600
@@ -16,7 +15,7 @@ export function writeToken(
   const [usual, spare] = [join(folder, name), join(data, name)]
   try {
     // Commands prefer a token in the data folder, so one of an earlier run must go.
-    rmSync(spare, { force: true })
+    removeFile(spare)
     replaceFile(usual, `${token}\n`, MODE)
     return usual
   } catch (error) {

@@ -3,9 +3,9 @@
  * @module
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
-import { isAbsolute, join, relative, resolve, sep } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { type Clock, textOfFile } from '@bcos-ts/common'
+import { replaceFile, syncFolder } from '@bcos-ts/common/internal/files'
 import { UnreadableFileError } from '@bcos-ts/shell'
 import { type BucketVariables, openDestination, placeWithin } from './destination.ts'
 import { isAuthentic, type WriterKeys } from './recovery-file.ts'
@@ -121,5 +121,7 @@ export function includeInBackups(folder: string, path: string): void {
   )
     return
   const line = isWithin(resolve(folder, '..'), path) ? relative(folder, path) : resolve(path)
-  appendFileSync(join(folder, OUTSIDE_PATH), `${line}\n`)
+  const file = join(folder, OUTSIDE_PATH)
+  appendFileSync(file, `${line}\n`, { flush: true })
+  syncFolder(dirname(file))
 }

@@ -4,8 +4,9 @@
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
-import { configuredPath, replaceFile } from '@bcos-ts/chain-data'
+import { configuredPath } from '@bcos-ts/chain-data'
 import { editTextFile, isBcosError, textOfFile } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
 
 const KEYS = {

@@ -2,12 +2,12 @@
  * A folder or a bucket that holds the files of backups.
  * @module
  */
-import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { readdir, readFile, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { isBucketAddress } from '@bcos-ts/chain-data'
 import { S3Bucket } from '@bcos-ts/chain-data/internal'
-import { isBcosError, messageOf, systemRandom, systemTimers, toHex } from '@bcos-ts/common'
-import { syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
+import { isBcosError, messageOf, systemTimers } from '@bcos-ts/common'
+import { makeFolderAsync, removeFileAsync, replaceFileAsync } from '@bcos-ts/common/internal/files'
 import { systemCodeOf, systemReasonOf } from '@bcos-ts/shell'
 import { DestinationError } from './errors.ts'
 
@@ -92,26 +92,16 @@ function folderAt(place: string): Destination {
           ? readFile(join(place, name))
           : new Uint8Array()
       }),
-    write: (name, bytes) => attempt(() => writeDurably(join(place, name), bytes)),
-    remove: (name) => attempt(() => rm(join(place, name), { force: true })),
+    write: (name, bytes) =>
+      attempt(async () => {
+        await makeFolderAsync(dirname(join(place, name)))
+        await replaceFileAsync(join(place, name), bytes, 0o666)
+      }),
+    remove: (name) => attempt(() => removeFileAsync(join(place, name))),
   }
 }
 
 function ifMissing(error: unknown): undefined {
   if (systemCodeOf(error) !== 'ENOENT') throw error
   return undefined
-}
-
-async function writeDurably(file: string, bytes: Uint8Array): Promise<void> {
-  const folder = dirname(file)
-  const draft = `${file}.${toHex(systemRandom.bytes(4))}.partial`
-  if (await mkdir(folder, { recursive: true })) await syncFolderAsync(dirname(folder))
-  try {
-    await writeFile(draft, bytes, { flag: 'wx' })
-    await syncFileAsync(draft)
-    await rename(draft, file)
-  } finally {
-    await rm(draft, { force: true })
-  }
-  await syncFolderAsync(folder)
 }

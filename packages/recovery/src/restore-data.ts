@@ -2,7 +2,7 @@
  * Brings back the blocks and documents of a group from a backup.
  * @module
  */
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
@@ -12,9 +12,9 @@ import {
   restoreGroup,
   settleLaterBlocks,
 } from '@bcos-ts/chain-data'
-import { setAside } from '@bcos-ts/chain-data/internal'
 import { lostBlockIn } from '@bcos-ts/chain-data/internal'
 import { isBcosError } from '@bcos-ts/common'
+import { replaceFile, setAside } from '@bcos-ts/common/internal/files'
 import {
   DocumentFiles,
   DocumentFolder,
@@ -172,7 +172,7 @@ export async function restoreDocuments(backup: OpenBackup, group: StoredGroup): 
   if (existsSync(place.keyFile) && (await readableKey(place)) === undefined) setAside(place.keyFile)
   const store = new DocumentFolder(place)
   await store.open()
-  writeFileSync(join(place.folder, RESTORED), '')
+  replaceFile(join(place.folder, RESTORED), '')
   for (const id of erased) if (!store.erased.has(id)) await store.erase(id)
   for (const [id, [manifest, ...pieces]] of lost) {
     const draft = await store.draft(id, await backup.repository.readPart(manifest!))

@@ -2,13 +2,13 @@
  * Compares the files of an organisation with a backup, and brings back those that are missing or damaged.
  * @module
  */
-import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
-import { setAside } from '@bcos-ts/chain-data/internal'
 import { fromUtf8 } from '@bcos-ts/common'
-import { OutputExistsError, systemReasonOf, UnwritableFileError, writeNew } from '@bcos-ts/shell'
+import { makeFolder, replaceFile, setAside, syncFolderAsync } from '@bcos-ts/common/internal/files'
+import { OutputExistsError, writeNew } from '@bcos-ts/shell'
+import { unwritable } from '@bcos-ts/shell/internal'
 import type { FileEntry } from './backup-index.ts'
 import { readBackupSettings, saveBackupSettings, SETTINGS_PATH } from './backup-settings.ts'
 import { followRestoredFiles } from './configured-files.ts'
@@ -86,14 +86,14 @@ export async function restoreFiles(
   marker?: string,
 ): Promise<void> {
   if (marker !== undefined) {
-    mkdirSync(dirname(marker), { recursive: true })
+    makeFolder(dirname(marker))
     replaceFile(marker, '')
   }
   // Until these settings are back, a repeated run also restores the files that people may delete on purpose.
   const isLast = ({ entry }: LostFile): number => Number(entry.path === 'agent/settings.json')
   for (const { entry, file } of lost.toSorted((a, b) => isLast(a) - isLast(b))) {
     const bytes = await backup.repository.readParts(entry.parts)
-    mkdirSync(dirname(file), { recursive: true })
+    makeFolder(dirname(file))
     setAside(file)
     replaceFile(file, bytes, entry.mode)
   }
@@ -123,9 +123,8 @@ export async function saveOwnersKeys(
     files.set(join(folder, isTaken ? `${entry.digest.slice(0, 8)}-${name}` : name), entry)
   }
   if (existsSync(folder)) throw new OutputExistsError(folder)
-  await mkdir(folder, { mode: 0o700 }).catch((error: unknown) => {
-    throw new UnwritableFileError(folder, systemReasonOf(error), error)
-  })
+  await mkdir(folder, { mode: 0o700 }).catch(unwritable(folder))
+  await syncFolderAsync(dirname(folder))
   for (const [file, { parts }] of files)
     await writeNew(file, await repository.readParts(parts), 0o600)
   return [...files.keys()]

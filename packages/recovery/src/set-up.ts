@@ -2,10 +2,10 @@
  * Gives an organisation its recovery file and the destination of its backups.
  * @module
  */
-import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import { isBucketAddress, replaceFile } from '@bcos-ts/chain-data'
+import { isBucketAddress } from '@bcos-ts/chain-data'
 import {
   type Clock,
   EMPTY_BYTES,
@@ -15,6 +15,7 @@ import {
   toHex,
 } from '@bcos-ts/common'
 import { typedPath, withHome } from '@bcos-ts/common/internal'
+import { removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { systemReasonOf } from '@bcos-ts/shell'
 import { backUpKeys, keepCopy } from './back-up.ts'
@@ -129,7 +130,7 @@ export async function startBackups(
     await repository.markMoved(undefined)
     writeRecoveryFile(settings)
   } catch (error) {
-    if (before === undefined) rmSync(settingsFile, { force: true })
+    if (before === undefined) removeFile(settingsFile)
     else replaceFile(settingsFile, before, SECRET_MODE)
     throw error
   }
@@ -161,7 +162,7 @@ async function copyKeys(from: Repository, to: Repository): Promise<void> {
 
 function writeRecoveryFile({ recoveryFile, file }: BackupSettings): void {
   try {
-    mkdirSync(dirname(recoveryFile), { recursive: true })
+    makeFolder(dirname(recoveryFile))
     replaceFile(recoveryFile, recoveryText(file), SECRET_MODE)
   } catch (error) {
     throw new RecoveryFileError(recoveryFile, systemReasonOf(error), error)

@@ -5,10 +5,10 @@
  */
 import { Buffer } from 'node:buffer'
 import { createHash, randomUUID } from 'node:crypto'
-import { existsSync, rmSync } from 'node:fs'
-import { writeFile } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { every, isBcosError, recordOf, sleep, systemTimers } from '@bcos-ts/common'
+import { replaceFileAsync } from '@bcos-ts/common/internal/files'
 import { Thread } from '@bcos-ts/common/threads'
 import { DOCUMENT_BYTES_MAX } from '@bcos-ts/protocol/internal/documents'
 import { Client, Documents, httpTransport, type OpenDocument } from '@bcos-ts/sdk'
@@ -19,7 +19,7 @@ import { fail } from './errors.ts'
 import type { ServiceInit } from './host.ts'
 import { remoteService } from './local-port.ts'
 import type { ServiceThread, ThreadOwner } from './service-thread.ts'
-import { makeFolder, OWNER_ONLY, placesIn } from './store/files.ts'
+import { makePrivateFolder, OWNER_ONLY, placesIn } from './store/files.ts'
 
 const WATCH_MS = 5000
 const HANDOVER_MS = 250
@@ -106,13 +106,8 @@ export class ServiceGateway {
         yield piece
       }
     }
-    try {
-      makeFolder(uploads)
-      await writeFile(file, counted(), { mode: OWNER_ONLY, flush: true })
-    } catch (error) {
-      rmSync(file, { force: true })
-      throw error
-    }
+    makePrivateFolder(uploads)
+    await replaceFileAsync(file, counted(), OWNER_ONLY)
     return { file, digest: hash.digest('hex') }
   }
 

@@ -27,7 +27,7 @@ import { listMessages } from './operations/messages.ts'
 import { OperationStore } from './operations/operation-store.ts'
 import { type CheckedSubmission, Operations } from './operations/operations.ts'
 import { isKind } from './operations/record.ts'
-import { makeFolder, placesIn } from './store/files.ts'
+import { makePrivateFolder, placesIn } from './store/files.ts'
 import { below, Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
 
@@ -246,7 +246,7 @@ export class Service {
     }
     for (const number of groups) open(number)
     const { uploads } = placesIn(this.#connection.init.folder)
-    makeFolder(uploads)
+    makePrivateFolder(uploads)
     for (const file of groups.size > 0
       ? []
       : readdirSync(uploads).map((name) => join(uploads, name))) {

@@ -2,8 +2,9 @@
  * Account files: folders and names.
  * @module
  */
-import { mkdir, readdir } from 'node:fs/promises'
+import { readdir } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
+import { makeFolderAsync } from '@bcos-ts/common/internal/files'
 import type { SuiteName } from '@bcos-ts/crypto'
 import {
   curveOf,
@@ -13,8 +14,7 @@ import {
   privateKeyToPem,
   publicKeyToPem,
 } from '@bcos-ts/crypto/key-file'
-import { UnwritableFileError } from './errors.ts'
-import { systemReasonOf, writeNew } from './files.ts'
+import { unwritable, writeNew } from './files.ts'
 import { addressOf } from './key-material.ts'
 
 /** Folder of each suite within the accounts folder of SDKs of 2.x (protocol/key-files §1). */
@@ -66,9 +66,7 @@ export async function createAccountFile(
       : encodePkcs12(key, await init.askPassword(address))
   const file = join(init.folder, SUITE_FOLDERS[init.suite], `${address}.${init.format}`)
   const folder = dirname(file)
-  await mkdir(folder, { recursive: true }).catch((error: unknown) => {
-    throw new UnwritableFileError(folder, systemReasonOf(error), error)
-  })
+  await makeFolderAsync(folder).catch(unwritable(folder))
   await writeNew(file, content, 0o600)
   await writeNew(`${file}.pub`, publicKeyToPem(key), 0o644)
   return { address, file, key }

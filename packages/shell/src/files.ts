@@ -1,5 +1,7 @@
-import { open, readFile, writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import { messageOf, textOfFile } from '@bcos-ts/common'
+import { syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import { OutputExistsError, UnreadableFileError, UnwritableFileError } from './errors.ts'
 
@@ -25,6 +27,13 @@ export function systemCodeOf(error: unknown): string | undefined {
 /** Readable reason of a system error. */
 export function systemReasonOf(error: unknown): string {
   return REASONS[systemCodeOf(error) ?? ''] ?? messageOf(error)
+}
+
+/** For `catch`: throws a system error as `CLI_FILE_UNWRITABLE`. */
+export function unwritable(file: string): (error: unknown) => never {
+  return (error) => {
+    throw new UnwritableFileError(file, systemReasonOf(error), error)
+  }
 }
 
 /** Reads a small file. Throws {@link UnreadableFileError}. */
@@ -55,13 +64,8 @@ export async function writeNew(
   mode: number,
 ): Promise<void> {
   try {
-    const handle = await open(file, 'wx', mode)
-    try {
-      await handle.writeFile(content)
-      await handle.sync()
-    } finally {
-      await handle.close()
-    }
+    await writeFile(file, content, { flag: 'wx', mode, flush: true })
+    await syncFolderAsync(dirname(file))
   } catch (error) {
     if (systemCodeOf(error) === 'EEXIST') throw new OutputExistsError(file)
     throw new UnwritableFileError(file, systemReasonOf(error), error)
@@ -70,7 +74,5 @@ export async function writeNew(
 
 /** Writes or replaces a file with indented JSON. Throws `CLI_FILE_UNWRITABLE`. */
 export async function writeJson(file: string, value: unknown): Promise<void> {
-  await writeFile(file, `${JSON.stringify(value, undefined, 2)}\n`).catch((error: unknown) => {
-    throw new UnwritableFileError(file, systemReasonOf(error), error)
-  })
+  await writeFile(file, `${JSON.stringify(value, undefined, 2)}\n`).catch(unwritable(file))
 }

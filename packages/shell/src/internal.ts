@@ -4,6 +4,7 @@
  */
 export { shownUrl } from '@bcos-ts/sdk/internal'
 export { type AccessFiles, localTokenOf, readAccess, readAuthority } from './access-files.ts'
+export { unwritable } from './files.ts'
 export { keepOwners } from './keep-owners.ts'
 export { tokenFileOf } from './token-file.ts'
 export { askPassword } from './password.ts'

@@ -1,6 +1,7 @@
-import { createHash, randomUUID } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 
 interface CachedRun {
@@ -15,11 +16,9 @@ export function cachedOutput({ folder, version, input }: CachedRun, compile: () 
   const file = join(folder, `${version}-${hash}.json`)
   if (existsSync(file)) return readFileSync(file, 'utf8')
   const output = compile()
-  const partial = `${file}.${randomUUID()}`
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 })
-    writeFileSync(partial, output, { flush: true })
-    renameSync(partial, file)
+    makeFolder(folder, 0o700)
+    replaceFile(file, output)
   } catch (error) {
     throw new UnwritableFileError(file, systemReasonOf(error), error)
   }

@@ -5,6 +5,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { isBcosError, whenLoaded } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import {
   type ArchivedRange,
   archivedStorage,
@@ -12,7 +13,6 @@ import {
   archivesIn,
   type BlockArchive,
 } from '@bcos-ts/storage-crud/archive'
-import { replaceFile } from '../durable-file.ts'
 import { type GroupData, readData } from '../group-data.ts'
 import { rowsOfBlock } from './copy-blocks.ts'
 import { isBucketAddress } from './s3-address.ts'

@@ -1,9 +1,9 @@
-import { readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { makeFolder, moveFile } from '@bcos-ts/common/internal/files'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { archivesAmong, type ArchivedRange, archivesIn } from '@bcos-ts/storage-crud/archive'
-import { failedWrite, makeFolder } from '../target-folder.ts'
+import { failedWrite } from '../target-folder.ts'
 import { isBucketAddress } from './s3-address.ts'
 import { S3Bucket, type UploadProgress } from './s3-bucket.ts'
 
@@ -35,10 +35,7 @@ export function archiveTarget(place: string, dataFolder: string): ArchiveTarget 
       mark: async (name, isSet) =>
         isSet ? writeFileSync(join(place, name), '') : rmSync(join(place, name), { force: true }),
       files: async (groupId) => archivesIn(place, groupId),
-      add: async (draft, name) => {
-        renameSync(draft, join(place, name))
-        syncFolder(place)
-      },
+      add: async (draft, name) => moveFile(draft, join(place, name)),
     }
   }
   const bucket = new S3Bucket(place)

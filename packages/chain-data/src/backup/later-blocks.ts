@@ -5,11 +5,10 @@
  */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { setAside, syncFolder } from '@bcos-ts/common/internal/files'
 import { openBlockStore } from '@bcos-ts/ledger'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { EngineStorage } from '@bcos-ts/protocol/ports'
-import { setAside } from '../durable-file.ts'
 import { withData } from '../group-data.ts'
 import { abandonFormerBlocks } from '../import/former-leftovers.ts'
 import { SNAPSHOTS_FOLDER } from '../snapshot/piece-files.ts'

@@ -2,10 +2,8 @@
  * Restores the data of a stopped group from backups.
  * @module
  */
-import { renameSync } from 'node:fs'
-import { join } from 'node:path'
 import { fromHex, toHex } from '@bcos-ts/common'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { moveFile, setAside } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { ChainCheck } from '@bcos-ts/ledger'
 import { DEFAULT_RULES, genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
@@ -13,7 +11,6 @@ import type { RowsOfKey, StorageEngine } from '@bcos-ts/protocol/ports'
 import { InvalidBackupError } from '@bcos-ts/storage-crud'
 import { assertKnownFiles, levelEngine } from '@bcos-ts/storage-crud/level'
 import { counted, writeDraft } from '../draft.ts'
-import { setAside } from '../durable-file.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import {
   assertStopped,
@@ -76,8 +73,7 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
     await writeDraft(storage, { path: draft, cipher }, { rows, height })
     setAside(path)
     recordParts(dataFolder, { storage: storage.name, ...execution })
-    renameSync(draft, path)
-    syncFolder(join(path, '..'))
+    moveFile(draft, path)
   } else {
     await assertStopped(dataFolder)
     await restoreServer(init, { rows, height })

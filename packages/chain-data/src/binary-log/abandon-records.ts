@@ -1,7 +1,6 @@
-import { copyFileSync, mkdirSync, renameSync, statSync, truncateSync } from 'node:fs'
+import { copyFileSync, mkdirSync, statSync, truncateSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { syncFolder } from '@bcos-ts/common/internal/files'
-import { publishFile, setAside } from '../durable-file.ts'
+import { moveFile, publishFile, setAside, syncFolder } from '@bcos-ts/common/internal/files'
 import { binaryLogOf } from '../former-node.ts'
 import { hashIn } from './binary-log.ts'
 import { LogFolder } from './log-folder.ts'
@@ -33,7 +32,7 @@ export function abandonRecords(
     const from = log.pathOf(file)
     const to = join(aside, basename(from))
     if (file > height) {
-      renameSync(from, to)
+      moveFile(from, to)
       continue
     }
     const bytes = log.endOf(file, height)

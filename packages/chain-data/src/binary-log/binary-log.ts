@@ -14,12 +14,11 @@ import {
   textToBytes,
   toHex,
 } from '@bcos-ts/common'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { replaceFile, setAside, syncFolder } from '@bcos-ts/common/internal/files'
 import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
 import type { TableChanges, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { StorageWriteError } from '@bcos-ts/storage-crud'
 import { WriteQueue } from '@bcos-ts/storage-crud/internal/write-queue'
-import { replaceFile, setAside } from '../durable-file.ts'
 import { binaryLogNoteOf, binaryLogOf } from '../former-node.ts'
 import { FILE_START, LogFolder } from './log-folder.ts'
 import { encodeRecord } from './log-record.ts'

@@ -5,11 +5,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fromHex, fromUtf8, isHex, type Logger, messageOf, toHex, utf8 } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { EntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import type { KeepDifference } from '@bcos-ts/ledger'
 import { NewerDataError } from '@bcos-ts/protocol'
 import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
-import { replaceFile } from '../durable-file.ts'
 import { InvalidDifferenceError } from '../errors.ts'
 
 const FORMAT = 1

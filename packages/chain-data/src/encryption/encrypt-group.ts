@@ -2,15 +2,14 @@
  * Encrypts the data of a stopped group. It can be repeated after an interruption.
  * @module
  */
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { moveFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { ConsensusType } from '@bcos-ts/protocol'
 import { levelEngine } from '@bcos-ts/storage-crud/level'
 import { sealReport } from '../difference/difference-file.ts'
 import { counted, writeDraft } from '../draft.ts'
-import { replaceFile } from '../durable-file.ts'
 import { databaseOf, type GroupData, indexOf, removeHistory, withData } from '../group-data.ts'
 import { SNAPSHOTS_FOLDER } from '../snapshot/piece-files.ts'
 import { rewriteVotes, votesFolder } from '../votes/vote-file.ts'
@@ -45,12 +44,11 @@ async function encryptDatabase(init: EncryptGroupInit): Promise<void> {
   const path = databaseOf(init.dataFolder)
   const [draft, former] = [`${path}.encrypting`, `${path}.plain`]
   // An earlier run ended between the two renames.
-  if (!existsSync(path) && existsSync(former)) renameSync(draft, path)
+  if (!existsSync(path) && existsSync(former)) moveFile(draft, path)
   if (!existsSync(path)) return
   if (await copyEncrypted(init, draft)) {
-    renameSync(path, former)
-    renameSync(draft, path)
-    syncFolder(init.dataFolder)
+    moveFile(path, former)
+    moveFile(draft, path)
   }
   rmSync(former, { recursive: true, force: true })
 }

@@ -1,5 +1,6 @@
-import { existsSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { isBcosError, startAll, stopAll } from '@bcos-ts/common'
+import { moveFile } from '@bcos-ts/common/internal/files'
 import type { ByteWrite, StoreCipher } from '@bcos-ts/protocol/ports'
 import {
   checkedStore,
@@ -38,6 +39,6 @@ export async function encryptIndex(path: string, cipher: StoreCipher): Promise<v
     await stopAll([plain, sealed])
   }
   if (result !== 'encrypted') rmSync(path, { recursive: true })
-  if (result === 'copied') renameSync(draft, path)
+  if (result === 'copied') moveFile(draft, path)
   else rmSync(draft, { recursive: true, force: true })
 }

@@ -5,9 +5,9 @@
 import { appendFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type ByteText, csvHead, csvLine, textToBytes, toHex } from '@bcos-ts/common'
+import { publishFile } from '@bcos-ts/common/internal/files'
 import { SystemTableName as Name } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
-import { publishFile } from '../durable-file.ts'
 import { failedWrite } from '../target-folder.ts'
 import { ParquetFile } from './parquet-file.ts'
 

@@ -14,6 +14,7 @@ import {
   toHex,
 } from '@bcos-ts/common'
 import { createThrottle } from '@bcos-ts/common/internal'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { VoteStore } from '@bcos-ts/consensus'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import {
@@ -28,7 +29,6 @@ import {
 import { completeChain } from '@bcos-ts/protocol/internal/parts'
 import type { BlockExecutor, BlockStore } from '@bcos-ts/protocol/ports'
 import { LogFolder } from '../binary-log/log-folder.ts'
-import { replaceFile } from '../durable-file.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import { ImportFailedError } from '../errors.ts'
 import { binaryLogOf, importNoteOf, takeoverNoteOf } from '../former-node.ts'

@@ -2,16 +2,15 @@
  * Gives a group the rows of the C++ node that ran in its folder (protocol/storage-engines §12).
  * @module
  */
-import { existsSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Logger, silentLogger } from '@bcos-ts/common'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { moveFile, replaceFile, syncFolder } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { GenesisParameters } from '@bcos-ts/protocol'
 import type { RowsOfKey, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
 import { createLevelDraft, isInUse, levelEngine } from '@bcos-ts/storage-crud/level'
 import { counted, writeDraft } from '../draft.ts'
-import { replaceFile } from '../durable-file.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import { ImportFailedError } from '../errors.ts'
 import { importNoteOf, takeoverNoteOf } from '../former-node.ts'
@@ -106,7 +105,7 @@ async function install(init: DraftInit, storage: StorageEngine): Promise<void> {
   const { dataFolder, path, cipher, logger } = init
   const database = importedDatabaseOf(dataFolder)
   if (storage.name === levelEngine.name) {
-    renameSync(path, database)
+    moveFile(path, database)
     removePlace(database)
     return syncFolder(dataFolder)
   }
@@ -122,8 +121,7 @@ async function install(init: DraftInit, storage: StorageEngine): Promise<void> {
     }
     await writeDraft(storage, { path: `${database}.loading`, cipher }, { rows, height })
     recordParts(dataFolder, { storage: storage.name })
-    renameSync(`${database}.loading`, database)
-    syncFolder(dataFolder)
+    moveFile(`${database}.loading`, database)
   } finally {
     await draft.stop()
   }

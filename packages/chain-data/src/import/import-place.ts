@@ -5,7 +5,7 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { type ByteText, recordOf } from '@bcos-ts/common'
-import { replaceFile } from '../durable-file.ts'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 
 /** Everything before it is durable in the draft. */
 export type ImportPlace =

@@ -2,11 +2,10 @@
  * A group that began under this program has its database in `block`. A C++ node that runs later creates its own inside it.
  * @module
  */
-import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf } from '@bcos-ts/common'
-import { syncFolder } from '@bcos-ts/common/internal/files'
-import { replaceFile } from '../durable-file.ts'
+import { moveFile, replaceFile, syncFolder } from '@bcos-ts/common/internal/files'
 import { ImportFailedError } from '../errors.ts'
 import { importNoteOf, takeoverNoteOf } from '../former-node.ts'
 import { assertStopped, type GroupData, importedDatabaseOf, recordedParts } from '../group-data.ts'
@@ -40,10 +39,8 @@ export async function leaveBlockFolder(dataFolder: string): Promise<void> {
     replaceFile(takeoverNoteOf(dataFolder), 'unseen\n')
     mkdirSync(draft, { recursive: true })
     syncFolder(dataFolder)
-    for (const name of ownFiles(dataFolder)) renameSync(join(block, name), join(draft, name))
-    for (const folder of [draft, block]) syncFolder(folder)
-    renameSync(draft, importedDatabaseOf(dataFolder))
-    syncFolder(dataFolder)
+    for (const name of ownFiles(dataFolder)) moveFile(join(block, name), join(draft, name))
+    moveFile(draft, importedDatabaseOf(dataFolder))
   } catch (error) {
     throw new ImportFailedError(
       dataFolder,

@@ -2,12 +2,11 @@
  * Moves the embedded database of a stopped group from LevelDB to RocksDB, or back.
  * @module
  */
-import { existsSync, renameSync, rmSync } from 'node:fs'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { existsSync, rmSync } from 'node:fs'
+import { moveFile, setAside } from '@bcos-ts/common/internal/files'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
 import { copyDatabase } from '@bcos-ts/storage-crud/internal/maintenance'
 import { rocksEngine } from '@bcos-ts/storage-crud/level'
-import { setAside } from '../durable-file.ts'
 import { assertOwnDatabase } from '../file-owners.ts'
 import {
   assertStopped,
@@ -32,8 +31,7 @@ export async function changeEngine({ dataFolder, to, progress }: EngineChange): 
   const path = databaseOf(dataFolder)
   const [draft, complete] = [`${path}.moving`, completeCopyOf(dataFolder)]
   const install = (): void => {
-    renameSync(complete, path)
-    syncFolder(dataFolder)
+    moveFile(complete, path)
   }
   if (!existsSync(path) && existsSync(complete)) install()
   const storage = embeddedEngineOf(dataFolder)
@@ -45,8 +43,7 @@ export async function changeEngine({ dataFolder, to, progress }: EngineChange): 
   try {
     const library = to === rocksEngine ? 'rocksdb' : 'leveldb'
     const keys = await copyDatabase({ from: path, to: draft, library, progress })
-    renameSync(draft, complete)
-    syncFolder(dataFolder)
+    moveFile(draft, complete)
     setAside(path)
     install()
     return keys

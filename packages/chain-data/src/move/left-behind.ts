@@ -5,8 +5,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join, resolve } from 'node:path'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { EngineStorage } from '@bcos-ts/protocol/ports'
-import { replaceFile } from '../durable-file.ts'
 import { DataMovedError } from '../errors.ts'
 import type { GroupData } from '../group-data.ts'
 

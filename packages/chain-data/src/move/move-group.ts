@@ -2,10 +2,10 @@
  * Copies a stopped group to another storage engine, or to another database.
  * @module
  */
-import { renameSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { assert, equalBytes, silentLogger, toHex, whenLoaded } from '@bcos-ts/common'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { moveFile, setAside } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { ChainCheck, openBlockStore, OtherGenesisError } from '@bcos-ts/ledger'
 import {
@@ -26,7 +26,6 @@ import type {
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import { openArchive } from '../archive/open-archive.ts'
 import { counted, writeDraft } from '../draft.ts'
-import { setAside } from '../durable-file.ts'
 import { DatabaseNotEmptyError, MoveFailedError } from '../errors.ts'
 import { assertStopped, databaseOf, recordParts, withData } from '../group-data.ts'
 import { digestOf, RowsDigest } from '../rows-digest.ts'
@@ -184,8 +183,7 @@ async function copyToFolder(init: MoveInit, source: Source): Promise<void> {
   await writeDraft(to, { path: draft }, { ...source, check })
   setAside(path)
   recordParts(dataFolder, { storage: to.name })
-  renameSync(draft, path)
-  syncFolder(dataFolder)
+  moveFile(draft, path)
 }
 
 async function isEqual(init: MoveInit, source: Source, target: TableStorage): Promise<boolean> {

@@ -5,9 +5,10 @@
  */
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { readFile, rename, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fromHex } from '@bcos-ts/common'
+import { replaceFile, replaceFileAsync } from '@bcos-ts/common/internal/files'
 import {
   decodePieceList,
   encodePieceList,
@@ -17,7 +18,6 @@ import {
 } from '@bcos-ts/ledger'
 import type { HashText } from '@bcos-ts/protocol'
 import { type BackupCipher, packPiece, unpackPiece } from '@bcos-ts/storage-crud/backup'
-import { replaceFile } from '../durable-file.ts'
 
 /** In the data folder of a group. */
 export const SNAPSHOTS_FOLDER = 'snapshots'
@@ -113,8 +113,7 @@ export class PieceFiles {
     if (existsSync(path)) return hash
     const value = await packPiece(bytes)
     const content = this.#cipher?.seal({ name: fromHex(hash), value }) ?? value
-    await writeFile(`${path}.new`, content, { mode: 0o600 })
-    await rename(`${path}.new`, path)
+    await replaceFileAsync(path, content, 0o600)
     return hash
   }
 }

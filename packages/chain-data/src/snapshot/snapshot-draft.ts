@@ -1,8 +1,8 @@
-import { existsSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { assert, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { moveFile } from '@bcos-ts/common/internal/files'
 import {
   FalseSnapshotError,
   firstBlockRow,
@@ -118,8 +118,7 @@ export class FolderDraft implements SnapshotDraft {
     // Not awaited: the group stops only after this call.
     void reopen(() => {
       rmSync(database, { recursive: true, force: true })
-      renameSync(draft, database)
-      syncFolder(dirname(database))
+      moveFile(draft, database)
     })
   }
 

@@ -3,16 +3,16 @@
  * starts to vote after the group has committed them (ADR 0005).
  * @module
  */
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Logger } from '@bcos-ts/common'
+import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import type { VoteStore } from '@bcos-ts/consensus'
 import { decodeRaftRecord, decodeVoteRecord } from '@bcos-ts/consensus/wire'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { engineOf } from '@bcos-ts/ledger'
 import { type ConsensusType, NewerDataError, type NodeId } from '@bcos-ts/protocol'
 import type { BlockStore, ConsensusEngine } from '@bcos-ts/protocol/ports'
-import { replaceFile } from '../durable-file.ts'
 
 export interface LostVotesInit {
   readonly folder: string
@@ -66,7 +66,7 @@ function heightOfLostVotes(init: LostVotesInit): number {
 
 /** The node does not vote before its chain has this height. */
 export function waitFor(folder: string, height: number): void {
-  mkdirSync(folder, { recursive: true })
+  makeFolder(folder)
   replaceFile(join(folder, MARKER), `format ${FORMAT} height ${height}\n${EXPLANATION}`)
 }
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { constants, existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs'
+import { constants, existsSync, readFileSync } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import {
@@ -10,9 +10,8 @@ import {
   type Startable,
   toHex,
 } from '@bcos-ts/common'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { makeFolder, moveFile, replaceFile, syncFolder } from '@bcos-ts/common/internal/files'
 import type { ConsensusType, NodeId } from '@bcos-ts/protocol'
-import { replaceFile } from '../durable-file.ts'
 
 const SLOTS = 2
 const COUNTER_BYTES = 8
@@ -64,10 +63,10 @@ export class VoteFile implements Startable {
       if (slot === undefined && !existsSync(path)) reason ??= `${path} is missing`
       if (!this.#isOwn(slot?.owner)) {
         reason = `${path} has those of node ${toHex(slot?.owner ?? EMPTY_BYTES)}`
-        renameSync(path, `${path}.foreign`)
+        moveFile(path, `${path}.foreign`)
       } else if (slot?.isDamaged && slot.counter > newest) {
         reason = `${path} is damaged`
-        renameSync(path, `${path}.damaged`)
+        moveFile(path, `${path}.damaged`)
       }
     }
     return reason
@@ -75,7 +74,7 @@ export class VoteFile implements Startable {
 
   async start(): Promise<void> {
     const [first = ''] = this.#paths
-    mkdirSync(dirname(first), { recursive: true })
+    makeFolder(dirname(first))
     for (const [slot, path] of this.#paths.entries()) {
       const written = readSlot(path)
       if (!written?.isWhole || written.counter < this.#counter) continue

@@ -8,10 +8,10 @@ import {
   backupsIn,
   checkBackup,
   failedWrite,
-  publishFile,
   seriesOf,
 } from '@bcos-ts/chain-data'
 import type { Clock } from '@bcos-ts/common'
+import { publishFile } from '@bcos-ts/common/internal/files'
 import type { NodeFolder } from '@bcos-ts/node'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { isOrganisation } from '@bcos-ts/provision/organisation'

@@ -1,14 +1,7 @@
-import { appendFileSync, existsSync, writeFileSync } from 'node:fs'
+import { appendFileSync } from 'node:fs'
 import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
 import { fromUtf8, systemRandom, textOfFile, toHex } from '@bcos-ts/common'
-import {
-  OutputExistsError,
-  readBytes,
-  systemReasonOf,
-  type Terminal,
-  UnwritableFileError,
-  UsageError,
-} from '@bcos-ts/shell'
+import { readBytes, type Terminal, UsageError, writeNew } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 import { append, portOf } from './options.ts'
@@ -45,7 +38,12 @@ export function addKeyManager({ program, terminal, clock }: CommandContext): voi
     .option('--audit <file>', 'log of all requests', 'key-manager.log')
     .option('-g, --guomi', 'for chains with national cryptography')
     .action(async (options: KeyManagerOptions) => {
-      if (options.new === true) createSuperKey(options.superKey)
+      if (options.new === true)
+        await writeNew(
+          options.superKey,
+          `${toHex(systemRandom.bytes(SUPER_KEY_BYTES))}\n`,
+          OWNER_ONLY,
+        )
       const keys = new SuperKeys(
         options.guomi === true ? 'guomi' : 'standard',
         await readSuperKey(options.superKey, terminal),
@@ -64,15 +62,6 @@ export function addKeyManager({ program, terminal, clock }: CommandContext): voi
       await stopSignal()
       await manager.stop()
     })
-}
-
-function createSuperKey(file: string): void {
-  if (existsSync(file)) throw new OutputExistsError(file)
-  try {
-    writeFileSync(file, `${toHex(systemRandom.bytes(SUPER_KEY_BYTES))}\n`, { mode: OWNER_ONLY })
-  } catch (error) {
-    throw new UnwritableFileError(file, systemReasonOf(error), error)
-  }
 }
 
 /** Always as UTF-8: with another reading of the same file, existing data keys would not open. */

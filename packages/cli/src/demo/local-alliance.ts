@@ -4,11 +4,12 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { AllianceView } from '@bcos-ts/alliance'
 import { invitePartners } from '@bcos-ts/alliance/internal'
 import { messageOf, sleep, systemClock, systemTimers } from '@bcos-ts/common'
+import { moveFile } from '@bcos-ts/common/internal/files'
 import { createOrganisation, type OrganisationRequest } from '@bcos-ts/provision'
 import { freePorts, isFree, startOrganisation } from '@bcos-ts/provision/internal'
 import { connectAgent, filesOf, readSettings } from '@bcos-ts/provision/organisation'
@@ -81,7 +82,7 @@ export class LocalAlliance {
       mkdirSync(join(folder, 'backups'), { recursive: true })
       writeFileSync(join(folder, UNFINISHED), '')
       await this.#found(say)
-      renameSync(join(folder, UNFINISHED), join(folder, FINISHED))
+      moveFile(join(folder, UNFINISHED), join(folder, FINISHED))
     }
     for (const name of MEMBERS)
       await this.#until(name, 'runs the group', ({ groups }) =>

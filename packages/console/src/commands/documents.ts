@@ -3,9 +3,10 @@
  * @module
  */
 import { existsSync, openAsBlob } from 'node:fs'
-import { access, constants, rename, rm, stat, writeFile } from 'node:fs/promises'
-import { basename, dirname, join } from 'node:path'
-import { isBcosError, systemRandom, toHex, withoutBidi } from '@bcos-ts/common'
+import { access, constants, stat } from 'node:fs/promises'
+import { basename } from 'node:path'
+import { isBcosError, withoutBidi } from '@bcos-ts/common'
+import { replaceFileAsync } from '@bcos-ts/common/internal/files'
 import {
   type DocumentRecipient,
   type DocumentRecord,
@@ -141,8 +142,6 @@ async function save(
   show: (text: string) => void,
 ): Promise<void> {
   if (existsSync(file)) throw new OutputExistsError(file)
-  // The name of the file may leave no room for a suffix.
-  const draft = join(dirname(file), `document.${toHex(systemRandom.bytes(8))}.part`)
   async function* counted(): AsyncIterable<Uint8Array> {
     let bytes = 0
     for await (const piece of document.pieces()) {
@@ -151,10 +150,8 @@ async function save(
     }
   }
   try {
-    await writeFile(draft, counted(), { mode: 0o600, flag: 'wx' })
-    await rename(draft, file)
+    await replaceFileAsync(file, counted(), 0o600)
   } catch (error) {
-    await rm(draft, { force: true }).catch(() => {})
     throw isBcosError(error) ? error : new UnwritableFileError(file, systemReasonOf(error), error)
   }
 }

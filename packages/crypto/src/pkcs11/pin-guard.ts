@@ -4,9 +4,10 @@
  * @module
  */
 import { scryptSync } from 'node:crypto'
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { createFile, makeFolder, removeFile } from '@bcos-ts/common/internal/files'
 import { WrongPinError } from '../errors.ts'
 import { meaningOf, ReturnCode } from './return-codes.ts'
 import type { TokenSession } from './session.ts'
@@ -38,7 +39,7 @@ export class PinGuard {
       throw new WrongPinError(label, reason)
     }
     RECORDS.delete(name)
-    if (refusal?.file !== undefined) rmSync(refusal.file, { force: true })
+    if (refusal?.file !== undefined) removeFile(refusal.file)
     try {
       session.logIn(pin)
     } finally {
@@ -90,9 +91,8 @@ function readRefusal(name: string): Refusal | undefined {
 
 function tryWrite(file: string, text: string): boolean {
   try {
-    mkdirSync(dirname(file), { recursive: true, mode: 0o700 })
-    writeFileSync(file, text, { flag: 'wx', mode: 0o600 })
-    return true
+    makeFolder(dirname(file), 0o700)
+    return createFile(file, text, 0o600)
   } catch {
     return false
   }

@@ -3,9 +3,9 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { copyFile, rename, rm, writeFile } from 'node:fs/promises'
+import { copyFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
+import { moveFileAsync, syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
 import type { HashText } from '@bcos-ts/protocol'
 import { DocumentFiles } from './document-file.ts'
 import { type DocumentPlace, eraseIn, idsIn, prepareFolder, RESTORED } from './document-folder.ts'
@@ -66,7 +66,6 @@ async function copyAll(
     if (files && (await copy(files, id, source, join(to, id)))) intact += 1
     else if (existsSync(source)) unreadable.push(id)
   }
-  await syncFolderAsync(to)
   return { intact, unreadable }
 }
 
@@ -83,7 +82,7 @@ async function copy(
     await copyFile(source, draft)
     await syncFileAsync(draft)
     if (!(await files.isIntact(draft, id))) return false
-    await rename(draft, target)
+    await moveFileAsync(draft, target)
     return true
   } catch (error) {
     // The running node may have erased the source during the copy.

@@ -3,10 +3,16 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { mkdir, readdir, rename, rm, stat, statfs, writeFile } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { readdir, rm, stat, statfs, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { assert } from '@bcos-ts/common'
-import { syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
+import {
+  makeFolderAsync,
+  moveFileAsync,
+  replaceFileAsync,
+  syncFileAsync,
+  syncFolderAsync,
+} from '@bcos-ts/common/internal/files'
 import type { Address, HashText } from '@bcos-ts/protocol'
 import {
   decodeManifest,
@@ -36,7 +42,7 @@ export async function idsIn(folder: string, ending = ''): Promise<Set<HashText>>
 
 /** Creates the folder, and removes what an interrupted run has left. */
 export async function prepareFolder(folder: string): Promise<void> {
-  if (await mkdir(folder, { recursive: true, mode: 0o700 })) await syncFolderAsync(dirname(folder))
+  await makeFolderAsync(folder, 0o700)
   for (const name of await readdir(folder))
     if (name.endsWith('.partial')) await rm(join(folder, name))
 }
@@ -44,8 +50,9 @@ export async function prepareFolder(folder: string): Promise<void> {
 /** Deletes the content before it writes the marker, so that an erasure also works on a full disk. */
 export async function eraseIn(folder: string, id: HashText): Promise<void> {
   for (const ending of ['.upload', '']) await rm(join(folder, id + ending), { force: true })
-  await mkdir(folder, { recursive: true, mode: 0o700 })
+  await makeFolderAsync(folder, 0o700)
   await writeFile(join(folder, `${id}.erased`), '')
+  await syncFolderAsync(folder)
 }
 
 /** The constructor does not touch the disk, so a group without documents has no folder. Call `open` before any other method. */
@@ -81,7 +88,7 @@ export class DocumentFolder implements DocumentStore {
 
   async addMember(member: Address): Promise<void> {
     if (this.members.has(member)) return
-    await writeFile(this.#path(`${member}.member`), '')
+    await replaceFileAsync(this.#path(`${member}.member`), '')
     this.members.add(member)
   }
 
@@ -92,7 +99,7 @@ export class DocumentFolder implements DocumentStore {
 
   async draft(id: HashText, manifest: Uint8Array): Promise<DocumentDraft> {
     const { folder } = this.#place
-    await mkdir(folder, { recursive: true, mode: 0o700 })
+    await makeFolderAsync(folder, 0o700)
     await this.#requireRoom(decodeManifest(manifest)?.size ?? 0)
     const path = this.#path(`${id}.${this.#drafts++}.partial`)
     const discard = (): Promise<void> => rm(path, { force: true })
@@ -110,8 +117,7 @@ export class DocumentFolder implements DocumentStore {
         await syncFileAsync(path)
         if (!(await this.#files.isIntact(path, id)))
           throw new DocumentError(`the disk of ${folder} returns other bytes than it was given`)
-        await rename(path, this.#path(as === 'held' ? id : `${id}.upload`))
-        await syncFolderAsync(folder)
+        await moveFileAsync(path, this.#path(as === 'held' ? id : `${id}.upload`))
         if (this.erased.has(id)) await this.erase(id)
         else if (as === 'held') this.held.add(id)
         else await this.#noteUpload(id)
@@ -131,7 +137,7 @@ export class DocumentFolder implements DocumentStore {
   async keepUpload(id: HashText): Promise<void> {
     const path = this.#path(`${id}.upload`)
     if (existsSync(path)) {
-      await rename(path, this.#path(id))
+      await moveFileAsync(path, this.#path(id))
       this.held.add(id)
     }
     this.uploads.delete(id)

@@ -4,10 +4,9 @@
  */
 import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { readFile, rename, writeFile } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { readFile } from 'node:fs/promises'
 import { fromHex, isBcosError, textOfFile, toHex, utf8 } from '@bcos-ts/common'
-import { isDenied, syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
+import { isDenied, replaceFileAsync } from '@bcos-ts/common/internal/files'
 import { DocumentError } from '@bcos-ts/protocol/internal/documents'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 
@@ -64,13 +63,9 @@ export async function writeDocumentKey(
   { keyFile, cipher }: KeyPlace,
   key: Uint8Array = randomBytes(KEY_BYTES),
 ): Promise<Uint8Array> {
-  const draft = `${keyFile}.new`
   const stored = cipher?.seal({ name: utf8('documents'), value: key }) ?? key
-  await writeFile(draft, `${toHex(stored)}\n`, { mode: 0o600 }).catch((error: unknown) => {
+  await replaceFileAsync(keyFile, `${toHex(stored)}\n`, 0o600).catch((error: unknown) => {
     throw isDenied(error) ? unwritableKey({ keyFile, cipher }) : error
   })
-  await syncFileAsync(draft)
-  await rename(draft, keyFile)
-  await syncFolderAsync(dirname(keyFile))
   return key
 }

@@ -10,11 +10,11 @@ import {
   backupsIn,
   checkBackup,
   createDataEncryption,
-  publishFile,
   restoreGroup,
   seriesOf,
 } from '@bcos-ts/chain-data'
 import { noMetrics, silentLogger, type Startable, systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { publishFile } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { backUpDocuments, restoreDocuments } from '@bcos-ts/documents'

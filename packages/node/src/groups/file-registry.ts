@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { messageOf } from '@bcos-ts/common'
+import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import type { VersionRules } from '@bcos-ts/protocol'
 import { parseGenesisFile } from '@bcos-ts/protocol/ini'
 import { genesisText, settingsText } from '@bcos-ts/protocol/internal/templates'
@@ -75,13 +75,13 @@ export class FileGroupRegistry implements GroupRegistry {
 
   async setStatus(groupId: number, status: GroupStatus): Promise<void> {
     const paths = this.#paths(groupId)
-    mkdirSync(paths.data, { recursive: true })
+    makeFolder(paths.data)
     replaceFile(paths.status, status)
   }
 
   async create(group: NewGroup): Promise<void> {
     const { genesis, settings } = this.#paths(group.groupId)
-    mkdirSync(this.#configFolder, { recursive: true })
+    makeFolder(this.#configFolder)
     replaceFile(settings, settingsText())
     replaceFile(genesis, genesisText({ ...group, consensus: 'pbft' }))
   }

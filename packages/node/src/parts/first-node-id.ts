@@ -5,7 +5,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { NodeId } from '@bcos-ts/protocol'
 
 const fileOf = (conf: string, nodeId: NodeId): string =>

@@ -6,7 +6,8 @@ import { existsSync } from 'node:fs'
 import { appendFile, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { parseNodeConfig } from '@bcos-ts/node'
-import { readBytes, systemReasonOf, UnwritableFileError, UsageError } from '@bcos-ts/shell'
+import { readBytes, UsageError } from '@bcos-ts/shell'
+import { unwritable } from '@bcos-ts/shell/internal'
 import { COMPOSE_FILE, composeText, serviceText } from '../build-chain/containers.ts'
 import { parseAddress, type Ports } from '../build-chain/host-list.ts'
 import { issueFiles } from '../build-chain/issue-files.ts'
@@ -112,9 +113,7 @@ export async function writeNode(node: NewNode, chain: string): Promise<void> {
   await writeChain(node, join(chain, node.folder))
   const compose = join(chain, host, COMPOSE_FILE)
   if (!existsSync(compose)) return
-  await appendFile(compose, serviceText(name)).catch((error: unknown) => {
-    throw new UnwritableFileError(compose, systemReasonOf(error), error)
-  })
+  await appendFile(compose, serviceText(name)).catch(unwritable(compose))
 }
 
 function modelOf(

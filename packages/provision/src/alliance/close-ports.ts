@@ -3,8 +3,8 @@
  * @module
  */
 import { readFileSync, statSync } from 'node:fs'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { editTextFile, textOfFile } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
 import { filesOf } from './settings.ts'
 

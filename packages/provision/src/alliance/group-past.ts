@@ -2,9 +2,9 @@
  * An agent closes a group that its organisation has left, unless a file asks the node to serve its past.
  * @module
  */
-import { existsSync, rmSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
+import { removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import { UsageError } from '@bcos-ts/shell'
 import { connectAgent } from './connect-agent.ts'
 import { filesOf } from './settings.ts'
@@ -27,6 +27,6 @@ export async function servePast(folder: string, name: string, isOn: boolean): Pr
       `this node has never run such a group; it has ${own.map((one) => one.name).join(', ') || 'none'}`,
     )
   if (isOn) replaceFile(pastFileOf(folder, number), '')
-  else rmSync(pastFileOf(folder, number), { force: true })
+  else removeFile(pastFileOf(folder, number))
   return number
 }

@@ -4,8 +4,8 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { isBcosError } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { UsageError } from '@bcos-ts/shell'
 import { connectAgent } from './connect-agent.ts'
 import { readJson } from './settings.ts'

@@ -2,9 +2,9 @@
  * Writes, enables and removes the systemd unit of an organisation.
  * @module
  */
-import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
+import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import { ProbeFailedError, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { LAUNCHER, quote } from '../build-chain/scripts.ts'
 import { withForgottenCrash } from '../process-scripts.ts'
@@ -87,7 +87,7 @@ export function removeAutostart(given: string, machine: Machine): readonly strin
   }
   const remedy = `run "${systemctl.join(' ')} disable ${name}" yourself`
   run(machine, [...systemctl, 'disable', name], remedy)
-  rmSync(file)
+  removeFile(file)
   run(machine, [...systemctl, 'daemon-reload'], 'the unit is removed nevertheless')
   return [
     `Removed ${file}. Node and agent no longer start with the machine.`,
@@ -137,7 +137,7 @@ function updateStopScript(script: string, pidFile: string): void {
 
 function write(file: string, text: string, mode: number): void {
   try {
-    mkdirSync(dirname(file), { recursive: true })
+    makeFolder(dirname(file))
     replaceFile(file, text, mode)
   } catch (error) {
     throw new UnwritableFileError(file, systemReasonOf(error), error)

@@ -5,8 +5,8 @@
 import { existsSync } from 'node:fs'
 import { copyFile, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { isHex } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import {
   type Certificate,
   certificatesFromPem,

@@ -1,12 +1,9 @@
-import { lstat, mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises'
+import { lstat, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import {
-  OutputExistsError,
-  systemCodeOf,
-  systemReasonOf,
-  UnwritableFileError,
-} from '@bcos-ts/shell'
+import { makeFolderAsync, moveFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
+import { OutputExistsError, systemCodeOf } from '@bcos-ts/shell'
+import { unwritable } from '@bcos-ts/shell/internal'
 import type { ChainPlan } from './build-chain.ts'
 
 /**
@@ -22,7 +19,7 @@ export async function writeChain(
   await refuseExisting(target, folder)
   const parent = dirname(target)
   // The topmost created folder, removed after a failure.
-  const madeParent = await mkdir(parent, { recursive: true }).catch(unwritable(folder))
+  const madeParent = await makeFolderAsync(parent).catch(unwritable(folder))
   try {
     await makeAndMove(files, { parent, target, shown: folder })
   } catch (error) {
@@ -47,7 +44,7 @@ async function makeAndMove(files: ChainPlan['files'], to: Destination): Promise<
     await writeFiles(files, made)
     // Renaming would replace an empty folder that was created in the meantime.
     await refuseExisting(target, shown)
-    await rename(made, target).catch(unwritable(shown))
+    await moveFileAsync(made, target).catch(unwritable(shown))
   } finally {
     await rm(workshop, { recursive: true, force: true })
   }
@@ -66,15 +63,10 @@ async function writeFiles(files: ChainPlan['files'], folder: string): Promise<vo
   for (const { path, content, mode } of files) {
     const file = join(folder, path)
     if (!folders.has(dirname(file))) {
-      await mkdir(dirname(file), { recursive: true }).catch(unwritable(file))
+      await makeFolderAsync(dirname(file)).catch(unwritable(file))
       folders.add(dirname(file))
     }
-    await writeFile(file, content, { mode, flag: 'wx' }).catch(unwritable(file))
+    await writeFile(file, content, { mode, flag: 'wx', flush: true }).catch(unwritable(file))
   }
-}
-
-function unwritable(file: string): (error: unknown) => never {
-  return (error) => {
-    throw new UnwritableFileError(file, systemReasonOf(error), error)
-  }
+  for (const one of folders) await syncFolderAsync(one).catch(unwritable(one))
 }

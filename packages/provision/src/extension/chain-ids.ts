@@ -5,6 +5,7 @@
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import type { StoredGroup } from '@bcos-ts/node'
 import { decodeExtensionProposal, encodeExtensionProposal } from '@bcos-ts/protocol'
 import type { Client } from '@bcos-ts/sdk'
@@ -66,6 +67,7 @@ export function usesOf(
 /** Records that the node signs this proposal. A signature cannot be withdrawn, so its id is taken until it lapses. */
 export function recordSigned(group: StoredGroup, { proposal }: SignedProposal): void {
   appendFileSync(recordOf(group), `${encodeExtensionProposal(proposal)}\n`, { flush: true })
+  syncFolder(dirname(recordOf(group)))
 }
 
 const recordOf = ({ settingsFile, genesis }: StoredGroup): string =>

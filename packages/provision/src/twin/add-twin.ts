@@ -4,8 +4,8 @@
  */
 import { cpSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { isAbsolute, join, relative, resolve, sep } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { editTextFile, systemRandom, toHex } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { UsageError } from '@bcos-ts/shell'

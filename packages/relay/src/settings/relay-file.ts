@@ -1,6 +1,7 @@
 import { chmodSync, existsSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { recordOf } from '@bcos-ts/common'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import { type Signer, signerOf, standardSuite } from '@bcos-ts/crypto'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
@@ -91,7 +92,11 @@ function write(file: string, settings: RelaySettings): void {
   const { chains, ethereumChains = [] } = settings
   const isSecret = [...chains, ...ethereumChains].some(({ url }) => /[@?]/.test(url))
   if (isSecret && existsSync(file)) chmodSync(file, 0o600)
-  writeFileSync(file, `${JSON.stringify(settings, null, 2)}\n`, { mode: isSecret ? 0o600 : 0o666 })
+  writeFileSync(file, `${JSON.stringify(settings, null, 2)}\n`, {
+    mode: isSecret ? 0o600 : 0o666,
+    flush: true,
+  })
+  syncFolder(dirname(file))
 }
 
 async function addressOf({ url, caFile }: Pick<ChainSetting, 'url' | 'caFile'>, file: string) {

@@ -3,19 +3,10 @@
  * @module
  */
 import { createHash, randomBytes } from 'node:crypto'
-import {
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { chmodSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf, parseJsonText, recordOf, textOfFile } from '@bcos-ts/common'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { createFile, makeFolder, removeFile, syncFile } from '@bcos-ts/common/internal/files'
 import { AccessFileError } from '../errors.ts'
 import type { Rights } from './rights.ts'
 
@@ -47,12 +38,12 @@ export class TokenFolder {
     const token = `bcos_${name}_${randomBytes(32).toString('hex')}`
     const text = `${JSON.stringify({ ...rights, sha256: hashOf(token) }, null, 2)}\n`
     this.#with(name, (file) => {
-      if (existsSync(file)) throw new Error('this token exists; revoke it, or choose another name')
       // The node may run as another user, and a hash is no secret.
-      if (mkdirSync(this.#folder, { recursive: true }) !== undefined) chmodSync(this.#folder, 0o755)
-      writeFileSync(file, text, { flag: 'wx', flush: true })
+      if (makeFolder(this.#folder) !== undefined) chmodSync(this.#folder, 0o755)
+      if (!createFile(file, text))
+        throw new Error('this token exists; revoke it, or choose another name')
       chmodSync(file, 0o644)
-      this.#sync()
+      syncFile(file)
     })
     return token
   }
@@ -60,8 +51,7 @@ export class TokenFolder {
   revoke(name: string): void {
     this.#with(name, (file) => {
       if (!existsSync(file)) throw new Error('there is no such token; see bcos-ts token list')
-      rmSync(file)
-      this.#sync()
+      removeFile(file)
     })
   }
 
@@ -105,11 +95,6 @@ export class TokenFolder {
     } catch (error) {
       throw new AccessFileError(file, messageOf(error), error)
     }
-  }
-
-  /** A revoked token must not return after a loss of power. */
-  #sync(): void {
-    syncFolder(this.#folder)
   }
 }
 

@@ -3,11 +3,11 @@
  * @module
  */
 import { createHash, randomUUID } from 'node:crypto'
-import { existsSync, linkSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { systemCodeOf } from '@bcos-ts/shell'
+import { removeFile } from '@bcos-ts/common/internal/files'
 import { fail } from '../errors.ts'
-import { placesIn, writeDurably } from '../store/files.ts'
+import { createDurably, placesIn } from '../store/files.ts'
 
 const KEY = /^command-[\da-f-]{36}$/
 
@@ -26,28 +26,18 @@ export const digestOf = (value: unknown): string =>
 export function pendingKey(folder: string, request: unknown): PendingKey {
   const file = join(placesIn(folder).commands, digestOf(request))
   const fresh = `command-${randomUUID()}`
-  if (!existsSync(file)) writeDurably(file, fresh, publishFirst)
+  // Of two equal commands at the same time, both use the key of the first.
+  if (!existsSync(file)) createDurably(file, fresh)
   const key = readFileSync(file, 'utf8')
   if (!KEY.test(key))
     fail(
       'SERVICE_DAMAGED',
       `${file} is damaged; look with "bcos-ts operations --all" whether this command has taken effect, and then remove that file`,
     )
-  return { key, isNew: key === fresh, forget: () => rmSync(file, { force: true }) }
+  return { key, isNew: key === fresh, forget: () => removeFile(file) }
 }
 
 export function hasPendingKeys(folder: string): boolean {
   const { commands } = placesIn(folder)
   return existsSync(commands) && readdirSync(commands).length > 0
-}
-
-/** Of two equal commands at the same time, both use the key of the first. */
-function publishFirst(draft: string, file: string): void {
-  try {
-    linkSync(draft, file)
-  } catch (error) {
-    if (systemCodeOf(error) !== 'EEXIST') throw error
-  } finally {
-    rmSync(draft)
-  }
 }

@@ -2,8 +2,8 @@
  * Where the service keeps its files in the folder of an organisation.
  * @module
  */
-import { closeSync, fsyncSync, mkdirSync, openSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { createFile, makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 
 export const OWNER_ONLY = 0o600
@@ -35,25 +35,24 @@ export function placesIn(folder: string): Readonly<Record<Place, string>> {
   }
 }
 
-export function makeFolder(folder: string): void {
-  mkdirSync(folder, { recursive: true, mode: 0o700 })
+export function makePrivateFolder(folder: string): void {
+  makeFolder(folder, 0o700)
 }
 
-/** Neither a reader nor a crash meets half of the file. `publish` gives the draft its name. Throws `CLI_FILE_UNWRITABLE`. */
-export function writeDurably(
-  file: string,
-  content: string | Uint8Array,
-  publish: (draft: string, file: string) => void = renameSync,
-): void {
-  const draft = `${file}.${process.pid}.new`
+/** Writes or replaces a file that only its owner can read. Throws `CLI_FILE_UNWRITABLE`. */
+export function writeDurably(file: string, content: string | Uint8Array): void {
+  inPrivateFolder(file, () => replaceFile(file, content, OWNER_ONLY))
+}
+
+/** The same, but an existing file stays, also one that another process writes at the same time. Returns whether it is new. */
+export function createDurably(file: string, content: string | Uint8Array): boolean {
+  return inPrivateFolder(file, () => createFile(file, content, OWNER_ONLY))
+}
+
+function inPrivateFolder<T>(file: string, write: () => T): T {
   try {
-    makeFolder(dirname(file))
-    writeFileSync(draft, content, { mode: OWNER_ONLY, flush: true })
-    publish(draft, file)
-    if (process.platform === 'win32') return
-    const folder = openSync(dirname(file), 'r')
-    fsyncSync(folder)
-    closeSync(folder)
+    makePrivateFolder(dirname(file))
+    return write()
   } catch (error) {
     throw new UnwritableFileError(file, systemReasonOf(error), error)
   }

@@ -2,7 +2,7 @@
  * The keys of the service. An account is a file `keys/service/NAME.pem`, which has a key or the PKCS#11 address of one.
  * @module
  */
-import { existsSync, linkSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fromHex, isHex, messageOf, systemRandom, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
@@ -16,11 +16,10 @@ import {
   readBytes,
   readText,
   SUITE_FOLDERS,
-  systemCodeOf,
 } from '@bcos-ts/shell'
 import { fail } from '../errors.ts'
 import type { ServiceInit } from '../host.ts'
-import { placesIn, writeDurably } from './files.ts'
+import { createDurably, placesIn } from './files.ts'
 import { hsmSigner } from './hsm-signer.ts'
 
 /** The account that signs unless a request names another. */
@@ -137,18 +136,7 @@ export class Keys {
     const created = this.#creating.then(async () => {
       if (existsSync(file)) return undefined
       await this.#assertNotLost(file)
-      let isNew = true
-      writeDurably(file, content, (draft) => {
-        try {
-          linkSync(draft, file)
-        } catch (error) {
-          if (systemCodeOf(error) !== 'EEXIST') throw error
-          isNew = false
-        } finally {
-          rmSync(draft)
-        }
-      })
-      return isNew ? this.#init.host.keepKey(file) : undefined
+      return createDurably(file, content) ? this.#init.host.keepKey(file) : undefined
     })
     this.#creating = created.catch(() => {})
     return created

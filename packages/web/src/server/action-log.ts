@@ -5,8 +5,10 @@
 import { Buffer } from 'node:buffer'
 import { appendFileSync, closeSync, fdatasync, fstatSync, openSync, readSync } from 'node:fs'
 import { open } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import { promisify } from 'node:util'
 import type { Clock } from '@bcos-ts/common'
+import { syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { membersOf } from './input.ts'
 
@@ -110,6 +112,7 @@ export class ActionLog {
         // A crash can leave half a line.
         appendFileSync(descriptor, last[0] === LINE_FEED ? text : `\n${text}`)
         await promisify(fdatasync)(descriptor)
+        if (size === 0) await syncFolderAsync(dirname(this.#file))
       } finally {
         closeSync(descriptor)
       }

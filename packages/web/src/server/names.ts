@@ -12,7 +12,7 @@ import type { Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
 import { readJsonFile } from './json-file.ts'
-import { replaceFile } from './replace-file.ts'
+import { replacePrivateFile } from './private-files.ts'
 
 const NAME_MAX = 64
 const NAMES_MAX = 20_000
@@ -51,7 +51,7 @@ export async function nameRoutes(
     if (next.size > NAMES_MAX)
       throw new UsageError('name', `a console has at most ${NAMES_MAX} names`)
     if (file !== undefined)
-      await replaceFile(file, JSON.stringify(Object.fromEntries(next), undefined, 2))
+      await replacePrivateFile(file, JSON.stringify(Object.fromEntries(next), undefined, 2))
     own = next
   }
   const change: Route = (exchange, caller) =>

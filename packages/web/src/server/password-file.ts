@@ -7,7 +7,7 @@ import { scrypt, timingSafeEqual } from 'node:crypto'
 import { fromHex, isHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
 import { readText, systemCodeOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
 import { CachedFile } from './cached-file.ts'
-import { replaceFile } from './replace-file.ts'
+import { replacePrivateFile } from './private-files.ts'
 import { roleOf, WEB_ROLES, type WebRole, type WebUser } from './roles.ts'
 
 const COST = 2 ** 15
@@ -69,7 +69,7 @@ async function setUser(file: string, change: UserChange, random: RandomSource): 
   const secret = hash === undefined ? known : { cost: COST, salt, hash }
   if (secret === undefined) throw new UsageError(name, 'there is no such user')
   const others = entries.filter((one) => one.name !== name)
-  await replaceFile(file, [...others, { ...secret, name, role }].map(lineOf).join(''))
+  await replacePrivateFile(file, [...others, { ...secret, name, role }].map(lineOf).join(''))
 }
 
 /** Removes a user, which also ends its sessions. Throws `CLI_USAGE` for an unknown name. */
@@ -77,7 +77,7 @@ export async function removeWebUser(file: string, name: string): Promise<void> {
   const entries = await entriesOf(file)
   const others = entries.filter((one) => one.name !== name)
   if (others.length === entries.length) throw new UsageError(name, 'there is no such user')
-  await replaceFile(file, others.map(lineOf).join(''))
+  await replacePrivateFile(file, others.map(lineOf).join(''))
 }
 
 /** The users of a file with their roles. Throws `CLI_FILE_UNREADABLE`. */

@@ -5,20 +5,16 @@
  */
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import { readdir, rm } from 'node:fs/promises'
+import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { LruMap, type RandomSource, recordOf, systemRandom, toHex } from '@bcos-ts/common'
-import {
-  systemCodeOf,
-  systemReasonOf,
-  UnreadableFileError,
-  UnwritableFileError,
-  UsageError,
-} from '@bcos-ts/shell'
+import { removeFileAsync } from '@bcos-ts/common/internal/files'
+import { systemCodeOf, systemReasonOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
+import { unwritable } from '@bcos-ts/shell/internal'
 import { CachedFile } from './cached-file.ts'
 import { readJsonFile } from './json-file.ts'
 import { assertName } from './password-file.ts'
-import { makePrivateFolder, replaceFile } from './replace-file.ts'
+import { makePrivateFolder, replacePrivateFile } from './private-files.ts'
 import type { WebUser } from './roles.ts'
 
 const ROLES = ['application', 'clerk', 'auditor'] as const
@@ -87,7 +83,10 @@ export class Tokens {
     if (role === undefined) throw new UsageError('role', `a token has one of ${ROLES.join(', ')}`)
     const token = `bcos_${toHex(this.#random.bytes(TOKEN_BYTES))}`
     await makePrivateFolder(this.#folder)
-    await replaceFile(join(this.#folder, fileNameOf(token)), `${JSON.stringify({ name, role })}\n`)
+    await replacePrivateFile(
+      join(this.#folder, fileNameOf(token)),
+      `${JSON.stringify({ name, role })}\n`,
+    )
     await this.#delete(earlier)
     return token
   }
@@ -100,9 +99,7 @@ export class Tokens {
 
   async #delete(entries: readonly Entry[]): Promise<void> {
     for (const file of entries.map(({ fileName }) => join(this.#folder, fileName)))
-      await rm(file, { force: true }).catch((error: unknown) => {
-        throw new UnwritableFileError(file, systemReasonOf(error), error)
-      })
+      await removeFileAsync(file).catch(unwritable(file))
   }
 
   /** A name has several tokens if two commands have made one at the same time. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
-import { open, rename, rm } from 'node:fs/promises'
 import { isBcosError } from '@bcos-ts/common'
+import { replaceFileAsync } from '@bcos-ts/common/internal/files'
 import { csvParts, type GapList, type ReportRow } from '@bcos-ts/sdk/audit'
 import {
   OutputExistsError,
@@ -93,23 +93,19 @@ async function writeCsv(
   { shown, gaps }: Form,
 ): Promise<void> {
   if (existsSync(path)) throw new OutputExistsError(path)
-  const draft = `${path}.part`
   let lines = 0
-  try {
-    const file = await open(draft, 'w')
-    try {
-      for await (const { text, count } of csvParts(pages, shown, gaps)) {
-        await file.writeFile(text)
-        terminal.status(`${(lines += count)} lines`)
-      }
-    } finally {
-      terminal.clearStatus()
-      await file.close()
+  async function* counted(): AsyncIterable<string> {
+    for await (const { text, count } of csvParts(pages, shown, gaps)) {
+      yield text
+      terminal.status(`${(lines += count)} lines`)
     }
-    await rename(draft, path)
+  }
+  try {
+    await replaceFileAsync(path, counted(), 0o666)
   } catch (error) {
-    await rm(draft, { force: true }).catch(() => {})
     throw isBcosError(error) ? error : new UnwritableFileError(path, systemReasonOf(error), error)
+  } finally {
+    terminal.clearStatus()
   }
   terminal.print(`${path}: ${lines} ${lines === 1 ? 'line' : 'lines'}`)
 }

@@ -9,8 +9,8 @@ import type {
   RoleStep,
   StatementLog,
 } from '@bcos-ts/alliance/agent'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { isBcosError, systemClock, textOfFile } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { genesisText, settingsText } from '@bcos-ts/node'
 import { encryptNewKeys } from '@bcos-ts/node/internal'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'

@@ -17,7 +17,6 @@ import {
   JoinServer,
 } from '@bcos-ts/alliance/agent'
 import { declareThroughMember } from '@bcos-ts/alliance/internal/agent'
-import { replaceFile } from '@bcos-ts/chain-data'
 import {
   type Clock,
   every,
@@ -30,6 +29,7 @@ import {
   systemTimers,
   toHex,
 } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { signerOf } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { createNodeSuites } from '@bcos-ts/crypto/node'

@@ -4,7 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { type AllianceSettings, filesOf, readJson, readSettings } from '../settings.ts'
 
 const FRESH_MS = 5000

@@ -4,11 +4,11 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { systemRandom, toHex } from '@bcos-ts/common'
+import { makeFolder, moveFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { KeyPair } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
@@ -69,7 +69,7 @@ export function nameNextKey(folder: string, address: string): string {
       'a node or the organisation has used this key; name a new one',
     )
   }
-  mkdirSync(nextFolder(folder), { recursive: true })
+  makeFolder(nextFolder(folder))
   replaceFile(file, keyTextOf(nodeKey), SECRET_MODE)
   return nodeId
 }
@@ -96,7 +96,7 @@ export function preparedNodeId(folder: string, suite: Suite): string | undefined
 export function prepareNodeKeys(folder: string, suite: PresentNode, given?: EcKeyPair): string {
   assertNextKey(folder, suite)
   const next = nextFolder(folder)
-  mkdirSync(next, { recursive: true })
+  makeFolder(next)
   const names = keyNames(suite)
   for (const name of names) {
     const file = join(next, `${name}.key`)
@@ -126,7 +126,7 @@ export function usePreparedKeys(folder: string, suite: Suite): void {
   }
   for (const name of names) {
     const file = join(next, `${name}.key`)
-    if (existsSync(file)) renameSync(file, join(conf, `${name}.key`))
+    if (existsSync(file)) moveFile(file, join(conf, `${name}.key`))
   }
   rmSync(next, { recursive: true, force: true })
 }

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { systemRandom } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { certificatesFromPem, certificatesToPem, type LeafRole } from '@bcos-ts/crypto/certificate'
 import { generateRsaKey } from '@bcos-ts/crypto/node'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'

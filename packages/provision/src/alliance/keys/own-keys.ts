@@ -2,9 +2,10 @@
  * The account and viewing keys that commands and consoles create for an organisation.
  * @module
  */
-import { accessSync, constants, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { accessSync, constants, existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { isBcosError, systemClock } from '@bcos-ts/common'
+import { createFile, makeFolder, removeFile } from '@bcos-ts/common/internal/files'
 import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
 import { entriesHere, organisationAt } from '../own-accounts.ts'
 import { type AllianceSettings, FOLDER_DEFAULT, isOrganisation, readSettings } from '../settings.ts'
@@ -35,7 +36,7 @@ export function ownKeysOf(given: string | undefined): OwnKeys | undefined {
     // The package takes long to load, and only a new key needs it.
     const { backUpNewKey } = await import('@bcos-ts/recovery')
     await backUpNewKey(folder, systemClock, file).catch((error: unknown) => {
-      for (const one of [file, `${file}.pub`]) rmSync(one, { force: true })
+      for (const one of [file, `${file}.pub`]) removeFile(one)
       throw error
     })
   }
@@ -47,10 +48,8 @@ export function ownKeysOf(given: string | undefined): OwnKeys | undefined {
     keep,
     keepText: async (name, text) => {
       const file = join(folder, 'keys', 'web', name)
-      if (existsSync(file)) return
-      mkdirSync(dirname(file), { recursive: true })
-      writeFileSync(file, text, { mode: 0o600, flag: 'wx' })
-      await keep(file)
+      makeFolder(dirname(file))
+      if (createFile(file, text, 0o600)) await keep(file)
     },
     backUp: async () => {
       if (!hasBackups()) return []

@@ -2,11 +2,12 @@
  * Gives the data key in a backup to a key manager, so that a recovered node stays encrypted.
  * @module
  */
-import { existsSync, mkdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { endpointOf } from '@bcos-ts/alliance'
-import { replaceFile, requestCipher, requestDataKey } from '@bcos-ts/chain-data'
+import { requestCipher, requestDataKey } from '@bcos-ts/chain-data'
 import { equalBytes, fromUtf8, isBcosError, systemRandom, toHex } from '@bcos-ts/common'
+import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import { parseNodeConfig } from '@bcos-ts/node'
 import { writeSecurity } from '@bcos-ts/node/internal'
 import { parseEndpointText, UsageError } from '@bcos-ts/shell'
@@ -89,7 +90,7 @@ async function startOwnManager(
   const superKey = `${resolve(folder)}.super-key`
   if (!existsSync(superKey)) replaceFile(superKey, `${toHex(systemRandom.bytes(32))}\n`, 0o600)
   const own = join(folder, MANAGER.name)
-  mkdirSync(own, { recursive: true })
+  makeFolder(own)
   const options = `--super-key ${quote(`../../${basename(superKey)}`)} --host ${quote(host)} --port ${port}${isGuomi ? ' --guomi' : ''}`
   const start = startProcessScript(MANAGER, {
     remark:

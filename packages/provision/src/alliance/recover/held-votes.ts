@@ -5,10 +5,11 @@
  * stays silent until it has a new key, or until the group has committed the last block on which it may have voted.
  * @module
  */
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { votesFolder } from '@bcos-ts/chain-data'
 import { LOST_VOTES_FILE, waitFor } from '@bcos-ts/chain-data/internal'
+import { removeFile } from '@bcos-ts/common/internal/files'
 import { readNodeFiles } from '@bcos-ts/node'
 import { filesOf } from '../settings.ts'
 
@@ -53,5 +54,5 @@ export function heldGroups(folder: string): readonly number[] {
 
 /** Call it when the stopped node has a new key, which has never voted. */
 export function releaseVotes(folder: string): void {
-  for (const group of heldGroups(folder)) rmSync(join(votesOf(folder, group), LOST_VOTES_FILE))
+  for (const group of heldGroups(folder)) removeFile(join(votesOf(folder, group), LOST_VOTES_FILE))
 }

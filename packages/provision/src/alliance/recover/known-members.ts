@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { endpointOf } from '@bcos-ts/alliance'
 import type { AllianceAgent } from '@bcos-ts/alliance/agent'
-import { replaceFile } from '@bcos-ts/chain-data'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 
 export const MEMBERS_PATH = 'agent/members.json'
 

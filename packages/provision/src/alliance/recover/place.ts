@@ -4,8 +4,8 @@
  */
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { editTextFile } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
 import { LAUNCHER, launcherScript } from '../../build-chain/scripts.ts'
 import { placeOnThisMachine } from '../create/create-organisation.ts'

@@ -2,11 +2,12 @@
  * Brings an organisation back from its recovery file and its backups, after any loss.
  * @module
  */
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, join, relative, resolve } from 'node:path'
 import { RefusedError } from '@bcos-ts/alliance'
 import { historyOf } from '@bcos-ts/chain-data'
 import { isBcosError } from '@bcos-ts/common'
+import { removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import type { NodeFolder, StoredGroup } from '@bcos-ts/node'
@@ -104,7 +105,7 @@ async function restoreMember(
   } else if (losses.files.length === 0) onReport(`Nothing is lost in ${folder}.`)
   if (needsKey && !losses.isFormerMember) await restoreSeat(run, data.node)
   else startOrganisation(folder)
-  rmSync(unfinishedFileOf(folder), { force: true })
+  removeFile(unfinishedFileOf(folder))
   const { name } = losses.settings
   onReport(
     losses.isFormerMember
@@ -115,7 +116,7 @@ async function restoreMember(
 
 /** A node that will get another key must be gone for the other members too. */
 async function stopNode({ folder, losses }: Run, needsKey: boolean): Promise<void> {
-  if (needsKey) writeFileSync(unfinishedFileOf(folder), '')
+  if (needsKey) replaceFile(unfinishedFileOf(folder), '')
   await stopNodeAndAgent(folder)
   if (needsKey) await losses.members?.untilOffline()
 }

@@ -4,9 +4,9 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { type AllianceView, stopText } from '@bcos-ts/alliance'
-import { replaceFile } from '@bcos-ts/chain-data'
 import { type Clock, equalBytes, isBcosError, monotonicClock, toHex } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { encryptNewKeys } from '@bcos-ts/node/internal'
 import { Client } from '@bcos-ts/sdk'

@@ -12,7 +12,7 @@ import {
 } from '@bcos-ts/common'
 import type { ServiceClient } from '@bcos-ts/service/internal'
 import { UsageError } from '@bcos-ts/shell'
-import { replaceFile } from '../replace-file.ts'
+import { replacePrivateFile } from '../private-files.ts'
 import { type Alert, type AlertSettings, readAlerts } from './alert-file.ts'
 import { BUSINESS_KINDS, readBusiness } from './business.ts'
 import { chatBatch, ChatRateLimit } from './chat.ts'
@@ -352,7 +352,7 @@ export class Alerts {
     const { file } = this.#init
     if (file === undefined || this.#stopped.signal.aborted) return
     const saved = this.#saved.then(() =>
-      replaceFile(file, JSON.stringify({ alerts: [...this.#alerts.keys()] })),
+      replacePrivateFile(file, JSON.stringify({ alerts: [...this.#alerts.keys()] })),
     )
     this.#saved = saved.catch(() => {})
     await saved

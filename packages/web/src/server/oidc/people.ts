@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs'
 import { recordOf } from '@bcos-ts/common'
 import { UnreadableFileError } from '@bcos-ts/shell'
 import { readJsonFile } from '../json-file.ts'
-import { replaceFile } from '../replace-file.ts'
+import { replacePrivateFile } from '../private-files.ts'
 import { WEB_ROLES, type WebRole, type WebUser } from '../roles.ts'
 import type { Claims } from './provider.ts'
 
@@ -50,7 +50,7 @@ export class People {
       if (known?.role === role) return userOf(known)
       const person = { name: known?.name ?? this.#freeName(claims), iss, sub, role }
       const all = [...this.#all.filter((one) => one !== known), person]
-      await replaceFile(this.#file, `${JSON.stringify(all, undefined, 2)}\n`)
+      await replacePrivateFile(this.#file, `${JSON.stringify(all, undefined, 2)}\n`)
       this.#all = all
       return userOf(person)
     })

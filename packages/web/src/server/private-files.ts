@@ -1,0 +1,15 @@
+import { makeFolderAsync, replaceFileAsync } from '@bcos-ts/common/internal/files'
+import { unwritable } from '@bcos-ts/shell/internal'
+
+const OWNER_ONLY = 0o600
+const OWNER_ONLY_FOLDER = 0o700
+
+/** Creates a folder for secrets, unless it exists. Throws `CLI_FILE_UNWRITABLE`. */
+export async function makePrivateFolder(folder: string): Promise<void> {
+  await makeFolderAsync(folder, OWNER_ONLY_FOLDER).catch(unwritable(folder))
+}
+
+/** Replaces a file with secrets durably. Throws `CLI_FILE_UNWRITABLE`. */
+export async function replacePrivateFile(file: string, text: string): Promise<void> {
+  await replaceFileAsync(file, text, OWNER_ONLY).catch(unwritable(file))
+}
