@@ -1451,6 +1451,9 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
+      '@bcos-ts/service':
+        specifier: workspace:^
+        version: link:../service
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell

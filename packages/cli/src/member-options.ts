@@ -2,7 +2,7 @@
  * Completes the options of every command from the folder of an organisation that it names, or beside which it runs.
  * @module
  */
-import { basename, dirname, resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { organisationAtUrl, resolveGroup } from '@bcos-ts/provision/internal/organisation'
 import { filesOf, FOLDER_DEFAULT, isOrganisation } from '@bcos-ts/provision/organisation'
 import type { Command } from 'commander'
@@ -22,7 +22,9 @@ interface Given {
 export function organisationOf(folder: string): string | undefined {
   if (isOrganisation(folder)) return folder
   const path = resolve(folder)
-  return basename(path) === 'node0' && isOrganisation(dirname(path)) ? dirname(path) : undefined
+  return path === filesOf(dirname(path)).node && isOrganisation(dirname(path))
+    ? dirname(path)
+    : undefined
 }
 
 /**

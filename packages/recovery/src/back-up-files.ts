@@ -7,15 +7,16 @@ import { resolve } from 'node:path'
 import { requestDataKey } from '@bcos-ts/chain-data'
 import { isBcosError, utf8 } from '@bcos-ts/common'
 import { readNodeFiles } from '@bcos-ts/node'
+import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import type { BackupIndex, FileEntry, Part } from './backup-index.ts'
 import {
-  CONFIG_PATH,
   describeKey,
   isDamaged,
   isKey,
   isMissed,
   isOutside,
   listFiles,
+  loadFileChecks,
 } from './folder-files.ts'
 import type { Repository } from './repository.ts'
 
@@ -54,7 +55,11 @@ export async function backUpFiles({
     }
     const [old, digest, mode] = [earlier.get(path), repository.digestOf(bytes), stats.mode & 0o777]
     if (old?.digest === digest && has(old.parts)) files.set(path, { ...old, mode })
-    else if (old === undefined || old.digest === digest || !isDamaged(old, bytes)) {
+    else if (
+      old === undefined ||
+      old.digest === digest ||
+      !isDamaged(old, bytes, await loadFileChecks())
+    ) {
       const parts = [await repository.writePart(isKey(path) ? 'keys' : 'files', bytes)]
       files.set(path, { path, mode, digest, ...(isKey(path) && describeKey(bytes)), parts })
     }
@@ -92,7 +97,7 @@ export async function backUpDataKey({
 }: Task): Promise<BackupIndex['dataKey']> {
   let encryption
   try {
-    encryption = readNodeFiles(resolve(folder, CONFIG_PATH)).config.encryption
+    encryption = readNodeFiles(resolve(folder, MEMBER_FOLDER.config.path)).config.encryption
   } catch (error) {
     if (!isBcosError(error)) throw error
   }

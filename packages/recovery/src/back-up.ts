@@ -8,11 +8,12 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { type Clock, EMPTY_BYTES, equalBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
 import { writeDocumentKey } from '@bcos-ts/documents'
 import { type NodeFolder, openNodeFolder } from '@bcos-ts/node'
 import { documentPlaceOf } from '@bcos-ts/node/internal'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { backUpChain } from './back-up-chain.ts'
 import { backUpDocuments } from './back-up-documents.ts'
 import { backUpDataKey, backUpFiles, type HasParts } from './back-up-files.ts'
@@ -27,7 +28,6 @@ import {
 } from './backup-settings.ts'
 import type { ChainSource } from './chain-source.ts'
 import { KeyNotBackedUpError } from './errors.ts'
-import { CONFIG_PATH } from './folder-files.ts'
 import { withLock } from './lock.ts'
 import { contentOf, prune } from './prune.ts'
 import { recoveryText } from './recovery-file.ts'
@@ -88,7 +88,7 @@ export async function backUpDocumentKey(
 ): Promise<void> {
   if (readBackupSettings(folder) === undefined) return
   if (!existsSync(keyFile)) {
-    const { encryption } = await openNodeFolder(join(folder, CONFIG_PATH))
+    const { encryption } = await openNodeFolder(memberPath(folder, 'config'))
     await writeDocumentKey({ keyFile, cipher: encryption?.entries })
   }
   await backUpNewKey(folder, clock, keyFile)
@@ -96,7 +96,7 @@ export async function backUpDocumentKey(
 
 /** Backs up everything, checks older parts again, and prunes. The keys are backed up even if `open` or a group fails. */
 export function backUpAll(task: BackupTask, open: () => Promise<NodeData>): Promise<BackupIndex> {
-  return withLock(join(task.folder, 'agent', 'backup-data.lock'), () =>
+  return withLock(memberPath(task.folder, 'backupDataLock'), () =>
     recorded(task, 'data', async (repository) => {
       const damaged = await recheck(task, repository)
       const before = await recorded(task, 'keys', (own) =>
@@ -120,7 +120,7 @@ export function backUpAll(task: BackupTask, open: () => Promise<NodeData>): Prom
 }
 
 const withIndexLock = <T>({ folder }: BackupTask, work: () => Promise<T>): Promise<T> =>
-  withLock(join(folder, 'agent', 'backup.lock'), work)
+  withLock(memberPath(folder, 'backupIndexLock'), work)
 
 /** Notes the outcome for the doctor and the metrics. */
 async function recorded<T>(

@@ -2,19 +2,14 @@
  * The files in which an organisation notes where its backups go, and how the last ones went.
  * @module
  */
-import { appendFileSync, existsSync, readFileSync } from 'node:fs'
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { type Clock, textOfFile } from '@bcos-ts/common'
-import { replaceFile, syncFolder } from '@bcos-ts/common/internal/files'
 import { UnreadableFileError } from '@bcos-ts/shell'
+import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 import { type BucketVariables, openDestination, placeWithin } from './destination.ts'
 import { isAuthentic, type WriterKeys } from './recovery-file.ts'
 import { folderNameOf, Repository } from './repository.ts'
-
-export const SETTINGS_PATH = 'agent/backup.json'
-const STATUS_PATH = 'agent/backup.status'
-const OUTSIDE_PATH = 'agent/backup-paths.txt'
-const SECRET_MODE = 0o600
 
 /** The content of `agent/backup.json`. */
 export interface BackupSettings extends WriterKeys {
@@ -53,11 +48,11 @@ export interface BackupStatus {
 
 /** Returns `undefined` for an organisation without backups. Throws `CLI_FILE_UNREADABLE`. */
 export function readBackupSettings(folder: string): BackupSettings | undefined {
-  const file = join(folder, SETTINGS_PATH)
+  const file = memberPath(folder, 'backupSettings')
   if (!existsSync(file)) return undefined
   try {
-    const settings: BackupSettings = JSON.parse(textOfFile(readFileSync(file)))
-    if (isAuthentic(settings)) return settings
+    const settings = parseBackupSettings(textOfFile(readFileSync(file)))
+    if (settings !== undefined) return settings
   } catch {
     // The error of the parser would quote a secret.
   }
@@ -67,12 +62,14 @@ export function readBackupSettings(folder: string): BackupSettings | undefined {
   )
 }
 
+/** Returns `undefined` for changed keys, and throws for a text of another form. */
+export function parseBackupSettings(text: string): BackupSettings | undefined {
+  const settings: BackupSettings = JSON.parse(text)
+  return isAuthentic(settings) ? settings : undefined
+}
+
 export function saveBackupSettings(folder: string, settings: BackupSettings): void {
-  replaceFile(
-    join(folder, SETTINGS_PATH),
-    `${JSON.stringify(settings, undefined, 2)}\n`,
-    SECRET_MODE,
-  )
+  writeMemberFile(folder, 'backupSettings', `${JSON.stringify(settings, undefined, 2)}\n`)
 }
 
 export function repositoryOf(settings: BackupSettings, clock: Clock): Repository {
@@ -83,7 +80,7 @@ export function repositoryOf(settings: BackupSettings, clock: Clock): Repository
 /** A status that cannot be read counts as none. */
 export function readBackupStatus(folder: string): BackupStatus {
   try {
-    return { ...JSON.parse(readFileSync(join(folder, STATUS_PATH), 'utf8')) }
+    return { ...JSON.parse(readFileSync(memberPath(folder, 'backupStatus'), 'utf8')) }
   } catch {
     return {}
   }
@@ -91,12 +88,12 @@ export function readBackupStatus(folder: string): BackupStatus {
 
 export function updateStatus(folder: string, change: BackupStatus): void {
   const status = { ...readBackupStatus(folder), ...change }
-  replaceFile(join(folder, STATUS_PATH), `${JSON.stringify(status)}\n`)
+  writeMemberFile(folder, 'backupStatus', `${JSON.stringify(status)}\n`)
   // The node shows this file in its metrics.
   const state = (status.keys?.problem ?? status.data?.problem) === undefined ? 'ok' : 'failing'
   const seconds = Math.floor((status.data?.doneMs ?? 0) / 1000)
-  if (existsSync(join(folder, 'node0')))
-    replaceFile(join(folder, 'node0', 'backup.status'), `${state} ${seconds}\n`)
+  if (existsSync(memberPath(folder, 'node')))
+    writeMemberFile(folder, 'backupMetric', `${state} ${seconds}\n`)
 }
 
 /** Whether a path is a folder or lies in it. */
@@ -107,7 +104,7 @@ export function isWithin(folder: string, path: string): boolean {
 
 /** The files and folders outside the folder of an organisation that its backups contain. */
 export function outsidePaths(folder: string): readonly string[] {
-  const file = join(folder, OUTSIDE_PATH)
+  const file = memberPath(folder, 'backupPaths')
   const lines = existsSync(file) ? textOfFile(readFileSync(file)).split(/\r?\n/) : []
   return [...new Set(['../account', ...lines.map((line) => line.trim()).filter(Boolean)])]
 }
@@ -121,7 +118,7 @@ export function includeInBackups(folder: string, path: string): void {
   )
     return
   const line = isWithin(resolve(folder, '..'), path) ? relative(folder, path) : resolve(path)
-  const file = join(folder, OUTSIDE_PATH)
-  appendFileSync(file, `${line}\n`, { flush: true })
-  syncFolder(dirname(file))
+  const file = memberPath(folder, 'backupPaths')
+  const before = existsSync(file) ? textOfFile(readFileSync(file)).trimEnd() : ''
+  writeMemberFile(folder, 'backupPaths', `${before}\n${line}\n`.trimStart())
 }

@@ -8,6 +8,7 @@ import { configuredPath } from '@bcos-ts/chain-data'
 import { editTextFile, isBcosError, textOfFile } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
+import { memberPath } from '@bcos-ts/shell/internal'
 
 const KEYS = {
   rpc: ['tls_cert', 'tls_key', 'jwt_keys_ca'],
@@ -25,11 +26,11 @@ interface ConfiguredFile {
 
 /** Settings that cannot be read name nothing. */
 export function configuredFiles(folder: string): readonly ConfiguredFile[] {
-  const conf = join(folder, 'node0', 'conf')
+  const conf = memberPath(folder, 'conf')
   const groups = (existsSync(conf) ? readdirSync(conf) : []).filter((name) =>
     /^group\.\d+\.ini$/.test(name),
   )
-  return [join(folder, 'node0', 'config.ini'), ...groups.map((name) => join(conf, name))]
+  return [memberPath(folder, 'config'), ...groups.map((name) => join(conf, name))]
     .filter((settings) => existsSync(settings))
     .flatMap((settings) => {
       try {

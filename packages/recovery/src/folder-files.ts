@@ -3,42 +3,55 @@
  * @module
  */
 import { readdirSync, type Stats, statSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { isBcosError, isHex, textOfFile, toHex } from '@bcos-ts/common'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { readNodeFiles } from '@bcos-ts/node'
+import { kindOfMemberPath, MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import type { FileEntry } from './backup-index.ts'
-import { outsidePaths } from './backup-settings.ts'
+import { outsidePaths, parseBackupSettings } from './backup-settings.ts'
 import { configuredFiles } from './configured-files.ts'
 
-export const CONFIG_PATH = 'node0/config.ini'
+const { agent, conf, config, guomiRootKey, nextKeys, nodeKeyCopy, rootKey } = MEMBER_FOLDER
 /** Symbolic links are followed, and may form a circle. */
 const DEPTH_MAX = 8
 
-/** The data have their own form in a backup. The rest is written anew by running processes, or was set aside. */
-const NOT_BACKED_UP =
-  /^node0\/(?:data|log|config\.ini\..*|local\.token)$|^service\/local$|^agent\/(?:control\.json|recovering.*)$|(?:^|\/)nohup\.out$|\.(?:pid|log|status|lock|waiting|new|partial|former(?:\.\d+)?)$/
-const KEY = /\.(?:key|pem|p12|secret)$|^keys\/|^agent\/node-key\.copy$/
+// These names give a kind to the files that the table of a member's folder does not list. Any other file is backed up too,
+// but ends with its deletion, as a token must.
+const DERIVED =
+  /(?:^|\/)nohup\.out$|\.(?:pid|log|status|lock|waiting|new|partial|former(?:\.\d+)?)$/
+const KEY = /\.(?:key|pem|p12|secret)$/
+const SETTING = /\.(?:ini|genesis|crt|sh|nodeid|cnf|pub)$|\/first-id-of-/
+
+/** Signals to the node are files that are named after its `config.ini`. Its data have their own form in a backup. */
+const isDerived = (path: string): boolean =>
+  kindOfMemberPath(path) === 'derived' || DERIVED.test(path) || path.startsWith(`${config.path}.`)
+
+const isSetting = (path: string): boolean =>
+  kindOfMemberPath(path) === 'setting' ||
+  SETTING.test(path) ||
+  (dirname(path) === agent.path && /\/[\w-]+\.(?:json|txt)$/.test(path))
+
 /** A root key never changes, and the file of an account is named after its key. */
-const FIXED_KEY = /^(?:cert\/ca|gmcert\/gmca)\.key$|0x[0-9a-f]{40}\.(?:pem|p12)$/
-/** Nobody deletes these on purpose. Other files, such as tokens, end with their deletion. */
-const ESSENTIAL =
-  /\.(?:ini|genesis|crt|sh|nodeid|cnf|pub)$|^bcos-ts$|^service\/settings\.json$|^agent\/[\w-]+\.(?:json|txt)$|\/first-id-of-/
-const NEXT_KEY = /^node0\/conf\/next\//
+const isFixedKey = (path: string): boolean =>
+  path === rootKey.path || path === guomiRootKey.path || /0x[0-9a-f]{40}\.(?:pem|p12)$/.test(path)
 
 export const isOutside = (path: string): boolean => /^(?:\.\.)?\//.test(path)
 
 /** Every file outside the folder counts as a key, because keys are why it is backed up. */
-export const isKey = (path: string): boolean => KEY.test(path) || isOutside(path)
+export const isKey = (path: string): boolean =>
+  kindOfMemberPath(path) === 'key' || KEY.test(path) || isOutside(path)
 
 /** The keys that have identified the node, or will. */
 export const isNodeKey = (path: string): boolean =>
-  /^node0\/conf\/(?:next\/)?(?:gm|gmen)?node\.key$|^agent\/node-key\.copy$/.test(path)
+  path === nodeKeyCopy.path ||
+  ([conf, nextKeys].some((one) => one.path === dirname(path)) &&
+    /\/(?:gm|gmen)?node\.key$/.test(path))
 
 /** Whether a file that has vanished stays in the backups. */
 export const isMissed = (path: string): boolean =>
-  (isKey(path) || ESSENTIAL.test(path)) && !NEXT_KEY.test(path)
+  (isKey(path) || isSetting(path)) && !path.startsWith(`${nextKeys.path}/`)
 
 /** The files to back up, by their paths from the folder. */
 export function listFiles(folder: string): ReadonlyMap<string, Stats> {
@@ -46,7 +59,7 @@ export function listFiles(folder: string): ReadonlyMap<string, Stats> {
   const skipped = dataFoldersOf(folder)
   const visit = (path: string, depth: number): void => {
     const file = resolve(folder, path)
-    if (NOT_BACKED_UP.test(path) || skipped.includes(file) || depth > DEPTH_MAX) return
+    if (isDerived(path) || skipped.includes(file) || depth > DEPTH_MAX) return
     const stats = attempt(() => statSync(file))
     if (stats?.isFile() === true) found.set(path, stats)
     if (stats?.isDirectory() !== true) return
@@ -59,7 +72,7 @@ export function listFiles(folder: string): ReadonlyMap<string, Stats> {
 }
 
 function dataFoldersOf(folder: string): readonly string[] {
-  const files = attempt(() => readNodeFiles(resolve(folder, CONFIG_PATH)))
+  const files = attempt(() => readNodeFiles(resolve(folder, config.path)))
   return files === undefined ? [] : [resolve(files.folder, files.config.group.dataPath)]
 }
 
@@ -86,14 +99,31 @@ export function describeKey(bytes: Uint8Array): Pick<FileEntry, 'publicKey' | 'i
   }
 }
 
+/** By path, the function with which the owner of a file reads it. For a damaged file, it throws or returns `undefined`. */
+export type FileChecks = ReadonlyMap<string, (text: string) => unknown>
+
+const OWN_CHECKS: FileChecks = new Map([[MEMBER_FOLDER.backupSettings.path, parseBackupSettings]])
+
+/** The schema of the service takes long to load, and most commands judge no file. */
+export async function loadFileChecks(): Promise<FileChecks> {
+  const { parseSettings } = await import('@bcos-ts/service/internal/settings')
+  return new Map(OWN_CHECKS).set(MEMBER_FOLDER.serviceSettings.path, parseSettings)
+}
+
 /** Whether a file that differs from its backup is damaged, and not just changed. */
-export function isDamaged(before: FileEntry, bytes: Uint8Array): boolean {
+export function isDamaged(
+  before: FileEntry,
+  bytes: Uint8Array,
+  checks: FileChecks = OWN_CHECKS,
+): boolean {
   const { path } = before
-  if (path === 'agent/node-key.copy') return false
-  if (!isKey(path)) return ESSENTIAL.test(path) && isDamagedSetting(path, textOfFile(bytes))
+  const check = checks.get(path)
+  if (check !== undefined) return attempt(() => check(textOfFile(bytes))) === undefined
+  if (path === nodeKeyCopy.path) return false
+  if (!isKey(path)) return isSetting(path) && isDamagedSetting(path, textOfFile(bytes))
   const { publicKey, isInHardware } = describeKey(bytes)
   if (isInHardware === true) return false
-  if (FIXED_KEY.test(path))
+  if (isFixedKey(path))
     return before.publicKey === undefined ? bytes.length === 0 : publicKey !== before.publicKey
   const text = textOfFile(bytes).trim()
   // Keys of documents are hexadecimal digits, and so are the keys of an encrypted node.
@@ -106,9 +136,8 @@ export function isDamaged(before: FileEntry, bytes: Uint8Array): boolean {
 
 function isDamagedSetting(path: string, text: string): boolean {
   if (text.trim() === '' || text.includes('\0')) return true
-  if (path === 'service/settings.json' && !text.includes('"approvalRules"')) return true
   if (path.endsWith('.json')) return attempt<unknown>(() => JSON.parse(text)) === undefined
   if (path.endsWith('.crt')) return attempt(() => certificatesFromPem(text)) === undefined
-  if (path === CONFIG_PATH) return !/^\s*\[p2p\]/m.test(text)
+  if (path === config.path) return !/^\s*\[p2p\]/m.test(text)
   return /\.(?:ini|genesis)$/.test(path) && !/^\s*\[\w+\]/m.test(text)
 }

@@ -17,6 +17,7 @@ import {
   PassphraseError,
   RecoveryFileError,
 } from './errors.ts'
+import { type FileChecks, loadFileChecks } from './folder-files.ts'
 import { contentOf, type Erasures, erasuresOf } from './prune.ts'
 import { parseRecoveryFile, type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
 import { folderNameOf, Repository } from './repository.ts'
@@ -52,6 +53,8 @@ export interface OpenBackup {
   readonly isIntact: (parts: readonly Part[]) => boolean
   /** According to the newest backup, even if an older one was chosen. */
   readonly erased: Erasures
+  /** They tell a damaged file from one that is newer than this backup. */
+  readonly checks?: FileChecks
 }
 
 /** Changes nothing. Throws `RECOVERY_…`. */
@@ -80,6 +83,7 @@ export async function readBackup(
   if (!numbers.includes(number))
     throw new DestinationError(place, `there is no backup ${number}, only ${numbers.join(', ')}`)
   const erased = await erasuresOf(repository, latest)
+  const checks = await loadFileChecks()
   const checked = new Map<string, boolean>()
   const isIntact = (parts: readonly Part[]): boolean => parts.every(({ name }) => checked.get(name))
   const damagedIn = async (index: BackupIndex): Promise<readonly string[]> => {
@@ -91,7 +95,7 @@ export async function readBackup(
   const index = await repository.readIndex(number)
   const damaged = index === undefined ? ['its index'] : await damagedIn(index)
   if (index !== undefined && (damaged.length === 0 || choice.skipsDamaged === true))
-    return { keys, repository, destination, index, latest, damaged, isIntact, erased }
+    return { keys, repository, destination, index, latest, damaged, isIntact, erased, checks }
   const more = damaged.length > NAMES_SHOWN ? ` and ${damaged.length - NAMES_SHOWN} more` : ''
   const remedy = await remedyAmong(
     numbers.filter((one) => one < number),

@@ -8,9 +8,9 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { fromUtf8 } from '@bcos-ts/common'
 import { makeFolder, replaceFile, setAside, syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { OutputExistsError, writeNew } from '@bcos-ts/shell'
-import { unwritable } from '@bcos-ts/shell/internal'
+import { MEMBER_FOLDER, memberPath, unwritable } from '@bcos-ts/shell/internal'
 import type { FileEntry } from './backup-index.ts'
-import { readBackupSettings, saveBackupSettings, SETTINGS_PATH } from './backup-settings.ts'
+import { readBackupSettings, saveBackupSettings } from './backup-settings.ts'
 import { followRestoredFiles } from './configured-files.ts'
 import { isDamaged, isKey, isMissed, isNodeKey, isOutside } from './folder-files.ts'
 import type { OpenBackup } from './open-backup.ts'
@@ -26,19 +26,21 @@ export interface LostFile {
 /** Changes nothing. A file that is newer than its backup is not lost. */
 export function findLostFiles(
   folder: string,
-  { index, repository, isIntact }: OpenBackup,
+  { index, repository, isIntact, checks }: OpenBackup,
 ): readonly LostFile[] {
-  const isEmpty = !existsSync(join(folder, 'agent', 'settings.json'))
+  const isEmpty = !existsSync(memberPath(folder, 'settings'))
   const digestAt = (file: string) =>
     existsSync(file) ? repository.digestOf(readFileSync(file)) : undefined
   const aside = (entry: FileEntry): string => {
     // The file of an account is named after its address, and the console finds it in this folder.
     if (/0x[0-9a-f]{40}\.(?:pem|p12)(?:\.pub)?$/.test(entry.path))
-      return resolve(folder, 'accounts', basename(dirname(entry.path)), basename(entry.path))
+      return resolve(
+        memberPath(folder, 'accounts'),
+        basename(dirname(entry.path)),
+        basename(entry.path),
+      )
     return resolve(
-      folder,
-      'keys',
-      'recovered',
+      memberPath(folder, 'recoveredKeys'),
       `${entry.digest.slice(0, 8)}-${basename(entry.path)}`,
     )
   }
@@ -49,8 +51,7 @@ export function findLostFiles(
     if (isAbsolute(path) && !existsSync(dirname(file))) return aside(entry)
     if (!existsSync(file)) return isMissed(path) || (isEmpty && !isNodeKey(path)) ? file : undefined
     if (digestAt(file) === digest) return undefined
-    if (isDamaged(entry, readFileSync(file)) || (path === SETTINGS_PATH && !hasSettings(folder)))
-      return isOutside(path) ? aside(entry) : file
+    if (isDamaged(entry, readFileSync(file), checks)) return isOutside(path) ? aside(entry) : file
     return isOwnersKey(entry) ? aside(entry) : undefined
   }
   return [
@@ -67,14 +68,6 @@ export function findLostFiles(
 const isOwnersKey = ({ path }: FileEntry): boolean =>
   isKey(path) && !isNodeKey(path) && !/^(?:node0|sdk)\//.test(path)
 
-function hasSettings(folder: string): boolean {
-  try {
-    return readBackupSettings(folder) !== undefined
-  } catch {
-    return false
-  }
-}
-
 /**
  * A damaged file stays beside the restored one, as `NAME.former`. The backups continue where they were found.
  * The empty file `marker` is written first, so that a caller recognises an interrupted run.
@@ -90,7 +83,7 @@ export async function restoreFiles(
     replaceFile(marker, '')
   }
   // Until these settings are back, a repeated run also restores the files that people may delete on purpose.
-  const isLast = ({ entry }: LostFile): number => Number(entry.path === 'agent/settings.json')
+  const isLast = ({ entry }: LostFile): number => Number(entry.path === MEMBER_FOLDER.settings.path)
   for (const { entry, file } of lost.toSorted((a, b) => isLast(a) - isLast(b))) {
     const bytes = await backup.repository.readParts(entry.parts)
     makeFolder(dirname(file))
@@ -99,7 +92,7 @@ export async function restoreFiles(
   }
   followRestoredFiles(folder, new Map(lost.map(({ entry, file }) => [entry.path, file])))
   const { destination, keys } = backup
-  const settings = lost.some(({ entry }) => entry.path === SETTINGS_PATH)
+  const settings = lost.some(({ entry }) => entry.path === MEMBER_FOLDER.backupSettings.path)
     ? readBackupSettings(folder)
     : undefined
   if (settings?.indexKey !== keys.indexKey || destination === undefined) return

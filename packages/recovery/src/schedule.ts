@@ -13,9 +13,10 @@ import {
   type Timers,
 } from '@bcos-ts/common'
 import { groupRegistryOf, readNodeFiles } from '@bcos-ts/node'
+import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
 import { backUpAll, backUpKeys, type BackupTask, type NodeData } from './back-up.ts'
 import { readBackupSettings } from './backup-settings.ts'
-import { CONFIG_PATH, listFiles } from './folder-files.ts'
+import { listFiles } from './folder-files.ts'
 
 const CHECK_MS = 5000
 const MINUTE_MS = 60_000
@@ -120,13 +121,15 @@ export class BackupSchedule implements Startable {
 
 /** The web console rewrites its files all the time, so they wait for the regular backup. */
 function fingerprintOfFiles(folder: string): string {
-  const files = [...listFiles(folder)].filter(([path]) => !path.startsWith('web-console/'))
+  const files = [...listFiles(folder)].filter(
+    ([path]) => !path.startsWith(`${MEMBER_FOLDER.webConsole.path}/`),
+  )
   return files.map(([path, { size, mtimeMs }]) => `${path} ${size} ${mtimeMs}`).join('\n')
 }
 
 /** It changes with a new group, and with each new or erased document. */
 function fingerprintOfData(folder: string): string {
-  const registry = groupRegistryOf(readNodeFiles(join(folder, CONFIG_PATH)))
+  const registry = groupRegistryOf(readNodeFiles(memberPath(folder, 'config')))
   const timeOf = (id: number) =>
     statSync(join(registry.read(id).dataFolder, 'documents'), { throwIfNoEntry: false })?.mtimeMs
   return registry

@@ -2,7 +2,7 @@
  * Gives an organisation its recovery file and the destination of its backups.
  * @module
  */
-import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isBucketAddress } from '@bcos-ts/chain-data'
@@ -15,9 +15,10 @@ import {
   toHex,
 } from '@bcos-ts/common'
 import { typedPath, withHome } from '@bcos-ts/common/internal'
-import { removeFile, replaceFile } from '@bcos-ts/common/internal/files'
+import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { systemReasonOf } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { backUpKeys, keepCopy } from './back-up.ts'
 import { NO_BACKUP } from './backup-index.ts'
 import {
@@ -26,7 +27,6 @@ import {
   readBackupSettings,
   repositoryOf,
   saveBackupSettings,
-  SETTINGS_PATH,
   updateStatus,
 } from './backup-settings.ts'
 import { type BucketVariables, openDestination, placeWithin } from './destination.ts'
@@ -113,7 +113,7 @@ export async function startBackups(
   clock: Clock,
 ): Promise<void> {
   const { destination } = settings.file
-  const settingsFile = join(folder, SETTINGS_PATH)
+  const settingsFile = memberPath(folder, 'backupSettings')
   const before = existsSync(settingsFile) ? readFileSync(settingsFile) : undefined
   const repository = repositoryOf(settings, clock)
   const former =
@@ -121,7 +121,7 @@ export async function startBackups(
       ? undefined
       : continued && repositoryOf(continued, clock)
   if (!isBucketAddress(destination))
-    makeFolder(placeWithin(destination, folderNameOf(settings.file)))
+    makeDestination(placeWithin(destination, folderNameOf(settings.file)))
   if (former !== undefined) await copyKeys(former, repository)
   try {
     saveBackupSettings(folder, settings)
@@ -241,18 +241,18 @@ export function variablesFor(
 }
 
 /** The folder above must exist. Otherwise its disk may not be mounted, and the backups would go to the disk below. */
-function makeFolder(place: string): void {
+function makeDestination(place: string): void {
   if (!existsSync(dirname(place)))
     throw new DestinationError(place, `${dirname(place)} does not exist, or is not mounted`)
   try {
-    if (!existsSync(place)) mkdirSync(place)
+    if (!existsSync(place)) makeFolder(place)
   } catch (error) {
     throw new DestinationError(place, systemReasonOf(error), error)
   }
 }
 
 async function probe(place: string, variables: BucketVariables | undefined): Promise<void> {
-  if (!isBucketAddress(place)) makeFolder(place)
+  if (!isBucketAddress(place)) makeDestination(place)
   const destination = openDestination(place, variables)
   const bytes = systemRandom.bytes(16)
   const name = `test-${toHex(bytes)}`

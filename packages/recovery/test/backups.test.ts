@@ -100,6 +100,42 @@ describe('a backup', () => {
     ).toEqual([viewing])
   })
 
+  it.each([
+    { approvalRules: [] },
+    { approvalRules: { 2: { people: [] } } },
+    { senders: ['bank'] },
+    { pins: undefined },
+  ])(
+    'keeps and restores the settings of the service when they are damaged by %o',
+    async (change) => {
+      const path = 'service/settings.json'
+      const settings = { senders: [], pins: {}, approvalRules: {}, lostSecrets: [] }
+      const damaged = JSON.stringify({ ...settings, ...change })
+      member.write(path, JSON.stringify(settings))
+      await member.backUp()
+      member.write(path, damaged)
+      await member.backUp()
+      expect(findings()).toContain(`missing or damaged on this machine: ${path}`)
+      await member.recover()
+      expect(JSON.parse(member.read(path))).toEqual(settings)
+      expect(member.read(`${path}.former`)).toBe(damaged)
+
+      const newer = JSON.stringify({ ...settings, lostSecrets: ['a'] })
+      member.write(path, newer)
+      await member.recover()
+      expect(member.read(path)).toBe(newer)
+    },
+  )
+
+  it('restores unknown files, and its only copy of settings that the service refuses', async () => {
+    const paths = ['service/settings.json', 'service/local.txt', 'agent/own', 'node0/data2/own']
+    for (const path of paths) member.write(path, '{"approvalRules":1}')
+    await member.backUp()
+    rmSync(member.machine, { recursive: true })
+    await member.recover()
+    for (const path of paths) expect(member.read(path)).toBe('{"approvalRules":1}')
+  })
+
   it('has the password file of a database, and lets the settings follow it on a new machine', async () => {
     const [settings, secrets] = ['node0/conf/group.9.ini', join(member.root, 'secrets')]
     mkdirSync(secrets)

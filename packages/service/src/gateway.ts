@@ -12,14 +12,14 @@ import { replaceFileAsync } from '@bcos-ts/common/internal/files'
 import { Thread } from '@bcos-ts/common/threads'
 import { DOCUMENT_BYTES_MAX } from '@bcos-ts/protocol/internal/documents'
 import { Client, Documents, httpTransport, type OpenDocument } from '@bcos-ts/sdk'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { localTokenOf, memberPath } from '@bcos-ts/shell/internal'
 import { findGroup } from './business/group-names.ts'
 import type { RunningService, ServiceCall } from './call.ts'
 import { fail } from './errors.ts'
 import type { ServiceInit } from './host.ts'
 import { remoteService } from './local-port.ts'
 import type { ServiceThread, ThreadOwner } from './service-thread.ts'
-import { makePrivateFolder, OWNER_ONLY, placesIn } from './store/files.ts'
+import { makePrivateFolder, OWNER_ONLY } from './store/files.ts'
 
 const WATCH_MS = 5000
 const HANDOVER_MS = 250
@@ -59,7 +59,8 @@ export class ServiceGateway {
 
   /** Keeps a service running that has ever run, so that its unfinished operations continue without a request. */
   watch(): void {
-    const { journal, address } = placesIn(this.#init.folder)
+    const journal = memberPath(this.#init.folder, 'journal')
+    const address = memberPath(this.#init.folder, 'serviceAddress')
     const look = (): void => {
       if (this.#isRemote && !existsSync(address)) this.#drop(this.#service)
       // The next request reports why it does not start.
@@ -95,7 +96,7 @@ export class ServiceGateway {
     announcedBytes: number,
   ): Promise<NonNullable<ServiceCall['upload']>> {
     assertSize(announcedBytes)
-    const { uploads } = placesIn(this.#init.folder)
+    const uploads = memberPath(this.#init.folder, 'uploads')
     const [file, hash] = [join(uploads, randomUUID()), createHash('sha256')]
     async function* counted(): AsyncGenerator<Uint8Array> {
       let size = 0

@@ -6,9 +6,10 @@ import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { readFileSync, rmSync } from 'node:fs'
 import { errorOf, messageOf, plainErrorOf, utf8 } from '@bcos-ts/common'
 import { readBody, sendJson, serveHttp } from '@bcos-ts/secure-link/http'
+import { memberPath } from '@bcos-ts/shell/internal'
 import type { RunningService, ServiceCall } from './call.ts'
 import { ServiceError } from './errors.ts'
-import { placesIn, writeDurably } from './store/files.ts'
+import { writeDurably } from './store/files.ts'
 
 const BODY_BYTES_MAX = 2 ** 24
 /** Far above the longest wait of a request. */
@@ -19,7 +20,7 @@ export async function shareService(
   folder: string,
   service: RunningService,
 ): Promise<RunningService> {
-  const { address: file } = placesIn(folder)
+  const file = memberPath(folder, 'serviceAddress')
   const token = `Bearer ${randomBytes(32).toString('hex')}`
   try {
     const listener = await serveHttp({ host: '127.0.0.1', port: 0 }, async (exchange) => {
@@ -57,7 +58,7 @@ export function remoteService(folder: string, onLost: () => void): RunningServic
     call: ServiceCall,
   ): Promise<{ result?: unknown; error?: Parameters<typeof errorOf>[0] }> => {
     const { port, token }: { port: number; token: string } = JSON.parse(
-      readFileSync(placesIn(folder).address, 'utf8'),
+      readFileSync(memberPath(folder, 'serviceAddress'), 'utf8'),
     )
     const response = await fetch(`http://127.0.0.1:${port}/`, {
       method: 'POST',

@@ -5,6 +5,7 @@
 import { readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { WAIT_SECONDS } from './api/routes.ts'
 import type { Api, Kind, Operation, RouteName } from './api/types.ts'
 import type { Scope } from './business/action.ts'
@@ -27,7 +28,7 @@ import { listMessages } from './operations/messages.ts'
 import { OperationStore } from './operations/operation-store.ts'
 import { type CheckedSubmission, Operations } from './operations/operations.ts'
 import { isKind } from './operations/record.ts'
-import { makePrivateFolder, placesIn } from './store/files.ts'
+import { makePrivateFolder } from './store/files.ts'
 import { below, Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
 
@@ -133,7 +134,7 @@ export class Service {
     init: ServiceInit,
     onFailure: (error: Error) => void,
   ): Promise<Service | undefined> {
-    const journal = await Journal.open(placesIn(init.folder).journal, onFailure)
+    const journal = await Journal.open(memberPath(init.folder, 'journal'), onFailure)
     if (journal === undefined) return undefined
     const connection = new Connection(init, 'websocket')
     try {
@@ -245,7 +246,7 @@ export class Service {
         )
     }
     for (const number of groups) open(number)
-    const { uploads } = placesIn(this.#connection.init.folder)
+    const uploads = memberPath(this.#connection.init.folder, 'uploads')
     makePrivateFolder(uploads)
     for (const file of groups.size > 0
       ? []

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { PassThrough, Writable } from 'node:stream'
 import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
 import { exitCodeOf, Terminal } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/list-payments.ts'
 import { commands, type Desk, ServiceClient } from '../src/internal.ts'
-import { placesIn } from '../src/store/files.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 
 let members: Members
@@ -116,7 +116,7 @@ describe('a command', { concurrent: false }, () => {
   it('says why it has had no effect, and leaves no key behind', async () => {
     expect((await pay('99999')).text).toMatch(/no effect \(the account has only/)
     expect((await pay('1', {}, 'nobody')).text).toContain('is no member')
-    expect(readdirSync(placesIn(folder).commands)).toEqual([])
+    expect(readdirSync(memberPath(folder, 'pendingCommands'))).toEqual([])
   })
 })
 

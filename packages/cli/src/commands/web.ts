@@ -10,7 +10,13 @@ import { connectAgent, filesOf, FOLDER_DEFAULT, urlOfNode } from '@bcos-ts/provi
 import { STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/process-options'
 import { isAddressRange } from '@bcos-ts/secure-link/internal'
 import { newPassword, type Terminal, UsageError } from '@bcos-ts/shell'
-import { type AccessFiles, localTokenOf, readAccess, shownUrl } from '@bcos-ts/shell/internal'
+import {
+  type AccessFiles,
+  localTokenOf,
+  memberPath,
+  readAccess,
+  shownUrl,
+} from '@bcos-ts/shell/internal'
 import {
   addWebToken,
   hasWebUsers,
@@ -322,7 +328,7 @@ function dataFolderOf(folder: string): string | undefined {
   if (existsSync(beside) || !existsSync(folder)) return beside
   try {
     accessSync(folder, constants.W_OK)
-    return join(folder, 'web-console')
+    return memberPath(folder, 'webConsole')
   } catch {
     // The command says where the data are instead.
     return undefined

@@ -1,10 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
 import type { AllianceView } from '@bcos-ts/alliance'
 import { isBcosError, sleep, systemTimers, type Timers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { connectAgent } from './connect-agent.ts'
-import { filesOf } from './settings.ts'
 
 const POLL_MS = 200
 
@@ -40,7 +39,7 @@ async function runsAgent(folder: string, timers: Timers): Promise<boolean> {
 
 function hasAgentProcess(folder: string): boolean {
   try {
-    const pid = Number(readFileSync(join(dirname(filesOf(folder).settings), 'agent.pid'), 'utf8'))
+    const pid = Number(readFileSync(memberPath(folder, 'agentPid'), 'utf8'))
     // After a restart of the machine, the id may belong to another process.
     if (existsSync('/proc/self'))
       return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('settings.json')

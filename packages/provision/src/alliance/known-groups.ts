@@ -3,10 +3,9 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
-import { replaceFile } from '@bcos-ts/common/internal/files'
 import { UsageError } from '@bcos-ts/shell'
+import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 import { connectAgent } from './connect-agent.ts'
 import { readJson } from './settings.ts'
 
@@ -18,7 +17,6 @@ export interface KnownGroup {
   readonly isOwn: boolean
 }
 
-const fileOf = (folder: string): string => join(folder, 'agent', 'groups.json')
 const folded = (name: string): string => name.normalize('NFKC').trim().toLowerCase()
 
 /** An agent that is still reading the log knows only some groups, so no saved name is dropped. */
@@ -29,7 +27,9 @@ function withSaved(folder: string, groups: readonly KnownGroup[]): readonly Know
 
 function savedGroups(folder: string): readonly KnownGroup[] {
   try {
-    const saved = existsSync(fileOf(folder)) ? readJson<readonly KnownGroup[]>(fileOf(folder)) : []
+    const saved = existsSync(memberPath(folder, 'knownGroups'))
+      ? readJson<readonly KnownGroup[]>(memberPath(folder, 'knownGroups'))
+      : []
     return Array.isArray(saved) ? saved : []
   } catch (error) {
     // The agent writes a damaged copy again.
@@ -41,7 +41,8 @@ function savedGroups(folder: string): readonly KnownGroup[] {
 /** Writes the copy if it has changed. */
 export function saveGroups(folder: string, groups: readonly KnownGroup[]): void {
   const text = JSON.stringify(withSaved(folder, groups))
-  if (text !== JSON.stringify(savedGroups(folder))) replaceFile(fileOf(folder), `${text}\n`)
+  if (text !== JSON.stringify(savedGroups(folder)))
+    writeMemberFile(folder, 'knownGroups', `${text}\n`)
 }
 
 /** The groups by rising number: from the agent if it runs, and otherwise from its copy. */

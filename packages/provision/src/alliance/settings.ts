@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { Approvals, Protection } from '@bcos-ts/alliance'
 import { messageOf, textOfFile } from '@bcos-ts/common'
 import { UnreadableFileError } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
 import type { Ports } from '../build-chain/host-list.ts'
 
 /** Ports of an organisation. */
@@ -56,17 +57,15 @@ export interface OrganisationFiles {
 
 /** The paths in the folder of an organisation. */
 export function filesOf(folder: string): OrganisationFiles {
-  const node = join(folder, 'node0')
-  const agent = join(folder, 'agent')
   return {
-    node,
-    config: join(node, 'config.ini'),
-    conf: join(node, 'conf'),
-    settings: join(agent, 'settings.json'),
-    memory: join(agent, 'memory.json'),
-    control: join(agent, 'control.json'),
-    startAll: join(folder, 'start_all.sh'),
-    stopAll: join(folder, 'stop_all.sh'),
+    node: memberPath(folder, 'node'),
+    config: memberPath(folder, 'config'),
+    conf: memberPath(folder, 'conf'),
+    settings: memberPath(folder, 'settings'),
+    memory: memberPath(folder, 'memory'),
+    control: memberPath(folder, 'control'),
+    startAll: memberPath(folder, 'startAll'),
+    stopAll: memberPath(folder, 'stopAll'),
   }
 }
 

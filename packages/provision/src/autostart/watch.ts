@@ -8,13 +8,14 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { every, type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
+import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { runScript } from '../alliance/keys/next-node.ts'
 import { filesOf } from '../alliance/settings.ts'
 
 /** The folders of the processes, and their files with the process id. */
 export const PARTS: readonly (readonly [folder: string, pidFile: string])[] = [
-  ['node0', 'node.pid'],
-  ['agent', 'agent.pid'],
+  [MEMBER_FOLDER.node.path, 'node.pid'],
+  [MEMBER_FOLDER.agent.path, 'agent.pid'],
 ]
 
 const KEY_MANAGER = ['key-manager', 'key-manager.pid'] as const

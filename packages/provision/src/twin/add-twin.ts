@@ -3,12 +3,13 @@
  * @module
  */
 import { cpSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
-import { isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { editTextFile, systemRandom, toHex } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { UsageError } from '@bcos-ts/shell'
+import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 import { startScript } from '../add-node/join-groups.ts'
 import {
   hasTwin,
@@ -51,7 +52,7 @@ export async function addTwin(
     throw new UsageError('--host', `both twins would use ${data}; name another machine`)
   const needsRestart = !hasTwin(first.node)
   if (!existsSync(twinSecretOf(folder)))
-    replaceFile(twinSecretOf(folder), `${toHex(systemRandom.bytes(32))}\n`, 0o600)
+    writeMemberFile(folder, 'twinSecret', `${toHex(systemRandom.bytes(32))}\n`)
   replaceFile(twinFileOf(first.node), `${JSON.stringify({ groups } satisfies TwinFile)}\n`)
   if (needsRestart) {
     saveTwinAddress(folder, { host: firstHost })
@@ -101,7 +102,7 @@ function databasesOf(folder: string): TwinFile & { readonly outside: readonly st
   })
   return {
     groups,
-    outside: [...new Set(files)].filter((file) => !isInside(join(folder, 'node0', 'conf'), file)),
+    outside: [...new Set(files)].filter((file) => !isInside(memberPath(folder, 'conf'), file)),
   }
 }
 

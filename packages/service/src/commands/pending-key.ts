@@ -6,8 +6,9 @@ import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { removeFile } from '@bcos-ts/common/internal/files'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { fail } from '../errors.ts'
-import { createDurably, placesIn } from '../store/files.ts'
+import { createDurably } from '../store/files.ts'
 
 const KEY = /^command-[\da-f-]{36}$/
 
@@ -24,7 +25,7 @@ export const digestOf = (value: unknown): string =>
 
 /** The key is durable when this returns. Throws `CLI_FILE_UNWRITABLE` and `SERVICE_DAMAGED`. */
 export function pendingKey(folder: string, request: unknown): PendingKey {
-  const file = join(placesIn(folder).commands, digestOf(request))
+  const file = join(memberPath(folder, 'pendingCommands'), digestOf(request))
   const fresh = `command-${randomUUID()}`
   // Of two equal commands at the same time, both use the key of the first.
   if (!existsSync(file)) createDurably(file, fresh)
@@ -38,6 +39,6 @@ export function pendingKey(folder: string, request: unknown): PendingKey {
 }
 
 export function hasPendingKeys(folder: string): boolean {
-  const { commands } = placesIn(folder)
+  const commands = memberPath(folder, 'pendingCommands')
   return existsSync(commands) && readdirSync(commands).length > 0
 }

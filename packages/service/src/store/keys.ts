@@ -17,9 +17,10 @@ import {
   readText,
   SUITE_FOLDERS,
 } from '@bcos-ts/shell'
+import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
 import { fail } from '../errors.ts'
 import type { ServiceInit } from '../host.ts'
-import { createDurably, placesIn } from './files.ts'
+import { createDurably } from './files.ts'
 import { hsmSigner } from './hsm-signer.ts'
 
 /** The account that signs unless a request names another. */
@@ -29,28 +30,28 @@ const SECRET_BYTES = 32
 
 export class Keys {
   readonly #init: ServiceInit
-  readonly #places: ReturnType<typeof placesIn>
+  readonly #accounts: string
   readonly #signers = new Map<string, { readonly text: string; readonly account: SigningAccount }>()
   /** Nothing uses a new key before its backup has ended. */
   #creating: Promise<unknown> = Promise.resolve()
 
   constructor(init: ServiceInit) {
     this.#init = init
-    this.#places = placesIn(init.folder)
+    this.#accounts = memberPath(init.folder, 'serviceAccounts')
   }
 
   accountNames(): readonly string[] {
-    return pemFilesIn(this.#places.accounts).map((name) => name.slice(0, -'.pem'.length))
+    return pemFilesIn(this.#accounts).map((name) => name.slice(0, -'.pem'.length))
   }
 
   async account(name: string, suite: CryptoSuite): Promise<SigningAccount> {
     await this.#creating
-    return this.#open(join(this.#places.accounts, `${name}.pem`), suite)
+    return this.#open(join(this.#accounts, `${name}.pem`), suite)
   }
 
   /** The keys of the console without a password, by their addresses. */
   async consoleFiles(suite: CryptoSuite): Promise<ReadonlyMap<string, string>> {
-    const folders = ['../account', 'account', 'accounts'].flatMap((folder) =>
+    const folders = ['../account', 'account', MEMBER_FOLDER.accounts.path].flatMap((folder) =>
       [SUITE_FOLDERS[suite.name], ''].map((inner) => join(this.#init.folder, folder, inner)),
     )
     const found = new Map<string, string>()
@@ -82,16 +83,16 @@ export class Keys {
       // The agent creates `main` too. With this copy first, neither process uses the key before its backup.
       const file = `0x${toHex(suite.address(key.publicKey))}.pem`
       await this.#create(
-        join(this.#init.folder, 'accounts', SUITE_FOLDERS[suite.name], file),
+        join(memberPath(this.#init.folder, 'accounts'), SUITE_FOLDERS[suite.name], file),
         content,
       )
     }
-    await this.#create(join(this.#places.accounts, `${name}.pem`), content)
+    await this.#create(join(this.#accounts, `${name}.pem`), content)
   }
 
   /** The key with which new hidden accounts are opened. */
   async firstViewingKey(): Promise<Uint8Array> {
-    const file = join(this.#places.viewingKeys, 'viewing.pem')
+    const file = memberPath(this.#init.folder, 'viewingKey')
     await this.#create(file, privateKeyToPem(generateAccountKey('secp256k1')))
     return (
       viewingKeyIn(file) ?? fail('SERVICE_DAMAGED', `${file} is no viewing key without a password`)
@@ -100,21 +101,21 @@ export class Keys {
 
   /** All viewing keys in `keys`, by their public keys as hexadecimal digits. */
   viewingKeys(): ReadonlyMap<string, Uint8Array> {
-    const { viewingKeys: folder } = this.#places
+    const folder = memberPath(this.#init.folder, 'keys')
     const keys = pemFilesIn(folder).flatMap((name) => viewingKeyIn(join(folder, name)) ?? [])
     return new Map(keys.map((key) => [toHex(publicViewingKey(key)), key]))
   }
 
   /** Whether the service has run before. Throws `SERVICE_DAMAGED` if only the backup has its secret. */
   async hasSecret(): Promise<boolean> {
-    const { secret: file } = this.#places
+    const file = memberPath(this.#init.folder, 'serviceSecret')
     if (!existsSync(file)) await this.#assertNotLost(file)
     return existsSync(file)
   }
 
   /** From it come the ids and the nonces of all operations. */
   async secret(): Promise<Uint8Array> {
-    const { secret: file } = this.#places
+    const file = memberPath(this.#init.folder, 'serviceSecret')
     await this.#create(file, `${toHex(systemRandom.bytes(SECRET_BYTES))}\n`)
     const text = (await readText(file)).trim()
     return isHex(text, SECRET_BYTES) ? fromHex(text) : fail('SERVICE_DAMAGED', `${file} is damaged`)
@@ -147,7 +148,10 @@ export class Keys {
     const known = this.#signers.get(file)
     if (known?.text === text) return known.account
     const account = isPkcs11Uri(text)
-      ? accountOfSigner(hsmSigner(text, { folder: this.#places.hsmPublicKeys, suite }), suite)
+      ? accountOfSigner(
+          hsmSigner(text, { folder: memberPath(this.#init.folder, 'hsmPublicKeys'), suite }),
+          suite,
+        )
       : accountOf(secretKeyIn(file, suite), suite)
     this.#signers.set(file, { text, account })
     return account

@@ -4,10 +4,11 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { messageOf, textOfFile } from '@bcos-ts/common'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { z } from 'zod'
 import { fail } from '../errors.ts'
 import type { Actor } from '../host.ts'
-import { placesIn, writeDurably } from './files.ts'
+import { writeDurably } from './files.ts'
 
 /** An approval rule. The `id` of a limit is the name of a hidden asset or the address of a token. */
 export interface StoredRule {
@@ -60,18 +61,23 @@ const FORM: z.ZodType<SettingsContent> = z.object({
   lostSecrets: z.array(z.string()),
 })
 
+/** Throws if the service cannot run with this text. Backups and recovery judge the file by it too. */
+export function parseSettings(text: string): SettingsContent {
+  const { data, error } = FORM.safeParse(JSON.parse(text))
+  if (error !== undefined) throw new Error(z.prettifyError(error).replaceAll(/\s+/g, ' '))
+  return data
+}
+
 export class Settings {
   readonly file: string
   #content: SettingsContent = { senders: [], pins: {}, approvalRules: {}, lostSecrets: [] }
 
   /** Only a service that has never run may lack the file, because it could have an approval rule. Throws `SERVICE_DAMAGED`. */
   constructor(folder: string, hasRun: boolean) {
-    this.file = placesIn(folder).settings
+    this.file = memberPath(folder, 'serviceSettings')
     if (!hasRun && !existsSync(this.file)) return
     try {
-      const { data, error } = FORM.safeParse(JSON.parse(textOfFile(readFileSync(this.file))))
-      if (error !== undefined) throw new Error(z.prettifyError(error).replaceAll(/\s+/g, ' '))
-      this.#content = data
+      this.#content = parseSettings(textOfFile(readFileSync(this.file)))
     } catch (error) {
       fail(
         'SERVICE_DAMAGED',

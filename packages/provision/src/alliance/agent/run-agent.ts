@@ -37,7 +37,7 @@ import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { accountOfSigner, Client } from '@bcos-ts/sdk'
 import type { Credentials } from '@bcos-ts/secure-link'
 import { nodeTransport } from '@bcos-ts/shell'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { localTokenOf, writeMemberFile } from '@bcos-ts/shell/internal'
 import { inboxPartsOf } from '../inbox/inbox-parts.ts'
 import { saveKeyCopy } from '../keys/key-copy.ts'
 import { renewIfDue } from '../keys/node-certificates.ts'
@@ -62,7 +62,6 @@ const ADDRESS_CHECK_MS = 5000
 const CERTIFICATE_CHECK_MS = 3_600_000
 const VIEWING_KEY_CHECK_MS = 30_000
 const STATUS_MS = 5000
-const SECRET_MODE = 0o600
 
 export interface RunAgentParts {
   /** Called when the organisation has a new node. The agent must be started again then. */
@@ -202,8 +201,7 @@ function controlServer(
     control,
     catchUp: () => agent.catchUp(),
     random: systemRandom,
-    onListening: (address) =>
-      replaceFile(filesOf(folder).control, `${JSON.stringify(address)}\n`, SECRET_MODE),
+    onListening: (address) => writeMemberFile(folder, 'control', `${JSON.stringify(address)}\n`),
   })
 }
 
@@ -268,7 +266,7 @@ function memoryFile(folder: string): AgentInit['memory'] {
     save: (memory) => {
       // With this file, the node still answers reads when its groups have dropped it.
       if (memory.isMember === false) replaceFile(join(conf, 'former-member'), '')
-      replaceFile(file, `${JSON.stringify(memory)}\n`, SECRET_MODE)
+      writeMemberFile(folder, 'memory', `${JSON.stringify(memory)}\n`)
     },
   }
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 import { type AllianceSettings, filesOf, readJson, readSettings } from '../settings.ts'
 
 const FRESH_MS = 5000
@@ -21,7 +21,7 @@ export const twinFileOf = (nodeFolder: string): string => join(nodeFolder, 'conf
 export const waitingFileOf = (nodeFolder: string): string => join(nodeFolder, 'twin.waiting')
 
 /** Both twins derive their next node key from it. It lies beside the root key, and is as secret. */
-export const twinSecretOf = (folder: string): string => join(folder, 'cert', 'twin.secret')
+export const twinSecretOf = (folder: string): string => memberPath(folder, 'twinSecret')
 
 /** True in the node folders of both twins. */
 export const hasTwin = (nodeFolder: string): boolean => existsSync(twinFileOf(nodeFolder))
@@ -41,5 +41,5 @@ export function saveTwinAddress(
 ): void {
   if (!hasTwin(filesOf(folder).node)) return
   const settings = { ...readSettings(folder), ...address, isLocalHost: false }
-  replaceFile(filesOf(folder).settings, `${JSON.stringify(settings, undefined, 2)}\n`)
+  writeMemberFile(folder, 'settings', `${JSON.stringify(settings, undefined, 2)}\n`)
 }

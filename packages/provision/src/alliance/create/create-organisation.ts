@@ -21,6 +21,7 @@ import { checkInvitation } from '@bcos-ts/alliance/agent'
 import { type Clock, isBcosError, systemTimers } from '@bcos-ts/common'
 import type { BackupRequest } from '@bcos-ts/recovery'
 import { OutputExistsError, UsageError } from '@bcos-ts/shell'
+import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { startScript } from '../../add-node/join-groups.ts'
 import type { PlannedFile } from '../../build-chain/planned-file.ts'
 import { writeChain } from '../../build-chain/write-chain.ts'
@@ -99,7 +100,10 @@ export async function createOrganisation(
   })
   if (origin.kind === 'candidate') {
     onProgress('connecting to the member')
-    const credentials = nodeCredentials((file) => contentOf(files, `node0/conf/${file}`), settings)
+    const credentials = nodeCredentials(
+      (file) => contentOf(files, `${MEMBER_FOLDER.conf.path}/${file}`),
+      settings,
+    )
     const invitation = decodeInvitation(origin.invitation)
     await checkInvitation({ invitation, credentials, timers: systemTimers })
   }

@@ -13,6 +13,7 @@ import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { readNodeFiles } from '@bcos-ts/node'
 import { OutputExistsError, UsageError } from '@bcos-ts/shell'
+import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { startScript } from '../../add-node/join-groups.ts'
 import { isThisMachine } from '../../add-node/neighbours.ts'
 import { readGivenAuthority } from '../../build-chain/given-authority.ts'
@@ -154,7 +155,11 @@ function copyMembership(from: string, to: string, settings: AllianceSettings): v
   const genesis = 'group.1.genesis'
   replaceFile(join(target.conf, genesis), readFileSync(join(source.conf, genesis)))
   const { log } = readJson<AgentMemory>(source.memory)
-  replaceFile(target.memory, `${JSON.stringify({ log, isMember: true })}\n`)
+  replaceFile(
+    target.memory,
+    `${JSON.stringify({ log, isMember: true })}\n`,
+    MEMBER_FOLDER.memory.mode,
+  )
   const { config, node } = readNodeFiles(source.config)
   const authorities = certificatesFromPem(node.ca).map(({ der }) => toHex(der))
   const plan = {

@@ -12,6 +12,7 @@ import {
 } from '@bcos-ts/crypto/certificate'
 import { type Curve, type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
+import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { buildChain, type ChainPlan } from '../../build-chain/build-chain.ts'
 import { extensionsSection, settingsOfAllianceGroup } from '../../build-chain/extensions.ts'
 import {
@@ -78,10 +79,10 @@ export async function planOrganisation(
   return [
     // A candidate receives the genesis file when it is admitted.
     ...own.filter(({ path }) => origin.kind === 'founder' || !path.endsWith('.genesis')),
-    ...keyFile('cert/ca.key', standard),
-    ...keyFile('gmcert/gmca.key', guomi),
+    ...keyFile(MEMBER_FOLDER.rootKey.path, standard),
+    ...keyFile(MEMBER_FOLDER.guomiRootKey.path, guomi),
     ...(given === undefined ? [newViewingKeyFile()] : []),
-    ...within('agent', [
+    ...within(MEMBER_FOLDER.agent.path, [
       dataFile('settings.json', `${JSON.stringify(settings, undefined, 2)}\n`),
       programFile('start.sh', startAgentScript()),
       programFile('stop.sh', stopAgentScript()),

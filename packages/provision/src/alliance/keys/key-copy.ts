@@ -5,13 +5,12 @@
  */
 import { createCipheriv, createHash, hkdfSync } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { concatBytes, fromHex, isBcosError, isHex, systemRandom, toHex } from '@bcos-ts/common'
-import { replaceFile } from '@bcos-ts/common/internal/files'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { sharedSecretOf } from '@bcos-ts/crypto/pkcs11'
+import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 import { rootFileOf } from './root-key.ts'
 
 const POINT_BYTES = 64
@@ -68,7 +67,7 @@ function masked(secret: Uint8Array, mask: Uint8Array): Uint8Array {
 
 /** Where an agent keeps the copy of the key of its node. */
 export function keyCopyFile(folder: string): string {
-  return join(folder, 'agent', 'node-key.copy')
+  return memberPath(folder, 'nodeKeyCopy')
 }
 
 /** Returns the copy. A key in a token has none. */
@@ -78,6 +77,6 @@ export function saveKeyCopy(folder: string, node: EcKeyPair): string | undefined
   )
   const copy =
     node.token === undefined && key.kind === 'ec' ? encryptNodeKey(node, key.publicKey) : undefined
-  replaceFile(keyCopyFile(folder), `${copy ?? ''}\n`, 0o600)
+  writeMemberFile(folder, 'nodeKeyCopy', `${copy ?? ''}\n`)
   return copy
 }

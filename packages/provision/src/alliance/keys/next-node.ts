@@ -15,6 +15,7 @@ import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypt
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { passFirstNodeId } from '@bcos-ts/node/internal'
 import { NodeNotAddedError, UsageError } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
 import { saveKeyCopy } from './key-copy.ts'
 import { rootFileOf } from './root-key.ts'
@@ -31,7 +32,7 @@ function keyNames({ isGuomi }: Suite): readonly [string, ...string[]] {
 }
 
 function nextFolder(folder: string): string {
-  return join(filesOf(folder).conf, 'next')
+  return memberPath(folder, 'nextKeys')
 }
 
 const nextKeyFile = (folder: string, suite: Suite): string =>
@@ -144,7 +145,8 @@ export async function runScript(file: string): Promise<void> {
 
 /** A key manager in the folder keeps running, because the keys of the node need it. */
 export async function stopNodeAndAgent(folder: string): Promise<void> {
-  for (const name of ['agent', 'node0']) await runScript(join(folder, name, 'stop.sh'))
+  for (const name of ['agent', 'node'] as const)
+    await runScript(join(memberPath(folder, name), 'stop.sh'))
 }
 
 /** Puts a recovered key in its place. The key of a next node stays prepared. */

@@ -7,6 +7,7 @@ import { dirname, join, resolve } from 'node:path'
 import { isBcosError, systemClock } from '@bcos-ts/common'
 import { createFile, makeFolder, removeFile } from '@bcos-ts/common/internal/files'
 import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { entriesHere, organisationAt } from '../own-accounts.ts'
 import { type AllianceSettings, FOLDER_DEFAULT, isOrganisation, readSettings } from '../settings.ts'
 
@@ -30,7 +31,7 @@ export interface OwnKeys {
 export function ownKeysOf(given: string | undefined): OwnKeys | undefined {
   const folder = given === undefined ? undefined : firstNodeAt(given)
   if (folder === undefined || !isWritable(folder)) return undefined
-  const hasBackups = (): boolean => existsSync(join(folder, 'agent', 'backup.json'))
+  const hasBackups = (): boolean => existsSync(memberPath(folder, 'backupSettings'))
   const keep = async (file: string): Promise<void> => {
     if (!hasBackups()) return
     // The package takes long to load, and only a new key needs it.
@@ -40,14 +41,14 @@ export function ownKeysOf(given: string | undefined): OwnKeys | undefined {
       throw error
     })
   }
-  const accounts = join(folder, 'accounts')
+  const accounts = memberPath(folder, 'accounts')
   return {
     accounts: hasBackups() || existsSync(accounts) ? accounts : undefined,
     isGuomi: readSettings(folder).isGuomi,
     hasBackups,
     keep,
     keepText: async (name, text) => {
-      const file = join(folder, 'keys', 'web', name)
+      const file = join(memberPath(folder, 'browserKeys'), name)
       makeFolder(dirname(file))
       if (createFile(file, text, 0o600)) await keep(file)
     },

@@ -1,8 +1,8 @@
-import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { readPemText, UnreadableFileError } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
 import type { AllianceSettings } from '../settings.ts'
 
 /** The root key of an organisation, or its certificate. */
@@ -11,7 +11,7 @@ export function rootFileOf(
   { isGuomi }: Pick<AllianceSettings, 'isGuomi'>,
   kind: 'key' | 'crt',
 ): string {
-  return isGuomi ? join(folder, 'gmcert', `gmca.${kind}`) : join(folder, 'cert', `ca.${kind}`)
+  return memberPath(folder, isGuomi ? 'guomiRootKey' : 'rootKey').replace(/key$/, kind)
 }
 
 /** Throws `CLI_FILE_UNREADABLE`, and the errors of a token. */

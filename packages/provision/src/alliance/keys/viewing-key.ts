@@ -3,22 +3,19 @@
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { textOfFile, toHex } from '@bcos-ts/common'
 import { generateAccountKey, privateKeyFromPem, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
 import { type PlannedFile, secretFile } from '../../build-chain/planned-file.ts'
-
-/** In the folder of an organisation. */
-const VIEWING_KEY_FILE = 'keys/viewing.pem'
 
 /** Viewing keys have the same curve in both suites. */
 export function newViewingKeyFile(): PlannedFile {
-  return secretFile(VIEWING_KEY_FILE, privateKeyToPem(generateAccountKey('secp256k1')))
+  return secretFile(MEMBER_FOLDER.viewingKey.path, privateKeyToPem(generateAccountKey('secp256k1')))
 }
 
 /** The public key as 66 hexadecimal digits; `undefined` without the file. Throws when the file is no key. */
 export function publicViewingKeyOf(folder: string): string | undefined {
-  const file = join(folder, VIEWING_KEY_FILE)
+  const file = memberPath(folder, 'viewingKey')
   if (!existsSync(file)) return undefined
   const point = toHex(privateKeyFromPem(textOfFile(readFileSync(file))).publicKey)
   // The compressed form has the parity of y, and then x.

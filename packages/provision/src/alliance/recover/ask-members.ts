@@ -8,6 +8,7 @@ import { isBcosError, sleep, systemTimers } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { UsageError } from '@bcos-ts/shell'
+import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { USUAL_PORTS } from '../create/choose-ports.ts'
 import { contentOf, type OrganisationParts } from '../create/create-organisation.ts'
 import { planOrganisation } from '../create/plan-organisation.ts'
@@ -51,7 +52,10 @@ export async function connectorOf(
     origin: ORIGIN,
   }
   const files = await planOrganisation({ settings, command, nowMs: clock.nowMs() })
-  const credentials = nodeCredentials((file) => contentOf(files, `node0/conf/${file}`), settings)
+  const credentials = nodeCredentials(
+    (file) => contentOf(files, `${MEMBER_FOLDER.conf.path}/${file}`),
+    settings,
+  )
   const suite = isGuomi ? guomiSuite : standardSuite
   return (from) => {
     const target = targetOf(/:\d+$/.test(from) ? from : `${from}:${USUAL_PORTS.reception}`)

@@ -21,11 +21,11 @@ import {
   startBackups,
 } from '@bcos-ts/recovery'
 import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { urlOfNode } from '../../url-of-node.ts'
 import { isWaiting } from '../agent/twin-files.ts'
 import { runScript } from '../keys/next-node.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
-import { MEMBERS_PATH } from './known-members.ts'
 
 /** What the user must keep. */
 export interface BackupsStarted {
@@ -69,8 +69,9 @@ export async function setUpBackups(
     )
   const start = await prepareBackups(folder, settings, request)
   // An agent of an earlier release makes no backups, and does not note the members that a recovery asks.
-  if (existsSync(filesOf(folder).control) && !existsSync(join(folder, MEMBERS_PATH)))
-    for (const script of ['stop.sh', 'start.sh']) await runScript(join(folder, 'agent', script))
+  if (existsSync(filesOf(folder).control) && !existsSync(memberPath(folder, 'knownMembers')))
+    for (const script of ['stop.sh', 'start.sh'])
+      await runScript(join(memberPath(folder, 'agent'), script))
   return start(clock)
 }
 

@@ -10,6 +10,7 @@ import { replaceFile } from '@bcos-ts/common/internal/files'
 import { ecSigner, parseCertificate } from '@bcos-ts/crypto/certificate'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { backUpNewKey } from '@bcos-ts/recovery'
+import { writeMemberFile } from '@bcos-ts/shell/internal'
 import { writeChain } from '../../build-chain/write-chain.ts'
 import { writeNetworkFiles } from '../agent/network-files.ts'
 import { type OrganisationParts, placeOnThisMachine } from '../create/create-organisation.ts'
@@ -72,7 +73,7 @@ export async function recoverFromMember(
     if (!existsSync(genesis)) replaceFile(genesis, found.genesis)
     const { network, memory } = await recovery.read()
     writeNetworkFiles(folder, network, settings)
-    replaceFile(filesOf(folder).memory, `${JSON.stringify(memory)}\n`)
+    writeMemberFile(folder, 'memory', `${JSON.stringify(memory)}\n`)
     return old
   } finally {
     recovery.close()
@@ -120,5 +121,5 @@ async function createFolder(
   )
   replaceFile(join(filesOf(folder).conf, 'group.1.genesis'), genesis)
   if (request.nodeKey !== undefined) nameNextKey(folder, request.nodeKey)
-  replaceFile(filesOf(folder).memory, `${JSON.stringify(memory)}\n`)
+  writeMemberFile(folder, 'memory', `${JSON.stringify(memory)}\n`)
 }

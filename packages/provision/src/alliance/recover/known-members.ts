@@ -3,12 +3,9 @@
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { endpointOf } from '@bcos-ts/alliance'
 import type { AllianceAgent } from '@bcos-ts/alliance/agent'
-import { replaceFile } from '@bcos-ts/common/internal/files'
-
-export const MEMBERS_PATH = 'agent/members.json'
+import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 
 interface KnownMembers {
   /** The length of the log that named them. */
@@ -28,7 +25,7 @@ export function parseKnownMembers(text: string | undefined): KnownMembers {
 }
 
 export function readKnownMembers(folder: string): KnownMembers {
-  const file = join(folder, MEMBERS_PATH)
+  const file = memberPath(folder, 'knownMembers')
   return parseKnownMembers(existsSync(file) ? readFileSync(file, 'utf8') : undefined)
 }
 
@@ -46,8 +43,9 @@ export function saveKnownMembers(
     (before.entries > 0 && String(addresses) === String(before.addresses))
   )
     return
-  replaceFile(
-    join(folder, MEMBERS_PATH),
+  writeMemberFile(
+    folder,
+    'knownMembers',
     `${JSON.stringify({ entries: entries.length, addresses })}\n`,
   )
 }

@@ -20,6 +20,7 @@ import {
   textIn,
 } from '@bcos-ts/recovery'
 import { UsageError } from '@bcos-ts/shell'
+import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
 import { urlOfNode } from '../../url-of-node.ts'
 import type { OrganisationParts } from '../create/create-organisation.ts'
 import { preparedNodeId } from '../keys/next-node.ts'
@@ -27,10 +28,10 @@ import { openCredentials } from '../keys/node-credentials.ts'
 import { rootFileOf } from '../keys/root-key.ts'
 import { type AllianceSettings, filesOf } from '../settings.ts'
 import { askMembers, type MembersAnswer } from './ask-members.ts'
-import { MEMBERS_PATH, parseKnownMembers, readKnownMembers } from './known-members.ts'
+import { parseKnownMembers, readKnownMembers } from './known-members.ts'
 
 /** While this file exists, a recovery has not yet given the node its place again. */
-export const unfinishedFileOf = (folder: string): string => join(folder, 'agent', 'recovering')
+export const unfinishedFileOf = (folder: string): string => memberPath(folder, 'unfinishedRecovery')
 
 export interface Losses {
   readonly settings: AllianceSettings
@@ -75,14 +76,14 @@ export async function findLosses(
   }
   const isGuomi = backup.keys.file.suite === 'guomi'
   await assertOwnFolder(folder, backup, rootFileOf('.', { isGuomi }, 'crt'), files)
-  const settings: AllianceSettings = JSON.parse(await needed('agent/settings.json'))
-  const memory: AgentMemory = JSON.parse((await present('agent/memory.json')) ?? '{}')
+  const settings: AllianceSettings = JSON.parse(await needed(MEMBER_FOLDER.settings.path))
+  const memory: AgentMemory = JSON.parse((await present(MEMBER_FOLDER.memory.path)) ?? '{}')
   const text = await needed(rootFileOf('.', settings, 'key'))
   const root = { keys: openPrivateKey(text), text }
   const isFormerMember = memory.isMember === false
   const known = [
     readKnownMembers(folder),
-    parseKnownMembers(await newestTextIn(backup, MEMBERS_PATH)),
+    parseKnownMembers(await newestTextIn(backup, MEMBER_FOLDER.knownMembers.path)),
   ]
   const all = [...new Set(known.flatMap(({ addresses }) => addresses))]
   const asked = isFormerMember ? [] : from === undefined ? all : [from]
@@ -95,7 +96,7 @@ export async function findLosses(
     (await isKeyUnusable(folder, settings, members))
   return {
     settings,
-    config: await needed('node0/config.ini'),
+    config: await needed(MEMBER_FOLDER.config.path),
     root,
     isMachineLost,
     files,
@@ -119,7 +120,7 @@ async function assertOwnFolder(
   const isOther =
     names.length > 0 &&
     !backup.index.files.some(({ path }) => names.includes(path.split('/')[0] ?? '')) &&
-    !names.includes('web-console')
+    !names.includes(MEMBER_FOLDER.webConsole.path)
   const file = join(folder, certificate)
   const isIntact = existsSync(file) && !lost.some(({ entry }) => entry.path === certificate)
   const own = isIntact ? await textIn(backup, certificate) : undefined

@@ -3,11 +3,11 @@
  * @module
  */
 import { readFileSync, statSync } from 'node:fs'
-import { join } from 'node:path'
 import { editTextFile } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
-import { LAUNCHER, launcherScript } from '../../build-chain/scripts.ts'
+import { writeMemberFile } from '@bcos-ts/shell/internal'
+import { launcherScript } from '../../build-chain/scripts.ts'
 import { placeOnThisMachine } from '../create/create-organisation.ts'
 import { localAddresses } from '../own-address.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
@@ -30,7 +30,7 @@ export function placeAfter(
 /** `command` runs bcos-ts on this machine. */
 export function moveFolder(folder: string, place: Place, command: readonly string[]): void {
   const former = readSettings(folder)
-  const { settings, config } = filesOf(folder)
+  const { config } = filesOf(folder)
   const { host, ports } = place
   const everywhere = host.includes(':') ? '::' : '0.0.0.0'
   const edit = (text: string): string => {
@@ -51,6 +51,6 @@ export function moveFolder(folder: string, place: Place, command: readonly strin
     )
   }
   replaceFile(config, editTextFile(readFileSync(config), edit), statSync(config).mode)
-  replaceFile(settings, `${JSON.stringify({ ...former, ...place }, undefined, 2)}\n`)
-  replaceFile(join(folder, LAUNCHER), launcherScript(command), 0o755)
+  writeMemberFile(folder, 'settings', `${JSON.stringify({ ...former, ...place }, undefined, 2)}\n`)
+  writeMemberFile(folder, 'launcher', launcherScript(command))
 }

@@ -29,6 +29,7 @@ import {
   textIn,
 } from '@bcos-ts/recovery'
 import { UsageError } from '@bcos-ts/shell'
+import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
 import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
 import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node.ts'
@@ -132,7 +133,7 @@ function describeBackup({ index, keys, damaged }: OpenBackup): readonly string[]
 async function usualFolder(backup: OpenBackup): Promise<string> {
   if (isOrganisation('.')) return '.'
   const { folderName = FOLDER_DEFAULT }: { readonly folderName?: string } = JSON.parse(
-    (await textIn(backup, 'agent/backup.json')) ?? '{}',
+    (await textIn(backup, MEMBER_FOLDER.backupSettings.path)) ?? '{}',
   )
   return basename(folderName)
 }
