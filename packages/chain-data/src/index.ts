@@ -1,4 +1,3 @@
-import { publishFile } from '@bcos-ts/common/internal/files'
 /**
  * The stored data of a group beside its rows: backups, snapshots, archives, encryption, votes, reports on differences,
  * replay, the binary log, and the import of a C++ node. Everything works on any storage engine that declares the needed abilities.

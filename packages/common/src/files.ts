@@ -52,7 +52,11 @@ export function syncFile(path: string): void {
 /** {@link syncFile} without blocking. */
 export async function syncFileAsync(path: string): Promise<void> {
   const file = await promises.open(path, FLAGS)
-  await file.sync().finally(() => file.close())
+  try {
+    await file.sync()
+  } finally {
+    await file.close()
+  }
 }
 
 /** A new, renamed or removed name is durable only after its folder was synced. */

@@ -14,6 +14,14 @@ import { type Maintenance, MemberService, type VitalFile } from './member-servic
 import type { ServiceParts } from './service.ts'
 import { until } from './time.ts'
 
+/** Settings with one of these members are valid JSON, but have lost a guard. */
+const WRONG_SHAPES = [
+  { approvalRules: [] },
+  { approvalRules: { 1: { people: [] } } },
+  { senders: ['bank'] },
+  { pins: null },
+]
+
 const DAY_MS = 86_400_000
 const ACTORS: Readonly<Record<Caller, Actor>> = {
   ann: { name: 'ann', credential: 'of ann', isPerson: true },
@@ -158,6 +166,12 @@ export class ApprovalSteps {
         report('approval', `a service without ${file} does not say that it is damaged`, answer)
     }
     if (this.#service.has(file)) throw new Violation('approval', `a service makes a new ${file}`)
+    for (const change of file === 'service/settings.json' ? WRONG_SHAPES : []) {
+      this.#service.damageSettings(change)
+      const answer = await answerOf(this.#send(request, false))
+      if (!answer.startsWith('SERVICE_DAMAGED'))
+        report('approval', `a service accepts settings with ${JSON.stringify(change)}`, answer)
+    }
     await this.#comparePayments()
     this.#service.putBack(file)
   }

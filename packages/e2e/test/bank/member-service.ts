@@ -2,7 +2,7 @@
  * The service of one member, and what happens to its files. The bank has no agents, so this module is the host of the service.
  * @module
  */
-import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Clock, type Timers, toHex } from '@bcos-ts/common'
 import type { Transport } from '@bcos-ts/sdk'
@@ -70,6 +70,13 @@ export class MemberService {
     await this.stop()
     rmSync(join(this.#home, file))
     this.#gateway = this.#start()
+  }
+
+  /** Writes the settings of the last backup with other members. */
+  damageSettings(change: object): void {
+    const file = 'service/settings.json'
+    const intact: object = JSON.parse(readFileSync(join(this.#backup, file), 'utf8'))
+    writeFileSync(join(this.#home, file), JSON.stringify({ ...intact, ...change }))
   }
 
   has(file: VitalFile): boolean {

@@ -5,7 +5,7 @@
 import { messageOf, recordOf } from '@bcos-ts/common'
 import { ClassicLevel } from 'classic-level'
 import { ServiceError } from '../errors.ts'
-import { makeFolder } from './files.ts'
+import { makePrivateFolder } from './files.ts'
 
 const KEYS_AT_ONCE = 1000
 
@@ -44,7 +44,7 @@ export class Journal {
     onFailure: (error: Error) => void,
   ): Promise<Journal | undefined> {
     try {
-      makeFolder(folder)
+      makePrivateFolder(folder)
       const db = new ClassicLevel(folder, { maxOpenFiles: 100, cacheSize: 2 ** 21 })
       await db.open()
       return new Journal(db, onFailure)
