@@ -112,3 +112,14 @@ describe('the file of a list', () => {
     expect(() => read(content)).toThrow(reason)
   })
 })
+
+// In quadratic time, each of these would take many minutes.
+it.each([
+  ['spaces', `a${' '.repeat(500_000)}b\nto,amount`],
+  ['brackets', `${'('.repeat(500_000)}\nto,amount`],
+  ['digits', `a,${'1'.repeat(500_000)}b\nto,amount`],
+  ['columns', `to,amount${',memo'.repeat(30_000)},reference`],
+])('reads a list whose first line has very many %s', (_, top) => {
+  const { rows } = readList('list.csv', Buffer.from(`${top}\nbank-b,5`))
+  expect(rows).toMatchObject([{ to: 'bank-b', amount: '5' }])
+})

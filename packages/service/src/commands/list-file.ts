@@ -24,8 +24,6 @@ const HEADERS: Readonly<Record<Column, RegExp>> = {
   reference:
     /^(?:(?:payment)?ref(?:erence)?|memo|notes?|remarks?|purpose|description|comment|备注|附言|用途|摘要|说明|参考号?)$/,
 }
-/** Such as `Amount (CNY)` or `金额（万元）`. */
-const WITH_UNIT = /^(.*?)\s*(?:[([]([^)\]]*)[)\]]|\/(.*))$/
 
 interface Line {
   readonly line: number
@@ -63,7 +61,7 @@ export function readList(file: string, bytes: Uint8Array): ListFile {
     )
   const titles = lines.slice(0, Math.max(at, 0))
   const payment = titles.find(({ cells }) =>
-    cells.slice(1).some((one) => /^\P{L}*\d\P{L}*$/u.test(one) && !/\d[-/:]\d/.test(one)),
+    cells.slice(1).some((one) => /\d/.test(one) && !/\p{L}|\d[-/:]\d/u.test(one)),
   )
   if (payment !== undefined)
     refuse(`line ${payment.line} may be a payment, and is above the header; move or remove it`)
@@ -72,9 +70,10 @@ export function readList(file: string, bytes: Uint8Array): ListFile {
   if (body.length > ROWS_MAX)
     refuse(`it has ${counted(body.length, 'row')}; a list can have ${counted(ROWS_MAX, 'row')}`)
   const unread = header?.filter((name, index) => name !== '' && columns[index] === undefined) ?? []
+  const indexes = COLUMNS.map((one) => columns.indexOf(one))
   return {
-    rows: body.map((line) => rowOf(line, { columns, header, delimiter })),
-    unit: unitIn(header?.[columns.indexOf('amount')]),
+    rows: body.map((line) => rowOf(line, { columns, indexes, header, delimiter })),
+    unit: splitUnit(header?.[columns.indexOf('amount')] ?? '').unit,
     notes: [
       ...titles.map(({ line }) => `Line ${line} is above the header, and is not read.`),
       ...unread.map((name) => `The column "${name}" is not read.`),
@@ -141,8 +140,9 @@ function unwrapped(cell: string): string {
 }
 
 function columnOf(header: string): Column | undefined {
-  const text = header.normalize('NFKC').trim()
-  const name = (WITH_UNIT.exec(text)?.[1] ?? text).toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, '')
+  const name = splitUnit(header)
+    .name.toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]/gu, '')
   return COLUMNS.find((one) => HEADERS[one].test(name))
 }
 
@@ -150,16 +150,22 @@ const isNamed = (name: string): boolean => columnOf(name) === 'reference' && /re
 
 /** Beside a column that is named as the reference, one with remarks is not read. */
 function columnsOf(header: readonly string[]): readonly (Column | undefined)[] {
+  const hasNamed = header.some(isNamed)
   return header.map((name) =>
-    columnOf(name) === 'reference' && !isNamed(name) && header.some(isNamed)
-      ? undefined
-      : columnOf(name),
+    columnOf(name) === 'reference' && !isNamed(name) && hasNamed ? undefined : columnOf(name),
   )
 }
 
-function unitIn(header = ''): string | undefined {
-  const [, , inBrackets, afterSlash] = WITH_UNIT.exec(header.normalize('NFKC')) ?? []
-  return inBrackets ?? afterSlash
+/** Splits a header such as `Amount (CNY)`, `金额（万元）` or `金额/元`. A single pattern would take quadratic time for a long cell. */
+function splitUnit(header: string): { readonly name: string; readonly unit?: string | undefined } {
+  const text = header.normalize('NFKC').trim()
+  const beforeClosing = /[)\]]$/.test(text) ? text.split(/[)\]]/).at(-2) : undefined
+  const inBrackets = /[([](.*)/s.exec(beforeClosing ?? '')?.[1]
+  const bracket = inBrackets === undefined ? text.length : text.length - inBrackets.length - 2
+  const slash = text.slice(0, bracket).indexOf('/', text.lastIndexOf('\n'))
+  const name = text.slice(0, slash < 0 ? bracket : slash).trimEnd()
+  if (name.includes('\n')) return { name: text }
+  return { name, unit: slash < 0 ? inBrackets : text.slice(slash + 1) }
 }
 
 function isHeader(cells: readonly string[]): boolean {
@@ -169,22 +175,24 @@ function isHeader(cells: readonly string[]): boolean {
 
 interface Layout {
   readonly columns: readonly (Column | undefined)[]
+  /** Where each of {@link COLUMNS} is in a row. */
+  readonly indexes: readonly number[]
   readonly header: readonly string[] | undefined
   readonly delimiter: string
 }
 
 function rowOf({ line, cells }: Line, layout: Layout): ListRow {
-  const [to = '', amount = '', asset = '', reference = ''] = COLUMNS.map(
-    (one) => cells[layout.columns.indexOf(one)],
+  const [to = '', amount = '', asset = '', reference = ''] = layout.indexes.map(
+    (index) => cells[index],
   )
   return { line, to, amount, asset, reference, damage: damageOf(cells, layout) }
 }
 
 function damageOf(
   cells: readonly string[],
-  { columns, header, delimiter }: Layout,
+  { columns, indexes, header, delimiter }: Layout,
 ): string | undefined {
-  const at = columns.indexOf('amount')
+  const at = indexes[COLUMNS.indexOf('amount')] ?? -1
   const pair = cells.slice(at, at + 2).join(delimiter)
   const isShifted = cells.length !== header?.length || header[at + 1] === ''
   const split = isShifted ? /\d[,，]\d{1,3}(?:\.\d+)?$/ : /^\D*\d{1,3}[,，]\d{3}\.\d\d?$/

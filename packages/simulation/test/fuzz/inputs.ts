@@ -184,7 +184,8 @@ function lockOf(block: Uint8Array): LockProof {
 }
 
 /** Those that a parser takes as they are: a change to one of them gets further than one to a stranger. */
-export function goodInputs({ kind, read }: Parser, corpus: Corpus): readonly Uint8Array[] {
+export function goodInputs({ kind, read, samples }: Parser, corpus: Corpus): readonly Uint8Array[] {
+  if (samples !== undefined) return samples
   return corpus[kind].filter((input) => {
     try {
       read(input)

@@ -31,15 +31,20 @@ import { decodeManifest } from '@bcos-ts/protocol/internal/documents'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { channelReader } from './channel-client.ts'
+import { MEMBER_PARSERS } from './member-parsers.ts'
 
 export interface Parser {
   readonly name: string
   /** Which inputs are worth changing. */
   readonly kind: 'bytes' | 'json' | 'ini' | 'pem'
+  /** Valid inputs, for a format that no recording has. */
+  readonly samples?: readonly Uint8Array[]
   /** Returns, or throws a typed error. */
   readonly read: (bytes: Uint8Array) => unknown
   /** How often its turn comes in a long run: those that read in a microsecond get more. @default 10 */
   readonly turns?: number
+  /** A long run reports an input that takes longer. @default 250 */
+  readonly slowMs?: number
 }
 
 const named = (type: string) => ({ name: '', type })
@@ -150,4 +155,5 @@ export const PARSERS: readonly Parser[] = [
   { name: 'certificate', kind: 'bytes', read: (bytes) => parseCertificate(bytes) },
   { name: 'PEM', kind: 'pem', read: text(certificatesFromPem) },
   { name: 'key file', kind: 'pem', read: text(privateKeyFromPem) },
+  ...MEMBER_PARSERS,
 ]

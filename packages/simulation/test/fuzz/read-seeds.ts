@@ -5,7 +5,7 @@
 import { argv, cpuUsage, memoryUsage } from 'node:process'
 import { toHex } from '@bcos-ts/common'
 import type { FromReader } from './messages.ts'
-import { readOnce } from './reading.ts'
+import { parserOf, readOnce } from './reading.ts'
 
 /** Reading takes microseconds; who takes so long for 64 KB can be made to hold up a node. */
 const SLOW_MS = 250
@@ -41,5 +41,5 @@ async function slowness(seed: number): Promise<string | undefined> {
   await readOnce(seed)
   const { user, system } = cpuUsage(before)
   const ms = Math.round((user + system) / 1000)
-  return ms > SLOW_MS ? `took ${ms} ms` : undefined
+  return ms > (parserOf(seed).slowMs ?? SLOW_MS) ? `took ${ms} ms` : undefined
 }

@@ -20,7 +20,7 @@ export interface Reading {
 
 const turns = PARSERS.flatMap((parser) => Array.from({ length: parser.turns ?? 10 }, () => parser))
 
-function parserOf(seed: number): Parser {
+export function parserOf(seed: number): Parser {
   const parser = turns[seed % turns.length]
   if (parser === undefined) throw new RangeError(`${seed} is no seed`)
   return parser
