@@ -4,7 +4,6 @@
  * @module
  */
 /// <reference types="node" preserve="true" />
-import { randomBytes } from 'node:crypto'
 import {
   closeSync,
   existsSync,
@@ -22,6 +21,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { toHex } from './bytes.ts'
+import { systemRandom } from './random.ts'
 import { recordOf } from './record.ts'
 
 export { describeDenial, isDenied } from './denied-permission.ts'
@@ -217,7 +218,7 @@ function writeNew(path: string, content: Content, mode: number, former?: Stats):
 /** Each writer has its own draft, so that none publishes the unfinished one of another. */
 function draftOf(path: string): string {
   const name = basename(path).slice(0, DRAFT_NAME_MAX)
-  return join(dirname(path), `${name}.${randomBytes(4).toString('hex')}.new`)
+  return join(dirname(path), `${name}.${toHex(systemRandom.bytes(4))}.new`)
 }
 
 /** The umask of root must not take the file away from a node that reads it as another user. */

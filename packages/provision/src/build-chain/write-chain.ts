@@ -1,10 +1,17 @@
-import { lstat, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { lstat, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import { makeFolderAsync, moveFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
+import {
+  makeFolderAsync,
+  moveFileAsync,
+  syncFileAsync,
+  syncFolderAsync,
+} from '@bcos-ts/common/internal/files'
 import { OutputExistsError, systemCodeOf } from '@bcos-ts/shell'
 import { unwritable } from '@bcos-ts/shell/internal'
 import type { ChainPlan } from './build-chain.ts'
+
+const SYNCS_AT_ONCE = 32
 
 /**
  * Writes a planned chain into a new folder. Everything is created in a temporary folder next to it and renamed at the
@@ -59,14 +66,24 @@ async function refuseExisting(target: string, shown: string): Promise<void> {
 }
 
 async function writeFiles(files: ChainPlan['files'], folder: string): Promise<void> {
-  const folders = new Set<string>()
+  const folders = new Set([folder])
   for (const { path, content, mode } of files) {
     const file = join(folder, path)
-    if (!folders.has(dirname(file))) {
-      await makeFolderAsync(dirname(file)).catch(unwritable(file))
-      folders.add(dirname(file))
-    }
-    await writeFile(file, content, { mode, flag: 'wx', flush: true }).catch(unwritable(file))
+    await mkdir(dirname(file), { recursive: true }).catch(unwritable(file))
+    await writeFile(file, content, { mode, flag: 'wx' }).catch(unwritable(file))
+    for (let above = dirname(file); !folders.has(above); above = dirname(above)) folders.add(above)
   }
-  for (const one of folders) await syncFolderAsync(one).catch(unwritable(one))
+  // A disk commits syncs together if they arrive together.
+  const syncs = [
+    ...files.map(
+      ({ path }) =>
+        () =>
+          syncFileAsync(join(folder, path)),
+    ),
+    ...Array.from(folders, (one) => () => syncFolderAsync(one)),
+  ]
+  while (syncs.length > 0)
+    await Promise.all(syncs.splice(0, SYNCS_AT_ONCE).map((sync) => sync())).catch(
+      unwritable(folder),
+    )
 }
