@@ -32,7 +32,7 @@ export {
 } from './difference/compare-data.ts'
 export { differenceKeeper, readDifference } from './difference/difference-file.ts'
 export { whyNoRoom } from './disk-room.ts'
-export { publishFile, replaceFile } from './durable-file.ts'
+export { publishFile, replaceFile } from '@bcos-ts/common/internal/files'
 export {
   createDataEncryption,
   type DataEncryption,

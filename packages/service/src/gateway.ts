@@ -5,21 +5,21 @@
  */
 import { Buffer } from 'node:buffer'
 import { createHash, randomUUID } from 'node:crypto'
-import { existsSync, rmSync } from 'node:fs'
-import { writeFile } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { every, isBcosError, recordOf, sleep, systemTimers } from '@bcos-ts/common'
+import { replaceFileAsync } from '@bcos-ts/common/internal/files'
 import { Thread } from '@bcos-ts/common/threads'
 import { DOCUMENT_BYTES_MAX } from '@bcos-ts/protocol/internal/documents'
 import { Client, Documents, httpTransport, type OpenDocument } from '@bcos-ts/sdk'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { localTokenOf, memberPath } from '@bcos-ts/shell/internal'
 import { findGroup } from './business/group-names.ts'
 import type { RunningService, ServiceCall } from './call.ts'
 import { fail } from './errors.ts'
 import type { ServiceInit } from './host.ts'
 import { remoteService } from './local-port.ts'
 import type { ServiceThread, ThreadOwner } from './service-thread.ts'
-import { makeFolder, OWNER_ONLY, placesIn } from './store/files.ts'
+import { makePrivateFolder, OWNER_ONLY } from './store/files.ts'
 
 const WATCH_MS = 5000
 const HANDOVER_MS = 250
@@ -59,7 +59,8 @@ export class ServiceGateway {
 
   /** Keeps a service running that has ever run, so that its unfinished operations continue without a request. */
   watch(): void {
-    const { journal, address } = placesIn(this.#init.folder)
+    const journal = memberPath(this.#init.folder, 'journal')
+    const address = memberPath(this.#init.folder, 'serviceAddress')
     const look = (): void => {
       if (this.#isRemote && !existsSync(address)) this.#drop(this.#service)
       // The next request reports why it does not start.
@@ -95,7 +96,7 @@ export class ServiceGateway {
     announcedBytes: number,
   ): Promise<NonNullable<ServiceCall['upload']>> {
     assertSize(announcedBytes)
-    const { uploads } = placesIn(this.#init.folder)
+    const uploads = memberPath(this.#init.folder, 'uploads')
     const [file, hash] = [join(uploads, randomUUID()), createHash('sha256')]
     async function* counted(): AsyncGenerator<Uint8Array> {
       let size = 0
@@ -106,13 +107,8 @@ export class ServiceGateway {
         yield piece
       }
     }
-    try {
-      makeFolder(uploads)
-      await writeFile(file, counted(), { mode: OWNER_ONLY, flush: true })
-    } catch (error) {
-      rmSync(file, { force: true })
-      throw error
-    }
+    makePrivateFolder(uploads)
+    await replaceFileAsync(file, counted(), OWNER_ONLY)
     return { file, digest: hash.digest('hex') }
   }
 

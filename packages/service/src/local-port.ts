@@ -7,9 +7,10 @@ import { readFileSync, rmSync } from 'node:fs'
 import { errorOf, messageOf, type PlainError, plainErrorOf, recordOf } from '@bcos-ts/common'
 import { callLoopback } from '@bcos-ts/common/internal'
 import { serveLoopback } from '@bcos-ts/secure-link/internal'
+import { memberPath } from '@bcos-ts/shell/internal'
 import type { RunningService, ServiceCall } from './call.ts'
 import { ServiceError } from './errors.ts'
-import { placesIn, writeDurably } from './store/files.ts'
+import { writeDurably } from './store/files.ts'
 
 const BODY_BYTES_MAX = 2 ** 24
 
@@ -18,7 +19,7 @@ export async function shareService(
   folder: string,
   service: RunningService,
 ): Promise<RunningService> {
-  const { address: file } = placesIn(folder)
+  const file = memberPath(folder, 'serviceAddress')
   const token = `Bearer ${randomBytes(32).toString('hex')}`
   try {
     const listener = await serveLoopback({
@@ -53,7 +54,7 @@ export async function shareService(
 export function remoteService(folder: string, onLost: () => void): RunningService {
   const post = async (call: ServiceCall): Promise<{ result?: unknown; error?: PlainError }> => {
     const { port, token }: { port: number; token: string } = JSON.parse(
-      readFileSync(placesIn(folder).address, 'utf8'),
+      readFileSync(memberPath(folder, 'serviceAddress'), 'utf8'),
     )
     const target = { url: `http://127.0.0.1:${port}/`, authorization: token }
     const { status, body } = await callLoopback(target, call)

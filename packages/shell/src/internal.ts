@@ -4,6 +4,8 @@
  */
 export { shownUrl } from '@bcos-ts/sdk/internal'
 export { type AccessFiles, localTokenOf, readAccess, readAuthority } from './access-files.ts'
+export { unwritable } from './files.ts'
 export { keepOwners } from './keep-owners.ts'
+export { kindOfMemberPath, MEMBER_FOLDER, memberPath, writeMemberFile } from './member-folder.ts'
 export { tokenFileOf } from './token-file.ts'
 export { askPassword } from './password.ts'

@@ -1,13 +1,17 @@
-import { lstat, mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises'
+import { lstat, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import {
-  OutputExistsError,
-  systemCodeOf,
-  systemReasonOf,
-  UnwritableFileError,
-} from '@bcos-ts/shell'
+  makeFolderAsync,
+  moveFileAsync,
+  syncFileAsync,
+  syncFolderAsync,
+} from '@bcos-ts/common/internal/files'
+import { OutputExistsError, systemCodeOf } from '@bcos-ts/shell'
+import { unwritable } from '@bcos-ts/shell/internal'
 import type { ChainPlan } from './build-chain.ts'
+
+const SYNCS_AT_ONCE = 32
 
 /**
  * Writes a planned chain into a new folder. Everything is created in a temporary folder next to it and renamed at the
@@ -22,7 +26,7 @@ export async function writeChain(
   await refuseExisting(target, folder)
   const parent = dirname(target)
   // The topmost created folder, removed after a failure.
-  const madeParent = await mkdir(parent, { recursive: true }).catch(unwritable(folder))
+  const madeParent = await makeFolderAsync(parent).catch(unwritable(folder))
   try {
     await makeAndMove(files, { parent, target, shown: folder })
   } catch (error) {
@@ -47,7 +51,7 @@ async function makeAndMove(files: ChainPlan['files'], to: Destination): Promise<
     await writeFiles(files, made)
     // Renaming would replace an empty folder that was created in the meantime.
     await refuseExisting(target, shown)
-    await rename(made, target).catch(unwritable(shown))
+    await moveFileAsync(made, target).catch(unwritable(shown))
   } finally {
     await rm(workshop, { recursive: true, force: true })
   }
@@ -62,19 +66,24 @@ async function refuseExisting(target: string, shown: string): Promise<void> {
 }
 
 async function writeFiles(files: ChainPlan['files'], folder: string): Promise<void> {
-  const folders = new Set<string>()
+  const folders = new Set([folder])
   for (const { path, content, mode } of files) {
     const file = join(folder, path)
-    if (!folders.has(dirname(file))) {
-      await mkdir(dirname(file), { recursive: true }).catch(unwritable(file))
-      folders.add(dirname(file))
-    }
+    await mkdir(dirname(file), { recursive: true }).catch(unwritable(file))
     await writeFile(file, content, { mode, flag: 'wx' }).catch(unwritable(file))
+    for (let above = dirname(file); !folders.has(above); above = dirname(above)) folders.add(above)
   }
-}
-
-function unwritable(file: string): (error: unknown) => never {
-  return (error) => {
-    throw new UnwritableFileError(file, systemReasonOf(error), error)
-  }
+  // A disk commits syncs together if they arrive together.
+  const syncs = [
+    ...files.map(
+      ({ path }) =>
+        () =>
+          syncFileAsync(join(folder, path)),
+    ),
+    ...Array.from(folders, (one) => () => syncFolderAsync(one)),
+  ]
+  while (syncs.length > 0)
+    await Promise.all(syncs.splice(0, SYNCS_AT_ONCE).map((sync) => sync())).catch(
+      unwritable(folder),
+    )
 }

@@ -3,24 +3,29 @@
  * @module
  */
 import { cpSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
-import { isAbsolute, join, relative, resolve, sep } from 'node:path'
-import { replaceFile } from '@bcos-ts/chain-data'
+import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { editTextFile, systemRandom, toHex } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { UsageError } from '@bcos-ts/shell'
+import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 import { startScript } from '../add-node/join-groups.ts'
-import type { OrganisationParts } from '../alliance/create-organisation.ts'
-import { type AddedNode, type FurtherNodeRequest, planSite } from '../alliance/further-node.ts'
-import { runScript } from '../alliance/next-node.ts'
-import { type AllianceSettings, filesOf, readSettings } from '../alliance/settings.ts'
 import {
   hasTwin,
   saveTwinAddress,
   type TwinFile,
   twinFileOf,
   twinSecretOf,
-} from '../alliance/twin-files.ts'
+} from '../alliance/agent/twin-files.ts'
+import type { OrganisationParts } from '../alliance/create/create-organisation.ts'
+import {
+  type AddedNode,
+  type FurtherNodeRequest,
+  planSite,
+} from '../alliance/create/further-node.ts'
+import { runScript } from '../alliance/keys/next-node.ts'
+import { type AllianceSettings, filesOf, readSettings } from '../alliance/settings.ts'
 
 /** What belongs to the processes of one site. */
 const LOCAL =
@@ -47,7 +52,7 @@ export async function addTwin(
     throw new UsageError('--host', `both twins would use ${data}; name another machine`)
   const needsRestart = !hasTwin(first.node)
   if (!existsSync(twinSecretOf(folder)))
-    replaceFile(twinSecretOf(folder), `${toHex(systemRandom.bytes(32))}\n`, 0o600)
+    writeMemberFile(folder, 'twinSecret', `${toHex(systemRandom.bytes(32))}\n`)
   replaceFile(twinFileOf(first.node), `${JSON.stringify({ groups } satisfies TwinFile)}\n`)
   if (needsRestart) {
     saveTwinAddress(folder, { host: firstHost })
@@ -97,7 +102,7 @@ function databasesOf(folder: string): TwinFile & { readonly outside: readonly st
   })
   return {
     groups,
-    outside: [...new Set(files)].filter((file) => !isInside(join(folder, 'node0', 'conf'), file)),
+    outside: [...new Set(files)].filter((file) => !isInside(memberPath(folder, 'conf'), file)),
   }
 }
 

@@ -1,0 +1,226 @@
+/**
+ * The operations of one group in the journal (protocol/service §3).
+ *
+ * LevelDB rewrites the values of random keys again and again. So only the time of an operation is stored under its id, and all
+ * other keys begin with a time or a position in the chain.
+ * @module
+ */
+import { rmSync } from 'node:fs'
+import type { Clock } from '@bcos-ts/common'
+import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
+import { IdFilter } from './id-filter.ts'
+import { isFinished, type OperationRecord } from './record.ts'
+
+/** Where a transaction is in the chain. */
+export interface Position {
+  readonly hash: string
+  readonly block: number
+  readonly index: number
+}
+
+/** Gets `undefined` if the outcome could not be stored. */
+type Listener = (finished: OperationRecord | undefined) => void
+
+export class OperationStore {
+  readonly #journal: Journal
+  readonly #group: number
+  readonly #clock: Clock
+  /** The operations whose outcome is unknown, the oldest first. */
+  readonly #unfinished = new Map<string, OperationRecord>()
+  readonly #ids = new IdFilter(() => this.#allIds())
+  readonly #counts = new Map<string, number>()
+  readonly #waiters = new Map<string, Set<Listener>>()
+  #endedMs = 0
+
+  private constructor(journal: Journal, group: number, clock: Clock) {
+    this.#journal = journal
+    this.#group = group
+    this.#clock = clock
+  }
+
+  static async open(journal: Journal, group: number, clock: Clock): Promise<OperationStore> {
+    const store = new OperationStore(journal, group, clock)
+    for await (const [, id] of journal.entries(below(`unfinished/${group}/`))) {
+      const record = store.get(id)
+      if (record !== undefined) store.#note(record)
+    }
+    store.#endedMs = Number(journal.get(`lastEnded/${group}`) ?? 0)
+    return store
+  }
+
+  get(id: string): OperationRecord | undefined {
+    const known = this.#unfinished.get(id)
+    if (known !== undefined || this.#ids.isAbsent(id)) return known
+    const time = this.#journal.get(`time/${this.#group}/${id}`)
+    const text = time && this.#journal.get(`list/${this.#place({ id, timeMs: Number(time) })}`)
+    if (text !== undefined) return JSON.parse(text)
+    // The journal has closed, or its next write reports the failure.
+    this.#ids.noteMiss().catch(() => {})
+    return undefined
+  }
+
+  /** It reads no disk. */
+  getUnfinished(id: string): OperationRecord | undefined {
+    return this.#unfinished.get(id)
+  }
+
+  unfinished(): readonly OperationRecord[] {
+    return [...this.#unfinished.values()]
+  }
+
+  unfinishedOf(user: string): number {
+    return this.#counts.get(user) ?? 0
+  }
+
+  /** Whether the journal has the outcome of this transaction. */
+  knows(position: Position): boolean {
+    return this.#journal.get(`transaction/${this.#inChain(position)}`) === position.hash
+  }
+
+  /** Stores an operation, and the transaction that has just got its outcome. Resolves when that is durable. */
+  save(record: OperationRecord, position?: Position): Promise<void> {
+    const { id, payload } = record
+    const before = this.get(id)
+    const isOver = isFinished(record)
+    const kept = payload?.arguments && { arguments: payload.arguments }
+    const stored = isOver
+      ? { ...record, raw: undefined, signers: undefined, rule: undefined, payload: kept }
+      : record
+    const changes: Change[] = [
+      ...this.#listed(record, before),
+      [`list/${this.#place(record)}`, JSON.stringify(stored)],
+    ]
+    this.#count(before, -1n)
+    this.#count(record, 1n)
+    if (position !== undefined)
+      changes.push([`transaction/${this.#inChain(position)}`, position.hash])
+    if (isOver)
+      changes.push(
+        ...(position === undefined
+          ? this.#ended(id)
+          : [[`committed/${this.#inChain(position)}`, id] as const]),
+      )
+    this.#note(record)
+    this.#ids.add(id)
+    const saved = this.#journal.write(changes)
+    const upload = before?.payload?.upload
+    if (isOver)
+      saved.then(
+        () => this.#release(id, stored, upload),
+        () => this.#release(id, undefined, undefined),
+      )
+    return saved
+  }
+
+  /** Shows why an operation waits. That is not worth a write. */
+  noteProblem(id: string, problem: OperationRecord['problem']): void {
+    const record = this.#unfinished.get(id)
+    if (record !== undefined) this.#unfinished.set(id, { ...record, problem })
+  }
+
+  /** Resolves when all that was saved is durable. */
+  durable(): Promise<void> {
+    return this.#journal.write([])
+  }
+
+  /** Calls the listener once, when the operation has a durable outcome. Returns a function that cancels this. */
+  whenFinished(id: string, listener: Listener): () => void {
+    const waiters = this.#waiters.get(id) ?? new Set()
+    this.#waiters.set(id, waiters.add(listener))
+    return () => void (waiters.delete(listener) && waiters.size === 0 && this.#waiters.delete(id))
+  }
+
+  /**
+   * Operations with their places in a list: `list` by the time of the request, `committed` by the position of the transaction, and
+   * `ended`, for those without one, by the time of the outcome.
+   */
+  async *list(
+    name: 'list' | 'committed' | 'ended',
+    { gt = '', lt = '~', ...range }: Partial<KeyRange>,
+  ): AsyncGenerator<readonly [place: string, record: OperationRecord]> {
+    const prefix = `${name}/${this.#group}/`
+    for await (const [key, value] of this.#journal.entries({
+      ...range,
+      gt: prefix + gt,
+      lt: prefix + lt,
+    })) {
+      const record = this.get(name === 'list' ? key.slice(prefix.length + padded(0).length) : value)
+      if (record !== undefined) yield [key.slice(prefix.length), record]
+    }
+  }
+
+  /** A number that is stored beside the operations. */
+  counter(name: string): bigint {
+    return BigInt(this.#journal.get(`counter/${this.#group}/${name}`) ?? 0)
+  }
+
+  setCounter(name: string, value: bigint | number): void {
+    void this.#journal.write([[`counter/${this.#group}/${name}`, String(value)]])
+  }
+
+  /** The place of the latest operation in the list `ended`. */
+  get lastEnded(): number {
+    return this.#endedMs
+  }
+
+  #count(record: OperationRecord | undefined, sign: bigint): void {
+    if (record?.counted === undefined || (isFinished(record) && record.state !== 'succeeded'))
+      return
+    const { counter, units } = record.counted
+    this.setCounter(counter, this.counter(counter) + sign * BigInt(units))
+  }
+
+  async *#allIds(): AsyncGenerator<readonly string[]> {
+    const prefix = `time/${this.#group}/`
+    for await (const keys of this.#journal.keys(below(prefix)))
+      yield keys.map((key) => key.slice(prefix.length))
+  }
+
+  #place({ timeMs, id }: Pick<OperationRecord, 'timeMs' | 'id'>): string {
+    return `${this.#group}/${padded(timeMs)}${id}`
+  }
+
+  #inChain({ block, index }: Position): string {
+    return `${this.#group}/${padded(block)}${padded(index)}`
+  }
+
+  /** The changes of the time of an operation, and of the list of the unfinished ones. */
+  #listed(record: OperationRecord, before: OperationRecord | undefined): readonly Change[] {
+    const [{ id }, isOver] = [record, isFinished(record)]
+    const unfinished: Change = [`unfinished/${this.#place(record)}`, isOver ? undefined : id]
+    if (before?.timeMs === record.timeMs) return isOver || isFinished(before) ? [unfinished] : []
+    const former =
+      before === undefined
+        ? []
+        : ['list', 'unfinished'].map((name): Change => [
+            `${name}/${this.#place(before)}`,
+            undefined,
+          ])
+    return [...former, [`time/${this.#group}/${id}`, String(record.timeMs)], unfinished]
+  }
+
+  /** Times are the places, so that a position in this list stays valid with a new journal. */
+  #ended(id: string): readonly Change[] {
+    this.#endedMs = Math.max(this.#endedMs + 1, Math.floor(this.#clock.nowMs()))
+    return [
+      [`ended/${this.#group}/${padded(this.#endedMs)}`, id],
+      [`lastEnded/${this.#group}`, String(this.#endedMs)],
+    ]
+  }
+
+  #note(record: OperationRecord): void {
+    const count = (user: string, change: number) =>
+      this.#counts.set(user, this.unfinishedOf(user) + change)
+    const before = this.#unfinished.get(record.id)
+    if (before !== undefined) count(before.requestedBy, -1)
+    if (isFinished(record)) return void this.#unfinished.delete(record.id)
+    count(record.requestedBy, 1)
+    this.#unfinished.set(record.id, record)
+  }
+
+  #release(id: string, record: OperationRecord | undefined, upload: string | undefined): void {
+    if (upload !== undefined) rmSync(upload, { force: true })
+    for (const listener of this.#waiters.get(id) ?? []) listener(record)
+    this.#waiters.delete(id)
+  }
+}
