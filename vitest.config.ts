@@ -1,7 +1,7 @@
 import { devNull } from 'node:os'
 import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
-import { HANG_MS } from './packages/common/test/until.ts'
+import { HANG_MS } from './packages/common/src/testing/until.ts'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
 import { findCompilerCache } from './scripts/test-run/compiler-cache.ts'
 import { RecordedPasses } from './scripts/test-run/recorded-passes.ts'

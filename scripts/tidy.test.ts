@@ -186,9 +186,9 @@ const PURE: ReadonlySet<string> = new Set([
   'light-client',
 ])
 
-/** The entries of `common` for threads and files are only for Node.js. */
+/** The entries of `common` for threads, files and loopback calls are only for Node.js. */
 const isPure = (name: string, from: string): boolean =>
-  PURE.has(name) && !/^common node:(?:worker_threads|os|fs|path)$/.test(`${name} ${from}`)
+  PURE.has(name) && !/^common node:(?:worker_threads|http|os|fs|path)$/.test(`${name} ${from}`)
 
 const LINES_MAX = 500
 const READ_KEY = /\.(?:boolean|integer|countOrAll|decimal|text|oneOf|required)\('[\w.]+'/g

@@ -1,5 +1,6 @@
-/** Edit distance with insertions, deletions, replacements and swaps of neighbours. */
-export function editDistance(a: string, b: string): number {
+/** Edit distance with insertions, deletions, replacements and swaps of neighbours. A distance above `limit` may be given as `Infinity`. */
+export function editDistance(a: string, b: string, limit: number = Infinity): number {
+  if (Math.abs(a.length - b.length) > limit) return Infinity
   let before: readonly number[] = []
   let last = Array.from({ length: b.length + 1 }, (_, index) => index)
   for (let i = 1; i <= a.length; i++) {
@@ -16,6 +17,7 @@ export function editDistance(a: string, b: string): number {
         ),
       )
     }
+    if (next.every((distance) => distance > limit)) return Infinity
     before = last
     last = next
   }

@@ -1,17 +1,56 @@
 /**
- * Calls another process of the same user. `serveLoopback` of `secure-link` is the other side.
+ * Calls another process on this machine.
  * @module
  */
+import type { IncomingMessage } from 'node:http'
 import { systemTimers, type Timers } from './timers.ts'
 
-declare const AbortController: new () => { readonly signal: unknown; abort(reason: unknown): void }
-declare function fetch(
-  url: string,
-  init: object,
-): Promise<{ readonly status: number; json(): Promise<unknown> }>
-
-/** A call can wait for several blocks in a row. This is the longest time that `fetch` of Node.js waits for an answer. */
+/** A call can wait for several blocks in a row. */
 const DEADLINE_MS = 300_000
+
+/** What a client reads of an answer over HTTP. */
+export interface PostAnswer {
+  readonly status: number
+  readonly retryAfter: string | null
+  readonly text: string
+}
+
+interface Post {
+  readonly headers: Readonly<Record<string, string>>
+  readonly body: string
+  readonly signal: AbortSignal
+}
+
+/**
+ * Sends a POST request, and follows no redirect. On Node.js it avoids `fetch` for a plain loopback address: loading that
+ * delays each command, and each of its requests needs several times the processor time.
+ */
+export async function postLocally(url: string, post: Post): Promise<PostAnswer> {
+  // An import would keep browsers from loading this entry.
+  const http = isLoopbackUrl(url) ? globalThis.process?.getBuiltinModule?.('node:http') : undefined
+  if (http === undefined)
+    return postAnswerOf(await fetch(url, { ...post, method: 'POST', redirect: 'manual' }))
+  const { headers, body, signal } = post
+  try {
+    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+      http.request(url, { method: 'POST', headers, signal }, resolve).on('error', reject).end(body)
+    })
+    let text = ''
+    for await (const piece of answer.setEncoding('utf8')) text += piece
+    return { status: answer.statusCode ?? 0, retryAfter: answer.headers['retry-after'] ?? null, text }
+  } catch (error) {
+    throw signal.aborted ? signal.reason : error
+  }
+}
+
+/** Whether an address has the form that our programs give to the ports of their own machine. */
+export const isLoopbackUrl = (url: string): boolean => /^http:\/\/127\.0\.0\.1:\d+(?:\/|$)/.test(url)
+
+/** Reads an answer of `fetch` to its end. */
+export async function postAnswerOf(response: Response): Promise<PostAnswer> {
+  const { status, headers } = response
+  return { status, retryAfter: headers.get('retry-after'), text: await response.text() }
+}
 
 /** The HTTP status and the JSON of an answer. */
 export interface LoopbackAnswer {
@@ -19,7 +58,10 @@ export interface LoopbackAnswer {
   readonly body: unknown
 }
 
-/** Posts JSON. Rejects unless a whole answer in JSON arrives before the deadline; the call may then still take effect. */
+/**
+ * Posts JSON to `serveLoopback` of `secure-link`. Rejects unless a whole answer in JSON arrives before the deadline; the
+ * call may then still take effect.
+ */
 export async function callLoopback(
   { url, authorization }: { readonly url: string; readonly authorization: string },
   request: unknown,
@@ -29,20 +71,15 @@ export async function callLoopback(
   const cancel = timers.after(DEADLINE_MS, () =>
     deadline.abort(new Error(`no answer within ${DEADLINE_MS / 1000} s`)),
   )
+  const headers = {
+    Authorization: authorization,
+    'Content-Type': 'application/json',
+    // A busy machine could send the next request just when the server closes an idle connection.
+    Connection: 'close',
+  }
   try {
-    const response = await fetch(url, {
-      method: 'POST',
-      headers: {
-        Authorization: authorization,
-        'Content-Type': 'application/json',
-        // A busy machine could send the next request just when the server closes an idle connection.
-        Connection: 'close',
-      },
-      body: JSON.stringify(request),
-      redirect: 'manual',
-      signal: deadline.signal,
-    })
-    return { status: response.status, body: await response.json() }
+    const { status, text } = await postLocally(url, { headers, body: JSON.stringify(request), signal: deadline.signal })
+    return { status, body: JSON.parse(text) }
   } finally {
     cancel()
   }

@@ -25,8 +25,8 @@ export function savePeers(configFile: string, endpoints: readonly string[]): str
     const file = realpathSync(configFile)
     const bytes = readFileSync(file)
     const text = textOfFile(bytes)
-    parseNodeConfig(text, configFile)
     const next = withPeers(text, endpoints)
+    if (next !== text) parseNodeConfig(text, configFile)
     const problem = problemOf(next, configFile, endpoints)
     if (problem !== undefined) return `${problem}; nothing was saved`
     const edited = editTextFile(bytes, () => next)

@@ -1,4 +1,4 @@
-import { callLoopback } from '@bcos-ts/common/internal'
+import { callLoopback } from '@bcos-ts/common/internal/loopback'
 import { expect, it, onTestFinished } from 'vitest'
 import { ManualClock } from '../../common/test/manual-clock.ts'
 import { serveLoopback } from './loopback-server.ts'

@@ -4,7 +4,7 @@
  */
 import { timingSafeEqual } from 'node:crypto'
 import { utf8 } from '@bcos-ts/common'
-import type { LoopbackAnswer } from '@bcos-ts/common/internal'
+import type { LoopbackAnswer } from '@bcos-ts/common/internal/loopback'
 import { type Exchange, type HttpListener, readBody, sendJson, serveHttp } from './http.ts'
 
 export interface LoopbackServerInit {

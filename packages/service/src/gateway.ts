@@ -11,7 +11,8 @@ import { every, isBcosError, recordOf, sleep, systemTimers } from '@bcos-ts/comm
 import { replaceFileAsync } from '@bcos-ts/common/internal/files'
 import { Thread } from '@bcos-ts/common/threads'
 import { DOCUMENT_BYTES_MAX } from '@bcos-ts/protocol/internal/documents'
-import { Client, Documents, httpTransport, type OpenDocument } from '@bcos-ts/sdk'
+import { Client, Documents, type OpenDocument } from '@bcos-ts/sdk'
+import { localTransport } from '@bcos-ts/sdk/internal'
 import { localTokenOf, memberPath } from '@bcos-ts/shell/internal'
 import { findGroup } from './business/group-names.ts'
 import type { RunningService, ServiceCall } from './call.ts'
@@ -118,7 +119,7 @@ export class ServiceGateway {
     const { nodeUrl: url, nodeFolder, host } = this.#init
     const groupId = findGroup(await host.groups(), String(call.input['group']))?.number ?? 0
     const client = new Client({
-      transport: httpTransport({ url, getToken: localTokenOf(nodeFolder) }),
+      transport: localTransport({ url, getToken: localTokenOf(nodeFolder) }),
       groupId,
     })
     return new Documents({ client }).open(String(id)).catch((error: unknown) => {

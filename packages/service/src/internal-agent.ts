@@ -3,7 +3,7 @@
  * @module
  */
 import { every, type Logger, messageOf, type Startable, systemTimers } from '@bcos-ts/common'
-import { httpTransport } from '@bcos-ts/sdk'
+import { localTransport } from '@bcos-ts/sdk/internal'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'
 import { prepareMember } from './business/new-assets.ts'
@@ -14,7 +14,7 @@ const PERIOD_MS = 2000
 /** Opens the account of the member in each new asset, so that it can be paid while no console of it runs. */
 export function accountOpener(init: ServiceInit, logger: Logger): Startable {
   const connection = new Connection(init, 'http')
-  const node = httpTransport({ url: init.nodeUrl, getToken: localTokenOf(init.nodeFolder) })
+  const node = localTransport({ url: init.nodeUrl, getToken: localTokenOf(init.nodeFolder) })
   const seen = new Map<number, { height?: number; problem?: string; readonly done: Set<string> }>()
   const look = async (number: number): Promise<void> => {
     const state = seen.get(number) ?? { done: new Set() }

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { readFileSync, rmSync } from 'node:fs'
 import { errorOf, messageOf, type PlainError, plainErrorOf, recordOf } from '@bcos-ts/common'
-import { callLoopback } from '@bcos-ts/common/internal'
+import { callLoopback } from '@bcos-ts/common/internal/loopback'
 import { serveLoopback } from '@bcos-ts/secure-link/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import type { RunningService, ServiceCall } from './call.ts'

@@ -1,12 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { isBcosError, textOfFile } from '@bcos-ts/common'
-import {
-  httpTransport,
-  type HttpTransportInit,
-  type PushingTransport,
-  type Transport,
-} from '@bcos-ts/sdk'
+import { type HttpTransportInit, type PushingTransport, type Transport } from '@bcos-ts/sdk'
+import { localTransport } from '@bcos-ts/sdk/internal'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 
 const TOKEN_NEEDED = -100_002
@@ -16,7 +12,7 @@ const HOSTS: ReadonlySet<string> = new Set(['127.0.0.1', 'localhost', '[::1]'])
 
 /** JSON-RPC transport that automatically uses the token of a node on this machine to change groups and peers. */
 export function nodeTransport(init: HttpTransportInit): Transport {
-  const transport = httpTransport(init)
+  const transport = localTransport(init)
   return {
     async request(method, params) {
       try {
@@ -25,7 +21,7 @@ export function nodeTransport(init: HttpTransportInit): Transport {
         const token = tokenFor(init.url, error)
         if (token === undefined || token === init.token) throw error
         // The token is not kept, because the node has another one after its next start.
-        return httpTransport({ ...init, token }).request(method, params)
+        return localTransport({ ...init, token }).request(method, params)
       }
     },
     close: () => transport.close(),

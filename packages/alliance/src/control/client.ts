@@ -1,5 +1,6 @@
 import { BcosError, recordOf } from '@bcos-ts/common'
-import { callLoopback, detailsOfText } from '@bcos-ts/common/internal'
+import { detailsOfText } from '@bcos-ts/common/internal'
+import { callLoopback } from '@bcos-ts/common/internal/loopback'
 import { Fields } from '../log/fields.ts'
 import type { AllianceControl } from './control.ts'
 import { controlOf } from './methods.ts'

@@ -9,6 +9,7 @@ import { RULE_KEYS } from './access-config.ts'
 
 const PROXY = 'trusted_proxy.0'
 const KEYS = [...RULE_KEYS, 'tls_cert', 'tls_key', 'management', PROXY]
+const SPELLINGS = KEYS.map((right) => ({ right, letters: lettersOf(right) }))
 /** Up to this length, a name with two wrong letters is another word. */
 const SHORT = 8
 
@@ -30,10 +31,10 @@ function remedyFor({ section, key, value }: IniEntry): string | undefined {
   // Other programs use this word too.
   if (key === 'management' && !/^["']?(?:token|open)\b/i.test(value)) return undefined
   const [own, whole] = [lettersOf(key), lettersOf(section + key)]
-  const [nearest] = KEYS.map((right) => {
-    const letters = lettersOf(right)
-    const distance = Math.min(editDistance(own, letters), editDistance(whole, letters))
-    return { right, distance, isNear: distance <= (letters.length > SHORT ? 2 : 1) }
+  const [nearest] = SPELLINGS.map(({ right, letters }) => {
+    const limit = letters.length > SHORT ? 2 : 1
+    const distance = Math.min(editDistance(own, letters, limit), editDistance(whole, letters, limit))
+    return { right, distance, isNear: distance <= limit }
   })
     .filter(({ isNear }) => isNear)
     .toSorted((a, b) => a.distance - b.distance)

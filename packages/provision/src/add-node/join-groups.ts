@@ -7,7 +7,8 @@ import { until } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { parseIni } from '@bcos-ts/protocol/ini'
-import { accountOf, Client, Consensus, httpTransport } from '@bcos-ts/sdk'
+import { accountOf, Client, Consensus } from '@bcos-ts/sdk'
+import { localTransport } from '@bcos-ts/sdk/internal'
 import { NodeNotAddedError, readText } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { EXIT_STILL_STARTING } from '../process-scripts.ts'
@@ -67,8 +68,8 @@ export async function joinGroups(request: JoinRequest): Promise<void> {
 async function joinGroup(request: JoinRequest, groupId: number): Promise<void> {
   const { nodeId, url, member, role, suite, progress } = request
   const [ownToken, getToken] = request.tokenFolders?.map((folder) => localTokenOf(folder)) ?? []
-  const client = new Client({ transport: httpTransport({ url: member, getToken }), groupId, suite })
-  const self = new Client({ transport: httpTransport({ url, getToken: ownToken }), groupId, suite })
+  const client = new Client({ transport: localTransport({ url: member, getToken }), groupId, suite })
+  const self = new Client({ transport: localTransport({ url, getToken: ownToken }), groupId, suite })
   const account = accountOf(systemRandom.bytes(32), suite)
   const consensus = new Consensus({ client, account })
   progress(`group ${groupId}: waiting for the connection to its members`)

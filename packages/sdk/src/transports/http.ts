@@ -1,4 +1,5 @@
 import { isBcosError, messageOf, systemClock, systemTimers } from '@bcos-ts/common'
+import { isLoopbackUrl, type PostAnswer, postAnswerOf, postLocally } from '@bcos-ts/common/internal/loopback'
 import { trustingFetch } from '#trusting-fetch'
 import { InvalidAnswerError, NoConnectionError, RequestTooLongError } from '../errors.ts'
 import type { Transport } from '../transport.ts'
@@ -13,6 +14,7 @@ import { statusAdvice, statusText, tlsAdvice } from './http-failure.ts'
 import { readAnswer, requestText } from './json-rpc.ts'
 import { repeatingRead } from './repeat-read.ts'
 import { assertTimeout } from './timeout.ts'
+import type { FetchInit } from './trusting-fetch/node.ts'
 
 /** The JSON-RPC port of one node, and how long a request may take. */
 export interface HttpTransportInit extends NodeAddress {
@@ -50,8 +52,26 @@ const UNSENT: ReadonlySet<unknown> = new Set([
 /** Errors of a connection that the other side has closed. */
 const CLOSED: ReadonlySet<unknown> = new Set(['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE'])
 
+type Send = (url: string, request: Required<FetchInit>, ca?: string) => Promise<PostAnswer>
+
+const sendByFetch: Send = async (url, request, ca) => postAnswerOf(await trustingFetch(url, request, ca))
+
 /** JSON-RPC over HTTP. Nodes cannot push, so blocks and events are requested. */
 export function httpTransport(init: HttpTransportInit): Transport {
+  return transportOver(sendByFetch, init)
+}
+
+/** {@link httpTransport} for our own programs, which need less time without `fetch`. An application may rely on its `fetch`. */
+export function localTransport(init: HttpTransportInit): Transport {
+  if (!isLoopbackUrl(init.url)) return httpTransport(init)
+  return transportOver(async (url, request) => {
+    const answer = await postLocally(url, request)
+    const isRedirected = request.redirect === 'follow' && REDIRECTS.has(answer.status)
+    return isRedirected ? sendByFetch(url, request) : answer
+  }, init)
+}
+
+function transportOver(send: Send, init: HttpTransportInit): Transport {
   const { url: given, timeoutMs = TIMEOUT_MS_DEFAULT, followsRedirects = true } = init
   assertTimeout(timeoutMs)
   // Other text without a scheme may be a path of the page in a browser.
@@ -84,9 +104,7 @@ export function httpTransport(init: HttpTransportInit): Transport {
       const headers = { 'Content-Type': 'application/json', ...credentialHeaders(full, token) }
       const redirect = mayFollow && token === undefined ? 'follow' : 'manual'
       const options = { method: 'POST', headers, body, redirect, signal: request.signal } as const
-      const response = await trustingFetch(target, options, init.ca)
-      const retryAfter = response.headers.get('retry-after')
-      return { url, status: response.status, retryAfter, text: await response.text() }
+      return { url, ...(await send(target, options, init.ca)) }
     } catch (error) {
       throw failureOf(url, error)
     } finally {
@@ -114,11 +132,8 @@ export function httpTransport(init: HttpTransportInit): Transport {
   }
 }
 
-interface HttpAnswer {
+interface HttpAnswer extends PostAnswer {
   readonly url: string
-  readonly status: number
-  readonly retryAfter: string | null
-  readonly text: string
 }
 
 /** Marks an error as one of a rate. The header has seconds or a date, and 0 stands for an unknown time. */

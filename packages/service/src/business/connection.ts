@@ -4,7 +4,8 @@
  */
 import { type Clock, monotonicClock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { Client, httpTransport, type Transport } from '@bcos-ts/sdk'
+import { Client, type Transport } from '@bcos-ts/sdk'
+import { localTransport } from '@bcos-ts/sdk/internal'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { Cache } from '../cache.ts'
@@ -44,7 +45,7 @@ export class Connection {
     this.#transport =
       transport ??
       (kind === 'http'
-        ? httpTransport({ url, getToken })
+        ? localTransport({ url, getToken })
         : webSocketTransport({ url: url.replace(/^http/, 'ws'), getToken }))
   }
 

@@ -1,4 +1,5 @@
-import type { Clock, Timers } from '../src/index.ts'
+import type { Clock } from '../clock.ts'
+import type { Timers } from '../timers.ts'
 
 interface Timer {
   readonly dueMs: number

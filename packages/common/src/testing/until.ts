@@ -2,7 +2,9 @@
  * How tests wait for sockets, threads and processes.
  * @module
  */
-import { setTimeout as sleep } from 'node:timers/promises'
+
+/** The waits go on while a test has replaced the timers. */
+const { setTimeout: setRealTimeout } = globalThis
 
 /** Only a wait that never ends should reach this limit. `expect.poll` has it too. */
 export const HANG_MS = 120_000
@@ -32,5 +34,5 @@ export async function until(what: string, holds: () => boolean | Promise<boolean
 /** The pauses grow with the wait. Returns the length of this one. */
 function pauseAfter(waitedMs: number): Promise<number> {
   const pauseMs = Math.min(PAUSE_MAX_MS, FIRST_PAUSE_MS + waitedMs / 10)
-  return sleep(pauseMs, pauseMs)
+  return new Promise((resolve) => void setRealTimeout(resolve, pauseMs, pauseMs))
 }
