@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -8,8 +8,10 @@ import { unexplainedLosses } from './api/known-losses.ts'
 import { publicModules } from './api/modules.ts'
 import { releaseNames } from './api/releases.ts'
 import type { Entries } from './api/type-losses.ts'
+import { listSourceFiles } from './source-files.ts'
 
 const ROOT = join(import.meta.dirname, '..')
+const OTHER_PACKAGE = /(?<=from '(?:\.\.\/)+)[\w-]+(?=\/(?:src|test)\/)/g
 const names = [...new Set(publicModules(ROOT).map(({ packageName }) => packageName))]
 const manifestIn = (folder: string) =>
   JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
@@ -38,16 +40,42 @@ it.each(names)('the manifest of %s is complete', (name) => {
   expect(manifest.files.filter((one: string) => !/^(?:!\*\*\/\*)?[\w./-]+$/.test(one))).toEqual([])
 })
 
-it('no package depends on itself through others, not even for its tests', () => {
-  const needs = (name: string): readonly string[] => {
-    const manifest = manifestIn(join(ROOT, 'packages', name))
-    const all = {
-      ...manifest.dependencies,
-      ...manifest.devDependencies,
-      ...manifest.peerDependencies,
-    }
-    return names.filter((other) => `@bcos-ts/${other}` in all)
+const needs = (name: string): readonly string[] => {
+  const manifest = manifestIn(join(ROOT, 'packages', name))
+  const all = {
+    ...manifest.dependencies,
+    ...manifest.devDependencies,
+    ...manifest.peerDependencies,
   }
+  return names.filter((other) => `@bcos-ts/${other}` in all)
+}
+
+it('the manifests have the fields that follow from their entries', () => {
+  const args = [join(ROOT, 'scripts', 'sync-manifests.mjs'), '--check']
+  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
+    status: 0,
+    stderr: '',
+  })
+})
+
+it('turbo builds all that the tests of one package import', () => {
+  const files = listSourceFiles(ROOT).filter((file) => /\/test\/.*\.ts$|\.test\.ts$/.test(file))
+  const importsOthers = (name: string): boolean => {
+    const built = new Set([name, 'testing'])
+    for (const one of built) for (const other of needs(one)) built.add(other)
+    return files
+      .filter((file) => file.startsWith(`packages/${name}/`))
+      .flatMap((file) => readFileSync(join(ROOT, file), 'utf8').match(OTHER_PACKAGE) ?? [])
+      .some((other) => !built.has(other))
+  }
+  const buildsAll = (name: string): boolean =>
+    existsSync(join(ROOT, 'packages', name, 'turbo.json'))
+  const remedy =
+    'Declare the other package. If that would close a circle, copy packages/node/turbo.json'
+  expect(names.filter(importsOthers), remedy).toEqual(names.filter(buildsAll))
+})
+
+it('no package depends on itself through others, not even for its tests', () => {
   const left = new Map(names.map((name) => [name, needs(name)]))
   for (const _ of names)
     for (const [name, others] of left) if (!others.some((one) => left.has(one))) left.delete(name)
@@ -78,15 +106,17 @@ describe('the archive', { tags: 'long' }, () => {
     expect(messages).toEqual([])
   })
 
-  it.each(names)('of %s passes the ESM profile of attw', async (name) => {
-    const { checkPackage, createPackageFromTarballData } = await import('@arethetypeswrong/core')
-    const result = await checkPackage(createPackageFromTarballData(readFileSync(archiveOf(name))))
-    const problems = result.types === false ? [{ kind: 'no types' }] : result.problems
-    const isForCommonJs = (problem: object): boolean =>
-      'resolutionKind' in problem &&
-      ['node10', 'node16-cjs'].includes(String(problem.resolutionKind))
-    expect(problems.filter((problem) => !isForCommonJs(problem))).toEqual([])
-  })
+  it.each(names)(
+    'of %s passes attw, also with the resolution of `"module": "commonjs"`',
+    async (name) => {
+      const { checkPackage, createPackageFromTarballData } = await import('@arethetypeswrong/core')
+      const result = await checkPackage(createPackageFromTarballData(readFileSync(archiveOf(name))))
+      const problems = result.types === false ? [{ kind: 'no types' }] : result.problems
+      const isForCommonJs = (problem: object): boolean =>
+        'resolutionKind' in problem && problem.resolutionKind === 'node16-cjs'
+      expect(problems.filter((problem) => !isForCommonJs(problem))).toEqual([])
+    },
+  )
 
   describe('of each package, installed alone,', () => {
     let projects = ''

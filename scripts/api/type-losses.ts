@@ -255,22 +255,32 @@ const isRequired = (member: ts.Symbol | undefined): boolean =>
 const hasModifier = ({ valueDeclaration }: ts.Symbol, flag: ts.ModifierFlags): boolean =>
   valueDeclaration !== undefined && (ts.getCombinedModifierFlags(valueDeclaration) & flag) !== 0
 
-function membersOf(checker: ts.TypeChecker, type: ts.Type): ReadonlyMap<string, ts.Symbol> {
+/** A member of a union is compared with many candidates. */
+function oncePerType<T>(read: (checker: ts.TypeChecker, type: ts.Type) => T): typeof read {
+  const known = new WeakMap<ts.Type, T>()
+  return (checker, type) => {
+    const value = known.get(type) ?? read(checker, type)
+    known.set(type, value)
+    return value
+  }
+}
+
+const membersOf = oncePerType((checker, type): ReadonlyMap<string, ts.Symbol> => {
   const visible = checker
     .getPropertiesOfType(type)
     .filter((one) => !one.name.startsWith('#') && !hasModifier(one, ts.ModifierFlags.Private))
   // The name of a symbol's member ends with a number that differs between programs.
   return new Map(visible.map((one) => [one.name.replace(/^__(@\w+)@\d+$/, '$1'), one]))
-}
+})
 
 /** The names of the members, and the values of those that tell the members of a union apart. */
-function marksOf(checker: ts.TypeChecker, type: ts.Type): readonly string[] {
+const marksOf = oncePerType((checker, type): readonly string[] => {
   return [...membersOf(checker, type)].flatMap(([name, member]) => {
     const value = checker.getTypeOfSymbol(member)
     const isMark = value.flags & TypeFlags.Literal
     return isMark ? [name, `${name}=${checker.typeToString(value)}`] : [name]
   })
-}
+})
 
 function argumentsOf(checker: ts.TypeChecker, type: ts.Type): readonly ts.Type[] {
   return isReference(type) ? checker.getTypeArguments(type) : []

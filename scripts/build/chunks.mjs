@@ -68,7 +68,8 @@ export async function chunksOf(folder) {
   let names
   const chunkOf = (file, graph) => {
     names ??= nameChunks(src, new Map(files.map((id) => [id, graph.getModuleInfo(id)])), entryFiles)
-    return names.get(file)
+    // In a chunk, a module that only passes on the exports of another package would get a further export.
+    return graph.getModuleInfo(file)?.exports.join() === '*' ? undefined : names.get(file)
   }
   const { output } = await rolldown().build({
     cwd: folder,

@@ -1,7 +1,7 @@
 /** An agent follows the log in turns. These tests never give it a second turn, as on a busy machine. */
 import { silentLogger, systemRandom } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { AllianceAgent } from '../src/agent/agent.ts'
 import type { NodeHost, StatementLog } from '../src/agent/ports.ts'
 import { AgentControl } from '../src/control/agent-control.ts'

@@ -50,6 +50,15 @@ describe('the help of bcos-ts', () => {
     },
   )
 
+  it('shows each command with the arguments and the description of its own help', async () => {
+    const lines = [...(await helpOf('--help')).matchAll(/^ {2}((\S+) \[options\].*?) {2,}(.*)/gm)]
+    expect(lines.length).toBeGreaterThan(40)
+    for (const [, usage = '', name = '', description = ''] of lines) {
+      const own = (await helpOf(name, '--help')).replace(' [command]', '').replaceAll(/\s+/g, ' ')
+      expect(own).toContain(`Usage: bcos-ts ${usage} ${description} `)
+    }
+  })
+
   it('lists the subcommands of a command without its group', async () => {
     const help = await helpOf('cert', '--help')
     expect(groupsOf(help)).toEqual([['Commands:', 'issue renew show help']])

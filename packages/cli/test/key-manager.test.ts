@@ -1,14 +1,14 @@
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { connect } from 'node:net'
-import { systemClock, toHex, utf8 } from '@bcos-ts/common'
-import { afterEach, describe, expect, it } from 'vitest'
 import {
   type KeyManager,
   type KeyManagerInit,
   startKeyManager,
-} from '../../chain-data/src/key-manager/server.ts'
-import { SuperKeys } from '../../chain-data/src/key-manager/super-keys.ts'
+  SuperKeys,
+} from '@bcos-ts/chain-data/key-manager'
+import { systemClock, toHex, utf8 } from '@bcos-ts/common'
+import { afterEach, describe, expect, it } from 'vitest'
 import vectors from '../../crypto/vectors/disk-encryption.json' with { type: 'json' }
 
 let manager: KeyManager | undefined

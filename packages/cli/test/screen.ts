@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
-import { until } from '../../provision/src/local-chain/node-process.ts'
+import { until } from '@bcos-ts/provision'
 import { main, Terminal } from '../src/index.ts'
 
 export interface Typing {

@@ -37,14 +37,19 @@ export async function postLocally(url: string, post: Post): Promise<PostAnswer> 
     })
     let text = ''
     for await (const piece of answer.setEncoding('utf8')) text += piece
-    return { status: answer.statusCode ?? 0, retryAfter: answer.headers['retry-after'] ?? null, text }
+    return {
+      status: answer.statusCode ?? 0,
+      retryAfter: answer.headers['retry-after'] ?? null,
+      text,
+    }
   } catch (error) {
     throw signal.aborted ? signal.reason : error
   }
 }
 
 /** Whether an address has the form that our programs give to the ports of their own machine. */
-export const isLoopbackUrl = (url: string): boolean => /^http:\/\/127\.0\.0\.1:\d+(?:\/|$)/.test(url)
+export const isLoopbackUrl = (url: string): boolean =>
+  /^http:\/\/127\.0\.0\.1:\d+(?:\/|$)/.test(url)
 
 /** Reads an answer of `fetch` to its end. */
 export async function postAnswerOf(response: Response): Promise<PostAnswer> {
@@ -78,7 +83,11 @@ export async function callLoopback(
     Connection: 'close',
   }
   try {
-    const { status, text } = await postLocally(url, { headers, body: JSON.stringify(request), signal: deadline.signal })
+    const { status, text } = await postLocally(url, {
+      headers,
+      body: JSON.stringify(request),
+      signal: deadline.signal,
+    })
     return { status, body: JSON.parse(text) }
   } finally {
     cancel()

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { eventually } from '../test/until.ts'
 import { isBcosError } from './errors.ts'
+import { eventually } from './testing/until.ts'
 import { Thread, type ThreadInit } from './threads.ts'
 import { moved } from './worker-channel.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ManualClock } from '../test/manual-clock.ts'
+import { ManualClock } from './testing/manual-clock.ts'
 import { createThrottle } from './throttle.ts'
 
 it.each([false, true])('is due once in a period, with waitsFirst: %s', (waitsFirst) => {

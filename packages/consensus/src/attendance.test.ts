@@ -1,5 +1,5 @@
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { expect, it } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
 import { Attendance } from './attendance.ts'
 
 it('expects votes while blocks come, and changes of the view in an idle group', () => {

@@ -1,7 +1,7 @@
 // @module-tag system
 import { concatBytes } from '@bcos-ts/common'
+import { eventually } from '@bcos-ts/common/internal/testing'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { eventually } from '../../common/test/until.ts'
 import {
   type BatchSuite,
   guomiSuite,

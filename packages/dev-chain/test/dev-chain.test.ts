@@ -1,5 +1,6 @@
 // @module-tag system
 import { toHex } from '@bcos-ts/common'
+import { eventually, until } from '@bcos-ts/common/internal/testing'
 import type { DevNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import * as ethers from 'ethers'
@@ -7,7 +8,6 @@ import * as viem from 'viem'
 import { generatePrivateKey, mnemonicToAccount, privateKeyToAccount } from 'viem/accounts'
 import { foundry } from 'viem/chains'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { eventually, until } from '../../common/test/until.ts'
 import { type Answered, checkAnswers, hasSchemas, UNLESS_SCHEMAS } from '../../rpc/test/openrpc.ts'
 import { startDevChain } from '../src/index.ts'
 

@@ -1,15 +1,12 @@
 // @module-tag system
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
+import { type NodeProcess, until } from '@bcos-ts/provision'
+import { allConnected } from '@bcos-ts/provision/internal'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
-import { HANG_MS } from '../../common/test/until.ts'
-import {
-  allConnected,
-  type NodeProcess,
-  until,
-} from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account } from './load.ts'
 import { findRclone, type ObjectServer, startObjectServer } from './object-server.ts'

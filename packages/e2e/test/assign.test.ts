@@ -1,8 +1,8 @@
+import { until } from '@bcos-ts/common/internal/testing'
 // @module-tag long
 /** A member gives a group to its further node, and goes on using the folder of its first node. */
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
 import { startTwoNodes, type TwoNodes } from './alliance/two-nodes.ts'

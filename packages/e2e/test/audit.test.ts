@@ -9,10 +9,10 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { systemClock, to0x, toHex, utf8 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { addressOf } from '@bcos-ts/sdk'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import {
   barriersOf,
   cutTablesOf,

@@ -1,11 +1,12 @@
 // @module-tag system
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
+import { until } from '@bcos-ts/provision'
+import { allConnected } from '@bcos-ts/provision/internal'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
-import { HANG_MS } from '../../common/test/until.ts'
-import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account } from './load.ts'
 

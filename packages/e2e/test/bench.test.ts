@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { BenchResult } from '@bcos-ts/bench'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { BenchResult } from '../../bench/src/bench.ts'
 import {
   type MemoryChainProcess,
   startMemoryChainProcess,

@@ -1,11 +1,14 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import {
+  type ChainOptions,
+  type LocalChain,
+  type Ports,
+  prepareChain,
+  startNodes,
+} from '@bcos-ts/provision'
 import { reservePorts } from '@bcos-ts/testing/servers'
-import type { Ports } from '../../provision/src/build-chain/host-list.ts'
-import type { ChainOptions } from '../../provision/src/build-chain/options.ts'
-import { type LocalChain, prepareChain } from '../../provision/src/local-chain/local-chain.ts'
-import { startNodes } from '../../provision/src/local-chain/node-process.ts'
 import { sharedRsaKey } from '../../provision/test/support.ts'
 
 /** The built command: nodes run as processes, as users run them. */

@@ -4,21 +4,20 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { type KeyManager, startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
 import { systemClock } from '@bcos-ts/common'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { startNode, startQueryServer } from '@bcos-ts/node'
-import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { type KeyManager, startKeyManager } from '../../chain-data/src/key-manager/server.ts'
-import { SuperKeys } from '../../chain-data/src/key-manager/super-keys.ts'
-import { bcosTs } from '../../cli/test/support.ts'
-import { HANG_MS } from '../../common/test/until.ts'
-import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
-import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
 import {
   type NodeProcess,
+  parseHostList,
+  prepareChain,
   startNodes,
   until,
-} from '../../provision/src/local-chain/node-process.ts'
+} from '@bcos-ts/provision'
+import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { bcosTs } from '../../cli/test/support.ts'
 import { sharedRsaKey } from '../../provision/test/support.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 import {

@@ -6,6 +6,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
+import { NodeProcess, until } from '@bcos-ts/provision'
+import { allConnected } from '@bcos-ts/provision/internal'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import {
   type DatabaseServer,
@@ -14,9 +17,7 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { HANG_MS } from '../../common/test/until.ts'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
-import { allConnected, NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
 import { logOf, setKeys } from './node-files.ts'

@@ -2,11 +2,11 @@
 /** `npm start -- --alliance`, and the commands that need real members. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { until } from '@bcos-ts/common/internal/testing'
+import { isFree } from '@bcos-ts/provision/internal'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
-import { until } from '../../common/test/until.ts'
-import { isFree } from '../../provision/src/free-port.ts'
 import { Reader } from './docs/reader.ts'
 import type { Job } from './docs/shell.ts'
 

@@ -8,6 +8,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { systemClock } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { connectAgent } from '@bcos-ts/provision/organisation'
 import { compiledContract } from '@bcos-ts/relay'
@@ -25,7 +26,6 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { issueNodeCertificates } from '../../provision/src/alliance/keys/node-certificates.ts'
 import {
   buildEarlierRelease,

@@ -1,15 +1,15 @@
 // @module-tag system
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { type KeyManager, startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
 import { bytesToText, systemClock, systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
+import { until } from '@bcos-ts/provision'
+import { allConnected } from '@bcos-ts/provision/internal'
 import { accountOf, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type KeyManager, startKeyManager } from '../../chain-data/src/key-manager/server.ts'
-import { SuperKeys } from '../../chain-data/src/key-manager/super-keys.ts'
 import { bcosTs } from '../../cli/test/support.ts'
-import { HANG_MS } from '../../common/test/until.ts'
-import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
 let keys = new SuperKeys('guomi', 'super key')

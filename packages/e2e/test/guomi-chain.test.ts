@@ -1,7 +1,9 @@
 // @module-tag system
 import { join } from 'node:path'
 import { systemRandom } from '@bcos-ts/common'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { guomiSuite } from '@bcos-ts/crypto'
+import { until } from '@bcos-ts/provision'
 import { accountOf, Client, Contract } from '@bcos-ts/sdk'
 import { channelTransport } from '@bcos-ts/sdk/channel'
 import { readSdkFiles } from '@bcos-ts/shell'
@@ -9,8 +11,6 @@ import { compileText } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { COUNTER_SOURCE } from '../../cli/src/demo/counter-contract.ts'
 import { bcosTs } from '../../cli/test/support.ts'
-import { HANG_MS } from '../../common/test/until.ts'
-import { until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
 let chain: TestChain

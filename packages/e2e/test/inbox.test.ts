@@ -3,9 +3,9 @@
 import { join } from 'node:path'
 import type { Inbox } from '@bcos-ts/alliance'
 import { recordOf } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { connectAgent } from '@bcos-ts/provision/organisation'
 import { afterAll, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { TestAlliance } from './alliance/fixture.ts'
 
 const alliance = await TestAlliance.open()

@@ -3,9 +3,10 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { textToUtf8 } from '@bcos-ts/common'
+import { eventually } from '@bcos-ts/common/internal/testing'
 import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
 import type { ChainIndex } from '@bcos-ts/protocol/ports'
-import { parseHostList } from '@bcos-ts/provision'
+import { type NodeProcess, parseHostList, startNodes } from '@bcos-ts/provision'
 import {
   addressOf,
   Client,
@@ -21,10 +22,8 @@ import { startDatabaseServer } from '@bcos-ts/testing/servers'
 import { startWebConsole } from '@bcos-ts/web'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
-import { eventually } from '../../common/test/until.ts'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { withAllPages } from '../../indexer/test/all-pages.ts'
-import { type NodeProcess, startNodes } from '../../provision/src/local-chain/node-process.ts'
 import { createConnection } from '../../storage-mongodb/src/connection.ts'
 import { runSql } from '../../storage-sql/test/databases.ts'
 import { logIn, send } from '../../web/test/support.ts'

@@ -1,14 +1,13 @@
 // @module-tag long
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { parseIni } from '@bcos-ts/protocol/ini'
+import { joinGroups, NodeProcess, until } from '@bcos-ts/provision'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
-import { HANG_MS } from '../../common/test/until.ts'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
-import { joinGroups } from '../../provision/src/add-node/join-groups.ts'
-import { NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach } from './load.ts'
 

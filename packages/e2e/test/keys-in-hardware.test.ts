@@ -1,11 +1,12 @@
 // @module-tag long
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
 import { systemClock } from '@bcos-ts/common'
+import { parseHostList, renewCertificates, until } from '@bcos-ts/provision'
+import { allConnected } from '@bcos-ts/provision/internal'
 import { generateAccount, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { startKeyManager } from '../../chain-data/src/key-manager/server.ts'
-import { SuperKeys } from '../../chain-data/src/key-manager/super-keys.ts'
 import { bcosTs } from '../../cli/test/support.ts'
 import {
   createSoftToken,
@@ -13,9 +14,6 @@ import {
   SOFTHSM,
   type SoftToken,
 } from '../../crypto/test/soft-token.ts'
-import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
-import { renewCertificates } from '../../provision/src/build-chain/renew.ts'
-import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { logOf, setKeys } from './node-files.ts'
 

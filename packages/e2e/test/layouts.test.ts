@@ -1,8 +1,8 @@
 // @module-tag system
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { parseHostFile } from '@bcos-ts/provision'
 import { describe, expect, it } from 'vitest'
-import { parseHostFile } from '../../provision/src/build-chain/host-list.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { Journal, Member, mine } from './scenario/network.ts'
 

@@ -1,8 +1,8 @@
 import { systemRandom } from '@bcos-ts/common'
+import { type NodeProcess, until } from '@bcos-ts/provision'
 import { accountOf } from '@bcos-ts/sdk'
 import { expect } from 'vitest'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
-import { type NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 
 export const DAG_TRANSFER = '5002'.padStart(40, '0')
 export const account = accountOf(systemRandom.bytes(32), standardSuite)

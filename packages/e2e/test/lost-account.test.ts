@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
+import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { connectAgent } from '@bcos-ts/provision/organisation'
 import { compiledContract } from '@bcos-ts/relay'
@@ -18,7 +19,6 @@ import {
   httpTransport,
 } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
 

@@ -6,11 +6,11 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { messageOf, systemRandom } from '@bcos-ts/common'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
+import { type NodeProcess, until } from '@bcos-ts/provision'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { HANG_MS } from '../../common/test/until.ts'
-import { type NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { type Cable, layCable } from '../../storage-mongodb/test/cable.ts'
 import {
   Cluster,

@@ -2,11 +2,12 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { ChannelType } from '@bcos-ts/protocol/channel'
+import { until } from '@bcos-ts/provision'
+import { allConnected } from '@bcos-ts/provision/internal'
+import { ChannelClient } from '@bcos-ts/shell/probe'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { HANG_MS } from '../../common/test/until.ts'
-import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
-import { ChannelClient } from '../../shell/src/probe/channel-client.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
 /** The first node limits requests and bandwidth; the second compresses nothing. */

@@ -2,13 +2,12 @@
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
+import { prepareChain, until } from '@bcos-ts/provision'
 import { generateAccount, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runProgram } from '../../cli/test/support.ts'
-import { HANG_MS } from '../../common/test/until.ts'
-import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
-import { until } from '../../provision/src/local-chain/node-process.ts'
 import { BUILT_COMMAND, startTestChain, testPorts } from './chain-kit.ts'
 
 /** A folder with the programs of other releases of Node.js, such as `22/bin/node`; `.ci/run` fills it. */

@@ -2,10 +2,10 @@
 /** Four node processes, of which two run their group on its own thread. */
 import { join } from 'node:path'
 import { fromHex, systemRandom } from '@bcos-ts/common'
+import { eventually, until } from '@bcos-ts/common/internal/testing'
 import { generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
-import { eventually, until } from '../../common/test/until.ts'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { over, questionsFor } from './scenario/clients.ts'
 import { evenHeight, type Member, mine, type Network, startNetwork } from './scenario/network.ts'

@@ -10,10 +10,10 @@ import {
   HiddenWallet,
   issueHiddenAsset,
 } from '@bcos-ts/privacy'
+import { prepareChain } from '@bcos-ts/provision'
+import { allConnected } from '@bcos-ts/provision/internal'
 import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
-import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
-import { allConnected } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, setBlockInterval, testPorts } from './chain-kit.ts'
 
 function threadsOf(pid: number | undefined): readonly string[] {

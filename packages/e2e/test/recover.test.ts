@@ -10,8 +10,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, join } from 'node:path'
+import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { TestAlliance } from './alliance/fixture.ts'
 
 const alliance = await TestAlliance.open()

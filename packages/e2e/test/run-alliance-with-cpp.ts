@@ -10,8 +10,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { argv, exit, stdout } from 'node:process'
+import { until } from '@bcos-ts/common/internal/testing'
 import { Client, Tables, type Transport } from '@bcos-ts/sdk'
-import { until } from '../../common/test/until.ts'
 import { createMachines, type Machine } from './alliance/machines.ts'
 import { account } from './load.ts'
 

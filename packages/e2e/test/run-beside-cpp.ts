@@ -11,7 +11,7 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
-import type { Measurement } from '../../bench/src/measurement.ts'
+import type { Measurement } from '@bcos-ts/bench'
 import { LOAD } from './others/load.ts'
 import { measure, median, type Setup } from './others/measure.ts'
 

@@ -16,7 +16,7 @@
 import process, { argv, exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
 import { SUPPORTED_VERSION_DEFAULT } from '@bcos-ts/protocol'
-import { parsePorts } from '../../provision/src/build-chain/host-list.ts'
+import { parsePorts } from '@bcos-ts/provision'
 import { complaintsOf } from './mixed/logs.ts'
 import { type Kind, MixedNetwork } from './mixed/network.ts'
 import { large, observe, type Outcome, seal } from './mixed/stories.ts'

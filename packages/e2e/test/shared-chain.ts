@@ -5,12 +5,9 @@
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { type NodeProcess, until } from '@bcos-ts/provision'
+import { allConnected } from '@bcos-ts/provision/internal'
 import type { Client } from '@bcos-ts/sdk'
-import {
-  allConnected,
-  type NodeProcess,
-  until,
-} from '../../provision/src/local-chain/node-process.ts'
 import { allowManagement, startTestChain, type TestChain } from './chain-kit.ts'
 
 /** A node process whose client and height are those of one group. */

@@ -1,8 +1,8 @@
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
+import { until } from '@bcos-ts/provision'
 // @module-tag system
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
-import { HANG_MS } from '../../common/test/until.ts'
-import { until } from '../../provision/src/local-chain/node-process.ts'
 import { startGroup, type TestGroup } from './shared-chain.ts'
 
 let group: TestGroup

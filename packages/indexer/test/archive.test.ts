@@ -1,11 +1,10 @@
 // @module-tag system
 /** An index whose older volumes are in the archive of its group. */
 import { systemTimers, type Timers, utf8 } from '@bcos-ts/common'
+import { ManualClock, until } from '@bcos-ts/common/internal/testing'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import type { ByteStore, ChainIndex } from '@bcos-ts/protocol/ports'
 import { expect, it, onTestFinished } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
-import { until } from '../../common/test/until.ts'
 import { createIndexer, type IndexerInit } from '../src/index.ts'
 import { withAllPages } from './all-pages.ts'
 import {

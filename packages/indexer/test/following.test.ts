@@ -7,11 +7,10 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
+import { eventually, ManualClock } from '@bcos-ts/common/internal/testing'
 import type { ByteStore } from '@bcos-ts/protocol/ports'
 import { checkedStore } from '@bcos-ts/storage-crud/bytes'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
-import { eventually } from '../../common/test/until.ts'
 import { createIndexer, type IndexerInit, type SourceBlock } from '../src/index.ts'
 import { withAllPages } from './all-pages.ts'
 import { busyBlock, indexOf, memoryPlace, sourceOf, suite } from './made-chain.ts'

@@ -3,12 +3,12 @@
  * @module
  */
 import { bigIntToBytes, type Clock, fromHex, utf8 } from '@bcos-ts/common'
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiItem, encodeAbi, encodeDescription } from '@bcos-ts/protocol/abi'
 import type { ByteStore } from '@bcos-ts/protocol/ports'
 import { createMemoryByteStore } from '@bcos-ts/storage-crud/bytes'
-import { ManualClock } from '../../common/test/manual-clock.ts'
 import {
   type BlockSource,
   createIndexer,

@@ -5,10 +5,9 @@
  *     pnpm --filter @bcos-ts/node bench:database-growth [largest] [mysql|postgres|mongodb]
  */
 import type { TableStorage } from '@bcos-ts/protocol/ports'
-import { cachedStorage } from '@bcos-ts/storage-crud'
+import { cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { createSqlStorage } from '@bcos-ts/storage-sql'
 import { type DatabaseSystem, startDatabaseServer } from '@bcos-ts/testing/servers'
-import { RowPrefetcher } from '../../storage-crud/src/prefetch/row-prefetcher.ts'
 import { mysqlDialect } from '../../storage-crud/src/sql/mysql-dialect.ts'
 import { postgresDialect } from '../../storage-crud/src/sql/postgres-dialect.ts'
 import { createConnection } from '../../storage-mongodb/src/connection.ts'

@@ -7,12 +7,11 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { cachedStorage, type CachedTableStorage } from '@bcos-ts/storage-crud'
+import { cachedStorage, type CachedTableStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { createMysqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { createPostgresStorage } from '@bcos-ts/storage-sql/postgres'
 import { type DatabaseServer, startDatabaseServer } from '@bcos-ts/testing/servers'
-import { RowPrefetcher } from '../../storage-crud/src/prefetch/row-prefetcher.ts'
 import { type BenchChain, benchChain, suite } from './chain.ts'
 import { addUsers, transferMaker } from './transfers.ts'
 

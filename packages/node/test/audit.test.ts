@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { concatBytes, fromHex } from '@bcos-ts/common'
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import {
   chainSource,
   type ChainSourceInit,
@@ -22,7 +23,6 @@ import type { BlockStore, ChainIndex, IndexPage, TransferFilter } from '@bcos-ts
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
 import { withAllPages } from '../../indexer/test/all-pages.ts'
 import { at } from './ethereum/code.ts'
 import { ALICE, BOB, COINBASE, ETHER, Group, MEMBER, POOR } from './ethereum/group.ts'

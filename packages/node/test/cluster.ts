@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fromHex, systemRandom, toHex } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import {
@@ -16,7 +17,6 @@ import {
 import { type Block, decodeTransaction, signTransaction } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import type { JsonRpc, RpcCaller } from '@bcos-ts/rpc'
-import { until } from '../../common/test/until.ts'
 import { fastTime } from './fast-time.ts'
 import { LANE_THREAD } from './lane-thread.ts'
 

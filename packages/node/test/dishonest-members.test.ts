@@ -1,12 +1,12 @@
 /** Whole nodes, of which one leads dishonestly, or whose client sends what would stop them. */
 import { concatBytes, fromHex, systemClock, to0x } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { createPbftEngine } from '@bcos-ts/consensus'
 import type { EngineHost } from '@bcos-ts/node'
 import { signTransaction, type Transaction, type TransactionFields } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { afterEach, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster, type ClusterInit, type ClusterNode, suites } from './cluster.ts'
 
 const suite = suites.standard

@@ -2,11 +2,11 @@
 /** Groups of which one member has lost something of its disk. */
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
+import { VoteFile } from '@bcos-ts/chain-data'
 import { concatBytes, textToBytes, utf8 } from '@bcos-ts/common'
 import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { VoteFile } from '../../chain-data/src/votes/vote-file.ts'
 import { Cluster, type ClusterNode, suites } from './cluster.ts'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')

@@ -1,5 +1,6 @@
 /** One suite for the entrance of a group, on the thread of its node and on its own. */
 import { fromHex, to0x } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { encodeSigned, signTransaction, Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type { JsonValue } from '@bcos-ts/protocol/json'
@@ -7,7 +8,6 @@ import type { ParsedRequest, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import type { Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster, suites } from './cluster.ts'
 
 const suite = suites.standard

@@ -1,11 +1,11 @@
 // @module-tag long
 /** Ethereum transactions and heartbeats with every consensus engine. */
 import { fromHex, to0x } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { decodeAnyTransaction, isHeartbeat } from '@bcos-ts/protocol/ethereum'
 import type { Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { describe, expect, it, type TestContext } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster, suites } from './cluster.ts'
 
 const sender = privateKeyToAccount(to0x(new Uint8Array(32).fill(1)) as Hex)

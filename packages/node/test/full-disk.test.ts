@@ -3,8 +3,8 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import {
   canMount,
   empty,

@@ -1,10 +1,10 @@
 // @module-tag long
 /** Transactions of clients for a group on its own thread, beside the same ones for a group without. */
 import { to0x } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { signTransaction, type TransactionFields } from '@bcos-ts/protocol'
 import type { JsonObject } from '@bcos-ts/protocol/json'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster, type ClusterNode, suites } from './cluster.ts'
 
 /** Emits a log with topic 1 while it is created. */

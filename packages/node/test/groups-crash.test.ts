@@ -2,9 +2,9 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import type { GroupRegistry } from '@bcos-ts/node'
 import { describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster } from './cluster.ts'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')

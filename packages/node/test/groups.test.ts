@@ -3,11 +3,11 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { to0x, utf8 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { genesisHash } from '@bcos-ts/protocol'
 import { parseGenesisFile } from '@bcos-ts/protocol/ini'
 import { genesisText } from '@bcos-ts/protocol/internal/templates'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster, type ClusterNode, suites } from './cluster.ts'
 
 const RECORDINGS = join(import.meta.dirname, '..', 'vectors', 'recordings', 'groups')

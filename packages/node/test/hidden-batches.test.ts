@@ -1,6 +1,7 @@
 // @module-tag system
 /** Hidden payments that are verified together, or ahead of their block, have the results of those that are verified alone. */
 import { Emitter, silentLogger } from '@bcos-ts/common'
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { chainContracts, type ChainInit, openChain } from '@bcos-ts/node'
 import { HIDDEN_ASSET_ADDRESS, HiddenWallet } from '@bcos-ts/privacy'
@@ -13,7 +14,6 @@ import {
 import type { WorkWatch } from '@bcos-ts/protocol/ports'
 import { createProofThread, type ProofClaim } from '@bcos-ts/workers/internal'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
 import { type Party, partyOf, suites } from './closed-chain.ts'
 import { HiddenGroup } from './hidden-group.ts'
 

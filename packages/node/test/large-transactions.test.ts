@@ -1,6 +1,6 @@
+import { until } from '@bcos-ts/common/internal/testing'
 // @module-tag system
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster } from './cluster.ts'
 
 const NOBODY = '99'.padStart(40, '0')

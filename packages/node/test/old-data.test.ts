@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
+import { VoteFile } from '@bcos-ts/chain-data'
 import {
   createMetrics,
   silentLogger,
@@ -13,6 +14,7 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { decodeVoteRecord, encodeVoteRecord } from '@bcos-ts/consensus/wire'
 import { standardSuite } from '@bcos-ts/crypto'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
@@ -21,8 +23,6 @@ import { createMemoryHub, memoryTransport } from '@bcos-ts/network/memory'
 import { chainContracts, createNode, FileGroupRegistry, parseNodeConfig } from '@bcos-ts/node'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { VoteFile } from '../../chain-data/src/votes/vote-file.ts'
-import { until } from '../../common/test/until.ts'
 import { ClusterNode, suites } from './cluster.ts'
 
 const ORIGIN = join(import.meta.dirname, '..', 'vectors', 'data-format-1')

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createDataEncryption } from '@bcos-ts/chain-data'
 import { concatBytes, utf8 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { createPbftEngine } from '@bcos-ts/consensus'
 import {
   chainContracts,
@@ -21,7 +22,6 @@ import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster, suites } from './cluster.ts'
 import { memoryChain } from './memory-chain.ts'
 

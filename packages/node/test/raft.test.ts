@@ -1,7 +1,7 @@
 // @module-tag system
 import { systemRandom } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster } from './cluster.ts'
 
 const TRANSFER = '5002'.padStart(40, '0')

@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { openRecordings } from '@bcos-ts/chain-data'
 import { concatBytes, fromHex, systemRandom, toHex } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import {
   checkSyncedBlock,
   committeeOf,
@@ -16,7 +17,6 @@ import { decodeBlock, type Transaction, TransactionStatus } from '@bcos-ts/proto
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { Cluster, suites } from './cluster.ts'
 
 const RECORDING = join(import.meta.dirname, '..', 'vectors', 'recordings', 'rpbft4')

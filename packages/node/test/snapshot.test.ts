@@ -1,5 +1,6 @@
 // @module-tag system
 import { join } from 'node:path'
+import { entryCipherOf } from '@bcos-ts/chain-data'
 import { toHex } from '@bcos-ts/common'
 import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger'
 import { decodeBlock, encodeBlock } from '@bcos-ts/protocol'
@@ -8,7 +9,6 @@ import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { BLOCK_TABLES } from '@bcos-ts/storage-crud/snapshot'
 import { afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { entryCipherOf } from '../../chain-data/src/encryption/data-encryption.ts'
 import { openPiece, PieceFiles } from '../../chain-data/src/snapshot/piece-files.ts'
 import {
   membershipChange,

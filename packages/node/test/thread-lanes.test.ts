@@ -10,14 +10,13 @@ import {
   type Timers,
   toHex,
 } from '@bcos-ts/common'
+import { ManualClock, until } from '@bcos-ts/common/internal/testing'
 import type { LanePool, Profile } from '@bcos-ts/executor'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { cachedStorage, createMemoryStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { createThreadLanes, type ThreadLanesInit } from '@bcos-ts/workers'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
-import { until } from '../../common/test/until.ts'
 import { withEachDatabase } from '../../storage-sql/test/databases.ts'
 import { benchChain } from '../bench/chain.ts'
 import { LANE_THREAD } from './lane-thread.ts'

@@ -3,10 +3,10 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemRandom, toHex } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { decodeBackup } from '@bcos-ts/storage-crud/backup'
 import { afterEach, describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { hasRocksDb, rocksDbNote } from '../../storage-crud/test/rocks-library.ts'
 import { Cluster, type ClusterNode } from './cluster.ts'
 

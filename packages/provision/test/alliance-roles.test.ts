@@ -1,11 +1,9 @@
+import { type Protection, type Registration, stopText } from '@bcos-ts/alliance'
 // @module-tag system
-import { stopText } from '@bcos-ts/alliance'
 import { Consensus, generateAccount, Governance, type SigningAccount, Tables } from '@bcos-ts/sdk'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { register, registeredAccounts } from '../../alliance/src/agent/accounts.ts'
-import type { Registration } from '../../alliance/src/control/control.ts'
 import { agreedGroups } from '../../alliance/src/log/agreed-group.ts'
-import type { Protection } from '../../alliance/src/log/content.ts'
 import { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
 import { Members, suite } from './alliance-members.ts'
 

@@ -8,13 +8,13 @@ import {
   to0x,
   TokenBucket,
 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type Block, logBloom, versionRules } from '@bcos-ts/protocol'
 import { JsonRpcProvider } from 'ethers'
 import { createPublicClient, http as overHttp } from 'viem'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { until } from '../../common/test/until.ts'
 import { ChannelServer, type ChannelServerInit } from '../src/channel/index.ts'
 import { HttpServer } from '../src/http.ts'
 import { JsonRpc, type JsonRpcOptions, type RpcServices } from '../src/index.ts'

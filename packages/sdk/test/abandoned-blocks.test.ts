@@ -1,8 +1,7 @@
+import { ManualClock, until } from '@bcos-ts/common/internal/testing'
 // @module-tag system
 /** Subscriptions across a restore: a node comes back at the same address with the first blocks of its chain. */
 import { describe, expect, it } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
-import { until } from '../../common/test/until.ts'
 import { type Client, Contract, generateAccount } from '../src/index.ts'
 import { atEnd, clientOf, NOTES_ABI, notesCode, setup, transportTo } from './support.ts'
 import { suiteOf, type TestGroup, testGroup } from './test-chain.ts'

@@ -1,9 +1,9 @@
 // @module-tag system
 import { fromHex, isBcosError, to0x } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { signTransaction, type TransactionFields } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import {
   accountOf,
   Client,

@@ -1,6 +1,6 @@
+import { until } from '@bcos-ts/common/internal/testing'
 // @module-tag system
 import { describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import {
   Contract,
   DagTransfer,

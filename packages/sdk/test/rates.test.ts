@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { concatBytes, fromHex, to0x, toHex, utf8 } from '@bcos-ts/common'
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import type { DocumentRecord, DocumentService } from '@bcos-ts/protocol/internal/documents'
 import { TokenFolder } from '@bcos-ts/rpc/internal'
 import { describe, expect, it } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
 import { openContent, Upload } from '../src/documents/content.ts'
 import {
   type Client,

@@ -1,9 +1,9 @@
 // @module-tag system
 import { fromHex, fromUtf8, toHex, utf8 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { ChannelType, splitTopic } from '@bcos-ts/protocol/channel'
 import { describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import exchanges from '../../rpc/vectors/exchanges.json' with { type: 'json' }
 import methods from '../../rpc/vectors/methods.json' with { type: 'json' }
 import { AmopClient, Client, type EventLog, type Transport } from '../src/index.ts'

@@ -2,8 +2,8 @@
 import { setImmediate } from 'node:timers/promises'
 import { deflateSync } from 'node:zlib'
 import { isBcosError, sleep } from '@bcos-ts/common'
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { expect, it } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
 import { Client, type EventLog, NoConnectionError, RpcError } from '../src/index.ts'
 
 const STEP_MS = 50

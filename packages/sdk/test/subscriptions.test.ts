@@ -1,7 +1,7 @@
 // @module-tag system
 import { toHex, utf8 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import {
   Contract,
   type EventLog,

@@ -1,8 +1,8 @@
 // @module-tag system
 import { systemTimers, to0x } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import type { TransactionFields } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import {
   type Client,
   failoverTransport,

@@ -1,6 +1,6 @@
 import { callLoopback } from '@bcos-ts/common/internal/loopback'
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { expect, it, onTestFinished } from 'vitest'
-import { ManualClock } from '../../common/test/manual-clock.ts'
 import { serveLoopback } from './loopback-server.ts'
 
 /** Calls a server whose answer takes `ms` of a manual clock. */

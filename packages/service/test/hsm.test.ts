@@ -1,8 +1,8 @@
 // @module-tag system
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { until } from '@bcos-ts/common/internal/testing'
 import { expect, it, onTestFinished } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
 import { GROUP as group, startMembers } from './members.ts'
 import { expectBalance, write } from './support.ts'

@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bytesToText, createLogger, systemRandom } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { RowsOfKey, WriteBatch } from '@bcos-ts/protocol/ports'
 import { expect, it, onTestFinished } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { createLevelStorage, diskRefusalOf } from '../src/drivers/level.ts'
 
 /** Threads run the built code. */

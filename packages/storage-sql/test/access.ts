@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { eventually } from '@bcos-ts/common/internal/testing'
 import {
   createSqlView,
   type DatabaseAddress,
@@ -10,7 +11,6 @@ import {
   type SqlView,
 } from '@bcos-ts/storage-sql'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { eventually } from '../../common/test/until.ts'
 import { runSql, sqlOfGuide, type TestDatabases, THREAD_FILE } from './databases.ts'
 import { expectExactReports } from './many-rows.ts'
 import { Twin } from './twin.ts'

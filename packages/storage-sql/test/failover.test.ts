@@ -5,6 +5,7 @@ import { appendFileSync, rmSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { until } from '@bcos-ts/common/internal/testing'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { inspectDatabase, type SqlStorage } from '@bcos-ts/storage-sql'
 import {
@@ -14,7 +15,6 @@ import {
   startDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterEach, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import type { SqlConnection } from '../../storage-crud/src/sql/dialect.ts'
 import { mysqlDialect } from '../../storage-crud/src/sql/mysql-dialect.ts'
 import { postgresDialect } from '../../storage-crud/src/sql/postgres-dialect.ts'

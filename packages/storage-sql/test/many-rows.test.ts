@@ -1,6 +1,6 @@
+import { eventually } from '@bcos-ts/common/internal/testing'
 // @module-tag system
 import { expect, it, onTestFinished } from 'vitest'
-import { eventually } from '../../common/test/until.ts'
 import { loadDialect } from '../../storage-crud/src/sql/load-dialect.ts'
 import { runSql, sqlOfGuide, type TestDatabases, withEachDatabase } from './databases.ts'
 import {

@@ -3,8 +3,8 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { type Logger, systemRandom } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { TraceExporter, type TraceExporterInit } from './trace-exporter.ts'
 import type { TimedBlock, TransactionTimes } from './transaction-times.ts'
 

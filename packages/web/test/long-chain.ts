@@ -5,14 +5,13 @@
 import { join } from 'node:path'
 import { type Startable, startAll, stopAll } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { FileGroupRegistry, memoryNodes } from '@bcos-ts/node'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { databaseOf } from '../../chain-data/src/group-data.ts'
 import { benchChain } from '../../node/bench/chain.ts'
 import { addUsers, transferMaker } from '../../node/bench/transfers.ts'
-import { FileGroupRegistry } from '../../node/src/groups/file-registry.ts'
-import { memoryNodes } from '../../node/src/memory-nodes.ts'
 
 /** Users, who are added by the first block. */
 export const USERS = 1000

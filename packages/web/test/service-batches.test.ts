@@ -1,7 +1,7 @@
+import { until } from '@bcos-ts/common/internal/testing'
 // @module-tag system
 /** Many payments in one request to the service of the member. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { until } from '../../common/test/until.ts'
 import { type MemberConsole, startMemberConsole } from './member-console.ts'
 
 let test: MemberConsole

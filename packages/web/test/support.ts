@@ -1,9 +1,9 @@
 import { request } from 'node:http'
 import { concatBytes, fromUtf8 } from '@bcos-ts/common'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type DevNode, type DevNodeInit, startDevNode } from '@bcos-ts/node'
 import { type Account, accountOf, Client, httpTransport } from '@bcos-ts/sdk'
-import { HANG_MS } from '../../common/test/until.ts'
 import { startWebConsole, type WebConsole, type WebConsoleInit } from '../src/index.ts'
 
 export interface TestConsole {

@@ -1,5 +1,5 @@
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { expect, it } from 'vitest'
-import { ManualClock } from '../../../common/test/manual-clock.ts'
 import type { TokenCall } from './token-call.ts'
 import { TokenQueue } from './token-queue.ts'
 

@@ -4,6 +4,7 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import {
   type Account,
@@ -15,7 +16,6 @@ import {
   Tables,
 } from '@bcos-ts/sdk'
 import { compileContract, sourcesOfFile } from '@bcos-ts/solidity'
-import { until } from '../../../common/test/until.ts'
 import type { TestAlliance } from './fixture.ts'
 import type { Machine } from './machines.ts'
 

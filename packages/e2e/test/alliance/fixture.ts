@@ -5,9 +5,9 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { until } from '@bcos-ts/common/internal/testing'
 import { connectAgent } from '@bcos-ts/provision/organisation'
 import { reservePorts } from '@bcos-ts/testing/servers'
-import { until } from '../../../common/test/until.ts'
 import { Machine } from './machines.ts'
 
 /** Four ports of a node and its agent, and a spare one. */

@@ -10,9 +10,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
+import { until } from '@bcos-ts/common/internal/testing'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import type { Outcome } from '../../../cli/test/support.ts'
-import { until } from '../../../common/test/until.ts'
 import { COMMAND } from '../chain-kit.ts'
 
 const COUNT = 6

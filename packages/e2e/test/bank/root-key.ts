@@ -1,3 +1,4 @@
+import type { ActualRoles } from '@bcos-ts/alliance/agent'
 /**
  * Gives a member of a closed group a new root key, with the votes that the agents of an alliance choose. Its node stays.
  * @module
@@ -6,7 +7,6 @@ import { EMPTY_BYTES } from '@bcos-ts/common'
 import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import type { AgreedGroup } from '../../../alliance/src/log/agreed-group.ts'
-import type { ActualRoles } from '../../../alliance/src/log/plan.ts'
 import { type Step, stepsOf } from '../../../alliance/src/log/steps.ts'
 import type { Group, Message } from './group.ts'
 import { type KeyParts, sendBySdk, sendVotes } from './key-clients.ts'

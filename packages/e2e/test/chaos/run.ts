@@ -1,8 +1,9 @@
 /** A network, an application, and one phase of faults after another; each must be followed by progress. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { standardSuite } from '@bcos-ts/crypto'
+import { startNodes, until } from '@bcos-ts/provision'
+import { allConnected } from '@bcos-ts/provision/internal'
 import { generateAccount } from '@bcos-ts/sdk'
-import { allConnected, startNodes, until } from '../../../provision/src/local-chain/node-process.ts'
 import { AbusiveClients } from './abusive-clients.ts'
 import { HeightMonitor } from './height-monitor.ts'
 import { Load } from './load.ts'

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf } from '@bcos-ts/common'
+import type { NodeProcess } from '@bcos-ts/provision'
 import { Client, httpTransport } from '@bcos-ts/sdk'
-import type { NodeProcess } from '../../../provision/src/local-chain/node-process.ts'
 
 const KILOBYTES = 1024
 const PATIENCE_MS = 60_000

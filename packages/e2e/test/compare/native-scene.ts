@@ -1,10 +1,10 @@
 /** Random calls of all native contracts by several accounts, with arguments that mostly mean something. */
 import { keccak256, sm3 } from '@bcos-ts/crypto'
+import { builtInContracts, type NativeFunction } from '@bcos-ts/precompiled'
 import type { Address, Receipt } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { Chance } from '../../../evm-adapter/test/programs/generator.ts'
 import { type RunnerCall, runnerData } from '../../../node/test/call-runner.ts'
-import { builtInContracts, type NativeFunction } from '../../../precompiled/src/index.ts'
 import { BORDER_NUMBERS } from '../../../precompiled/test/model/programs.ts'
 import { callData, type NamedAccount, namedAccounts, native } from './calls.ts'
 import { BLOCK_SIZE } from './reference-node.ts'

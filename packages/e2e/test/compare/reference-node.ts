@@ -5,9 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { systemClock, to0x } from '@bcos-ts/common'
 import type { Transaction } from '@bcos-ts/protocol'
-import type { ChainOptions } from '../../../provision/src/build-chain/options.ts'
-import { prepareChain } from '../../../provision/src/local-chain/local-chain.ts'
-import { type NodeProcess, startNodes } from '../../../provision/src/local-chain/node-process.ts'
+import { type ChainOptions, type NodeProcess, prepareChain, startNodes } from '@bcos-ts/provision'
 import { COMMAND, testPorts } from '../chain-kit.ts'
 
 /** Every block has so many transactions: the node makes it as soon as they are there, and not before. */

@@ -8,11 +8,11 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { type BenchChain, runningChain } from '@bcos-ts/bench'
 import { systemClock } from '@bcos-ts/common'
 import { buildChain, endProcess, parseHostList, until, writeChain } from '@bcos-ts/provision'
+import { nodeEnvironment } from '@bcos-ts/provision/process-options'
 import { useOf } from '../../../bench/src/processes.ts'
-import { type BenchChain, runningChain } from '../../../bench/src/target.ts'
-import { nodeEnvironment } from '../../../provision/src/process-options.ts'
 import { ask } from '../others/load.ts'
 
 const COMMAND = join(import.meta.dirname, '..', '..', '..', 'cli', 'bin', 'bcos-ts.js')

@@ -5,8 +5,8 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { AllianceView } from '@bcos-ts/alliance'
+import { until } from '@bcos-ts/common/internal/testing'
 import { connectAgent } from '@bcos-ts/provision/organisation'
-import { until } from '../../../common/test/until.ts'
 import type { Reader } from './reader.ts'
 import type { Job } from './shell.ts'
 

@@ -5,8 +5,8 @@
  */
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../../common/test/until.ts'
 import { type Block, blocksOf, commandsOf } from './blocks.ts'
 import { GuideMembers, typistOf } from './guide-members.ts'
 import { ALLIANCE } from './pages.ts'

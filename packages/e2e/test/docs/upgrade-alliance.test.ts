@@ -1,8 +1,8 @@
 // @module-tag long
 /** An alliance of an earlier release follows "Bring an alliance into production". */
 import { writeFileSync } from 'node:fs'
+import { until } from '@bcos-ts/common/internal/testing'
 import { describe, expect, it } from 'vitest'
-import { until } from '../../../common/test/until.ts'
 import { buildEarlierRelease, hasEarlierRelease } from '../alliance/earlier-release.ts'
 import { COMMAND } from '../chain-kit.ts'
 import { blocksOf, commandsOf } from './blocks.ts'

@@ -1,8 +1,8 @@
 // @module-tag long
 import { systemClock, toHex, utf8 } from '@bcos-ts/common'
+import { eventually } from '@bcos-ts/common/internal/testing'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { eventually } from '../../../common/test/until.ts'
 import { CHART, type Files, hasHelm, Pod, runTool } from './pod.ts'
 
 const NOTE = hasHelm

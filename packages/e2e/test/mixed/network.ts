@@ -3,10 +3,15 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import {
+  type LocalChain,
+  parseHostList,
+  type Ports,
+  prepareChain,
+  startNodes,
+  until,
+} from '@bcos-ts/provision'
 import type { Client } from '@bcos-ts/sdk'
-import { parseHostList, type Ports } from '../../../provision/src/build-chain/host-list.ts'
-import { type LocalChain, prepareChain } from '../../../provision/src/local-chain/local-chain.ts'
-import { startNodes, until } from '../../../provision/src/local-chain/node-process.ts'
 import { COMMAND, testPorts } from '../chain-kit.ts'
 import { hasten, Journal, Member } from '../scenario/network.ts'
 

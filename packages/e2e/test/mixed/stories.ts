@@ -1,6 +1,6 @@
+import { until } from '@bcos-ts/provision'
 /** What nodes of two implementations go through together. Each story throws where it goes otherwise. */
 import { Client, Consensus, generateAccount, httpTransport } from '@bcos-ts/sdk'
-import { until } from '../../../provision/src/local-chain/node-process.ts'
 import { readChain4, readNodeIds, Translation } from '../scenario/recording.ts'
 import { StepReplay } from '../scenario/replay-steps.ts'
 import { Load } from './load.ts'

@@ -1,9 +1,6 @@
 import { join } from 'node:path'
-import { bench } from '../../../bench/src/bench.ts'
-import type { Measurement } from '../../../bench/src/measurement.ts'
-import type { LoadPlan } from '../../../bench/src/run.ts'
+import { bench, type LoadPlan, type Measurement, WORKLOADS } from '@bcos-ts/bench'
 import { type BenchChain, ownChain, type OwnChainInit } from '../../../bench/src/target.ts'
-import { WORKLOADS } from '../../../bench/src/workload.ts'
 import { JavaSdkSender } from './java-sdk.ts'
 import { LOAD } from './load.ts'
 

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { isDeepStrictEqual, promisify } from 'node:util'
 import { fromHex, isBcosError, systemRandom, to0x, toHex, utf8 } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { ResultCode, TransactionStatus } from '@bcos-ts/protocol'
 import {
@@ -16,7 +17,6 @@ import {
   Governance,
   type RpcError,
 } from '@bcos-ts/sdk'
-import { until } from '../../../common/test/until.ts'
 import { type Json, type Member, mine, type Network } from './network.ts'
 import { type RecordedBlock, secretKeyOf } from './recording.ts'
 import type { Difference } from './replay-steps.ts'

@@ -1,7 +1,7 @@
 /** Groups that are made, stopped, removed and recovered while the network runs. */
 import { isDeepStrictEqual } from 'node:util'
 import { systemRandom } from '@bcos-ts/common'
-import { until } from '../../../common/test/until.ts'
+import { until } from '@bcos-ts/common/internal/testing'
 import {
   evenHeight,
   type Json,

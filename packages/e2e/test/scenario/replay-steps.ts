@@ -1,6 +1,6 @@
 /** Does recorded steps on a running network, and compares. */
 import { isDeepStrictEqual } from 'node:util'
-import { until } from '../../../common/test/until.ts'
+import { until } from '@bcos-ts/common/internal/testing'
 import { type Journal, type Json, type Member } from './network.ts'
 import type {
   RecordedBlock,

@@ -1,8 +1,8 @@
 /** A node that joins a running group: free, observer, sealer, and back. */
 import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { until } from '@bcos-ts/common/internal/testing'
 import { Client, Consensus, generateAccount } from '@bcos-ts/sdk'
-import { until } from '../../../common/test/until.ts'
 import { standardSuite } from '../../../crypto/test/fast-suites.ts'
 import { evenHeight, hasten, makeGroup, type Member, mine, type Network } from './network.ts'
 

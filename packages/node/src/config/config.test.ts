@@ -1,10 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { versionRules } from '@bcos-ts/protocol'
+import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/ini'
 import { settingsText } from '@bcos-ts/protocol/internal/templates'
 import { describe, expect, it } from 'vitest'
-import { parseGenesisFile } from '../../../protocol/src/ini/genesis-file.ts'
-import { parseIni } from '../../../protocol/src/ini/ini.ts'
 import { parseGroupConfig } from './group-config.ts'
 import { parseNodeConfig } from './node-config.ts'
 

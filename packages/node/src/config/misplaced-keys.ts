@@ -33,7 +33,10 @@ function remedyFor({ section, key, value }: IniEntry): string | undefined {
   const [own, whole] = [lettersOf(key), lettersOf(section + key)]
   const [nearest] = SPELLINGS.map(({ right, letters }) => {
     const limit = letters.length > SHORT ? 2 : 1
-    const distance = Math.min(editDistance(own, letters, limit), editDistance(whole, letters, limit))
+    const distance = Math.min(
+      editDistance(own, letters, limit),
+      editDistance(whole, letters, limit),
+    )
     return { right, distance, isNear: distance <= limit }
   })
     .filter(({ isNear }) => isNear)

@@ -1,11 +1,11 @@
 /** The interpreter, compiled code and ethereumjs give the same blocks and count the same work. */
 import { toHex } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
 import { type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
 import type { VirtualMachine, VmStatus } from '@bcos-ts/protocol/ports'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { until } from '../../../common/test/until.ts'
 import { Cluster } from '../cluster.ts'
 import { assembled, deployer, suite } from '../memory-chain.ts'
 import { at, callData, FACTORY, RETURN_TOP, SCRIPT, script } from './code.ts'

@@ -1,11 +1,11 @@
 /** With the extension `work_receipts`, a transaction above the limit of work fails, and its account goes on. */
 import { fromHex } from '@bcos-ts/common'
+import { completeProposal } from '@bcos-ts/consensus/wire'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { completePool } from '@bcos-ts/protocol/internal/parts'
 import { describe, expect, it } from 'vitest'
 import { Executions, type ExecutionsInit } from '../../../consensus/src/driver/executions.ts'
-import { completeProposal } from '../../../consensus/src/pbft/proposal.ts'
 import { effectivePrice } from '../../../rpc/src/ethereum/listed-block.ts'
 import { suite } from '../memory-chain.ts'
 import { at, callData } from './code.ts'

@@ -68,8 +68,16 @@ export async function joinGroups(request: JoinRequest): Promise<void> {
 async function joinGroup(request: JoinRequest, groupId: number): Promise<void> {
   const { nodeId, url, member, role, suite, progress } = request
   const [ownToken, getToken] = request.tokenFolders?.map((folder) => localTokenOf(folder)) ?? []
-  const client = new Client({ transport: localTransport({ url: member, getToken }), groupId, suite })
-  const self = new Client({ transport: localTransport({ url, getToken: ownToken }), groupId, suite })
+  const client = new Client({
+    transport: localTransport({ url: member, getToken }),
+    groupId,
+    suite,
+  })
+  const self = new Client({
+    transport: localTransport({ url, getToken: ownToken }),
+    groupId,
+    suite,
+  })
   const account = accountOf(systemRandom.bytes(32), suite)
   const consensus = new Consensus({ client, account })
   progress(`group ${groupId}: waiting for the connection to its members`)

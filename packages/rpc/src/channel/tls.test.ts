@@ -1,6 +1,7 @@
 import { connect as connectTcp } from 'node:net'
 import { connect, type ConnectionOptions, type TLSSocket } from 'node:tls'
 import { concatBytes, silentLogger, systemClock, systemRandom, systemTimers } from '@bcos-ts/common'
+import { ManualClock, until } from '@bcos-ts/common/internal/testing'
 import {
   ChannelFrameDecoder,
   ChannelType,
@@ -8,8 +9,6 @@ import {
   PUSH_SEQ,
 } from '@bcos-ts/protocol/channel'
 import { afterEach, describe, expect, it } from 'vitest'
-import { ManualClock } from '../../../common/test/manual-clock.ts'
-import { until } from '../../../common/test/until.ts'
 import { rpcOf } from '../../test/rpc.ts'
 import { TestService } from '../../test/service.ts'
 import { readVectors } from '../../test/vectors.ts'

@@ -1,5 +1,10 @@
 import { isBcosError, messageOf, systemClock, systemTimers } from '@bcos-ts/common'
-import { isLoopbackUrl, type PostAnswer, postAnswerOf, postLocally } from '@bcos-ts/common/internal/loopback'
+import {
+  isLoopbackUrl,
+  type PostAnswer,
+  postAnswerOf,
+  postLocally,
+} from '@bcos-ts/common/internal/loopback'
 import { trustingFetch } from '#trusting-fetch'
 import { InvalidAnswerError, NoConnectionError, RequestTooLongError } from '../errors.ts'
 import type { Transport } from '../transport.ts'
@@ -54,7 +59,8 @@ const CLOSED: ReadonlySet<unknown> = new Set(['UND_ERR_SOCKET', 'ECONNRESET', 'E
 
 type Send = (url: string, request: Required<FetchInit>, ca?: string) => Promise<PostAnswer>
 
-const sendByFetch: Send = async (url, request, ca) => postAnswerOf(await trustingFetch(url, request, ca))
+const sendByFetch: Send = async (url, request, ca) =>
+  postAnswerOf(await trustingFetch(url, request, ca))
 
 /** JSON-RPC over HTTP. Nodes cannot push, so blocks and events are requested. */
 export function httpTransport(init: HttpTransportInit): Transport {

@@ -1,8 +1,7 @@
 import { Readable } from 'node:stream'
+import { ManualClock, until } from '@bcos-ts/common/internal/testing'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
-import { ManualClock } from '../../../common/test/manual-clock.ts'
-import { until } from '../../../common/test/until.ts'
 import { decodeBackup, encodeBackup } from './backup-file.ts'
 
 const HASH = '00'.repeat(32)

@@ -1,5 +1,5 @@
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { afterEach, expect, it, vi } from 'vitest'
-import { ManualClock } from '../../../common/test/manual-clock.ts'
 import { CallScheduler, type CallSchedulerInit, type Work } from './call-scheduler.ts'
 
 afterEach(() => void vi.restoreAllMocks())

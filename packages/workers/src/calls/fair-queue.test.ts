@@ -1,5 +1,5 @@
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { expect, it } from 'vitest'
-import { ManualClock } from '../../../common/test/manual-clock.ts'
 import { FairQueue } from './fair-queue.ts'
 
 /** Each letter is a job of that client. Capital letters take a second, small ones a millisecond. */

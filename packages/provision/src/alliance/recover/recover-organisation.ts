@@ -118,7 +118,8 @@ async function voteAfterNextBlock(
       const sealers = await client.group(group).getSealerList()
       const { peers, blockNumber, knownHighestNumber } = await client.group(group).getSyncStatus()
       const heard = peers.filter(({ nodeId }) => sealers.includes(nodeId))
-      if (blockNumber < knownHighestNumber || heard.length < quorumOf(sealers.length) - 1) return false
+      if (blockNumber < knownHighestNumber || heard.length < quorumOf(sealers.length) - 1)
+        return false
       holdVotes(folder, group, Math.max(blockNumber, ...heard.map((peer) => peer.blockNumber)) + 1)
       return true
     })

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { expect, it, onTestFinished } from 'vitest'
-import { ManualClock } from '../../../../common/test/manual-clock.ts'
 import { deliver } from './webhook.ts'
 
 it('gives up on a silent or slow receiver after 10 s, and delivers when it is back', async () => {
