@@ -1,41 +1,72 @@
 import { Buffer } from 'node:buffer'
 import { inspect } from 'node:util'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { startStalledNode } from '../../test/stalled-node.ts'
 import { mayBeAccepted } from '../client/refusal.ts'
 import { webSocketTransport } from '../websocket.ts'
-import { httpTransport } from './http.ts'
+import { httpTransport, localTransport } from './http.ts'
 
-it.each(['', '{"id":'])('keeps its deadline over a garbage collection after %j', async (start) => {
-  const { url } = await startStalledNode(start)
-  const answer = httpTransport({ url, timeoutMs: 300 }).request('getPeers', [])
-  await expect(answer).rejects.toMatchObject({
-    code: 'SDK_NO_CONNECTION',
-    cause: { name: 'TimeoutError' },
-  })
-})
+describe.each([httpTransport, localTransport])('%o', (create) => {
+  it.each(['', '{"id":'])(
+    'keeps its deadline over a garbage collection after %j',
+    async (start) => {
+      const { url } = await startStalledNode(start)
+      const answer = create({ url, timeoutMs: 300 }).request('getPeers', [])
+      await expect(answer).rejects.toMatchObject({
+        code: 'SDK_NO_CONNECTION',
+        cause: { name: 'TimeoutError' },
+      })
+    },
+  )
 
-it('ends a pending request when it is closed, and sends no further one', async () => {
-  const { server, url } = await startStalledNode()
-  const transport = httpTransport({ url })
-  server.on('request', () => void transport.close())
-  await expect(transport.request('getPeers', [])).rejects.toMatchObject({
-    cause: { name: 'AbortError' },
+  it('ends a pending request when it is closed, and sends no further one', async () => {
+    const { server, url } = await startStalledNode()
+    const transport = create({ url })
+    server.on('request', () => void transport.close())
+    await expect(transport.request('getPeers', [])).rejects.toMatchObject({
+      cause: { name: 'AbortError' },
+    })
+    await expect(transport.request('getPeers', [])).rejects.toThrow('the transport was closed')
   })
-  await expect(transport.request('getPeers', [])).rejects.toThrow('the transport was closed')
-})
 
-it('follows a redirect, unless that is switched off', async () => {
-  const { server, url } = await startStalledNode()
-  const paths: unknown[] = []
-  server.removeAllListeners('request').on('request', (request, response) => {
-    paths.push(request.url)
-    response.writeHead(request.url === '/' ? 307 : 200, { Location: '/node' }).end('{"result":1}')
+  it('follows a redirect, unless that is switched off', async () => {
+    const { server, url } = await startStalledNode()
+    const paths: unknown[] = []
+    server.removeAllListeners('request').on('request', (request, response) => {
+      paths.push(request.url)
+      response.writeHead(request.url === '/' ? 307 : 200, { Location: '/node' }).end('{"result":1}')
+    })
+    const strict = create({ url, followsRedirects: false })
+    await expect(strict.request('getPeers', [])).rejects.toThrow('it redirects the request')
+    expect(await create({ url }).request('getPeers', [])).toBe(1)
+    expect(paths).toEqual(['/', '/', '/node'])
   })
-  const strict = httpTransport({ url, followsRedirects: false })
-  await expect(strict.request('getPeers', [])).rejects.toThrow('it redirects the request')
-  expect(await httpTransport({ url }).request('getPeers', [])).toBe(1)
-  expect(paths).toEqual(['/', '/', '/node'])
+
+  it.each(['', '{"id":'])(
+    'counts a transaction as sent if the connection ends after %j',
+    async (start) => {
+      const { server, url } = await startStalledNode()
+      let requests = 0
+      server.removeAllListeners('request').on('request', ({ socket }) => {
+        requests += 1
+        socket.end(start && `HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n${start}`)
+      })
+      const send = () => create({ url }).request('sendRawTransaction', [1, '0x00'])
+      await expect(send()).rejects.toMatchObject({
+        code: 'SDK_NO_CONNECTION',
+        details: { wasSent: true },
+      })
+      expect(requests).toBe(1)
+    },
+  )
+
+  it('counts a transaction as not sent if nothing listens', async () => {
+    const { server, url } = await startStalledNode()
+    await new Promise((resolve) => void server.close(resolve))
+    await expect(create({ url }).request('sendRawTransaction', [1, '0x00'])).rejects.toMatchObject({
+      details: { wasSent: false },
+    })
+  })
 })
 
 it.each([0, -1, Number.NaN, 2 ** 31, Infinity])('refuses a timeout of %d ms', (timeoutMs) => {
