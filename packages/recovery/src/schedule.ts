@@ -119,10 +119,11 @@ export class BackupSchedule implements Startable {
   }
 }
 
-/** The web console rewrites its files all the time, so they wait for the regular backup. */
+/** The web console rewrites its files all the time, so they wait for the regular backup. A removed token must not wait. */
 function fingerprintOfFiles(folder: string): string {
+  const { webConsole, apiTokens } = MEMBER_FOLDER
   const files = [...listFiles(folder)].filter(
-    ([path]) => !path.startsWith(`${MEMBER_FOLDER.webConsole.path}/`),
+    ([path]) => !path.startsWith(`${webConsole.path}/`) || path.startsWith(`${apiTokens.path}/`),
   )
   return files.map(([path, { size, mtimeMs }]) => `${path} ${size} ${mtimeMs}`).join('\n')
 }

@@ -48,6 +48,17 @@ const fileOf = (name: string): string => member.stored().find((one) => one.endsW
 beforeEach(() => member.reset())
 afterAll(() => member.dispose())
 
+const newSchedule = (): BackupSchedule =>
+  new BackupSchedule({
+    folder,
+    clock,
+    timers: clock,
+    logger: silentLogger,
+    isActive: () => true,
+    isNodeReady: () => true,
+    open: () => member.open(),
+  })
+
 describe('a backup', () => {
   it('shows neither keys, nor names of files, nor documents', () => {
     const all = member
@@ -234,15 +245,7 @@ describe('a destination that is gone', () => {
   })
 
   it('is visible, and the schedule goes on when it is back', async () => {
-    const schedule = new BackupSchedule({
-      folder,
-      clock,
-      timers: clock,
-      logger: silentLogger,
-      isActive: () => true,
-      isNodeReady: () => true,
-      open: () => member.open(),
-    })
+    const schedule = newSchedule()
     await schedule.check()
     expect(findings()).toMatch(
       /^ok complete and read back 0 minutes ago.*\nwarning .* on the same disk/,
@@ -262,6 +265,19 @@ describe('a destination that is gone', () => {
     await member.recover()
     expect(await member.document(2)).toBe('the second invoice')
   })
+})
+
+it('backs up the removal of an API token at once, so that no recovery brings the token back', async () => {
+  const [schedule, token] = [newSchedule(), 'web-console/tokens/a.json']
+  const isBackedUp = async (): Promise<boolean> => {
+    await schedule.check()
+    return textIn(await newest(), token).then(Boolean, () => false)
+  }
+  await schedule.check()
+  member.write(token, '{"name":"erp","role":"application"}')
+  expect(await isBackedUp()).toBe(true)
+  member.remove(token)
+  expect(await isBackedUp()).toBe(false)
 })
 
 describe('the set-up', () => {

@@ -59,6 +59,7 @@ export const MEMBER_FOLDER = {
   hsmPublicKeys: { path: 'service/local/hsm', kind: 'derived' },
 
   webConsole: { path: 'web-console', kind: 'mixed' },
+  apiTokens: { path: 'web-console/tokens', kind: 'mixed' },
   launcher: { path: 'bcos-ts', kind: 'setting', mode: 0o755 },
   startAll: { path: 'start_all.sh', kind: 'setting', mode: 0o755 },
   stopAll: { path: 'stop_all.sh', kind: 'setting', mode: 0o755 },
