@@ -68,8 +68,10 @@ export async function chunksOf(folder) {
   let names
   const chunkOf = (file, graph) => {
     names ??= nameChunks(src, new Map(files.map((id) => [id, graph.getModuleInfo(id)])), entryFiles)
-    // In a chunk, a module that only passes on the exports of another package would get a further export.
-    return graph.getModuleInfo(file)?.exports.join() === '*' ? undefined : names.get(file)
+    const exported = graph.getModuleInfo(file)?.exports ?? []
+    // A module without own exports stays outside. A program would run when another module of its chunk is imported, and
+    // a module that passes on the exports of another package would get a further one.
+    return exported.every((name) => name === '*') ? undefined : names.get(file)
   }
   const { output } = await rolldown().build({
     cwd: folder,

@@ -43,7 +43,9 @@ export class NodeProcess {
     this.folder = init.folder
     this.#init = init
     this.url = `http://127.0.0.1:${init.rpcPort}`
-    this.client = new Client({ transport: nodeTransport({ url: this.url, timeoutMs: 5000 }) })
+    this.client = new Client({
+      transport: nodeTransport({ url: this.url, timeoutMs: 5000, followsRedirects: false }),
+    })
   }
 
   get isRunning(): boolean {

@@ -7,11 +7,14 @@ import { webSocketTransport } from '../websocket.ts'
 import { httpTransport, localTransport } from './http.ts'
 
 describe.each([httpTransport, localTransport])('%o', (create) => {
+  // A request that may be redirected always goes through `fetch`.
+  const direct: typeof create = (init) => create({ ...init, followsRedirects: false })
+
   it.each(['', '{"id":'])(
     'keeps its deadline over a garbage collection after %j',
     async (start) => {
       const { url } = await startStalledNode(start)
-      const answer = create({ url, timeoutMs: 300 }).request('getPeers', [])
+      const answer = direct({ url, timeoutMs: 300 }).request('getPeers', [])
       await expect(answer).rejects.toMatchObject({
         code: 'SDK_NO_CONNECTION',
         cause: { name: 'TimeoutError' },
@@ -21,7 +24,7 @@ describe.each([httpTransport, localTransport])('%o', (create) => {
 
   it('ends a pending request when it is closed, and sends no further one', async () => {
     const { server, url } = await startStalledNode()
-    const transport = create({ url })
+    const transport = direct({ url })
     server.on('request', () => void transport.close())
     await expect(transport.request('getPeers', [])).rejects.toMatchObject({
       cause: { name: 'AbortError' },
@@ -51,7 +54,7 @@ describe.each([httpTransport, localTransport])('%o', (create) => {
         requests += 1
         socket.end(start && `HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n${start}`)
       })
-      const send = () => create({ url }).request('sendRawTransaction', [1, '0x00'])
+      const send = () => direct({ url }).request('sendRawTransaction', [1, '0x00'])
       await expect(send()).rejects.toMatchObject({
         code: 'SDK_NO_CONNECTION',
         details: { wasSent: true },
@@ -63,7 +66,7 @@ describe.each([httpTransport, localTransport])('%o', (create) => {
   it('counts a transaction as not sent if nothing listens', async () => {
     const { server, url } = await startStalledNode()
     await new Promise((resolve) => void server.close(resolve))
-    await expect(create({ url }).request('sendRawTransaction', [1, '0x00'])).rejects.toMatchObject({
+    await expect(direct({ url }).request('sendRawTransaction', [1, '0x00'])).rejects.toMatchObject({
       details: { wasSent: false },
     })
   })

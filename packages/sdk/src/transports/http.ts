@@ -70,11 +70,11 @@ export function httpTransport(init: HttpTransportInit): Transport {
 /** {@link httpTransport} for our own programs, which need less time without `fetch`. An application may rely on its `fetch`. */
 export function localTransport(init: HttpTransportInit): Transport {
   if (!isLoopbackUrl(init.url)) return httpTransport(init)
-  return transportOver(async (url, request) => {
-    const answer = await postLocally(url, request)
-    const isRedirected = request.redirect === 'follow' && REDIRECTS.has(answer.status)
-    return isRedirected ? sendByFetch(url, request) : answer
-  }, init)
+  return transportOver(
+    (url, request) =>
+      request.redirect === 'follow' ? sendByFetch(url, request) : postLocally(url, request),
+    init,
+  )
 }
 
 function transportOver(send: Send, init: HttpTransportInit): Transport {
