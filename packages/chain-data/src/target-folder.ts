@@ -2,8 +2,8 @@
  * Folders that backups, exports and archives are written to.
  * @module
  */
-import { existsSync, mkdirSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { existsSync } from 'node:fs'
+import { makeFolder as makeDurableFolder } from '@bcos-ts/common/internal/files'
 import { TargetUnwritableError } from './errors.ts'
 
 const REASONS: ReadonlyMap<unknown, string> = new Map([
@@ -13,17 +13,9 @@ const REASONS: ReadonlyMap<unknown, string> = new Map([
   ['EROFS', 'the disk is read-only'],
 ])
 
-/** Creates a folder and its parents. With `recursive`, Node.js reports a read-only disk as `ENOENT`. */
+/** Creates a folder and its parents, unless something has that path. */
 export function makeFolder(folder: string): void {
-  const path = resolve(folder)
-  if (existsSync(path) || dirname(path) === path) return
-  makeFolder(dirname(path))
-  try {
-    mkdirSync(path)
-  } catch (error) {
-    // Another process may have created it.
-    if (!existsSync(path)) throw error
-  }
+  if (!existsSync(folder)) makeDurableFolder(folder)
 }
 
 /** Throws `NODE_TARGET_UNWRITABLE` with the path for an error of a full or read-only disk, and any other error as it is. */

@@ -76,7 +76,16 @@ export async function syncFolderAsync(path: string): Promise<void> {
 
 /** Creates a folder and the missing ones above it. Returns the topmost new one. */
 export function makeFolder(path: string, mode = 0o777): string | undefined {
-  const topmost = mkdirSync(resolve(path), { recursive: true, mode })
+  const folder = resolve(path)
+  let topmost: string | undefined
+  try {
+    topmost = mkdirSync(folder, { recursive: true, mode })
+  } catch (error) {
+    // With `recursive`, Node.js reports a read-only disk as `ENOENT`. Single steps give the true cause.
+    throwUnless(dirname(folder) === folder ? [] : ['ENOENT'], error)
+    topmost = makeFolder(dirname(folder), mode) ?? folder
+    mkdirSync(folder, mode)
+  }
   for (const parent of parentsOfNew(path, topmost)) syncFolder(parent)
   return topmost
 }
