@@ -68,15 +68,13 @@ export async function chunksOf(folder) {
   let names
   const chunkOf = (file, graph) => {
     names ??= nameChunks(src, new Map(files.map((id) => [id, graph.getModuleInfo(id)])), entryFiles)
-    const exported = graph.getModuleInfo(file)?.exports ?? []
-    // A module without own exports stays outside. A program would run when another module of its chunk is imported, and
-    // a module that passes on the exports of another package would get a further one.
-    return exported.every((name) => name === '*') ? undefined : names.get(file)
+    // A program exports nothing. In a chunk, it would run whenever another module of that chunk is imported.
+    return graph.getModuleInfo(file)?.exports.length > 0 ? names.get(file) : undefined
   }
   const { output } = await rolldown().build({
     cwd: folder,
     input: Object.fromEntries(sources.map((path, at) => [stemOf(path), files[at]])),
-    platform: 'neutral',
+    platform: 'node',
     tsconfig: false,
     transform: { target: 'es2022' },
     external: (id) => !isAbsolute(id) && !id.startsWith('.'),

@@ -4,7 +4,7 @@ import { BaseSequencer, type Reporter, type TestModule, type TestSpecification }
 import { secondsOfFiles } from './summary-reporter.ts'
 
 const RECORD = new URL('slow-files.json', import.meta.url)
-const ALLIANCE = /\b(?:TestAlliance|createMachines|GuideMembers|SUPPLY_CHAIN)\b|'--alliance'/
+const ALLIANCE = /\b(?:TestAlliance|createMachines|GuideMembers|SUPPLY_CHAIN)\b|demo --alliance/
 const SLOW_SECONDS = 5
 const tier = process.env['BCOS_TS_TEST_RUN'] ?? 'quick'
 

@@ -271,7 +271,7 @@ it('backs up the removal of an API token at once, so that no recovery brings the
   const [schedule, token] = [newSchedule(), 'web-console/tokens/a.json']
   const isBackedUp = async (): Promise<boolean> => {
     await schedule.check()
-    return textIn(await newest(), token).then(Boolean, () => false)
+    return (await textIn(await newest(), token)) !== undefined
   }
   await schedule.check()
   member.write(token, '{"name":"erp","role":"application"}')
