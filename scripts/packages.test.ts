@@ -71,7 +71,7 @@ it('turbo builds all that the tests of one package import', () => {
   const buildsAll = (name: string): boolean =>
     existsSync(join(ROOT, 'packages', name, 'turbo.json'))
   const remedy =
-    'Declare the other package. If that would close a circle, copy packages/node/turbo.json'
+    'Declare the other package. If that would close a circle, copy packages/sdk/turbo.json'
   expect(names.filter(importsOthers), remedy).toEqual(names.filter(buildsAll))
 })
 

@@ -3,7 +3,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { modeOf, OWNER_ONLY } from '../test/file-mode.ts'
-import { createFile, removeFile, removeFileAsync, replaceFile, replaceFileAsync } from './files.ts'
+import {
+  createFile,
+  removeDrafts,
+  removeFile,
+  removeFileAsync,
+  replaceFile,
+  replaceFileAsync,
+} from './files.ts'
 
 let folder: string
 let file: string
@@ -54,4 +61,15 @@ it('keeps the content of another writer when its own breaks off', async () => {
 it('creates a file only once', () => {
   expect([createFile(file, 'first'), createFile(file, 'second')]).toEqual([true, false])
   expect(contents()).toEqual(['first'])
+})
+
+it('removes the draft of an unfinished write, and no other file', async () => {
+  replaceFile(`${file}.2`, 'other')
+  async function* interrupted(): AsyncIterable<string> {
+    yield 'half'
+    expect(contents().toSorted()).toEqual(['half', 'other'])
+    removeDrafts(file)
+    expect(contents()).toEqual(['other'])
+  }
+  await expect(replaceFileAsync(file, interrupted())).rejects.toMatchObject({ code: 'ENOENT' })
 })

@@ -14,6 +14,7 @@ import {
   mkdirSync,
   openSync,
   promises,
+  readdirSync,
   renameSync,
   rmSync,
   type Stats,
@@ -36,9 +37,10 @@ const MODE_DEFAULT = 0o644
 /** The errors of a folder that may be written but not read, and of file systems that sync no folders. */
 const CANNOT_SYNC = ['EACCES', 'EINVAL', 'ENOTSUP']
 /** The errors of file systems without hard links. There, a new file is written in its place. */
-const CANNOT_LINK = ['EPERM', 'ENOTSUP', 'ENOSYS', 'EISDIR']
+const CANNOT_LINK = ['EPERM', 'EACCES', 'ENOTSUP', 'ENOSYS', 'EISDIR']
 /** A draft begins with this much of the name of its file, so that the longest name leaves room for the suffix. */
 const DRAFT_NAME_MAX = 70
+const DRAFT_END = /^\.[0-9a-f]{8}\.new$/
 
 /** Makes the content of a file durable. */
 export function syncFile(path: string): void {
@@ -131,16 +133,18 @@ export async function replaceFileAsync(
 
 /** Writes a whole file unless it exists, and returns whether it has. Of two processes, the first one wins. */
 export function createFile(path: string, content: Content, mode: number = MODE_DEFAULT): boolean {
-  let isNew = true
+  // On a full disk, the draft would fail before the link has found the file.
+  let isNew = !existsSync(path)
   try {
-    withDraft(path, content, mode, (draft) => {
-      try {
-        linkSync(draft, path)
-      } catch (error) {
-        throwUnless(CANNOT_LINK, error)
-        writeNew(path, content, mode)
-      }
-    })
+    if (isNew)
+      withDraft(path, content, mode, (draft) => {
+        try {
+          linkSync(draft, path)
+        } catch (error) {
+          throwUnless(CANNOT_LINK, error)
+          writeNew(path, content, mode)
+        }
+      })
   } catch (error) {
     throwUnless(['EEXIST'], error)
     isNew = false
@@ -194,6 +198,18 @@ export async function removeFileAsync(path: string): Promise<void> {
     await syncFolderAsync(dirname(path))
   } catch (error) {
     throwUnless(['ENOENT'], error)
+  }
+}
+
+/** Removes the drafts of a file that killed processes have left. For a large or secret file with a single writer. */
+export function removeDrafts(path: string): void {
+  const [folder, start] = [dirname(path), basename(path).slice(0, DRAFT_NAME_MAX)]
+  try {
+    for (const name of readdirSync(folder))
+      if (name.startsWith(start) && DRAFT_END.test(name.slice(start.length)))
+        removeFile(join(folder, name))
+  } catch (error) {
+    throwUnless(['EACCES', 'EPERM', 'ENOENT'], error)
   }
 }
 

@@ -2,9 +2,10 @@
  * The files in which an organisation notes where its backups go, and how the last ones went.
  * @module
  */
-import { existsSync, readFileSync } from 'node:fs'
-import { isAbsolute, relative, resolve, sep } from 'node:path'
+import { appendFileSync, existsSync, readFileSync } from 'node:fs'
+import { dirname, isAbsolute, relative, resolve, sep } from 'node:path'
 import { type Clock, textOfFile } from '@bcos-ts/common'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import { UnreadableFileError } from '@bcos-ts/shell'
 import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 import { type BucketVariables, openDestination, placeWithin } from './destination.ts'
@@ -119,6 +120,8 @@ export function includeInBackups(folder: string, path: string): void {
     return
   const line = isWithin(resolve(folder, '..'), path) ? relative(folder, path) : resolve(path)
   const file = memberPath(folder, 'backupPaths')
-  const before = existsSync(file) ? textOfFile(readFileSync(file)).trimEnd() : ''
-  writeMemberFile(folder, 'backupPaths', `${before}\n${line}\n`.trimStart())
+  // Appending keeps the line of another command that runs at the same time.
+  const isLineOpen = existsSync(file) && /[^\n]$/.test(readFileSync(file, 'utf8'))
+  appendFileSync(file, `${isLineOpen ? '\n' : ''}${line}\n`, { flush: true })
+  syncFolder(dirname(file))
 }

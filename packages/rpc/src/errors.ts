@@ -82,8 +82,8 @@ export class OwnMethodError extends RpcError {
   /** The member `error` of the answer. */
   readonly answer: JsonObject
 
-  /** `cause` is a failure that the node logs, because the method has not meant it as an answer. */
-  constructor(answer: JsonObject, cause?: unknown) {
+  /** The node logs `cause`: an error of a database driver has a code too. */
+  constructor(answer: JsonObject, cause: unknown) {
     super('RPC_INTERNAL')
     this.answer = answer
     this.cause = cause

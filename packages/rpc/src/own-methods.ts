@@ -103,7 +103,7 @@ function withOwnCode(error: unknown): unknown {
   const { code, data, message: text } = recordOf(error)
   const message = messageOf(text ?? error)
   if (typeof code === 'number' && Number.isSafeInteger(code))
-    return new OwnMethodError({ code, data: dataOf(data), message })
+    return new OwnMethodError({ code, data: dataOf(data), message }, error)
   if (typeof code !== 'string') return error
   const internal = new RpcError('RPC_INTERNAL', message)
   return new OwnMethodError(

@@ -1,7 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises'
-import { dirname } from 'node:path'
 import { messageOf, textOfFile } from '@bcos-ts/common'
-import { syncFolderAsync } from '@bcos-ts/common/internal/files'
+import { createFile } from '@bcos-ts/common/internal/files'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import { OutputExistsError, UnreadableFileError, UnwritableFileError } from './errors.ts'
 import { systemCodeOf } from './system-code.ts'
@@ -59,12 +58,11 @@ export async function writeNew(
   mode: number,
 ): Promise<void> {
   try {
-    await writeFile(file, content, { flag: 'wx', mode, flush: true })
-    await syncFolderAsync(dirname(file))
+    if (createFile(file, content, mode)) return
   } catch (error) {
-    if (systemCodeOf(error) === 'EEXIST') throw new OutputExistsError(file)
-    throw new UnwritableFileError(file, systemReasonOf(error), error)
+    unwritable(file)(error)
   }
+  throw new OutputExistsError(file)
 }
 
 /** Writes or replaces a file with indented JSON. Throws `CLI_FILE_UNWRITABLE`. */

@@ -10,7 +10,7 @@ import {
   type Startable,
   toHex,
 } from '@bcos-ts/common'
-import type { LoopbackAnswer } from '@bcos-ts/common/internal'
+import type { LoopbackAnswer } from '@bcos-ts/common/internal/loopback'
 import type { HttpListener } from '@bcos-ts/secure-link/http'
 import { serveLoopback } from '@bcos-ts/secure-link/internal'
 import { Fields } from '../log/fields.ts'

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { removeDrafts, replaceFile } from '@bcos-ts/common/internal/files'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { lastBlockIn } from './archive-state.ts'
@@ -33,7 +33,11 @@ export function indexFilesIn({ groupId, place, keptBlocks, cipher }: GroupArchiv
   if (!isBucketAddress(place)) {
     return {
       ...shared,
-      write: async (name, bytes) => replaceFile(join(place, fileOf(name)), bytes, 0o600),
+      write: async (name, bytes) => {
+        const file = join(place, fileOf(name))
+        removeDrafts(file)
+        replaceFile(file, bytes, 0o600)
+      },
       read: (name) => readFile(join(place, fileOf(name))),
     }
   }

@@ -6,7 +6,7 @@ import { existsSync, openAsBlob } from 'node:fs'
 import { access, constants, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { isBcosError, withoutBidi } from '@bcos-ts/common'
-import { replaceFileAsync } from '@bcos-ts/common/internal/files'
+import { removeDrafts, replaceFileAsync } from '@bcos-ts/common/internal/files'
 import {
   type DocumentRecipient,
   type DocumentRecord,
@@ -150,6 +150,7 @@ async function save(
     }
   }
   try {
+    removeDrafts(file)
     await replaceFileAsync(file, counted(), 0o600)
   } catch (error) {
     throw isBcosError(error) ? error : new UnwritableFileError(file, systemReasonOf(error), error)

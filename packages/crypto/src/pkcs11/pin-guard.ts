@@ -94,6 +94,7 @@ function tryWrite(file: string, text: string): boolean {
     makeFolder(dirname(file), 0o700)
     return createFile(file, text, 0o600)
   } catch {
-    return false
+    // An empty file counts as a refusal too, and usually fits on a full disk.
+    return text !== '' && tryWrite(file, '')
   }
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { isBcosError } from '@bcos-ts/common'
-import { replaceFileAsync } from '@bcos-ts/common/internal/files'
+import { removeDrafts, replaceFileAsync } from '@bcos-ts/common/internal/files'
 import { csvParts, type GapList, type ReportRow } from '@bcos-ts/sdk/audit'
 import {
   OutputExistsError,
@@ -101,6 +101,7 @@ async function writeCsv(
     }
   }
   try {
+    removeDrafts(path)
     await replaceFileAsync(path, counted(), 0o666)
   } catch (error) {
     throw isBcosError(error) ? error : new UnwritableFileError(path, systemReasonOf(error), error)

@@ -8,7 +8,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { systemRandom, toHex } from '@bcos-ts/common'
-import { makeFolder, moveFile, replaceFile } from '@bcos-ts/common/internal/files'
+import { makeFolder, moveFile, removeDrafts, replaceFile } from '@bcos-ts/common/internal/files'
 import type { KeyPair } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
@@ -71,7 +71,7 @@ export function nameNextKey(folder: string, address: string): string {
     )
   }
   makeFolder(nextFolder(folder))
-  replaceFile(file, keyTextOf(nodeKey), SECRET_MODE)
+  writeKey(file, keyTextOf(nodeKey))
   return nodeId
 }
 
@@ -105,7 +105,7 @@ export function prepareNodeKeys(folder: string, suite: PresentNode, given?: EcKe
     const keys =
       (name === names[0] ? given : undefined) ??
       generateNodeKey(suite.isGuomi ? 'sm2' : 'secp256k1', systemRandom)
-    replaceFile(file, privateKeyToPem(keys), SECRET_MODE)
+    writeKey(file, privateKeyToPem(keys))
   }
   return nodeIdIn(nextKeyFile(folder, suite))
 }
@@ -153,12 +153,14 @@ export async function stopNodeAndAgent(folder: string): Promise<void> {
 export function restoreNodeKey(folder: string, keys: EcKeyPair): void {
   const { conf } = filesOf(folder)
   const [name, second] = keyNames({ isGuomi: keys.curve === 'sm2' })
-  replaceFile(join(conf, `${name}.key`), keyTextOf(keys), SECRET_MODE)
+  writeKey(join(conf, `${name}.key`), keyTextOf(keys))
   replaceFile(join(conf, `${name}.nodeid`), `${toHex(keys.publicKey)}\n`)
   if (second === undefined || existsSync(join(conf, `${second}.key`))) return
-  replaceFile(
-    join(conf, `${second}.key`),
-    privateKeyToPem(generateNodeKey('sm2', systemRandom)),
-    SECRET_MODE,
-  )
+  writeKey(join(conf, `${second}.key`), privateKeyToPem(generateNodeKey('sm2', systemRandom)))
+}
+
+/** The draft of a killed run would stay in plain text when the keys are encrypted. */
+function writeKey(file: string, key: string): void {
+  removeDrafts(file)
+  replaceFile(file, key, SECRET_MODE)
 }
