@@ -4,9 +4,7 @@
  */
 export { exportReport, usableAnchors, verifyReport } from './evidence/report.ts'
 export { parseSealerList } from './evidence/sealer-list.ts'
-/** `fetch` with an own certificate authority, where the platform allows one. */
-export { trustingFetch } from '#trusting-fetch'
-export { localTransport } from './transports/http.ts'
+export { localTransport, trustingFetch } from './transports/http.ts'
 export { pacedTransport } from './client/paced-transport.ts'
 export {
   credentialHeaders,

@@ -5,7 +5,7 @@ import {
   postAnswerOf,
   postLocally,
 } from '@bcos-ts/common/internal/loopback'
-import { trustingFetch } from '#trusting-fetch'
+import { trustingFetch as fetchOfPlatform } from '#trusting-fetch'
 import { InvalidAnswerError, NoConnectionError, RequestTooLongError } from '../errors.ts'
 import type { Transport } from '../transport.ts'
 import {
@@ -56,6 +56,10 @@ const UNSENT: ReadonlySet<unknown> = new Set([
 ])
 /** Errors of a connection that the other side has closed. */
 const CLOSED: ReadonlySet<unknown> = new Set(['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE'])
+
+/** `fetch` with an own certificate authority, where the platform allows one. Its type names no `#` import, which older resolutions lack. */
+export const trustingFetch: (url: string, init: FetchInit, ca?: string) => Promise<Response> =
+  fetchOfPlatform
 
 type Send = (url: string, request: Required<FetchInit>, ca?: string) => Promise<PostAnswer>
 
