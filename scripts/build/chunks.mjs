@@ -47,7 +47,8 @@ function nameChunks(src, modules, entries) {
     const reached = new Set([root])
     for (const file of reached) {
       rootsOf.get(file).push(root)
-      for (const next of modules.get(file).importedIds) if (modules.has(next)) reached.add(next)
+      const imported = modules.get(file).importedIds.filter((id) => modules.has(id))
+      for (const next of imported) reached.add(next)
     }
   }
   // A chunk is named after its root, if it contains one, and otherwise after its first module.

@@ -7,7 +7,7 @@ export function editDistance(a: string, b: string, limit: number = Infinity): nu
     const next = [i]
     for (let j = 1; j <= b.length; j++) {
       const isSame = a[i - 1] === b[j - 1]
-      const isSwap = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]
+      const isSwap = Math.min(i, j) > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]
       next.push(
         Math.min(
           (last[j] ?? 0) + 1,

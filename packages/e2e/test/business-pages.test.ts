@@ -147,6 +147,11 @@ describe.skipIf(reason !== undefined)(
         page = await browser.newPage({ viewport: WIDE, locale: 'en-GB' })
         page.setDefaultTimeout(PATIENCE_MS)
         errors.push(errorsOf(page))
+        // The message of the browser names neither the request nor the cause.
+        page.on('response', async (answer) => {
+          if (answer.status() < 500) return
+          errors.push([`${name} ${answer.url()}: ${await answer.text().catch(String)}`])
+        })
         await page.goto(urls.get(member) ?? '')
       }
       await page.getByLabel('Name').fill(name)
