@@ -13,6 +13,8 @@ interface ListedCommand {
   readonly load: () => Promise<(context: CommandContext) => void>
 }
 
+/** These commands use only the service of a member. */
+export const BUSINESS = 'Do business as a member of an alliance:'
 /** The last group of the help, which also lists the command `help`. */
 const ABOUT = 'About this program:'
 
@@ -79,7 +81,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
       load: async () => (await import('./commands/evidence.ts')).addEvidence,
     },
   },
-  'Do business as a member of an alliance:': {
+  [BUSINESS]: {
     balance: {
       operands: '[asset]',
       description: 'show the money of this member',

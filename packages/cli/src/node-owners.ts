@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { Terminal } from '@bcos-ts/shell'
 import type { Command } from 'commander'
+import { BUSINESS } from './command-list.ts'
 
 /** They write nothing for the node. What they create in the current folder, such as keys, belongs to their user. */
 const CLIENTS: ReadonlySet<string> = new Set(['console', 'compile', 'account'])
@@ -16,7 +17,18 @@ export async function guardOwners(
   const given: readonly unknown[] = [command.processedArgs, Object.values(command.opts())].flat(2)
   const paths = given.filter((one): one is string => typeof one === 'string' && existsSync(one))
   if (paths.length === 0) return undefined
-  const { foldersOfNode } = await import('./node-data/named-folders.ts')
   const { keepOwners } = await import('@bcos-ts/shell/internal')
-  return keepOwners(paths.flatMap(foldersOfNode), (text) => terminal.say(`warning: ${text}`))
+  return keepOwners(await writtenFolders(command, paths), (text) =>
+    terminal.say(`warning: ${text}`),
+  )
+}
+
+async function writtenFolders(command: Command, paths: readonly string[]): Promise<string[]> {
+  // The service writes only into the folder of its member, so its commands need not load the code of the node.
+  if ([command, command.parent].some((one) => one?.helpGroup() === BUSINESS)) {
+    const { organisationOf } = await import('./member-options.ts')
+    return paths.flatMap((path) => organisationOf(path) ?? [])
+  }
+  const { foldersOfNode } = await import('./node-data/named-folders.ts')
+  return paths.flatMap(foldersOfNode)
 }

@@ -4,8 +4,9 @@
  */
 import { createMetrics, type Metrics, type Recorder, type Series } from '@bcos-ts/common'
 import type { NodeService } from '@bcos-ts/protocol/ports'
+import type * as Library from 'prom-client'
+import { Counter, Gauge, Histogram, Registry } from '#prom-client'
 import { FAMILIES, type Family } from './families.ts'
-import { Counter, Gauge, Histogram, Registry } from './prom-client.ts'
 import { type Sample, samplesOfNode, samplesOfSnapshot } from './samples.ts'
 
 const SECONDS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60]
@@ -20,7 +21,7 @@ interface Total {
 /** The metrics of a node. Pass them to `createNode`, and serve the text of {@link scrapeMetrics}. */
 export class PrometheusMetrics implements Metrics {
   /** Contains the histograms. Metrics that a program registers here are exported too. */
-  readonly registry: Registry = new Registry()
+  readonly registry: Library.Registry = new Registry()
   readonly #plain = createMetrics()
   readonly #totals = new Map<string, Total>()
 
@@ -54,7 +55,7 @@ export class PrometheusMetrics implements Metrics {
   }
 
   /** All metrics at this moment, with further values. */
-  collect(samples: readonly Sample[] = []): Registry {
+  collect(samples: readonly Sample[] = []): Library.Registry {
     const registry = Registry.merge([this.registry])
     for (const sample of samples) this.#add(registry, sample, { type: 'gauge', help: sample[0] })
     for (const { series, value } of this.#present()) {
@@ -68,7 +69,7 @@ export class PrometheusMetrics implements Metrics {
     return [...this.#totals.values()].filter(({ value }) => !Number.isNaN(value))
   }
 
-  #add(registry: Registry, [name, value, labels = {}]: Sample, otherwise: Family): void {
+  #add(registry: Library.Registry, [name, value, labels = {}]: Sample, otherwise: Family): void {
     // The default metrics of `prom-client` have the same names as those of the process here.
     if (this.registry.getSingleMetric(name) !== undefined) return
     const { type, help } = FAMILIES[name] ?? otherwise
