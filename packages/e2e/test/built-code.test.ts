@@ -1,11 +1,12 @@
 // @module-tag system
 /** What joining modules into chunks must keep, and what a start must not load. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { withSourcePositions } from '@bcos-ts/shell/internal/process'
 import { build } from 'esbuild'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { runProgram } from '../../cli/test/support.ts'
 import { BUILT_COMMAND } from './chain-kit.ts'
 
@@ -92,4 +93,14 @@ it('a stack trace leads to the line of the source', async () => {
     'new ConfigSyntaxError',
   )
   expect(frameOf(mapped.err)).toEqual([file, line])
+})
+
+it('the command shows where a module of parts has failed', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-parts-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const parts = join(folder, 'parts.mjs')
+  writeFileSync(parts, `import { fromHex } from ${urlOf('common/dist/index.js')}\nfromHex('zz')`)
+  const args = [BUILT_COMMAND, 'dev', '--port', '0', '--verbose', '--parts', parts]
+  const { err } = await runProgram(process.execPath, args)
+  expect(err).toMatch(/at .*common\/src\/bytes\.ts:\d+[^]*at .*parts\.mjs:2:1/)
 })

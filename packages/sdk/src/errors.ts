@@ -43,11 +43,18 @@ export interface NoConnectionCause {
 /** The node refused a request. Code and text are those of the node. `reason` can be `callCancelled`, `invalidCursor` or `tooManyUploads`. */
 export class RpcError extends SdkError<
   'SDK_RPC_ERROR',
-  { readonly method: string; readonly rpcCode: number; readonly reason?: string }
+  {
+    readonly method: string
+    readonly rpcCode: number
+    readonly reason?: string
+    /** The member `data` of the error, as JSON text. */
+    readonly rpcData?: string
+  }
 > {
-  constructor(method: string, rpcCode: number, message: string) {
+  constructor(method: string, rpcCode: number, message: string, data: unknown = null) {
+    const withData = data === null ? {} : { rpcData: JSON.stringify(data) }
     super('SDK_RPC_ERROR', `${method}: ${message} (${rpcCode})`, {
-      details: { method, rpcCode, ...detailsOfText('SDK_RPC_ERROR', message) },
+      details: { method, rpcCode, ...withData, ...detailsOfText('SDK_RPC_ERROR', message) },
     })
   }
 }

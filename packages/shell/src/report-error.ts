@@ -6,7 +6,7 @@ import { visible } from './visible.ts'
 
 const CAUSES_MAX = 16
 
-/** Formats an error with its code in one line. `isVerbose` adds its causes, and the stack of bugs. */
+/** Formats an error with its code in one line. `isVerbose` adds its causes, and the stack of a bug, also of one in a module of parts. */
 export function reportError(terminal: Terminal, error: unknown, isVerbose: boolean): void {
   const { red, dim } = terminal.errorColors
   const code = isBcosError(error) ? error.code : systemCodeOf(error)
@@ -21,8 +21,9 @@ export function reportError(terminal: Terminal, error: unknown, isVerbose: boole
     return
   }
   for (const cause of causesOf(error)) terminal.say(`  because: ${visible(describe(cause))}`)
-  if (isOurFault && error instanceof Error && error.stack !== undefined)
-    terminal.say(withSourcePositions(error.stack))
+  const fault = isOurFault ? error : code === 'NODE_INVALID_PARTS' && causesOf(error).at(-1)
+  if (fault instanceof Error && fault.stack !== undefined)
+    terminal.say(withSourcePositions(fault.stack))
 }
 
 function causesOf(error: unknown): readonly unknown[] {

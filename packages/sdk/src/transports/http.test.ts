@@ -72,6 +72,16 @@ describe.each([httpTransport, localTransport])('%o', (create) => {
   })
 })
 
+it('keeps the code and the data of an error', async () => {
+  const { server, url } = await startStalledNode()
+  server.removeAllListeners('request').on('request', (_, response) => {
+    response.end('{"error":{"code":4711,"data":{"b":"0x01"},"message":"empty"}}')
+  })
+  await expect(httpTransport({ url }).request('hashAll', [[]])).rejects.toMatchObject({
+    details: { rpcCode: 4711, rpcData: '{"b":"0x01"}' },
+  })
+})
+
 it.each([0, -1, Number.NaN, 2 ** 31, Infinity])('refuses a timeout of %d ms', (timeoutMs) => {
   for (const create of [httpTransport, webSocketTransport])
     expect(() => create({ url: '127.0.0.1:1', timeoutMs })).toThrow('the option timeoutMs is')

@@ -13,14 +13,18 @@ export function readAnswer(method: string, text: string): unknown {
     if (result === undefined) throw new InvalidAnswerError(method, 'it has no result')
     return result
   }
-  const { code, message } = error
+  const { code, message, data } = error
   if (Number.isNaN(Number(code))) throw new InvalidAnswerError(method, 'its error has no code')
-  throw new RpcError(method, Number(code), String(message))
+  throw new RpcError(method, Number(code), String(message), data)
 }
 
 interface Answer {
   readonly result?: unknown
-  readonly error?: { readonly code?: unknown; readonly message?: unknown } | null
+  readonly error?: {
+    readonly code?: unknown
+    readonly message?: unknown
+    readonly data?: unknown
+  } | null
 }
 
 function parse(method: string, text: string): Answer {
