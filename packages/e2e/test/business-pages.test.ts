@@ -154,7 +154,7 @@ describe.skipIf(reason !== undefined)(
           // On an overloaded machine, a node can miss the deadline of a read. The page then repeats it.
           const isLate =
             answer.request().method() === 'GET' &&
-            /nothing within \d+ ms|calls (?:are )?wait/.test(cause)
+            /nothing within \d+ ms|calls are waiting/.test(cause)
           if (!isLate) errors.push([`${name} ${answer.url()}: ${cause}`])
         })
         await page.goto(urls.get(member) ?? '')
