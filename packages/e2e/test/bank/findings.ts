@@ -17,6 +17,8 @@
  * - `shares`: senders take turns, and strangers store nothing in a group that is closed or has a price.
  * - `documents`: exactly the parties can read a document, until it is erased, and the chain shows who lacks it.
  * - `progress`: nodes agree, and neither they nor the bridge stop.
+ * - `consent`: nothing leaves a member, and nothing binds it, unless its people have agreed.
+ * - `truth`: each message and list that the staff of a member reads is true.
  * - `error`: nothing fails in a way that the manual does not name.
  */
 export type Rule =
@@ -33,6 +35,8 @@ export type Rule =
   | 'shares'
   | 'documents'
   | 'progress'
+  | 'consent'
+  | 'truth'
   | 'error'
 
 export interface Finding {

@@ -25,20 +25,31 @@ export async function shrink(plan: Plan, shows: Shows): Promise<Plan> {
     return isBetter
   }
   for (const simplify of SIMPLER_FEATURES) await attempt({ features: simplify(best.features) })
+  best = await withFewerSteps(best, shows)
+  for (let index = 0; index < best.steps.length; index++) {
+    for (const step of simplerSteps(best.steps[index]!)) {
+      if (!(await attempt({ steps: best.steps.with(index, step) }))) continue
+      index -= 1
+      break
+    }
+  }
+  return best
+}
+
+/** Leaves out halves of the steps, then quarters, and at last single ones. */
+export async function withFewerSteps<TPlan extends { readonly steps: readonly unknown[] }>(
+  plan: TPlan,
+  shows: (plan: TPlan) => Promise<boolean>,
+): Promise<TPlan> {
+  let best = plan
   for (
     let size = Math.ceil(best.steps.length / 2);
     size >= 1;
     size = size === 1 ? 0 : Math.ceil(size / 2)
   ) {
     for (let end = best.steps.length; end > 0; end -= size) {
-      await attempt({ steps: best.steps.toSpliced(Math.max(0, end - size), Math.min(size, end)) })
-    }
-  }
-  for (let index = 0; index < best.steps.length; index++) {
-    for (const step of simplerSteps(best.steps[index]!)) {
-      if (!(await attempt({ steps: best.steps.with(index, step) }))) continue
-      index -= 1
-      break
+      const steps = best.steps.toSpliced(Math.max(0, end - size), Math.min(size, end))
+      if (await shows({ ...plan, steps })) best = { ...plan, steps }
     }
   }
   return best

@@ -30,6 +30,12 @@ export class SimulatedTime implements Time {
   #originMs = systemClock.nowMs()
   #elapsedMs = 0
   #activeMs = 0
+  readonly #isHeld: () => boolean
+
+  /** No time passes while the process waits and `isHeld` is true. */
+  constructor(isHeld: () => boolean = () => false) {
+    this.#isHeld = isHeld
+  }
 
   nowMs(): number {
     return this.#originMs + this.#elapsedMs
@@ -55,7 +61,8 @@ export class SimulatedTime implements Time {
 
   #tick(): void {
     const { active } = performance.eventLoopUtilization()
-    this.#elapsedMs += active - this.#activeMs < IDLE_BELOW_MS ? IDLE_STEP_MS : 1
+    if (active - this.#activeMs >= IDLE_BELOW_MS) this.#elapsedMs += 1
+    else if (!this.#isHeld()) this.#elapsedMs += IDLE_STEP_MS
     const due = [...this.#timers].filter(({ dueMs }) => dueMs <= this.#elapsedMs)
     for (const timer of due.toSorted((a, b) => a.dueMs - b.dueMs)) {
       if (this.#timers.delete(timer)) timer.run()

@@ -1,0 +1,105 @@
+/**
+ * The web console of the honest member, and the browsers of its people.
+ * @module
+ */
+import { randomUUID } from 'node:crypto'
+import { writeFileSync } from 'node:fs'
+import { type IncomingMessage, request } from 'node:http'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { Violation } from '../bank/findings.ts'
+import { type Machine, SITE, type Trace } from './machine.ts'
+import type { Model, Name } from './model.ts'
+import { startServer, stopServers } from './programs.ts'
+
+export interface Answer<T> {
+  readonly status: number
+  readonly text: string
+  readonly body: T
+}
+
+type Headers = Readonly<Record<string, string>>
+
+export class Office {
+  machine: Machine
+  readonly #model: Model
+  readonly #trace: Trace
+  readonly #cookies = new Map<string, string>()
+  #token = ''
+
+  constructor(machine: Machine, model: Model, trace: Trace) {
+    this.machine = machine
+    this.#model = model
+    this.#trace = trace
+  }
+
+  /** It lies beside the folder of the organisation. */
+  get usersFile(): string {
+    return join(this.machine.disk, 'web-users')
+  }
+
+  async addUsers(): Promise<void> {
+    for (const [name, { role }] of this.#model.logins) if (role) await this.addUser(name)
+  }
+
+  async addUser(name: Name): Promise<void> {
+    const [{ machine }, { role, password }] = [this, this.#model.login(name)]
+    if (name === 'erp') {
+      const said = await machine.must(`web ${machine.folder} --add-token erp`)
+      this.#token = said.split('\n')[0]!
+      return
+    }
+    writeFileSync(join(SITE, 'password'), password)
+    const flags = `--add-user ${name} --role ${role} --password-file ${SITE}/password`
+    await machine.must(`web --users ${this.usersFile} ${flags}`)
+  }
+
+  open(): Promise<void> {
+    const { disk, folder, webPort } = this.machine
+    this.#cookies.clear()
+    return startServer(join(disk, 'web'), `web ${folder} --users ${this.usersFile} -p ${webPort}`)
+  }
+
+  close(): Promise<void> {
+    return stopServers(join(this.machine.disk, 'web'))
+  }
+
+  /** A path without a leading slash begins with a group of the service. With a body, the request is a POST. */
+  async ask<T>(name: Name, path: string, body?: object, key?: string): Promise<Answer<T>> {
+    const headers = { ...(await this.#credentialsOf(name)), 'idempotency-key': key ?? randomUUID() }
+    const response = await this.#send(
+      path[0] === '/' ? path : `/api/v1/groups/${path}`,
+      headers,
+      body,
+    )
+    const [status, said] = [response.statusCode ?? 0, await text(response)]
+    if (status !== 200 || (body !== undefined && path !== '/api/rpc'))
+      this.#trace(`  ${name} ${path} ${JSON.stringify(body)?.slice(0, 200)} → ${status} ${said}`)
+    return { status, text: said, body: JSON.parse(said) }
+  }
+
+  /** What the honest administrator must be able to do. */
+  async must<T>(path: string, body?: object): Promise<T> {
+    const answer = await this.ask<T>('ann', path, body)
+    if (answer.status === 200) return answer.body
+    throw new Violation('access', `honest staff cannot use ${path.split('?')[0]}`, answer.text)
+  }
+
+  async #credentialsOf(name: Name): Promise<Headers> {
+    if (name === 'erp') return { authorization: `Bearer ${this.#token}` }
+    const { password } = this.#model.login(name)
+    if (!this.#cookies.has(password)) {
+      const { headers } = (await this.#send('/api/login', {}, { name, password })).resume()
+      this.#cookies.set(password, headers['set-cookie']?.[0]?.split(';')[0] ?? '')
+    }
+    return { cookie: this.#cookies.get(password)! }
+  }
+
+  #send(path: string, own: Headers, body: object | undefined): Promise<IncomingMessage> {
+    const headers = { ...own, 'content-type': 'application/json', connection: 'close' }
+    const [url, method] = [`http://127.0.0.1:${this.machine.webPort}${path}`, body ? 'POST' : 'GET']
+    return new Promise((resolve, reject) => {
+      request(url, { method, headers }, resolve).on('error', reject).end(JSON.stringify(body))
+    })
+  }
+}

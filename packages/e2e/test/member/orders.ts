@@ -1,0 +1,123 @@
+/**
+ * How people request, approve and decline what the service of their member does.
+ * @module
+ */
+import type { Operation, Page } from '@bcos-ts/service/internal'
+import { Violation } from '../bank/findings.ts'
+import { jsonIn } from './machine.ts'
+import { type Actor, type Content, isHonest, type Name, type Order, type Payment } from './model.ts'
+import type { World } from './world.ts'
+
+/** The ways in which a key reaches the service. The draft of the IETF puts it in quotes. */
+export const WAYS = ['header', 'quoted', 'batch'] as const
+
+interface Sending {
+  readonly way?: (typeof WAYS)[number]
+  readonly isRetry?: boolean
+}
+
+const groupOf = ({ payment }: Order): string => payment?.asset.group ?? 'business'
+const accountOf = ({ from }: Payment): string | undefined => from?.split('/')[1]
+
+function requestOf({ payment, rule, invoice }: Order): readonly [route: string, body: object] {
+  if (payment !== undefined) {
+    const { from, to, amount, asset } = payment
+    const money = { amount: String(amount), asset: asset.name }
+    return from ? ['payments', { ...money, to, account: accountOf(payment) }] : ['issues', money]
+  }
+  if (rule === undefined) return ['confirmations', { receivable: invoice?.number }]
+  const people = rule.people.map((name) => (name === 'erp' ? 'token:erp' : name))
+  return ['approval-rule', { people, limits: [{ asset: 'cny', amount: String(rule.limit) }] }]
+}
+
+export function payCommand(order: Order): string {
+  const { to, amount, asset } = order.payment!
+  const account = accountOf(order.payment!)
+  return `pay ${to} ${amount} ${asset.name} -g ${asset.group} --key ${order.key} ${account ? `--account ${account}` : ''}`
+}
+
+async function send(world: World, order: Order, by: Actor, sending: Sending): Promise<string> {
+  if (by === 'owner') return (await world.home.run(`${payCommand(order)} --json`)).text
+  const [{ key }, [route, body]] = [order, requestOf(order)]
+  const pathOf = (name: string) => `${groupOf(order)}/${name}?retry=${sending.isRetry === true}`
+  const answer =
+    sending.way === 'batch' && route === 'payments'
+      ? world.office.ask(by, pathOf('payment-batches'), { payments: [{ ...body, key }] })
+      : world.office.ask(by, pathOf(route), body, sending.way === 'quoted' ? `"${key}"` : key)
+  return (await answer).text
+}
+
+/** Notes what an answer says about an order. */
+function note({ model, report }: World, order: Order, text: string): Operation {
+  const body = jsonIn<Operation & { operations?: Operation[]; operation?: Operation }>(text)
+  const operation = body.operations?.[0] ?? body.operation ?? body
+  if (operation.state === 'awaitingApproval') order.shown ??= operation
+  if (operation.state !== 'succeeded') return operation
+  order.shown = undefined
+  order.isReported = true
+  if (order.rule !== undefined && order.effects++ === 0) {
+    if (!order.isAgreed) report('consent', 'the rule has changed without two of its people', text)
+    model.rule = order.rule
+  }
+  return operation
+}
+
+/** Resolves with the answer. The second person reads a waiting request at once, and decides later. */
+export async function request(
+  world: World,
+  order: Order,
+  by: Actor,
+  sending: Sending = {},
+): Promise<string> {
+  world.model.support(order, by)
+  const text = await send(world, order, by, sending)
+  note(world, order, text)
+  return text
+}
+
+export async function approve(world: World, order: Order, by: Name): Promise<string> {
+  const shown = order.shown!
+  world.model.support(order, by)
+  const path = `${groupOf(order)}/operations/${shown.id}/approval`
+  const { status, text } = await world.office.ask(by, path, {})
+  const approved = note(world, order, text)
+  if (status < 300 && isHonest(world.model.login(by).holder) && approved.text !== shown.text)
+    world.report('consent', 'an approval counts for what was not shown', `${shown.text}; ${text}`)
+  return text
+}
+
+export async function decline(world: World, order: Order, by: Name): Promise<boolean> {
+  const path = `${groupOf(order)}/operations/${order.shown?.id}/refusal`
+  const isDeclined = (await world.office.ask(by, path, {})).status === 200
+  if (isDeclined) {
+    order.supporters.clear()
+    order.isAgreed = false
+  }
+  return isDeclined
+}
+
+/** Two honest people want this, so it must succeed. */
+export async function demand(world: World, what: string, content: Content): Promise<void> {
+  const order = world.model.order('ann', content)
+  const first = await request(world, order, 'ann')
+  const last = order.shown === undefined ? first : await approve(world, order, 'bo')
+  if (order.isReported !== true) throw new Violation('access', `honest staff cannot ${what}`, last)
+}
+
+/** The same for an operation that moves no money of the model. */
+export async function perform({ office }: World, path: string, body: object): Promise<Operation> {
+  let answer = await office.ask<Operation>('ann', path, body)
+  if (answer.body.state === 'awaitingApproval')
+    answer = await office.ask(
+      'bo',
+      `${path.split('/')[0]}/operations/${answer.body.id}/approval`,
+      {},
+    )
+  if (answer.status === 200) return answer.body
+  throw new Violation('access', `honest staff cannot use ${path}`, answer.text)
+}
+
+/** All items of a list of the service. No plan fills more than a page. */
+export async function listOf<T>({ office }: World, path: string): Promise<readonly T[]> {
+  return (await office.must<Page<T>>(path)).items
+}

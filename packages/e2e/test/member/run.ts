@@ -1,0 +1,68 @@
+/**
+ * Runs one plan of the member test.
+ * @module
+ */
+import { messageOf } from '@bcos-ts/common'
+import { Violation } from '../bank/findings.ts'
+import { describe } from '../bank/plan.ts'
+import type { Outcome } from '../bank/run-seeds.ts'
+import { startAlliance } from './alliances.ts'
+import { SITE, type Trace } from './machine.ts'
+import { demand } from './orders.ts'
+import { MOVES, type Plan } from './plan.ts'
+import { stopServers } from './programs.ts'
+import { Promises } from './promises.ts'
+import { decideHonestly } from './steps/staff.ts'
+import { World } from './world.ts'
+
+const STEPS_TAKEN = 14
+
+/** Dishonest actors strike. Honest people decide all that waits, and pay with every asset from every account. */
+async function closeBooks(world: World): Promise<void> {
+  const { model } = world
+  await MOVES['strike']!.take(world, {})
+  for (const order of model.orders.filter(({ shown }) => shown)) await decideHonestly(world, order)
+  for (const asset of model.money) {
+    for (const from of model.accounts.filter((one) => model.balance(one, asset) > 0)) {
+      const payment = { asset, from, to: 'rival', amount: model.unique() }
+      await demand(world, 'spend what the member owns', { payment })
+    }
+  }
+}
+
+export async function runPlan(plan: Plan, trace: Trace = () => {}): Promise<Outcome> {
+  const world = new World(plan.features, (line) =>
+    trace(line.replaceAll(`${SITE}/`, '').replaceAll(/\s*\n\s*/g, ' ')),
+  )
+  const promises = new Promises(world)
+  let last = 'the start'
+  try {
+    await startAlliance(plan.features, world.trace)
+    await world.office.addUsers()
+    await world.office.open()
+    await world.rivalOffice.addUser('ann')
+    await world.rivalOffice.open()
+    let taken = 0
+    for (const step of plan.steps) {
+      trace(describe(step))
+      last = step.kind
+      if ((await MOVES[step.kind]!.take(world, step)) === false) continue
+      world.count(step.kind)
+      await promises.check()
+      if (++taken === STEPS_TAKEN) break
+    }
+    trace((last = 'the end'))
+    await closeBooks(world)
+    // A service that has just started must tell the same as one that has seen it all.
+    await world.office.close()
+    await world.office.open()
+    await new Promises(world).check()
+  } catch (error) {
+    if (error instanceof Violation)
+      world.report(error.rule, `${error.fault}, at ${last}`, error.details)
+    else world.report('error', messageOf(error), error instanceof Error ? error.stack : '')
+  }
+  await stopServers(SITE)
+  world.count(`alliance ${plan.features.shape} ${plan.features.suite}`)
+  return world
+}

@@ -1,0 +1,26 @@
+/**
+ * The member test. It needs a build, and has the options of `run-bank.ts`:
+ *
+ *     pnpm --filter @bcos-ts/e2e members --seeds 100 --no-shrink    fresh seeds
+ *     pnpm --filter @bcos-ts/e2e members --seed 42 --trace          one seed, with each command and request
+ */
+import { register } from 'node:module'
+import { runSeeds } from './bank/run-seeds.ts'
+import { withFewerSteps } from './bank/shrink.ts'
+
+const FOLDER = new URL('member/shortcuts/', import.meta.url).href
+/** These modules save processor time. All others import them in place of the originals. */
+const SHORTCUTS = {
+  '@bcos-ts/crypto/node': `${FOLDER}suites.ts`,
+  '@bcos-ts/rpc/http': `${FOLDER}rpc-server.ts`,
+  '@bcos-ts/sdk/internal': `${FOLDER}rpc-client.ts`,
+}
+const hook = `export function resolve(name, context, next) {
+  const shortcut = ${JSON.stringify(SHORTCUTS)}[name]
+  return next(shortcut && shortcut !== context.parentURL ? shortcut : name, context)
+}`
+register(`data:text/javascript,${encodeURIComponent(hook)}`)
+
+const { planOf } = await import('./member/plan.ts')
+const { runPlan } = await import('./member/run.ts')
+process.exit(await runSeeds({ planOf, run: runPlan, shrink: withFewerSteps }))
