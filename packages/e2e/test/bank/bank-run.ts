@@ -4,8 +4,9 @@
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
-import { auditHiddenAsset, type HiddenAssetContract } from '@bcos-ts/privacy'
+import { auditedAmounts, auditHiddenAsset, earlierAuditorKeys, type HiddenAssetContract } from '@bcos-ts/privacy'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { listOf } from './audit.ts'
 import type { Books } from './books.ts'
 import type { Clients } from './clients.ts'
 import type { Report } from './findings.ts'
@@ -75,18 +76,42 @@ async function claimOf({ group }: Books, asset: PublicAsset, amount: bigint): Pr
   )
 }
 
-/** The regulator decrypts every amount of a hidden asset. `name` is the name of the asset on the chain. */
+interface Audited {
+  readonly asset: Asset
+  /** The name of the asset on the chain. */
+  readonly name?: string
+  readonly viewingKey: Uint8Array
+  /** An auditor who lacks the old key reads only the blocks from this one on. */
+  readonly fromBlock?: number
+}
+
+/** The regulator decrypts every amount of a hidden asset, in the records of the chain and in the index. */
 export async function auditAmounts(
-  { books: { group, model }, report }: Pick<BankRunParts, 'books' | 'report'>,
+  { books, report }: Pick<BankRunParts, 'books' | 'report'>,
   contract: HiddenAssetContract,
-  { asset, name = asset, viewingKey }: { asset: Asset; name?: string; viewingKey: Uint8Array },
+  { asset, name = asset, viewingKey, fromBlock = 0 }: Audited,
 ): Promise<void> {
-  const listed = (await auditHiddenAsset(contract, { asset: name, viewingKey })).map(
-    (one) => `${one.blockNumber} ${group.nameOf(one.from)} ${group.nameOf(one.to)} ${one.amount}`,
-  )
-  const paid = model.payments.flatMap((one) =>
-    one.asset === asset ? `${one.block} ${one.from} ${one.to} ${one.amount}` : [],
-  )
+  const { group, model, height: toBlock } = books
+  const textOf = (one: { blockNumber: number; from: string; to: string }, amount: unknown) =>
+    `${one.blockNumber} ${group.nameOf(one.from)} ${group.nameOf(one.to)} ${String(amount)}`
+  const records = await auditHiddenAsset(contract, { asset: name, viewingKey, fromBlock })
+  const listed = records.map((one) => textOf(one, one.amount))
+  const paid = model.payments
+    .filter((one) => one.asset === asset && one.block >= fromBlock)
+    .map((one) => `${one.block} ${one.from} ${one.to} ${one.amount}`)
   if (listed.toSorted().join() !== paid.toSorted().join())
     report('audit', 'the records of a hidden asset differ from the model', listed.join())
+
+  // That the index lacks no payment is the subject of `audit`.
+  const { items } = await listOf((page) => group.client.index.transfers({ ...page, fromBlock, toBlock }))
+  const indexed = items.filter((one) => one.asset === name && !books.undone.has(one.transactionHash))
+  const earlierKeys = await earlierAuditorKeys(contract, [name], viewingKey)
+  for (const one of indexed) {
+    const { encryptedAmount } = one
+    const [amount] = encryptedAmount
+      ? auditedAmounts([{ asset: name, encryptedAmount }], viewingKey, earlierKeys)
+      : [one.amount]
+    if (!paid.includes(textOf(one, amount)))
+      report('audit', 'a hidden amount in the index differs from the model', textOf(one, amount))
+  }
 }

@@ -131,11 +131,11 @@ export class SettlementModel {
     this.#end(offer, 'release')
   }
 
-  replaceKey(how: 'key' | 'recovery' | 'auditor', owner?: Owner): void {
+  replaceKey(how: 'key' | 'recovery' | 'auditor' | 'unlinked auditor', owner?: Owner): void {
     if (owner !== undefined) this.paused.delete(owner)
     if (owner !== undefined && how === 'recovery') this.#recovered.add(owner)
     for (const offer of this.#open.keys())
-      if ((how === 'auditor' && !offer.isBound) || offer.to === owner) this.#open.set(offer, 'void')
+      if (how === 'unlinked auditor' || (how === 'auditor' && !offer.isBound) || offer.to === owner) this.#open.set(offer, 'void')
     this.happened.push(how)
   }
 

@@ -76,6 +76,8 @@ export class Settlement {
   readonly #messages: (Message & { readonly by: AccountName })[] = []
   readonly #succeeded = new Set<Message>()
   readonly #disclosures: (() => void)[] = []
+  /** The first block that the auditor of `backed` can read. */
+  #auditedFrom = 0
 
   constructor(init: SettlementInit) {
     this.#init = init
@@ -158,6 +160,7 @@ export class Settlement {
     for (const act of ['loseKey', 'recover', 'pay', 'disclose', 'collect'] as const) {
       for (const by of OWNERS) await demandDeal(act, by)
     }
+    await this.#loseAuditorKey()
     await this.#requireAnotherAuditor()
     for (const by of OWNERS) {
       await demandDeal('withdraw', by, Number(model.balance('backed', by)))
@@ -167,6 +170,36 @@ export class Settlement {
       const bonds = this.#bonds({ by }, { withdraw })
       await demand('withdraw its bonds', () => bonds.collect().then(() => bonds.withdraw(amount)))
     }
+  }
+
+  /**
+   * Open offers meet a new auditor who lacks the old key. Nobody may take them, their senders get the money back, and a
+   * new offer works. It comes last, because that auditor cannot help to recover an older key.
+   */
+  async #loseAuditorKey(): Promise<void> {
+    const { features, books } = this.#init
+    const [asset, viewingKey] = ['backed', createViewingKey()]
+    const deal = (act: Deal['act'], by: Owner, story: number) => this.take({ act, by, story, amount: 5 })
+    await deal('offer', 'alice', 100)
+    await deal('offerSwap', 'bob', 102)
+    await this.check()
+    for (const by of membersOf(features, books.group.id))
+      await allowHiddenAuditor(this.#contract({ by }, {}), asset, publicViewingKey(viewingKey))
+    const replaceAuditor = ({ block }: Place): void => {
+      this.#keys.auditor = viewingKey
+      this.#auditedFrom = block
+      this.model.replaceKey('unlinked auditor')
+    }
+    const change = await createAuditorChange(this.#native(), { asset, viewingKey })
+    const creator = this.#contract({ by: 'bank' }, { replaceAuditor })
+    await this.#attempt(() => replaceHiddenAuditor(creator, asset, change))
+    await deal('take', 'bob', 100)
+    await deal('take', 'alice', 102)
+    await deal('release', 'alice', 100)
+    await deal('release', 'bob', 102)
+    await deal('offer', 'alice', 104)
+    await deal('take', 'bob', 104)
+    for (const by of OWNERS) await deal('collect', by, 0)
   }
 
   /** With `--without-ownership`, the cheats are tried all the same. */
@@ -434,9 +467,9 @@ export class Settlement {
         report('balances', 'a deed and its payment have not moved together', `deed ${deed}`)
     }
     for (const verify of this.#disclosures.splice(0)) verify()
-    const auditors = { backed: this.#keys.auditor, bond: this.#bondKey }
-    for (const asset of ['backed', 'bond'] as const)
-      await auditAmounts(this.#init, this.#native(), { asset, viewingKey: auditors[asset] })
+    const backed = { viewingKey: this.#keys.auditor, fromBlock: this.#auditedFrom }
+    await auditAmounts(this.#init, this.#native(), { asset: 'backed', ...backed })
+    await auditAmounts(this.#init, this.#native(), { asset: 'bond', viewingKey: this.#bondKey })
   }
 
   #address(name: string): string {
