@@ -4,7 +4,12 @@
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
-import { auditedAmounts, auditHiddenAsset, earlierAuditorKeys, type HiddenAssetContract } from '@bcos-ts/privacy'
+import {
+  auditedAmounts,
+  auditHiddenAsset,
+  earlierAuditorKeys,
+  type HiddenAssetContract,
+} from '@bcos-ts/privacy'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { listOf } from './audit.ts'
 import type { Books } from './books.ts'
@@ -103,8 +108,12 @@ export async function auditAmounts(
     report('audit', 'the records of a hidden asset differ from the model', listed.join())
 
   // That the index lacks no payment is the subject of `audit`.
-  const { items } = await listOf((page) => group.client.index.transfers({ ...page, fromBlock, toBlock }))
-  const indexed = items.filter((one) => one.asset === name && !books.undone.has(one.transactionHash))
+  const { items } = await listOf((page) =>
+    group.client.index.transfers({ ...page, fromBlock, toBlock }),
+  )
+  const indexed = items.filter(
+    (one) => one.asset === name && !books.undone.has(one.transactionHash),
+  )
   const earlierKeys = await earlierAuditorKeys(contract, [name], viewingKey)
   for (const one of indexed) {
     const { encryptedAmount } = one

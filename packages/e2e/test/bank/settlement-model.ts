@@ -135,7 +135,8 @@ export class SettlementModel {
     if (owner !== undefined) this.paused.delete(owner)
     if (owner !== undefined && how === 'recovery') this.#recovered.add(owner)
     for (const offer of this.#open.keys())
-      if (how === 'unlinked auditor' || (how === 'auditor' && !offer.isBound) || offer.to === owner) this.#open.set(offer, 'void')
+      if (how === 'unlinked auditor' || (how === 'auditor' && !offer.isBound) || offer.to === owner)
+        this.#open.set(offer, 'void')
     this.happened.push(how)
   }
 

@@ -179,7 +179,8 @@ export class Settlement {
   async #loseAuditorKey(): Promise<void> {
     const { features, books } = this.#init
     const [asset, viewingKey] = ['backed', createViewingKey()]
-    const deal = (act: Deal['act'], by: Owner, story: number) => this.take({ act, by, story, amount: 5 })
+    const deal = (act: Deal['act'], by: Owner, story: number) =>
+      this.take({ act, by, story, amount: 5 })
     await deal('offer', 'alice', 100)
     await deal('offerSwap', 'bob', 102)
     await this.check()

@@ -54,10 +54,13 @@ export class Office {
     await machine.must(`web --users ${this.usersFile} ${flags}`)
   }
 
-  open(): Promise<void> {
+  open(flags = ''): Promise<void> {
     const { disk, folder, webPort } = this.machine
     this.#cookies.clear()
-    return startServer(join(disk, 'web'), `web ${folder} --users ${this.usersFile} -p ${webPort}`)
+    return startServer(
+      join(disk, 'web'),
+      `web ${folder} --users ${this.usersFile} -p ${webPort} ${flags}`,
+    )
   }
 
   close(): Promise<void> {

@@ -6,12 +6,20 @@ import { Prng } from '@bcos-ts/testing/simulator'
 import type { Features } from './alliances.ts'
 import { BUSINESS } from './steps/business.ts'
 import { CHEATS } from './steps/cheats.ts'
+import { COMPANY_LOGIN } from './steps/company-login.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
 import { MAJORITY } from './steps/majority.ts'
 import { STAFF } from './steps/staff.ts'
 import { type Moves, type Topic, TOPICS } from './world.ts'
 
-export const MOVES: Moves = { ...BUSINESS, ...STAFF, ...CHEATS, ...EMERGENCIES, ...MAJORITY }
+export const MOVES: Moves = {
+  ...BUSINESS,
+  ...STAFF,
+  ...COMPANY_LOGIN,
+  ...CHEATS,
+  ...EMERGENCIES,
+  ...MAJORITY,
+}
 /** Many find nothing to act on, and a run takes only the first of the others. */
 const STEPS = 30
 

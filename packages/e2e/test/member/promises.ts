@@ -89,8 +89,10 @@ export class Promises {
     const { model, keys, report } = this.#world
     const amounts: number[] = []
     const arrivals = new Set<string>()
-    for await (const one of everyItem(this.#world.ledger(group).index.transfers, {})) {
-      const asset = model.assets.find(({ token }) => token === one.token)
+    for await (const one of everyItem(this.#world.ledger(group).index.transfers, {
+      order: 'oldest',
+    })) {
+      const asset = model.assets.find((known) => known.token === one.token && known.group === group)
       const order = asset && model.orderOf(Number(one.amount) / 10 ** asset.decimals)
       // A successor takes over a whole balance, which may be the amount of one payment.
       const isPassedOn = arrivals.has(`${one.amount} ${one.from}`)

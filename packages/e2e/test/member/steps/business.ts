@@ -46,7 +46,7 @@ async function deployToken(world: World, given: Pick<Asset, 'group' | 'name'>): 
   const { model, features } = world
   const { abi, code } = await compiledContract('Token', features.suite)
   const [{ group, name }, amount] = [given, model.unique(FORTUNE)]
-  const artifact = { abi, bytecode: typeof code === 'string' ? code : to0x(code) }
+  const artifact = { abi, bytecode: to0x(code), guomi: { bytecode: to0x(code) } }
   const body = { name, artifact, arguments: [name, String(amount)] }
   const token = (await perform(world, `${group}/deployments`, body)).result?.address
   const asset = { ...given, issuer: 'home', decimals: 0, token, isTrusted: true } as const

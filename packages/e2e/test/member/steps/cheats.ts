@@ -101,7 +101,7 @@ export const CHEATS: Moves = {
 
   /** The holder of a key confirms invoices with it, or acts as the successor of the member's account. */
   useKey: move({
-    weights: { keys: 4 },
+    weights: { keys: 6 },
     draw: (random) => ({ which: drawRecent(random), isTheft: random.chance(0.25) }),
     async take(world, { which, isTheft }) {
       const { model, keys } = world

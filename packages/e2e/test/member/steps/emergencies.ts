@@ -50,7 +50,7 @@ export async function replaceAccount(
 
 export const EMERGENCIES: Moves = {
   loseMachine: move({
-    weights: { losses: 1 },
+    weights: { losses: 3, votes: 1 },
     shapes: ['lender', 'supplier', 'guide'],
     isHeavy: true,
     draw: () => ({}),
@@ -105,7 +105,7 @@ export const EMERGENCIES: Moves = {
   }),
 
   loseRootKey: move({
-    weights: { losses: 1, votes: 1 },
+    weights: { losses: 3, votes: 2 },
     shapes: ['supplier', 'guide'],
     isHeavy: true,
     draw: () => ({}),
@@ -137,7 +137,7 @@ export const EMERGENCIES: Moves = {
 
   /** The first site fails until its standby seals, and then returns. */
   secondSite: move({
-    weights: { losses: 0.5, votes: 0.5 },
+    weights: { losses: 1, votes: 1 },
     shapes: ['guide'],
     isHeavy: true,
     draw: () => ({}),
@@ -158,7 +158,7 @@ export const EMERGENCIES: Moves = {
   }),
 
   leave: move({
-    weights: { losses: 0.5, votes: 0.5 },
+    weights: { losses: 1, votes: 1 },
     shapes: ['guide'],
     isHeavy: true,
     draw: () => ({}),

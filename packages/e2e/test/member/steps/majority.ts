@@ -28,7 +28,7 @@ export const MAJORITY: Moves = {
     weights: { votes: 3 },
     shapes: ['supplier', 'pair', 'guide'],
     isHeavy: true,
-    draw: (random) => ({ hasPuppet: random.chance(0.5) }),
+    draw: (random) => ({ hasPuppet: random.chance(0.8) }),
     async take(world, { hasPuppet }) {
       const { model } = world
       const [[asset], voters] = [model.money, [...world.otherBanks]]
