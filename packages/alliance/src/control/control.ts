@@ -91,6 +91,10 @@ export interface NamedOrganisation {
     readonly address: string
     readonly group?: number
     readonly label?: string
+    /** Only a former root key has set its label. It keeps that name for the past, and receives nothing by it. */
+    readonly isFormer?: boolean
+    /** The label that it has had until this time, in milliseconds since 1970. */
+    readonly removedLabel?: { readonly label: string; readonly timeMs: number }
     /** Names of members that have registered it too: later, or in another group. */
     readonly sharedWith?: readonly string[]
   }[]

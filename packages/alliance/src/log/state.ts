@@ -172,6 +172,8 @@ export interface Notes {
   >
   /** By `member account`. */
   readonly labels: ReadonlyMap<string, string>
+  /** With the same keys: the label that was removed last, and when. */
+  readonly removedLabels?: ReadonlyMap<string, { readonly label: string; readonly timeMs: number }>
   /** By node id. */
   readonly nodes: ReadonlyMap<string, FurtherNode>
   /** The latest one of each member. */

@@ -39,17 +39,19 @@ const amount = z
     'must be decimal text such as "1250.50", without separators',
   )
   .describe('Decimal text in the unit of the asset, such as "1250.50". It is never rounded.')
-const asset = text('The name of an asset, or the address of an ERC-20 token.')
+const asset = text('The name of an asset, ISSUER/NAME, or its assetId.')
+const assetId = z
+  .string()
+  .describe('Means this asset to every member, for ever: the address of a token, or hidden:NAME.')
+  .optional()
 const party = (role: string) =>
   text(`${role}: the name of a member, MEMBER/ACCOUNT, or an address.`)
 const receivable = whole('The number of the receivable.', 1)
 const values = list(z.unknown()).describe('Integers are decimal text, and a tuple is a list.')
-const newName = z
-  .string()
-  .regex(
-    /^[a-z\u4e00-\u9fff][a-z0-9\u4e00-\u9fff-]{0,19}$/,
-    'must be 1 to 20 lower-case letters, digits, hyphens or Chinese characters, and begin with a letter',
-  )
+const NEW_NAME = String.raw`[a-z\u4e00-\u9fff][a-z0-9\u4e00-\u9fff-]{0,19}`
+const NEW_NAME_RULE =
+  'must be 1 to 20 lower-case letters, digits, hyphens or Chinese characters, and begin with a letter'
+const newName = z.string().regex(new RegExp(`^${NEW_NAME}$`), NEW_NAME_RULE)
 
 export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
   account: text('The account of the service that signs. By default: main.').optional(),
@@ -100,10 +102,14 @@ export const Party: z.ZodType<Api.Party> = named(
   'Party',
   'An account or a contract.',
   z.object({
-    name: z.string().describe('MEMBER, MEMBER/ACCOUNT, or the address if no member has it.'),
+    name: z.string().describe('MEMBER, MEMBER/ACCOUNT, or the address if no member has named it.'),
+    registeredBy: z
+      .string()
+      .describe('The member that lets this unnamed key write. The key does not act in its name.')
+      .optional(),
     displayName: z.string().optional(),
     address: z.string(),
-    isOwn: z.boolean().describe('Whether it belongs to this member.'),
+    isOwn: z.boolean().describe('Whether it is a named account of this member.'),
   }),
 )
 
@@ -129,6 +135,7 @@ export const Asset: z.ZodType<Api.Asset> = named(
   'Money that a group knows by a name.',
   z.object({
     name: z.string(),
+    assetId,
     decimals: z.int32(),
     isHidden: z.boolean().describe('Whether only the parties and the auditor read its amounts.'),
     token: z.string().describe('The address of a public asset.').optional(),
@@ -155,6 +162,8 @@ export const Payment: z.ZodType<Api.Payment> = named(
     from: Party.optional(),
     to: Party.optional(),
     asset: z.string(),
+    assetId,
+    issuer: Party.optional(),
     amount: shownAmount.describe('Absent if no viewing key of this member reads it.').optional(),
     smallestUnits: z.string().describe('The amount as the chain counts it.').optional(),
     offer: z.string().describe('The offer that the payment has settled.').optional(),
@@ -211,6 +220,8 @@ export const Offer: z.ZodType<Api.Offer> = named(
     from: Party,
     to: Party,
     asset: z.string(),
+    assetId,
+    issuer: Party.optional(),
     amount: shownAmount.optional(),
     receivable: Receivable.optional(),
     delivery: z
@@ -257,6 +268,7 @@ const Terms: z.ZodType<Api.Terms> = named(
       to: z.string(),
       amount: z.string(),
       asset: z.string(),
+      issuer: z.string().describe('Who issues the asset.'),
       name: z.string(),
       decimals: z.int32(),
       isPublic: z.boolean(),
@@ -317,7 +329,10 @@ export const BODIES: {
     'NewAsset',
     'A new asset, which only this account issues.',
     z.strictObject({
-      name: newName,
+      name: z
+        .string()
+        .regex(new RegExp(`^([^/]{1,64}/)?${NEW_NAME}$`), NEW_NAME_RULE)
+        .describe('NAME, or MEMBER/NAME with the own name if another member has taken NAME.'),
       decimals: whole(
         'Digits after the point. A hidden asset has fewer than 2^64 smallest units.',
         0,

@@ -29,14 +29,14 @@ export interface Member {
 }
 
 /** An account or a contract. `name` is what a request calls it. */
-export interface Party extends Optional<{ displayName: string }> {
+export interface Party extends Optional<{ displayName: string; registeredBy: string }> {
   readonly name: string
   readonly address: string
   readonly isOwn: boolean
 }
 
 /** Money that a group knows by a name. */
-export interface Asset extends Optional<{ issuer: Party; token: string }> {
+export interface Asset extends Optional<{ assetId: string; issuer: Party; token: string }> {
   readonly name: string
   readonly decimals: number
   readonly isHidden: boolean
@@ -54,6 +54,8 @@ export interface Payment extends Optional<{
   to: Party
   amount: string
   smallestUnits: string
+  assetId: string
+  issuer: Party
   offer: string
 }> {
   readonly asset: string
@@ -82,7 +84,12 @@ export interface Receivable extends Optional<{ documentName: string }> {
 }
 
 /** Hidden money that waits for a delivery. */
-export interface Offer extends Optional<{ amount: string; receivable: Receivable }> {
+export interface Offer extends Optional<{
+  amount: string
+  receivable: Receivable
+  assetId: string
+  issuer: Party
+}> {
   readonly id: string
   readonly state: 'open' | 'expired' | 'void' | 'settled' | 'released'
   readonly from: Party
@@ -149,6 +156,7 @@ export type Terms = Optional<{
   to: string
   amount: string
   asset: string
+  issuer: string
   name: string
   decimals: number
   isPublic: boolean

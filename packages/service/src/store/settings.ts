@@ -22,8 +22,10 @@ export interface StoredRule {
   readonly exemptAccounts: readonly string[]
 }
 
-/** What a name has stood for when the member first paid with it. */
+/** What a name has stood for when the member first used it. */
 export interface Pin {
+  /** The exact name of a hidden asset, if it is another one. */
+  readonly id?: string | undefined
   readonly address?: string | undefined
   readonly decimals?: number | undefined
 }
@@ -44,7 +46,11 @@ const FORM: z.ZodType<SettingsContent> = z.object({
   senders: z.array(z.string().regex(/^0x[0-9a-f]{40}$/)),
   pins: z.record(
     z.string(),
-    z.object({ address: z.string().optional(), decimals: z.int().optional() }),
+    z.object({
+      id: z.string().optional(),
+      address: z.string().optional(),
+      decimals: z.int().optional(),
+    }),
   ),
   approvalRules: z.record(
     z.string().regex(/^\d+$/),
