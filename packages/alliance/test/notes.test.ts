@@ -144,8 +144,13 @@ describe('notes', () => {
 
 describe('the owner of an account', () => {
   /** `registrations`: member and account, in the order of the chain of loans. */
-  async function ownersIn(log: TestLog, registrations: readonly (readonly [string, string])[]) {
+  async function ownersIn(
+    log: TestLog,
+    registrations: readonly (readonly [string, string])[],
+    further: Partial<GroupRules> = {},
+  ) {
     const rules: Partial<GroupRules> = {
+      ...further,
       registeredBy: async (group, member, from) =>
         registrations
           .flatMap(([by, one]) => (group === 2 && by === member ? [one] : []))
@@ -179,6 +184,33 @@ describe('the owner of an account', () => {
       'bank-a': [],
       'bank-b': [{ address: `0x${X}`, group: 2, label: 'payroll', sharedWith: ['bank-a'] }],
     })
+  })
+
+  it('loses its label when only another member lets it write, and remembers a removed label', async () => {
+    const log = twoBanks()
+    log.post(b, { kind: 'accounts', accounts: [X], groups: [], label: 'main' })
+    const withWriters = async (...registrars: string[]) => {
+      const ownerOf = async () => ({
+        owner: undefined,
+        successor: undefined,
+        isRetired: false,
+        registrars,
+      })
+      return (
+        await ownersIn(
+          log,
+          [
+            [b.id, X],
+            [a.id, X],
+          ],
+          { ownerOf },
+        )
+      )['bank-b']?.[0]
+    }
+    expect(await withWriters(a.id, b.id)).toHaveProperty('label', 'main')
+    expect(await withWriters(a.id)).not.toHaveProperty('label')
+    log.post(b, { kind: 'accounts', accounts: [X], groups: [], label: '' })
+    expect(await withWriters(b.id)).toHaveProperty('removedLabel.label', 'main')
   })
 
   it('is the first member that claims it in an open group, also after the group is closed', async () => {

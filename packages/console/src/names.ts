@@ -4,7 +4,7 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import { everyItem, type NativeContract, ownershipOf } from '@bcos-ts/sdk'
-import { foldedName, type Organisation } from '@bcos-ts/sdk/audit'
+import { foldedName, type Organisation, presentLabel } from '@bcos-ts/sdk/audit'
 import type { Arguments } from './arguments.ts'
 import { readOnly } from './commands/hidden-shared.ts'
 import { ArgumentError } from './errors.ts'
@@ -12,6 +12,7 @@ import { formOf } from './forms.ts'
 import type { CallForm, ParameterKind } from './parameter.ts'
 import type { Session } from './session.ts'
 
+const MAIN = 'main'
 const ACCOUNTS_MAX = 100
 const ACCOUNTS_SHOWN = 5
 const TOKENS_MAX = 5000
@@ -74,21 +75,32 @@ export function ownAccountOf({ accounts }: Organisation): string {
   return accounts.findLast(({ group }) => group === undefined)?.address ?? ''
 }
 
-/** `MEMBER` or `MEMBER/LABEL`. Money may follow, so a name that fits several accounts is refused. */
+/** `MEMBER` or `MEMBER/LABEL`. Money may follow, so it means only an account that the member has chosen, and only one. */
 async function accountNamed(text: string, lookup: Lookup): Promise<string> {
   const { session, asset, fail } = lookup
   const [name = '', ...rest] = text.split('/')
   const member = await memberNamed(name, lookup)
-  const named = member.accounts.filter(
-    ({ group, label = '' }) =>
-      group === session.groupId &&
-      (rest.length === 0 || foldedName(label) === foldedName(rest.join('/'))),
+  const all = member.accounts.filter(({ group }) => group === session.groupId)
+  // Until a member has chosen its main account, the user of its console means the signing key by its name.
+  const hasMain = all.some((one) => presentLabel(one) === MAIN)
+  const signer = hasMain || rest.length > 0 ? undefined : `0x${(await session.signer()).address}`
+  const labelOf = (one: Organisation['accounts'][number]): string | undefined =>
+    one.address === signer ? MAIN : presentLabel(one)
+  const wanted = foldedName(rest.join('/'))
+  const named = all.filter((one) =>
+    wanted === '' ? labelOf(one) !== undefined : labelOf(one) === wanted,
   )
   const usable = named.length > ACCOUNTS_MAX ? named : await usableOf(named, lookup)
   const [first, second] = usable
   const place = asset === undefined ? `group ${session.groupId}` : asset
-  if (first === undefined) return fail(`${text} has no account in ${place}`)
-  if (second === undefined) return first.address
+  if (first === undefined)
+    return fail(
+      `${text} has no account in ${place} that it has labelled; give an address, or let it run: bcos-ts account register ADDRESS --label ${wanted || MAIN}`,
+    )
+  if (second === undefined)
+    return labelOf(first) === (wanted || MAIN)
+      ? first.address
+      : fail(`${text} has no main account in ${place}, but ${member.name}/${first.label}`)
   const shown = usable
     .slice(0, ACCOUNTS_SHOWN)
     .map(({ address, label }) => (label === undefined ? address : `${address} (${label})`))

@@ -29,7 +29,8 @@ export function accountOpener(init: ServiceInit, logger: Logger): Startable {
       state.height = indexedBlock
     } catch (error) {
       const problem = `group ${number}: accounts in new assets are not opened yet: ${messageOf(error)}`
-      if (problem !== state.problem && state.height !== undefined) logger.warn(problem)
+      const hasAnswered = state.height !== undefined || state.done.size > 0
+      if (problem !== state.problem && hasAnswered) logger.warn(problem)
       state.problem = problem
     }
   }

@@ -145,7 +145,7 @@ describe.each([false, true])('business by name, with national cryptography: %s',
         [address, 'rival'],
       ])
       expect((await bank.call('listMessages', { group })).items.map(({ text }) => text)).toContain(
-        `bank has received 10,000.0000 ${address} from the issuer`,
+        `bank has received 10,000.0000 ${address} from the issuer (issued by rival)`,
       )
     })
 

@@ -102,7 +102,10 @@ describe('a command', { concurrent: false }, () => {
     })
     expect(await pay('１,２５０.５０', {}, 'Bank-B/main')).toMatchObject({ exitCode: 0 })
     expect(await received()).toBe(1250.5)
-    expect(await pay('1250.5')).toEqual({ exitCode: 0, text: 'Paid 1,250.50 usd to bank-b.\n' })
+    expect(await pay('1250.5')).toEqual({
+      exitCode: 0,
+      text: 'usd is issued by bank-a.\nPaid 1,250.50 usd to bank-b.\n',
+    })
     expect(await received()).toBe(1250.5)
   })
 

@@ -16,6 +16,8 @@ export const GROUP = 'business'
 export interface Members {
   readonly nodeUrl: string
   readonly client: Client
+  /** What the agents say: the accounts of each member, by their bare addresses. */
+  readonly accounts: ReadonlyMap<string, Map<string, NamedMember['accounts'][number]>>
   initOf(name: string): ServiceInit
   /** Starts a service of the member on this thread. Close its gateway to stop it. */
   open(
@@ -70,6 +72,7 @@ export async function startMembers(
   return {
     nodeUrl: node.url,
     client,
+    accounts,
     initOf,
     open: (name, { actor = LOCAL_ACTOR, parts = {}, backUp } = {}) => {
       const init = initOf(name)

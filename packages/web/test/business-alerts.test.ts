@@ -68,7 +68,7 @@ it('signs the chosen kinds from now on, without waiting for the next look', asyn
     ])
   await expect
     .poll(() => messagesOf('income'))
-    .toMatchObject([{ text: 'bank-a 收到 bank-b 的付款：1,234.50 usd' }])
+    .toMatchObject([{ text: 'bank-a 收到 bank-b 的付款：1,234.50 usd（发行方：bank-a）' }])
   for (const { body, signature } of received)
     expect(signature).toBe(`sha256=${createHmac('sha256', 'hush').update(body).digest('hex')}`)
 })
@@ -121,8 +121,8 @@ it('gives a chat robot amounts only when that is chosen', async () => {
   await expect
     .poll(() => textOf('quiet').split('\n'))
     .toEqual([
-      '[bcos-ts] quiet: A payment (bank-b, usd): succeeded',
-      '[bcos-ts] quiet: bank-a has received usd from bank-b',
+      '[bcos-ts] quiet: A payment (bank-b, usd): succeeded (issued by bank-a)',
+      '[bcos-ts] quiet: bank-a has received usd from bank-b (issued by bank-a)',
     ])
 })
 

@@ -28,6 +28,22 @@ interface Registrations {
 
 type Account = NamedOrganisation['accounts'][number]
 
+/** `rootKeys` are those of its member, the present one last. A thief may have set the labels of the others. */
+function namingOf(
+  state: AllianceState,
+  rootKeys: readonly string[],
+  account: string,
+): Pick<Account, 'label' | 'isFormer' | 'removedLabel'> {
+  const { labels, removedLabels } = notesOf(state)
+  const by = rootKeys.findLast((id) => labels.has(`${id} ${account}`))
+  const [label, removedLabel] = [
+    labels.get(`${by} ${account}`),
+    removedLabels?.get(`${by} ${account}`),
+  ]
+  if (!label) return { ...(removedLabel && { removedLabel }) }
+  return { label, ...(by !== rootKeys.at(-1) && { isFormer: true }) }
+}
+
 /** Reads each registration once. */
 export class Directory {
   readonly #source: Source
@@ -50,7 +66,7 @@ export class Directory {
     )
     this.#reading = reading.catch(() => {})
     await reading
-    const accounts = this.#accountsByMember(state)
+    const accounts = await this.#accountsByMember(state)
     const all = everyMember(state)
     // An organisation that has joined again under its name is listed once.
     const latest = all.filter((one) => all.findLast(({ name }) => sameName(name, one.name)) === one)
@@ -76,8 +92,8 @@ export class Directory {
     }
   }
 
-  #accountsByMember(state: AllianceState): ReadonlyMap<string, readonly Account[]> {
-    const { claims, labels } = notesOf(state)
+  async #accountsByMember(state: AllianceState): Promise<ReadonlyMap<string, readonly Account[]>> {
+    const { claims } = notesOf(state)
     const owned = new Map<string, Account[]>(
       everyMember(state).map(({ id }) => [id, [{ address: `0x${id}` }]]),
     )
@@ -100,18 +116,41 @@ export class Directory {
         if (!claims.get(account)?.groups.includes(group)) add(account, group, members)
       }
     }
-    for (const [account, group, [owner = '']] of found) {
-      const label = labels.get(`${owner} ${account}`)
+    const all = everyMember(state)
+    const rootKeys = new Map(
+      all.map(({ id, name }) => [
+        id,
+        all.filter((one) => sameName(one.name, name)).map((one) => one.id),
+      ]),
+    )
+    for (const [account, group, members] of found) {
+      const [owner = ''] = members
+      const keys = rootKeys.get(owner) ?? []
+      const naming = namingOf(state, keys, account)
+      const isShared = naming.label !== undefined && members.some((id) => !keys.includes(id))
+      const isRevived = isShared && (await this.#isGivenUp(group, account, keys))
       const names = new Set(concerned.get(account)?.map((id) => nameOf(state, id)))
       names.delete(nameOf(state, owner))
       owned.get(owner)?.push({
         address: `0x${account}`,
         group,
-        ...(label && { label }),
+        ...(!isRevived && naming),
         ...(names.size > 0 && { sharedWith: [...names] }),
       })
     }
     return owned
+  }
+
+  /** Whether its member has ended the right of an account without retiring it. Another member can then let it write again. */
+  async #isGivenUp(group: number, account: string, rootKeys: readonly string[]): Promise<boolean> {
+    try {
+      const found = await this.#source.host.rules?.ownerOf?.(group, account)
+      return found?.isRetired === false && !found.registrars.includes(rootKeys.at(-1) ?? '')
+    } catch (error) {
+      // The node does not run the group now, so nothing confirms the label.
+      if (!isBcosError(error)) throw error
+      return true
+    }
   }
 
   async #readGroup(state: AllianceState, group: number): Promise<void> {

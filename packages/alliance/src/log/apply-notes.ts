@@ -66,7 +66,7 @@ export function applyNote(
   if (note.kind === 'extensionsSigned') return applyExtensionsSigned(state, note, stated, suite)
   if (!state.members.has(by)) return 'only members can state this'
   if (at <= (notes.lastAt.get(by) ?? -1)) return 'it is a repetition of an old statement'
-  const changed = change(state, note, by, suite)
+  const changed = change(state, note, stated, suite)
   if (typeof changed === 'string') return changed
   return { ...state, notes: { ...notes, ...changed, lastAt: withEntry(notes.lastAt, by, at) } }
 }
@@ -75,7 +75,13 @@ type Changed = Partial<Notes> | string
 
 type CountedNote = Exclude<Note, { kind: 'extensions' | 'extensionsSigned' }>
 
-function change(state: AllianceState, note: CountedNote, by: string, suite: CryptoSuite): Changed {
+function change(
+  state: AllianceState,
+  note: CountedNote,
+  stated: Stated,
+  suite: CryptoSuite,
+): Changed {
+  const { by } = stated
   const { displayNames, keyCopies = new Map() } = notesOf(state)
   switch (note.kind) {
     case 'revision':
@@ -89,7 +95,7 @@ function change(state: AllianceState, note: CountedNote, by: string, suite: Cryp
     case 'withdraw':
       return withdraw(state, note, by)
     case 'accounts':
-      return noteAccounts(state, note, by)
+      return noteAccounts(state, note, stated)
     case 'addNode':
       return addNode(state, note, by, suite)
     case 'removeNode':
@@ -171,15 +177,12 @@ function posing(state: AllianceState, by: string, text: string): string | undefi
 function noteAccounts(
   state: AllianceState,
   { accounts, groups, label }: AccountsNoted,
-  by: string,
+  { by, timeMs }: Stated,
 ): Changed {
   const problem = groupProblem(state, groups, by) ?? posing(state, by, label ?? '')
   if (problem !== undefined) return problem
   const claims = new Map(notesOf(state).claims)
-  const labels = new Map(notesOf(state).labels)
-  for (const account of accounts) {
-    if (label !== undefined) labels.set(`${by} ${account}`, label)
-    if (groups.length === 0) continue
+  for (const account of groups.length === 0 ? [] : accounts) {
     const claim = claims.get(account)
     const owner =
       state.members.has(account) || state.former.has(account) ? account : (claim?.member ?? by)
@@ -191,7 +194,23 @@ function noteAccounts(
       groups: [...new Set([...(claim?.groups ?? []), ...groups])],
     })
   }
-  return { claims, labels }
+  const keys = accounts.map((account) => `${by} ${account}`)
+  return { claims, ...(label !== undefined && withLabel(notesOf(state), keys, label, timeMs)) }
+}
+
+function withLabel(
+  notes: Notes,
+  keys: readonly string[],
+  label: string,
+  timeMs: number,
+): Partial<Notes> {
+  const [labels, removedLabels] = [new Map(notes.labels), new Map(notes.removedLabels)]
+  for (const key of keys) {
+    const before = labels.get(key)
+    if (label === '' && before) removedLabels.set(key, { label: before, timeMs })
+    labels.set(key, label)
+  }
+  return { labels, ...(removedLabels.size > 0 && { removedLabels }) }
 }
 
 function groupProblem(

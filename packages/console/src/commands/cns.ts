@@ -4,10 +4,11 @@
  */
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { Cns, type CnsEntry, registerContract } from '@bcos-ts/sdk'
+import { disputeOfName } from '@bcos-ts/sdk/internal'
 import type { ConsoleCommand } from '../command.ts'
 import { callContract } from '../contract-call.ts'
 import { deployContract, librariesField } from '../deploy.ts'
-import { NotFoundError } from '../errors.ts'
+import { ConsoleStateError, NotFoundError } from '../errors.ts'
 import { accepted, resultOutput } from '../native.ts'
 import { fields, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
@@ -35,6 +36,13 @@ async function entriesOf(session: Session, name: string, version?: string) {
 async function entryOf(session: Session, nameAndVersion: string): Promise<CnsEntry> {
   const [name = '', version] = nameAndVersion.split(':')
   const entries = await entriesOf(session, name, version)
+  const dispute = await disputeOfName(
+    session.client,
+    entries.length > 1 ? await session.organisations() : [],
+    entries,
+  )
+  if (dispute !== undefined)
+    throw new ConsoleStateError(name, `${dispute}; name one as NAME:VERSION`)
   const last = entries.at(-1)
   if (last !== undefined) return last
   throw new NotFoundError(

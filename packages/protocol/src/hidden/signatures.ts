@@ -11,6 +11,10 @@ export const HIDDEN_ASSET_ADDRESS: Address = /* @__PURE__ */ addressOfNative('hi
 
 /** The canonical signatures, whose hashes are selectors and topics. */
 export const HiddenSignature = {
+  assetOf: 'assetOf(string)',
+  versionOf: 'versionOf(string)',
+  createAsset: 'createAssetV2(string,bytes)',
+  release: 'release(bytes32)',
   issue: 'issue(string,address,uint256)',
   transfer: 'transfer(string,address,address,bytes32,bytes,bytes,bytes)',
   withdraw: 'withdraw(string,address,uint256,bytes,bytes,bytes)',

@@ -9,13 +9,21 @@ export interface Organisation {
     readonly address: string
     readonly group?: number
     readonly label?: string
+    /** Only a former root key has set its label. It keeps that name for the past, and receives nothing by it. */
+    readonly isFormer?: boolean
+    /** The label that it has had until this time, in milliseconds since 1970. */
+    readonly removedLabel?: { readonly label: string; readonly timeMs: number }
     /** Names of other organisations that have registered it too. */
     readonly sharedWith?: readonly string[]
   }[]
 }
 
 /** An owner, with the names of all organisations that have the account. */
-export type NamedOwner = Owner & { readonly names: readonly string[] }
+export type NamedOwner = Owner & {
+  readonly names: readonly string[]
+  /** The organisation lets this key write, but has not labelled it. So it does not act in the name of the organisation. */
+  readonly isUnnamed?: boolean
+}
 
 /**
  * The owner of each account in a group, by address: the first organisation that has it. It also counts for those that share
@@ -27,14 +35,15 @@ export function ownersIn(
 ): ReadonlyMap<string, NamedOwner> {
   const owners = new Map<string, NamedOwner>()
   for (const { name, displayName, accounts } of organisations) {
-    for (const { address, group = groupId, label = '', sharedWith = [] } of accounts) {
+    for (const { address, group, label = '', sharedWith = [] } of accounts) {
       // Nobody has a key of the zero address or of a native contract.
-      if (group !== groupId || /^0x0{32}/.test(address)) continue
+      if ((group ?? groupId) !== groupId || /^0x0{32}/.test(address)) continue
       const names = [name, ...sharedWith]
       const first = owners.get(address) ?? {
         names,
         organisation: displayName,
         label,
+        ...(group !== undefined && label === '' && { isUnnamed: true }),
       }
       owners.set(address, first.label === '' ? { ...first, label } : first)
     }
@@ -57,6 +66,14 @@ export function accountsOf(
     found &&
     owners.filter(([, owner]) => owner.names.includes(found.name)).map(([address]) => address)
   )
+}
+
+/** The folded label under which an account receives money; `undefined` if its organisation has not chosen it for that. */
+export function presentLabel({
+  label,
+  isFormer,
+}: Organisation['accounts'][number]): string | undefined {
+  return label === undefined || isFormer === true ? undefined : foldedName(label)
 }
 
 /** A name without the differences of letter case, width and spacing. */

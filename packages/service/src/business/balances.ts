@@ -3,11 +3,12 @@
  * @module
  */
 import { messageOf } from '@bcos-ts/common'
-import { everyItem, type SigningAccount } from '@bcos-ts/sdk'
+import type { SigningAccount } from '@bcos-ts/sdk'
 import type { Asset, Balance, Page } from '../api/types.ts'
-import { unlessOutage, unlessRefused } from '../errors.ts'
+import { unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
 import { amountText } from './amounts.ts'
+import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
@@ -15,37 +16,24 @@ import { createdAssets } from './new-assets.ts'
 /** Any member can create assets, and send tokens to any account. */
 const TOKENS_MAX = 200
 
-export const shownAsset = ({ name, decimals, isHidden, token, issuer }: KnownAsset): Asset => ({
+export const shownAsset = ({ id, name, decimals, isHidden, token, issuer }: KnownAsset): Asset => ({
   name,
+  assetId: assetIdOf({ id, isHidden }),
   decimals,
   isHidden,
   token,
   issuer,
 })
 
-/** The names of the hidden assets in which an account is open. */
-export async function hiddenAssetsOf(group: Group, address: string): Promise<ReadonlySet<string>> {
-  const at = group.hidden.address
-  const count = await group.read(at, 'assetCount(address)', 'uint256', address).catch(unlessRefused)
-  const names = new Set<string>()
-  for (let index = 0; index < Number(count ?? 0); index++)
-    names.add(await group.read(at, 'assetAt(address,uint256)', 'string', address, index))
-  if (count !== undefined) return names
-  // A group without the extension ownership has no such list.
-  for await (const { asset } of everyItem(group.client.index.tokens, { token: `0x${at}` }))
-    if (asset !== undefined) names.add(asset)
-  return names
-}
-
 /** Those that members have created with the service, and those that its accounts have. */
 export async function listAssets(scope: Scope): Promise<Page<Asset>> {
   const found = new Map<string, KnownAsset>()
   const gaps: string[] = []
   for (const [, account] of await scope.group.accounts(gaps))
-    for (const asset of await assetsOf(scope, account, gaps)) found.set(asset.id, asset)
-  for (const name of (await createdAssets(scope.group)).names) {
-    const asset = await scope.names.asset(name).catch(unlessOutage)
-    if (asset !== undefined) found.set(asset.id, asset)
+    for (const asset of await assetsOf(scope, account, gaps)) found.set(assetIdOf(asset), asset)
+  for (const created of await createdAssets(scope.group)) {
+    const asset = await scope.names.asset(assetIdOf(created)).catch(unlessOutage)
+    if (asset !== undefined) found.set(assetIdOf(asset), asset)
   }
   return { items: [...found.values()].map(shownAsset), ...(gaps.length > 0 && { gaps }) }
 }
@@ -59,6 +47,7 @@ export async function listBalances(scope: Scope, only: string | undefined): Prom
       const amounts = await amountsOf(scope.group, account, asset).catch(
         (error: unknown) => unlessOutage(error) ?? { problem: messageOf(error) },
       )
+      if ('amount' in amounts && Number(amounts.amount) > 0) scope.names.pinReceived(asset)
       items.push({ account: name, asset: shownAsset(asset), ...amounts })
     }
   }

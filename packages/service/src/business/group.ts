@@ -2,8 +2,10 @@
  * One group, and the accounts that the service has in it.
  * @module
  */
+import { join } from 'node:path'
 import { bareHex, type Clock, concatBytes, isBcosError, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
 import { HIDDEN_ASSET_ADDRESS, HiddenWallet, TransferProofs } from '@bcos-ts/privacy'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
@@ -17,6 +19,8 @@ import {
   type SigningAccount,
 } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
+import { readText } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { Cache } from '../cache.ts'
 import { fail, unlessRefused } from '../errors.ts'
 import type { NamedMember, ServiceInit } from '../host.ts'
@@ -26,6 +30,8 @@ import { Parties } from './parties.ts'
 const VALID_MS = 2000
 const REGISTERED_MS = 60_000
 const SUCCESSORS_MAX = 256
+/** The end of the name of a key that stands in for an account in one group, where another member has taken its address. */
+const STAND_IN = /\.group\d+-\d+$/
 
 /** What a group gets from its {@link Connection}. */
 interface Surroundings {
@@ -82,10 +88,15 @@ export class Group {
     return Math.floor(this.#around.timeOfDay.nowMs())
   }
 
+  /** The accounts that have a key. */
+  accountNames(): readonly string[] {
+    return this.keys.accountNames().filter((name) => !STAND_IN.test(name))
+  }
+
   /** The name as its file has it. `main` exists as soon as it is needed. Throws `SERVICE_NOT_FOUND`. */
   accountNamed(text: string = MAIN): string {
     if (text === MAIN) return MAIN
-    const names = [...new Set([MAIN, ...this.keys.accountNames()])]
+    const names = [...new Set([MAIN, ...this.accountNames()])]
     const found = names.find((name) => foldedName(name) === foldedName(text))
     return (
       found ??
@@ -97,7 +108,7 @@ export class Group {
   async accounts(
     gaps: string[] = [],
   ): Promise<readonly (readonly [name: string, account: SigningAccount])[]> {
-    const names = this.keys.accountNames()
+    const names = this.accountNames()
     const found: (readonly [string, SigningAccount])[] = []
     for (const name of names) {
       try {
@@ -114,10 +125,9 @@ export class Group {
 
   /** The first key of the console that belongs to this member here, so that console and service have the same money. */
   async consoleAccount(): Promise<readonly [address: string, file: string] | undefined> {
-    const own = await this.parties.ownAddresses()
-    return [...(await this.keys.consoleFiles(this.suite))].find(([address]) =>
-      own.includes(address),
-    )
+    const files = [...(await this.keys.consoleFiles(this.suite))]
+    const own = files.length === 0 ? [] : await this.parties.ownAddresses()
+    return files.find(([address]) => own.includes(address))
   }
 
   /** An account that may write. It is created, registered and given to its member as far as that is needed. */
@@ -129,17 +139,59 @@ export class Group {
           this.suite,
           name === MAIN ? (await this.consoleAccount())?.[1] : undefined,
         )
-      const account = await this.present(name)
-      const label = (await this.parties.hasLabel(`0x${account.address}`)) ? undefined : name
-      const { owner } = await this.#around.init.host.register({
-        account: account.address,
-        group: this.number,
-        label,
-      })
-      if (owner !== undefined) await acceptOwner({ client: this.client, account }, owner)
-      if (label !== undefined) this.#around.refresh()
+      const taker = await this.#register(name)
+      if (taker === undefined) return
+      await this.#createStandIn(name, taker)
+      if ((await this.#register(name)) !== undefined)
+        fail('SERVICE_NOT_READY', `another member has registered the new key of ${name} first`)
     })
     return this.present(name)
+  }
+
+  /** Resolves with the other member that has taken the address, if any. */
+  async #register(name: string): Promise<string | undefined> {
+    const { host } = this.#around.init
+    const account = await this.present(name)
+    const address = `0x${account.address}`
+    const request = { account: account.address, group: this.number }
+    // The label comes second, because it tells the address to all members.
+    const { owner } = await host.register({ ...request, label: undefined })
+    if (owner !== undefined) await acceptOwner({ client: this.client, account }, owner)
+    if (!(await this.parties.hasLabel(address))) this.#around.refresh()
+    const taker = await this.parties.takerOf(address)
+    if (taker !== undefined || (await this.parties.hasLabel(address))) return taker
+    await host.register({ ...request, label: name })
+    this.#around.refresh()
+    return undefined
+  }
+
+  /** The chain gives an address for ever to the member that has registered it first, and only that member could replace its key. */
+  async #createStandIn(name: string, taker: string): Promise<void> {
+    const [file, next] = this.#filesOf(name)
+    const { address } = await this.keys.account(file, this.suite)
+    const taken = `${taker} has registered the address of the account ${name} first in this group`
+    this.#accounts.forget(name)
+    if ((await this.present(name)).address !== address)
+      fail('SERVICE_REFUSED', `${taken}; name another successor with "bcos-ts account replace"`)
+    // The agent may have created the key a moment ago.
+    if ((await this.parties.takerOf(`0x${address}`)) === undefined) return
+    const folder = memberPath(this.#around.init.folder, 'serviceAccounts')
+    if (isPkcs11Uri((await readText(join(folder, `${file}.pem`))).trim()))
+      fail(
+        'SERVICE_REFUSED',
+        `${taken}; create a new key in the HSM, and write its URI into ${join(folder, `${next}.pem`)}`,
+      )
+    await this.keys.createAccount(next, this.suite)
+    this.#accounts.forget(name)
+  }
+
+  /** The key file of an account in this group, and the one that would stand in for it. */
+  #filesOf(name: string): readonly [present: string, next: string] {
+    const files = new Set(this.keys.accountNames())
+    const standIn = (count: number): string => `${name}.group${this.number}-${count}`
+    let count = 0
+    while (files.has(standIn(count + 1))) count++
+    return [count === 0 ? name : standIn(count), standIn(count + 1)]
   }
 
   /** A contract whose `write` sends a transaction at once. It is for steps that can be repeated. */
@@ -217,7 +269,7 @@ export class Group {
   /** The key of a name, or that of its last successor if the member has it. */
   present(name: string): Promise<SigningAccount> {
     return this.#accounts.get(name, async () => {
-      const first = await this.keys.account(name, this.suite)
+      const first = await this.keys.account(this.#filesOf(name)[0], this.suite)
       let address: string | undefined = `0x${first.address}`
       for (let step = 0; address !== undefined && step < SUCCESSORS_MAX; step++) {
         const found = await ownershipOf(this.client, address)
@@ -229,7 +281,7 @@ export class Group {
         (address === undefined ? undefined : await this.keys.accountAt(address, this.suite)) ??
         fail(
           'SERVICE_REFUSED',
-          `the account ${name} is retired; name a successor with "bcos-ts account replace", or save the key of the present one as keys/service/${name}.pem`,
+          `the account ${name} is retired; name a successor with "bcos-ts account replace", or save the key of the present one as keys/service/${this.#filesOf(name)[0]}.pem`,
         )
       )
     })

@@ -13,11 +13,15 @@ import { findSettlementAccount, findVault, readOffer } from '@bcos-ts/privacy/in
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import type { Terms } from '../api/types.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText, unitsOf } from './amounts.ts'
+import { freeEntryOf, issuerOf } from './asset-claims.ts'
 import type { Group, Unsigned } from './group.ts'
-import type { KnownAsset } from './names.ts'
+import { type KnownAsset, shortNameIn } from './names.ts'
+import { partyText } from './parties.ts'
 import { abiOf, creationOf } from './shipped.ts'
 
 const ACCOUNTS_MAX = 100
@@ -39,10 +43,10 @@ export async function moneyOf(
     : fail('SERVICE_INVALID_REQUEST', 'amount: it must be above 0')
 }
 
-/** Both in their usual form. */
-export async function checkMoney(scope: Scope, money: Money): Promise<Money> {
+/** Both in their usual form, and the issuer. */
+export async function checkMoney(scope: Scope, money: Money): Promise<Terms> {
   const { asset, units } = await moneyOf(scope, money)
-  return { amount: amountText(units, asset), asset: asset.name }
+  return { amount: amountText(units, asset), asset: asset.name, issuer: partyText(asset.issuer) }
 }
 
 /** A wallet that can spend the amount. If its balance is too low, it first releases expired offers and collects received money. */
@@ -92,18 +96,22 @@ async function planPayment(step: Step): Promise<Plan> {
 }
 
 async function planAsset({ group, names, terms }: Step): Promise<Plan> {
-  const { name = '', decimals = 0, isPublic } = terms
-  const taken = await names.asset(name).catch(unlessOutage)
+  const { name: given = '', decimals = 0, isPublic } = terms
+  const name = shortNameIn(given)
+  const full = `${foldedName((await group.parties.self()).name)}/${name}`
+  if (given !== name && given !== full)
+    fail('SERVICE_REFUSED', `this member can create only ${full}`)
+  const taken =
+    (await names.asset(given).catch(unlessOutage))?.issuer ?? (await names.claims(given))[0]?.by
+  if (taken !== undefined)
+    fail(
+      'SERVICE_REFUSED',
+      `the asset ${given} exists already, and ${partyText(taken)} issues it${taken.isOwn ? '' : `; create your own as ${full}`}`,
+    )
   const hasHiddenAssets =
     (await group
       .read(HIDDEN_ASSET_ADDRESS, 'versionOf(string)', 'uint256', '')
       .catch(unlessRefused)) !== undefined
-  // Only the names of hidden assets are unique. Where they exist, another published contract does not take a name.
-  if (hasHiddenAssets ? (await names.issuerOf(name)) !== undefined : taken !== undefined)
-    fail(
-      'SERVICE_REFUSED',
-      `the asset ${name} exists already, and ${taken?.issuer?.name ?? 'another member'} issues it`,
-    )
   if (!hasHiddenAssets && isPublic !== true)
     fail(
       'SERVICE_REFUSED',
@@ -112,7 +120,8 @@ async function planAsset({ group, names, terms }: Step): Promise<Plan> {
   const [auditor = EMPTY_BYTES] =
     (hasHiddenAssets ? await requiredHiddenAuditors(group.hidden) : []) ?? []
   const contract = isPublic === true ? 'PublicAsset' : 'HiddenIssuer'
-  const values = [name, decimals, auditor, ...(isPublic === true ? [hasHiddenAssets] : [])]
+  const entry = given === name ? name : freeEntryOf(name)
+  const values = [entry, decimals, auditor, ...(isPublic === true ? [hasHiddenAssets] : [])]
   return {
     data: creationOf(group, contract, values),
     description: publishedData({ name }, abiOf(contract)),
@@ -120,7 +129,7 @@ async function planAsset({ group, names, terms }: Step): Promise<Plan> {
 }
 
 async function planIssue(step: Step): Promise<Plan> {
-  const { group, names, terms, account } = step
+  const { group, terms, account } = step
   const { asset, units } = await moneyOf(step, terms)
   const hidden = asset.isHidden ? asset.id : undefined
   const viewingKey =
@@ -136,7 +145,7 @@ async function planIssue(step: Step): Promise<Plan> {
   }
   const to =
     terms.to === undefined ? account.address : await group.parties.address(terms.to, hidden)
-  const issuer = hidden === undefined ? asset.id : ((await names.issuerOf(hidden)) ?? '')
+  const issuer = hidden === undefined ? asset.id : ((await issuerOf(group, hidden)) ?? '')
   const isContract = await group.hidden.at(issuer).hasCode()
   const owner = isContract
     ? await group.read(issuer, 'issuer()', 'address').catch(unlessRefused)
@@ -145,7 +154,7 @@ async function planIssue(step: Step): Promise<Plan> {
     group,
     account,
     owner ?? issuer,
-    `only ${asset.issuer?.name} issues ${asset.name}, with the account that has created it`,
+    `only ${partyText(asset.issuer)} issues ${asset.name}, with the account that has created it`,
   )
   const unsigned = isContract
     ? group.unsigned(issuer, { signature: 'issue(address,uint256)', values: [to, units] })
@@ -176,7 +185,7 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
   openAccount: {
     approval: 'never',
     check: async ({ name, asset }, { group, names }) => {
-      const known = group.keys.accountNames()
+      const known = group.accountNames()
       if (known.length >= ACCOUNTS_MAX && !known.includes(name))
         fail('SERVICE_REFUSED', `the service can have ${ACCOUNTS_MAX} accounts`)
       return { account: name, asset: asset && (await names.asset(asset)).name }

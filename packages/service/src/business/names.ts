@@ -1,29 +1,42 @@
 /**
- * Finds assets and contracts by their names. Any member can publish any name, so a name that the service has paid with or
- * called keeps its meaning: it is pinned.
+ * What the names of assets and contracts mean to this member. Any member can claim any name, so a name that this member has paid
+ * with, been paid in or called keeps its meaning: it is *pinned*.
+ *
+ * Invariant: an asset is shown only under a name that means this asset. That is its short name, `ISSUER/NAME`, or its id.
  * @module
  */
 import { hiddenAssetDecimals } from '@bcos-ts/privacy'
 import { findVault } from '@bcos-ts/privacy/internal'
-import { everyItem, tokenDetails } from '@bcos-ts/sdk'
+import { tokenDetails } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
-import type { Asset } from '../api/types.ts'
+import type { Asset, Party } from '../api/types.ts'
 import { Cache } from '../cache.ts'
-import { fail, unlessOutage, unlessRefused } from '../errors.ts'
+import { fail, unlessOutage } from '../errors.ts'
 import type { Pin, Settings } from '../store/settings.ts'
+import {
+  assetIdOf,
+  type AssetRef,
+  type Claim,
+  claimedName,
+  claimsOf,
+  creatorOf,
+  firstClaim,
+  hiddenNameIn,
+  isSameAsset,
+  issuerOf,
+  isToken,
+  publishedAs,
+} from './asset-claims.ts'
 import type { Group } from './group.ts'
-import { isAddress } from './parties.ts'
+import { isAddress, memberOf, partyText } from './parties.ts'
 
 const VALID_MS = 5000
+/** Any member can send assets, so received ones are pinned only while the settings have fewer pins than this. */
+const RECEIVED_PINS_MAX = 2000
 
-/** An asset. `id` is its exact name on the chain if it is hidden, and otherwise the address of its token. */
-export interface KnownAsset extends Asset {
-  readonly id: string
+export interface KnownAsset extends Asset, AssetRef {
+  readonly issuer: Party
 }
-
-/** Any member can create an asset whose name looks like another one. */
-const escaped = (name: string): string =>
-  name.replaceAll(/[^\w.\u4000-\u9FFF-]/gu, (one) => `\\u{${one.codePointAt(0)?.toString(16)}}`)
 
 export class Names {
   readonly #group: Group
@@ -36,139 +49,121 @@ export class Names {
     this.#assets = new Cache(group.clock, VALID_MS)
   }
 
-  /** Throws `SERVICE_NOT_FOUND`. */
+  /** Throws `SERVICE_NOT_FOUND`, also for a name with several meanings. */
   asset(text: string): Promise<KnownAsset> {
-    return this.#assets.get(`named ${text}`, async () =>
-      isAddress(text) ? this.token(text.toLowerCase()) : this.#named(text),
-    )
+    return this.#assets.get(`named ${text}`, async () => this.#describe(await this.#meaning(text)))
   }
 
   /** The asset of a payment. Throws `SERVICE_REFUSED` if its decimals have changed since the first one. */
   async pinnedAsset(text: string): Promise<KnownAsset> {
     const asset = await this.asset(text)
-    const { name, token, decimals } = asset
-    const pin = this.#pin('asset', name, { address: token, decimals })
-    if (pin.decimals === decimals && pin.address === token) return asset
+    const { name, decimals } = asset
+    const pin = this.#pin('asset', name, pinOf(asset))
+    if (!isSameAsset(refOf(name, pin), asset))
+      fail('SERVICE_REFUSED', `${name} means another asset; name this one as ${assetIdOf(asset)}`)
+    if (pin.decimals === decimals) return asset
     return fail(
       'SERVICE_REFUSED',
       `${name} had ${pin.decimals} decimals, and now reports ${decimals}; ask its issuer, and then remove its pin from ${this.#settings.file}`,
     )
   }
 
+  /** Call it before this member is told that it has an asset, or is offered one. */
+  pinReceived(asset: KnownAsset): void {
+    const hasRoom = Object.keys(this.#settings.content.pins).length < RECEIVED_PINS_MAX
+    if (hasRoom && asset.name !== assetIdOf(asset)) this.#pin('asset', asset.name, pinOf(asset))
+  }
+
   /** By its exact name. */
   hiddenAsset(id: string): Promise<KnownAsset> {
-    return this.#assets.get(`hidden ${id}`, async () => {
-      const group = this.#group
-      const decimals = await hiddenAssetDecimals(group.hidden, id)
-      const source = (await findVault(group.hidden, id))?.token ?? (await this.issuerOf(id)) ?? ''
-      return {
-        id,
-        name: escaped(id),
-        decimals,
-        isHidden: true,
-        issuer: await this.#creatorOf(source),
-      }
-    })
+    return this.asset(assetIdOf({ id, isHidden: true }))
   }
 
-  /** A token is shown with its name only if that name means this token. */
   token(address: string): Promise<KnownAsset> {
-    return this.#assets.get(`token ${address}`, async () => {
-      const found = await this.#token(address, address)
-      const { registration } = await this.#group.client.index.address({ address })
-      const name = foldedName(registration?.name ?? '')
-      const named =
-        name === '' || isAddress(name) ? undefined : await this.asset(name).catch(unlessOutage)
-      return named?.id === address ? named : found
-    })
+    return this.asset(address)
   }
 
-  /** The account or contract that issues a hidden asset; `undefined` if there is no such asset. */
-  issuerOf(name: string): Promise<string | undefined> {
-    const group = this.#group
-    return group.read(group.hidden.address, 'assetOf(string)', 'address', name).catch(unlessRefused)
+  /** The assets that `NAME` or `MEMBER/NAME` can mean. */
+  async claims(text: string): Promise<readonly Claim[]> {
+    return ofMemberIn(text, await claimsOf(this.#group, shortNameIn(text)))
   }
 
   /** The address for an address, a published name or `MEMBER/NAME`. Throws `SERVICE_NOT_FOUND`. */
   async contract(text: string, { isPinned }: { readonly isPinned: boolean }): Promise<string> {
     if (isAddress(text)) return text.toLowerCase()
     const name = foldedName(text)
-    const address =
-      this.#settings.content.pins[this.#keyOf('contract', name)]?.address ??
-      (await this.#published(name, 'contract'))
+    const pinned = this.#settings.content.pins[this.#keyOf('contract', name)]?.address
+    if (pinned !== undefined) return pinned
+    const claims = ofMemberIn(name, await publishedAs(this.#group, shortNameIn(name)))
+    const { id: address } = (claims.length === 1 && claims[0]) || refuse('contract', name, claims)
     if (isPinned) this.#pin('contract', name, { address })
     return address
   }
 
-  async #named(text: string): Promise<KnownAsset> {
-    const spellings = [...new Set([text, text.toLowerCase(), text.toUpperCase()])]
-    for (const name of spellings) {
-      const pin = this.#settings.content.pins[this.#keyOf('asset', name)]
-      if (pin !== undefined)
-        return pin.address === undefined ? this.hiddenAsset(name) : this.#token(pin.address, name)
-    }
-    const issuers = await Promise.all(spellings.map((name) => this.issuerOf(name)))
-    const found = spellings.filter((_, at) => issuers[at] !== undefined)
-    // The service creates names in lower case, so another spelling beside one is a stranger's.
-    const name = found.find((one) => one === text.toLowerCase()) ?? found[0]
-    if (name === undefined)
-      return this.#token(await this.#published(foldedName(text), 'asset'), foldedName(text))
-    if (name !== text && found.includes(text))
-      fail(
-        'SERVICE_NOT_FOUND',
-        `${text} and ${name} are different assets; only the console uses ${text}`,
-      )
-    const issuer = issuers[spellings.indexOf(name)] ?? ''
-    const isPublic = await this.#group.read(issuer, 'isPublic()', 'bool').catch(unlessOutage)
-    return isPublic === 'true' ? this.#token(issuer, name) : this.hiddenAsset(name)
+  async #meaning(text: string): Promise<AssetRef & Pick<Claim, 'entry'>> {
+    if (isAddress(text)) return { id: text.toLowerCase(), isHidden: false }
+    const id = hiddenNameIn(text)
+    if (id !== undefined) return { id, isHidden: true }
+    const pins = this.#assetPins().filter(([name]) => foldedName(name) === foldedName(text))
+    const [, pinned] = pins.find(([name]) => name === text) ?? pins[0] ?? []
+    if (pinned !== undefined) return pinned
+    const claims = await this.claims(text)
+    const first = await firstClaim(this.#group, claims)
+    // Who types exactly the name of another asset may mean that one.
+    const isOther = claims.some((one) => one !== first && one.entry === shortNameIn(text))
+    return first === undefined || isOther ? refuse('asset', text, claims) : first
   }
 
-  async #token(token: string, name: string): Promise<KnownAsset> {
+  async #describe({ id, isHidden }: AssetRef): Promise<KnownAsset> {
     const group = this.#group
-    // An NFT has `balanceOf` too, but no `allowance`.
-    const allowance = await group
-      .read(token, 'allowance(address,address)', 'uint256', token, token)
-      .catch(unlessRefused)
-    if (allowance === undefined || /^0x0{32}/.test(token))
-      fail('SERVICE_NOT_FOUND', `${name} is no ERC-20 token`)
-    const { decimals } = await tokenDetails(group.client, token)
-    return {
-      id: token,
-      name,
-      decimals,
-      isHidden: false,
-      token,
-      issuer: await this.#creatorOf(token),
-    }
+    if (!isHidden && !(await isToken(group, id)))
+      fail('SERVICE_NOT_FOUND', `${id} is no ERC-20 token`)
+    const issuer = await creatorOf(group, isHidden ? await this.#sourceOf(id) : id)
+    const name = await this.#nameOf({ id, isHidden }, issuer)
+    if (isHidden)
+      return { id, name, decimals: await hiddenAssetDecimals(group.hidden, id), isHidden, issuer }
+    const { decimals } = await tokenDetails(group.client, id)
+    return { id, name, decimals, isHidden, token: id, issuer }
   }
 
-  async #published(text: string, what: string): Promise<string> {
-    const { client, parties } = this.#group
-    const [name = '', member] = text.split('/').toReversed()
-    const found: (readonly [address: string, publisher: string])[] = []
-    for await (const one of name === '' ? [] : everyItem(client.index.contracts, { name })) {
-      const [publisher = ''] = (await parties.ofAddress(one.sender)).name.split('/')
-      if (
-        foldedName(one.name) === name &&
-        (member === undefined || foldedName(publisher) === member)
-      )
-        found.push([one.address, publisher])
-    }
-    const [first, second] = found
-    if (first === undefined) return fail('SERVICE_NOT_FOUND', `the group has no ${what} "${text}"`)
-    if (second === undefined) return first[0]
-    const shown = found.slice(0, 5).map(([address, publisher]) => `${address} of ${publisher}`)
-    return fail(
-      'SERVICE_NOT_FOUND',
-      `${found.length} contracts are named "${name}", such as ${shown.join(', ')}; name one as MEMBER/NAME, or by its address`,
+  /** Anybody can back an asset of any name with the token of a bank. So that bank is its issuer only under the name of its token. */
+  async #sourceOf(id: string): Promise<string> {
+    const { token = '', unit } = (await findVault(this.#group.hidden, id)) ?? {}
+    if (isAddress(token) && /^10*$/.test(String(unit)) && (await this.#publishedName(token)) === id)
+      return token
+    return (
+      (await issuerOf(this.#group, id)) ?? refuse('asset', assetIdOf({ id, isHidden: true }), [])
     )
   }
 
-  /** A contract can name anybody as its issuer, so the signer of its creation counts. */
-  async #creatorOf(address: string): Promise<Asset['issuer']> {
-    if (!isAddress(address)) return undefined
-    const { creation } = await this.#group.client.index.address({ address })
-    return this.#group.parties.ofAddress(creation?.sender ?? address)
+  /** The keys of a payment list contain the name of a hidden asset, so a pinned name stays even if a shorter one becomes free. */
+  async #nameOf(asset: AssetRef, issuer: Party): Promise<string> {
+    const [pinned] =
+      this.#assetPins().find(([name, one]) => !isAddress(name) && isSameAsset(one, asset)) ?? []
+    if (pinned !== undefined) return pinned
+    const name = claimedName(asset.isHidden ? asset.id : await this.#publishedName(asset.id))
+    if (name === undefined) return assetIdOf(asset)
+    const meaningOf = async (text: string) => {
+      const meant = await this.#meaning(text).catch(unlessOutage)
+      return meant !== undefined && isSameAsset(meant, asset) ? meant : undefined
+    }
+    if ((await meaningOf(name)) !== undefined) return name
+    const full = `${memberOf(issuer)}/${name}`
+    // A deployer can publish its token under another name at any time, so only an entry gives it a full name.
+    return (await meaningOf(full))?.entry === undefined ? assetIdOf(asset) : full
+  }
+
+  async #publishedName(address: string): Promise<string> {
+    const { registration } = await this.#group.client.index.address({ address })
+    return foldedName(registration?.name ?? '')
+  }
+
+  #assetPins(): readonly (readonly [name: string, asset: AssetRef])[] {
+    const prefix = this.#keyOf('asset', '')
+    return Object.entries(this.#settings.content.pins).flatMap(([key, pin]) => {
+      const name = key.slice(prefix.length)
+      return key.startsWith(prefix) ? [[name, refOf(name, pin)] as const] : []
+    })
   }
 
   #keyOf(kind: string, name: string): string {
@@ -180,4 +175,33 @@ export class Names {
     if (pins[key] === undefined) this.#settings.change({ pins: { ...pins, [key]: pin } })
     return pins[key] ?? pin
   }
+}
+
+/** `usd` of `bank/usd`. */
+export const shortNameIn = (text: string): string => text.slice(text.indexOf('/') + 1)
+
+function ofMemberIn(text: string, claims: readonly Claim[]): readonly Claim[] {
+  if (!text.includes('/')) return claims
+  const [member] = foldedName(text).split('/')
+  return claims.filter(({ by }) => foldedName(memberOf(by)) === member)
+}
+
+const pinOf = ({ id, name, token, decimals }: KnownAsset): Pin => ({
+  address: token,
+  decimals,
+  ...(token === undefined && id !== name && { id }),
+})
+
+const refOf = (name: string, { address, id = name }: Pin): AssetRef => ({
+  id: address ?? id,
+  isHidden: address === undefined,
+})
+
+function refuse(what: string, text: string, claims: readonly Claim[]): never {
+  if (claims.length === 0) fail('SERVICE_NOT_FOUND', `the group has no ${what} "${text}"`)
+  const shown = claims.slice(0, 5).map((one) => `${assetIdOf(one)} of ${partyText(one.by)}`)
+  return fail(
+    'SERVICE_NOT_FOUND',
+    `${claims.length} ${what}s are named "${text}", such as ${shown.join(', ')}; name one as MEMBER/NAME, or as it stands here`,
+  )
 }

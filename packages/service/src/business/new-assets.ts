@@ -2,91 +2,131 @@
  * Prepares a member for what others have created, so that they can pay it and send it invoices by its name.
  * @module
  */
-import { fromUtf8, fromHex } from '@bcos-ts/common'
-import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { fromHex, messageOf } from '@bcos-ts/common'
+import { readAccount } from '@bcos-ts/privacy/internal'
 import { everyItem } from '@bcos-ts/sdk'
-import { unlessOutage } from '../errors.ts'
+import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
+import { type AssetRef, claimedName, claimOfEntry, hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
+import { memberOf } from './parties.ts'
+import { firstSharedBlock, textsIn } from './shipped.ts'
 
-/** Each asset costs every member a transaction, so each creator has a share. */
-const ASSETS_OF_A_MEMBER = 20
+/** Each hidden asset costs every member a transaction, so each creator has a share. A public one costs only a line in a list. */
+const SHARES = { hidden: 20, public: 200 }
+/** A refused opening can cost a transaction, so its pause doubles from the first of these times to the second. */
+const [PAUSE_MS_MIN, PAUSE_MS_MAX] = [2000, 600_000]
 
 interface Seen {
   nextBlock: number
-  readonly names: Set<string>
+  /** By their ids. */
+  readonly assets: Map<string, AssetRef>
   readonly counts: Map<string, number>
+  readonly refusals: Map<
+    string,
+    { readonly pauseMs: number; readonly atMs: number; readonly text: string }
+  >
 }
 
 const SEEN = new WeakMap<Group, Seen>()
 
-/** The first assets of each member, by the event that any contract can log. */
-export async function createdAssets(
-  group: Group,
-): Promise<{ readonly names: ReadonlySet<string> }> {
-  const seen = SEEN.get(group) ?? { nextBlock: 0, names: new Set(), counts: new Map() }
+function seenIn(group: Group): Seen {
+  const seen = SEEN.get(group) ?? {
+    nextBlock: 0,
+    assets: new Map(),
+    counts: new Map(),
+    refusals: new Map(),
+  }
   SEEN.set(group, seen)
+  return seen
+}
+
+/** The first assets of each member. Any contract can log the event, so it counts only for an asset of its own signer. */
+export async function createdAssets(group: Group): Promise<readonly AssetRef[]> {
+  const seen = seenIn(group)
   const { index } = group.client
   const { indexedBlock: toBlock } = await index.status()
-  if (toBlock < seen.nextBlock) return seen
-  for await (const { sender, data } of everyItem(index.events, {
+  const filter = {
     event: 'AssetCreated(string)',
     fromBlock: seen.nextBlock,
     toBlock,
     order: 'oldest',
-  })) {
-    const [member = ''] = (await group.parties.ofAddress(sender)).name.split('/')
-    const [name, count] = [nameIn(data), seen.counts.get(member) ?? 0]
-    if (name === undefined || seen.names.has(name) || count >= ASSETS_OF_A_MEMBER) continue
-    seen.counts.set(member, count + 1)
-    seen.names.add(name)
+  } as const
+  for await (const { sender, contract, data } of toBlock < seen.nextBlock
+    ? []
+    : everyItem(index.events, filter)) {
+    const [entry = ''] = data.length > 1000 ? [] : textsIn(fromHex(data), 1)
+    if (claimedName(entry) === undefined) continue
+    // In a group without hidden assets, a public asset has no entry.
+    const { by, id, isHidden } = (await claimOfEntry(group, entry)) ?? {
+      id: contract,
+      isHidden: false,
+      by: await group.parties.ofAddress(sender),
+    }
+    const kind = isHidden ? 'hidden' : 'public'
+    // The unnamed keys of a member have one share together, and cannot use up that of the member.
+    const share = `${kind} ${by.registeredBy === undefined ? memberOf(by) : `keys of ${by.registeredBy}`}`
+    const count = seen.counts.get(share) ?? 0
+    if (by.address !== sender || seen.assets.has(id) || count >= SHARES[kind]) continue
+    seen.counts.set(share, count + 1)
+    seen.assets.set(id, { id, isHidden })
   }
-  seen.nextBlock = toBlock + 1
-  return seen
-}
-
-function nameIn(data: string): string | undefined {
-  try {
-    return data.length > 1000
-      ? undefined
-      : fromUtf8(fromHex(String(decodeAbi(['bytes'], fromHex(data))[0])))
-  } catch (error) {
-    return unlessOutage(error)
-  }
+  seen.nextBlock = Math.max(seen.nextBlock, toBlock + 1)
+  return [...seen.assets.values()]
 }
 
 /**
- * Creates `main`, and opens it in new hidden assets. `done` has what earlier calls have prepared. A member that keeps all its keys
- * elsewhere gets no account.
+ * Creates `main`, and opens it in new hidden assets. `done` has what earlier calls have prepared. A member that has labelled
+ * accounts, and keeps all their keys elsewhere, gets no account. Throws `SERVICE_NOT_READY` while an opening is refused.
  */
 export async function prepareMember(
   group: Group,
   done: Set<string>,
   mayWrite: () => Promise<boolean>,
 ): Promise<void> {
-  const waiting = [...(await createdAssets(group)).names].filter((name) => !done.has(name))
-  if (waiting.length === 0 && (done.has('') || !(await hasSharedContract(group)))) return
-  if (!(await mayWrite())) return
-  const hasKey =
-    group.keys.accountNames().includes(MAIN) || (await group.consoleAccount()) !== undefined
-  if (!hasKey && (await group.parties.ownAddresses()).length > 0) return
+  const assets = await createdAssets(group)
+  const waiting = assets.filter(({ id, isHidden }) => isHidden && !done.has(id))
+  if (done.has('') ? waiting.length === 0 : assets.length === 0 && !(await hasBusiness(group)))
+    return
+  if (!(await mayWrite()) || (await keepsKeysElsewhere(group))) return
   const account = await group.writer(MAIN)
   done.add('')
-  for (const name of waiting) {
-    const issuer = await group
-      .read(group.hidden.address, 'assetOf(string)', 'address', name)
-      .catch(unlessOutage)
-    const isPublic =
-      issuer === undefined ||
-      (await group.read(issuer, 'isPublic()', 'bool').catch(unlessOutage)) === 'true'
-    if (!isPublic) await group.open(name, account).catch(unlessOutage)
-    done.add(name)
+  const { refusals } = seenIn(group)
+  for (const { id } of waiting) {
+    const { pauseMs = PAUSE_MS_MIN / 2, atMs = -Infinity } = refusals.get(id) ?? {}
+    if (group.clock.nowMs() < atMs + pauseMs) continue
+    try {
+      // An account that the console has opened can be paid, also if the service lacks its viewing key.
+      if ((await readAccount(group.hidden, id, account.address).catch(unlessRefused)) === undefined)
+        await group.open(id, account)
+      done.add(id)
+      refusals.delete(id)
+    } catch (error) {
+      unlessOutage(error)
+      refusals.set(id, {
+        pauseMs: Math.min(2 * pauseMs, PAUSE_MS_MAX),
+        atMs: group.clock.nowMs(),
+        text: `${id}: ${messageOf(error)}`,
+      })
+    }
   }
+  if (refusals.size > 0)
+    fail('SERVICE_NOT_READY', Array.from(refusals.values(), ({ text }) => text).join('; '))
 }
 
-async function hasSharedContract({ client }: Group): Promise<boolean> {
-  return (
-    (await client.index.events({ event: 'SharedContractCreated(address)', limit: 1 })).items
-      .length > 0
-  )
+async function keepsKeysElsewhere(group: Group): Promise<boolean> {
+  const names = group.accountNames()
+  if (names.includes(MAIN)) return false
+  const [ofConsole] = (await group.consoleAccount()) ?? []
+  const hasKey = names.length > 0 || ofConsole !== undefined
+  // A second account with the label `main` would make the name of the member ambiguous.
+  const named = await group.parties.namedAddresses(hasKey ? MAIN : undefined)
+  return named.length > 0 && !named.includes(ofConsole ?? '')
+}
+
+/** Whether others may need the name of this member without an asset of the service: for an invoice, or for an asset of the console. */
+async function hasBusiness(group: Group): Promise<boolean> {
+  if ((await firstSharedBlock(group)) !== undefined) return true
+  const [address] = (await group.consoleAccount()) ?? []
+  return address !== undefined && (await hiddenAssetsOf(group, address)).size > 0
 }

@@ -2,7 +2,8 @@
  * Buys and sells receivables for hidden money. One transaction moves both, or neither.
  * @module
  */
-import { equalBytes, fromUtf8 } from '@bcos-ts/common'
+import { Buffer } from 'node:buffer'
+import { equalBytes } from '@bcos-ts/common'
 import { HIDDEN_ASSET_ADDRESS, type HiddenDelivery } from '@bcos-ts/privacy'
 import {
   amountOf,
@@ -17,7 +18,7 @@ import type { Offer, Page, Terms } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText } from './amounts.ts'
-import { hiddenAssetsOf } from './balances.ts'
+import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import { checkMoney, fundedWallet, moneyOf } from './money.ts'
 import { getReceivable } from './receivables.ts'
@@ -50,16 +51,19 @@ async function receivableOf(
 
 export async function shownOffer({ group, names }: Scope, stored: StoredOffer): Promise<Offer> {
   const { id, state, expiresAt, contract, call } = stored.offer
-  const asset = await names.hiddenAsset(fromUtf8(stored.asset))
+  // Without its byte-order mark, the name would be that of another asset.
+  const asset = await names.hiddenAsset(Buffer.from(stored.asset).toString())
   const [from, to] = [
     await group.parties.ofAddress(stored.offer.from),
     await group.parties.ofAddress(stored.offer.to),
   ]
-  const owner = to.isOwn ? to.address : from.address
+  if (to.isOwn) names.pinReceived(asset)
+  const isReceiver = (await group.parties.ownAddresses()).includes(to.address)
+  const owner = isReceiver ? to.address : from.address
   const viewingKey = await group.viewingKey(asset.id, owner).catch(unlessOutage)
   const keys =
     viewingKey && (await readKeyRing(group.hidden, { asset: asset.id, owner, viewingKey }))
-  const units = keys && amountOf(stored, keys, to.isOwn ? 'receiver' : 'sender')
+  const units = keys && amountOf(stored, keys, isReceiver ? 'receiver' : 'sender')
   const number = await receivableOf(group, stored)
   return {
     id,
@@ -68,6 +72,8 @@ export async function shownOffer({ group, names }: Scope, stored: StoredOffer): 
     from,
     to,
     asset: asset.name,
+    assetId: assetIdOf(asset),
+    issuer: asset.issuer,
     amount: units === undefined ? undefined : amountText(units, asset),
     receivable:
       number === undefined ? undefined : await getReceivable(group, number).catch(unlessOutage),
@@ -123,7 +129,10 @@ async function planOffer(step: Step): Promise<Plan> {
   const { asset, units } = await moneyOf(step, terms)
   const { owner, debtor, isConfirmed } = await getReceivable(group, receivable)
   if (!isConfirmed)
-    fail('SERVICE_REFUSED', `${debtor.name} has not confirmed receivable ${receivable}`)
+    fail(
+      'SERVICE_REFUSED',
+      `${debtor.registeredBy ?? debtor.name} has not confirmed receivable ${receivable}`,
+    )
   if (owner.name !== terms.to || owner.address === `0x${account.address}`)
     fail('SERVICE_REFUSED', `receivable ${receivable} now belongs to ${owner.name}`)
   const to = await group.parties.address(owner.address, asset.id)

@@ -1,11 +1,12 @@
 /**
  * The names of members and their accounts. Only fixed names count, because a member can change its display name.
+ * A name stands only for a root key, and for the accounts that the member has labelled. Any other key is shown by its address.
  * @module
  */
 import type { Clock } from '@bcos-ts/common'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import { assertPayable, type NativeContract, ownershipOf } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName, presentLabel } from '@bcos-ts/sdk/audit'
 import type { Party } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import { fail, unlessRefused } from '../errors.ts'
@@ -14,8 +15,6 @@ import { MAIN } from '../store/keys.ts'
 
 const ADDRESS = /^0x[0-9a-f]{40}$/i
 const VALID_MS = 2000
-/** Of more accounts than this, a name means only the labelled one. */
-const CANDIDATES_MAX = 20
 
 interface Directory {
   readonly clock: Clock
@@ -26,6 +25,13 @@ interface Directory {
 type Account = NamedMember['accounts'][number]
 
 export const isAddress = (text: string): boolean => ADDRESS.test(text)
+
+/** The name of its member, or its address if no member has chosen it. */
+export const memberOf = ({ name }: Party): string => name.split('/')[0] ?? ''
+
+/** For a sentence or a table. */
+export const partyText = ({ name, registeredBy }: Party): string =>
+  registeredBy === undefined ? name : `${name} (an unnamed key, registered by ${registeredBy})`
 
 export class Parties {
   readonly #directory: Directory
@@ -59,14 +65,48 @@ export class Parties {
     return this.#accountsOf(await this.self()).map(({ address }) => address)
   }
 
-  async hasLabel(address: string): Promise<boolean> {
-    return (await this.#ownerOf(address))?.[1].label !== undefined
+  /** Those of them that have or had its name. With `label`, only those with that label. */
+  async namedAddresses(label?: string): Promise<readonly string[]> {
+    return this.#accountsOf(await this.self())
+      .filter((one) =>
+        label === undefined
+          ? (one.label ?? one.removedLabel) !== undefined
+          : foldedName(one.label ?? '') === label,
+      )
+      .map(({ address }) => address)
   }
 
-  async ofAddress(address: string): Promise<Party> {
-    const [member, { label = MAIN } = {}] = (await this.#ownerOf(address)) ?? []
-    if (member === undefined) return { name: address, address, isOwn: false }
-    const name = label === MAIN ? member.name : `${member.name}/${label}`
+  async hasLabel(address: string): Promise<boolean> {
+    const [, account] = (await this.#ownerOf(address)) ?? []
+    return account !== undefined && presentLabel(account) !== undefined
+  }
+
+  /** The other member that has registered or claimed an address first, so that this member cannot have it in this group. */
+  async takerOf(address: string): Promise<string | undefined> {
+    const [owner] = (await this.#ownerOf(address)) ?? []
+    if (owner !== undefined) return owner.isSelf ? undefined : owner.name
+    // A claim in one open group keeps others from claiming the address in any open group.
+    const other = (await this.#directory.members()).find(
+      ({ isSelf, accounts }) => !isSelf && accounts.some((one) => one.address === address),
+    )
+    return other && (await ownershipOf(this.#hidden.client, address)) === undefined
+      ? other.name
+      : undefined
+  }
+
+  /** `timeOf` says when the account has acted. What it has done under a label keeps that name when the label is removed. */
+  async ofAddress(
+    address: string,
+    timeOf: () => Promise<number> | number = () => Infinity,
+  ): Promise<Party> {
+    const found = await this.#ownerOf(address)
+    if (found === undefined) return { name: address, address, isOwn: false }
+    const [member, { group, label: present, removedLabel: removed }] = found
+    const earlier = removed && (await timeOf()) <= removed.timeMs ? removed.label : undefined
+    const label = group === undefined ? MAIN : (present ?? earlier)
+    if (label === undefined)
+      return { name: address, address, isOwn: false, registeredBy: member.name }
+    const name = foldedName(label) === MAIN ? member.name : `${member.name}/${label}`
     return { name, displayName: member.displayName, address, isOwn: member.isSelf }
   }
 
@@ -75,8 +115,8 @@ export class Parties {
     const members = (await this.#directory.members()).filter(({ isFormer }) => !isFormer)
     const addresses = members.flatMap((member) => {
       const accounts = this.#accountsOf(member)
-      const main = accounts.findLast(({ label }) => label === MAIN)?.address ?? rootOf(member)
-      const named = accounts.filter(({ label = MAIN }) => label !== MAIN)
+      const main = accounts.findLast((one) => presentLabel(one) === MAIN)?.address ?? rootOf(member)
+      const named = accounts.filter((one) => (presentLabel(one) ?? MAIN) !== MAIN)
       return [main].concat(named.map(({ address }) => address))
     })
     return Promise.all(addresses.map((address) => this.ofAddress(address)))
@@ -114,10 +154,7 @@ export class Parties {
     const member = await this.member(name)
     if (rest.length === 0) return member.name
     const label = foldedName(rest.join('/'))
-    if (
-      label === MAIN ||
-      this.#accountsOf(member).some((one) => foldedName(one.label ?? '') === label)
-    )
+    if (label === MAIN || this.#accountsOf(member).some((one) => presentLabel(one) === label))
       return `${member.name}/${label}`
     return fail('SERVICE_NOT_FOUND', `${member.name} has no account "${label}"`)
   }
@@ -134,15 +171,14 @@ export class Parties {
             undefined
         if (isOpen) usable.push(account)
       }
-      const [chosen, other] =
-        usable.length === 1 ? usable : usable.filter(({ label }) => label === MAIN)
-      if (usable.length === 0)
-        fail(
-          'SERVICE_NOT_READY',
-          `${text} has no account in ${hiddenAsset ?? 'this group'} yet; a member that only reads gets none`,
-        )
-      if (chosen === undefined || other !== undefined)
+      const [chosen, other] = usable
+      if (chosen === undefined)
         return fail(
+          'SERVICE_NOT_READY',
+          `${text} has no account in ${hiddenAsset ?? 'this group'} yet; it opens one with "bcos-ts account open", unless it only reads`,
+        )
+      if (other !== undefined)
+        fail(
           'SERVICE_NOT_FOUND',
           `${text} has ${usable.length} accounts; name one as MEMBER/ACCOUNT, or by its address`,
         )
@@ -172,15 +208,7 @@ export class Parties {
     if (isAddress(text)) return [{ address: text }]
     const [name = '', ...rest] = text.split('/')
     const all = this.#accountsOf(await this.member(name))
-    const labelled = all.filter(({ label = '' }) => foldedName(label) === (rest.join('/') || MAIN))
-    // While its agent opens `main` in a new asset, the money of a member must not go to another of its accounts.
-    if (rest.length > 0 || labelled.length > 0) return labelled
-    return all.length <= CANDIDATES_MAX
-      ? all
-      : fail(
-          'SERVICE_NOT_FOUND',
-          `${text} has ${all.length} accounts; name one as MEMBER/ACCOUNT, or by its address`,
-        )
+    return all.filter((one) => presentLabel(one) === (rest.join('/') || MAIN))
   }
 
   #accountsOf({ accounts }: NamedMember): readonly Account[] {

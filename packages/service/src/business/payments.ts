@@ -2,6 +2,7 @@
  * Payments that have happened, with the amounts that the viewing keys of the member read, and their evidence.
  * @module
  */
+import { Buffer } from 'node:buffer'
 import { toHex } from '@bcos-ts/common'
 import { hasReason } from '@bcos-ts/common/internal'
 import { discloseAuditedPayment, HiddenWallet, publicViewingKey } from '@bcos-ts/privacy'
@@ -20,6 +21,7 @@ import type { EvidenceFile, Page, Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
 import { amountText } from './amounts.ts'
+import { assetIdOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 
 const NO_PARTY = `0x${ZERO_ADDRESS}`
@@ -43,10 +45,11 @@ async function readerOf(
   { payment, keys }: LoggedPayment,
 ): Promise<Reader | undefined> {
   const owned = group.keys.viewingKeys()
+  const own = (await group.parties.self()).accounts.map(({ address }) => address)
   const { asset } = payment
   for (const [at, reader] of READERS.entries()) {
     const owner = [payment.from, payment.to][at]
-    if (owner !== undefined && !(await group.parties.ofAddress(owner)).isOwn) continue
+    if (owner !== undefined && !own.includes(owner)) continue
     for (const viewingKey of owned.values()) {
       // An older payment does not name its keys, and a search with a wrong one is long.
       const isOther =
@@ -90,6 +93,10 @@ async function readHidden(
   }
 }
 
+/** The index gives an unusual name of a hidden asset as its bytes. */
+const exactName = ({ asset = '' }: IndexedTransfer): string =>
+  asset.startsWith('0x') ? Buffer.from(asset.slice(2), 'hex').toString() : asset
+
 /** `undefined` for what is no money, such as an NFT. */
 export async function shownPayment(
   { group, names }: Scope,
@@ -97,19 +104,29 @@ export async function shownPayment(
 ): Promise<Payment | undefined> {
   const { standard, token, from, to, transactionHash: transaction } = transfer
   if (standard !== 'hidden' && standard !== 'erc20') return undefined
-  const asset = await (
-    standard === 'hidden' ? names.hiddenAsset(transfer.asset ?? '') : names.token(token)
-  ).catch(unlessOutage)
+  const isHidden = standard === 'hidden'
+  const assetId = assetIdOf({ id: isHidden ? exactName(transfer) : token, isHidden })
+  const asset = await names.asset(assetId).catch(unlessOutage)
+  const [payer, receiver] = await Promise.all(
+    [from, to].map(async (one) =>
+      one === NO_PARTY ? undefined : group.parties.ofAddress(one, () => transfer.time),
+    ),
+  )
+  if (asset !== undefined && receiver?.isOwn === true) names.pinReceived(asset)
   const { units, offer } =
     transfer.isAmountHidden === true
       ? await readHidden(group, transfer)
       : { units: transfer.amount, offer: undefined }
   return {
-    from: from === NO_PARTY ? undefined : await group.parties.ofAddress(from),
-    to: to === NO_PARTY ? undefined : await group.parties.ofAddress(to),
-    asset: asset?.name ?? token,
-    amount: units === undefined ? undefined : amountText(units, asset ?? { decimals: 0 }),
-    smallestUnits: units === undefined ? undefined : String(units),
+    from: payer,
+    to: receiver,
+    asset: asset?.name ?? assetId,
+    assetId,
+    issuer: asset?.issuer,
+    ...(units !== undefined && {
+      amount: amountText(units, asset ?? { decimals: 0 }),
+      smallestUnits: String(units),
+    }),
     offer,
     transaction,
     block: transfer.blockNumber,

@@ -11,6 +11,7 @@ import type { Actions, Plan, Step } from './action.ts'
 import { findContent, findDocument, shownDocument } from './documents.ts'
 import type { Group } from './group.ts'
 import { actingFor } from './money.ts'
+import { isAddress, memberOf, partyText } from './parties.ts'
 import { ensureShared, findShared } from './shipped.ts'
 
 const CONFIRMED = 'Confirmed(uint256,address)'
@@ -43,15 +44,32 @@ export async function getReceivable(group: Group, number: number): Promise<Recei
     number,
   )
   const record = await findDocument(group, document).catch(unlessOutage)
+  const owing = await group.parties.ofAddress(debtor, () =>
+    confirmedAt(group, register, number, debtor),
+  )
   return {
     number,
     creditor: await group.parties.ofAddress(creditor),
-    debtor: await group.parties.ofAddress(debtor),
+    debtor: owing,
     owner: await group.parties.ofAddress(owner),
     document,
     documentName: record && (await shownDocument(group, record)).name,
-    isConfirmed: isConfirmed === 'true',
+    // An unnamed key cannot make a debt of the member that has registered it.
+    isConfirmed: isConfirmed === 'true' && owing.registeredBy === undefined,
   }
+}
+
+/** The time of the first confirmation; `Infinity` without one. */
+async function confirmedAt(
+  { client }: Group,
+  contract: string,
+  number: number,
+  debtor: string,
+): Promise<number> {
+  const filter = { contract, event: CONFIRMED, party: debtor, order: 'oldest' } as const
+  for await (const { topics, time } of everyItem(client.index.events, filter))
+    if (Number(topics[1]) === number) return time
+  return Infinity
 }
 
 export async function listReceivables(
@@ -70,25 +88,26 @@ export async function listReceivables(
   return { items, ...(first > 1 && { next: String(first) }) }
 }
 
-/** The same file gets another id when it is sent again, so the content of the last confirmed invoices of its creditor is compared. */
+/** The same file gets another id when it is sent again, so the content of the last confirmed invoices is compared. */
 async function assertNoCopy(
   group: Group,
   register: string,
-  { creditor, document }: Receivable,
+  { document }: Receivable,
 ): Promise<void> {
   const { items } = await group.client.index.events({
     contract: register,
     event: CONFIRMED,
-    party: await group.parties.ownAddresses(),
+    party: await group.parties.namedAddresses(),
     order: 'newest',
     limit: COMPARED_MAX,
   })
+  const own = await findContent(group, document)
   let digest: string | undefined
   for (const { topics } of items) {
     const other = BigInt(topics[1] ?? 0)
-    const [itsCreditor, , id = ''] = await claimOf(group, register, other)
-    if (itsCreditor !== creditor.address || id === document) continue
-    const [own, earlier] = await Promise.all([document, id].map((one) => findContent(group, one)))
+    const [, , id = ''] = await claimOf(group, register, other)
+    if (id === document) continue
+    const earlier = await findContent(group, id)
     if (own === undefined || earlier?.size !== own.size) continue
     if ((digest ??= await digestOf(own)) === (await digestOf(earlier)))
       fail(
@@ -120,7 +139,7 @@ async function planConfirmation({
   )
   if (isConfirmed) fail('SERVICE_REFUSED', `receivable ${receivable} is confirmed already`)
   const { sender, name } = await shownDocument(group, await findDocument(group, document))
-  if (sender.name !== creditor.name.split('/')[0])
+  if (sender.name !== memberOf(creditor))
     fail('SERVICE_REFUSED', `${creditor.name} claims an invoice that ${sender.name} has sent`)
   if (name === undefined)
     fail('SERVICE_NOT_READY', `this member does not have the invoice of receivable ${receivable}`)
@@ -129,7 +148,7 @@ async function planConfirmation({
   const filter = {
     contract: register,
     event: CONFIRMED,
-    party: await group.parties.ownAddresses(),
+    party: await group.parties.namedAddresses(),
     fromBlock: (await findDocument(group, document)).block,
   }
   if (indexedBlock < latestBlock - 1)
@@ -155,9 +174,13 @@ export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable'> = {
         await findDocument(group, request.document),
       )
       const debtor = await group.parties.checked(request.debtor)
-      const [member] = (
-        debtor.startsWith('0x') ? (await group.parties.ofAddress(debtor)).name : debtor
-      ).split('/')
+      const key = isAddress(debtor) ? await group.parties.ofAddress(debtor) : undefined
+      if (key?.registeredBy !== undefined)
+        fail(
+          'SERVICE_REFUSED',
+          `${partyText(key)} cannot owe in the name of a member; name the member as the debtor`,
+        )
+      const [member] = (key?.name ?? debtor).split('/')
       if (!sender.isOwn || !recipients.some(({ party }) => party.name === member))
         fail('SERVICE_REFUSED', `this member has not sent that document to ${debtor}`)
       return { document: id, name, debtor }

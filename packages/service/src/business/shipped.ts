@@ -3,10 +3,12 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { bareHex, concatBytes, fromHex, isHex, to0x } from '@bcos-ts/common'
-import { type AbiItem, type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
-import { Cns, registerContract, type SigningAccount } from '@bcos-ts/sdk'
-import { fail } from '../errors.ts'
+import { bareHex, concatBytes, EMPTY_BYTES, fromHex, isHex, to0x } from '@bcos-ts/common'
+import { type AbiItem, type AbiValue, decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
+import type { ChainPosition } from '@bcos-ts/protocol/ports'
+import { everyItem, registerContract, type SigningAccount } from '@bcos-ts/sdk'
+import { fail, unlessOutage } from '../errors.ts'
 import type { Group } from './group.ts'
 import { SHIPPED } from './shipped-data.ts'
 
@@ -14,20 +16,22 @@ import { SHIPPED } from './shipped-data.ts'
 type SharedName = 'Receivables' | 'HiddenNftSale'
 type ShippedName = SharedName | 'HiddenIssuer' | 'PublicAsset' | 'SharedContractMaker'
 
-const FOUND = new WeakMap<Group, Map<SharedName, string>>()
+/** The address of a shared contract, or the block from which the search for it goes on. */
+const FOUND = new WeakMap<Group, Map<SharedName, string | number>>()
 
 export const abiOf = (name: ShippedName): readonly AbiItem[] =>
   JSON.parse(SHIPPED[`${name} abi`] ?? '[]')
 
+/** Without `values`, it is only the code. */
 export function creationOf(
   { suite }: Group,
   name: ShippedName,
-  values: readonly AbiValue[] = [],
+  values?: readonly AbiValue[],
 ): Uint8Array {
   const inputs = abiOf(name).find(({ type }) => type === 'constructor')?.inputs ?? []
   return concatBytes(
     Buffer.from(SHIPPED[`${name} ${suite.name}`] ?? '', 'base64'),
-    encodeAbi(inputs, values),
+    values === undefined ? EMPTY_BYTES : encodeAbi(inputs, values),
   )
 }
 
@@ -41,22 +45,87 @@ function addressBy(group: Group, maker: string, name: SharedName): string {
   )
 }
 
+/** Throws `SERVICE_UNAVAILABLE` if the node lacks the transaction. */
+export async function inputOf(
+  { client }: Group,
+  { transactionHash }: ChainPosition,
+): Promise<Buffer> {
+  const found = await client.getTransactionByHash(transactionHash)
+  return Buffer.from(
+    found?.input ??
+      fail('SERVICE_UNAVAILABLE', `the node does not have the transaction ${transactionHash}`),
+  )
+}
+
+/** The first arguments of a call or an event, or none if they are no texts. A byte-order mark stays, because it makes another name. */
+export function textsIn(data: Uint8Array, count: number): readonly string[] {
+  try {
+    return decodeAbi(
+      Array.from({ length: count }, () => 'bytes'),
+      data,
+    ).map((one) => Buffer.from(fromHex(String(one))).toString())
+  } catch (error) {
+    return unlessOutage(error) ?? []
+  }
+}
+
+/** The block of the first shared contract of a group, or of an earlier event that claims to be one. */
+export async function firstSharedBlock({ client }: Group): Promise<number | undefined> {
+  const filter = { event: 'SharedContractCreated(address)', order: 'oldest', limit: 1 } as const
+  for await (const { blockNumber } of everyItem(client.index.events, filter)) return blockNumber
+  return undefined
+}
+
 /**
- * The first contract with this name in the CNS whose version is the address of its maker. That proves its code and its
- * constructor, so all members find the same one, and need not trust who has deployed it.
+ * The contract of the first entry of this name in the CNS whose version is the address of a maker that had created it by then.
+ * That proves its code and its constructor. No later transaction changes the answer, so all members find the same contract for
+ * ever, and need not trust who has deployed it.
  */
 export async function findShared(group: Group, name: SharedName): Promise<string | undefined> {
-  const known = FOUND.get(group) ?? new Map<SharedName, string>()
+  const known = FOUND.get(group) ?? new Map<SharedName, string | number>()
   FOUND.set(group, known)
-  if (known.has(name)) return known.get(name)
-  for (const { version } of await new Cns(group.hidden).selectByName(name)) {
-    const maker = bareHex(version)
-    const address = isHex(maker, 20) ? addressBy(group, maker, name) : undefined
-    if (address === undefined || !(await group.hidden.at(address).hasCode())) continue
+  const found = known.get(name)
+  if (typeof found === 'string') return found
+  const { index } = group.client
+  const height = await group.client.getBlockNumber()
+  const { indexedBlock: toBlock } = await index.status()
+  const fromBlock = found ?? (await firstSharedBlock(group)) ?? Infinity
+  const filter = {
+    contract: `0x${addressOfNative('cns')}`,
+    method: 'insert(string,string,string,string)',
+    outcome: 'success',
+    order: 'oldest',
+    fromBlock,
+    toBlock,
+  } as const
+  for await (const entry of fromBlock > toBlock ? [] : everyItem(index.transactions, filter)) {
+    const address = await sharedIn(group, name, entry)
+    if (address === undefined) continue
     known.set(name, address)
     return address
   }
+  if (toBlock < height)
+    fail('SERVICE_UNAVAILABLE', `the index has reached block ${toBlock} of ${height}`)
+  known.set(name, toBlock + 1)
   return undefined
+}
+
+/** Groups have their contracts from this code of the maker, so it must stay recognised. */
+const makerOf = (group: Group, name: SharedName): Uint8Array =>
+  creationOf(group, 'SharedContractMaker', [creationOf(group, name)])
+
+async function sharedIn(
+  group: Group,
+  name: SharedName,
+  entry: ChainPosition,
+): Promise<string | undefined> {
+  const [entered, version = ''] = textsIn((await inputOf(group, entry)).subarray(4), 2)
+  const maker = bareHex(version)
+  if (entered !== name || !isHex(maker, 20)) return undefined
+  const { creation } = await group.client.index.address({ address: `0x${maker}` })
+  if (creation === null || creation.blockNumber > entry.blockNumber) return undefined
+  const isMaker = (await inputOf(group, creation)).equals(makerOf(group, name))
+  return isMaker ? addressBy(group, maker, name) : undefined
 }
 
 /** Deploys and publishes the contract unless the group has it. */
@@ -68,7 +137,7 @@ export async function ensureShared(
   const known = await findShared(group, name)
   if (known !== undefined) return known
   const { client } = group
-  const data = creationOf(group, 'SharedContractMaker', [creationOf(group, name)])
+  const data = makerOf(group, name)
   const { contractAddress: maker } = await client.send(account, { data })
   const address = addressBy(group, maker, name)
   const { message } = await registerContract(

@@ -5,8 +5,9 @@
 import type { Clock, Timers } from '@bcos-ts/common'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { tableOf, type Terminal, UsageError, utcTime } from '@bcos-ts/shell'
-import type { Page } from '../api/types.ts'
+import type { Page, Party } from '../api/types.ts'
 import { findGroup } from '../business/group-names.ts'
+import { partyText } from '../business/parties.ts'
 import type { ServiceClient } from '../client.ts'
 import { fail } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
@@ -92,6 +93,22 @@ export function showList<T>(desk: Desk, page: Page<T>, { head, empty, cellsOf }:
   if (isJson) return
   for (const gap of page.gaps ?? []) terminal.say(`warning: ${safe(gap)}`)
   if (page.next !== undefined) terminal.say('There may be more. A higher --limit shows them.')
+}
+
+/** Says who issues each asset of a result. JSON has that in its items. */
+export function sayIssuers(
+  { terminal, isJson }: Desk,
+  items: readonly {
+    readonly asset?: string | undefined
+    readonly issuer?: Party | string | undefined
+  }[],
+): void {
+  const lines = items.flatMap(({ asset, issuer }) =>
+    issuer === undefined
+      ? []
+      : [`${asset} is issued by ${typeof issuer === 'string' ? issuer : partyText(issuer)}.`],
+  )
+  for (const line of isJson ? [] : new Set(lines)) terminal.say(safe(line))
 }
 
 /** Reads pages until it has `limit` items, or all of them. */

@@ -41,7 +41,8 @@ export interface ListedPayment {
 interface Known {
   /** The usual name for each name and address of a receiver. */
   readonly receivers: ReadonlyMap<string, string>
-  readonly assets: ReadonlyMap<string, Asset | undefined>
+  /** Each asset, or why its name means none. */
+  readonly assets: ReadonlyMap<string, Asset | string>
   readonly unit: string | undefined
 }
 
@@ -109,12 +110,12 @@ async function namesOf(
     receivers
       .set(partyName(party.name), partyName(party.name))
       .set(party.address, partyName(party.name))
-  const assets = new Map<string, Asset | undefined>()
+  const assets = new Map<string, Asset | string>()
   const names = new Set(rows.filter(({ damage }) => damage === undefined).map(({ asset }) => asset))
   for (const asset of [...names].filter((name) => name !== '').slice(0, ASSETS_MAX)) {
     const found = await client.call('getAsset', { group, asset }).catch((error: unknown) => {
       if (isBcosError(error, 'SERVICE_NOT_FOUND') || isBcosError(error, 'SERVICE_INVALID_REQUEST'))
-        return undefined
+        return messageOf(error)
       throw error
     })
     assets.set(asset, found)
@@ -137,6 +138,7 @@ function checkRow(
   const to = receivers.get(partyName(row.to)) ?? refuse(whyNoReceiver(row, receivers))
   if (row.asset === '') refuse('it has no asset; add a column, or --asset')
   const asset = assets.get(row.asset) ?? refuse(`the group has no asset "${row.asset}"`)
+  if (typeof asset === 'string') return refuse(asset)
   if (unit !== undefined && !isSignOf(unit, asset))
     refuse(`the header counts in "${unit}", which does not stand for ${asset.name}`)
   const units = typedUnits(row.amount, asset, place, mark)

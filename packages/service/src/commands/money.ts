@@ -3,11 +3,20 @@
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
-import type { Asset, Operation } from '../api/types.ts'
+import type { Asset, Operation, Party } from '../api/types.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
+import { partyText } from '../business/parties.ts'
 import { fail } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
-import { type Desk, partyName, readPages, showList, signerOf, timeText } from './desk.ts'
+import {
+  type Desk,
+  partyName,
+  readPages,
+  sayIssuers,
+  showList,
+  signerOf,
+  timeText,
+} from './desk.ts'
 import { perform } from './perform.ts'
 import { type DecimalMark, typedUnits } from './typed-amount.ts'
 
@@ -34,6 +43,8 @@ export async function moneyOf({ client, group }: Desk, typed: TypedMoney): Promi
   const asset = await client.call('getAsset', { group, asset: typed.asset.normalize('NFKC') })
   return requestMoney(typedUnits(typed.amount, asset, 'amount', typed.decimalMark), asset)
 }
+
+const cellOf = (party: Party | undefined): string => (party === undefined ? '' : partyText(party))
 
 export const moneyIn = ({ terms }: Operation): string => moneyText(terms.amount, terms.asset)
 
@@ -119,7 +130,7 @@ export async function printAssets(desk: Desk): Promise<void> {
       name,
       String(decimals),
       isHidden ? 'hidden' : 'public',
-      issuer?.name ?? '',
+      cellOf(issuer),
     ],
   })
 }
@@ -143,6 +154,10 @@ export async function printBalances(desk: Desk, only: string | undefined): Promi
       ],
     },
   )
+  sayIssuers(
+    desk,
+    items.map(({ asset }) => ({ ...asset, asset: asset.name })),
+  )
 }
 
 export async function printPayments(desk: Desk, all: boolean, limit: number): Promise<void> {
@@ -158,7 +173,8 @@ export async function printPayments(desk: Desk, all: boolean, limit: number): Pr
     cellsOf: ({ time, from, to, amount, asset, offer }) => {
       const between = offer === undefined ? 'payment' : 'sale'
       const kind = from === undefined ? 'issue' : to === undefined ? 'withdrawal' : between
-      return [timeText(time), from?.name ?? '', to?.name ?? '', moneyText(amount, asset), kind]
+      return [timeText(time), cellOf(from), cellOf(to), moneyText(amount, asset), kind]
     },
   })
+  sayIssuers(desk, page.items)
 }

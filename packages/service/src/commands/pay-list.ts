@@ -7,7 +7,7 @@ import type { Asset, Operation, Problem } from '../api/types.ts'
 import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
 import { fail, problemOf } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
-import { counted, type Desk, safe, show, timeText } from './desk.ts'
+import { counted, type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
 import { readList } from './list-file.ts'
 import { type ListedPayment, type ListOptions, paymentsOf } from './list-payments.ts'
 import { EXIT_UNFINISHED, findOperation, isWaiting, submit } from './perform.ts'
@@ -53,6 +53,10 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
     tell(line)
     if (isShort) lacks.push(same[0].asset.name)
   }
+  sayIssuers(
+    desk,
+    open.map(({ asset }) => ({ ...asset, asset: asset.name })),
+  )
   if (lacks.length > 0)
     fail(
       'SERVICE_REFUSED',

@@ -7,7 +7,7 @@ import { EXIT_OK, isTty } from '@bcos-ts/shell'
 import type { Kind, Operation, Problem, Requests } from '../api/types.ts'
 import type { ServiceCall } from '../call.ts'
 import { fail, operationOf, problemOf } from '../errors.ts'
-import { type Desk, safe, show, timeText } from './desk.ts'
+import { type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
 import { hasPendingKeys, pendingKey } from './pending-key.ts'
 
 /** The exit code of a command that may still take effect. */
@@ -151,6 +151,10 @@ export async function perform(
     const sentence = await steps(step)
     const [first] = earlier.length === operations.length ? earlier : []
     const value = { ...operations.at(-1), isRepeated: first !== undefined }
+    sayIssuers(
+      desk,
+      operations.filter(({ kind }) => kind !== 'issue').map(({ terms }) => terms),
+    )
     show(desk, sentence + (first === undefined ? '' : repetitionText(desk, first)), value)
     if (await isWritten(desk)) pending.forget()
     return EXIT_OK

@@ -5,6 +5,7 @@
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell'
 import type { Offer, Receivable } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
+import { partyText } from '../business/parties.ts'
 import { fail } from '../errors.ts'
 import {
   counted,
@@ -12,6 +13,7 @@ import {
   partyName,
   readPages,
   safe,
+  sayIssuers,
   showList,
   signerOf,
   timeText,
@@ -50,10 +52,10 @@ export async function printInvoices(desk: Desk, limit: number): Promise<void> {
     cellsOf: ({ number, documentName = '', creditor, debtor, isConfirmed, owner }) => [
       String(number),
       documentName,
-      creditor.name,
-      debtor.name,
+      partyText(creditor),
+      partyText(debtor),
       isConfirmed ? 'yes' : 'no',
-      owner.name,
+      partyText(owner),
     ],
   })
 }
@@ -115,18 +117,20 @@ export async function acceptOffer(
 }
 
 export async function printOffers(desk: Desk): Promise<void> {
-  showList(desk, await desk.client.call('listOffers', { group: desk.group }), {
+  const page = await desk.client.call('listOffers', { group: desk.group })
+  showList(desk, page, {
     head: ['invoice', 'from', 'to', 'price', 'state', 'until'],
     empty: 'This member has no open offer.',
     cellsOf: ({ receivable, delivery, from, to, amount, asset, state, expiresAt }) => [
       receivable === undefined ? `none, but ${delivery}` : String(receivable.number),
-      from.name,
-      to.name,
+      partyText(from),
+      partyText(to),
       moneyText(amount, asset),
       state,
       timeText(expiresAt),
     ],
   })
+  sayIssuers(desk, page.items)
 }
 
 async function offersOf({ client, group }: Desk, number?: number): Promise<readonly Offer[]> {

@@ -40,7 +40,7 @@ const narrow = (text: string): string =>
 
 /** Whether a currency sign or a unit, such as `¥` or `元`, can mean this asset. */
 export function isSignOf(text: string, { name }: Unit): boolean {
-  const [sign, asset] = [narrow(text).toLowerCase(), name.toLowerCase()]
+  const [sign, asset] = [narrow(text).toLowerCase(), name.toLowerCase().replace(/^.*\//, '')]
   return (
     sign === asset || CURRENCIES.some(([signs, assets]) => signs.test(sign) && assets.test(asset))
   )

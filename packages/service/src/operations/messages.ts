@@ -7,11 +7,12 @@ import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import { readOffer } from '@bcos-ts/privacy/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { everyItem } from '@bcos-ts/sdk'
-import type { Message, Page } from '../api/types.ts'
+import type { Message, Page, Party } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
 import { documentsFrom, isOwnDocument, shownDocument } from '../business/documents.ts'
 import { shownOffer } from '../business/offers.ts'
+import { partyText } from '../business/parties.ts'
 import { shownPayment } from '../business/payments.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
@@ -39,12 +40,17 @@ interface Blocks {
   readonly toBlock: number
 }
 
+const issuedBy = (issuer: Party | string | undefined): string =>
+  issuer === undefined
+    ? ''
+    : ` (issued by ${typeof issuer === 'string' ? issuer : partyText(issuer)})`
+
 function receiptOf(record: OperationRecord, place: string): Message {
   const operation = shownOperation(record)
   return {
     id: `receipt-${record.id}-${place}`,
     kind: 'receipt',
-    text: `${operation.text}: ${record.state}`,
+    text: `${operation.text}: ${record.state}${issuedBy(record.terms.issuer)}`,
     operation,
   }
 }
@@ -83,7 +89,7 @@ async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
         payment && {
           id,
           kind: 'payment',
-          text: `${payment.to?.name} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from?.name ?? 'the issuer'}`,
+          text: `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from === undefined ? 'the issuer' : partyText(payment.from)}${issuedBy(payment.issuer)}`,
           payment,
         }
       )
@@ -114,14 +120,8 @@ async function* offers(
         hidden,
         method === 'offer' ? offerIdIn(input) : to0x(input.subarray(0, 32)),
       )
-      if (
-        !(
-          await scope.group.parties.ofAddress(
-            method === 'offer' ? stored.offer.to : stored.offer.from,
-          )
-        ).isOwn
-      )
-        return undefined
+      const concerned = method === 'offer' ? stored.offer.to : stored.offer.from
+      if (!(await scope.group.parties.ownAddresses()).includes(concerned)) return undefined
       const offer = await shownOffer(scope, stored)
       const price = `${moneyText(offer.amount, offer.asset)} for ${offer.receivable === undefined ? offer.delivery : `receivable ${offer.receivable.number}`}`
       return {
@@ -129,8 +129,8 @@ async function* offers(
         kind: 'offer',
         text:
           method === 'offer'
-            ? `${offer.from.name} offers ${price}`
-            : `The offer of ${price} has ended`,
+            ? `${partyText(offer.from)} offers ${price}${issuedBy(offer.issuer)}`
+            : `The offer of ${price} has ended${issuedBy(offer.issuer)}`,
         offer,
       }
     }

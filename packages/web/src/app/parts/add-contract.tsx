@@ -1,8 +1,9 @@
 import { messageOf } from '@bcos-ts/common'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { Cns } from '@bcos-ts/sdk'
+import { disputeOfName } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
-import { useChain } from '../state/chain.ts'
+import { type Chain, useChain } from '../state/chain.ts'
 import { keepContract, type KeptContract } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
 import { useReader } from '../state/signer.tsx'
@@ -26,7 +27,8 @@ export function AddContractPanel({
     const text = (name: string): string => values.text(name).trim()
     try {
       const cns = new Cns({ client: chain.client, account: reader })
-      const found = text('abi') === '' ? await registered(cns, text('name')) : typed(text, address)
+      const found =
+        text('abi') === '' ? await registered(chain, cns, text('name')) : typed(text, address)
       if (found === undefined) return setProblem(t('notRegistered'))
       keepContract(chain, found)
       setProblem('')
@@ -73,7 +75,14 @@ function typed(text: (name: string) => string, address: string | undefined): Kep
 }
 
 /** The newest version under a name of the contract name service. */
-async function registered(cns: Cns, name: string): Promise<KeptContract | undefined> {
-  const entry = (await cns.selectByName(name)).at(-1)
+async function registered(
+  { client, names }: Chain,
+  cns: Cns,
+  name: string,
+): Promise<KeptContract | undefined> {
+  const entries = await cns.selectByName(name)
+  const dispute = await disputeOfName(client, names.organisations, entries)
+  if (dispute !== undefined) throw new Error(`${name}: ${dispute}; give the address and the ABI`)
+  const entry = entries.at(-1)
   return entry && { name, address: entry.address.toLowerCase(), abi: parseAbi(entry.abi) }
 }

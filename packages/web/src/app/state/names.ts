@@ -50,13 +50,14 @@ export function ownersOf({
   return byGroup.get(groupId)!
 }
 
-/** `Bank of China · treasury`; `undefined` for an account without a name. */
+/** `Bank of China · treasury`. A key without a label has the start of its address in that place. `undefined` for an account of nobody. */
 export function accountName(
   chain: Parameters<typeof ownersOf>[0],
   address: string,
 ): string | undefined {
-  const { organisation, label } = ownersOf(chain).get(address.toLowerCase()) ?? {}
-  return [organisation, label].filter(Boolean).join(' · ') || undefined
+  const { organisation, label, isUnnamed } = ownersOf(chain).get(address.toLowerCase()) ?? {}
+  const key = isUnnamed === true ? `${address.slice(0, 8)}…` : undefined
+  return [organisation, label || key].filter(Boolean).join(' · ') || undefined
 }
 
 /** The name that people see for a member of the alliance. */

@@ -42,7 +42,14 @@ export function businessText(language: Language, message: Message, isFull: boole
     (payment && paymentText(payment, money)) ??
     (offer && offerText(offer, message.id.startsWith('release-'), money)) ??
     (document && documentText(document, isFull))
-  return pair === undefined ? message.kind : pick(language, pair)
+  return pair === undefined
+    ? message.kind
+    : pick(language, pair) + pick(language, issuerText(message))
+}
+
+function issuerText({ operation, payment, offer }: Message): Pair {
+  const issuer = operation?.terms.issuer ?? (payment ?? offer)?.issuer?.name
+  return issuer === undefined ? ['', ''] : [` (issued by ${issuer})`, `（发行方：${issuer}）`]
 }
 
 function receiptText({ kind, terms, state }: Operation, money: Money): Pair {

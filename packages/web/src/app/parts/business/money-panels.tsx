@@ -67,6 +67,7 @@ export function PaymentsPanel({ size }: { readonly size: number }) {
         to: <bdi>{party(one.to?.name)}</bdi>,
         money: one.amount === undefined ? money(one) : <strong>{money(one)}</strong>,
       })}
+      details={one.issuer && b('issuedBy', { issuer: party(one.issuer.name) })}
     >
       <TransactionLink hash={one.transaction}>
         <Ago ms={Date.parse(one.time)} />

@@ -71,7 +71,7 @@ export function TermsList(draft: Draft) {
   const { b, exactParty, list } = words
   const { asset, account, reference, arguments: values } = draft.terms
   const known = useService('assets', {}, ASSETS_MS).value?.items.find(({ name }) => name === asset)
-  const issuer = known?.issuer && exactParty(known.issuer.name)
+  const issuer = exactParty(draft.terms.issuer ?? known?.issuer?.name) || undefined
   const facts: readonly Fact[] = [
     ...exchangeOf(words, draft),
     ['asset', issuer && b('assetOf', { asset: assetText(asset ?? ''), issuer })],

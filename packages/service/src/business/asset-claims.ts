@@ -1,0 +1,200 @@
+/**
+ * What the chain says about the names of assets and contracts. Any member can *claim* any name: it creates a hidden asset with
+ * some spelling of it, or publishes a contract under it. `names.ts` decides what a name means to this member.
+ * @module
+ */
+import { Buffer } from 'node:buffer'
+import { randomUUID } from 'node:crypto'
+import { findVault } from '@bcos-ts/privacy/internal'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
+import { everyItem } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import type { Party } from '../api/types.ts'
+import { unlessOutage, unlessRefused } from '../errors.ts'
+import type { Group } from './group.ts'
+import { memberOf } from './parties.ts'
+import { creationOf, inputOf, textsIn } from './shipped.ts'
+
+const HIDDEN = 'hidden:'
+/** It has no invisible character and no letter of another alphabet, and does not look like an address. */
+const PLAIN = /^(?!0x)[\w.\u4000-\u9FFF-]+$/i
+/** The hidden assets among which other spellings of a name are searched, the oldest first. */
+const SEARCHED_MAX = 5000
+
+/** `id` is the exact name of a hidden asset on the chain, or the address of a token. */
+export interface AssetRef {
+  readonly id: string
+  readonly isHidden: boolean
+}
+
+export interface Claim extends AssetRef {
+  readonly by: Party
+  /** Its entry among the hidden assets. A public asset of the service has one too. */
+  readonly entry?: string
+  /** The block in which a token without an entry was published. */
+  readonly block?: number
+}
+
+export const isSameAsset = (a: AssetRef, b: AssetRef): boolean =>
+  a.id === b.id && a.isHidden === b.isHidden
+
+/** An entry for a name that another member may have taken. Nobody can guess it, so nobody takes it first. */
+export const freeEntryOf = (name: string): string => `${name}~${randomUUID().slice(0, 8)}`
+
+/** The name that an entry or a published name claims; `undefined` if a reader could take it for another one. */
+export function claimedName(text: string): string | undefined {
+  const name = text.replace(/~[0-9a-f]{8}$/, '')
+  return PLAIN.test(name) ? name : undefined
+}
+
+const escaped = (one: string): string => Buffer.from(one).toString('hex').replaceAll(/../g, '%$&')
+
+/** The text that means this asset to every member, and for ever. */
+export function assetIdOf({ id, isHidden }: AssetRef): string {
+  return isHidden ? HIDDEN + id.replaceAll(/[^\w.~\u4000-\u9FFF-]/gu, escaped) : id
+}
+
+/** The exact name in the `assetIdOf` of a hidden asset; `undefined` for another text. */
+export function hiddenNameIn(text: string): string | undefined {
+  if (!text.startsWith(HIDDEN)) return undefined
+  return text
+    .slice(HIDDEN.length)
+    .replaceAll(/(?:%[0-9a-f]{2})+/gi, (all) =>
+      Buffer.from(all.replaceAll('%', ''), 'hex').toString(),
+    )
+}
+
+/** The account or contract that issues a hidden asset; `undefined` if there is no such asset. */
+export const issuerOf = (group: Group, entry: string): Promise<string | undefined> =>
+  group.read(group.hidden.address, HiddenSignature.assetOf, 'address', entry).catch(unlessRefused)
+
+/** A contract can name anybody as its issuer, so the signer of its creation counts. */
+export async function creatorOf(group: Group, address: string): Promise<Party> {
+  const { creation } = await group.client.index.address({ address })
+  return group.parties.ofAddress(creation?.sender ?? address)
+}
+
+/** An NFT has `balanceOf` too, but no `allowance`. */
+export async function isToken(group: Group, address: string): Promise<boolean> {
+  const allowance = await group
+    .read(address, 'allowance(address,address)', 'uint256', address, address)
+    .catch(unlessOutage)
+  return allowance !== undefined && !/^0x0{32}/.test(address)
+}
+
+/** The asset of an entry; `undefined` if the chain has no such entry. */
+export async function claimOfEntry(group: Group, entry: string): Promise<Claim | undefined> {
+  const issuer = await issuerOf(group, entry)
+  if (issuer === undefined) return undefined
+  const isHidden = (await group.read(issuer, 'isPublic()', 'bool').catch(unlessOutage)) !== 'true'
+  return { id: isHidden ? entry : issuer, isHidden, entry, by: await creatorOf(group, issuer) }
+}
+
+/** The contracts that are published under a folded name, the oldest first. */
+export async function publishedAs(group: Group, name: string): Promise<readonly Claim[]> {
+  const found: Claim[] = []
+  for await (const one of name === '' ? [] : everyItem(group.client.index.contracts, { name })) {
+    if (foldedName(one.name) !== name) continue
+    const by = await group.parties.ofAddress(one.sender)
+    found.push({ id: one.address, isHidden: false, by, block: one.blockNumber })
+  }
+  return found.toSorted((a, b) => Number(a.block) - Number(b.block))
+}
+
+/** All assets that claim a name, in any letter case. */
+export async function claimsOf(group: Group, text: string): Promise<readonly Claim[]> {
+  const name = foldedName(text)
+  const published = await publishedAs(group, name)
+  const entries = new Set([name, text, name.toUpperCase(), ...(await paidEntries(group))])
+  for (const { id } of published)
+    entries.add((await group.read(id, 'name()', 'string').catch(unlessOutage)) ?? '')
+  const claims: Claim[] = []
+  for (const entry of [...entries].filter((one) => claimedName(one)?.toLowerCase() === name))
+    claims.push(...[(await claimOfEntry(group, entry)) ?? []].flat())
+  for (const claim of published) {
+    const isNew = !claims.some((one) => isSameAsset(one, claim))
+    if (isNew && (await isOwnToken(group, claim))) claims.push(claim)
+  }
+  return claims
+}
+
+/** A stranger must not give the token of a bank the name of another currency. A token that a contract has created has no known creator. */
+async function isOwnToken(group: Group, { id, by }: Claim): Promise<boolean> {
+  const creator = await creatorOf(group, id)
+  const isOwn =
+    creator.address === id || [memberOf(creator), creator.registeredBy].includes(memberOf(by))
+  return isOwn && isToken(group, id)
+}
+
+async function paidEntries({ client, hidden }: Group): Promise<readonly string[]> {
+  const filter = { token: `0x${hidden.address}`, order: 'oldest' } as const
+  const entries: string[] = []
+  for await (const { asset = '' } of everyItem(client.index.tokens, filter))
+    if (entries.push(asset) === SEARCHED_MAX) break
+  return entries
+}
+
+/**
+ * The claim that has a name for a member that has not used it yet: the only one, or an entry that is older than the claims of
+ * all other members. A member is never expected to mean the asset of a stranger by the name of its own.
+ */
+export async function firstClaim(
+  group: Group,
+  claims: readonly Claim[],
+): Promise<Claim | undefined> {
+  if (claims.length < 2) return claims[0]
+  const blocks: number[] = []
+  for (const { block, entry = '' } of claims) blocks.push(block ?? (await blockOf(group, entry)))
+  return claims.find(
+    ({ entry, by }, at) =>
+      entry !== undefined &&
+      claims.every(
+        (other, its) =>
+          memberOf(other.by) === memberOf(by) || (!other.by.isOwn && blocks[at]! < blocks[its]!),
+      ),
+  )
+}
+
+/** The block that has created an entry; `Infinity` if nothing proves it. An unknown contract can be much older than its entry. */
+async function blockOf(group: Group, entry: string): Promise<number> {
+  const { client, hidden } = group
+  const issuer = (await issuerOf(group, entry)) ?? ''
+  if ((await findVault(hidden, entry)) !== undefined) {
+    // No transaction names the creation of a vault, so its first use counts.
+    const first = { contract: issuer, outcome: 'success', order: 'oldest', limit: 1 } as const
+    return (await client.index.transactions(first)).items[0]?.blockNumber ?? Infinity
+  }
+  const { creation } = await client.index.address({ address: issuer })
+  if (creation !== null) {
+    const input = await inputOf(group, creation)
+    const isShipped = (['HiddenIssuer', 'PublicAsset'] as const).some(
+      (name) => input.indexOf(creationOf(group, name)) === 0,
+    )
+    return isShipped ? creation.blockNumber : Infinity
+  }
+  for await (const one of everyItem(client.index.transactions, {
+    sender: issuer,
+    contract: `0x${hidden.address}`,
+    method: HiddenSignature.createAsset,
+    outcome: 'success',
+  })) {
+    if (textsIn((await inputOf(group, one)).subarray(4), 1)[0] === entry) return one.blockNumber
+  }
+  return Infinity
+}
+
+/** The names of the hidden assets in which an account is open. */
+export async function hiddenAssetsOf(group: Group, address: string): Promise<ReadonlySet<string>> {
+  const at = group.hidden.address
+  const count = await group.read(at, 'assetCount(address)', 'uint256', address).catch(unlessRefused)
+  const names = new Set<string>()
+  for (let index = 0; index < Number(count ?? 0); index++) {
+    const name = await group.read(at, 'assetAt(address,uint256)', 'bytes', address, index)
+    names.add(Buffer.from(name.slice(2), 'hex').toString())
+  }
+  if (count !== undefined) return names
+  // A group without the extension ownership has no such list.
+  for await (const { asset } of everyItem(group.client.index.tokens, { token: `0x${at}` }))
+    if (asset !== undefined) names.add(asset)
+  return names
+}
