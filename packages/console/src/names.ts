@@ -3,6 +3,7 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { everyItem, type NativeContract, ownershipOf } from '@bcos-ts/sdk'
 import { foldedName, type Organisation, presentLabel } from '@bcos-ts/sdk/audit'
 import type { Arguments } from './arguments.ts'
@@ -131,9 +132,9 @@ async function assetNamed(text: string, { session, fail }: Lookup): Promise<stri
     if (!isBcosError(error, 'CONSOLE_STATE')) throw error
   })
   if (reader === undefined) return text
-  if (await succeeds(reader, 'assetOf(string)', [text])) {
+  if (await succeeds(reader, HiddenSignature.assetOf, [text])) {
     for (const other of new Set([text.toLowerCase(), text.toUpperCase()]))
-      if (other !== text && (await succeeds(reader, 'assetOf(string)', [other])))
+      if (other !== text && (await succeeds(reader, HiddenSignature.assetOf, [other])))
         session.say(`Warning: ${text} and ${other} are different assets. This uses ${text}.`)
     return text
   }
@@ -143,7 +144,7 @@ async function assetNamed(text: string, { session, fail }: Lookup): Promise<stri
   const found: string[] = []
   // The index lists an asset only after its first payment.
   for (const name of new Set([text.toLowerCase(), text.toUpperCase(), ...similar]))
-    if (await succeeds(reader, 'assetOf(string)', [name])) found.push(name)
+    if (await succeeds(reader, HiddenSignature.assetOf, [name])) found.push(name)
   if (found.length > 1) return fail(`there are the assets ${found.join(' and ')}; name one exactly`)
   return found[0] ?? text
 }

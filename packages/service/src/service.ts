@@ -9,7 +9,7 @@ import { memberPath } from '@bcos-ts/shell/internal'
 import { WAIT_SECONDS } from './api/routes.ts'
 import type { Api, Kind, Operation, RouteName } from './api/types.ts'
 import type { Scope } from './business/action.ts'
-import { listAssets, listBalances, shownAsset } from './business/balances.ts'
+import { auditedAsset, listAssets, listBalances } from './business/balances.ts'
 import { Connection } from './business/connection.ts'
 import { query } from './business/contracts.ts'
 import { findDocument, listDocuments, shownDocument } from './business/documents.ts'
@@ -78,7 +78,7 @@ const HANDLERS: Handlers = {
     }),
   listParties: async ({ group }) => ({ items: await group.parties.list() }),
   listAssets,
-  getAsset: async ({ names }, { asset }) => shownAsset(await names.asset(asset)),
+  getAsset: async ({ group, names }, { asset }) => auditedAsset(group, await names.asset(asset)),
   listBalances: (context, { asset }) => listBalances(context, asset),
   listPayments: (context, { cursor, limit = LIMIT_DEFAULT, all, transaction }) =>
     listPayments(context, { cursor, limit, all, transaction: transaction?.toLowerCase() }),

@@ -1,8 +1,10 @@
 /** A name means one thing, whatever other members and unnamed keys do. */
+import { rmSync, writeFileSync } from 'node:fs'
 import { systemClock } from '@bcos-ts/common'
 import { createHiddenAsset, HIDDEN_ASSET_ADDRESS, issueHiddenAsset } from '@bcos-ts/privacy'
 import { Cns, Contract, generateAccount, NativeContract, registerContract } from '@bcos-ts/sdk'
 import { disputeOfName } from '@bcos-ts/sdk/internal'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { assetIdOf, hiddenAssetsOf } from '../src/business/asset-claims.ts'
 import { Connection } from '../src/business/connection.ts'
@@ -205,6 +207,17 @@ describe('the name of an asset', () => {
     await expect(write(bank, 'pay', { to: 'shop', asset: name, amount: '2' })).rejects.toThrow(
       '2 assets are named',
     )
+  })
+
+  it('is opened later, if its opening was refused', async () => {
+    const [own, done] = [await groupOf('farm'), new Set<string>()]
+    const file = memberPath(members.initOf('farm').folder, 'viewingKey')
+    writeFileSync(file, 'damaged')
+    await expect(prepareMember(own, done, async () => true)).rejects.toThrow('is no viewing key')
+    rmSync(file)
+    later()
+    await prepareMember(own, done, async () => true)
+    expect(await hiddenAssetsOf(own, (await own.present('main')).address)).toContain('cny')
   })
 
   it('is opened after twenty public assets of its issuer', async () => {

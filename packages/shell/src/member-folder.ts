@@ -56,6 +56,7 @@ export const MEMBER_FOLDER = {
   journal: { path: 'service/local/journal', kind: 'derived' },
   uploads: { path: 'service/local/uploads', kind: 'derived' },
   pendingCommands: { path: 'service/local/commands', kind: 'derived' },
+  acceptedAuditors: { path: 'service/local/auditors', kind: 'derived' },
   hsmPublicKeys: { path: 'service/local/hsm', kind: 'derived' },
 
   webConsole: { path: 'web-console', kind: 'mixed' },

@@ -127,8 +127,11 @@ export class Directory {
       const [owner = ''] = members
       const keys = rootKeys.get(owner) ?? []
       const naming = namingOf(state, keys, account)
-      const isShared = naming.label !== undefined && members.some((id) => !keys.includes(id))
-      const isRevived = isShared && (await this.#isGivenUp(group, account, keys))
+      // Only a registration by the root key that has set the label vouches for what the account does.
+      const voucher = naming.isFormer === true ? undefined : keys.at(-1)
+      const hasOthers = members.some((id) => id !== voucher && !keys.slice(0, -1).includes(id))
+      const isRevived =
+        naming.label !== undefined && hasOthers && (await this.#isGivenUp(group, account, voucher))
       const names = new Set(concerned.get(account)?.map((id) => nameOf(state, id)))
       names.delete(nameOf(state, owner))
       owned.get(owner)?.push({
@@ -141,11 +144,11 @@ export class Directory {
     return owned
   }
 
-  /** Whether its member has ended the right of an account without retiring it. Another member can then let it write again. */
-  async #isGivenUp(group: number, account: string, rootKeys: readonly string[]): Promise<boolean> {
+  /** Whether an account has no right from this root key, and is not retired. Somebody else can then let it write again. */
+  async #isGivenUp(group: number, account: string, voucher = ''): Promise<boolean> {
     try {
       const found = await this.#source.host.rules?.ownerOf?.(group, account)
-      return found?.isRetired === false && !found.registrars.includes(rootKeys.at(-1) ?? '')
+      return found?.isRetired === false && !found.registrars.includes(voucher)
     } catch (error) {
       // The node does not run the group now, so nothing confirms the label.
       if (!isBcosError(error)) throw error

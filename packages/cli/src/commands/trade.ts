@@ -1,3 +1,4 @@
+import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import { wholeNumber } from '@bcos-ts/shell'
 import {
   atDesk,
@@ -12,7 +13,6 @@ import {
 import type { CommandContext } from './context.ts'
 import { append } from './options.ts'
 
-const MINUTES_MAX = 29 * 24 * 60
 const INVOICE = ['<invoice>', 'its number'] as const
 const TARGET = [
   '[file]',
@@ -77,7 +77,7 @@ export function addOffer({ program, action, ...parts }: CommandContext): void {
     .option('--minutes <number>', 'how long the offer lasts', '60')
     .action(
       action((number: string, amount: string, asset: string, flags: Flags<{ minutes: string }>) => {
-        const minutes = wholeNumber('--minutes', flags.minutes ?? '', { max: MINUTES_MAX })
+        const minutes = wholeNumber('--minutes', flags.minutes ?? '', { max: OFFER_MINUTES_MAX })
         return atDesk(parts, flags, (all, desk) =>
           all.makeOffer(desk, numberOf('invoice', number), { ...flags, amount, asset, minutes }),
         )

@@ -6,16 +6,16 @@ import { to0x } from '@bcos-ts/common'
 import {
   createBackedAsset,
   createHiddenTransferVerifier,
-  hiddenAssetAuditor,
   hiddenAssetBacking,
   type HiddenDelivery,
   type HiddenOfferTerms,
   releaseHiddenOffer,
 } from '@bcos-ts/privacy'
+import { checkAuditor, offerExpiry, offerStateAt } from '@bcos-ts/privacy/internal'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { functionCallOf } from '../contract-call.ts'
-import { ConsoleStateError } from '../errors.ts'
 import { resultOutput } from '../native.ts'
 import { fields, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
@@ -25,7 +25,6 @@ import { backingText, UNREADABLE } from './hidden-records.ts'
 import {
   AMOUNT,
   ASSET,
-  auditorWarning,
   BLOCKS,
   blocksOf,
   contract,
@@ -41,7 +40,6 @@ import {
 } from './hidden-shared.ts'
 import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 
-const MINUTES_MAX = 29 * 24 * 60
 const TOKEN: Parameter = {
   name: 'token',
   kind: 'name',
@@ -83,13 +81,12 @@ async function deliveryOf(session: Session, args: Arguments): Promise<HiddenDeli
   return { contract: address, signature, values: values.slice(1) }
 }
 
-/** The time of a group can be ahead of this clock. */
 async function termsOf({ client, clock }: Session, args: Arguments): Promise<HiddenOfferTerms> {
-  const minutes = args.number('minutes')
-  if (minutes < 1 || minutes > MINUTES_MAX)
-    throw new ConsoleStateError('minutes', `an offer lasts from 1 to ${MINUTES_MAX} minutes`)
   const { timestamp } = await client.getBlockHeaderByNumber(await client.getBlockNumber())
-  const expiresAt = Math.max(Math.floor(clock.nowMs()), Number(timestamp)) + 60_000 * minutes
+  const expiresAt = offerExpiry(
+    { nowMs: clock.nowMs(), blockMs: Number(timestamp) },
+    args.number('minutes'),
+  )
   return { to: args.get('account'), amount: amountIn(args), expiresAt }
 }
 
@@ -135,12 +132,12 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
       const [reader, asset] = [await readOnly(session), args.get('asset')]
       const outputs = ['address', 'bytes', 'uint256']
       const [issuer, auditor, supply] = await reader.read({
-        signature: 'assetOf(string)',
+        signature: HiddenSignature.assetOf,
         values: [asset],
         outputs,
       })
       const backing = await hiddenAssetBacking(reader, asset)
-      const warning = auditorWarning(await hiddenAssetAuditor(reader, asset))
+      const { notice: warning } = await checkAuditor(reader, asset)
       return fields([
         [backing === undefined ? 'issuer' : 'vault', String(issuer)],
         [
@@ -253,14 +250,13 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       const [own, range] = [await wallet(session, args), await blocksOf(session, args)]
       const offers = await session.whileShowing('reading the offers', () => own.offers(range))
-      const rows = offers.map(({ id, state, amount = UNREADABLE, expiresAt, ...one }) => [
-        id,
-        // The chain knows only the time of its latest block.
-        state === 'open' && expiresAt <= session.clock.nowMs() ? 'expired' : state,
-        String(amount),
+      const rows = offers.map((one) => [
+        one.id,
+        offerStateAt(one, session.clock.nowMs()),
+        String(one.amount ?? UNREADABLE),
         one.from,
         one.to,
-        new Date(expiresAt).toJSON(),
+        new Date(one.expiresAt).toJSON(),
         `${one.contract}.${one.call}`,
       ])
       return table(

@@ -2,17 +2,17 @@
  * Parameters, keys and clients of the commands for hidden assets.
  * @module
  */
-import { bareHex, fromHex, isBcosError, isHex, to0x } from '@bcos-ts/common'
+import { bareHex, fromHex, isHex, to0x } from '@bcos-ts/common'
 import {
   type BlockRange,
   HIDDEN_ASSET_ADDRESS,
-  hiddenAssetAuditor,
-  type HiddenAuditor,
   HiddenWallet,
   requiredHiddenAuditors,
 } from '@bcos-ts/privacy'
+import { checkAuditor } from '@bcos-ts/privacy/internal'
 import { GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import {
   Governance,
   generateAccount,
@@ -83,27 +83,16 @@ export async function payingWallet(
 ): Promise<HiddenWallet<NativeResult>> {
   const [session, args, , asset = args.get('asset')] = given
   const found = await wallet(...given)
-  // The wallet explains a wrong name better.
-  await warnOfAuditor(session, asset).catch((error: unknown) => {
-    if (!isBcosError(error, 'SDK_CALL_FAILED')) throw error
-  })
+  const auditor = await warnOfAuditor(session, asset)
+  if (auditor !== undefined) found.acceptAuditor(fromHex(auditor))
   return found
 }
 
-export function auditorWarning({
-  key,
-  replacedIn,
-  requiredInstead,
-}: HiddenAuditor): string | undefined {
-  if (requiredInstead !== undefined)
-    return `the group requires the auditor ${to0x(requiredInstead)}; until the asset has it, its units can only be withdrawn`
-  if (replacedIn === undefined) return undefined
-  return `in block ${replacedIn} the auditor was replaced without its old key; ${to0x(key)} now reads every payment`
-}
-
-export async function warnOfAuditor(session: Session, asset: string): Promise<void> {
-  const warning = auditorWarning(await hiddenAssetAuditor(await readOnly(session), asset))
-  if (warning !== undefined) session.say(`Warning about ${asset}: ${warning}.`)
+/** Resolves with the key of the auditor. */
+export async function warnOfAuditor(session: Session, asset: string): Promise<string | undefined> {
+  const { auditor, notice } = await checkAuditor(await readOnly(session), asset)
+  if (notice !== undefined) session.say(`Warning about ${asset}: ${notice}.`)
+  return auditor
 }
 
 /** The auditor of a new asset for which none is named: the one that the group requires, if any. */
@@ -120,7 +109,7 @@ export async function warnOfNoCommittee(session: Session, isBacked: boolean): Pr
   const { status, output } = await session.client.call(
     reader.account.address,
     GROUP_MEMBERS_ADDRESS,
-    selectorOf('describe()', reader.account.suite),
+    selectorOf(GroupSignature.describe, reader.account.suite),
   )
   if (
     (status === 0 && output.length > 0) ||

@@ -35,6 +35,7 @@ import {
   creditFor,
   HIDDEN_ASSET_ADDRESS,
   HiddenSignature,
+  OFFER_LIFE_MS_MAX,
   pointsOf,
   recordedAmountsOf,
 } from '@bcos-ts/protocol/internal/hidden'
@@ -65,7 +66,7 @@ import {
 const SIGNATURE = /^[\w$]{1,64}\(bytes32[\w,()[\]]{0,128}\)$/
 const ARGUMENT_BYTES_MAX = 1024
 const OPEN_MAX = 64
-const LIFE_MS_MAX = 30n * 86_400_000n
+const LIFE_MS_MAX = BigInt(OFFER_LIFE_MS_MAX)
 const WORD = 32
 /** The terms begin with the expiry (8 bytes), the contract (20), and the lengths of the signature (1) and of the arguments (2). */
 const HEAD_BYTES = 8 + 20 + 1 + 2

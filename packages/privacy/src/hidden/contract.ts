@@ -93,7 +93,7 @@ export async function createHiddenAsset<TResult>(
   auditor: Uint8Array = new Uint8Array(0),
 ): Promise<TResult> {
   if (typeof auditor !== 'string') auditor = copyOfArgument(auditor, 'auditor')
-  return writeV2(contract, { signature: 'createAssetV2(string,bytes)', values: [asset, auditor] })
+  return writeV2(contract, { signature: HiddenSignature.createAsset, values: [asset, auditor] })
 }
 
 /** Gives new units to an account. Everyone can see the amount. Only for the issuer. */
@@ -150,7 +150,7 @@ async function findVersion(
   asset: string,
 ): Promise<HiddenAssetVersion | undefined> {
   const found = await readIfKnown(contract, {
-    signature: 'versionOf(string)',
+    signature: HiddenSignature.versionOf,
     values: [asset],
     outputs: ['uint256', 'uint256'],
   })
@@ -173,7 +173,7 @@ export async function readIfKnown(
 /** The public viewing key of the auditor. */
 export async function readAuditor(contract: HiddenAssetReader, asset: string): Promise<Uint8Array> {
   const [, auditor] = await contract.read({
-    signature: 'assetOf(string)',
+    signature: HiddenSignature.assetOf,
     values: [asset],
     outputs: ['address', 'bytes', 'uint256'],
   })

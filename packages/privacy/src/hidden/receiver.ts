@@ -11,6 +11,7 @@ import {
   rightsKey,
 } from '@bcos-ts/protocol'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { refuse } from '../settlement/settlement-account.ts'
 import { bareAddress, contractAt, type HiddenAssetContract, readIfKnown } from './contract.ts'
 
@@ -28,7 +29,9 @@ export async function assertUsable(contract: HiddenAssetContract, account: strin
   }
   const rights = await read(GROUP_MEMBERS_ADDRESS, 'rightsOf(address)', 'string')
   if (rights === '') return
-  const group = decodeClosedGroup(await read(GROUP_MEMBERS_ADDRESS, 'describe()', 'string'))
+  const group = decodeClosedGroup(
+    await read(GROUP_MEMBERS_ADDRESS, GroupSignature.describe, 'string'),
+  )
   const config = (key: string) => (key === rightsKey(origin) ? rights : undefined)
   if (
     group === undefined ||
@@ -37,7 +40,7 @@ export async function assertUsable(contract: HiddenAssetContract, account: strin
     return
   // A contract needs no registration.
   if (await contractAt(contract, origin).hasCode?.()) return
-  const acting = await read(addressOfNative('successors'), 'actingAccount(address)', 'address')
+  const acting = await read(addressOfNative('successors'), GroupSignature.actingAccount, 'address')
   if (acting === '' || bareAddress(acting) === origin)
     refuse(
       `0x${origin} may no longer write, so it could not use the money: it was replaced or unregistered`,

@@ -1,4 +1,5 @@
 import { isBcosError } from '@bcos-ts/common'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { contractAt, type HiddenAssetReader, readIfKnown } from '../hidden/contract.ts'
 import { findVault, isCancelled } from './vault.ts'
 
@@ -17,7 +18,11 @@ export async function hiddenAssetDecimals(
   const backing = await findVault(contract, asset)
   const [source] =
     backing === undefined
-      ? await contract.read({ signature: 'assetOf(string)', values: [asset], outputs: ['address'] })
+      ? await contract.read({
+          signature: HiddenSignature.assetOf,
+          values: [asset],
+          outputs: ['address'],
+        })
       : [backing.token]
   const unit = String(backing?.unit ?? 1n)
   const ofSource =

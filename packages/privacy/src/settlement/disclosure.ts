@@ -21,7 +21,7 @@ import { publicViewingKey, secretOf } from '../hidden/keys.ts'
 import type { OwnAccount } from '../hidden/own-account.ts'
 import { countRecords, PAYMENT_AT, roleOf, storedRecordOf } from '../hidden/records.ts'
 import { type KeyHolder, readKeyRing } from './key-ring.ts'
-import { paymentsIn } from './logged-payments.ts'
+import { type LoggedPayment, paymentsIn } from './logged-payments.ts'
 import { DECRYPTION, prove } from './proofs.ts'
 import { assertSettlement, refuse } from './settlement-account.ts'
 
@@ -136,7 +136,7 @@ async function fromBlock<TResult>(
   contract: Pick<HiddenAssetContract<TResult>, 'transactionsIn'>,
   opened: OpenedRecord,
 ) {
-  const { record, amounts, reader, key } = opened
+  const { record, amounts, reader } = opened
   for (const transaction of (await contract.transactionsIn?.(record.blockNumber)) ?? []) {
     const found = paymentsIn(transaction).find(
       ({ payment, ...one }) =>
@@ -146,12 +146,7 @@ async function fromBlock<TResult>(
         ),
     )
     if (found === undefined) continue
-    const disclosure = {
-      ...disclosureOf(opened, contextOf(opened)),
-      event: found.event,
-      reader,
-      key: to0x(key),
-    }
+    const disclosure = ofEvent(opened, found.event)
     const isDirect = bareAddress(transaction.to) === HIDDEN_ASSET_ADDRESS
     return {
       disclosed: { disclosure, result: transaction.result },
@@ -161,7 +156,22 @@ async function fromBlock<TResult>(
   return undefined
 }
 
-function disclosureOf(opened: OpenedRecord, context: Uint8Array): HiddenDisclosure {
+/** Proves a payment whose log names its keys. `secret` is the viewing key that its reader had then. Throws `PRIVACY_REFUSED`. */
+export function discloseLogged(
+  { amounts, event }: LoggedPayment,
+  { reader, secret }: { readonly reader: PaymentReader; readonly secret: Uint8Array },
+): HiddenDisclosure {
+  const amount =
+    readAmount(amounts, secret, reader) ?? refuse('the payment is for another viewing key')
+  return ofEvent({ amounts, reader, secret, key: publicViewingKey(secret), amount }, event)
+}
+
+function ofEvent(opened: Omit<OpenedRecord, 'record'>, event: number): HiddenDisclosure {
+  const { reader, key } = opened
+  return { ...disclosureOf(opened, contextOf(opened)), event, reader, key: to0x(key) }
+}
+
+function disclosureOf(opened: Omit<OpenedRecord, 'record'>, context: Uint8Array): HiddenDisclosure {
   const proof = prove(DECRYPTION, { context, statement: statementOf(opened) }, [
     secretOf(opened.secret),
   ])

@@ -138,7 +138,7 @@ export async function releaseHiddenOffer<TResult>(
 ): Promise<TResult> {
   await assertSettlement(contract)
   const { offer } = await readOffer(contract, id)
-  return contract.write({ signature: 'release(bytes32)', values: [offer.id] })
+  return contract.write({ signature: HiddenSignature.release, values: [offer.id] })
 }
 
 async function offerFor(own: OwnAccount, id: string, amount: bigint): Promise<StoredOffer> {

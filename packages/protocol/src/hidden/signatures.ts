@@ -1,5 +1,5 @@
 /**
- * The address of the native contract `HiddenAsset`, and the signatures of its functions and events that move money.
+ * The address of the native contract `HiddenAsset`, and the signatures of its functions and events that several packages use.
  * Wallets, the index and audits recognise payments by them.
  * @module
  */
@@ -24,4 +24,10 @@ export const HiddenSignature = {
   settlementEvent: 'HiddenSettlement(bytes32,address,address,string,bytes)',
   /** Only groups with the extension `ownership` log it. Unlike the other events, it is in a receipt only if its payment has stayed. */
   paymentEvent: 'HiddenPayment(string,address,address,bytes32,bytes32,bytes,bytes)',
+} as const
+
+/** The functions of `GroupMembers` and `Successors` that tell a payer whether its receiver can use the money. */
+export const GroupSignature = {
+  describe: 'describe()',
+  actingAccount: 'actingAccount(address)',
 } as const

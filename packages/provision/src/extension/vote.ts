@@ -16,6 +16,7 @@ import {
   GROUP_MEMBERS_ADDRESS,
 } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { accountOfSigner, type Client, generateAccount, Governance } from '@bcos-ts/sdk'
 import type { NodeAddress } from '@bcos-ts/sdk/internal'
 import {
@@ -229,7 +230,7 @@ async function votersOf(client: Client, signed: SignedProposal): Promise<readonl
 /** In a closed group the committee has no power. */
 async function committeeOf(client: Client, suite: CryptoSuite): Promise<[string, number][]> {
   const account = generateAccount(suite)
-  const describe = selectorOf('describe()', suite)
+  const describe = selectorOf(GroupSignature.describe, suite)
   if ((await client.call(account.address, GROUP_MEMBERS_ADDRESS, describe)).status === 0) return []
   const governance = new Governance({ client, account })
   const members = (await governance.listCommitteeMembers()).map(({ address }) => bareHex(address))

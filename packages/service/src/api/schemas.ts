@@ -2,6 +2,7 @@
  * The forms of all values of the API. They check requests, and become the schemas of the OpenAPI document.
  * @module
  */
+import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import { z } from 'zod'
 import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
 import type * as Api from './types.ts'
@@ -44,6 +45,13 @@ const assetId = z
   .string()
   .describe('Means this asset to every member, for ever: the address of a token, or hidden:NAME.')
   .optional()
+const AUDITED = {
+  auditor: z
+    .string()
+    .describe('The public key that reads the amounts of a hidden asset.')
+    .optional(),
+  notice: z.string().describe('What a payer must know about that auditor.').optional(),
+}
 const party = (role: string) =>
   text(`${role}: the name of a member, MEMBER/ACCOUNT, or an address.`)
 const receivable = whole('The number of the receivable.', 1)
@@ -139,6 +147,7 @@ export const Asset: z.ZodType<Api.Asset> = named(
     decimals: z.int32(),
     isHidden: z.boolean().describe('Whether only the parties and the auditor read its amounts.'),
     token: z.string().describe('The address of a public asset.').optional(),
+    ...AUDITED,
     issuer: Party.optional(),
   }),
 )
@@ -269,6 +278,7 @@ const Terms: z.ZodType<Api.Terms> = named(
       amount: z.string(),
       asset: z.string(),
       issuer: z.string().describe('Who issues the asset.'),
+      ...AUDITED,
       name: z.string(),
       decimals: z.int32(),
       isPublic: z.boolean(),
@@ -374,7 +384,7 @@ export const BODIES: {
       receivable,
       amount,
       asset,
-      minutes: whole('How long the offer lasts. By default: 60.', 1, 29 * 24 * 60).optional(),
+      minutes: whole('How long the offer lasts. By default: 60.', 1, OFFER_MINUTES_MAX).optional(),
       ...BY_ACCOUNT,
     }),
   ),

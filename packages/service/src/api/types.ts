@@ -36,7 +36,13 @@ export interface Party extends Optional<{ displayName: string; registeredBy: str
 }
 
 /** Money that a group knows by a name. */
-export interface Asset extends Optional<{ assetId: string; issuer: Party; token: string }> {
+export interface Asset extends Optional<{
+  assetId: string
+  issuer: Party
+  token: string
+  auditor: string
+  notice: string
+}> {
   readonly name: string
   readonly decimals: number
   readonly isHidden: boolean
@@ -157,6 +163,8 @@ export type Terms = Optional<{
   amount: string
   asset: string
   issuer: string
+  auditor: string
+  notice: string
   name: string
   decimals: number
   isPublic: boolean

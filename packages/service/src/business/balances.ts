@@ -3,6 +3,7 @@
  * @module
  */
 import { messageOf } from '@bcos-ts/common'
+import { checkAuditor } from '@bcos-ts/privacy/internal'
 import type { SigningAccount } from '@bcos-ts/sdk'
 import type { Asset, Balance, Page } from '../api/types.ts'
 import { unlessOutage } from '../errors.ts'
@@ -16,14 +17,18 @@ import { createdAssets } from './new-assets.ts'
 /** Any member can create assets, and send tokens to any account. */
 const TOKENS_MAX = 200
 
-export const shownAsset = ({ id, name, decimals, isHidden, token, issuer }: KnownAsset): Asset => ({
-  name,
-  assetId: assetIdOf({ id, isHidden }),
-  decimals,
-  isHidden,
-  token,
-  issuer,
+const shownAsset = ({ id, ...asset }: KnownAsset): Asset => ({
+  ...asset,
+  assetId: assetIdOf({ id, isHidden: asset.isHidden }),
 })
+
+/** With its present auditor. */
+export async function auditedAsset(group: Group, asset: KnownAsset): Promise<Asset> {
+  return {
+    ...shownAsset(asset),
+    ...(asset.isHidden && (await checkAuditor(group.hidden, asset.id))),
+  }
+}
 
 /** Those that members have created with the service, and those that its accounts have. */
 export async function listAssets(scope: Scope): Promise<Page<Asset>> {
@@ -35,7 +40,9 @@ export async function listAssets(scope: Scope): Promise<Page<Asset>> {
     const asset = await scope.names.asset(assetIdOf(created)).catch(unlessOutage)
     if (asset !== undefined) found.set(assetIdOf(asset), asset)
   }
-  return { items: [...found.values()].map(shownAsset), ...(gaps.length > 0 && { gaps }) }
+  const items: Asset[] = []
+  for (const asset of found.values()) items.push(await auditedAsset(scope.group, asset))
+  return { items, ...(gaps.length > 0 && { gaps }) }
 }
 
 export async function listBalances(scope: Scope, only: string | undefined): Promise<Page<Balance>> {

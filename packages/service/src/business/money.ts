@@ -2,16 +2,11 @@
  * Accounts, assets and payments.
  * @module
  */
-import { bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
-import {
-  HIDDEN_ASSET_ADDRESS,
-  HiddenWallet,
-  releaseHiddenOffer,
-  requiredHiddenAuditors,
-} from '@bcos-ts/privacy'
-import { findSettlementAccount, findVault, readOffer } from '@bcos-ts/privacy/internal'
+import { bytesToBigInt, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { HIDDEN_ASSET_ADDRESS, type HiddenWallet, requiredHiddenAuditors } from '@bcos-ts/privacy'
+import { type AuditorCheck, checkAuditor, findVault, fund } from '@bcos-ts/privacy/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
-import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
+import { GroupSignature, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
@@ -49,26 +44,25 @@ export async function checkMoney(scope: Scope, money: Money): Promise<Terms> {
   return { amount: amountText(units, asset), asset: asset.name, issuer: partyText(asset.issuer) }
 }
 
-/** A wallet that can spend the amount. If its balance is too low, it first releases expired offers and collects received money. */
+/** Who will read the amount of a payment or an offer. It is part of the terms, so that those who approve them see it. */
+export async function auditorOf(scope: Scope, money: Money): Promise<AuditorCheck> {
+  const { id, isHidden } = await scope.names.asset(money.asset ?? '')
+  return isHidden ? checkAuditor(scope.group.hidden, id) : {}
+}
+
+/** A wallet that can spend the amount, and shows it only to the auditor of the terms. */
 export async function fundedWallet(
-  { group, account }: Step,
+  { group, account, terms }: Step,
   asset: KnownAsset,
   units: bigint,
 ): Promise<{ readonly wallet: HiddenWallet<Unsigned>; readonly viewingKey: Uint8Array }> {
   const viewingKey = await group.open(asset.id, account)
   const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
-  const sending = new HiddenWallet({ contract, asset: asset.id, viewingKey })
-  if ((await sending.balance()).available < units) {
-    for (const id of (await findSettlementAccount(group.hidden, asset.id, account.address))
-      ?.openOffers ?? []) {
-      if ((await readOffer(group.hidden, id)).offer.state !== 'open')
-        await releaseHiddenOffer(contract, id)
-    }
-    const { available, pending } = await sending.balance()
-    if (available + pending < units) refuseAmount(available + pending, asset)
-    await sending.collect()
-  }
-  return { wallet: group.wallet(asset.id, account, viewingKey), viewingKey }
+  const balance = await fund({ contract, asset: asset.id, viewingKey }, units)
+  if (balance < units) refuseAmount(balance, asset)
+  const wallet = group.wallet(asset.id, account, viewingKey)
+  if (terms.auditor !== undefined) wallet.acceptAuditor(fromHex(terms.auditor))
+  return { wallet, viewingKey }
 }
 
 function refuseAmount(balance: bigint, asset: KnownAsset): never {
@@ -110,7 +104,7 @@ async function planAsset({ group, names, terms }: Step): Promise<Plan> {
     )
   const hasHiddenAssets =
     (await group
-      .read(HIDDEN_ASSET_ADDRESS, 'versionOf(string)', 'uint256', '')
+      .read(HIDDEN_ASSET_ADDRESS, HiddenSignature.versionOf, 'uint256', '')
       .catch(unlessRefused)) !== undefined
   if (!hasHiddenAssets && isPublic !== true)
     fail(
@@ -174,7 +168,7 @@ export async function actingFor(
 ): Promise<SigningAccount> {
   if (address === `0x${account.address}`) return account
   const acting = await group
-    .read(SUCCESSORS_ADDRESS, 'actingAccount(address)', 'address', address)
+    .read(SUCCESSORS_ADDRESS, GroupSignature.actingAccount, 'address', address)
     .catch(unlessRefused)
   return acting === `0x${account.address}`
     ? accountOfSuccessor(account, address)
@@ -221,6 +215,7 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
     check: async (request, scope) => ({
       to: await scope.group.parties.checked(request.to),
       ...(await checkMoney(scope, request)),
+      ...(await auditorOf(scope, request)),
     }),
     plan: planPayment,
     resultOf: ({ output, logs }) => {

@@ -9,24 +9,25 @@ import {
   amountOf,
   encodeTerms,
   findSettlementAccount,
+  offerExpiry,
   offerIds,
+  offerStateAt,
   readKeyRing,
   readOffer,
   type StoredOffer,
 } from '@bcos-ts/privacy/internal'
+import { HiddenSignature, OFFER_LIFE_MS_MAX } from '@bcos-ts/protocol/internal/hidden'
 import type { Offer, Page, Terms } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText } from './amounts.ts'
 import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
-import { checkMoney, fundedWallet, moneyOf } from './money.ts'
+import { auditorOf, checkMoney, fundedWallet, moneyOf } from './money.ts'
 import { getReceivable } from './receivables.ts'
 import { ensureShared, findShared } from './shipped.ts'
 
 const MINUTES_DEFAULT = 60
-/** The chain lets an offer last this long at most. */
-const OFFER_MS = 30 * 86_400_000
 
 async function deliveryOf(group: Group, receivable: number): Promise<HiddenDelivery | undefined> {
   const [register, contract] = [
@@ -50,7 +51,7 @@ async function receivableOf(
 }
 
 export async function shownOffer({ group, names }: Scope, stored: StoredOffer): Promise<Offer> {
-  const { id, state, expiresAt, contract, call } = stored.offer
+  const { id, expiresAt, contract, call } = stored.offer
   // Without its byte-order mark, the name would be that of another asset.
   const asset = await names.hiddenAsset(Buffer.from(stored.asset).toString())
   const [from, to] = [
@@ -67,8 +68,7 @@ export async function shownOffer({ group, names }: Scope, stored: StoredOffer): 
   const number = await receivableOf(group, stored)
   return {
     id,
-    // The chain knows only the time of its latest block.
-    state: state === 'open' && expiresAt <= group.nowMs() ? 'expired' : state,
+    state: offerStateAt(stored.offer, group.nowMs()),
     from,
     to,
     asset: asset.name,
@@ -95,7 +95,7 @@ async function* lockedOffers(
     if (id.startsWith(`0x${address}`)) continue
     const stored = await readOffer(group.hidden, id)
     // It was made before its expiry, so all earlier offers have expired too.
-    if (stored.offer.expiresAt < group.nowMs() - OFFER_MS) return
+    if (stored.offer.expiresAt < group.nowMs() - OFFER_LIFE_MS_MAX) return
     if (stored.offer.state === 'open') yield stored
   }
 }
@@ -141,11 +141,10 @@ async function planOffer(step: Step): Promise<Plan> {
   const delivery =
     (await deliveryOf(group, receivable)) ??
     fail('SERVICE_UNAVAILABLE', 'the sale is not published yet')
-  // The time of a group can be ahead of this clock.
   const { timestamp } = await group.client.getBlockHeaderByNumber(
     await group.client.getBlockNumber(),
   )
-  const expiresAt = Math.max(group.nowMs(), Number(timestamp)) + 60_000 * minutes
+  const expiresAt = offerExpiry({ nowMs: group.nowMs(), blockMs: Number(timestamp) }, minutes)
   const { id, result } = await wallet.offer({ to, amount: units, expiresAt, delivery })
   return { ...result, viewingKey, result: { offer: id } }
 }
@@ -202,6 +201,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
     approval: 'byAmount',
     check: async (request, scope) => ({
       ...(await checkPrice(scope, request)),
+      ...(await auditorOf(scope, request)),
       to: (await getReceivable(scope.group, request.receivable)).owner.name,
       minutes: request.minutes ?? MINUTES_DEFAULT,
     }),
@@ -236,7 +236,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
           `until ${new Date(expiresAt).toISOString()}, only its receiver can end the offer`,
         )
       return group.unsigned(HIDDEN_ASSET_ADDRESS, {
-        signature: 'release(bytes32)',
+        signature: HiddenSignature.release,
         values: [offer],
       })
     },

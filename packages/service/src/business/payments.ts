@@ -5,9 +5,9 @@
 import { Buffer } from 'node:buffer'
 import { toHex } from '@bcos-ts/common'
 import { hasReason } from '@bcos-ts/common/internal'
-import { discloseAuditedPayment, HiddenWallet, publicViewingKey } from '@bcos-ts/privacy'
+import { publicViewingKey } from '@bcos-ts/privacy'
 import {
-  countRecords,
+  discloseLogged,
   type LoggedPayment,
   paymentsIn,
   readAmount,
@@ -34,8 +34,7 @@ const OTHER_GAPS: ReadonlySet<string> = new Set(['hidden-amounts', 'fees'])
 
 interface Reader {
   readonly reader: (typeof READERS)[number]
-  /** The present key of its account or of the auditor, and the one of the time of the payment. */
-  readonly viewingKey: Uint8Array
+  /** Its viewing key at the time of the payment. */
   readonly secret: Uint8Array
 }
 
@@ -60,7 +59,7 @@ async function readerOf(
         ? undefined
         : await readKeyRing(group.hidden, { asset, owner: owner ?? ZERO_ADDRESS, viewingKey })
       const secret = ring?.secretFor(keys && pointsOf(keys, at))
-      if (secret !== undefined) return { reader, viewingKey, secret }
+      if (secret !== undefined) return { reader, secret }
     }
   }
   return undefined
@@ -193,50 +192,9 @@ async function disclosureOf(group: Group, receipt: TransactionReceipt): Promise<
       'SERVICE_REFUSED',
       'the transaction does not show exactly one hidden payment; use discloseHiddenPayment of the console',
     )
-  const { reader, viewingKey } =
-    (await readerOf(group, logged)) ??
-    fail('SERVICE_REFUSED', 'no viewing key of this member reads the payment')
-  const { asset, from, to } = logged.payment
-  const owner = reader === 'receiver' ? to : from
-  const index = await recordIndexOf(
-    group,
-    { asset, owner, amounts: logged.amounts },
-    receipt.blockNumber,
+  const reader = await readerOf(group, logged)
+  return discloseLogged(
+    logged,
+    reader ?? fail('SERVICE_REFUSED', 'no viewing key of this member reads the payment'),
   )
-  const contract = Object.assign(group.hidden.at(group.hidden.address), {
-    account: { ...group.hidden.account, address: owner.slice(2) },
-  })
-  const { disclosure } =
-    reader === 'auditor'
-      ? await discloseAuditedPayment(group.hidden, { asset, owner, index, viewingKey })
-      : await new HiddenWallet({
-          contract: Object.assign(contract, { read: group.hidden.read.bind(group.hidden) }),
-          asset,
-          viewingKey,
-        }).disclose(index)
-  return disclosure
-}
-
-/** The records of an account are in the order of their blocks. */
-async function recordIndexOf(
-  group: Group,
-  { asset, owner, amounts }: { asset: string; owner: string; amounts: Uint8Array },
-  block: number,
-): Promise<number> {
-  const outputs = ['uint256', 'address', 'address', 'bytes32', 'uint256', 'bytes']
-  const at = (index: number) =>
-    group.hidden.read({
-      signature: 'recordAt(string,address,uint256)',
-      values: [asset, owner, index],
-      outputs,
-    })
-  const count = Number((await countRecords(group.hidden, asset, owner)).count)
-  let [low, high] = [0, count]
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2)
-    if (Number((await at(middle))[0]) < block) low = middle + 1
-    else high = middle
-  }
-  for (; low < count; low++) if ((await at(low))[5] === `0x${toHex(amounts)}`) return low
-  return fail('SERVICE_REFUSED', 'the payment was undone')
 }

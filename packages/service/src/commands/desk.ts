@@ -27,6 +27,8 @@ export interface DeskInit {
   readonly account: string | undefined
   /** The idempotency key that the user has chosen. */
   readonly key: string | undefined
+  /** The public keys of `--accept-auditor`. */
+  readonly acceptedAuditors?: readonly string[] | undefined
   readonly waitSeconds: number
   readonly isJson: boolean
 }
@@ -95,12 +97,13 @@ export function showList<T>(desk: Desk, page: Page<T>, { head, empty, cellsOf }:
   if (page.next !== undefined) terminal.say('There may be more. A higher --limit shows them.')
 }
 
-/** Says who issues each asset of a result. JSON has that in its items. */
+/** Says who issues each asset of a result, and the notices about it. JSON has that in its items. */
 export function sayIssuers(
   { terminal, isJson }: Desk,
   items: readonly {
     readonly asset?: string | undefined
     readonly issuer?: Party | string | undefined
+    readonly notice?: string | undefined
   }[],
 ): void {
   const lines = items.flatMap(({ asset, issuer }) =>
@@ -108,6 +111,8 @@ export function sayIssuers(
       ? []
       : [`${asset} is issued by ${typeof issuer === 'string' ? issuer : partyText(issuer)}.`],
   )
+  for (const { asset, notice } of items)
+    if (notice !== undefined) lines.push(`Warning about ${asset}: ${notice}.`)
   for (const line of isJson ? [] : new Set(lines)) terminal.say(safe(line))
 }
 

@@ -7,6 +7,7 @@ import type { Asset, Operation, Problem } from '../api/types.ts'
 import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
 import { fail, problemOf } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
+import { assertAuditorAccepted } from './auditor.ts'
 import { counted, type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
 import { readList } from './list-file.ts'
 import { type ListedPayment, type ListOptions, paymentsOf } from './list-payments.ts'
@@ -62,6 +63,8 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
       'SERVICE_REFUSED',
       `nothing was paid, because the balance of ${lacks.join(' and ')} is too low`,
     )
+  for (const asset of new Set(open.map(({ request }) => request.asset)))
+    await assertAuditorAccepted(desk, asset)
   if (open.length > 0 && !options.isAgreed) {
     if (!isTty(terminal.input))
       throw new UsageError(

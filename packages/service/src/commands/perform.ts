@@ -7,12 +7,15 @@ import { EXIT_OK, isTty } from '@bcos-ts/shell'
 import type { Kind, Operation, Problem, Requests } from '../api/types.ts'
 import type { ServiceCall } from '../call.ts'
 import { fail, operationOf, problemOf } from '../errors.ts'
+import { assertAuditorAccepted } from './auditor.ts'
 import { type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
 import { hasPendingKeys, pendingKey } from './pending-key.ts'
 
 /** The exit code of a command that may still take effect. */
 export const EXIT_UNFINISHED = 3
 const POLL_SECONDS = 2
+/** These show an amount to the auditor of their asset. */
+const PAYING: ReadonlySet<Kind> = new Set(['pay', 'makeOffer'])
 
 /** Sends one operation of a command, and resolves when it has succeeded. */
 export type Step = <TKind extends Kind>(
@@ -141,6 +144,8 @@ export async function perform(
     // The user must learn of a refusal by a person before that person is asked again.
     const isRetry = known !== undefined && (known.state !== 'declined' || desk.key !== undefined)
     if (known?.state === 'succeeded' || known?.outcome === 'unknown') earlier.push(known)
+    else if (PAYING.has(kind) && 'asset' in input)
+      await assertAuditorAccepted(desk, input.asset ?? '')
     const write = { kind, request: input, key, isRetry, ...(upload && { upload }) }
     const operation = await submit(desk, write, progressOf(desk))
     operations.push(operation)

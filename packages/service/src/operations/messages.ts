@@ -6,6 +6,7 @@ import { bareHex, to0x } from '@bcos-ts/common'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import { readOffer } from '@bcos-ts/privacy/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Message, Page, Party } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
@@ -26,7 +27,7 @@ const TERMS_HEAD_BYTES = 31
 
 const SIGNATURES = {
   offer: 'offer(string,address,address,bytes32,bytes,bytes,bytes,bytes)',
-  release: 'release(bytes32)',
+  release: HiddenSignature.release,
 }
 
 interface Entry {
@@ -47,10 +48,11 @@ const issuedBy = (issuer: Party | string | undefined): string =>
 
 function receiptOf(record: OperationRecord, place: string): Message {
   const operation = shownOperation(record)
+  const { issuer, notice } = record.terms
   return {
     id: `receipt-${record.id}-${place}`,
     kind: 'receipt',
-    text: `${operation.text}: ${record.state}${issuedBy(record.terms.issuer)}`,
+    text: `${operation.text}: ${record.state}${issuedBy(issuer)}${notice === undefined ? '' : `. Warning: ${notice}`}`,
     operation,
   }
 }

@@ -20,6 +20,7 @@ export interface DeskFlags {
   readonly account?: string
   readonly key?: string
   readonly wait?: string
+  readonly acceptAuditor?: string
   readonly limit?: string
   readonly decimalMark?: DecimalMark
 }
@@ -52,7 +53,12 @@ export function writing(command: Command): Command {
 /** For a command that takes an amount. */
 export function paying(command: Command): Command {
   const mark = new Option('--decimal-mark <mark>', 'decides how 1,234 and 1.234 are read')
-  return writing(command).addOption(mark.choices(['.', ',']))
+  return writing(command)
+    .addOption(mark.choices(['.', ',']))
+    .option(
+      '--accept-auditor <keys>',
+      'pay although these public keys, separated by commas, have replaced an auditor',
+    )
 }
 
 export const limitOf = ({ limit = '' }: DeskFlags): number => wholeNumber('--limit', limit)
@@ -83,7 +89,14 @@ export async function atDesk(
   if (isWrite) process.once('SIGINT', interrupt)
   try {
     const { group, account, key, json: isJson = false } = flags
-    const options = { group, account, key, isJson, waitSeconds }
+    const options = {
+      group,
+      account,
+      key,
+      isJson,
+      waitSeconds,
+      acceptedAuditors: flags.acceptAuditor?.split(','),
+    }
     const desk = await service.commands.openDesk({
       client,
       folder,

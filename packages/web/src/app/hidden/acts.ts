@@ -9,6 +9,7 @@ import type {
   HiddenOffer,
   HiddenRecord,
 } from '@bcos-ts/privacy'
+import type { GroupTime } from '@bcos-ts/privacy/internal'
 
 const SALE = ['sale', 'goods', 'item'] as const
 const PRICE = ['priceAsset', 'price'] as const
@@ -50,14 +51,18 @@ export interface ActOrder {
   readonly act: Act
   readonly asset: string
   readonly owner: string
-  /** The time of the group. */
-  readonly nowMs: number
+  readonly time: GroupTime
+  /** The notice that the user has seen before repeating the act. */
+  readonly seenNotice: string | undefined
   readonly texts: Readonly<Record<string, string>>
   /** The content of the act's file, if it has one. */
   readonly file: Uint8Array | undefined
 }
 
 export interface ActResult {
+  /** About the auditor. With `isStopped`, nothing was sent, because the user has not seen it yet. */
+  readonly notice?: string | undefined
+  readonly isStopped?: boolean
   /** For the other party: the id of an offer, or a public key. */
   readonly text?: string
   /** Of the auditor: for a recovery, or for the change of its own key. */

@@ -15,7 +15,12 @@ import {
   requiredHiddenAuditors,
   replaceHiddenAuditor,
 } from '@bcos-ts/privacy'
+import { checkAuditor, offerExpiry } from '@bcos-ts/privacy/internal'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Act, ActField, ActOrder, ActResult } from './acts.ts'
+
+/** These show an amount to an auditor. */
+const PAYING: ReadonlySet<Act> = new Set(['pay', 'offer', 'offerSwap', 'takeSwap'])
 
 /** The result of a write is the hash of its transaction. `keyIn` opens a further key file. */
 export async function perform(
@@ -24,12 +29,23 @@ export async function perform(
   viewingKey: Uint8Array,
   keyIn: (file: Uint8Array) => Uint8Array,
 ): Promise<ActResult> {
-  const { act, asset, nowMs, texts, file = new Uint8Array() } = order
+  const { act, asset, time, texts, file = new Uint8Array() } = order
   const text = (field: ActField): string => texts[field] ?? ''
   const number = (field: ActField): bigint => BigInt(text(field).replaceAll(',', ''))
-  const wallet = new HiddenWallet({ contract, asset, viewingKey })
+  const paidAsset = act === 'takeSwap' ? text('priceAsset') : asset
+  const { auditor: key, notice } =
+    PAYING.has(act) || act === 'show' ? await checkAuditor(contract, paidAsset) : {}
+  if (PAYING.has(act) && notice !== undefined && notice !== order.seenNotice)
+    return { notice, isStopped: true }
+  const auditor = key === undefined ? undefined : fromHex(key)
+  const wallet = new HiddenWallet({
+    contract,
+    asset,
+    viewingKey,
+    ...(paidAsset === asset && { auditor }),
+  })
   const [to, amount] = [text('account'), number('amount')]
-  const terms = { to, amount, expiresAt: nowMs + 60_000 * Number(number('minutes')) }
+  const terms = () => ({ to, amount, expiresAt: offerExpiry(time, Number(number('minutes'))) })
   const price = { asset: text('priceAsset'), amount: number('price') }
   const delivery = {
     contract: text('sale'),
@@ -50,11 +66,16 @@ export async function perform(
     collect: () => wallet.collect(),
     pay: () => wallet.pay(to, amount),
     withdraw: () => wallet.withdraw(amount),
-    offer: async () => ({ text: (await wallet.offer({ ...terms, delivery })).id }),
+    offer: async () => ({ text: (await wallet.offer({ ...terms(), delivery })).id }),
     take: () => wallet.take(text('offer'), { amount, delivery }),
-    offerSwap: async () => ({ text: (await wallet.offerSwap({ ...terms, price })).id }),
+    offerSwap: async () => ({ text: (await wallet.offerSwap({ ...terms(), price })).id }),
     takeSwap: () => {
-      const payer = new HiddenWallet({ contract, asset: price.asset, viewingKey: keyIn(file) })
+      const payer = new HiddenWallet({
+        contract,
+        asset: price.asset,
+        viewingKey: keyIn(file),
+        auditor,
+      })
       return wallet.takeSwap(text('offer'), { amount, price: { ...price, wallet: payer } })
     },
     release: () => releaseHiddenOffer(contract, text('offer')),
@@ -69,7 +90,7 @@ export async function perform(
       const latest = await wallet.history({ fromBlock: Number((await contract.read(call))[1]) })
       // Evidence is final only with a later block.
       if (disclosed.disclosure.event === undefined || latest.some(({ index }) => index === record))
-        await contract.write({ signature: 'versionOf(string)', values: [asset] })
+        await contract.write({ signature: HiddenSignature.versionOf, values: [asset] })
       return { disclosed }
     },
     create: async () =>
@@ -81,7 +102,7 @@ export async function perform(
     ...keyActs(contract, order, viewingKey, keyIn),
   }
   const result = await acts[act]()
-  return typeof result === 'string' ? {} : result
+  return { notice, ...(typeof result !== 'string' && result) }
 }
 
 /** Without a key, it is the auditor that the group requires, if any. */

@@ -5,10 +5,8 @@
 import { isBcosError } from '@bcos-ts/common'
 import { hiddenAssetDecimals } from '@bcos-ts/privacy'
 import { offerIds, readOffer } from '@bcos-ts/privacy/internal'
+import { OFFER_LIFE_MS_MAX } from '@bcos-ts/protocol/internal/hidden'
 import type { NativeContract } from '@bcos-ts/sdk'
-
-/** The chain lets an offer last this long at most. */
-const OFFER_MS = 30 * 86_400_000
 
 /** The contract refuses to answer for an asset or an account that it does not know. */
 function isRefusal(error: unknown): boolean {
@@ -42,7 +40,7 @@ export async function countOpenOffers(
           : { state: 'ended', expiresAt: known }
       if (state === 'open' && expiresAt > nowMs) count++
       else ended.set(id, expiresAt)
-      if (expiresAt < nowMs - OFFER_MS) break
+      if (expiresAt < nowMs - OFFER_LIFE_MS_MAX) break
     }
   } catch (error) {
     if (!isRefusal(error)) throw error

@@ -1,7 +1,15 @@
 import { systemClock, utf8 } from '@bcos-ts/common'
 import { type Evidence, NativeContract, type SigningAccount } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
-import { type Act, type ActField, type ActResult, ACTS, isLocal, needsKey } from '../hidden/acts.ts'
+import {
+  type Act,
+  type ActField,
+  type ActOrder,
+  type ActResult,
+  ACTS,
+  isLocal,
+  needsKey,
+} from '../hidden/acts.ts'
 import { HIDDEN_ADDRESS, readHidden } from '../hidden/read-hidden.ts'
 import { callServer } from '../net/server.ts'
 import { type Outcome, OutcomeText, useAction, useTask } from '../state/action.tsx'
@@ -59,8 +67,9 @@ export function HiddenWalletPanel() {
   const send = (values: FormValues): Promise<void> => {
     const work = async (account: SigningAccount): Promise<Outcome> => {
       setResult({})
-      const done = await run(chain, account, act, values)
+      const done = await run(chain, account, { act, seenNotice: result.notice }, values)
       setResult({ ...done, asset: values.text('asset').trim() })
+      if (done?.isStopped === true) return { isGood: false, text: t('walletStopped') }
       return { isGood: done !== undefined, text: t(done ? 'done' : 'walletInterrupted') }
     }
     return isLocal(act) ? task.run(() => work(reader)) : action.run(work)
@@ -104,6 +113,11 @@ export function HiddenWalletPanel() {
       </Form>
       <OutcomeText action={isLocal(act) ? task : action} />
       {keyTask.outcome?.isGood === false && <OutcomeText action={keyTask} />}
+      {result.notice !== undefined && (
+        <p class="notice warning long" lang="en">
+          {result.notice}
+        </p>
+      )}
       {result.text !== undefined && (
         <p>
           {t('walletPassOn')} <output class="code long">{result.text}</output>
@@ -212,7 +226,7 @@ function Account(props: NonNullable<ActResult['account']> & { readonly asset: st
 async function run(
   { client, suite, groupId: group }: Chain,
   account: SigningAccount,
-  act: Act,
+  { act, seenNotice }: Pick<ActOrder, 'act' | 'seenNotice'>,
   values: FormValues,
 ): Promise<ActResult | undefined> {
   const { timestamp } = await client.getBlockHeaderByNumber(await client.getBlockNumber())
@@ -220,7 +234,8 @@ async function run(
     act,
     asset: values.text('asset').trim(),
     owner: account.address,
-    nowMs: Math.max(Math.floor(systemClock.nowMs()), Number(timestamp)),
+    seenNotice,
+    time: { nowMs: systemClock.nowMs(), blockMs: Number(timestamp) },
     texts: Object.fromEntries(ACTS[act].map((field) => [field, values.text(field).trim()])),
     file: await values.file('file'),
   }

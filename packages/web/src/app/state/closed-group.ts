@@ -11,6 +11,7 @@ import {
   refusalOfSender,
   rightsKey,
 } from '@bcos-ts/protocol'
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { NativeContract } from '@bcos-ts/sdk'
 import { useChain } from './chain.ts'
 import { useReader } from './signer.tsx'
@@ -32,7 +33,7 @@ export function useClosedGroup(): Answer<ClosedGroup | null> {
   const read = useRead()
   const answer = useAnswer(async () => {
     try {
-      return decodeClosedGroup(await read('describe()')) ?? null
+      return decodeClosedGroup(await read(GroupSignature.describe)) ?? null
     } catch (error) {
       if (isBcosError(error, 'SDK_NO_CONNECTION')) throw error
       return null

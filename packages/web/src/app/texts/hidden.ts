@@ -73,6 +73,8 @@ export const en = {
   walletLocked: 'Locked in offers',
   walletNewKey: 'Save a new viewing key',
   walletPassOn: 'Tell the other party:',
+  walletStopped:
+    'Nothing was sent. Check the key in this warning with the auditor, and then press the button again.',
   walletPaused:
     'The account neither pays nor receives until you complete or cancel the change of its key.',
   walletPending: 'Pending',
@@ -149,6 +151,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   walletLocked: '要约锁定',
   walletNewKey: '生成并保存查看密钥',
   walletPassOn: '请告知对方：',
+  walletStopped: '尚未发送任何交易。请先向审计方核实此警告中的密钥，然后再次点击按钮。',
   walletPaused: '在完成或取消密钥更换之前，该账户不能付款，也不能收款。',
   walletPending: '待入账',
   withdrawAct: '提取',

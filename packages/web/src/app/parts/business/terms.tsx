@@ -82,6 +82,7 @@ export function TermsList(draft: Draft) {
     ['requestedBy', draft.decision?.requestedBy],
   ]
   const note = NOTES[draft.kind]
+  const { notice = known?.notice } = draft.terms
   return (
     <>
       <Facts
@@ -94,6 +95,11 @@ export function TermsList(draft: Draft) {
           ),
         ])}
       />
+      {notice !== undefined && (
+        <p class="notice warning long" lang="en">
+          {notice}
+        </p>
+      )}
       {note !== undefined && <p class="note">{b(note)}</p>}
     </>
   )

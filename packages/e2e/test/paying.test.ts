@@ -1,0 +1,129 @@
+// @module-tag system
+/** One payment through the console, the wallet of the browser and the service, before and after a vote replaces the auditor. */
+import { join } from 'node:path'
+import { PassThrough } from 'node:stream'
+import { main, Terminal } from '@bcos-ts/cli'
+import { systemClock, systemTimers, to0x } from '@bcos-ts/common'
+import {
+  allowHiddenAuditor,
+  createAuditorChange,
+  createHiddenAsset,
+  createViewingKey,
+  HIDDEN_ASSET_ADDRESS,
+  type HiddenAssetContract,
+  issueHiddenAsset,
+  publicViewingKey,
+  replaceHiddenAuditor,
+} from '@bcos-ts/privacy'
+import { generateAccount, Governance, NativeContract } from '@bcos-ts/sdk'
+import { commands } from '@bcos-ts/service/internal'
+import { afterAll, expect, it } from 'vitest'
+import { Keys } from '../../service/src/store/keys.ts'
+import { startMembers } from '../../service/test/members.ts'
+import { expectBalance, write } from '../../service/test/support.ts'
+import { perform } from '../../web/src/app/hidden/perform.ts'
+
+const asset = 'cny'
+const members = await startMembers(['bank', 'shop'])
+afterAll(() => members.stop())
+const { client } = members
+const { folder } = members.initOf('bank')
+const [suite, keys] = [await client.suite(), new Keys(members.initOf('bank'))]
+const shop = members.open('shop')
+const bank = members.open('bank')
+let receiver = ''
+
+const hiddenOf = (account = generateAccount(suite)) =>
+  new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
+
+async function printed(run: (terminal: Terminal) => Promise<number>): Promise<string> {
+  const output = new PassThrough()
+  expect(
+    await run(new Terminal({ input: new PassThrough(), output, errors: output, hasColors: false })),
+  ).toBe(0)
+  return String(output.read())
+}
+
+const byCommand = (...acceptedAuditors: string[]) =>
+  printed((terminal) =>
+    commands.pay(
+      {
+        client: bank,
+        folder,
+        terminal,
+        clock: systemClock,
+        timers: systemTimers,
+        group: '1',
+        account: undefined,
+        key: undefined,
+        waitSeconds: 120,
+        isJson: false,
+        acceptedAuditors,
+      },
+      { to: 'shop', amount: '1', asset },
+    ),
+  )
+
+function byConsole() {
+  const lines = `loadAccount ${folder}/keys/service/main.pem; payHidden cny ${receiver} 1 ${folder}/keys/viewing.pem`
+  const places = ['--state', join(folder, 'state'), '--accounts', join(folder, 'console')]
+  return printed((terminal) =>
+    main(['console', '--url', members.nodeUrl, ...places, '-c', lines], terminal),
+  )
+}
+
+/** As the page serves it to its worker. */
+const served = (contract: NativeContract): HiddenAssetContract<string> => ({
+  account: contract.account,
+  at: (address) => served(contract.at(address)),
+  read: (call) => contract.read(call),
+  write: async (call) => (await contract.write(call)).receipt.transactionHash,
+})
+
+async function byBrowser(seenNotice?: string) {
+  const account = await keys.account('main', suite)
+  const order = {
+    asset,
+    owner: account.address,
+    seenNotice,
+    time: { nowMs: 0, blockMs: 0 },
+    texts: { account: receiver, amount: '1' },
+    file: undefined,
+  }
+  const contract = served(new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS))
+  return perform(contract, { act: 'pay', ...order }, await keys.firstViewingKey(), (file) => file)
+}
+
+it('every interface tells a payer of an auditor to which the old one has not agreed', async () => {
+  const [creator, voter, next] = [hiddenOf(), hiddenOf(), createViewingKey()]
+  await createHiddenAsset(creator, asset, publicViewingKey(createViewingKey()))
+  const open = async (one: typeof bank) =>
+    (await write(one, 'openAccount', { name: 'main', asset })).result?.address ?? ''
+  receiver = await open(shop)
+  await issueHiddenAsset(creator, asset, { to: await open(bank), amount: 100n })
+  expect(JSON.stringify([await byCommand(), await byConsole(), await byBrowser()])).not.toContain(
+    'auditor',
+  )
+
+  const key = to0x(publicViewingKey(next))
+  await new Governance(voter).grantCommitteeMember(voter.account.address)
+  await allowHiddenAuditor(voter, asset, publicViewingKey(next))
+  const { receipt } = await replaceHiddenAuditor(
+    creator,
+    asset,
+    await createAuditorChange(creator, { asset, viewingKey: next }),
+  )
+  const notice = `in block ${receipt.blockNumber} the auditor was replaced without its old key; ${key} now reads every payment`
+  await expect(byCommand()).rejects.toThrow(notice)
+  await expect(byCommand('0x02')).rejects.toThrow(`--accept-auditor ${key}`)
+  expect(await byBrowser()).toEqual({ notice, isStopped: true })
+  await expectBalance(shop, asset, '3')
+
+  expect(await byCommand(key)).toContain(notice)
+  expect(await byCommand()).toContain('Paid 1 cny to shop.')
+  expect(await byBrowser(notice)).toEqual({ notice })
+  expect(await byConsole()).toContain(notice)
+  const { terms } = await write(bank, 'pay', { to: 'shop', amount: '1', asset })
+  expect(terms).toMatchObject({ auditor: key, notice })
+  await expectBalance(shop, asset, '8')
+})

@@ -1,0 +1,28 @@
+/**
+ * Stops a command before it shows an amount to an auditor that the user may not expect. Nobody would read a warning beside a success.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { fail } from '../errors.ts'
+import { createDurably } from '../store/files.ts'
+import { type Desk, safe } from './desk.ts'
+import { digestOf } from './pending-key.ts'
+
+/** The folder remembers each notice that its user has accepted. Throws `SERVICE_REFUSED`. */
+export async function assertAuditorAccepted(desk: Desk, asset: string): Promise<void> {
+  const { client, group, folder, acceptedAuditors = [] } = desk
+  const { name, assetId, auditor = '', notice } = await client.call('getAsset', { group, asset })
+  if (notice === undefined) return
+  const file = join(memberPath(folder, 'acceptedAuditors'), digestOf([group, assetId, notice]))
+  if (existsSync(file)) return
+  if (!acceptedAuditors.some((one) => one.toLowerCase() === auditor))
+    fail(
+      'SERVICE_REFUSED',
+      safe(
+        `nothing was paid in ${name}, because ${notice}. Ask its auditor whether this is its key, and then add: --accept-auditor ${auditor}`,
+      ),
+    )
+  createDurably(file, `${notice}\n`)
+}
