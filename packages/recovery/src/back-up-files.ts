@@ -3,7 +3,7 @@
  * @module
  */
 import { readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { requestDataKey } from '@bcos-ts/chain-data'
 import { isBcosError, utf8 } from '@bcos-ts/common'
 import { readNodeFiles } from '@bcos-ts/node'
@@ -17,6 +17,7 @@ import {
   isOutside,
   listFiles,
   loadFileChecks,
+  loginsOf,
 } from './folder-files.ts'
 import type { Repository } from './repository.ts'
 
@@ -47,6 +48,7 @@ export async function backUpFiles({
   const earlier = new Map(before.files.map((entry) => [entry.path, entry]))
   const files = new Map<string, FileEntry>()
   const leftOut: string[] = []
+  const logins = loginsOf(folder)
   for (const [path, stats] of listFiles(folder)) {
     const bytes = stats.size > FILE_BYTES_MAX ? undefined : contentOf(resolve(folder, path))
     if (bytes === undefined) {
@@ -54,23 +56,27 @@ export async function backUpFiles({
       continue
     }
     const [old, digest, mode] = [earlier.get(path), repository.digestOf(bytes), stats.mode & 0o777]
-    if (old?.digest === digest && has(old.parts)) files.set(path, { ...old, mode })
+    const file = knownFile(path, logins)
+    if (old?.digest === digest && has(old.parts)) files.set(path, { ...old, ...file, mode })
     else if (
       old === undefined ||
       old.digest === digest ||
       !isDamaged(old, bytes, await loadFileChecks())
     ) {
-      const parts = [await repository.writePart(isKey(path) ? 'keys' : 'files', bytes)]
-      files.set(path, { path, mode, digest, ...(isKey(path) && describeKey(bytes)), parts })
+      const parts = [await repository.writePart(isKey(file) ? 'keys' : 'files', bytes)]
+      files.set(path, { ...file, mode, digest, ...(isKey(file) && describeKey(bytes)), parts })
     }
   }
-  const kept = before.files.filter(({ path }) => !files.has(path) && isMissed(path))
+  // A file of users that has moved is not missed. Without the list of places, nothing is known to have moved.
+  const hasMoved = ({ path, login }: FileEntry): boolean =>
+    login !== undefined && !logins.has(path) && files.has(MEMBER_FOLDER.loginPlaces.path)
+  const kept = before.files.filter((one) => !files.has(one.path) && isMissed(one) && !hasMoved(one))
   for (const entry of kept) files.set(entry.path, entry)
   const known = new Set(Array.from(files.values(), ({ digest }) => digest))
   // The copy of the node key is encrypted anew at each start, and the key itself is kept.
   const formerKeys = [...before.formerKeys, ...before.files].filter(
-    ({ path, digest }) =>
-      isKey(path) && !path.endsWith('.copy') && !known.has(digest) && known.add(digest),
+    ({ path, login, digest }) =>
+      isKey({ path, login }) && !path.endsWith('.copy') && !known.has(digest) && known.add(digest),
   )
   return {
     files: [...files.values()].toSorted((a, b) => (a.path < b.path ? -1 : 1)),
@@ -78,6 +84,14 @@ export async function backUpFiles({
     lost: kept.map(({ path }) => path).filter((path) => !isOutside(path)),
     leftOut,
   }
+}
+
+function knownFile(
+  path: string,
+  logins: ReturnType<typeof loginsOf>,
+): Pick<FileEntry, 'path' | 'login'> {
+  const login = logins.get(path) ?? logins.get(dirname(path))
+  return login === undefined ? { path } : { path, login }
 }
 
 function contentOf(file: string): Uint8Array | undefined {

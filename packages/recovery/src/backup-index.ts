@@ -22,6 +22,8 @@ export interface FileEntry {
   readonly publicKey?: string | undefined
   /** The file has only the address of a key in an HSM. */
   readonly isInHardware?: boolean | undefined
+  /** The file has users or an API token of a web console. */
+  readonly login?: 'users' | 'companyUsers' | 'token' | undefined
   readonly parts: readonly Part[]
 }
 

@@ -7,7 +7,7 @@ import { dirname, isAbsolute, relative, resolve, sep } from 'node:path'
 import { type Clock, textOfFile } from '@bcos-ts/common'
 import { syncFolder } from '@bcos-ts/common/internal/files'
 import { UnreadableFileError } from '@bcos-ts/shell'
-import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
+import { memberPath, pathFromMember, writeMemberFile } from '@bcos-ts/shell/internal'
 import { type BucketVariables, openDestination, placeWithin } from './destination.ts'
 import { isAuthentic, type WriterKeys } from './recovery-file.ts'
 import { folderNameOf, Repository } from './repository.ts'
@@ -118,7 +118,7 @@ export function includeInBackups(folder: string, path: string): void {
     )
   )
     return
-  const line = isWithin(resolve(folder, '..'), path) ? relative(folder, path) : resolve(path)
+  const line = pathFromMember(folder, path)
   const file = memberPath(folder, 'backupPaths')
   // Appending keeps the line of another command that runs at the same time.
   const isLineOpen = existsSync(file) && /[^\n]$/.test(readFileSync(file, 'utf8'))

@@ -3,17 +3,24 @@
  * @module
  */
 import { readdirSync, type Stats, statSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { isBcosError, isHex, textOfFile, toHex } from '@bcos-ts/common'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { readNodeFiles } from '@bcos-ts/node'
-import { kindOfMemberPath, MEMBER_FOLDER } from '@bcos-ts/shell/internal'
+import {
+  kindOfMemberPath,
+  LOGIN_NAMES,
+  MEMBER_FOLDER,
+  parseLoginPlaces,
+  readLoginPlaces,
+} from '@bcos-ts/shell/internal'
 import type { FileEntry } from './backup-index.ts'
 import { outsidePaths, parseBackupSettings } from './backup-settings.ts'
 import { configuredFiles } from './configured-files.ts'
 
 const { agent, conf, config, guomiRootKey, nextKeys, nodeKeyCopy, rootKey } = MEMBER_FOLDER
+const { loginPlaces, serviceSecret, serviceSettings } = MEMBER_FOLDER
 /** Symbolic links are followed, and may form a circle. */
 const DEPTH_MAX = 8
 
@@ -39,9 +46,28 @@ const isFixedKey = (path: string): boolean =>
 
 export const isOutside = (path: string): boolean => /^(?:\.\.)?\//.test(path)
 
-/** Every file outside the folder counts as a key, because keys are why it is backed up. */
-export const isKey = (path: string): boolean =>
-  kindOfMemberPath(path) === 'key' || KEY.test(path) || isOutside(path)
+type KnownFile = Pick<FileEntry, 'path' | 'login'>
+
+/** Every file outside the folder counts as a key, unless it has logins: a removed user must not come back. */
+export const isKey = ({ path, login }: KnownFile): boolean =>
+  login === undefined && (kindOfMemberPath(path) === 'key' || KEY.test(path) || isOutside(path))
+
+/** Whether a file decides who may pay, or keeps a payment from being repeated. */
+export const isGuard = ({ path, login }: KnownFile): boolean =>
+  login !== undefined ||
+  dirname(path) === MEMBER_FOLDER.apiTokens.path ||
+  [serviceSecret, serviceSettings, loginPlaces].some((one) => one.path === path)
+
+/** The files with users, and the folders with tokens, by their paths. */
+export function loginsOf(folder: string): ReadonlyMap<string, FileEntry['login']> {
+  const { userFiles = [], dataFolders = [] } = attempt(() => readLoginPlaces(folder)) ?? {}
+  const logins = new Map<string, FileEntry['login']>(userFiles.map((path) => [path, 'users']))
+  for (const path of [MEMBER_FOLDER.webConsole.path, ...dataFolders])
+    logins
+      .set(join(path, LOGIN_NAMES.companyUsers), 'companyUsers')
+      .set(join(path, LOGIN_NAMES.tokens), 'token')
+  return logins
+}
 
 /** The keys that have identified the node, or will. */
 export const isNodeKey = (path: string): boolean =>
@@ -50,8 +76,10 @@ export const isNodeKey = (path: string): boolean =>
     /\/(?:gm|gmen)?node\.key$/.test(path))
 
 /** Whether a file that has vanished stays in the backups. */
-export const isMissed = (path: string): boolean =>
-  (isKey(path) || isSetting(path)) && !path.startsWith(`${nextKeys.path}/`)
+export const isMissed = ({ path, login }: KnownFile): boolean =>
+  login === undefined
+    ? (isKey({ path }) || isSetting(path)) && !path.startsWith(`${nextKeys.path}/`)
+    : login !== 'token'
 
 /** The files to back up, by their paths from the folder. */
 export function listFiles(folder: string): ReadonlyMap<string, Stats> {
@@ -67,7 +95,8 @@ export function listFiles(folder: string): ReadonlyMap<string, Stats> {
       visit(path === '' ? name : `${path}/${name}`, depth + 1)
   }
   const configured = attempt(() => configuredFiles(folder).map(({ path }) => path)) ?? []
-  for (const path of ['', ...outsidePaths(folder), ...configured]) visit(path, 0)
+  for (const path of ['', ...outsidePaths(folder), ...configured, ...loginsOf(folder).keys()])
+    visit(path, 0)
   return found
 }
 
@@ -107,7 +136,9 @@ const OWN_CHECKS: FileChecks = new Map([[MEMBER_FOLDER.backupSettings.path, pars
 /** The schema of the service takes long to load, and most commands judge no file. */
 export async function loadFileChecks(): Promise<FileChecks> {
   const { parseSettings } = await import('@bcos-ts/service/internal/settings')
-  return new Map(OWN_CHECKS).set(MEMBER_FOLDER.serviceSettings.path, parseSettings)
+  return new Map(OWN_CHECKS)
+    .set(serviceSettings.path, parseSettings)
+    .set(loginPlaces.path, parseLoginPlaces)
 }
 
 /** Whether a file that differs from its backup is damaged, and not just changed. */
@@ -117,10 +148,24 @@ export function isDamaged(
   checks: FileChecks = OWN_CHECKS,
 ): boolean {
   const { path } = before
+  // This secret never changes.
+  if (path === serviceSecret.path) return true
   const check = checks.get(path)
   if (check !== undefined) return attempt(() => check(textOfFile(bytes))) === undefined
   if (path === nodeKeyCopy.path) return false
-  if (!isKey(path)) return isSetting(path) && isDamagedSetting(path, textOfFile(bytes))
+  if (before.login === 'users') return hasDamagedUser(textOfFile(bytes))
+  if (isKey(before)) return isDamagedKey(before, bytes)
+  return (
+    (isSetting(path) || before.login !== undefined) && isDamagedSetting(path, textOfFile(bytes))
+  )
+}
+
+/** An empty file is intact, because its last user may have been removed. */
+export const hasDamagedUser = (text: string): boolean =>
+  text.split('\n').some((line) => !/^$|^#|:scrypt:\d+:\w*:\w{64}$/.test(line.trim()))
+
+function isDamagedKey(before: FileEntry, bytes: Uint8Array): boolean {
+  const { path } = before
   const { publicKey, isInHardware } = describeKey(bytes)
   if (isInHardware === true) return false
   if (isFixedKey(path))

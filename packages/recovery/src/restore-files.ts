@@ -46,12 +46,14 @@ export function findLostFiles(
   }
   const placeOf = (entry: FileEntry): string | undefined => {
     const { path, digest } = entry
-    const file = resolve(folder, path)
+    const file = entry.login === undefined ? resolve(folder, path) : placeOfLogin(folder, entry)
     // Folders elsewhere on the lost machine are not created on this one.
-    if (isAbsolute(path) && !existsSync(dirname(file))) return aside(entry)
-    if (!existsSync(file)) return isMissed(path) || (isEmpty && !isNodeKey(path)) ? file : undefined
+    if (isKey(entry) && isAbsolute(path) && !existsSync(dirname(file))) return aside(entry)
+    if (!existsSync(file))
+      return isMissed(entry) || (isEmpty && !isNodeKey(path)) ? file : undefined
     if (digestAt(file) === digest) return undefined
-    if (isDamaged(entry, readFileSync(file), checks)) return isOutside(path) ? aside(entry) : file
+    if (isDamaged(entry, readFileSync(file), checks))
+      return isOutside(path) && isKey(entry) ? aside(entry) : file
     return isOwnersKey(entry) ? aside(entry) : undefined
   }
   return [
@@ -64,9 +66,21 @@ export function findLostFiles(
   )
 }
 
+/** Logins from a folder that this machine lacks go into the usual data folder of the web console. */
+function placeOfLogin(folder: string, entry: FileEntry): string {
+  const { path, login } = entry
+  const home = login === 'token' ? dirname(dirname(path)) : dirname(path)
+  return isAbsolute(path) && !existsSync(home)
+    ? usualPlaceOfLogin(folder, entry)
+    : resolve(folder, path)
+}
+
+export const usualPlaceOfLogin = (folder: string, { path, login }: FileEntry): string =>
+  resolve(memberPath(folder, login === 'token' ? 'apiTokens' : 'webConsole'), basename(path))
+
 /** Such a key may still hold money after another one has taken its file. The node replaces its own keys itself. */
-const isOwnersKey = ({ path }: FileEntry): boolean =>
-  isKey(path) && !isNodeKey(path) && !/^(?:node0|sdk)\//.test(path)
+const isOwnersKey = ({ path, login }: FileEntry): boolean =>
+  isKey({ path, login }) && !isNodeKey(path) && !/^(?:node0|sdk)\//.test(path)
 
 /**
  * A damaged file stays beside the restored one, as `NAME.former`. The backups continue where they were found.

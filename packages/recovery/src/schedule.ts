@@ -3,7 +3,7 @@
  * @module
  */
 import { statSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import {
   type Clock,
   every,
@@ -16,7 +16,7 @@ import { groupRegistryOf, readNodeFiles } from '@bcos-ts/node'
 import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
 import { backUpAll, backUpKeys, type BackupTask, type NodeData } from './back-up.ts'
 import { readBackupSettings } from './backup-settings.ts'
-import { listFiles } from './folder-files.ts'
+import { listFiles, loginsOf } from './folder-files.ts'
 
 const CHECK_MS = 5000
 const MINUTE_MS = 60_000
@@ -119,11 +119,14 @@ export class BackupSchedule implements Startable {
   }
 }
 
-/** The web console rewrites its files all the time, so they wait for the regular backup. A removed token must not wait. */
+/** The web console rewrites its files all the time, so they wait for the regular backup. A removed user or token must not wait. */
 function fingerprintOfFiles(folder: string): string {
-  const { webConsole, apiTokens } = MEMBER_FOLDER
+  const logins = loginsOf(folder)
   const files = [...listFiles(folder)].filter(
-    ([path]) => !path.startsWith(`${webConsole.path}/`) || path.startsWith(`${apiTokens.path}/`),
+    ([path]) =>
+      !path.startsWith(`${MEMBER_FOLDER.webConsole.path}/`) ||
+      logins.has(path) ||
+      logins.has(dirname(path)),
   )
   return files.map(([path, { size, mtimeMs }]) => `${path} ${size} ${mtimeMs}`).join('\n')
 }

@@ -20,17 +20,17 @@ public class FinanceInvoice {
     Path invoice = Path.of(args[0]);
     String name = invoice.getFileName().toString();
 
-    finish(() -> bank.createAsset(GROUP, "cny", new NewAsset().name("cny").decimals(2), WAIT, true));
+    finish(() -> bank.createAsset(GROUP, "cny", new AssetRequest().name("cny").decimals(2), WAIT, true));
     finish(() -> bank.issue(GROUP, "funds", new NewIssue().asset("cny").amount("50000000"), WAIT, true));
 
     String document = finish(() ->
         supplier.sendDocument(GROUP, name, "buyer,bank", "send-17", WAIT, true, null, null, invoice.toFile())).getDocument();
     int receivable = finish(() ->
-        supplier.createReceivable(GROUP, "claim-17", new NewReceivable().document(document).debtor("buyer"), WAIT, true)).getReceivable();
+        supplier.createReceivable(GROUP, "claim-17", new ReceivableRequest().document(document).debtor("buyer"), WAIT, true)).getReceivable();
 
     finish(() -> buyer.confirmReceivable(GROUP, "confirm-17", new NewConfirmation().receivable(receivable), WAIT, true));
 
-    NewOffer offer = new NewOffer().receivable(receivable).amount(PRICE).asset("cny");
+    OfferRequest offer = new OfferRequest().receivable(receivable).amount(PRICE).asset("cny");
     finish(() -> bank.makeOffer(GROUP, "offer-17", offer, WAIT, true));
 
     NewAcceptance sale = new NewAcceptance().receivable(receivable).amount(PRICE).asset("cny");

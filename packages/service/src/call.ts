@@ -1,5 +1,6 @@
 import type { RouteName } from './api/types.ts'
 import type { Actor } from './host.ts'
+import type { FormerService, SettingsContent } from './store/settings.ts'
 
 /** A request whose input has been checked. It is plain data, so it can pass to another thread or process. */
 export interface ServiceCall {
@@ -10,12 +11,35 @@ export interface ServiceCall {
   readonly key?: string | undefined
   /** The content of a document, and its SHA-256. */
   readonly upload?: { readonly file: string; readonly digest: string } | undefined
-  /** The users and API tokens from which an approval rule chooses. */
+  /** The present users and API tokens. An approval rule chooses from them, and only their requests and approvals count. */
   readonly knownActors?: readonly Actor[] | undefined
+  /** Sets an approval rule without a second person. Only a command of the folder's owner has it. */
+  readonly isReset?: true | undefined
 }
+
+/** A vote that a user of the web console wants to cast for the member. */
+export interface Vote {
+  /** Of all that it agrees to. */
+  readonly digest: string
+  readonly text: string
+}
+
+/** What a folder with a new root key gets from the former one. */
+export interface FormerGuards {
+  readonly secret: string
+  readonly settings: SettingsContent
+  readonly heights: FormerService['heights']
+}
+
+/** A call of a route, or one that only the programs of the member can make. */
+export type AnyCall =
+  | ServiceCall
+  | { readonly name: 'requestVote'; readonly vote: Vote; readonly actor: Actor }
+  /** Without `guards`, the service starts without earlier idempotency keys and rules. */
+  | { readonly name: 'takeOverGuards'; readonly guards: FormerGuards | undefined }
 
 /** The running service of a folder. */
 export interface RunningService {
-  answer(call: ServiceCall): Promise<unknown>
+  answer(call: AnyCall): Promise<unknown>
   close(): Promise<void>
 }

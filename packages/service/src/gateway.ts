@@ -15,12 +15,13 @@ import { Client, Documents, type OpenDocument } from '@bcos-ts/sdk'
 import { localTransport } from '@bcos-ts/sdk/internal'
 import { localTokenOf, memberPath } from '@bcos-ts/shell/internal'
 import { findGroup } from './business/group-names.ts'
-import type { RunningService, ServiceCall } from './call.ts'
+import type { AnyCall, RunningService, ServiceCall, Vote } from './call.ts'
 import { fail } from './errors.ts'
-import type { ServiceInit } from './host.ts'
+import type { Actor, ServiceInit } from './host.ts'
 import { remoteService } from './local-port.ts'
 import type { ServiceThread, ThreadOwner } from './service-thread.ts'
 import { makePrivateFolder, OWNER_ONLY } from './store/files.ts'
+import { Settings } from './store/settings.ts'
 
 const WATCH_MS = 5000
 const HANDOVER_MS = 250
@@ -78,7 +79,7 @@ export class ServiceGateway {
     await this.#closing
   }
 
-  async send(call: ServiceCall): Promise<unknown> {
+  async send(call: AnyCall): Promise<unknown> {
     for (let count = 0; ; count++) {
       const opened = this.#open()
       try {
@@ -89,6 +90,15 @@ export class ServiceGateway {
         await sleep(systemTimers, HANDOVER_MS)
       }
     }
+  }
+
+  /** Resolves if the member has no approval rule, or two of its people have allowed the vote. Otherwise it asks them, and throws. */
+  async assertVoteAllowed(actor: Actor, describe: () => Promise<Vote>): Promise<void> {
+    const { folder } = this.#init
+    // Without a rule, a member votes also while its groups stand still, and the service cannot answer.
+    const { content } = new Settings(folder, existsSync(memberPath(folder, 'serviceSecret')))
+    if (Object.keys(content.approvalRules).length > 0)
+      await this.send({ name: 'requestVote', vote: await describe(), actor })
   }
 
   /** Keeps the content of a document until its operation has an outcome. Throws `SERVICE_TOO_LARGE`. */

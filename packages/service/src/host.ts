@@ -51,10 +51,14 @@ export interface ServiceInit extends MemberPlace {
 /** Who has sent a request. */
 export interface Actor {
   readonly name: string
-  /** Changes when the name gets another password or token, or belongs to another person. */
+  /** Changes when the name gets another token, a password that somebody else has set, or another person. */
   readonly credential: string
   /** Programs request operations, and only people approve them. */
   readonly isPerson: boolean
+  /** In a list of the present users: what this one may do now. Without it, everything. */
+  readonly rights?: readonly string[]
+  /** The file or folder that has this user. An old copy of it must not keep a removed user in force. */
+  readonly origin?: string | undefined
 }
 
 /** The user of the commands, who can read the folder of the organisation. */

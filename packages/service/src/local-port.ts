@@ -8,7 +8,7 @@ import { errorOf, messageOf, type PlainError, plainErrorOf, recordOf } from '@bc
 import { callLoopback } from '@bcos-ts/common/internal/loopback'
 import { serveLoopback } from '@bcos-ts/secure-link/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
-import type { RunningService, ServiceCall } from './call.ts'
+import type { AnyCall, RunningService } from './call.ts'
 import { ServiceError } from './errors.ts'
 import { writeDurably } from './store/files.ts'
 
@@ -52,7 +52,7 @@ export async function shareService(
 
 /** The service that another process runs. `onLost` is called before a call fails because that process does not answer. */
 export function remoteService(folder: string, onLost: () => void): RunningService {
-  const post = async (call: ServiceCall): Promise<{ result?: unknown; error?: PlainError }> => {
+  const post = async (call: AnyCall): Promise<{ result?: unknown; error?: PlainError }> => {
     const { port, token }: { port: number; token: string } = JSON.parse(
       readFileSync(memberPath(folder, 'serviceAddress'), 'utf8'),
     )

@@ -4,7 +4,7 @@
  */
 import type { WorkerChannel } from '@bcos-ts/common'
 import { serveThread } from '@bcos-ts/common/threads'
-import type { RunningService, ServiceCall } from './call.ts'
+import type { AnyCall, RunningService } from './call.ts'
 import { fail } from './errors.ts'
 import type { MemberHost, MemberPlace } from './host.ts'
 import { openHere } from './open.ts'
@@ -12,7 +12,7 @@ import { openHere } from './open.ts'
 export interface ServiceThread {
   /** Resolves with `false` while another process runs the service. */
   open(): Promise<boolean>
-  answer(call: ServiceCall): Promise<unknown>
+  answer(call: AnyCall): Promise<unknown>
 }
 
 export type ThreadOwner = MemberHost & { failed(): void }
@@ -29,7 +29,7 @@ await serveThread((place: MemberPlace, owner: WorkerChannel<ThreadOwner>) => {
   return {
     open: async () =>
       (service = await openHere({ ...place, host }, () => owner.send('failed'))) !== undefined,
-    answer: (call: ServiceCall) =>
+    answer: (call: AnyCall) =>
       service?.answer(call) ?? fail('SERVICE_UNAVAILABLE', 'the service has not started'),
     close: () => service?.close(),
   }

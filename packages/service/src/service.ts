@@ -2,7 +2,7 @@
  * The service of one member. It answers checked calls, on whichever thread it runs.
  * @module
  */
-import { readdirSync, rmSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { memberPath } from '@bcos-ts/shell/internal'
@@ -18,7 +18,8 @@ import { listOffers } from './business/offers.ts'
 import { getEvidence, listPayments } from './business/payments.ts'
 import { getReceivable, listReceivables } from './business/receivables.ts'
 import { Cache } from './cache.ts'
-import type { ServiceCall } from './call.ts'
+import type { AnyCall, ServiceCall, Vote } from './call.ts'
+import { Guards } from './emergency/guards.ts'
 import { fail, ServiceError } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
 import { shownRule } from './operations/approval.ts'
@@ -37,6 +38,14 @@ const RESUME_MS = 2000
 /** An upload that no operation has taken within this time was left by a crash. */
 const UPLOAD_MS = 86_400_000
 
+/** Besides the writes. Without the guards, these reads would deny an earlier payment or a rule. */
+const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
+  'payMany',
+  'listOperations',
+  'getOperation',
+  'getApprovalRule',
+])
+
 /** What the routes of one group use. */
 interface GroupContext extends Scope {
   readonly store: OperationStore
@@ -48,7 +57,7 @@ type Handlers = {
   readonly [TName in Exclude<RouteName, Kind | 'getMember'>]: (
     context: GroupContext,
     input: Api[TName][0],
-    actor: Actor,
+    call: ServiceCall,
   ) => Promise<Api[TName][1]>
 }
 
@@ -70,7 +79,7 @@ const getDocument: Handlers['getDocument'] = async ({ group }, { document }) =>
   shownDocument(group, await findDocument(group, document))
 
 const HANDLERS: Handlers = {
-  payMany: ({ operations }, batch, actor) =>
+  payMany: ({ operations }, batch, { actor }) =>
     payMany(operations, batch, {
       actor,
       isRetry: batch.retry === true,
@@ -93,19 +102,34 @@ const HANDLERS: Handlers = {
   query,
   getEvidence: (context, { transaction, disclose = false }) =>
     getEvidence(context, transaction.toLowerCase(), disclose),
-  listOperations: ({ operations }, { limit = LIMIT_DEFAULT, ...filter }) =>
-    operations.list({ ...filter, limit }),
+  listOperations: async ({ operations }, { limit = LIMIT_DEFAULT, ...filter }, { knownActors }) => {
+    // The list reports an outage as a gap, and an approval checks the rights again.
+    await operations.endLapsed(knownActors).catch(() => {})
+    return operations.list({ ...filter, limit })
+  },
   getOperation: async ({ operations, store }, { id, wait = 0 }) => {
     if (store.get(id) === undefined) await operations.scanner.scan()
     return operations.outcome(id, wait)
   },
-  approveOperation: async ({ operations }, { id, wait = WAIT_SECONDS }, actor) => {
-    await operations.decide(id, actor, true)
+  approveOperation: async (
+    { operations },
+    { id: given, wait = WAIT_SECONDS },
+    { actor, knownActors },
+  ) => {
+    const [id = '', version] = given.split('.')
+    await operations.approve(id, { actor, knownActors }, version)
     return unlessFailed(await operations.outcome(id, wait))
   },
-  declineOperation: async ({ operations }, { id }, actor) => {
-    await operations.decide(id, actor, false)
-    return operations.outcome(id, 0)
+  declineOperation: async ({ operations }, { id: given }, { actor }) => {
+    const [id = ''] = given.split('.')
+    await operations.decline(id, actor)
+    const operation = await operations.outcome(id, WAIT_SECONDS)
+    if (operation.state !== 'succeeded') return operation
+    throw new ServiceError(
+      'SERVICE_REFUSED',
+      'it was approved and signed before the journal was restored, and has taken effect',
+      operation,
+    )
   },
   getApprovalRule: async ({ operations }) => shownRule(operations.rule),
   listMessages: async (context, { cursor }) =>
@@ -117,6 +141,7 @@ export class Service {
   readonly #connection: Connection
   readonly #settings: Settings
   readonly #marks: Marks
+  readonly #guards: Guards
   readonly #contexts: Cache<GroupContext>
   readonly #opened: GroupContext[] = []
   #isClosed = false
@@ -126,6 +151,7 @@ export class Service {
     this.#connection = connection
     this.#settings = settings
     this.#marks = marks
+    this.#guards = new Guards(connection, settings, marks)
     this.#contexts = new Cache(connection.clock, Infinity)
   }
 
@@ -140,7 +166,10 @@ export class Service {
     try {
       const hasRun = await connection.keys.hasSecret()
       const settings = new Settings(init.folder, hasRun)
-      if (!hasRun) settings.change({})
+      if (!existsSync(settings.file)) {
+        settings.change({ isNew: true })
+        await journal.markAsOriginal()
+      }
       const service = new Service(
         journal,
         connection,
@@ -163,20 +192,57 @@ export class Service {
     await this.#journal.close()
   }
 
-  async answer(call: ServiceCall): Promise<unknown> {
+  answer(call: AnyCall): Promise<unknown> {
+    if (call.name === 'requestVote') return this.#requestVote(call.vote, call.actor)
+    return call.name === 'takeOverGuards'
+      ? this.#guards.takeOver(call.guards)
+      : this.#answerRoute(call)
+  }
+
+  /** A vote concerns the whole member, so each rule must allow it. Groups whose rules have the same people ask them once. */
+  async #requestVote(vote: Vote, actor: Actor): Promise<void> {
+    const asked = new Set<string>()
+    const waiting: string[] = []
+    for (const { number, name } of await this.#connection.hostedGroups()) {
+      const rule = this.#settings.content.approvalRules[number]
+      const people = rule?.people
+        .map(({ credential }) => credential)
+        .toSorted()
+        .join()
+      if (people === undefined || asked.has(people)) continue
+      asked.add(people)
+      const { state } = await (await this.#contextOf(number)).operations.requestVote(vote, actor)
+      if (state !== 'succeeded') waiting.push(name)
+    }
+    if (asked.size === 0)
+      fail(
+        'SERVICE_UNAVAILABLE',
+        'no group with an approval rule runs, so no second person can approve this vote; cast it with "bcos-ts approve"',
+      )
+    if (waiting.length > 0)
+      fail(
+        'SERVICE_FORBIDDEN',
+        `this vote awaits a second person, who approves it on the page Desk of ${waiting.join(' and ')}. Cast it again after that`,
+      )
+  }
+
+  async #answerRoute(call: ServiceCall): Promise<unknown> {
     const { name, actor, input } = call
     // Operations share what the agent has said a moment ago. A list shows the present names.
     if (name.startsWith('list')) this.#connection.refresh()
     if (name === 'getMember') return this.#member(actor)
     const { group, wait, retry, ...request } = input
     const context = await this.#contextOf((await this.#connection.groupNamed(String(group))).number)
+    if (this.#guards.areUnchecked && (isKind(name) || NEEDS_GUARDS.has(name)))
+      await this.#guards.check(context.group)
     // The gateway has checked the input with the schemas of this route.
-    if (!isKind(name)) return Reflect.apply(HANDLERS[name], undefined, [context, input, actor])
+    if (!isKind(name)) return Reflect.apply(HANDLERS[name], undefined, [context, input, call])
     const submission = {
       kind: name,
       actor,
       upload: call.upload,
       knownActors: call.knownActors,
+      isReset: call.isReset,
       key: call.key ?? '',
       request: Object(request),
       isRetry: retry === true,
@@ -192,11 +258,8 @@ export class Service {
     return unlessFailed(await context.operations.outcome(checked.id, seconds, checked.digest))
   }
 
-  #dropUpload({ store, group }: GroupContext, { upload, key = '' }: ServiceCall): void {
-    if (
-      upload === undefined ||
-      store.get(this.#marks.idOf(group.number, key))?.payload?.upload === upload.file
-    )
+  #dropUpload({ store, operations }: GroupContext, { upload, key = '' }: ServiceCall): void {
+    if (upload === undefined || store.get(operations.idOf(key))?.payload?.upload === upload.file)
       return
     rmSync(upload.file, { force: true })
   }

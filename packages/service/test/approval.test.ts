@@ -1,11 +1,12 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemTimers } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Actor } from '../src/index.ts'
 import { type ApprovalRule, ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
-import { expectBalance, quickTime, write } from './support.ts'
+import { expectBalance, HoldingLink, quickTime, write } from './support.ts'
 
 const actor = (name: string, isPerson = true): Actor => ({
   name,
@@ -34,6 +35,7 @@ const parts = {
 let members: Members
 let shop: ServiceClient
 let maker: ServiceClient
+let lost: ServiceClient
 let token = ''
 
 const as = (who: Actor): ServiceClient => new ServiceClient(maker.gateway, who)
@@ -83,7 +85,7 @@ describe('an approval rule', () => {
         states.push((await write(lost, 'pay', { to: 'shop', amount, asset: 'gbp' })).state)
       return states
     }
-    let lost = members.open('other', { actor: actor('maker'), parts })
+    lost = members.open('other', { actor: actor('maker'), parts })
     await write(lost, 'openAccount', { name: 'empty' })
     await write(lost, 'createAsset', { name: 'gbp', decimals: 2 })
     await write(lost, 'issue', { asset: 'gbp', amount: '10000', reference: 'before the rule' })
@@ -196,6 +198,82 @@ describe('an approval rule', () => {
       ...WAITING,
       text: expect.stringContaining('; the password or token of third is new'),
     })
+  })
+
+  it('holds an approval only for the content that was shown', async () => {
+    const seen = await setRule(RULE, 'changed')
+    await maker.call('declineOperation', { group, id: seen.id }, { key: 'no' })
+    const reset = [{ ...actor('third'), credential: 'known to maker' }, ...knownActors]
+    const next = await maker.call(
+      'setApprovalRule',
+      { group, ...RULE, retry: true },
+      { key: 'changed', knownActors: reset },
+    )
+    expect(next.approvalId).not.toBe(seen.approvalId)
+    for (const id of [seen.id, seen.approvalId!])
+      await expect(approve(actor('checker'), id)).rejects.toThrow('the request has changed')
+    const { approvalId = '' } = await pay(maker, '1', 'eur')
+    expect(await approve(actor('checker'), approvalId)).toMatchObject({ state: 'succeeded' })
+  })
+
+  it('counts only people who still have their rights', async () => {
+    const approveAfter = (id: string, name: string, change?: Partial<Actor>) => {
+      const present = knownActors.flatMap((one) =>
+        one.name === name ? (change ? Object.assign({}, one, change) : []) : one,
+      )
+      return as(actor('checker')).call(
+        'approveOperation',
+        { group, id, wait: 60 },
+        { key: 'yes', knownActors: present },
+      )
+    }
+    for (const change of [undefined, { rights: ['read'] }])
+      await expect(
+        approveAfter((await pay(maker, '2', 'eur')).id, 'maker', change),
+      ).rejects.toThrow('has been removed or has lost that right')
+    const ofToken = await pay(as(actor('erp', false)), '2', 'eur')
+    expect(await approveAfter(ofToken.id, 'erp', { credential: 'renewed' })).toMatchObject(WAITING)
+    const { id } = await pay(as(actor('newcomer')), '2', 'eur')
+    await approve(actor('third'), id)
+    expect(await approveAfter(id, 'third')).toMatchObject({ ...WAITING, approvedBy: ['checker'] })
+    await expectBalance(shop, 'eur', '201.00')
+  })
+
+  it('declines for good a payment whose signed bytes the journal has lost', async () => {
+    const link = new HoldingLink(members.nodeUrl)
+    const request = { to: 'shop', amount: '700', asset: 'gbp' }
+    const reopen = async (transport?: HoldingLink) => {
+      await lost.gateway.close()
+      rmSync(join(members.initOf('other').folder, 'service', 'local'), { recursive: true })
+      lost = members.open('other', {
+        actor: actor('maker'),
+        parts: { ...(transport && { transport }) },
+      })
+    }
+    const decide = (name: 'approveOperation' | 'declineOperation', id: string) =>
+      new ServiceClient(lost.gateway, actor('checker')).call(
+        name,
+        { group, id, wait: 0 },
+        { key: name },
+      )
+    await reopen(link)
+    const { id } = await write(lost, 'pay', request, 'held')
+    link.isHolding = true
+    await decide('approveOperation', id)
+    await until('a leader has the bytes', () => link.held.length > 0)
+    await reopen()
+    expect(await write(lost, 'pay', request, 'held')).toMatchObject(WAITING)
+    await decide('declineOperation', id)
+    await expect(write(lost, 'pay', request, 'held')).rejects.toThrow('checker has declined it')
+    await expect(members.client.transactRaw(link.held[0]!)).rejects.toMatchObject({
+      code: 'SDK_TRANSACTION_REFUSED',
+    })
+    await reopen()
+    await expect(write(lost, 'pay', request, 'held')).rejects.toThrow('it was declined')
+    await write(lost, 'pay', { ...request, retry: true }, 'held')
+    await decide('approveOperation', id)
+    expect(await write(lost, 'pay', request, 'held')).toMatchObject({ state: 'succeeded' })
+    await expectBalance(shop, 'gbp', '1950.00')
   })
 
   it('survives a restart with what waits, and ends with two people and a backup', async () => {

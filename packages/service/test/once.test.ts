@@ -98,6 +98,30 @@ describe('an idempotency key', () => {
     })
   })
 
+  it('is the same with the quotes of the header and without them', async () => {
+    const { id } = await write(bank, 'pay', payment(4), String.raw`"order\"17"`)
+    paid.usd += 4
+    await loseJournal()
+    const key = 'order"17'
+    expect((await bank.call('listOperations', { group, key })).items).toMatchObject([{ id }])
+    const batch = (...keys: string[]) =>
+      bank.call('payMany', {
+        group,
+        payments: keys.map((one) => Object.assign(payment(4), { key: one })),
+      })
+    expect((await batch(key)).operations).toMatchObject([{ id }])
+    await expect(batch('x', '"x"')).rejects.toThrow('the same key')
+  })
+
+  it('counts in both spellings if 0.2.0 has stored it with its quotes', async () => {
+    // 0.2.0 derived the id from the key with its quotes. Today, a key with two pairs of quotes has that id.
+    const { id } = await write(bank, 'pay', payment(4), JSON.stringify('"old"'))
+    paid.usd += 4
+    await loseJournal()
+    for (const key of ['old', '"old"'])
+      expect((await write(bank, 'pay', payment(4), key)).id).toBe(id)
+  })
+
   it('continues after a restart without a request', async () => {
     await hold(5, 'b')
     await restart()
@@ -226,6 +250,16 @@ describe('a service that could pay twice', () => {
     await restart(() => writeFileSync(fileOf(path), content))
     expect(await write(bank, 'pay', payment(3), 'a')).toMatchObject({ state: 'succeeded' })
   })
+})
+
+it('refuses to pay with a secret that has one other digit', async () => {
+  const file = fileOf('keys/service.secret')
+  const secret = readFileSync(file, 'utf8')
+  await restart(() => writeFileSync(file, (secret.startsWith('0') ? '1' : '0') + secret.slice(1)))
+  await expect(write(bank, 'pay', payment(3), 'a')).rejects.toMatchObject({
+    code: 'SERVICE_DAMAGED',
+  })
+  await restart(() => writeFileSync(file, secret))
 })
 
 describe('a second process', () => {

@@ -9,3 +9,10 @@ export { keepOwners } from './keep-owners.ts'
 export { kindOfMemberPath, MEMBER_FOLDER, memberPath, writeMemberFile } from './member-folder.ts'
 export { tokenFileOf } from './token-file.ts'
 export { askPassword } from './password.ts'
+export {
+  LOGIN_NAMES,
+  noteLoginPlaces,
+  parseLoginPlaces,
+  pathFromMember,
+  readLoginPlaces,
+} from './member-logins.ts'

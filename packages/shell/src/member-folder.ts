@@ -60,6 +60,7 @@ export const MEMBER_FOLDER = {
 
   webConsole: { path: 'web-console', kind: 'mixed' },
   apiTokens: { path: 'web-console/tokens', kind: 'mixed' },
+  loginPlaces: { path: 'agent/logins.json', kind: 'setting', mode: 0o600 },
   launcher: { path: 'bcos-ts', kind: 'setting', mode: 0o755 },
   startAll: { path: 'start_all.sh', kind: 'setting', mode: 0o755 },
   stopAll: { path: 'stop_all.sh', kind: 'setting', mode: 0o755 },

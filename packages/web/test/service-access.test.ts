@@ -3,7 +3,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { addWebToken, removeWebToken, setWebPassword, WEB_ROLES } from '../src/index.ts'
+import {
+  addWebToken,
+  removeWebToken,
+  removeWebUser,
+  setWebPassword,
+  WEB_ROLES,
+} from '../src/index.ts'
 import { bearer, type MemberConsole, startMemberConsole } from './member-console.ts'
 import { cookieOf, send } from './support.ts'
 
@@ -174,4 +180,72 @@ it('lets no administrator be the second person, whatever login it makes', async 
   const secret = '-----BEGIN PRIVATE KEY-----\nc2VjcmV0\n-----END PRIVATE KEY-----\n'
   expect((await change('keys', { label: '../service/main', secret })).status).toBe(403)
   expect(await status(await enter('clerk'), own, {})).toBe(200)
+})
+
+it('knows a person after a restart and an own new password, and ends the requests of a removed user', async () => {
+  const request = async (name: string) =>
+    (await test.ask(await enter(name), 'payments', PAYMENT)).body.approvalId
+  await setWebPassword(test.passwordFile, { name: 'administrator', password })
+  const [first, second] = [await enter('clerk'), await enter('clerk')]
+  expect(
+    await status(first, '/api/password', { password: 'a guess', newPassword: 'my own words' }),
+  ).toBe(403)
+  const body = JSON.stringify({ password, newPassword: 'my own words' })
+  const clerk = {
+    cookie: cookieOf(await send(test.web.port, '/api/password', { headers: first, body })),
+  }
+  expect(await status(second, 'balances')).toBe(401)
+  expect(await status(clerk, `operations/${await request('administrator')}/approval`, {})).toBe(200)
+
+  const ofRemoved = await request('new')
+  await removeWebUser(test.passwordFile, 'new')
+  const { items } = (await test.ask(clerk, 'operations?unfinished=true')).body
+  expect(items).not.toContainEqual(expect.objectContaining({ requestedBy: 'new' }))
+  expect((await test.ask(clerk, `operations/${ofRemoved}/approval`, {})).body.operation.state).toBe(
+    'declined',
+  )
+  expect(
+    await status(clerk, '/api/password', { password: 'my own words', newPassword: password }),
+  ).toBe(200)
+})
+
+it('casts a vote of the member only after two people of the rule have allowed it', async () => {
+  const cast: unknown[] = []
+  const [stolen, fresh] = ['1', '2'].map((digit) => `0x${digit.repeat(40)}`)
+  const agent = {
+    inbox: async () => ({
+      items: ['a', 'b'].map((id) => ({ id, text: `a new root key for ${id}` })),
+    }),
+    decide: async (answer: unknown) => void cast.push(answer),
+    accounts: async () => [],
+    directory: async () => ({
+      groups: [],
+      organisations: [{ isSelf: true, accounts: [{ address: stolen, group: 2, label: 'main' }] }],
+    }),
+  }
+  await test.restart({ passwordFile: test.passwordFile, alliance: () => Object(agent) })
+  const [operator, admin, clerk] = [
+    await enter('operator'),
+    await enter('administrator'),
+    await enter('clerk'),
+  ]
+  const decide = (id: string, isApproved = true) =>
+    test.ask(operator, '/api/alliance', { method: 'decide', input: { id, isApproved } })
+  for (const person of [admin, clerk]) {
+    expect((await decide('a')).body.reason).toContain('awaits a second person')
+    const waiting = (await test.ask(person, 'operations?unfinished=true')).body.items.at(-1)
+    expect(waiting.text).toBe('Allow this vote of the member: a new root key for a')
+    await test.ask(person, `operations/${waiting.approvalId}/approval`, {})
+  }
+  expect((await decide('b')).status).toBe(400)
+  expect(cast).toEqual([])
+  await decide('a')
+  await decide('b', false)
+  expect(cast).toEqual([
+    { id: 'a', isApproved: true },
+    { id: 'b', isApproved: false },
+  ])
+  const register = (account?: string) =>
+    status(admin, '/api/alliance', { method: 'registerKey', input: { account, group: 3 } })
+  expect([await register(stolen), await register(fresh)]).toEqual([400, 200])
 })

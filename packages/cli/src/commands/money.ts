@@ -8,6 +8,7 @@ import {
   reading,
   WAIT_OPTION,
 } from './business/desk.ts'
+import { addOwnerCommands, loadStaff } from './business/owner-commands.ts'
 import type { CommandContext } from './context.ts'
 
 const DECIMALS_MAX = 18
@@ -148,7 +149,9 @@ export function addOperations({ program, action, ...parts }: CommandContext): vo
     .option(...WAIT_OPTION)
     .action(
       action((number: string, flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.approveOperation(desk, number)),
+        atDesk(parts, flags, async (all, desk) =>
+          all.approveOperation(desk, number, await (await loadStaff()).staffOf(desk.folder)),
+        ),
       ),
     )
   reading(operations.command('decline'))
@@ -159,4 +162,5 @@ export function addOperations({ program, action, ...parts }: CommandContext): vo
         atDesk(parts, flags, (all, desk) => all.declineOperation(desk, number)),
       ),
     )
+  addOwnerCommands({ ...parts, program: operations, action })
 }

@@ -16,6 +16,8 @@ import type { Right, RouteName } from './types.ts'
 const BODY_BYTES_MAX = 65_536
 const REQUESTS_PER_SECOND = 10_000
 
+const CONCERNS_PEOPLE: ReadonlySet<RouteName> = new Set(['setApprovalRule', 'approveOperation'])
+
 export const STATUSES: Readonly<Record<ServiceErrorCode, number>> = {
   SERVICE_INVALID_REQUEST: 400,
   SERVICE_NO_LOGIN: 401,
@@ -38,7 +40,7 @@ export interface ApiCaller {
   readonly rights: readonly Right[]
   /** Writes a line to the log of actions for each of the details. The request is refused if that fails. */
   note(action: string, ...details: readonly Readonly<Record<string, unknown>>[]): Promise<void>
-  /** All users and API tokens, from which an approval rule chooses. */
+  /** All present users and API tokens, with their rights. */
   knownActors(): Promise<readonly Actor[]>
 }
 
@@ -133,7 +135,9 @@ export class HttpApi {
           Number(exchange.request.headers['content-length']),
         ),
       }),
-      ...(name === 'setApprovalRule' && { knownActors: await caller.knownActors() }),
+      ...((CONCERNS_PEOPLE.has(name) || input['unfinished'] === true) && {
+        knownActors: await caller.knownActors(),
+      }),
     })
     return sendJson(exchange, reportsOutcome && hasUnknownOutcome(result) ? 202 : 200, result)
   }

@@ -9,7 +9,7 @@ import { Failure, KEY_PATTERN, NAMED } from './schemas.ts'
 
 const DESCRIPTION = `The service of one member of an alliance. It holds the keys, and does the steps that prepare a transaction.
 
-Every write takes an idempotency key, and takes effect at most once for it. Repeat a request with the same key until you get an answer other than 202, 429 or 503.`
+Every write takes an idempotency key, and takes effect at most once for it. Repeat a request with the same key until you get the status 200, or one from 400 to 499 other than 408 and 429. After any other status, such as 502 or 504 of a proxy, or without an answer, it may still take effect.`
 
 const FAILURES: Readonly<Record<number, string>> = {
   400: 'A value is missing or has the wrong form.',
@@ -29,7 +29,7 @@ const KEY = {
   in: 'header',
   required: true,
   description:
-    'Your name for this operation, unique in the group for all callers of the member. It never expires.',
+    'Your name for this operation, unique in the group for all callers of the member. It never expires. Quotes around it are no part of it.',
   schema: { type: 'string', pattern: KEY_PATTERN.source },
 }
 const OPTIONS = { io: 'input', unrepresentable: 'any' } as const
@@ -77,9 +77,10 @@ function operationOf(operationId: string, route: Route): object {
     }),
     responses: {
       200: {
-        description: route.reportsOutcome
-          ? 'Each operation of the request has succeeded.'
-          : 'The answer.',
+        description:
+          route.reportsOutcome && operationId !== 'declineOperation'
+            ? 'Each operation of the request has succeeded.'
+            : 'The answer.',
         content,
       },
       ...(route.reportsOutcome && {

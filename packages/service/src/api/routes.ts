@@ -232,7 +232,12 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
       '/operations/{id}/approval',
       'Approve an operation as a second person',
       Schema.Operation,
-      { id, wait: wait(WAIT_SECONDS) },
+      {
+        id: text(
+          'The approvalId that the person has read. The id also works, unless the request has changed.',
+        ),
+        wait: wait(WAIT_SECONDS),
+      },
     ),
     ...decision,
     reportsOutcome: true,
@@ -245,6 +250,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
       { id },
     ),
     ...decision,
+    reportsOutcome: true,
   },
   getApprovalRule: read(
     '/approval-rule',

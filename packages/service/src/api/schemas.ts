@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
 import type * as Api from './types.ts'
 
-/** The schemas that have a name in the document. */
+/** The schemas that have a name in the document. A Go client has a function `NewX` for each schema `X`, so no two are named like that. */
 export const NAMED: z.core.$ZodRegistry<{ id: string }> = z.registry()
 
 function named<T extends z.ZodType>(id: string, description: string, schema: T): T {
@@ -247,7 +247,7 @@ export const ApprovalRule: z.ZodType<Api.ApprovalRule> = named(
   }),
 )
 
-const Terms: z.ZodType<Api.Terms> = named(
+export const Terms: z.ZodType<Api.Terms> = named(
   'Terms',
   'The request of an operation, with names and amounts in their usual form.',
   z
@@ -272,6 +272,10 @@ const Terms: z.ZodType<Api.Terms> = named(
       arguments: values,
       rule: ApprovalRule,
       renewed: list(z.string()).describe('The people of a rule whose password or token is new.'),
+      isReset: z
+        .boolean()
+        .describe('The owner of the folder has set the rule without a second person.'),
+      vote: z.string().describe('What the member would vote for.'),
     })
     .partial(),
 )
@@ -314,7 +318,7 @@ export const BODIES: {
     }),
   ),
   createAsset: named(
-    'NewAsset',
+    'AssetRequest',
     'A new asset, which only this account issues.',
     z.strictObject({
       name: newName,
@@ -337,9 +341,9 @@ export const BODIES: {
       ...BY_ACCOUNT,
     }),
   ),
-  pay: named('NewPayment', 'A payment.', z.strictObject(PAYMENT)),
+  pay: named('PaymentRequest', 'A payment.', z.strictObject(PAYMENT)),
   createReceivable: named(
-    'NewReceivable',
+    'ReceivableRequest',
     'A claim for an invoice that the debtor has been sent.',
     z.strictObject({
       document: text('The id or the number of the invoice.'),
@@ -353,7 +357,7 @@ export const BODIES: {
     z.strictObject({ receivable, ...BY_ACCOUNT }),
   ),
   makeOffer: named(
-    'NewOffer',
+    'OfferRequest',
     'A price for a confirmed receivable. It is locked until the offer ends.',
     z.strictObject({
       receivable,
@@ -402,10 +406,14 @@ export const Operation: z.ZodType<Api.Operation> = named(
   z.object({
     id: z.string(),
     key: z.string().describe('Its idempotency key.').optional(),
+    approvalId: z
+      .string()
+      .describe('While it awaits approval: an id that approves only this content.')
+      .optional(),
     kind: z
       .custom<Api.Operation['kind']>()
       .meta({ type: 'string' })
-      .describe('The operationId of its route.'),
+      .describe('The operationId of its route, or vote.'),
     outcome: z
       .enum(['committed', 'never', 'unknown'])
       .describe(

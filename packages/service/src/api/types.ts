@@ -165,6 +165,10 @@ export type Terms = Optional<{
   rule: ApprovalRule
   /** The people of the present rule who have another password or token in the new one. */
   renewed: readonly string[]
+  /** The owner of the folder has set the rule without a second person. */
+  isReset: boolean
+  /** What the member would vote for. */
+  vote: string
 }>
 
 /** What a successful operation has created or returned. */
@@ -189,13 +193,14 @@ export type State =
 /** One write of the member. It takes effect at most once. */
 export interface Operation extends Optional<{
   key: string
+  approvalId: string
   transaction: string
   block: number
   result: Result
   problem: Problem
 }> {
   readonly id: string
-  readonly kind: Kind | 'unreadable'
+  readonly kind: Kind | 'vote' | 'unreadable'
   readonly outcome: 'committed' | 'never' | 'unknown'
   readonly state: State
   readonly text: string

@@ -13,7 +13,7 @@ export {
   printBalances,
   printPayments,
 } from './money.ts'
-export { approveOperation, declineOperation, printOperations } from './operations.ts'
+export { approveOperation, declineOperation, printOperations, resetRule } from './operations.ts'
 export { payList } from './pay-list.ts'
 export { warnOfEarlierRuns } from './perform.ts'
 export {

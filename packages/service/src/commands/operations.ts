@@ -2,10 +2,12 @@
  * The commands that list operations, and decide those that await a second person.
  * @module
  */
+import { randomUUID } from 'node:crypto'
 import { EXIT_OK } from '@bcos-ts/shell'
 import type { Operation, Page, State } from '../api/types.ts'
 import { fail } from '../errors.ts'
-import { type Desk, readPages, show, showList, timeText } from './desk.ts'
+import { type Actor, LOCAL_ACTOR } from '../host.ts'
+import { type Desk, readPages, safe, show, showList, timeText } from './desk.ts'
 import { follow, progressOf, reportUnsuccessful } from './perform.ts'
 
 const STATES: Readonly<Record<State, string>> = {
@@ -55,7 +57,7 @@ export async function printOperations(desk: Desk, all: boolean, limit: number): 
 async function unfinishedNamed(desk: Desk, number: string): Promise<Operation> {
   const digits = number.normalize('NFKC').replaceAll(/[ -]/g, '')
   const [found, other] = (await read(desk, true, Infinity)).items.filter((one) =>
-    [one.id, numberOf(one).replaceAll('-', '')].includes(digits),
+    [one.id, one.approvalId, numberOf(one).replaceAll('-', '')].includes(digits),
   )
   if (other !== undefined)
     fail('SERVICE_NOT_FOUND', 'two operations have this number; name the id that --json shows')
@@ -68,29 +70,72 @@ async function unfinishedNamed(desk: Desk, number: string): Promise<Operation> {
   )
 }
 
-export async function approveOperation(desk: Desk, number: string): Promise<number> {
+export async function approveOperation(
+  desk: Desk,
+  number: string,
+  knownActors?: readonly Actor[],
+): Promise<number> {
   const { client, group } = desk
-  const { id, state } = await unfinishedNamed(desk, number)
+  const { id, state, approvalId } = await unfinishedNamed(desk, number)
+  // A number approves only the first content of its operation.
+  const named = number === approvalId ? approvalId : id
   const operation = await follow(
     desk,
     (timing, isFirst) =>
       isFirst && state === 'awaitingApproval'
-        ? client.call('approveOperation', { group, id, ...timing }, { key: id })
+        ? client.call('approveOperation', { group, id: named, ...timing }, { key: id, knownActors })
         : client.call('getOperation', { group, id, ...timing }),
     progressOf(desk),
   )
+  if (operation.state === 'awaitingApproval' && !operation.approvedBy.includes(LOCAL_ACTOR.name))
+    fail(
+      'SERVICE_REFUSED',
+      safe(
+        `the request has changed, so nothing is approved. It is now: ${operation.text}. To approve that, run: bcos-ts operations approve ${operation.approvalId}`,
+      ),
+    )
   if (operation.state !== 'succeeded')
     return reportUnsuccessful(desk, operation, '"bcos-ts operations --all" shows the outcome.')
   show(desk, `${operation.text}: approved and done.`, operation)
   return EXIT_OK
 }
 
-export async function declineOperation(desk: Desk, number: string): Promise<void> {
+export async function declineOperation(desk: Desk, number: string): Promise<number> {
   const { id } = await unfinishedNamed(desk, number)
   const operation = await desk.client.call(
     'declineOperation',
     { group: desk.group, id },
     { key: id },
   )
+  if (operation.outcome === 'unknown')
+    return reportUnsuccessful(desk, operation, '"bcos-ts operations --all" shows the outcome.')
   show(desk, `${operation.text}: declined.`, operation)
+  return EXIT_OK
+}
+
+interface RuleReset {
+  /** Without them, the rule keeps its people. An empty list removes it. */
+  readonly people: readonly string[] | undefined
+  readonly knownActors: readonly Actor[] | undefined
+  readonly log: (details: Readonly<Record<string, unknown>>) => Promise<void>
+}
+
+/** Sets the rule again without a second person, with the present passwords and tokens of its people. */
+export async function resetRule(
+  desk: Desk,
+  { people, knownActors, log }: RuleReset,
+): Promise<void> {
+  const { client, group } = desk
+  const before = await client.call('getApprovalRule', { group })
+  if (before.people.length === 0 && people === undefined)
+    fail(
+      'SERVICE_NOT_FOUND',
+      'the group has no approval rule; name the people of a new one with --people',
+    )
+  const rule =
+    people?.length === 0 ? { people, limits: [] } : { ...before, people: people ?? before.people }
+  await log({ group, before: before.people, people: rule.people })
+  const options = { key: `reset-${randomUUID()}`, knownActors, isReset: true } as const
+  const operation = await client.call('setApprovalRule', { group, ...rule }, options)
+  show(desk, `${operation.text}: done.`, operation)
 }

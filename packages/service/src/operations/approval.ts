@@ -12,7 +12,7 @@ import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { MAIN } from '../store/keys.ts'
 import type { StoredRule } from '../store/settings.ts'
 import type { OperationStore } from './operation-store.ts'
-import { ACTIONS, type OnChainRequest, type OperationRecord } from './record.ts'
+import { ACTIONS, isKind, type OnChainRequest, type OperationRecord } from './record.ts'
 
 const DAY_MS = 86_400_000
 
@@ -76,8 +76,7 @@ export async function countedAgain(
   request: OnChainRequest,
 ): Promise<OperationRecord['counted']> {
   const { kind, terms, approvedBy, timeMs } = request
-  if (rule === undefined || kind === 'unreadable' || isExempt(rule, { kind, terms }))
-    return undefined
+  if (rule === undefined || !isKind(kind) || isExempt(rule, { kind, terms })) return undefined
   if (approvedBy.length > 0 || dayOf(timeMs) !== dayOf(group.nowMs())) return undefined
   if (ACTIONS[kind].approval !== 'byAmount') return undefined
   const asset = await names.asset(terms.asset ?? '').catch(unlessOutage)
@@ -90,7 +89,11 @@ export async function storedRuleOf(
   { group, names }: Scope,
   known: readonly Actor[],
 ): Promise<StoredRule> {
-  const all = [...known, LOCAL_ACTOR]
+  const all = [...known, LOCAL_ACTOR].map(({ name, credential, isPerson }) => ({
+    name,
+    credential,
+    isPerson,
+  }))
   const people = [...new Set(rule.people)].map(
     (name) =>
       all.find((one) => one.name === name) ??

@@ -5,6 +5,7 @@
 import type { Operation, PaymentBatch } from '../api/types.ts'
 import { fail, operationOf, problemOf, ServiceError } from '../errors.ts'
 import type { CheckedSubmission, Operations, Submission } from './operations.ts'
+import { bareKey } from './request-identity.ts'
 
 /** It starts none unless all are valid. While one outcome is unknown, it reports no failure of another. */
 export async function payMany(
@@ -15,9 +16,9 @@ export async function payMany(
   const keys = new Set<string>()
   const checked: CheckedSubmission[] = []
   for (const [at, { key, ...request }] of payments.entries()) {
-    if (keys.has(key))
+    if (keys.has(bareKey(key)))
       fail('SERVICE_INVALID_REQUEST', `payments.${at}: an earlier payment has the same key`)
-    keys.add(key)
+    keys.add(bareKey(key))
     const submission = { kind: 'pay', key, request, actor, isRetry } as const
     checked.push(await operations.check(submission).catch((error: unknown) => failAt(at, error)))
   }

@@ -11,8 +11,10 @@ import {
   createSecretKey,
   type KeyObject,
 } from 'node:crypto'
-import { systemRandom } from '@bcos-ts/common'
-import type { OnChainRequest, OperationRecord } from './record.ts'
+import { fromHex, systemRandom } from '@bcos-ts/common'
+import { z } from 'zod'
+import { Result, Terms } from '../api/schemas.ts'
+import { type Ending, isKind, type OnChainRequest, type RecordBase } from './record.ts'
 
 const [FINGERPRINT_BYTES, ID_BYTES, ROUND_BYTES, IV_BYTES, TAG_BYTES] = [4, 16, 4, 12, 16]
 const HEAD_BYTES = FINGERPRINT_BYTES + ID_BYTES + ROUND_BYTES
@@ -22,20 +24,38 @@ const AMOUNT_LENGTH = 24
 const MARK = /"operation":"([\w-]{70,})"\}$/
 const MARK_LENGTH_MAX = 32_768
 
+/** A thief of the secret can have written anything, and no list may fail on it. */
+const FACTS = z.object({
+  key: z.string(),
+  digest: z.string(),
+  kind: z.string().refine(isKind),
+  terms: Terms,
+  requestedBy: z.string(),
+  approvedBy: z.array(z.string()),
+  timeMs: z.int().min(0).max(8e15),
+  result: Result.optional(),
+  endsAs: z.enum(['declined', 'refused']).optional(),
+})
+
 /** What the mark of a transaction says. */
 export interface Mark {
   /** Of the secret that has made it. */
   readonly fingerprint: string
+  /** Whether the service has that secret. */
+  readonly hasSecret: boolean
   readonly id: string
   readonly round: number
   /** `undefined` if none of the keys opens them. */
-  readonly request: OnChainRequest | undefined
+  readonly request?: OnChainRequest
+  /** For a cancellation. */
+  readonly endsAs?: Ending['as'] | undefined
 }
 
 export class Marks {
   readonly fingerprint: string
   readonly #secret: KeyObject
   readonly #publicCipherKey: Buffer
+  #former: readonly Marks[] = []
 
   constructor(secret: Uint8Array) {
     this.#secret = createSecretKey(secret)
@@ -43,12 +63,22 @@ export class Marks {
     this.#publicCipherKey = this.#cipherKey(new Uint8Array())
   }
 
+  /** The secrets from before a new root key, in hexadecimal digits. A thief may have them, so they only find earlier operations. */
+  setFormerSecrets(secrets: readonly string[]): void {
+    this.#former = secrets.map((secret) => new Marks(fromHex(secret)))
+  }
+
+  /** The ids of a key under the present secret and under each former one. */
+  idsOf(group: number, key: string): readonly string[] {
+    return [this, ...this.#former].map((one) => one.idOf(group, key))
+  }
+
   idOf(group: number, key: string): string {
     return this.#derive(`id ${group} ${key}`).toString('hex', 0, ID_BYTES)
   }
 
   /** All transactions of an operation have it, until the chain shows that it is used. So at most one of them is executed. */
-  nonceOf({ id, round, taken }: OperationRecord): bigint {
+  nonceOf({ id, round, taken }: RecordBase): bigint {
     return BigInt(
       `0x${this.#derive(`nonce ${id} ${round} ${taken?.count ?? 0}`).toString('hex', 0, 31)}`,
     )
@@ -59,7 +89,7 @@ export class Marks {
    * amount also needs its viewing key, so it is closed to a thief once that is replaced.
    */
   write(
-    record: OperationRecord,
+    record: RecordBase & { readonly ending?: Ending | undefined },
     {
       viewingKey,
       description,
@@ -73,8 +103,8 @@ export class Marks {
       viewingKey === undefined
         ? ''
         : ' '.repeat(Math.max(0, AMOUNT_LENGTH - (terms.amount?.length ?? 0)))
-    const text =
-      JSON.stringify([key, digest, kind, terms, requestedBy, approvedBy, timeMs, result]) + padding
+    const facts = [key, digest, kind, terms, requestedBy, approvedBy, timeMs, result]
+    const text = JSON.stringify(record.ending ? [...facts, record.ending.as] : facts) + padding
     const head = Buffer.from(
       this.fingerprint + record.id + record.round.toString(16).padStart(2 * ROUND_BYTES, '0'),
       'hex',
@@ -102,14 +132,17 @@ export class Marks {
       MARK.exec(Buffer.from(extraData.subarray(-MARK_LENGTH_MAX)).toString('latin1')) ?? []
     if (text === undefined) return undefined
     const bytes = Buffer.from(text, 'base64url')
-    let request = opened(bytes, this.#publicCipherKey)
-    if (request === undefined)
-      for (const key of viewingKeys()) request ??= opened(bytes, this.#cipherKey(key))
+    const fingerprint = bytes.toString('hex', 0, FINGERPRINT_BYTES)
+    const maker = this.#former.find((one) => one.fingerprint === fingerprint) ?? this
+    let content = opened(bytes, maker.#publicCipherKey)
+    if (content === undefined)
+      for (const key of viewingKeys()) content ??= opened(bytes, maker.#cipherKey(key))
     return {
-      fingerprint: bytes.toString('hex', 0, FINGERPRINT_BYTES),
+      fingerprint,
+      hasSecret: fingerprint === maker.fingerprint,
       id: bytes.toString('hex', FINGERPRINT_BYTES, FINGERPRINT_BYTES + ID_BYTES),
       round: bytes.readUInt32BE(HEAD_BYTES - ROUND_BYTES),
-      request,
+      ...content,
     }
   }
 
@@ -122,7 +155,7 @@ export class Marks {
   }
 }
 
-function opened(bytes: Buffer, cipherKey: Buffer): OnChainRequest | undefined {
+function opened(bytes: Buffer, cipherKey: Buffer): Pick<Mark, 'request' | 'endsAs'> | undefined {
   const start = HEAD_BYTES + IV_BYTES
   try {
     const cipher = createDecipheriv(CIPHER, cipherKey, bytes.subarray(HEAD_BYTES, start))
@@ -131,8 +164,9 @@ function opened(bytes: Buffer, cipherKey: Buffer): OnChainRequest | undefined {
       cipher.update(bytes.subarray(start, -TAG_BYTES)),
       cipher.final(),
     ]).toString()
-    const [key, digest, kind, terms, requestedBy, approvedBy, timeMs, result] = JSON.parse(text)
-    return {
+    const [key, digest, kind, terms, requestedBy, approvedBy, timeMs, result, endsAs] =
+      JSON.parse(text)
+    const request = {
       key,
       digest,
       kind,
@@ -142,6 +176,7 @@ function opened(bytes: Buffer, cipherKey: Buffer): OnChainRequest | undefined {
       timeMs,
       result: result ?? undefined,
     }
+    return FACTS.safeParse({ ...request, endsAs }).success ? { request, endsAs } : undefined
   } catch {
     // The key is another one.
     return undefined

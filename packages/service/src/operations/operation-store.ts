@@ -11,6 +11,9 @@ import { below, type Change, type Journal, type KeyRange, padded } from '../stor
 import { IdFilter } from './id-filter.ts'
 import { isFinished, type OperationRecord } from './record.ts'
 
+/** The block limit of a transaction is at most this far above the scanned height. */
+export const BLOCKS_AHEAD = 500
+
 /** Where a transaction is in the chain. */
 export interface Position {
   readonly hash: string
@@ -31,6 +34,7 @@ export class OperationStore {
   readonly #counts = new Map<string, number>()
   readonly #waiters = new Map<string, Set<Listener>>()
   #endedMs = 0
+  #hasOwnBlock = false
 
   private constructor(journal: Journal, group: number, clock: Clock) {
     this.#journal = journal
@@ -83,9 +87,7 @@ export class OperationStore {
     const before = this.get(id)
     const isOver = isFinished(record)
     const kept = payload?.arguments && { arguments: payload.arguments }
-    const stored = isOver
-      ? { ...record, raw: undefined, signers: undefined, rule: undefined, payload: kept }
-      : record
+    const stored = isOver ? { ...record, rule: undefined, payload: kept } : record
     const changes: Change[] = [
       ...this.#listed(record, before),
       [`list/${this.#place(record)}`, JSON.stringify(stored)],
@@ -96,7 +98,7 @@ export class OperationStore {
       changes.push([`transaction/${this.#inChain(position)}`, position.hash])
     if (isOver)
       changes.push(
-        ...(position === undefined
+        ...(position === undefined || record.block === undefined
           ? this.#ended(id)
           : [[`committed/${this.#inChain(position)}`, id] as const]),
       )
@@ -116,6 +118,27 @@ export class OperationStore {
   noteProblem(id: string, problem: OperationRecord['problem']): void {
     const record = this.#unfinished.get(id)
     if (record !== undefined) this.#unfinished.set(id, { ...record, problem })
+  }
+
+  /** Whether the disk has the present record of this operation. */
+  isDurable(record: OperationRecord): boolean {
+    return !this.#journal.isPending(`list/${this.#place(record)}`)
+  }
+
+  /** Whether bytes can still reach a block that were signed before this journal was lost or copied. */
+  mayLackSignedBytes(height: number): boolean {
+    const { copyId } = this.#journal
+    if (copyId === undefined) return false
+    const first = Number(this.counter(`firstBlock/${copyId}`))
+    return first === 0 || height <= first + BLOCKS_AHEAD
+  }
+
+  /** Takes the block of bytes that this process has signed. All bytes that the journal lacks were signed before that block. */
+  noteOwnBlock(block: number): void {
+    const { copyId } = this.#journal
+    if (copyId === undefined || this.#hasOwnBlock) return
+    this.#hasOwnBlock = true
+    if (this.counter(`firstBlock/${copyId}`) === 0n) this.setCounter(`firstBlock/${copyId}`, block)
   }
 
   /** Resolves when all that was saved is durable. */

@@ -2,31 +2,27 @@
  * The entrance for all writes in one group: idempotency keys, the second person, and the wait for an outcome.
  * @module
  */
-import { hash } from 'node:crypto'
 import { messageOf, recordOf, sleep, type Timers } from '@bcos-ts/common'
 import type { Kind, Operation, Page, Requests } from '../api/types.ts'
 import type { Payload } from '../business/action.ts'
+import type { Vote } from '../call.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
-import {
-  allowanceFor,
-  hasTwoPeople,
-  isListed,
-  renewedPeople,
-  shownRule,
-  storedRuleOf,
-} from './approval.ts'
-import { ACTIONS, isFinished, type OperationRecord, shownOperation } from './record.ts'
+import { allowanceFor, renewedPeople, shownRule, storedRuleOf } from './approval.ts'
+import { approvalOf, assertMayDecide, type Decision, declined, lapsed } from './decisions.ts'
+import { KeyedQueue } from './keyed-queue.ts'
+import { ACTIONS, type Ending, isFinished, type OperationRecord, shownOperation } from './record.ts'
+import { bareKey, digestOf, spellingsOf } from './request-identity.ts'
 import { Runner } from './runner.ts'
 import { Scanner, type ScannerParts } from './scanner.ts'
 import { Slices } from './slices.ts'
+import { type OperationEvent, step } from './step.ts'
 
 const UNFINISHED_MAX = 10_000
 const [CATCH_UP_TRIES, CATCH_UP_MS] = [50, 100]
-/** A transaction also fails when the account has changed since its proof. The next preparation shows a lasting cause. */
-const REPEATS = 3
-const REPEATED: ReadonlySet<Kind> = new Set(['pay', 'makeOffer', 'acceptOffer'])
+/** How long after its request an approved vote can be cast. */
+const VOTE_MS = 86_400_000
 
 /** A write as its caller has sent it. */
 export interface Submission {
@@ -35,6 +31,7 @@ export interface Submission {
   readonly request: Requests[Kind]
   readonly actor: Actor
   readonly isRetry: boolean
+  readonly isReset?: true | undefined
   readonly upload?: { readonly file: string; readonly digest: string } | undefined
   readonly knownActors?: readonly Actor[] | undefined
 }
@@ -53,6 +50,7 @@ export class Operations {
   readonly #parts: ScannerParts & { readonly timers: Timers }
   readonly #runner: Runner
   readonly #slices = new Slices()
+  readonly #ruleChanges = new KeyedQueue()
 
   /** It continues the operations that were unfinished at the last stop. */
   constructor(parts: ScannerParts & { readonly timers: Timers }) {
@@ -76,11 +74,17 @@ export class Operations {
 
   /** It starts nothing. Throws `SERVICE_KEY_REUSED`, and the error of a wrong request. */
   async check(submission: Submission): Promise<CheckedSubmission> {
-    const { store, marks, scope } = this.#parts
-    const id = marks.idOf(scope.group.number, submission.key)
-    const digest = digestOf(submission)
+    const { store } = this.#parts
+    const { kind, key, request, upload } = submission
+    const digest = digestOf(kind, request, upload?.digest)
+    let id = this.idOf(key)
     const isNeeded = (): boolean => this.#isNeeded(store.get(id), digest, submission.isRetry)
-    if (isNeeded()) await this.scanner.height()
+    const height = isNeeded() ? this.scanner.height() : undefined
+    if (height instanceof Promise) {
+      await height
+      // The scan may have found the key in another spelling, or under a former secret.
+      id = this.idOf(key)
+    }
     const checked = isNeeded()
       ? await this.#resolve(submission).catch(async (error: unknown) => {
           // What the request needs may be gone because it has had its effect, before a restore.
@@ -88,11 +92,14 @@ export class Operations {
           if (isNeeded()) throw error
         })
       : undefined
-    const start = async (): Promise<void> => {
-      await this.#slices.enter()
+    const accept = async (): Promise<void> => {
       if (checked !== undefined && isNeeded())
         await this.#accept(submission, checked, { id, digest })
       else if (submission.isRetry) this.#runner.start(id)
+    }
+    const start = async (): Promise<void> => {
+      await this.#slices.enter()
+      await (kind === 'setApprovalRule' ? this.#ruleChanges.run('', 1, accept) : accept())
       await store.durable()
     }
     return { id, digest, start }
@@ -120,41 +127,74 @@ export class Operations {
     return shownOperation(record)
   }
 
-  /** A repeated decision changes nothing. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
-  async decide(id: string, actor: Actor, isApproved: boolean): Promise<void> {
-    await this.#readChain()
-    const [record, { rule }] = [this.#get(id), this]
-    const { signers = [], approvedBy, requestedBy } = record
-    if (isApproved ? approvedBy.includes(actor.name) : record.state === 'declined')
-      return this.#parts.store.durable()
-    if (record.state !== 'awaitingApproval')
-      throw new ServiceError(
-        'SERVICE_REFUSED',
-        `the operation does not wait for approval; it is ${record.state}`,
-        shownOperation(record),
-      )
-    const isOwn = actor.name === requestedBy
-    if (isApproved && isOwn)
-      fail('SERVICE_FORBIDDEN', 'another person must approve what you have requested')
-    if (!isOwn && !(actor.isPerson && (rule === undefined || isListed(rule, actor))))
-      fail(
-        'SERVICE_FORBIDDEN',
-        `only these users decide, with the password that they had when the rule was set: ${rule?.people.flatMap(({ name, isPerson }) => (isPerson ? [name] : [])).join(', ')}`,
-      )
-    if (!isApproved)
-      return this.#parts.store.save({
-        ...record,
-        state: 'declined',
-        problem: problemOf(new ServiceError('SERVICE_REFUSED', `${actor.name} has declined it`)),
-      })
-    const next = {
-      ...record,
-      signers: [...signers, actor],
-      approvedBy: [...approvedBy, actor.name],
+  /** A repeated approval changes nothing. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
+  async approve(id: string, decision: Decision, version: string | undefined): Promise<void> {
+    const height = await this.#readChain()
+    return this.#inTurn(id, (record) => {
+      const { name } = decision.actor
+      if (record.state !== 'awaitingApproval')
+        return this.#repeatDecision(record, record.approvedBy.includes(name))
+      const approval = approvalOf(record, this.rule, decision, version)
+      const ending = lapsed(record, decision.knownActors)
+      return ending === undefined ? this.#apply(id, approval) : this.#end(record, ending, height)
+    })
+  }
+
+  /** A repeated refusal changes nothing. Throws as {@link approve} does. */
+  async decline(id: string, actor: Actor): Promise<void> {
+    const height = await this.#readChain()
+    return this.#inTurn(id, (record) => {
+      if (record.state !== 'awaitingApproval')
+        return this.#repeatDecision(record, (record.ending?.as ?? record.state) === 'declined')
+      if (actor.name !== record.requestedBy) assertMayDecide(this.rule, actor)
+      return this.#end(record, declined(`${actor.name} has declined it`), height)
+    })
+  }
+
+  /** Declines the waiting requests of the users and tokens that have lost their rights. */
+  async endLapsed(knownActors: readonly Actor[] | undefined): Promise<void> {
+    const endingOf = (record: OperationRecord) =>
+      record.state === 'awaitingApproval' ? lapsed(record, knownActors) : undefined
+    const found = knownActors === undefined ? [] : this.#parts.store.unfinished().filter(endingOf)
+    if (found.length === 0) return
+    const height = await this.#readChain()
+    const end = async (record: OperationRecord): Promise<void> => {
+      const ending = endingOf(record)
+      if (ending !== undefined) await this.#end(record, ending, height)
     }
-    return rule === undefined || hasTwoPeople(rule, next.signers)
-      ? this.#begin(next)
-      : this.#parts.store.save(next)
+    await Promise.all(found.map(({ id }) => this.#inTurn(id, end)))
+  }
+
+  /** The operation by which two people allow a vote of the member. It is requested unless it waits, or was approved lately. */
+  async requestVote({ digest, text }: Vote, actor: Actor): Promise<Operation> {
+    const { store, marks, scope } = this.#parts
+    const [group, timeMs] = [scope.group.number, scope.group.nowMs()]
+    for (let count = 0; ; count++) {
+      // No idempotency key has a blank.
+      const id = marks.idOf(group, `vote ${digest} ${actor.name} ${actor.credential} ${count}`)
+      const known = store.get(id)
+      if (known?.state === 'succeeded' && timeMs - known.timeMs > VOTE_MS) continue
+      this.#assertRoomFor(actor)
+      const operation = {
+        id,
+        group,
+        key: '',
+        digest,
+        kind: 'vote',
+        terms: { vote: text },
+        timeMs,
+      } as const
+      await this.#apply(id, { type: 'requested', operation, actor, needsApproval: true })
+      return this.outcome(id, 0)
+    }
+  }
+
+  /** The id of the operation that a key has, or would get. */
+  idOf(key: string): string {
+    const { store, marks, scope } = this.#parts
+    const group = scope.group.number
+    const ids = spellingsOf(key).flatMap((one) => marks.idsOf(group, one))
+    return ids.find((id) => store.get(id) !== undefined) ?? marks.idOf(group, bareKey(key))
   }
 
   async list({
@@ -168,7 +208,7 @@ export class Operations {
     readonly key?: string | undefined
     readonly unfinished?: boolean | undefined
   }): Promise<Page<Operation>> {
-    const { store, marks, scope } = this.#parts
+    const { store } = this.#parts
     const gaps = await Promise.resolve(this.scanner.height()).then(
       () => undefined,
       (error: unknown) => (key === undefined ? [problemOf(error).message] : Promise.reject(error)),
@@ -176,7 +216,7 @@ export class Operations {
     await store.durable()
     if (key !== undefined)
       return {
-        items: [store.get(marks.idOf(scope.group.number, key)) ?? []].flat().map(shownOperation),
+        items: [store.get(this.idOf(key)) ?? []].flat().map(shownOperation),
       }
     const found: (readonly [string, OperationRecord])[] = []
     if (unfinished === true) {
@@ -203,12 +243,33 @@ export class Operations {
     }
   }
 
-  /** After a restore, the chain can have a payment that still waits for approval in the journal. */
-  async #readChain(): Promise<void> {
+  /** After a restore, the chain can have a payment that still waits for approval in the journal. Resolves with the height. */
+  async #readChain(): Promise<number> {
     for (let tries = 1; !(await this.scanner.catchUp()); tries++) {
       if (tries === CATCH_UP_TRIES) fail('SERVICE_UNAVAILABLE', 'the index lacks the latest block')
       await sleep(this.#parts.timers, CATCH_UP_MS)
     }
+    return this.scanner.height()
+  }
+
+  /** A change of the rule waits for its backup. Meanwhile, no other change is decided. */
+  #inTurn(id: string, decide: (record: OperationRecord) => Promise<void>): Promise<void> {
+    const run = () => decide(this.#get(id))
+    return this.#get(id).kind === 'setApprovalRule' ? this.#ruleChanges.run('', 1, run) : run()
+  }
+
+  #repeatDecision(record: OperationRecord, isSame: boolean): Promise<void> {
+    if (isSame) return this.#parts.store.durable()
+    throw new ServiceError(
+      'SERVICE_REFUSED',
+      `the operation does not wait for approval; it is ${record.ending?.as ?? record.state}`,
+      shownOperation(record),
+    )
+  }
+
+  #end(basis: OperationRecord, ending: Ending, height: number): Promise<void> {
+    const mayBeSigned = this.#parts.store.mayLackSignedBytes(height)
+    return this.#apply(basis.id, { type: 'ended', basis, ending, mayBeSigned })
   }
 
   #get(id: string): OperationRecord {
@@ -228,7 +289,13 @@ export class Operations {
     )
   }
 
-  async #resolve({ kind, request, upload, knownActors = [] }: Submission): Promise<Resolved> {
+  async #resolve({
+    kind,
+    request,
+    upload,
+    knownActors = [],
+    isReset,
+  }: Submission): Promise<Resolved> {
     const { scope } = this.#parts
     const { account, reference, arguments: values, artifact } = recordOf(request)
     const checked = await ACTIONS[kind].check(request, scope)
@@ -238,7 +305,7 @@ export class Operations {
         checked.account ??
         scope.group.accountNamed(typeof account === 'string' ? account : undefined),
       ...checked,
-      ...(rule && { rule: shownRule(rule), renewed: renewedPeople(this.rule, rule) }),
+      ...(rule && { rule: shownRule(rule), renewed: renewedPeople(this.rule, rule), isReset }),
       ...(typeof reference === 'string' && { reference }),
     }
     const payload: Payload = {
@@ -254,91 +321,60 @@ export class Operations {
     }
   }
 
-  #accept(
-    { kind, key, actor }: Submission,
-    { asset, terms, payload, rule: newRule }: Resolved,
-    { id, digest }: Pick<OperationRecord, 'id' | 'digest'>,
-  ): Promise<void> {
-    const [{ store, scope }, { rule }] = [this.#parts, this]
-    if (store.unfinishedOf(actor.name) >= UNFINISHED_MAX)
+  #assertRoomFor({ name }: Actor): void {
+    if (this.#parts.store.unfinishedOf(name) >= UNFINISHED_MAX)
       fail('SERVICE_BUSY', `a caller can have ${UNFINISHED_MAX} unfinished operations`)
-    const before = store.get(id)
-    const round = (before?.round ?? 0) + (before?.state === 'failed' ? 1 : 0)
-    const timeMs = scope.group.nowMs()
-    const allowance = allowanceFor(rule, store, { kind, terms, asset, timeMs })
-    // With every member, all copies have one hidden class. On Node.js 20, a copy that adds one gets its own.
-    const record: Required<OperationRecord> = {
-      terms,
-      payload,
-      rule: newRule,
-      id,
-      key,
-      digest,
-      kind,
-      group: scope.group.number,
-      state: 'awaitingApproval',
-      round,
-      lastRound: round + (REPEATED.has(kind) ? REPEATS : 0),
-      taken: before?.state === 'failed' ? undefined : before?.taken,
-      requestedBy: actor.name,
-      approvedBy: [],
-      timeMs,
-      counted: allowance?.counted,
-      signers: undefined,
-      raw: undefined,
-      validUntilMs: undefined,
-      transaction: undefined,
-      block: undefined,
-      result: undefined,
-      problem: undefined,
-    }
-    return allowance === undefined
-      ? store.save({ ...record, signers: [actor] })
-      : this.#begin(record)
   }
 
-  #begin(record: OperationRecord): Promise<void> {
-    if (record.rule !== undefined) return this.#changeRule(record, record.rule)
-    const saved = this.#parts.store.save({ ...record, state: 'preparing', signers: undefined })
-    this.#runner.start(record.id)
-    return saved
+  #accept(
+    { kind, key, actor, isReset }: Submission,
+    { asset, terms, payload, rule }: Resolved,
+    { id, digest }: Pick<OperationRecord, 'id' | 'digest'>,
+  ): Promise<void> {
+    const { store, scope } = this.#parts
+    this.#assertRoomFor(actor)
+    const [group, timeMs] = [scope.group.number, scope.group.nowMs()]
+    const allowance =
+      isReset && rule !== undefined
+        ? {}
+        : allowanceFor(this.rule, store, { kind, terms, asset, timeMs })
+    const counted = allowance?.counted
+    const operation = { id, group, key, digest, kind, terms, payload, rule, timeMs, counted }
+    return this.#apply(id, {
+      type: 'requested',
+      operation,
+      actor,
+      needsApproval: allowance === undefined,
+    })
+  }
+
+  /** Without a change of the rule, the new record is visible when this returns. */
+  async #apply(id: string, event: OperationEvent): Promise<void> {
+    const { store } = this.#parts
+    const { record, effects = [] } = step(store.get(id), event) ?? {}
+    if (record === undefined) return
+    if (effects.includes('setRule')) await this.#changeRule(record)
+    const saved = store.save(record)
+    if (effects.includes('prepare')) this.#runner.start(id)
+    await saved
   }
 
   /** A change succeeds only when the backup has it, because a recovery would otherwise undo it unnoticed. */
-  async #changeRule(record: OperationRecord, rule: StoredRule): Promise<void> {
-    const [{ store, settings, scope }, before] = [this.#parts, this.rule]
+  async #changeRule(record: OperationRecord): Promise<void> {
+    const [{ settings, scope }, before] = [this.#parts, this.rule]
     const saveRule = (next: StoredRule | undefined): void => {
       const { [record.group]: _, ...others } = settings.content.approvalRules
       settings.change({
         approvalRules: next?.people.length ? { ...others, [record.group]: next } : others,
       })
     }
-    saveRule(rule)
-    const stored = this.rule
+    saveRule(record.rule)
     await scope.group.keys.backUp().catch((error: unknown) => {
-      if (this.rule === stored) saveRule(before)
+      saveRule(before)
       fail(
         'SERVICE_UNAVAILABLE',
         `the rule is unchanged, because its backup has failed: ${messageOf(error)}`,
       )
     })
-    await store.save({ ...record, state: 'succeeded' })
   }
-}
-
-const bareAmount = (text: string): string =>
-  (text.includes('.') ? text.replace(/\.?0*$/, '') : text).replace(/^0+(?=\d)/, '')
-
-const sorted = (_: string, value: unknown): unknown =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-    : value
-
-/** Neither the order of the members of an object counts, nor the zeros around an amount. */
-function digestOf({ kind, request: given, upload }: Submission): string {
-  const request = 'amount' in given ? { ...given, amount: bareAmount(given.amount) } : given
-  return hash('sha256', JSON.stringify([kind, request, upload?.digest], sorted), 'base64url').slice(
-    0,
-    20,
-  )
 }

@@ -9,16 +9,32 @@
  */
 import { Buffer } from 'node:buffer'
 import { randomInt } from 'node:crypto'
-import { isBcosError, messageOf, sleep, type Timers, to0x } from '@bcos-ts/common'
+import {
+  assert,
+  EMPTY_BYTES,
+  isBcosError,
+  messageOf,
+  sleep,
+  type Timers,
+  to0x,
+} from '@bcos-ts/common'
 import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
 import type { Plan } from '../business/action.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
 import { KeyedQueue } from './keyed-queue.ts'
-import { ACTIONS, type OperationRecord } from './record.ts'
+import { BLOCKS_AHEAD } from './operation-store.ts'
+import {
+  ACTIONS,
+  type Ending,
+  isKind,
+  type OperationRecord,
+  type PreparingRecord,
+  type SentRecord,
+} from './record.ts'
 import type { Scanner, ScannerParts } from './scanner.ts'
+import { type OperationEvent, type SignedBytes, step, type Transition } from './step.ts'
 
-const BLOCKS_AHEAD = 500
 const GAS = 300_000_000n
 /** Public payments do not depend on each other. All else of an account goes one by one, because a proof needs the last balance. */
 const PAYMENTS_AT_ONCE = 2000
@@ -36,6 +52,8 @@ interface Progress {
   /** Whether this process has just signed the bytes, so that no node has them. */
   isUnsent: boolean
   isRefused: boolean
+  /** Whether bytes that are no longer sent can still reach a block. */
+  hasLeftBytes: boolean
 }
 
 export class Runner {
@@ -52,7 +70,13 @@ export class Runner {
   start(id: string): void {
     const known = this.#running.get(id)
     if (known !== undefined) return void Object.assign(known, { tries: 0, replacements: 0 })
-    const progress = { tries: 0, replacements: 0, isUnsent: false, isRefused: false }
+    const progress = {
+      tries: 0,
+      replacements: 0,
+      isUnsent: false,
+      isRefused: false,
+      hasLeftBytes: false,
+    }
     this.#running.set(id, progress)
     void this.#run(id, progress)
   }
@@ -61,7 +85,7 @@ export class Runner {
     this.#isStopped = true
   }
 
-  #current(id: string): OperationRecord | undefined {
+  #current(id: string): PreparingRecord | SentRecord | undefined {
     const record = this.#isStopped ? undefined : this.#parts.store.getUnfinished(id)
     return record?.state === 'preparing' || record?.state === 'sent' ? record : undefined
   }
@@ -96,34 +120,55 @@ export class Runner {
     this.#running.delete(id)
   }
 
-  async #prepare(record: OperationRecord, progress: Progress): Promise<void> {
-    const { scope, scanner, store } = this.#parts
-    const { kind, terms, payload = {}, round } = record
-    let next: OperationRecord
+  /** The scanner can settle an operation while this class waits, and then the event changes nothing. */
+  async #apply(
+    event: OperationEvent & { readonly basis: OperationRecord },
+  ): Promise<Transition | undefined> {
+    const next = step(this.#current(event.basis.id), event)
+    if (next !== undefined) await this.#parts.store.save(next.record)
+    return next
+  }
+
+  async #prepare(basis: PreparingRecord, progress: Progress): Promise<void> {
+    const { scope, scanner } = this.#parts
+    const { kind, terms, payload = {}, round, ending } = basis
+    let event
     try {
-      if (kind === 'unreadable') fail('SERVICE_REFUSED', 'the request is not known')
+      if (!isKind(kind)) fail('SERVICE_REFUSED', 'the request is not known')
       const account = await scope.group.writer(terms.account ?? '')
       const address = `0x${account.address}`
       scanner.addSender(address)
-      const plan = await ACTIONS[kind].plan({ terms, payload, account, round, ...scope })
-      next =
+      const plan =
+        ending === undefined
+          ? await ACTIONS[kind].plan({ terms, payload, account, round, ...scope })
+          : this.#cancellation(account)
+      event =
         plan === undefined
-          ? { ...record, state: 'succeeded', result: { address } }
-          : await this.#sign(record, plan, plan.signer ?? account)
+          ? ({ type: 'doneWithoutTransaction', basis, result: { address } } as const)
+          : ({
+              type: 'signed',
+              basis,
+              bytes: await this.#sign(basis, plan, plan.signer ?? account),
+            } as const)
     } catch (error) {
-      if (!(await this.#isFinal(error, progress))) throw error
-      return this.#refuse(record, error)
+      // An outage must not end a cancellation, because the bytes that it excludes would stay valid.
+      const mustWait = ending !== undefined && problemOf(error).code === 'SERVICE_UNAVAILABLE'
+      if (mustWait || !(await this.#isFinal(error, progress))) throw error
+      return this.#refuse(basis, error, progress)
     }
-    if (!this.#isUnchanged(record)) return undefined
-    Object.assign(progress, { isUnsent: true, isRefused: false })
-    return store.save({ ...next, problem: undefined })
+    const next = await this.#apply(event)
+    if (next?.effects.includes('send'))
+      Object.assign(progress, { isUnsent: true, isRefused: false })
+    return undefined
   }
 
-  async #sign(
-    record: OperationRecord,
-    plan: Plan,
-    signer: SigningAccount,
-  ): Promise<OperationRecord> {
+  /** An empty transaction of the account to itself. Its mark may have a hidden amount. */
+  #cancellation({ address }: SigningAccount): Plan {
+    const viewingKey = [...this.#parts.scope.group.keys.viewingKeys().values()].at(-1)
+    return { to: address, data: EMPTY_BYTES, viewingKey }
+  }
+
+  async #sign(record: PreparingRecord, plan: Plan, signer: SigningAccount): Promise<SignedBytes> {
     const { scope, scanner, marks } = this.#parts
     const height = await scanner.height()
     const taken = height > (record.taken?.lastBlock ?? Infinity) ? undefined : record.taken
@@ -144,7 +189,7 @@ export class Runner {
       data: plan.data,
       extraData: marks.write(next, plan),
     })
-    return withBytes(next, signed)
+    return bytesOf(signed, next)
   }
 
   /** Whether a failed preparation ends the operation. The cause can be its own earlier transaction, so the chain is read first. */
@@ -168,56 +213,53 @@ export class Runner {
     return !mayPass || ++progress.tries >= TRIES_MAX
   }
 
-  /** The scanner can settle an operation while this class waits. */
-  #isUnchanged({ id, state, round, digest, raw }: OperationRecord): boolean {
-    const present = this.#current(id)
-    return (
-      present?.state === state &&
-      present.round === round &&
-      present.digest === digest &&
-      present.raw === raw
-    )
-  }
-
-  async #deliver(record: OperationRecord, progress: Progress): Promise<void> {
+  async #deliver(record: SentRecord, progress: Progress): Promise<void> {
     const { scope, scanner, store } = this.#parts
-    if (scope.group.nowMs() > (record.validUntilMs ?? Infinity)) return this.#prepareAgain(record)
+    if (scope.group.nowMs() > (record.validUntilMs ?? Infinity))
+      return this.#prepareAgain(record, progress)
     const [{ client }, { isUnsent }, raw] = [
       scope.group,
       progress,
-      Buffer.from(record.raw ?? '', 'base64'),
+      Buffer.from(record.raw, 'base64'),
     ]
     progress.isUnsent = false
+    if (!isUnsent) await store.durable()
+    if (this.#current(record.id)?.raw !== record.raw) return undefined
+    assert(store.isDurable(record), 'signed bytes are durable before they are sent')
     try {
-      if (!isUnsent) await store.durable()
-      await scanner.takeReceipt(
-        record,
-        await (isUnsent ? client.transactRaw(raw) : client.resend(raw)),
-      )
+      const receipt = await (isUnsent ? client.transactRaw(raw) : client.resend(raw))
+      if (isUnsent) store.noteOwnBlock(receipt.blockNumber)
+      await scanner.takeReceipt(record, receipt)
     } catch (error) {
-      if (isNeverCommitted(error)) return this.#afterNever(record, error, progress)
-      if (isBcosError(error, 'SDK_REQUEST_TOO_LONG') && isUnsent) return this.#refuse(record, error)
-      const isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
-      progress.isRefused = isRefused && progress.replacements >= REPLACEMENTS_MAX
-      if (isRefused) await scanner.scan()
-      if (isRefused && !progress.isRefused) await this.#replace(record, progress)
-      throw error
+      const isTooLong = isUnsent && isBcosError(error, 'SDK_REQUEST_TOO_LONG')
+      return isTooLong
+        ? this.#refuse(record, error, progress)
+        : this.#afterError(record, error, progress)
     }
     return undefined
   }
 
+  /** Throws the error again, unless it proves that no block will have the bytes. */
+  async #afterError(record: SentRecord, error: unknown, progress: Progress): Promise<void> {
+    if (isNeverCommitted(error)) return this.#afterNever(record, error, progress)
+    const isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
+    progress.isRefused = isRefused && progress.replacements >= REPLACEMENTS_MAX
+    if (isRefused) await this.#parts.scanner.scan()
+    if (isRefused && !progress.isRefused) await this.#replace(record, progress)
+    throw error
+  }
+
   /** The new transaction has the same nonce, so at most one of the two is executed. */
-  async #prepareAgain(record: OperationRecord): Promise<void> {
-    const { scanner, store } = this.#parts
-    await scanner.scan()
-    if (this.#isUnchanged(record))
-      await store.save({ ...record, state: 'preparing', raw: undefined, transaction: undefined })
+  async #prepareAgain(basis: SentRecord, progress: Progress): Promise<void> {
+    await this.#parts.scanner.scan()
+    progress.hasLeftBytes = true
+    await this.#apply({ type: 'expired', basis, taken: basis.taken })
   }
 
   /** The same nonce and block limit in other bytes. No group charges the price of gas in them. */
-  async #replace(record: OperationRecord, progress: Progress): Promise<void> {
+  async #replace(record: SentRecord, progress: Progress): Promise<void> {
     const { group } = this.#parts.scope
-    const old = new Transaction(Buffer.from(record.raw ?? '', 'base64'), group.suite)
+    const old = new Transaction(Buffer.from(record.raw, 'base64'), group.suite)
     const account: SigningAccount | undefined = await group.keys.accountAt(
       `0x${old.sender(group.suite)}`,
       group.suite,
@@ -237,8 +279,8 @@ export class Runner {
       extraData,
     })
     progress.replacements += 1
-    if (signed !== undefined && this.#isUnchanged(record))
-      await this.#parts.store.save(withBytes(record, signed))
+    if (signed !== undefined)
+      await this.#apply({ type: 'signed', basis: record, bytes: bytesOf(signed, record) })
   }
 
   async #afterNever(
@@ -246,7 +288,7 @@ export class Runner {
     error: NeverCommitted,
     progress: Progress,
   ): Promise<void> {
-    const { scanner, store, scope } = this.#parts
+    const { scanner, scope } = this.#parts
     const { never, usedBy } = error.details
     let { taken } = record
     if (usedBy !== undefined) {
@@ -259,29 +301,38 @@ export class Runner {
       }
     }
     await scanner.scan()
-    const next = { ...record, taken, raw: undefined, transaction: undefined }
-    if (!this.#isUnchanged(record)) return undefined
-    if (never === 'replaced' || progress.isRefused) return this.#refuse(record, error, next)
-    return store.save({ ...next, state: 'preparing' })
+    const next = await this.#apply({ type: 'expired', basis: record, taken })
+    if (next !== undefined && (never === 'replaced' || progress.isRefused))
+      await this.#apply({
+        type: 'ended',
+        basis: next.record,
+        ending: refusal(error),
+        mayBeSigned: false,
+      })
+    return undefined
   }
 
-  async #refuse(
-    record: OperationRecord,
-    cause: unknown,
-    next: OperationRecord = record,
-  ): Promise<void> {
-    const code = isBcosError(cause, 'SERVICE_NOT_READY') ? 'SERVICE_NOT_READY' : 'SERVICE_REFUSED'
-    const problem = problemOf(new ServiceError(code, messageOf(cause)))
-    if (this.#isUnchanged(record))
-      await this.#parts.store.save({ ...next, state: 'refused', transaction: undefined, problem })
+  async #refuse(basis: OperationRecord, cause: unknown, progress: Progress): Promise<void> {
+    const { scanner, store } = this.#parts
+    const mayBeSigned = progress.hasLeftBytes || store.mayLackSignedBytes(await scanner.height())
+    await this.#apply({ type: 'ended', basis, ending: refusal(cause), mayBeSigned })
   }
 }
 
-function withBytes(record: OperationRecord, { raw, hash }: Transaction): OperationRecord {
+function refusal(cause: unknown): Ending {
+  const code = isBcosError(cause, 'SERVICE_NOT_READY') ? 'SERVICE_NOT_READY' : 'SERVICE_REFUSED'
+  return { as: 'refused', problem: problemOf(new ServiceError(code, messageOf(cause))) }
+}
+
+function bytesOf(
+  { raw, hash }: Transaction,
+  { taken, result, validUntilMs }: Omit<SignedBytes, 'raw' | 'transaction'>,
+): SignedBytes {
   return {
-    ...record,
-    state: 'sent',
     raw: Buffer.from(raw).toString('base64'),
     transaction: to0x(hash),
+    taken,
+    result,
+    validUntilMs,
   }
 }

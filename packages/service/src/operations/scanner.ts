@@ -14,8 +14,16 @@ import type { Settings } from '../store/settings.ts'
 import { countedAgain } from './approval.ts'
 import type { Marks } from './marks.ts'
 import type { OperationStore } from './operation-store.ts'
-import { ACTIONS, type OnChainRequest, type OperationRecord } from './record.ts'
+import {
+  ACTIONS,
+  type Ending,
+  isKind,
+  type OnChainRequest,
+  type OperationRecord,
+  type RecordBase,
+} from './record.ts'
 import { Slices } from './slices.ts'
+import { type Outcome, step } from './step.ts'
 
 const FRESH_MS = 2000
 /** While the index lacks more blocks than this, nothing is signed. */
@@ -29,16 +37,35 @@ export interface ScannerParts {
   readonly settings: Settings
 }
 
-const failed = (reason: string) =>
-  ({
-    state: 'failed',
-    problem: problemOf(new ServiceError('SERVICE_FAILED', `the transaction has failed: ${reason}`)),
-  }) as const
+const failed = (reason: string): Outcome => ({
+  is: 'failure',
+  problem: problemOf(new ServiceError('SERVICE_FAILED', `the transaction has failed: ${reason}`)),
+})
+
+/** The chain does not have the reason. */
+const endedBefore = (as: Ending['as'] = 'refused'): Ending => ({
+  as,
+  problem: problemOf(
+    new ServiceError('SERVICE_REFUSED', `it was ${as} before the journal was restored`),
+  ),
+})
+
+const UNREADABLE: OnChainRequest = {
+  key: '',
+  digest: '',
+  kind: 'unreadable',
+  terms: {},
+  requestedBy: '',
+  approvedBy: [],
+  timeMs: 0,
+}
 
 export class Scanner {
   readonly #parts: ScannerParts
   readonly #receipts = new Slices()
-  #last: { readonly height: number; readonly atMs: number } | undefined
+  #last:
+    | { readonly height: number; readonly atMs: number; readonly senders: readonly string[] }
+    | undefined
   #running: Promise<number> | undefined
   #next: Promise<number> | undefined
 
@@ -52,14 +79,14 @@ export class Scanner {
     const { senders } = settings.content
     if (senders.includes(address)) return
     settings.change({ senders: [...senders, address] })
-    this.#last = undefined
   }
 
   /** The height of a scan that has ended within the last two seconds. Throws `SERVICE_UNAVAILABLE` and `SERVICE_DAMAGED`. */
   height(): Promise<number> | number {
     const last = this.#last
     const ageMs = this.#parts.scope.group.clock.nowMs() - (last?.atMs ?? -Infinity)
-    if (last === undefined || ageMs >= FRESH_MS) return this.scan()
+    if (last?.senders !== this.#parts.settings.content.senders || ageMs >= FRESH_MS)
+      return this.scan()
     // A stream of payments need not stop for the next scan. After its failure, the next caller scans and gets the cause.
     if (ageMs >= FRESH_MS / 2 && this.#running === undefined)
       this.scan().catch(() => (this.#last = undefined))
@@ -94,11 +121,10 @@ export class Scanner {
       : undefined
     if (mark === undefined || settings.content.lostSecrets.includes(mark.fingerprint))
       return undefined
-    if (mark.fingerprint !== marks.fingerprint)
-      fail(
-        'SERVICE_DAMAGED',
-        `keys/service.secret is not the secret that made transaction ${hash}. If that one is lost for good, add "${mark.fingerprint}" to lostSecrets in ${settings.file}, set the approval rule again, and repeat no earlier request`,
-      )
+    // The thief of a former account can have signed any mark with it.
+    if (!mark.hasSecret && settings.content.former?.senders.includes(transaction.from))
+      return undefined
+    if (!mark.hasSecret) this.#refuseSecret(mark.fingerprint, `transaction ${hash}`)
     const receipt =
       (await client.getTransactionReceipt(hash)) ??
       fail('SERVICE_UNAVAILABLE', `the node lacks the receipt of ${hash}`)
@@ -107,26 +133,11 @@ export class Scanner {
       request && (await countedAgain(settings.content.approvalRules[group], scope, request))
     const known = store.get(id)
     const isSame = known !== undefined && (request === undefined || request.digest === known.digest)
-    const unreadable: OnChainRequest = {
-      key: '',
-      digest: '',
-      kind: 'unreadable',
-      terms: {},
-      requestedBy: '',
-      approvedBy: [],
-      timeMs: 0,
-    }
+    const base = isSame ? known : { ...UNREADABLE, counted }
     await this.#settle(
-      {
-        ...(isSame ? known : unreadable),
-        ...request,
-        id,
-        group,
-        round,
-        counted: (isSame ? known.counted : undefined) ?? counted,
-        state: 'sent',
-      },
+      { ...base, ...request, id, group, round, counted: base.counted ?? counted },
       receipt,
+      mark.endsAs,
     )
     return id
   }
@@ -134,41 +145,38 @@ export class Scanner {
   /** Stores the outcome of a transaction that the service has sent. The receipts of a block arrive in a burst. */
   async takeReceipt(record: OperationRecord, receipt: TransactionReceipt): Promise<void> {
     await this.#receipts.enter()
-    await this.#settle(record, receipt)
+    await this.#settle(record, receipt, record.ending?.as)
   }
 
   /** The record may be older than the journal. */
-  async #settle(record: OperationRecord, receipt: TransactionReceipt): Promise<void> {
+  async #settle(
+    signed: RecordBase,
+    receipt: TransactionReceipt,
+    endsAs: Ending['as'] | undefined,
+  ): Promise<void> {
     const { store } = this.#parts
     const { transactionHash: hash, blockNumber: block, transactionIndex: index } = receipt
-    const outcome = await this.#outcomeOf(record, receipt)
-    const isAwaited = store.getUnfinished(record.id)?.transaction === hash
+    const outcome: Outcome =
+      receipt.to === receipt.from && receipt.input.length === 0
+        ? { is: 'cancellation', ending: endedBefore(endsAs) }
+        : await this.#outcomeOf(signed, receipt)
+    const isAwaited = store.getUnfinished(signed.id)?.transaction === hash
     if (!isAwaited && store.knows({ hash, block, index })) return store.durable()
-    const present = store.get(record.id)
-    const isLater =
-      present !== undefined && (present.state === 'succeeded' || present.round > record.round)
-    if (isLater && (outcome.state === 'failed' || present.state === 'succeeded')) return undefined
-    const isRepeated =
-      outcome.state === 'failed' &&
-      present?.state === 'sent' &&
-      record.round < (record.lastRound ?? 0)
-    const next = isRepeated
-      ? ({
-          ...record,
-          state: 'preparing',
-          round: record.round + 1,
-          taken: undefined,
-          raw: undefined,
-          transaction: undefined,
-        } as const)
-      : { ...record, ...outcome, transaction: hash, block }
-    return store.save(next, { hash, block, index })
+    // Only an operation that the runner drives already can return to its preparation.
+    const next = step(store.get(signed.id), {
+      type: 'committed',
+      signed,
+      outcome,
+      transaction: hash,
+      block,
+    })
+    return next && store.save(next.record, { hash, block, index })
   }
 
   async #outcomeOf(
-    { kind, terms, result }: OperationRecord,
+    { kind, terms, result }: RecordBase,
     receipt: TransactionReceipt,
-  ): Promise<Pick<OperationRecord, 'state' | 'result' | 'problem'>> {
+  ): Promise<Outcome> {
     const { scope } = this.#parts
     const to = bareHex(receipt.to)
     if (outcomeOf(to === ZERO_ADDRESS ? undefined : to, receipt) !== 'success') {
@@ -176,18 +184,37 @@ export class Scanner {
       return failed(nativeCode === null ? reason : `code ${nativeCode}`)
     }
     try {
-      const found =
-        kind === 'unreadable' ? undefined : await ACTIONS[kind].resultOf?.(receipt, terms, scope)
-      return { state: 'succeeded', result: found ?? result, problem: undefined }
+      const found = isKind(kind) ? await ACTIONS[kind].resultOf?.(receipt, terms, scope) : undefined
+      return { is: 'success', result: found ?? result }
     } catch (error) {
       if (isBcosError(error, 'SERVICE_FAILED')) return failed(messageOf(error))
       // The output does not fit the published ABI.
-      return { state: 'succeeded', result: unlessOutage(error), problem: undefined }
+      return { is: 'success', result: unlessOutage(error) }
     }
   }
 
+  #refuseSecret(fingerprint: string, what: string): never {
+    return fail(
+      'SERVICE_DAMAGED',
+      `keys/service.secret is not the secret that made ${what}. If that one is lost for good, add "${fingerprint}" to lostSecrets in ${this.#parts.settings.file}, set the approval rule again, and repeat no earlier request`,
+    )
+  }
+
+  /** With another secret, the journal would find none of its idempotency keys. */
+  #assertSameSecret(): void {
+    const { store, marks, settings } = this.#parts
+    const stored = store.counter('fingerprint')
+    const fingerprint = stored.toString(16).padStart(marks.fingerprint.length, '0')
+    if (
+      stored !== 0n &&
+      ![marks.fingerprint, ...settings.content.lostSecrets].includes(fingerprint)
+    )
+      this.#refuseSecret(fingerprint, 'the journal')
+  }
+
   async #scanAll(): Promise<number> {
-    const { scope, store, settings } = this.#parts
+    const { scope, store, settings, marks } = this.#parts
+    this.#assertSameSecret()
     const { client, keys, suite, clock } = scope.group
     for (const name of keys.accountNames())
       this.addSender(`0x${(await keys.account(name, suite)).address}`)
@@ -195,6 +222,12 @@ export class Scanner {
     const { indexedBlock: height, latestBlock } = await client.index.status()
     if (latestBlock - height > LAG_MAX)
       fail('SERVICE_UNAVAILABLE', `the index has reached block ${height} of ${latestBlock}`)
+    const takenOverAt = settings.content.former?.heights[scope.group.number] ?? 0
+    if (height < takenOverAt)
+      fail(
+        'SERVICE_UNAVAILABLE',
+        `the index has reached block ${height}, and former accounts have paid up to block ${takenOverAt}`,
+      )
     const starts = new Map<number, string[]>()
     for (const sender of senders) {
       const start = Number(store.counter(`scanned/${sender}`)) + 1
@@ -202,7 +235,9 @@ export class Scanner {
     }
     for (const [fromBlock, sender] of starts) await this.#scanRange(sender, fromBlock, height)
     if (senders !== settings.content.senders) return this.#scanAll()
-    this.#last = { height, atMs: clock.nowMs() }
+    const fingerprint = BigInt(`0x${marks.fingerprint}`)
+    if (store.counter('fingerprint') !== fingerprint) store.setCounter('fingerprint', fingerprint)
+    this.#last = { height, atMs: clock.nowMs(), senders }
     return height
   }
 

@@ -2,6 +2,8 @@
  * The durable records of the service, in LevelDB. Its lock lets one process at a time be the service of a folder.
  * @module
  */
+import { statSync } from 'node:fs'
+import { join } from 'node:path'
 import { messageOf, recordOf } from '@bcos-ts/common'
 import { ClassicLevel } from 'classic-level'
 import { ServiceError } from '../errors.ts'
@@ -31,11 +33,28 @@ export class Journal {
   readonly #onFailure: (error: Error) => void
   #waiting = new Map<string, string | undefined>()
   #writing = new Map<string, string | undefined>()
+  #copyId: string | undefined
   #last: Promise<void> = Promise.resolve()
 
   private constructor(db: ClassicLevel, onFailure: (error: Error) => void) {
     this.#db = db
     this.#onFailure = onFailure
+    // LevelDB never writes this file, so only a copy or a new journal changes these values.
+    const { ino, ctimeNs } = statSync(join(db.location, 'LOCK'), { bigint: true })
+    const id = `${ino}-${ctimeNs}`
+    this.#copyId = this.get('original') === id ? undefined : id
+  }
+
+  /** `undefined` for the first journal of a service. Any other one is new or a copy, and may lack what was signed before. */
+  get copyId(): string | undefined {
+    return this.#copyId
+  }
+
+  /** For a service that has never signed. */
+  markAsOriginal(): Promise<void> {
+    const id = this.#copyId
+    this.#copyId = undefined
+    return this.write(id === undefined ? [] : [['original', id]])
   }
 
   /** `undefined` while another service has it open. Throws `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`. */
@@ -63,6 +82,11 @@ export class Journal {
   get(key: string): string | undefined {
     if (this.#waiting.has(key)) return this.#waiting.get(key)
     return this.#writing.has(key) ? this.#writing.get(key) : this.#db.getSync(key)
+  }
+
+  /** Whether a change of this key is not durable yet. */
+  isPending(key: string): boolean {
+    return this.#waiting.has(key) || this.#writing.has(key)
   }
 
   /** Resolves when these and all earlier changes are durable. */

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { fromHex, isHex, messageOf, systemRandom, toHex } from '@bcos-ts/common'
+import { fromHex, messageOf, systemRandom, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { curveOf, generateAccountKey, openKeyFile, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
@@ -22,6 +22,7 @@ import { fail } from '../errors.ts'
 import type { ServiceInit } from '../host.ts'
 import { createDurably } from './files.ts'
 import { hsmSigner } from './hsm-signer.ts'
+import { parseSecret } from './settings.ts'
 
 /** The account that signs unless a request names another. */
 export const MAIN = 'main'
@@ -117,8 +118,9 @@ export class Keys {
   async secret(): Promise<Uint8Array> {
     const file = memberPath(this.#init.folder, 'serviceSecret')
     await this.#create(file, `${toHex(systemRandom.bytes(SECRET_BYTES))}\n`)
-    const text = (await readText(file)).trim()
-    return isHex(text, SECRET_BYTES) ? fromHex(text) : fail('SERVICE_DAMAGED', `${file} is damaged`)
+    return fromHex(
+      parseSecret(await readText(file)) ?? fail('SERVICE_DAMAGED', `${file} is damaged`),
+    )
   }
 
   /** Resolves when the backup has the present keys and settings. */

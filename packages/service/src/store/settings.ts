@@ -28,6 +28,15 @@ export interface Pin {
   readonly decimals?: number | undefined
 }
 
+/** The services that the member has had with earlier root keys. */
+export interface FormerService {
+  /** In hexadecimal digits. */
+  readonly secrets: readonly string[]
+  readonly senders: readonly string[]
+  /** For each group, a block at which those senders were retired. */
+  readonly heights: Readonly<Record<string, number>>
+}
+
 export interface SettingsContent {
   /** All accounts that have ever signed for the service. */
   readonly senders: readonly string[]
@@ -37,11 +46,17 @@ export interface SettingsContent {
   readonly approvalRules: Readonly<Record<string, StoredRule>>
   /** The fingerprints of secrets that are lost for good. */
   readonly lostSecrets: readonly string[]
+  /** Set until it is certain that no earlier folder of the member has idempotency keys or rules that this one lacks. */
+  readonly isNew?: true | undefined
+  /** What was taken over after a new root key. */
+  readonly former?: FormerService | undefined
 }
 
 const amount = z.string().regex(/^\d+(?:\.\d+)?$/)
+const senders = z.array(z.string().regex(/^0x[0-9a-f]{40}$/))
+const SECRET = /^(?:0x)?[0-9a-f]{64}$/i
 const FORM: z.ZodType<SettingsContent> = z.object({
-  senders: z.array(z.string().regex(/^0x[0-9a-f]{40}$/)),
+  senders,
   pins: z.record(
     z.string(),
     z.object({ address: z.string().optional(), decimals: z.int().optional() }),
@@ -59,6 +74,14 @@ const FORM: z.ZodType<SettingsContent> = z.object({
     }),
   ),
   lostSecrets: z.array(z.string()),
+  isNew: z.literal(true).optional(),
+  former: z
+    .object({
+      secrets: z.array(z.string().regex(SECRET)),
+      senders,
+      heights: z.record(z.string(), z.int()),
+    })
+    .optional(),
 })
 
 /** Throws if the service cannot run with this text. Backups and recovery judge the file by it too. */
@@ -67,6 +90,9 @@ export function parseSettings(text: string): SettingsContent {
   if (error !== undefined) throw new Error(z.prettifyError(error).replaceAll(/\s+/g, ' '))
   return data
 }
+
+/** The digits of `keys/service.secret`, or `undefined` for a damaged file. */
+export const parseSecret = (text: string): string | undefined => SECRET.exec(text.trim())?.[0]
 
 export class Settings {
   readonly file: string

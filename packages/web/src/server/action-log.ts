@@ -12,6 +12,8 @@ import { syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { membersOf } from './input.ts'
 
+export const LOG_NAME = 'actions.log'
+
 const OWNER_ONLY = 0o600
 const LINE_FEED = 10
 /** Bytes that one page reads. Far more than a line can have. */

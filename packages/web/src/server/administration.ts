@@ -7,12 +7,9 @@ import type { ActionLog } from './action-log.ts'
 import type { DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
-import type { PasswordFile } from './password-file.ts'
+import { checkedPassword, type PasswordFile } from './password-file.ts'
 import { roleOf, WEB_ROLES } from './roles.ts'
 import type { Tokens } from './tokens.ts'
-
-const PASSWORD_MIN = 8
-const PASSWORD_MAX = 1024
 
 export function administrationRoutes(
   log: ActionLog,
@@ -79,7 +76,9 @@ function changeUser(passwords: PasswordFile | undefined): Route {
         const role = change === 'password' ? undefined : checkedRole(input.text('role'))
         const password = change === 'role' ? undefined : checkedPassword(input.text('password'))
         const action = isKnown ? (role === undefined ? 'setPassword' : 'setRole') : 'addUser'
-        await caller.act(action, { name, role }, () => passwords.set({ name, role, password }))
+        await caller.act(action, { name, role }, () =>
+          passwords.set({ name, role, password, by: caller.user?.credential }),
+        )
       }
       sendJson(exchange, 200, {})
     })
@@ -89,9 +88,4 @@ function checkedRole(text: string): (typeof WEB_ROLES)[number] {
   const role = roleOf(text)
   if (role === undefined) throw new UsageError('role', `choose one of ${WEB_ROLES.join(', ')}`)
   return role
-}
-
-function checkedPassword(text: string): string {
-  if (text.length >= PASSWORD_MIN && text.length <= PASSWORD_MAX) return text
-  throw new UsageError('password', `it needs ${PASSWORD_MIN} to ${PASSWORD_MAX} characters`)
 }

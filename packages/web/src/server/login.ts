@@ -3,8 +3,8 @@ import { shareOf } from '@bcos-ts/secure-link/internal'
 import type { Caller } from './caller.ts'
 import { readCookie, setCookie } from './cookies.ts'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
-import { membersOf } from './input.ts'
-import type { Identity, PasswordFile } from './password-file.ts'
+import { answerInput, membersOf } from './input.ts'
+import { checkedPassword, type Identity, type PasswordFile } from './password-file.ts'
 import type { WebRole, WebUser } from './roles.ts'
 import { isSameSecret, LoginRateLimit, Sessions } from './sessions.ts'
 
@@ -41,11 +41,6 @@ export class Login {
     return this.#passwords !== undefined
   }
 
-  /** The users who have a password, with their credentials. */
-  async users(): Promise<readonly WebUser[]> {
-    return (await this.#passwords?.identities()) ?? []
-  }
-
   /** A further token, which logs in with this role. No password file can have the name of its user. */
   tokenFor(role: WebRole): string {
     const [name, salt] = [`(${role})`, toHex(this.#random.bytes(TOKEN_BYTES))]
@@ -75,6 +70,33 @@ export class Login {
     await nobody.as(user).note('login', {})
     setCookie(exchange, 'web', this.#sessions.open(result))
     return sendJson(exchange, 200, { user: user.name })
+  }
+
+  /** Changes the password of the caller, and ends the caller's other sessions. */
+  changePassword(exchange: Exchange, caller: Caller): Promise<void> {
+    return answerInput(exchange, async (input) => {
+      const [passwords, address, name] = [
+        this.#passwords,
+        shareOf(caller.address),
+        caller.user?.name ?? '',
+      ]
+      const password = checkedPassword(input.text('newPassword'))
+      if (!this.#limit.mayTry(address))
+        return sendJson(exchange, 429, { reason: 'too many wrong passwords; wait a minute' })
+      const found = (await passwords?.check(name, input.text('password'))) ?? 'unknown'
+      if (found === 'busy')
+        return sendJson(exchange, 503, { reason: 'the console is busy; try again' })
+      if (passwords === undefined || typeof found === 'string') {
+        this.#limit.noteFailure(address)
+        return caller.refuse('this is not your present password')
+      }
+      await caller.act('setPassword', { name }, () =>
+        passwords.set({ name, password, by: found.salt }),
+      )
+      const renewed = await passwords.check(name, password)
+      if (typeof renewed !== 'string') setCookie(exchange, 'web', this.#sessions.open(renewed))
+      return sendJson(exchange, 200, {})
+    })
   }
 
   /** Opens a session for a user whom the company's provider has confirmed. The role stays until the session ends. */

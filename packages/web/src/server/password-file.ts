@@ -15,6 +15,8 @@ const COST_MAX = 2 ** 20
 const BLOCK = 8
 const SALT_BYTES = 16
 const HASH_BYTES = 32
+const PASSWORD_MIN = 8
+const PASSWORD_MAX = 1024
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._@-]{0,63}$/u
 const LINE = /^([^:]+)(?::([^:]+))?:scrypt:(\d+):(\w*):(\w*)$/
 /** Password checks at the same time. Each needs 32 MB. */
@@ -30,9 +32,12 @@ interface Entry extends WebUser {
 export interface Identity {
   readonly name: string
   readonly salt: string
+  readonly hash?: string
 }
 
 interface UserChange {
+  /** The credential of the user who makes the change. */
+  readonly by?: string | undefined
   readonly name: string
   readonly password?: string | undefined
   readonly role?: WebRole | undefined
@@ -40,14 +45,20 @@ interface UserChange {
 
 /**
  * Adds a user, or gives it another password. Without `role`, a user keeps its role, and a new one is an administrator.
- * Throws `CLI_USAGE` for an invalid name or role.
+ * With another password, the user is another person for approval rules. Throws `CLI_USAGE` for an invalid name or role.
  */
 export function setWebPassword(
   file: string,
   user: { readonly name: string; readonly password: string; readonly role?: WebRole | undefined },
   random: RandomSource = systemRandom,
 ): Promise<void> {
-  return setUser(file, user, random)
+  return setUser(file, { ...user, by: undefined }, random)
+}
+
+/** Throws `CLI_USAGE`. */
+export function checkedPassword(text: string): string {
+  if (text.length >= PASSWORD_MIN && text.length <= PASSWORD_MAX) return text
+  throw new UsageError('password', `it needs ${PASSWORD_MIN} to ${PASSWORD_MAX} characters`)
 }
 
 /** Throws `CLI_USAGE` unless a user or a token can have this name. */
@@ -60,16 +71,35 @@ export function assertName(name: string): void {
 async function setUser(file: string, change: UserChange, random: RandomSource): Promise<void> {
   const { name, password } = change
   assertName(name)
-  const salt = toHex(random.bytes(SALT_BYTES))
-  const hash = password === undefined ? undefined : toHex(await hashOf(password, salt, COST))
+  const before = (await entriesOf(file, true)).find((one) => one.name === name)
+  const hashed =
+    password === undefined ? undefined : await secretOf(password, before, change.by, random)
+  // Hashing takes a while, so the file is read again.
   const entries = await entriesOf(file, true)
   const known = entries.find((one) => one.name === name)
   const role = roleOf(change.role ?? known?.role ?? 'administrator')
   if (role === undefined) throw new UsageError('role', `choose one of ${WEB_ROLES.join(', ')}`)
-  const secret = hash === undefined ? known : { cost: COST, salt, hash }
-  if (secret === undefined) throw new UsageError(name, 'there is no such user')
+  const secret = hashed ?? known
+  if (secret === undefined || (before && before.salt !== known?.salt))
+    throw new UsageError(name, 'there is no such user')
   const others = entries.filter((one) => one.name !== name)
   await replacePrivateFile(file, [...others, { ...secret, name, role }].map(lineOf).join(''))
+}
+
+/** Approval rules know a person by the salt. It stays when the person changes the password, and when a command repeats it. */
+async function secretOf(
+  password: string,
+  before: Entry | undefined,
+  by: string | undefined,
+  random: RandomSource,
+): Promise<Pick<Entry, 'cost' | 'salt' | 'hash'>> {
+  if (before !== undefined) {
+    const { cost, salt } = before
+    const hash = toHex(await hashOf(password, salt, cost))
+    if (by === undefined ? hash === before.hash : by === salt) return { cost, salt, hash }
+  }
+  const salt = toHex(random.bytes(SALT_BYTES))
+  return { cost: COST, salt, hash: toHex(await hashOf(password, salt, COST)) }
 }
 
 /** Removes a user, which also ends its sessions. Throws `CLI_USAGE` for an unknown name. */
@@ -109,9 +139,11 @@ export class PasswordFile {
   }
 
   /** `undefined` when the user was removed, or has another password. */
-  async userOf({ name, salt }: Identity): Promise<WebUser | undefined> {
+  async userOf({ name, salt, hash }: Identity): Promise<WebUser | undefined> {
     const found = (await this.#entries.content()).find((one) => one.name === name)
-    return found?.salt === salt ? { name, role: found.role, credential: salt } : undefined
+    return found?.salt === salt && found.hash === hash
+      ? { name, role: found.role, credential: salt }
+      : undefined
   }
 
   /** The users, each with the salt of its password as its credential. */
@@ -146,7 +178,7 @@ export class PasswordFile {
       const expected = isHex(hash) ? fromHex(hash) : new Uint8Array()
       const isRight = expected.length === given.length && timingSafeEqual(expected, given)
       if (found === undefined) return 'unknown'
-      return isRight ? { name, salt } : 'wrong'
+      return isRight ? { name, salt, hash } : 'wrong'
     } finally {
       this.#checks -= 1
     }

@@ -2,6 +2,7 @@
  * Runs the service of the member, and tells it who calls.
  * @module
  */
+import type { CompleteControl } from '@bcos-ts/alliance/internal'
 import type { Clock } from '@bcos-ts/common'
 import type { Actor, ServiceInit } from '@bcos-ts/service'
 import {
@@ -14,19 +15,16 @@ import {
   ServiceClient,
   ServiceGateway,
 } from '@bcos-ts/service/internal'
+import { noteLoginPlaces, pathFromMember } from '@bcos-ts/shell/internal'
 import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import type { Login } from './login.ts'
-import type { OidcLogin } from './oidc/oidc-login.ts'
 import { isOfForeignPage } from './origin-check.ts'
 import { rightsOf, type WebUser } from './roles.ts'
+import { staffOf } from './staff.ts'
 import { bearerOf, TokenCheck } from './token-check.ts'
 import type { Tokens } from './tokens.ts'
-
-/** The link of the command stands for the user of the machine, as the commands do. */
-function actorOf({ name, credential = '', isProgram = false }: WebUser): Actor {
-  return name === '' ? LOCAL_ACTOR : { name, credential, isPerson: !isProgram }
-}
+import { withSecondPerson } from './votes.ts'
 
 export const isApiPath = (path: string): boolean =>
   path.startsWith(`${API_PATH}/`) || path === API_PATH
@@ -44,7 +42,8 @@ export function refuseOrigin(exchange: Exchange, message: string): void {
 export interface MemberServiceInit {
   readonly find: (() => ServiceInit | undefined) | undefined
   readonly login: Login
-  readonly oidc: OidcLogin | undefined
+  readonly userFile: string | undefined
+  readonly dataFolder: string | undefined
   readonly tokens: Tokens | undefined
   readonly clock: Clock
 }
@@ -54,6 +53,10 @@ export class MemberService {
   readonly #api: HttpApi
   readonly #tokenCheck: TokenCheck
   #gateway: ServiceGateway | undefined
+  /** The folder of the member, and the logins of this console as seen from there. */
+  #places:
+    | (Pick<MemberServiceInit, 'userFile' | 'dataFolder'> & { readonly folder: string })
+    | undefined
 
   constructor(init: MemberServiceInit) {
     this.#init = init
@@ -69,6 +72,12 @@ export class MemberService {
   gateway(): ServiceGateway | undefined {
     const init = this.#gateway === undefined ? this.#init.find?.() : undefined
     if (init !== undefined) {
+      const { folder } = init
+      const [userFile, dataFolder] = [this.#init.userFile, this.#init.dataFolder].map(
+        (path) => path && pathFromMember(folder, path),
+      )
+      noteLoginPlaces(folder, this.#init)
+      this.#places = { folder, userFile, dataFolder }
       this.#gateway = new ServiceGateway(init, { hasThread: true })
       this.#gateway.watch()
     }
@@ -79,6 +88,15 @@ export class MemberService {
   client(): ServiceClient | undefined {
     const gateway = this.gateway()
     return gateway && new ServiceClient(gateway, LOCAL_ACTOR)
+  }
+
+  /** The agent as this caller may use it: under an approval rule, its votes need a second person. */
+  controlFor({ user }: Caller, control: CompleteControl): CompleteControl {
+    const gateway = this.gateway()
+    if (gateway === undefined || user === undefined) return control
+    return withSecondPerson(control, (describe) =>
+      gateway.assertVoteAllowed(this.#actorOf(user), describe),
+    )
   }
 
   /** The definition needs no login. A request with a token never falls back on its cookie. */
@@ -103,19 +121,32 @@ export class MemberService {
     return user === undefined ? nobody : nobody.as(user)
   }
 
+  /** The link of the command stands for the user of the machine, as the commands do. */
+  #actorOf({ name, credential = '', isProgram = false }: WebUser): Actor {
+    // The name of a user with a password has no colon.
+    const origin = name.includes(':') ? this.#places?.dataFolder : this.#places?.userFile
+    return name === '' ? LOCAL_ACTOR : { name, credential, isPerson: !isProgram, origin }
+  }
+
+  /** The users of this console come first, so that a name in a new rule means one of them. */
+  async #staff(): Promise<readonly Actor[]> {
+    const { folder, userFile, dataFolder } = this.#places ?? {}
+    if (folder === undefined) return []
+    // The list may have been deleted since the start.
+    noteLoginPlaces(folder, this.#init)
+    const rank = ({ origin }: Actor): number =>
+      origin === userFile || origin === dataFolder ? 0 : 1
+    return ((await staffOf(folder)) ?? []).toSorted((a, b) => rank(a) - rank(b))
+  }
+
   #apiCallerOf(caller: Caller): ApiCaller | undefined {
-    const [{ user }, { login, oidc, tokens }] = [caller, this.#init]
+    const { user } = caller
     return (
       user && {
-        actor: actorOf(user),
+        actor: this.#actorOf(user),
         rights: rightsOf(user.role),
         note: (action, ...details) => caller.note(action, ...details),
-        knownActors: async () =>
-          [
-            ...(await login.users()),
-            ...(oidc?.users() ?? []),
-            ...((await tokens?.users()) ?? []),
-          ].map(actorOf),
+        knownActors: () => this.#staff(),
       }
     )
   }

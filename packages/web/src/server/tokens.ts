@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { LruMap, type RandomSource, recordOf, systemRandom, toHex } from '@bcos-ts/common'
 import { removeFileAsync } from '@bcos-ts/common/internal/files'
 import { systemCodeOf, systemReasonOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
-import { unwritable } from '@bcos-ts/shell/internal'
+import { LOGIN_NAMES, unwritable } from '@bcos-ts/shell/internal'
 import { CachedFile } from './cached-file.ts'
 import { readJsonFile } from './json-file.ts'
 import { assertName } from './password-file.ts'
@@ -51,7 +51,7 @@ export class Tokens {
   readonly #cached = new LruMap<string, CachedFile<Entry | undefined>>(CACHED_MAX)
 
   constructor(dataFolder: string, random: RandomSource) {
-    this.#folder = join(dataFolder, 'tokens')
+    this.#folder = join(dataFolder, LOGIN_NAMES.tokens)
     this.#random = random
   }
 

@@ -14,7 +14,7 @@ import type { NodeAddress } from '@bcos-ts/sdk/internal'
 import { serveHttp } from '@bcos-ts/secure-link/http'
 import { TrustedProxies } from '@bcos-ts/secure-link/internal'
 import type { ServiceInit } from '@bcos-ts/service'
-import { ActionLog } from './action-log.ts'
+import { ActionLog, LOG_NAME } from './action-log.ts'
 import { administrationRoutes } from './administration.ts'
 import { Alerts } from './alerts/alerts.ts'
 import { alertRoutes } from './alerts/routes.ts'
@@ -121,15 +121,15 @@ const HEADER_BYTES_MAX = 65_536
 
 /** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen, `CLI_FILE_UNWRITABLE` for `dataFolder`, and `CLI_FILE_UNREADABLE` for `oidcFile`. */
 export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole> {
-  const { clock = systemClock, random = systemRandom, host = HOST, passwordFile } = init
+  const { clock = systemClock, random = systemRandom, host = HOST, passwordFile: userFile } = init
   const followed = followedNode(init)
   const node = new NodeProxy(() => init.setup?.nodeUrl ?? init.nodeUrl, followed, init.nodeAccess)
   const proxies = new TrustedProxies(init.trustedProxies)
   const history = new History(node, clock)
-  const passwords = passwordFile === undefined ? undefined : new PasswordFile(passwordFile, random)
+  const passwords = userFile === undefined ? undefined : new PasswordFile(userFile, random)
   const log = await openLog(init.dataFolder, clock)
   const login = new Login({ clock, random, passwords })
-  const { alliance: connect, examine, dataFolder } = init
+  const { alliance: connect, service: find, examine, dataFolder } = init
   const alliance = connect && (() => completeControl(connect()))
   const oidc = await openOidc(init, clock, random)
   const origins = originsOf(init, oidc)
@@ -139,7 +139,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const others = otherNodesOf(init)
   const file = dataFolder === undefined ? undefined : join(dataFolder, 'alerts.json')
   const tokens = dataFolder === undefined ? undefined : new Tokens(dataFolder, random)
-  const service = new MemberService({ find: init.service, login, oidc, tokens, clock })
+  const service = new MemberService({ find, login, userFile, dataFolder, tokens, clock })
   const sources = { node, alliance, examine, service: () => service.client() }
   const alerts = await Alerts.open({ file, ...sources, clock, random })
   const callerOf: Dispatched['callerOf'] = (exchange, user) =>
@@ -287,7 +287,7 @@ function followedNode({
 async function openLog(folder: string | undefined, clock: Clock): Promise<ActionLog> {
   if (folder === undefined) return new ActionLog(undefined, clock)
   await makePrivateFolder(folder)
-  const log = new ActionLog(join(folder, 'actions.log'), clock)
+  const log = new ActionLog(join(folder, LOG_NAME), clock)
   await log.add([{ user: null, role: null, address: '', action: 'start', details: {} }])
   return log
 }
@@ -312,6 +312,7 @@ function routesOf(parts: Parts): readonly DeclaredRoute[] {
   return [
     ['POST /api/login', 'public', (exchange, caller) => login.open(exchange, caller)],
     ['POST /api/logout', 'public', (exchange, caller) => login.close(exchange, caller)],
+    ['POST /api/password', 'viewer', (exchange, caller) => login.changePassword(exchange, caller)],
     ['GET /api/session', 'public', sessionRoute(parts)],
     ['POST /api/rpc', 'viewer', (exchange, caller) => forwardRequests(exchange, caller, node)],
     ['GET /api/times', 'viewer', (exchange) => sendTransactionTimes(exchange, [node, ...others])],
@@ -358,7 +359,7 @@ function routesOf(parts: Parts): readonly DeclaredRoute[] {
       (exchange, caller) =>
         alliance === undefined
           ? sendJson(exchange, 404, { reason: 'the console was started without an organisation' })
-          : forwardCall(exchange, caller, alliance),
+          : forwardCall(exchange, caller, () => parts.service.controlFor(caller, alliance())),
     ],
   ]
 }

@@ -3,6 +3,7 @@
  * @module
  */
 import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
+import type { ServiceInit } from '@bcos-ts/service'
 import type { commands, DecimalMark, Desk } from '@bcos-ts/service/internal'
 import { EXIT_OK, UsageError, wholeNumber } from '@bcos-ts/shell'
 import { type Command, Option } from 'commander'
@@ -60,6 +61,14 @@ export const limitOf = ({ limit = '' }: DeskFlags): number => wholeNumber('--lim
 export const numberOf = (what: string, text: string): number =>
   wholeNumber(what, text.normalize('NFKC'), { max: 999_999_999 })
 
+/** Throws `CLI_USAGE` for a further node. */
+export async function memberServiceOf(folder: string): Promise<ServiceInit> {
+  const { serviceInitOf } = await import('@bcos-ts/provision/internal/organisation')
+  const init = serviceInitOf(folder)
+  if (init !== undefined) return init
+  throw new UsageError(folder, 'a further node has no keys; use the first folder of the member')
+}
+
 /** Runs a command with the service of the folder, in this process or in the one that runs it already. Resolves with the exit code. */
 export async function atDesk(
   { terminal, clock, timers }: Pick<CommandContext, 'terminal' | 'clock' | 'timers'>,
@@ -68,12 +77,8 @@ export async function atDesk(
 ): Promise<number> {
   const folder = requireOrganisation(flags.folder)
   const waitSeconds = wholeNumber('--wait', flags.wait ?? WAIT_SECONDS, { min: 0 })
-  const { serviceInitOf } = await import('@bcos-ts/provision/internal/organisation')
   const service = await import('@bcos-ts/service/internal')
-  const init = serviceInitOf(folder)
-  if (init === undefined)
-    throw new UsageError(folder, 'a further node has no keys; use the first folder of the member')
-  const gateway = new service.ServiceGateway(init, { hasThread: false })
+  const gateway = new service.ServiceGateway(await memberServiceOf(folder), { hasThread: false })
   const client = new service.ServiceClient(gateway, service.LOCAL_ACTOR)
   const interrupt = (): void => {
     terminal.say(INTERRUPTED)

@@ -27,6 +27,7 @@ import {
   restoreFiles,
   saveOwnersKeys,
   textIn,
+  withNewestGuards,
 } from '@bcos-ts/recovery'
 import { UsageError } from '@bcos-ts/shell'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
@@ -79,8 +80,14 @@ export async function recoverMember(
   parts: RecoverMemberParts,
 ): Promise<void> {
   const { clock, onProgress, onReport } = parts
-  const backup = await openBackup({ ...request, onProgress }, clock)
+  const { backup, stale } = await withNewestGuards(
+    await openBackup({ ...request, onProgress }, clock),
+  )
   for (const line of describeBackup(backup)) onReport(line)
+  for (const path of stale)
+    onReport(
+      `Warning: the newest copy of ${path} is damaged. Check the users and the approval rules before anybody pays.`,
+    )
   if (request.keysTo === undefined) return restoreMember(backup, request, parts)
   for (const file of await saveOwnersKeys(request.keysTo, backup)) onReport(`Saved: ${file}`)
   return undefined
@@ -210,7 +217,7 @@ function describeLosses(
 ): readonly string[] {
   const isElsewhere = ({ entry, file }: LostFile): boolean => resolve(folder, entry.path) !== file
   const keys = files.flatMap((one) => {
-    const kind = kindOf(one.entry.path, settings)
+    const kind = kindOf(one.entry, settings)
     if (kind === undefined) return []
     const from = isElsewhere(one) ? ` (it was ${one.entry.path})` : ''
     return [
@@ -219,7 +226,7 @@ function describeLosses(
   })
   const others = files.filter(
     ({ entry }) =>
-      kindOf(entry.path, settings) === undefined &&
+      kindOf(entry, settings) === undefined &&
       !isNodeKey(entry.path) &&
       !entry.path.endsWith('.pub'),
   )
@@ -236,7 +243,11 @@ function describeLosses(
   ]
 }
 
-function kindOf(path: string, settings: Losses['settings']): string | undefined {
+function kindOf(
+  { path, login }: LostFile['entry'],
+  settings: Losses['settings'],
+): string | undefined {
+  if (login !== undefined) return login === 'users' ? 'the users' : undefined
   if (path === rootFileOf('.', settings, 'key')) return 'the root key'
   if (/0x[0-9a-f]{40}\.(?:pem|p12)$/.test(path)) return 'the account'
   return /^(?:keys|\.\.)?\//.test(path) && !path.endsWith('.pub') ? 'the key' : undefined

@@ -3,7 +3,7 @@
  * @module
  */
 import { messageOf, recordOf } from '@bcos-ts/common'
-import type { Kind, Operation, Terms } from '@bcos-ts/service/internal'
+import type { Operation, Terms } from '@bcos-ts/service/internal'
 import { memberOf } from './server.ts'
 import { type Query, readService, serviceUrl } from './service.ts'
 
@@ -16,7 +16,7 @@ const SERVER_ERROR = 500
 
 /** What the user is asked to confirm, and the request that does it. */
 export interface Draft {
-  readonly kind: Kind | 'unreadable'
+  readonly kind: Operation['kind']
   readonly terms: Terms
   readonly path: string
   readonly body?: object

@@ -27,6 +27,8 @@ export function Header(props: {
   const { isLive, setLive, onLanguage, onLogout } = props
   const { groupId, groups, names } = useChain()
   const { account, lock } = useSigner()
+  // The names of links and of company logins have these signs.
+  const hasOwnPassword = /^[^:(]+$/.test(useContext(SessionContext).user ?? '')
   return (
     <header class="top">
       <a class="brand" href={linkTo(groupId, '')} aria-label="bcos-ts">
@@ -65,6 +67,11 @@ export function Header(props: {
             {t('pause')}
           </button>
           <ThemeButton />
+          {hasOwnPassword && (
+            <button type="button" onClick={() => (location.hash = linkTo(groupId, 'password'))}>
+              {t('changePassword')}
+            </button>
+          )}
           <button type="button" onClick={onLogout}>
             {t('logout')}
           </button>

@@ -53,6 +53,7 @@ const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')
 const PerformancePage = onDemand(
   async () => (await import('../pages/performance.tsx')).PerformancePage,
 )
+const PasswordPage = onDemand(async () => (await import('../pages/password.tsx')).PasswordPage)
 const ReviewPage = onDemand(async () => (await import('../pages/review.tsx')).ReviewPage)
 const RulesPage = onDemand(async () => (await import('../pages/rules.tsx')).RulesPage)
 const SettingsPage = onDemand(async () => (await import('../pages/settings.tsx')).SettingsPage)
@@ -89,6 +90,7 @@ const PAGES: Readonly<Record<string, Page>> = {
     section: 'sectionOperations',
     needs: 'administrator',
   },
+  password: { view: PasswordPage, parent: 'settings' },
   hidden: { view: HiddenPage, parent: 'tokens' },
   block: { view: BlockPage, parent: 'blocks' },
   transaction: { view: TransactionPage, parent: 'transactions' },

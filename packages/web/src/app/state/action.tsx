@@ -1,4 +1,4 @@
-import { bareHex, fromHex, messageOf, toHex } from '@bcos-ts/common'
+import { bareHex, fromHex, isBcosError, messageOf, toHex } from '@bcos-ts/common'
 import {
   errorCodeOf,
   outcomeOf as outcomeOfReceipt,
@@ -103,6 +103,11 @@ export function useAction(): Action {
 const NATIVE = /^0{36}/
 const VOTE_BYTES_MAX = 8192
 
+function unlessAwaitingApproval(error: unknown): undefined {
+  if (isBcosError(error) && error.code.startsWith('SERVICE_')) throw error
+  return undefined
+}
+
 /** The agent signs the votes of an account that has none. If it does not answer, the chain gives its reason. */
 function withAgentVotes(account: SigningAccount): SigningAccount {
   return {
@@ -111,7 +116,7 @@ function withAgentVotes(account: SigningAccount): SigningAccount {
       const { to = '', data, groupId } = fields
       if (!NATIVE.test(to) || data.length > VOTE_BYTES_MAX) return account.sign(fields)
       const call = { group: Number(groupId), to, data: toHex(data), account: account.address }
-      const raw = (await alliance.signVote(call).catch(() => undefined))?.raw
+      const raw = (await alliance.signVote(call).catch(unlessAwaitingApproval))?.raw
       return raw === undefined ? account.sign(fields) : new Transaction(fromHex(raw), account.suite)
     },
   }

@@ -38,6 +38,7 @@ export const en = {
   unlockWithFile: 'Use a key file instead',
   unlockedText: 'Unlocked on all pages, with the keys of this organisation.',
   upkeep: 'Backups',
+  changePassword: 'Change password',
   whatHappened: 'What happened',
 }
 
@@ -80,5 +81,6 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   unlockWithFile: '改用密钥文件',
   unlockedText: '已用本机构密钥解锁全部页面。',
   upkeep: '备份',
+  changePassword: '修改密码',
   whatHappened: '摘要',
 }

@@ -27,6 +27,7 @@ const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
   call: ['Calling a contract', '调用合约'],
   setApprovalRule: ['Changing the approval rule', '修改复核规则'],
   unreadable: ['An operation', '操作'],
+  vote: ['A vote of the member', '本机构的投票'],
 }
 
 type Money = (amount: string | undefined, asset: string) => string

@@ -10,6 +10,7 @@ import { type Clock, messageOf, type RandomSource, recordOf, toHex } from '@bcos
 import { rolesInClaim } from '@bcos-ts/common/internal'
 import { shareOf } from '@bcos-ts/secure-link/internal'
 import { UsageError } from '@bcos-ts/shell'
+import { LOGIN_NAMES } from '@bcos-ts/shell/internal'
 import type { Caller, DeclaredRoute } from '../caller.ts'
 import { readCookie, setCookie } from '../cookies.ts'
 import { type Exchange, sendJson } from '../exchange.ts'
@@ -24,6 +25,8 @@ export const CALLBACK_PATH = '/api/oidc/callback'
 
 const SECRET_BYTES = 32
 const LOGIN_SECONDS = 600
+/** Two authentications of a person can fall into the same second. */
+const REDIRECT_SECONDS = 10
 /** Of several roles, a person gets only the first in this order. */
 const WEAKEST_FIRST: readonly WebRole[] = [
   'viewer',
@@ -56,6 +59,8 @@ export class OidcLogin {
   readonly #parts: Parts
   readonly #key: Uint8Array
   readonly #limit: LoginRateLimit
+  /** When the provider has last authenticated each person, in its seconds. */
+  readonly #authenticated = new Map<string, number>()
   #providerFailures = 0
 
   private constructor(parts: Parts) {
@@ -70,7 +75,7 @@ export class OidcLogin {
     if (dataFolder === undefined)
       throw new UsageError('--oidc', 'the console must keep the names of people; add --data')
     const settings = await readOidcSettings(file)
-    const people = await People.open(join(dataFolder, 'oidc-users.json'))
+    const people = await People.open(join(dataFolder, LOGIN_NAMES.companyUsers))
     const { Provider } = await import('./provider.ts')
     const provider = new Provider(settings, new URL(`.${CALLBACK_PATH}`, settings.publicUrl))
     return new OidcLogin({ settings, provider, people, clock, random })
@@ -132,10 +137,15 @@ export class OidcLogin {
       const failure = exchange.url.searchParams.has('error') ? 'refused' : 'provider'
       return this.#fail(exchange, caller, failure, { reason: reasonOf(error) })
     }
+    if (this.#isOldSession(claims)) {
+      const reason = 'the provider has used an earlier session, and has not asked the person again'
+      return this.#fail(exchange, caller, 'refused', { sub: claims.sub, reason })
+    }
     const { rolesClaim, rolesPrefix, sessionMs } = settings
     const given = rolesInClaim(claims, rolesClaim, rolesPrefix)
     const role = WEAKEST_FIRST.find((one) => given.includes(one))
     if (role === undefined) {
+      await people.demote(claims)
       const reason = `the claim ${rolesClaim} has no role such as ${rolesPrefix}clerk`
       return this.#fail(exchange, caller, 'noRole', { sub: claims.sub, reason })
     }
@@ -144,6 +154,14 @@ export class OidcLogin {
     login.admit(exchange, user, { lifeMs: sessionMs, isSecure: this.#isSecure })
     // The browser withholds the strict cookie of the session from this redirect. The page needs none, and its own requests have it.
     return redirect(exchange, this.publicUrl)
+  }
+
+  /** The user of a browser can remove `prompt` and `max_age` from the address. So the answer must show a new authentication. */
+  #isOldSession({ sub, iat, auth_time: time }: Claims): boolean {
+    const last = this.#authenticated.get(sub)
+    if (typeof time !== 'number') return last !== undefined
+    this.#authenticated.set(sub, Math.max(time, last ?? 0))
+    return Number(iat) - time > (time > (last ?? 0) ? LOGIN_SECONDS : REDIRECT_SECONDS)
   }
 
   /** With details, the failure is counted and logged. */

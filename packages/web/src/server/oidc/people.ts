@@ -58,6 +58,12 @@ export class People {
     return admitted
   }
 
+  /** The requests and approvals of a person whom the provider gives no role any more stop counting. */
+  async demote(claims: Claims): Promise<void> {
+    if (this.#all.some(({ iss, sub }) => iss === claims.iss && sub === claims.sub))
+      await this.admit(claims, 'viewer')
+  }
+
   /** The name of a user with a password has no colon. */
   #freeName({
     email,

@@ -40,6 +40,9 @@ export class Provider {
       nonce,
       code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
       code_challenge_method: 'S256',
+      // The provider may still have the session of the person who has used this browser before.
+      prompt: 'login',
+      max_age: '0',
     })
   }
 

@@ -55,11 +55,11 @@ export function ApprovalsPanel() {
   const { value, ...rest } = useService('operations', { ...paging.query, unfinished: true })
   const items = value?.items.filter(({ state }) => state === 'awaitingApproval') ?? []
   const row = (one: Operation) => {
-    const { id, kind, terms, requestedBy, approvedBy } = one
+    const { id, approvalId = id, kind, terms, requestedBy, approvedBy } = one
     const draftOf = (isApproved: boolean): Draft => ({
       kind,
       terms,
-      path: `operations/${id}/${isApproved ? 'approval' : 'refusal'}`,
+      path: `operations/${approvalId}/${isApproved ? 'approval' : 'refusal'}`,
       decision: { isApproved, requestedBy },
     })
     return (

@@ -85,6 +85,7 @@ export function operationText(
     account: String(account),
     contract: cut(String(contract)),
     method: cut(String(terms.function)),
+    vote: String(terms.vote),
   })
 }
 

@@ -1,0 +1,55 @@
+/**
+ * The commands with which the owner of a member's folder decides alone. The log of actions records them.
+ * @module
+ */
+import { FOLDER_DEFAULT, namesIn } from '@bcos-ts/provision/organisation'
+import { UsageError } from '@bcos-ts/shell'
+import type * as Staff from '@bcos-ts/web/internal/staff'
+import { type Command, Option } from 'commander'
+import type { CommandContext } from '../context.ts'
+import { requireOrganisation } from '../organisation-folder.ts'
+import { atDesk, type DeskFlags, memberServiceOf, reading } from './desk.ts'
+
+export const loadStaff = (): Promise<typeof Staff> => import('@bcos-ts/web/internal/staff')
+
+/** `program` is the command `operations`. */
+export function addOwnerCommands({ program, action, ...parts }: CommandContext): void {
+  reading(program.command('reset-rule'))
+    .description('set the approval rule again without a second person, if its people cannot')
+    .option('--people <names>', 'its new people, separated by commas (default: the same names)')
+    .addOption(new Option('--remove', 'require no second person any more').conflicts('people'))
+    .action(
+      action((flags: DeskFlags & { readonly people?: string; readonly remove?: true }) => {
+        const named = flags.people === undefined ? undefined : namesIn(flags.people)
+        if (named?.length === 0) throw new UsageError('--people', 'name at least two users')
+        return atDesk(parts, flags, async (all, desk) => {
+          const { logCommand, staffOf } = await loadStaff()
+          return all.resetRule(desk, {
+            people: flags.remove ? [] : named,
+            knownActors: await staffOf(desk.folder),
+            log: (details) => logCommand(desk, 'resetApprovalRule', details),
+          })
+        })
+      }),
+    )
+  addStartAnew(program, parts)
+}
+
+function addStartAnew(program: Command, parts: Pick<CommandContext, 'clock' | 'terminal'>): void {
+  program
+    .command('start-anew')
+    .description('let a new folder pay without the idempotency keys and rules of the lost one')
+    .option('-d, --folder <folder>', 'folder of the organisation', FOLDER_DEFAULT)
+    .action(async (flags: DeskFlags) => {
+      const folder = requireOrganisation(flags.folder)
+      const { ServiceGateway } = await import('@bcos-ts/service/internal')
+      const gateway = new ServiceGateway(await memberServiceOf(folder), { hasThread: false })
+      await (await loadStaff()).logCommand({ folder, clock: parts.clock }, 'startAnew', {})
+      await gateway
+        .send({ name: 'takeOverGuards', guards: undefined })
+        .finally(() => gateway.close())
+      parts.terminal.print(
+        'The service pays again. It would pay an idempotency key or a list of the lost folder a second time, so compare your open orders with "bcos-ts payments" first. Then set your approval rules again.',
+      )
+    })
+}

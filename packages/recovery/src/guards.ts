@@ -1,0 +1,100 @@
+/**
+ * The users, tokens, approval rules and idempotency keys in a backup. No emergency may lose them, or bring back older ones unnoticed.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { createFile, makeFolder } from '@bcos-ts/common/internal/files'
+import { LOGIN_NAMES, MEMBER_FOLDER, memberPath, noteLoginPlaces } from '@bcos-ts/shell/internal'
+import type { FileEntry } from './backup-index.ts'
+import { hasDamagedUser, isGuard } from './folder-files.ts'
+import type { OpenBackup } from './open-backup.ts'
+import { textIn, usualPlaceOfLogin } from './restore-files.ts'
+
+/** An older backup with the guards of the newest one. `stale` has the paths of those that are damaged there. */
+export async function withNewestGuards(
+  backup: OpenBackup,
+): Promise<{ readonly backup: OpenBackup; readonly stale: readonly string[] }> {
+  const { index, latest, repository, isIntact } = backup
+  if (index.number === latest.number) return { backup, stale: [] }
+  const newest: FileEntry[] = []
+  const stale: string[] = []
+  for (const entry of latest.files.filter(isGuard)) {
+    const states = await Promise.all(entry.parts.map((part) => repository.isIntact(part)))
+    if (states.every(Boolean)) newest.push(entry)
+    else stale.push(entry.path)
+  }
+  const isKept = (entry: FileEntry): boolean =>
+    stale.includes(entry.path) ||
+    !(isGuard(entry) || newest.some(({ path }) => path === entry.path))
+  return {
+    stale,
+    backup: {
+      ...backup,
+      index: { ...index, files: [...index.files.filter(isKept), ...newest] },
+      isIntact: (parts) => newest.some((one) => one.parts === parts) || isIntact(parts),
+    },
+  }
+}
+
+/** What the service of a member has had with its former root key. */
+export interface FormerFolder {
+  /** The texts of its secret and its settings. Both are absent if it has never run. */
+  readonly secret: string | undefined
+  readonly settings: string | undefined
+  /** The texts of its account keys, by the names of their files. */
+  readonly accounts: ReadonlyMap<string, string>
+  readonly viewingKeys: readonly string[]
+}
+
+/** Changes nothing. */
+export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder> {
+  const { keys, serviceAccounts, serviceSecret, serviceSettings } = MEMBER_FOLDER
+  const keysIn = async (folder: string): Promise<ReadonlyMap<string, string>> => {
+    const found = new Map<string, string>()
+    for (const { path } of backup.index.files) {
+      const text =
+        dirname(path) === folder && path.endsWith('.pem') ? await textIn(backup, path) : undefined
+      if (text !== undefined) found.set(basename(path, '.pem'), text)
+    }
+    return found
+  }
+  return {
+    secret: await textIn(backup, serviceSecret.path),
+    settings: await textIn(backup, serviceSettings.path),
+    accounts: await keysIn(serviceAccounts.path),
+    viewingKeys: [...(await keysIn(keys.path)).values()],
+  }
+}
+
+/** A thief of the old machine can have written the backup. So it cannot choose a place, except a plain name beside the folder. */
+function placeInNewFolder(folder: string, entry: FileEntry): string | undefined {
+  const { path, login } = entry
+  const name = basename(path)
+  if (isGuard(entry) && /^[0-9a-f]{64}\.json$/.test(name))
+    return join(memberPath(folder, 'apiTokens'), name)
+  if (name === LOGIN_NAMES.companyUsers) return join(memberPath(folder, 'webConsole'), name)
+  if (login !== 'users') return undefined
+  const isPlain = /^\.\.\/[\w-]+(?:\.(?:users|txt))?$/.test(path)
+  return isPlain ? resolve(folder, path) : usualPlaceOfLogin(folder, entry)
+}
+
+/** Gives a folder with a new root key the users and tokens of the former one. It replaces no file. Resolves with the files of users. */
+export async function takeOverLogins(
+  folder: string,
+  backup: OpenBackup,
+): Promise<readonly string[]> {
+  const userFiles: string[] = []
+  for (const entry of backup.index.files) {
+    const file = placeInNewFolder(folder, entry)
+    const text = file && (await textIn(backup, entry.path))
+    if (file === undefined || text === undefined) continue
+    if (entry.login === 'users' && hasDamagedUser(text)) continue
+    makeFolder(dirname(file))
+    if (!existsSync(file)) createFile(file, text, 0o600)
+    if (entry.login === 'users') userFiles.push(file)
+  }
+  noteLoginPlaces(folder, { dataFolder: memberPath(folder, 'webConsole') })
+  for (const userFile of userFiles) noteLoginPlaces(folder, { userFile })
+  return userFiles
+}

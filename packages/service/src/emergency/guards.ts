@@ -1,0 +1,79 @@
+/**
+ * The guards of a service are its used idempotency keys, its approval rules and the meanings of its names. A new folder of a member
+ * that has had accounts lacks them, so it pays nothing until its owner has brought them over, or has given them up.
+ * @module
+ */
+import type { Connection } from '../business/connection.ts'
+import type { Group } from '../business/group.ts'
+import type { FormerGuards } from '../call.ts'
+import { fail } from '../errors.ts'
+import type { Marks } from '../operations/marks.ts'
+import { MAIN } from '../store/keys.ts'
+import type { Settings, SettingsContent } from '../store/settings.ts'
+
+export class Guards {
+  readonly #connection: Connection
+  readonly #settings: Settings
+  readonly #marks: Marks
+
+  constructor(connection: Connection, settings: Settings, marks: Marks) {
+    this.#connection = connection
+    this.#settings = settings
+    this.#marks = marks
+    marks.setFormerSecrets(settings.content.former?.secrets ?? [])
+  }
+
+  get areUnchecked(): boolean {
+    return this.#settings.content.isNew === true
+  }
+
+  /** Throws `SERVICE_DAMAGED` if the member has had another folder. */
+  async check({ parties, keys, suite }: Group): Promise<void> {
+    const { accounts } = await parties.self()
+    // The log shows a former root key at once, also while the node still lacks the blocks with its accounts.
+    let hadFolder = accounts.filter(({ group }) => group === undefined).length > 1
+    const mains = accounts.filter(({ label }) => label === MAIN)
+    const held = await Promise.all(mains.map(({ address }) => keys.accountAt(address, suite)))
+    hadFolder ||= held.length > 0 && held.every((one) => one === undefined)
+    if (!this.areUnchecked) return
+    if (hadFolder)
+      fail(
+        'SERVICE_DAMAGED',
+        'this folder lacks the idempotency keys and approval rules that the member has had before. Bring them over with "bcos-ts recover OLD_RECOVERY_FILE --take-over". If that file is lost, run "bcos-ts operations start-anew"',
+      )
+    this.#settings.change({ isNew: undefined })
+  }
+
+  /** It can be repeated, and never undoes a later change. Resolves when the backup has the result. */
+  async takeOver(guards: FormerGuards | undefined): Promise<void> {
+    const settings = this.#settings
+    settings.change({ ...(guards && merged(settings.content, guards)), isNew: undefined })
+    this.#marks.setFormerSecrets(settings.content.former?.secrets ?? [])
+    await this.#connection.keys.backUp()
+  }
+}
+
+const union = (...lists: readonly (readonly string[] | undefined)[]): readonly string[] => [
+  ...new Set(lists.flatMap((list) => list ?? [])),
+]
+
+function merged(
+  own: SettingsContent,
+  { secret, settings: old, heights }: FormerGuards,
+): SettingsContent {
+  const former = {
+    secrets: union(own.former?.secrets, old.former?.secrets, [secret]),
+    senders: union(own.former?.senders, old.senders),
+    heights: { ...own.former?.heights, ...heights },
+  }
+  const senders = union(own.senders, old.senders)
+  if (own.former?.secrets.includes(secret)) return { ...own, senders, former }
+  return {
+    ...own,
+    senders,
+    former,
+    // Until now, a new folder has only read names. The former one has paid with them.
+    pins: own.isNew ? { ...own.pins, ...old.pins } : { ...old.pins, ...own.pins },
+    approvalRules: { ...old.approvalRules, ...own.approvalRules },
+  }
+}

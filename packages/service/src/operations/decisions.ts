@@ -1,0 +1,96 @@
+/**
+ * What the approval or the refusal of a person does to an operation that waits for it.
+ * @module
+ */
+import { ROUTES } from '../api/routes.ts'
+import type { Right } from '../api/types.ts'
+import { fail, problemOf, ServiceError } from '../errors.ts'
+import type { Actor } from '../host.ts'
+import type { StoredRule } from '../store/settings.ts'
+import { hasTwoPeople, isListed } from './approval.ts'
+import { type AwaitingRecord, type Ending, isKind, shownOperation, versionOf } from './record.ts'
+import type { OperationEvent } from './step.ts'
+
+export interface Decision {
+  readonly actor: Actor
+  /** The present users and API tokens. Without them, all earlier signers count. */
+  readonly knownActors: readonly Actor[] | undefined
+}
+
+/** The commands and the links of a console have names in parentheses, and are in no file of users. */
+function presentUsers(
+  { name, origin }: Actor,
+  right: Right | undefined,
+  known: Decision['knownActors'],
+) {
+  if (known === undefined || name.startsWith('(')) return undefined
+  return known.filter(
+    (one) =>
+      one.name === name &&
+      (origin ?? one.origin) === one.origin &&
+      (right === undefined || one.rights?.includes(right) !== false),
+  )
+}
+
+/** The web console checks the role for a vote when the vote is cast. */
+const rightToRequest = ({ kind }: AwaitingRecord): Right | undefined =>
+  isKind(kind) ? ROUTES[kind].right : undefined
+
+export const declined = (reason: string): Ending => ({
+  as: 'declined',
+  problem: problemOf(new ServiceError('SERVICE_REFUSED', reason)),
+})
+
+/** The ending of a request whose user or token was removed, or has lost the right to make it. */
+export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): Ending | undefined {
+  const [requester] = record.signers
+  return requester && presentUsers(requester, rightToRequest(record), known)?.length === 0
+    ? declined(
+        `${requester.name} has requested it, and has been removed or has lost that right since`,
+      )
+    : undefined
+}
+
+/** Throws `SERVICE_FORBIDDEN`. */
+export function assertMayDecide(rule: StoredRule | undefined, actor: Actor): void {
+  if (actor.isPerson && (rule === undefined || isListed(rule, actor))) return
+  const people = rule?.people.flatMap(({ name, isPerson }) => (isPerson ? [name] : [])) ?? []
+  fail(
+    'SERVICE_FORBIDDEN',
+    people.includes(actor.name)
+      ? `somebody else has set the password of ${actor.name} since the rule was made. Two other people set the rule again, or the owner of the member's folder runs "bcos-ts operations reset-rule"`
+      : `only these users decide: ${people.join(', ')}`,
+  )
+}
+
+/** `version` names the content that the person has read. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
+export function approvalOf(
+  record: AwaitingRecord,
+  rule: StoredRule | undefined,
+  { actor, knownActors }: Decision,
+  version: string | undefined,
+): OperationEvent {
+  if (actor.name === record.requestedBy)
+    fail('SERVICE_FORBIDDEN', 'another person must approve what you have requested')
+  assertMayDecide(rule, actor)
+  const present = versionOf(record)
+  if ((version ?? record.firstVersion ?? present) !== present)
+    throw new ServiceError(
+      'SERVICE_REFUSED',
+      'the request has changed, so nothing is approved. Read it again, and approve it by its present approvalId',
+      shownOperation(record),
+    )
+  const counts = (right: Right | undefined) => (signer: Actor) =>
+    presentUsers(signer, right, knownActors)?.some((one) => one.credential === signer.credential) ??
+    true
+  const requester = record.signers.slice(0, 1)
+  const others = record.signers.slice(1).filter(({ name }) => name !== actor.name)
+  const approvers = [...others.filter(counts('pay')), actor]
+  const people = [...requester.filter(counts(rightToRequest(record))), ...approvers]
+  return {
+    type: 'approved',
+    basis: record,
+    signers: [...requester, ...approvers],
+    hasTwoPeople: rule === undefined || hasTwoPeople(rule, people),
+  }
+}

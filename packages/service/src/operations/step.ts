@@ -1,0 +1,255 @@
+/**
+ * The life of an operation as a pure state machine. No other module sets a state.
+ *
+ * ```text
+ * awaitingApproval ──▶ preparing ◀──▶ sent ──▶ succeeded, failed
+ *        └─────────────────┴───────────┴─────▶ declined, refused
+ * ```
+ * @module
+ */
+import { assert, unreachable } from '@bcos-ts/common'
+import type { Problem, Result } from '../api/types.ts'
+import type { Actor } from '../host.ts'
+import {
+  type AwaitingRecord,
+  type Ending,
+  isFinished,
+  type OperationRecord,
+  type RecordBase,
+  type SentRecord,
+  versionOf,
+} from './record.ts'
+
+/** A transaction also fails when the account has changed since its proof. The next preparation shows a lasting cause. */
+const REPEATS = 3
+const REPEATED: ReadonlySet<string> = new Set(['pay', 'makeOffer', 'acceptOffer'])
+/** These kinds have no transaction of their own. */
+const OFF_CHAIN: ReadonlySet<string> = new Set(['setApprovalRule', 'vote', 'openAccount'])
+
+/** A checked request. */
+export type NewOperation = Pick<
+  AwaitingRecord,
+  'id' | 'group' | 'key' | 'digest' | 'kind' | 'terms' | 'payload' | 'rule' | 'timeMs' | 'counted'
+>
+
+/** What a transaction of an operation has done in its block. */
+export type Outcome =
+  | { readonly is: 'success'; readonly result: Result | undefined }
+  | { readonly is: 'failure'; readonly problem: Problem }
+  | { readonly is: 'cancellation'; readonly ending: Ending }
+
+export type SignedBytes = Pick<
+  SentRecord,
+  'raw' | 'transaction' | 'validUntilMs' | 'taken' | 'result'
+>
+
+interface Requested {
+  readonly type: 'requested'
+  readonly operation: NewOperation
+  readonly actor: Actor
+  readonly needsApproval: boolean
+}
+
+interface Committed {
+  readonly type: 'committed'
+  /** What the transaction was signed for. It can be older than the journal, or unknown to it. */
+  readonly signed: RecordBase
+  readonly outcome: Outcome
+  readonly transaction: string
+  readonly block: number
+}
+
+/** The result of work on the record `basis`. It has no effect if the operation has moved on meanwhile. */
+type Progress = { readonly basis: OperationRecord } & (
+  | {
+      readonly type: 'approved'
+      readonly signers: readonly Actor[]
+      readonly hasTwoPeople: boolean
+    }
+  | { readonly type: 'signed'; readonly bytes: SignedBytes }
+  | { readonly type: 'doneWithoutTransaction'; readonly result: Result }
+  /** The bytes are not sent again. The next ones have the same nonce, unless `taken` has grown. */
+  | { readonly type: 'expired'; readonly taken: RecordBase['taken'] }
+  /** With `mayBeSigned`, a leader may hold bytes of this round that the journal lacks. */
+  | { readonly type: 'ended'; readonly ending: Ending; readonly mayBeSigned: boolean }
+)
+
+export type OperationEvent = Requested | Committed | Progress
+
+/** The caller does them in their order. `send` waits until `save` is durable. */
+type Effect = 'setRule' | 'save' | 'prepare' | 'send'
+
+export interface Transition {
+  readonly record: OperationRecord
+  readonly effects: readonly Effect[]
+}
+
+/** The next record of an operation, or `undefined` if the event changes nothing. */
+export function step(
+  before: OperationRecord | undefined,
+  event: OperationEvent,
+): Transition | undefined {
+  const record = nextRecord(before, event)
+  if (record === undefined) return undefined
+  assert(before?.state !== 'succeeded', 'a success is final')
+  assert(
+    record.state === 'succeeded' || record.round >= (before?.round ?? 0),
+    'the nonce of an ended round is not used again',
+  )
+  assert(
+    before?.ending === undefined || record.ending !== undefined || isFinished(record),
+    'an operation that is being cancelled is not signed again',
+  )
+  return { record, effects: effectsOf(record) }
+}
+
+function effectsOf({ state, rule }: OperationRecord): readonly Effect[] {
+  if (state === 'preparing') return ['save', 'prepare']
+  if (state === 'sent') return ['save', 'send']
+  return state === 'succeeded' && rule !== undefined ? ['setRule', 'save'] : ['save']
+}
+
+function nextRecord(
+  before: OperationRecord | undefined,
+  event: OperationEvent,
+): OperationRecord | undefined {
+  if (before?.state === 'succeeded') return undefined
+  if (event.type === 'requested') return afterRequest(before, event)
+  if (event.type === 'committed') return afterCommit(before, event)
+  return before !== undefined && isStill(before, event.basis)
+    ? afterProgress(before, event)
+    : undefined
+}
+
+const isStill = (present: OperationRecord, basis: OperationRecord): boolean =>
+  !isFinished(present) &&
+  present.state === basis.state &&
+  present.round === basis.round &&
+  present.digest === basis.digest &&
+  present.raw === basis.raw &&
+  present.signers === basis.signers &&
+  present.ending === basis.ending
+
+/** Clears the members that belong to one state. */
+const CLEARED = {
+  signers: undefined,
+  rule: undefined,
+  ending: undefined,
+  raw: undefined,
+  validUntilMs: undefined,
+  transaction: undefined,
+  block: undefined,
+  problem: undefined,
+} as const
+
+function afterRequest(
+  before: OperationRecord | undefined,
+  { operation, actor, needsApproval }: Requested,
+): OperationRecord | undefined {
+  if (before !== undefined && !isFinished(before)) return undefined
+  const { id, group, key, digest, kind, terms, payload, rule, timeMs, counted } = operation
+  const { round, taken } = before?.state === 'failed' ? nextRound(before) : (before ?? { round: 0 })
+  // With every member, all copies have one hidden class. On Node.js 20, a copy that adds one gets its own.
+  const record: Required<AwaitingRecord> = {
+    id,
+    group,
+    key,
+    digest,
+    kind,
+    terms,
+    payload,
+    rule,
+    timeMs,
+    counted,
+    round,
+    taken,
+    state: 'awaitingApproval',
+    lastRound: round + (REPEATED.has(kind) ? REPEATS : 0),
+    requestedBy: actor.name,
+    approvedBy: [],
+    signers: [actor],
+    firstVersion: before && (before.firstVersion ?? versionOf(before)),
+    result: undefined,
+    ending: undefined,
+    raw: undefined,
+    validUntilMs: undefined,
+    transaction: undefined,
+    block: undefined,
+    problem: undefined,
+  }
+  return needsApproval
+    ? { ...record, firstVersion: record.firstVersion ?? versionOf(record) }
+    : allowed(record)
+}
+
+const nextRound = ({ round }: RecordBase) => ({ round: round + 1, taken: undefined })
+
+function allowed(record: AwaitingRecord): OperationRecord {
+  return record.rule !== undefined || record.kind === 'vote'
+    ? { ...record, state: 'succeeded', signers: undefined }
+    : { ...record, state: 'preparing', signers: undefined, rule: undefined }
+}
+
+function afterProgress(before: OperationRecord, event: Progress): OperationRecord {
+  if (event.type === 'ended') return ended(before, event.ending, event.mayBeSigned)
+  if (event.type === 'approved') {
+    assert(before.state === 'awaitingApproval', 'only a waiting operation is approved')
+    const { signers, hasTwoPeople } = event
+    const next = { ...before, signers, approvedBy: signers.slice(1).map(({ name }) => name) }
+    return hasTwoPeople ? allowed(next) : next
+  }
+  assert(
+    before.state === 'preparing' || before.state === 'sent',
+    'nothing is signed before its approval',
+  )
+  switch (event.type) {
+    case 'signed':
+      return {
+        ...before,
+        ...event.bytes,
+        state: 'sent',
+        problem: before.state === 'sent' ? before.problem : undefined,
+      }
+    case 'doneWithoutTransaction':
+      return { ...before, ...CLEARED, state: 'succeeded', result: event.result }
+    case 'expired':
+      return {
+        ...before,
+        ...CLEARED,
+        state: 'preparing',
+        taken: event.taken,
+        ending: before.ending,
+      }
+    default:
+      return unreachable(event)
+  }
+}
+
+/** The outcome "never" is true only if no signed bytes can reach a block. So a cancellation uses up their nonce first. */
+function ended(before: OperationRecord, ending: Ending, mayBeSigned: boolean): OperationRecord {
+  if (mayBeSigned && before.ending === undefined && !OFF_CHAIN.has(before.kind))
+    return { ...before, ...CLEARED, state: 'preparing', ending }
+  const { as: state, problem } = before.ending ?? ending
+  return { ...before, ...CLEARED, state, problem }
+}
+
+function afterCommit(
+  before: OperationRecord | undefined,
+  { signed, outcome, transaction, block }: Committed,
+): OperationRecord | undefined {
+  const base = { ...signed, ...CLEARED }
+  if (outcome.is === 'success')
+    return { ...base, state: 'succeeded', result: outcome.result, transaction, block }
+  if (before !== undefined && before.round > signed.round) return undefined
+  if (outcome.is === 'cancellation') {
+    const { as: state, problem } = before?.ending ?? outcome.ending
+    return { ...base, ...nextRound(signed), state, problem }
+  }
+  const isRepeated =
+    before?.state === 'sent' &&
+    before.ending === undefined &&
+    signed.round < (signed.lastRound ?? 0)
+  return isRepeated
+    ? { ...base, ...nextRound(signed), state: 'preparing' }
+    : { ...base, state: 'failed', problem: outcome.problem, transaction, block }
+}

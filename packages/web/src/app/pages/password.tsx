@@ -1,0 +1,42 @@
+import { callServer } from '../net/server.ts'
+import { Form, type FormValues } from '../parts/form.tsx'
+import { Field, PageTitle, Panel } from '../parts/layout.tsx'
+import { PasswordFields } from '../parts/password-fields.tsx'
+import { TaskOutcome } from '../parts/task-outcome.tsx'
+import { useTask } from '../state/action.tsx'
+import { useText } from '../state/language.ts'
+import { useSession } from '../state/session.ts'
+
+/** A user who changes the own password stays the same person for approval rules. */
+export function PasswordPage() {
+  const [t, task, { user }] = [useText(), useTask(), useSession()]
+  const save = ({ text }: FormValues) =>
+    task.run(async () => {
+      await callServer('password', { password: text('present'), newPassword: text('password') })
+      return { isGood: true, text: t('done') }
+    })
+  return (
+    <>
+      <PageTitle title={t('changePassword')} />
+      <Panel title={t('passwordOf', { name: user ?? '' })}>
+        <Form class="stack" onSend={save}>
+          <Field label={t('presentPassword')}>
+            <input name="present" type="password" required autoComplete="current-password" />
+          </Field>
+          <PasswordFields
+            name="password"
+            label={t('newPassword')}
+            again={t('passwordAgain')}
+            hint={t('passwordRule')}
+          />
+          <div class="row">
+            <button type="submit" class="main" disabled={task.isBusy}>
+              {t('saveSetting')}
+            </button>
+          </div>
+        </Form>
+        <TaskOutcome task={task} />
+      </Panel>
+    </>
+  )
+}

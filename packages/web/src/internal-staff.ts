@@ -1,0 +1,5 @@
+/**
+ * What the commands of a member need of its web consoles. It is no part of the public interface.
+ * @module
+ */
+export { logCommand, staffOf } from './server/staff.ts'
