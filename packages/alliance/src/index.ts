@@ -81,3 +81,4 @@ export {
 } from './log/statement.ts'
 export { endpointOf, isHost, isName, isTitle, NAME_RULE, TITLE_RULE } from './names.ts'
 export { isSamePhrase, phraseOf } from './phrase.ts'
+export type { ConsentView } from './control/consent-view.ts'

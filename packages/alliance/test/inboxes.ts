@@ -11,7 +11,15 @@ import type { TestLog, TestOrganisation } from './organisations.ts'
 export function controlOf(
   log: TestLog,
   one: TestOrganisation,
-  { host = {}, inbox }: { readonly host?: Partial<NodeHost>; readonly inbox?: InboxParts } = {},
+  {
+    host = {},
+    inbox,
+    statuses = new Map(),
+  }: {
+    readonly statuses?: AllianceAgent['statuses']
+    readonly host?: Partial<NodeHost>
+    readonly inbox?: InboxParts
+  } = {},
 ): AgentControl {
   const agent = {
     get state() {
@@ -20,7 +28,9 @@ export function controlOf(
     self: one.id,
     phase: 'member',
     host,
-    statuses: new Map(),
+    statuses,
+    recoveryKey: one.recoveryKey,
+    signText: (text: string) => one.signText(text),
     nodeOwners: new Map(),
     assertCanSign: () => {},
     declare: async (content: Content) => {

@@ -3,8 +3,16 @@ import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { issueChainCa } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { consentDigest } from '@bcos-ts/protocol/internal/groups'
 import { applyEntry, type Outcome } from '../src/log/apply.ts'
-import type { Asked, Content, Founded, Organisation, MemberStanding } from '../src/log/content.ts'
+import type {
+  Asked,
+  Content,
+  Founded,
+  Organisation,
+  MemberStanding,
+  SignedText,
+} from '../src/log/content.ts'
 import { type AllianceState, NO_ALLIANCE } from '../src/log/state.ts'
 import { idOf, proofDigest, signStatement, statementId } from '../src/log/statement.ts'
 
@@ -20,6 +28,8 @@ export class TestOrganisation {
   readonly id: string
   readonly suite: CryptoSuite
   readonly organisation: Organisation
+  /** The address of the key in its recovery file. */
+  recoveryKey: string | undefined
 
   constructor(name: string, suite: CryptoSuite = standard) {
     const curve = suite.name === 'guomi' ? 'sm2' : 'secp256k1'
@@ -40,6 +50,10 @@ export class TestOrganisation {
       },
     }
   }
+
+  signText(text: string): SignedText {
+    return { text, signature: toHex(this.suite.sign(consentDigest(text, this.suite), this.keys)) }
+  }
 }
 
 /** The log of an alliance, as its members write and apply it. */
@@ -47,7 +61,7 @@ export class TestLog {
   state: AllianceState = NO_ALLIANCE
   lastId = ''
   /** What candidates report. Earlier releases report nothing. */
-  release: Pick<Asked, 'revision' | 'viewingKey'> = {}
+  release: Pick<Asked, 'revision' | 'viewingKey' | 'mandate'> = {}
   nowMs = 1_800_000_000_000
   readonly entries: { readonly timeMs: number; readonly bytes: Uint8Array }[] = []
 

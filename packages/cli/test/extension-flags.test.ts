@@ -68,7 +68,14 @@ it.each([
 it('a development node adds the extensions that the chosen ones need', async () => {
   const node = await startDevNode({ extensions: ['documents'], hasHiddenSettlement: true })
   expect(await extensionsAt(node)).toEqual(
-    new Set(['closed_group', 'documents', 'hidden_transfers', 'ownership', 'hidden_settlement']),
+    new Set([
+      'closed_group',
+      'documents',
+      'hidden_transfers',
+      'ownership',
+      'consent',
+      'hidden_settlement',
+    ]),
   )
 })
 

@@ -9,9 +9,11 @@ import { findAutostart, type Machine, thisMachine } from '@bcos-ts/provision/int
 import { isEveryAddress } from '@bcos-ts/provision/internal/organisation'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { connectAgent, filesOf } from '@bcos-ts/provision/organisation'
+import { recoveryKeyIn } from '@bcos-ts/recovery'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { checkBackups } from './backups.ts'
-import { type Finding, ok, warning } from './finding.ts'
+import { checkConsent } from './consent.ts'
+import { failed, type Finding, ok, warning } from './finding.ts'
 
 /**
  * The conditions of production for the folder of an organisation. It is ready when all of them are `ok`. `health` is what
@@ -27,7 +29,7 @@ export async function examineProduction(
     ...checkHealth(health),
     ...(isWaiting(filesOf(folder).node, clock.nowMs())
       ? [ok('sealers', 'the doctor of the twin that runs counts them')]
-      : await checkSealers(folder)),
+      : await checkMembership(folder)),
     ...checkBackups(folder, clock),
     checkAutostart(folder, machine),
     ...checkOpenPorts(folder),
@@ -40,7 +42,7 @@ function checkHealth(health: readonly Finding[]): readonly Finding[] {
   return [warning(first.check, first.detail, first.remedy ?? 'Repair this first.')]
 }
 
-async function checkSealers(folder: string): Promise<readonly Finding[]> {
+async function checkMembership(folder: string): Promise<readonly Finding[]> {
   const remedy = `Run sh ${filesOf(folder).startAll}, and repeat this.`
   try {
     const view = await connectAgent(folder).view()
@@ -50,10 +52,18 @@ async function checkSealers(folder: string): Promise<readonly Finding[]> {
     }
     if (view.members.length === 0)
       return [warning('sealers', 'the agent has not read the list of members', remedy)]
-    return sealersIn(view)
+    return [...sealersIn(view), consentIn(folder, view)]
   } catch (error) {
     if (!isBcosError(error)) throw error
     return [warning('sealers', 'they are not known, because the agent does not answer', remedy)]
+  }
+}
+
+function consentIn(folder: string, { consent }: AllianceView): Finding {
+  try {
+    return checkConsent(folder, consent, recoveryKeyIn(folder))
+  } catch (error) {
+    return failed('recovery key', error)
   }
 }
 

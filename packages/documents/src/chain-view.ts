@@ -18,7 +18,12 @@ import {
   presentRegulators,
   reachableErasure,
 } from '@bcos-ts/protocol/internal/documents'
-import { presentMember, REPLACED_MEMBERS_KEY } from '@bcos-ts/protocol/internal/groups'
+import {
+  isOwnNode,
+  NODE_LISTS_KEY,
+  presentMember,
+  REPLACED_MEMBERS_KEY,
+} from '@bcos-ts/protocol/internal/groups'
 import type { DocumentsInit } from './init.ts'
 
 /** What the latest block of this node says about documents and members. */
@@ -57,8 +62,10 @@ export class ChainView {
     return this.#known.members
   }
 
+  /** A node that only a vote has given to a member has no member here. */
   memberOf(node: NodeId = this.#init.self): Address | undefined {
-    return this.members().find(({ nodeId }) => nodeId === node)?.member
+    const member = this.members().find(({ nodeId }) => nodeId === node)?.member
+    return member && isOwnNode(this.value(NODE_LISTS_KEY), member, node) ? member : undefined
   }
 
   isParty(record: DocumentRecord, node?: NodeId): boolean {

@@ -138,10 +138,11 @@ export async function openChain(init: ChainInit): Promise<Chain> {
 /** A program may have written the file of an older group again, from today's template. Only the state says which rules it has. */
 function olderForms(genesis: GenesisParameters): readonly GenesisParameters[] {
   const { ethereum, extensions = [], terms } = genesis
-  // Terms are newer than all these rules.
-  if (terms !== undefined) return []
-  const older = { ...genesis, extensions: extensions.filter((name) => name !== 'ownership') }
+  const old = { ...genesis, extensions: extensions.filter((name) => name !== 'consent') }
+  // Terms are newer than the other rules.
+  if (terms !== undefined) return [old]
+  const older = { ...old, extensions: old.extensions.filter((name) => name !== 'ownership') }
   return ethereum
-    ? [older, { ...older, ethereum: { ...ethereum, hasDirectCalls: false } }]
-    : [older]
+    ? [old, older, { ...older, ethereum: { ...ethereum, hasDirectCalls: false } }]
+    : [old, older]
 }

@@ -21,6 +21,15 @@ export {
 export { recoveryErrorGuide } from './error-guide.ts'
 export { isNodeKey } from './folder-files.ts'
 export { type BackupChoice, type OpenBackup, openBackup } from './open-backup.ts'
+export { type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
+export {
+  findRecoveryFiles,
+  type FoundRecoveryFile,
+  readRecoveryFile,
+  recoveryKeyIn,
+  recoveryKeyOf,
+  signConsent,
+} from './recovery-key.ts'
 export { findLostDocuments, lossOfBlocks, restoreBlocks, restoreDocuments } from './restore-data.ts'
 export {
   dataKeyIn,

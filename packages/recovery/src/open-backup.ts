@@ -156,7 +156,8 @@ async function unlock({
   )
 }
 
-async function bytesAt(path: string): Promise<Uint8Array> {
+/** Throws `RECOVERY_FILE`. */
+export async function bytesAt(path: string): Promise<Uint8Array> {
   if (isBucketAddress(path))
     throw new RecoveryFileError('a bucket', `download its file NAME-…/${COPY_NAME}, and name that`)
   try {

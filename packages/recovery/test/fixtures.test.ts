@@ -1,9 +1,11 @@
 /** The fixtures are recovery files and backups of format 1, written by `planBackups` and `startBackups`. Every release must open them. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { systemClock, textOfFile, utf8 } from '@bcos-ts/common'
+import { fromHex, systemClock, textOfFile, utf8 } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { signerOfText } from '@bcos-ts/protocol/internal/groups'
 import { expect, it } from 'vitest'
-import { openBackup, textIn } from '../src/index.ts'
+import { openBackup, recoveryKeyOf, signConsent, textIn } from '../src/index.ts'
 import { normalPassphrase } from '../src/passphrase.ts'
 import { parseRecoveryFile } from '../src/recovery-file.ts'
 
@@ -25,6 +27,12 @@ const open = (suite: string, words: string) =>
 
 it.each(['standard', 'guomi'])('opens a backup of the %s suite', async (suite) => {
   expect(await textIn(await open(suite, WORDS), 'keys/viewing.pem')).toBe('a secret\n')
+})
+
+it.each([standardSuite, guomiSuite])('consents with the key of a $name file', async (suite) => {
+  const { keys } = await open(suite.name, WORDS)
+  const signature = fromHex(signConsent(keys, 'a mandate'))
+  expect(signerOfText('a mandate', signature, suite)).toBe(recoveryKeyOf(keys.file))
 })
 
 it('refuses a wrong passphrase', async () => {

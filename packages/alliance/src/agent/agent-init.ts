@@ -22,6 +22,8 @@ export interface AgentInit {
   readonly furtherNodeOf?: string | undefined
   /** The public viewing key that it names if it is invited as a regulator, 66 hexadecimal digits. */
   readonly viewingKey?: string | undefined
+  /** The address of the key in its present recovery file, if it has one. */
+  readonly recoveryKey?: () => string | undefined
   readonly host: NodeHost
   readonly memory: MemoryStore
   /** Called when the organisation has a new node. This agent has ended then, and another one must start. */

@@ -12,12 +12,14 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
+import { consentDigest, encodeMandate } from '@bcos-ts/protocol/internal/groups'
 import type { GroupStatus } from '../control/chain-view.ts'
 import type { Phase } from '../control/view.ts'
 import { InvitationError, RefusedError, UntrustedError } from '../errors.ts'
 import { type Invitation, keysOfSecret } from '../invitation.ts'
 import { applyEntry } from '../log/apply.ts'
-import type { Content, Place } from '../log/content.ts'
+import { mandateOfNewKey } from '../log/consent.ts'
+import type { Content, Place, SignedText } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import { nextStatement } from '../log/next-statement.ts'
 import { furtherNodes, REVISION } from '../log/notes.ts'
@@ -117,6 +119,18 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     return ask === undefined ? undefined : statementId(fromHex(ask), this.#init.suite)
   }
 
+  /** The address of the key in its present recovery file. */
+  get recoveryKey(): string | undefined {
+    return this.#init.recoveryKey?.()
+  }
+
+  /** Signs a mandate or a list of nodes with the root key. */
+  signText(text: string): SignedText {
+    this.assertCanSign()
+    const { suite, keys } = this.#init
+    return { text, signature: toHex(suite.sign(consentDigest(text, suite), keys)) }
+  }
+
   genesis(): Promise<string | undefined> {
     return this.#init.host.genesis()
   }
@@ -133,7 +147,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   /** Signs a statement, writes it to the log and waits for its effect. Throws `ALLIANCE_REFUSED`. */
   async declare(content: Content): Promise<void> {
     this.assertCanSign()
-    if (this.#phase !== 'member') throw new RefusedError('this organisation is not a member')
+    const isOfCandidate = this.#phase === 'asking' && content.kind === 'consent'
+    if (this.#phase !== 'member' && !isOfCandidate)
+      throw new RefusedError('this organisation is not a member')
     if (this.state.id === '') {
       throw new RefusedError(
         `the agent cannot read the log yet: ${this.#problem ?? 'it is starting'}`,
@@ -240,7 +256,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     const { suite, organisation, viewingKey } = this.#init
     const keys = keysOfSecret(invitation)
     const id = idOf(keys.publicKey, suite)
-    const isRegulator = this.state.invitations.get(id)?.memberKind === 'regulator'
+    const { memberKind, replaces: former } = this.state.invitations.get(id) ?? {}
+    const { state, self: member, recoveryKey } = this
+    const mandate = mandateOfNewKey(state, { member, former, recoveryKey })
     const proof = toHex(suite.sign(proofDigest(this.state.id, this.self, suite), keys))
     return this.#sign({
       kind: 'ask',
@@ -248,7 +266,8 @@ export class AllianceAgent implements Startable, JoinEndpoint {
       proof,
       organisation,
       revision: REVISION,
-      ...(isRegulator && viewingKey && { viewingKey }),
+      ...(memberKind === 'regulator' && viewingKey && { viewingKey }),
+      ...(mandate && { mandate: this.signText(encodeMandate(mandate)) }),
     })
   }
 

@@ -200,6 +200,8 @@ class CandidateSession {
     if (by === this.#recovering?.id && ['revoke', 'move'].includes(content.kind)) return bytes
     if (by === this.#invitation && content.kind === 'extensionsSigned' && this.#isFurtherNode())
       return bytes
+    // The log takes a consent only once, and only from the recovery key or the trustee.
+    if (content.kind === 'consent') return bytes
     const isOwn =
       content.kind === 'ask' &&
       content.invitation === this.#invitation &&

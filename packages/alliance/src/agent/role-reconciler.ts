@@ -126,7 +126,8 @@ function turnOf(
   step: Step,
   { agreed, steps, self }: { agreed: AgreedGroup; steps: readonly Step[]; self: string },
 ): number {
-  if (!['role', 'close', 'firstOperator'].includes(step.kind)) return 0
+  const isForOther = 'isVote' in step && !step.isVote && step.member !== self
+  if (!isForOther && !['role', 'close', 'firstOperator'].includes(step.kind)) return 0
   const place = Math.max(
     0,
     agreed.members.findIndex(({ member }) => member === self),

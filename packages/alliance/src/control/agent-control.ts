@@ -1,5 +1,4 @@
 import { type Clock, isBcosError, isHex, type RandomSource } from '@bcos-ts/common'
-import type { ErrorReason } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { register, registeredAccounts, type Registrar, runningGroup } from '../agent/accounts.ts'
 import type { AllianceAgent } from '../agent/agent.ts'
@@ -11,22 +10,17 @@ import { type InboxControl, inboxControl } from '../inbox/inbox-control.ts'
 import type { InboxParts } from '../inbox/ports.ts'
 import { encodeInvitation, fingerprintOf, keysOfSecret, newSecret } from '../invitation.ts'
 import { findGroup } from '../log/apply-groups.ts'
+import { holdersOfNames } from '../log/consent.ts'
 import type { ClosingVoted, Content, Invited, KeyCopied } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
-import {
-  isUninvited,
-  nameOf,
-  notesOf,
-  openInvitations,
-  REVISION,
-  viewingKeyOf,
-} from '../log/notes.ts'
+import { nameOf, notesOf, openInvitations, REVISION, viewingKeyOf } from '../log/notes.ts'
 import { obstacleTo } from '../log/revision.ts'
 import { isProtected } from '../log/state.ts'
 import { idOf } from '../log/statement.ts'
 import { NAME_RULE, isHost, isName, sameName } from '../names.ts'
-import { digitsOf, isPhraseOf, phraseOf, publicIdOf } from '../phrase.ts'
+import { digitsOf, phraseOf } from '../phrase.ts'
 import { stopText } from './chain-view.ts'
+import { consentView } from './consent-view.ts'
 import type {
   AccountView,
   AllianceControl,
@@ -42,7 +36,9 @@ import { assertPossible } from './ethereum-groups.ts'
 import { furtherNodeOf, memberIdOf } from './find-by-name.ts'
 import { answerStatement, groupStatement, roleStatements } from './group-statements.ts'
 import { holdingsOf } from './holdings.ts'
+import { OwnMandate } from './own-mandate.ts'
 import { type AllianceView, listsOf } from './view.ts'
+import { voteStatements } from './vote-statements.ts'
 
 const HOUR_MS = 3_600_000
 const NODE_ID_BYTES = 64
@@ -71,6 +67,7 @@ export class AgentControl implements AllianceControl {
   readonly #init: AgentControlInit
   readonly #agent: AllianceAgent
   readonly #directory: Directory
+  readonly #mandate: OwnMandate
   /** The display name that the first report tries. */
   #displayName = ''
   #reporting: Promise<void> | undefined
@@ -79,6 +76,7 @@ export class AgentControl implements AllianceControl {
     this.#init = init
     this.#agent = init.agent
     this.#directory = new Directory(init.agent)
+    this.#mandate = new OwnMandate(init.agent, (content) => this.#declare(content))
     const declare = init.handIn ?? ((note: Content) => this.#declare(note))
     const calls = inboxControl({ ...init, control: this, declare, parts: init.inbox })
     this.inbox = calls.inbox
@@ -103,6 +101,7 @@ export class AgentControl implements AllianceControl {
       phrase: isAsking && request !== undefined ? phraseOf(request) : undefined,
       digits: isAsking && request !== undefined ? digitsOf(request) : undefined,
       ...listsOf(state, self, this.#init.clock.nowMs(), statuses),
+      consent: consentView(this.#agent, statuses),
     }
   }
 
@@ -111,7 +110,8 @@ export class AgentControl implements AllianceControl {
   }
 
   async inviteNewKey({ name, hours }: { name: string; hours: number }): Promise<NewInvitation> {
-    const replaces = this.#idOf(name)
+    const holder = holdersOfNames(this.#agent.state).find((one) => sameName(one.name, name))
+    const replaces = holder?.id ?? this.#idOf(name)
     return this.#invite(nameOf(this.#agent.state, replaces), hours, { replaces })
   }
 
@@ -189,38 +189,28 @@ export class AgentControl implements AllianceControl {
     return own.length > 0
   }
 
-  /** The words prove that a request is that of the right organisation, not of a person who intercepted the invitation. */
-  async vote({
-    request: given,
-    isFor,
-    words = '',
-  }: {
-    request: string
-    isFor: boolean
-    words?: string
-  }): Promise<void> {
-    const { state } = this.#agent
-    const request = [...state.requests.values()].find(({ id }) =>
-      [id, publicIdOf(id)].includes(given),
-    )
-    if (request === undefined) throw new RefusedError('there is no such request, or it was decided')
-    const { id, candidate } = request
-    if (isFor && isUninvited(state, candidate)) {
-      throw new RefusedError(
-        `the invitation of ${candidate.name} was withdrawn; decline the request`,
-      )
-    }
-    if (isFor && !isPhraseOf(id, words)) {
-      if (words.trim() === '')
-        throw new RefusedError(
-          `an approval needs the words or digits that ${candidate.name} reads to you`,
-        )
-      throw new RefusedError(
-        'wrongWords' satisfies ErrorReason,
-        `these are not the words of the request; ask ${candidate.name} again, and decline it if they still differ`,
-      )
-    }
-    await this.#declare({ kind: 'vote', request: id, isFor })
+  async vote(init: Parameters<AllianceControl['vote']>[0]): Promise<void> {
+    for (const content of voteStatements(this.#agent, init)) await this.#declare(content)
+  }
+
+  /** Approves the next mandate of another member, as its trustee or as a bank. */
+  approveMandate({ text, isTrustee }: { text: string; isTrustee: boolean }): Promise<void> {
+    return isTrustee
+      ? this.consent(this.#agent.signText(text))
+      : this.#declare({ kind: 'mandateVote', text })
+  }
+
+  consent({ text, signature }: { text: string; signature: string }): Promise<void> {
+    return this.#declare({ kind: 'consent', text, signature })
+  }
+
+  proposeMandate({ trustee }: { trustee?: string | undefined }): Promise<void> {
+    return this.#mandate.propose(trustee)
+  }
+
+  /** Puts the recovery key, the trustee and the nodes of the organisation into the log, unless they are there. */
+  async keepMandate(): Promise<void> {
+    if (this.#mandate.isDue && (await this.#isLogRunning())) await this.#mandate.keep()
   }
 
   async rename(init: { displayName: string }): Promise<void> {
@@ -423,7 +413,13 @@ export class AgentControl implements AllianceControl {
   }
 
   async ownerToAccept(init: { account: string; group: number }): Promise<{ owner?: string }> {
-    return (await lacksOwner(this.#agent, init)) ? { owner: this.#agent.self } : {}
+    if (!(await lacksOwner(this.#agent, init))) return {}
+    // A further node has no root key.
+    if (this.#init.handIn === undefined) {
+      await this.keepMandate()
+      await this.#mandate.bringTo(init.group)
+    }
+    return { owner: this.#agent.self }
   }
 
   async setRetired(init: Parameters<typeof setRetired>[1]): ReturnType<typeof setRetired> {

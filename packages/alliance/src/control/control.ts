@@ -221,6 +221,13 @@ export interface AllianceControl {
   addNode?(init: NewNode): Promise<void>
   /** Invites a member to take its own place with a new root key and a new node. The other members approve that. */
   inviteNewKey?(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
+  /**
+   * Names the key of the present recovery file and a trustee, which can consent to a new root key. An empty name stands for
+   * no trustee, and without one the trustee stays. Once the organisation has either, a change waits for their consent.
+   */
+  proposeMandate?(init: { readonly trustee?: string | undefined }): Promise<void>
+  /** Hands in the signature of a recovery key or a trustee, as hexadecimal digits, for a mandate that waits. */
+  consent?(init: { readonly text: string; readonly signature: string }): Promise<void>
   /** Chooses which node of this organisation seals while both run. The groups follow within seconds. */
   handOver?(init: { readonly isToStandby: boolean }): Promise<void>
   /** Passes the rights and the label of an account to another one. Its assets do not move. */

@@ -7,7 +7,7 @@ import { GROUP_ID_MAX } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
 import { privateExtensionsIn } from '@bcos-ts/protocol/internal/groups'
 import type { Fields } from '../log/fields.ts'
-import { readExpected } from '../log/statement.ts'
+import { readExpected, readSignedText } from '../log/statement.ts'
 import type { AllianceControl } from './control.ts'
 
 /** A control in which no method is optional. */
@@ -161,6 +161,11 @@ const METHODS: { readonly [TName in MethodName]: Method<InputOf<TName>> } = {
     webRole: 'none',
   },
   inviteNewKey: { input: readInvitation, webRole: 'none' },
+  proposeMandate: {
+    input: (fields) => (fields.has('trustee') ? { trustee: fields.text('trustee', isAny) } : {}),
+    webRole: 'none',
+  },
+  consent: { input: readSignedText, webRole: 'none' },
   handOver: {
     input: (fields) => ({ isToStandby: fields.boolean('isToStandby') }),
     webRole: 'none',

@@ -29,6 +29,7 @@ import {
 import { endpointOf } from '../names.ts'
 import { publicIdOf } from '../phrase.ts'
 import { type ChainView, chainView, type GroupStatus } from './chain-view.ts'
+import type { ConsentView } from './consent-view.ts'
 
 /** A member of the alliance. */
 export interface MemberView extends MemberStanding {
@@ -80,6 +81,8 @@ export interface RequestView extends MemberStanding {
   readonly isWithdrawn?: boolean
   /** Whether it would take the place of the member of this name, with a new root key. */
   readonly isNewKey?: boolean
+  /** Whether it still needs the consent of the recovery key or the trustee of that member. */
+  readonly lacksConsent?: boolean
 }
 
 /** An open invitation: who is invited, by whom, and until when. */
@@ -180,6 +183,8 @@ export interface AllianceView {
   readonly groups: readonly GroupView[]
   /** Group 1, which contains the log. */
   readonly ledger?: RunningView
+  /** Agents before revision 8 do not say it. */
+  readonly consent?: ConsentView
 }
 
 export type ListsView = Pick<
@@ -284,6 +289,7 @@ function requestView(state: AllianceState, request: JoinRequest, names: Names): 
     votesAgainst: namesOf(votesAgainst),
     votesNeeded: admissionRule(state, candidate).needed,
     ...(candidate.replaces !== undefined && { isNewKey: true }),
+    ...(request.signed && { lacksConsent: request.signed.consent === undefined }),
     isApproved: votesFor.has(self),
     isObserver: candidate.isObserver ?? false,
     ...standingOf(candidate),

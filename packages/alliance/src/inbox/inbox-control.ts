@@ -1,4 +1,5 @@
 import type { RandomSource } from '@bcos-ts/common'
+import { decodeExtensionProposal } from '@bcos-ts/protocol'
 import type { AllianceAgent } from '../agent/agent.ts'
 import type { AllianceControl } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'
@@ -51,8 +52,15 @@ export function inboxControl({ agent, control, declare, random, parts }: Init): 
       const others = groupOf(request)?.members.flatMap(({ member }) =>
         member === self ? [] : member,
       )
-      // These notes came with the same release as this extension.
-      const behind = membersUnawareOf(state, 'table_owners', others ?? [])
+      const proposed = request.proposals.flatMap(
+        (text) => decodeExtensionProposal(text)?.name ?? [],
+      )
+      // These notes came with the same release as `table_owners`.
+      const behind = (others ?? []).filter((id) =>
+        [...proposed, 'table_owners' as const].some(
+          (name) => membersUnawareOf(state, name, [id]).length > 0,
+        ),
+      )
       if (behind.length === 0) return extensions.propose(request)
       const names = behind.map((id) => nameOf(state, id)).join(', ')
       throw new RefusedError(

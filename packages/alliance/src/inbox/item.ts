@@ -13,6 +13,16 @@ const TEXTS = {
   alsoSeals: ' but seals',
   newKey:
     'Somebody asks to take the place of {name} with a new root key, which ends its present key',
+  asTrustee: '; you are its trustee, so your approval gives that key its money and documents',
+  lacksConsent: '; neither its recovery key nor its trustee has consented yet',
+  hasConsent: '; its recovery key or its trustee has consented',
+  needsNoConsent: '; the vote alone gives that key its money and documents',
+  mandate: '{name} asks to change who can consent to its new root key',
+  recoveryKey: '; its recovery key will be {key}',
+  noRecoveryKey: '; it will have no recovery key',
+  trustee: '; its trustee will be {name}',
+  noTrustee: '; it will have no trustee',
+  confirmByCall: '; a thief would ask this too, so call {name} and compare before you approve',
   invitedBy: '; {by} invited it, and its node is at {endpoint}',
   withdrawn: '; the invitation was withdrawn, so it can only be declined',
   newGroup: '{by} proposes the group {group}',
@@ -98,6 +108,7 @@ export interface InboxItem {
     | 'closing'
     | 'call'
     | 'extension'
+    | 'mandate'
   /** One English sentence without control characters. */
   readonly text: string
   readonly phrases: readonly Phrase[]

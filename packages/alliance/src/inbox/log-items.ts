@@ -2,10 +2,11 @@
  * The open decisions in the log of the alliance that this organisation takes part in.
  * @module
  */
-import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
+import { extensionsOf, trusteeOf } from '@bcos-ts/protocol/internal/groups'
 import type { AllianceControl } from '../control/control.ts'
 import type { OwnState } from '../control/find-by-name.ts'
 import { agreedGroups } from '../log/agreed-group.ts'
+import { awaitedTrustee, consentOf, mandateRule } from '../log/consent.ts'
 import {
   fieldsOfRole,
   type FullRole,
@@ -19,6 +20,7 @@ import {
   ALLIANCE_GROUP,
   type AllianceGroup,
   type AllianceState,
+  type JoinRequest,
   type Member,
   removalVotesNeeded,
   roleVotesNeeded,
@@ -34,7 +36,7 @@ import type { Pending } from './ports.ts'
 export type LogControl = Pick<
   Required<AllianceControl>,
   'vote' | 'answer' | 'changeRole' | 'remove' | 'revoke' | 'closeGroup'
->
+> & { approveMandate(init: { text: string; isTrustee: boolean }): Promise<void> }
 
 interface Source extends OwnState {
   readonly control: LogControl
@@ -70,6 +72,7 @@ export function logItems(source: Source): readonly Pending[] {
     ...groups.flatMap((group) => groupItem(source, group)),
     ...groups.flatMap((group) => roleItems(source, group)),
     ...others.flatMap((member) => memberItems(source, member)),
+    ...others.flatMap((member) => mandateItem(source, member)),
     ...closings(source),
   ]
 }
@@ -80,9 +83,12 @@ function requests({ state, self, control }: Source): readonly Pending[] {
   const placeOf = ({ place }: Member): number => invited.lastIndexOf(place.nodeId)
   return [...state.requests.values()]
     .toSorted((a, b) => placeOf(a.candidate) - placeOf(b.candidate))
-    .flatMap(({ id, candidate, invitedBy, votesFor, votesAgainst }): Pending | [] => {
+    .flatMap((asked): Pending | [] => {
+      const { id, candidate, invitedBy, votesFor, votesAgainst } = asked
       const { voters, needed } = admissionRule(state, candidate)
-      if (!voters.includes(self)) return []
+      const isVoter = voters.includes(self)
+      const isTrustee = awaitedTrustee(state, asked) === self
+      if (!isVoter && !isTrustee && asked.signed?.consent?.by !== self) return []
       const [request, by] = [publicIdOf(id), nameOf(state, invitedBy)]
       const isWithdrawn = isUninvited(state, candidate)
       return {
@@ -90,6 +96,7 @@ function requests({ state, self, control }: Source): readonly Pending[] {
         kind: 'request',
         phrases: [
           ...candidatePhrases(candidate),
+          ...consentPhrases(asked, isTrustee),
           phrase('invitedBy', { by, endpoint: endpointOf(candidate.place) }),
           ...(isWithdrawn ? [phrase('withdrawn')] : []),
         ],
@@ -97,12 +104,52 @@ function requests({ state, self, control }: Source): readonly Pending[] {
         name: candidate.name,
         votes: voters.filter((one) => votesFor.has(one)).map((one) => nameOf(state, one)),
         votesNeeded: needed,
-        isAnswered: votesFor.has(self) || votesAgainst.has(self),
+        isAnswered: votesAgainst.has(self) || (!isTrustee && (!isVoter || votesFor.has(self))),
         isWithdrawn,
         approve: (words) => control.vote({ request, isFor: true, words }),
-        decline: () => control.vote({ request, isFor: false }),
+        decline: isVoter ? () => control.vote({ request, isFor: false }) : undefined,
       }
     })
+}
+
+function consentPhrases({ candidate, signed }: JoinRequest, isTrustee: boolean): readonly Phrase[] {
+  if (candidate.replaces === undefined) return []
+  if (signed === undefined) return [phrase('needsNoConsent')]
+  if (isTrustee) return [phrase('asTrustee')]
+  return [phrase(signed.consent === undefined ? 'lacksConsent' : 'hasConsent')]
+}
+
+/** The trustee decides alone. The banks are asked only after the recovery key has signed. */
+function mandateItem({ state, self, control }: Source, { id, name }: Member): readonly Pending[] {
+  const { mandates, waiting } = consentOf(state)
+  const next = waiting.get(id)
+  if (next === undefined) return []
+  const {
+    text,
+    mandate: { recoveryKey, trustee },
+  } = next
+  const isTrustee = trusteeOf(mandates, id) === self
+  const { voters, needed } = isTrustee ? { voters: [self], needed: 1 } : mandateRule(state, id)
+  if (!voters.includes(self) || (!isTrustee && next.consent === undefined)) return []
+  const votes = voters.filter((one) => next.votes.includes(one))
+  return [
+    {
+      key: text,
+      kind: 'mandate',
+      phrases: [
+        phrase('mandate', { name }),
+        recoveryKey ? phrase('recoveryKey', { key: `0x${recoveryKey}` }) : phrase('noRecoveryKey'),
+        trustee ? phrase('trustee', { name: nameOf(state, trustee) }) : phrase('noTrustee'),
+        phrase('confirmByCall', { name }),
+      ],
+      by: name,
+      name,
+      votes: votes.map((one) => nameOf(state, one)),
+      votesNeeded: needed,
+      isAnswered: votes.includes(self),
+      approve: () => control.approveMandate({ text, isTrustee }),
+    },
+  ]
 }
 
 function candidatePhrases(candidate: Member): readonly Phrase[] {

@@ -90,5 +90,5 @@ export interface Pending extends Omit<InboxItem, 'id' | 'text'> {
   /** An item of the log resolves with nothing, because the log then shows the outcome. */
   readonly approve: (words: string) => Promise<InboxOutcome | void>
   /** Without it, declining only hides the item from this organisation. */
-  readonly decline?: () => Promise<void>
+  readonly decline?: (() => Promise<void>) | undefined
 }

@@ -4,10 +4,17 @@
  */
 import { type ClosedGroup, encodeClosedGroup, type GroupMember } from '@bcos-ts/protocol'
 import { type Assignment, assignmentOf, slotOf } from './assignments.ts'
+import { hasReplacedItself, isReplaced } from './consent.ts'
 import type { Protection, Role } from './content.ts'
 import { fullRoleOf, type GroupRoles, regulatorsOf } from './group-roles.ts'
 import { furtherNodes } from './notes.ts'
-import { ALLIANCE_GROUP, type AllianceState, type ClosingVote, type FurtherNode } from './state.ts'
+import {
+  ALLIANCE_GROUP,
+  type AllianceState,
+  type ClosingVote,
+  type ConsentState,
+  type FurtherNode,
+} from './state.ts'
 
 const NO_CONTRACT = '0'.repeat(40)
 
@@ -23,6 +30,9 @@ export interface AgreedGroup extends ClosedGroup {
   readonly regulators?: readonly string[]
   /** The earlier root keys of its members, each with the present one. */
   readonly formerKeys?: readonly (readonly [former: string, member: string])[]
+  /** The root keys that were replaced without their recovery key. Their agents cast no vote. */
+  readonly abstaining?: readonly string[]
+  readonly consent?: ConsentState | undefined
   /** The standbys of its sealers. */
   readonly standbys?: readonly FurtherNode[]
   /** Of the members that have chosen a node for it. */
@@ -42,6 +52,9 @@ export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
   const { protection: rule } = state
   const ledger = { number: ALLIANCE_GROUP, name: 'group 1', roles, witnesses, protection: rule }
   const running = [...state.groups.values()].filter(({ status }) => status === 'running')
+  const abstaining = [...state.former.keys()].filter(
+    (id) => isReplaced(state, id) && !hasReplacedItself(state, id),
+  )
   return [ledger, ...running].map((group) => {
     const { number = 0, name, protection = 'open' } = group
     const assignments = [...group.roles.keys()].flatMap(
@@ -66,6 +79,8 @@ export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
       formerKeys: [...group.roles.keys()].flatMap((member) => formerKeysOf(state, member)),
       regulators: number === ALLIANCE_GROUP ? [] : regulatorsOf(state, group),
       isVersion2,
+      abstaining,
+      consent: state.consent,
     })
   })
 }

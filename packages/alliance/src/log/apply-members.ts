@@ -1,8 +1,17 @@
 import { equalBytes, fromHex, isBcosError } from '@bcos-ts/common'
 import { type CryptoSuite } from '@bcos-ts/crypto'
 import { type Certificate, encodeName, parseCertificate } from '@bcos-ts/crypto/certificate'
+import { isPrepared, problemOfNextMandate } from '@bcos-ts/protocol/internal/groups'
+import { isConfusable } from '../display-names.ts'
 import { sameName } from '../names.ts'
 import { endMembership, joinFirstGroup, passMembership } from './apply-groups.ts'
+import {
+  consentOf,
+  holdersOfNames,
+  isProtectedMember,
+  readMandate,
+  withAccepted,
+} from './consent.ts'
 import type { Asked, Founded, Invited, Moved, Organisation, Removal, Voted } from './content.ts'
 import { notesOf } from './notes.ts'
 import {
@@ -57,7 +66,7 @@ export function applyInvited(state: AllianceState, content: Invited, { by }: Sta
   const problem =
     nameProblem(state, content) ?? (replaces && replacementProblem(state, replaces, by))
   if (problem !== undefined) return problem
-  const invited = state.members.get(replaces ?? '') ?? content
+  const invited = holdersOfNames(state).find(({ id }) => id === replaces) ?? content
   const isObserver = invited.isObserver === true && isProtected(state)
   const open = {
     by,
@@ -72,6 +81,8 @@ export function applyInvited(state: AllianceState, content: Invited, { by }: Sta
 
 function replacementProblem(state: AllianceState, member: string, by: string): string | undefined {
   if (member === by) return 'another member must send this invitation'
+  if (isProtectedMember(state, member) && !isPrepared(consentOf(state).mandates.get(member)))
+    return 'one bank admits members here, so a new root key needs the consent of a recovery key or a trustee, and this member has named neither; it can join under another name'
   const others = votersOf(state).filter((id) => id !== member)
   return others.length < removalVotesNeeded(state, member)
     ? 'of two members, neither can replace the root key of the other'
@@ -96,12 +107,14 @@ export function applyAsked(
   if (!state.members.has(invited.by)) return 'the member that sent the invitation has left'
   if (organisation.name !== invited.name) return `the invitation is for ${invited.name}`
   const candidate = candidateOf(by, content, invited)
-  const problem =
+  const terms =
     nameProblem(state, candidate) ??
     problemOf(organisation, publicKey) ??
-    candidateProblem(state, candidate)
-  if (problem !== undefined) return problem
+    candidateProblem(state, candidate) ??
+    mandateOfRequest(state, candidate, content, suite)
+  if (typeof terms === 'string') return terms
   const request = {
+    ...terms,
     id,
     candidate,
     invitedBy: invited.by,
@@ -116,6 +129,22 @@ export function applyAsked(
     }),
     requests: withEntry(state.requests, id, request),
   }
+}
+
+function mandateOfRequest(
+  state: AllianceState,
+  { id, replaces }: Member,
+  { mandate }: Asked,
+  suite: CryptoSuite,
+): Pick<JoinRequest, 'signed'> | string {
+  const { mandates } = consentOf(state)
+  // Under another name, it would give up the reserved one, and still be the trustee of others.
+  if (isPrepared(mandates.get(id))) return 'this root key has been a member; join with a new one'
+  if (replaces === undefined || !isProtectedMember(state, replaces)) return {}
+  const signed = mandate && readMandate(state, mandate, id, suite)
+  if (signed?.mandate.former !== replaces)
+    return 'this member is replaced only with its consent, and the request has no mandate for that'
+  return problemOfNextMandate(mandates, signed.mandate) ?? { signed }
 }
 
 function candidateOf(
@@ -156,20 +185,33 @@ export function applyVoted(state: AllianceState, content: Voted, { by, timeMs }:
     [...votes].filter((id) => id !== by && voters.includes(id))
   const votesFor = new Set([...others(request.votesFor), ...(content.isFor ? [by] : [])])
   const votesAgainst = new Set([...others(request.votesAgainst), ...(content.isFor ? [] : [by])])
-  if (votesFor.size >= needed) return admit(state, { ...request, votesFor }, timeMs)
   if (votesAgainst.size > voters.length - needed) return decide(state, request.id, false)
-  const next = { ...request, votesFor, votesAgainst }
-  return { ...state, requests: withEntry(state.requests, request.id, next) }
+  return settleRequest(state, { ...request, votesFor, votesAgainst }, timeMs)
 }
 
-function admit(
-  state: AllianceState,
-  { id: request, candidate, votesFor }: JoinRequest,
-  timeMs: number,
-): Change {
+/** Decides a request that has its votes, and the consent if it needs one. Any other request keeps waiting. */
+export function settleRequest(state: AllianceState, request: JoinRequest, timeMs: number): Change {
+  const { voters, needed } = admissionRule(state, request.candidate)
+  const hasVotes = voters.filter((id) => request.votesFor.has(id)).length >= needed
+  const lacksConsent = request.signed !== undefined && request.signed.consent === undefined
+  if (hasVotes && !lacksConsent) return admit(state, request, timeMs)
+  return { ...state, requests: withEntry(state.requests, request.id, request) }
+}
+
+/** The member may have named or changed its recovery key or trustee since the request. */
+function withConsentTo(state: AllianceState, { candidate, signed }: JoinRequest): Change {
+  if (signed !== undefined) return withAccepted(state, signed)
+  const { replaces } = candidate
+  return replaces !== undefined && isProtectedMember(state, replaces) ? 'it has no consent' : state
+}
+
+function admit(state: AllianceState, asked: JoinRequest, timeMs: number): Change {
+  const { id: request, candidate, votesFor } = asked
+  const consented = withConsentTo(state, asked)
   // Another candidate may have been admitted in the meantime.
   const problem = nameProblem(state, candidate)
   if (
+    typeof consented === 'string' ||
     problem !== undefined ||
     isTooOld(state, candidate) ||
     hasNode(state, candidate.place.nodeId)
@@ -178,7 +220,7 @@ function admit(
   }
   const { id, replaces } = candidate
   const admitted = {
-    ...decide(state, request, true),
+    ...decide(consented, request, true),
     members: withEntry(state.members, id, candidate),
     former: without(state.former, id),
   }
@@ -246,14 +288,22 @@ function hasNode(state: AllianceState, nodeId: string): boolean {
 }
 
 function nameProblem(
-  { members }: AllianceState,
+  state: AllianceState,
   { name, replaces }: Pick<Member, 'name' | 'replaces'>,
 ): string | undefined {
-  const owner = [...members.values()].find((member) => sameName(member.name, name))
-  if (owner?.id === replaces) return undefined
-  return replaces === undefined
-    ? `a member has the name ${name} already`
-    : `${name} is not a member with that root key`
+  const holders = holdersOfNames(state)
+  const owner = holders.find((member) => sameName(member.name, name))
+  if (replaces !== undefined)
+    return owner?.id === replaces ? undefined : `${name} is not a member with that root key`
+  if (owner !== undefined) {
+    return state.members.has(owner.id)
+      ? `a member has the name ${name} already`
+      : `the name ${name} belongs to a former member; invite that one with --new-key, or choose another name`
+  }
+  const similar = holders.find(
+    (one) => isProtectedMember(state, one.id) && isConfusable(one.name, name),
+  )
+  return similar && `${name} can be mistaken for ${similar.name}; choose another name`
 }
 
 /**

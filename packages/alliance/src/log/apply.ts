@@ -1,6 +1,7 @@
 import { isBcosError, unreachable } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { applyClosing } from './apply-closing.ts'
+import { applyAboutConsent } from './apply-consent.ts'
 import { applyGroupProposed, applyGroupsAnswered, applyRoleVoted } from './apply-groups.ts'
 import {
   applyAsked,
@@ -16,8 +17,8 @@ import {
 import { applyNote, isNote } from './apply-notes.ts'
 import { applyRevocation } from './apply-revocation.ts'
 import { applyWitnessVoted } from './apply-witness.ts'
-import type { Content, Note } from './content.ts'
-import { obstacleToKind, readingOf } from './revision.ts'
+import type { AboutConsent, Content, Note } from './content.ts'
+import { isAboutConsent, obstacleToKind, readingOf } from './revision.ts'
 import { type AllianceState, type Member, NO_ALLIANCE, withEntry } from './state.ts'
 import { type LogEntry, readStatement, type Statement } from './statement.ts'
 
@@ -72,7 +73,7 @@ function refusalOf(
   if (content.kind !== 'found' && state.id === '') return 'the alliance does not exist yet'
   if (alliance !== (content.kind === 'found' ? '' : state.id)) return 'it is for another alliance'
   if (at <= (state.lastAt.get(by) ?? -1)) return 'it is a repetition of an old statement'
-  const isOpenToAll = content.kind === 'found' || content.kind === 'ask'
+  const isOpenToAll = ['found', 'ask', 'consent'].includes(content.kind)
   if (isOpenToAll) return undefined
   const member = state.members.get(by)
   if (member === undefined) return 'only members can state this'
@@ -83,12 +84,23 @@ function refusalOf(
 function concernsOnlySelf({ id, place }: Member, content: Content): boolean {
   if (content.kind === 'revoke') return content.nodeId === place.nodeId
   if (content.kind === 'role' || content.kind === 'witness') return content.member === id
-  return content.kind === 'move' || content.kind === 'leave' || content.kind === 'answer'
+  return ['move', 'leave', 'answer', 'mandate', 'nodes'].includes(content.kind)
 }
 
 function change(
   state: AllianceState,
   content: Exclude<Content, Note>,
+  stated: Stated,
+  suite: CryptoSuite,
+): Change {
+  return isAboutConsent(content)
+    ? applyAboutConsent(state, content, stated, suite)
+    : changeSeats(state, content, stated, suite)
+}
+
+function changeSeats(
+  state: AllianceState,
+  content: Exclude<Content, Note | AboutConsent>,
   stated: Stated,
   suite: CryptoSuite,
 ): Change {

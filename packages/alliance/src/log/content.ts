@@ -95,7 +95,36 @@ export interface Asked {
   readonly revision?: number
   /** See {@link ViewingKeyNoted}. */
   readonly viewingKey?: string
+  /** The mandate of a new root key that needs the consent of its member. */
+  readonly mandate?: SignedText
 }
+
+/** A text that chains check too (protocol/consent), with a signature as hexadecimal digits. */
+export interface SignedText {
+  readonly text: string
+  readonly signature: string
+}
+
+/**
+ * `mandate`: a member names its recovery key and its trustee. `consent`: one of these has signed a mandate that waits.
+ * `nodes`: a member lists the nodes that may receive its documents.
+ */
+export interface TextSigned<TKind extends 'mandate' | 'consent' | 'nodes'> extends SignedText {
+  readonly kind: TKind
+}
+
+/** A bank approves the next mandate of another member. */
+export interface MandateVoted {
+  readonly kind: 'mandateVote'
+  readonly text: string
+}
+
+/** The statements about the consent of members. */
+export type AboutConsent =
+  | TextSigned<'mandate'>
+  | TextSigned<'consent'>
+  | TextSigned<'nodes'>
+  | MandateVoted
 
 /** A member approves or declines a request. */
 export interface Voted {
@@ -317,3 +346,4 @@ export type Content =
   | RoleVoted
   | WitnessVoted
   | ClosingVoted
+  | AboutConsent

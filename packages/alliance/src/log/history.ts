@@ -2,8 +2,10 @@
  * The log in words: who did what, and what was decided by it.
  * @module
  */
+import { decodeMandate, isPrepared } from '@bcos-ts/protocol/internal/groups'
 import { endpointOf } from '../names.ts'
 import { proposedExtensions } from './apply-extensions.ts'
+import { consentOf } from './consent.ts'
 import type { Content } from './content.ts'
 import { fullRoleOf, roleOfVote } from './group-roles.ts'
 import { nameOf, notesOf, standbyOf } from './notes.ts'
@@ -52,6 +54,10 @@ const TEXTS = {
 const DETAILS = {
   invitedNewKey: '{by} invited {subject} to replace its root key',
   replacedRootKey: 'the root key of {subject} was replaced',
+  proposedMandate: '{by} asked for another recovery key or trustee',
+  approvedMandate: '{by} approved another recovery key or trustee of {subject}',
+  consented: '{by} handed in the consent of the recovery key or trustee of {subject}',
+  changedMandate: 'the recovery key or trustee of {subject} was set',
   votedForWriter: '{by} voted for {subject} as a writer of {group}',
   becameWriter: '{subject} became a writer of {group}',
   invitedParticipant: '{by} invited {subject} as a participant',
@@ -130,6 +136,7 @@ export function eventsOf(
   const { content } = statement
   const deeds = [
     ...deedsOf(content.kind, content, { by: statement.by, before, after }),
+    ...changesOfMandates(before, after),
     ...changesOfGroups(before, after),
   ]
   return deeds.map((deed) => Object.assign({ by }, place, deed))
@@ -242,6 +249,20 @@ const DEEDS: { readonly [K in Content['kind']]: Describe<K> } = {
     const proposed = proposedExtensions(after).find(({ id }) => id === proposal)
     return after.members.has(by) ? aboutExtensions(after, proposed, 'approvedExtensions') : []
   },
+  mandate: (_, { by, after }) =>
+    consentOf(after).waiting.has(by) ? [{ action: 'asked', detail: 'proposedMandate' }] : [],
+  mandateVote: ({ text }, { after }) => {
+    const subject = nameOf(after, decodeMandate(text)?.member ?? '')
+    return [{ action: 'approved', detail: 'approvedMandate', subject }]
+  },
+  consent: ({ text }, { before, after }) => {
+    const { member = '', former } = decodeMandate(text) ?? {}
+    const subject = nameOf(before, member)
+    const deed = { action: 'approved', detail: 'consented', subject } as const
+    const isAdmitted = former !== undefined && after.members.has(member)
+    return isAdmitted ? [deed, { action: 'admitted', detail: 'replacedRootKey', subject }] : [deed]
+  },
+  nodes: () => [],
   keyCopy: () => [],
   viewingKey: () => [],
   assign: ({ group, node, isOnly }, { by, after }) => [
@@ -280,6 +301,14 @@ function aboutExtensions(
 function groupOf(state: AllianceState, number: number) {
   const group = [...state.groups.values()].find((one) => one.number === number)
   return group ?? { name: 'group 1', protection: state.protection }
+}
+
+/** The first mandate of a root key is part of its joining. */
+function changesOfMandates(before: AllianceState, after: AllianceState): readonly Deed[] {
+  const { accepted, mandates } = consentOf(before)
+  const { mandate } = consentOf(after).accepted[accepted.length] ?? {}
+  if (mandate === undefined || !mandates.has(mandate.member) || !isPrepared(mandate)) return []
+  return [{ action: 'approved', detail: 'changedMandate', subject: nameOf(after, mandate.member) }]
 }
 
 function changesOfGroups(before: AllianceState, after: AllianceState): readonly Deed[] {

@@ -13,6 +13,7 @@ export const SINCE = {
   recovery: 3,
   privateExtensions: 4,
   memberKinds: 7,
+  consent: 8,
 } as const
 /** That of this release. */
 export const REVISION: number = /* @__PURE__ */ latestRevision()

@@ -105,6 +105,10 @@ export interface ActualRoles {
   readonly consents?: string
   /** Of a closed group with `ownership`: the root keys that have been replaced, as its chain stores them. */
   readonly replacedMembers?: string | undefined
+  /** Of a group with `consent`: the mandates of members, as its chain stores them. */
+  readonly mandates?: string | undefined
+  /** Of a group with `consent` and documents: the nodes that members have listed, as its chain stores them. */
+  readonly nodeLists?: string | undefined
   /** Of a group with documents: its regulators, as its chain stores them. */
   readonly regulators?: string | undefined
   /** Of a group that is not closed: the accounts of its committee, and whether it has operators. */

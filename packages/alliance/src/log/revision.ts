@@ -5,7 +5,7 @@
  */
 import type { ExtensionName } from '@bcos-ts/protocol'
 import { extensionListsOf, EXTENSIONS, extensionsOf } from '@bcos-ts/protocol/internal/groups'
-import type { Content, GroupProposed } from './content.ts'
+import type { AboutConsent, Content, GroupProposed } from './content.ts'
 import { notesOf, SINCE } from './notes.ts'
 import type { AllianceState, Member } from './state.ts'
 
@@ -43,6 +43,11 @@ const KIND_FIELDS: ReadonlySet<string> = new Set([
 ])
 const KIND_STATEMENTS: ReadonlySet<Content['kind']> = new Set(['witness', 'assign'])
 
+/** Whether a statement came with `SINCE.consent`. */
+export function isAboutConsent(content: Content): content is AboutConsent {
+  return ['mandate', 'consent', 'nodes', 'mandateVote'].includes(content.kind)
+}
+
 function needsMemberKinds(content: Content): boolean {
   return (
     KIND_STATEMENTS.has(content.kind) || Object.keys(content).some((key) => KIND_FIELDS.has(key))
@@ -51,18 +56,21 @@ function needsMemberKinds(content: Content): boolean {
 
 /** Why a statement of a kind that earlier releases do not know is refused, as they refuse it. */
 export function obstacleToKind(state: AllianceState, content: Content): string | undefined {
-  return KIND_STATEMENTS.has(content.kind) ? obstacleTo(state, content) : undefined
+  const isNew = KIND_STATEMENTS.has(content.kind) || isAboutConsent(content)
+  return isNew ? obstacleTo(state, content) : undefined
 }
 
 /** Why the newer parts of a statement would not count. */
 export function obstacleTo(state: AllianceState, content: Content): string | undefined {
+  if (isAboutConsent(content)) return obstacleIn(state, SINCE.consent)
   if (needsMemberKinds(content)) return obstacleIn(state, SINCE.memberKinds)
   if (content.kind === 'group' && content.privateExtensions !== undefined)
     return obstacleIn(state, SINCE.privateExtensions)
   return earlierReading(content) === content ? undefined : obstacleIn(state, SINCE.recovery)
 }
 
-function obstacleIn(state: AllianceState, revision: number): string | undefined {
+/** Why the log cannot use what came with a revision. */
+export function obstacleIn(state: AllianceState, revision: number): string | undefined {
   if (state.protection !== 'closed') return NEEDS_CLOSED_ALLIANCE
   const behind = [...state.members.values()].filter(
     (member) => revisionOf(state, member) < revision,
@@ -141,6 +149,7 @@ function readingByAll(state: AllianceState, content: Content): readonly [Allianc
     ...state,
     revisionMin: Math.max(state.revisionMin ?? 0, revision),
   })
+  if (isAboutConsent(content)) return [needing(SINCE.consent), content]
   if (needsMemberKinds(content)) {
     if (obstacleTo(state, content) === undefined) return [needing(SINCE.memberKinds), content]
     const kept = Object.entries(content).filter(([key]) => !KIND_FIELDS.has(key))

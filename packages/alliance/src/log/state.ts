@@ -3,7 +3,7 @@
  * @module
  */
 import type { ExtensionProposal } from '@bcos-ts/protocol'
-import type { GroupTerms } from '@bcos-ts/protocol/internal/groups'
+import type { GroupTerms, Mandate, Mandates, NodeList } from '@bcos-ts/protocol/internal/groups'
 import type {
   Approvals,
   Expected,
@@ -15,6 +15,7 @@ import type {
   Protection,
   Role,
   MemberStanding,
+  SignedText,
 } from './content.ts'
 
 /** The ledger with the log of the alliance. */
@@ -49,6 +50,30 @@ export interface JoinRequest {
   readonly invitedBy: string
   readonly votesFor: ReadonlySet<string>
   readonly votesAgainst: ReadonlySet<string>
+  /** Of a new root key that needs the consent of its member. */
+  readonly signed?: SignedMandate
+}
+
+/** A mandate with the signature of its member, and that of a recovery key or trustee once it is there. */
+export interface SignedMandate extends SignedText {
+  readonly mandate: Mandate
+  readonly consent?: { readonly by: string; readonly signature: string }
+}
+
+/** The next mandate of a member, with the banks that have approved it. */
+export interface WaitingMandate extends SignedMandate {
+  readonly votes: readonly string[]
+}
+
+/** Who can consent for each member (protocol/consent). */
+export interface ConsentState {
+  readonly mandates: Mandates
+  /** All that have come into force, in that order. */
+  readonly accepted: readonly SignedMandate[]
+  /** By member. */
+  readonly waiting: ReadonlyMap<string, WaitingMandate>
+  /** By member. */
+  readonly nodeLists: ReadonlyMap<string, NodeList & SignedText>
 }
 
 /** The first block of a group, equal on all of its nodes. */
@@ -128,6 +153,8 @@ export interface AllianceState {
   /** Votes to make a member a witness of group 1, or to end that, by member. */
   readonly witnessVotes?: ReadonlyMap<string, ReadonlySet<string>>
   readonly notes?: Notes
+  /** The log has the rules of consent from its first mandate on. */
+  readonly consent?: ConsentState
   /** The revision that a release must know to follow this log and its groups. */
   readonly revisionMin?: number
 }

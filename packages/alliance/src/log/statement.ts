@@ -16,6 +16,7 @@ import type {
   Organisation,
   Place,
   MemberStanding,
+  SignedText,
 } from './content.ts'
 import { Fields } from './fields.ts'
 import { readGroupExtensions } from './group-extensions.ts'
@@ -142,6 +143,7 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
   ask: (fields) => {
     const revision = fields.countIfValid('revision', TIME.max)
     const [viewingKey] = fields.textsIfValid('viewingKey', (text) => VIEWING_KEY.test(text))
+    const [mandate] = fields.innersIfValid('mandate').flatMap(signedTextIfValid)
     return {
       kind: 'ask',
       invitation: fields.text('invitation', ID),
@@ -149,6 +151,7 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
       organisation: readOrganisation(fields.inner('organisation')),
       ...(revision !== undefined && { revision }),
       ...(viewingKey && { viewingKey }),
+      ...(mandate && { mandate }),
     }
   },
   vote: (fields) => ({
@@ -250,7 +253,23 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     proposal: fields.text('proposal', DIGITS_64),
     signatures: fields.texts('signatures', isSignature),
   }),
+  mandate: (fields) => ({ kind: 'mandate', ...readSignedText(fields) }),
+  consent: (fields) => ({ kind: 'consent', ...readSignedText(fields) }),
+  nodes: (fields) => ({ kind: 'nodes', ...readSignedText(fields) }),
+  mandateVote: (fields) => ({ kind: 'mandateVote', text: fields.text('text', /./) }),
   removeNode: (fields) => ({ kind: 'removeNode', nodeId: fields.text('nodeId', NODE_ID) }),
+}
+
+/** Throws `ALLIANCE_STATEMENT`. */
+export function readSignedText(fields: Fields): SignedText {
+  return { text: fields.text('text', /./), signature: fields.text('signature', isSignature) }
+}
+
+/** Never throws, because earlier releases ignore this field. */
+function signedTextIfValid(fields: Fields): readonly SignedText[] {
+  const [text] = fields.textsIfValid('text', () => true)
+  const [signature] = fields.textsIfValid('signature', isSignature)
+  return text === undefined || signature === undefined ? [] : [{ text, signature }]
 }
 
 function isKind(text: string): text is Content['kind'] {

@@ -3,8 +3,14 @@
  * @module
  */
 import type { ClosedGroup } from '@bcos-ts/protocol'
-import { hasVersion2 } from '@bcos-ts/protocol/internal/groups'
+import {
+  consentedKeyOf,
+  decodeMandates,
+  hasVersion2,
+  needsConsent,
+} from '@bcos-ts/protocol/internal/groups'
 import { type AgreedGroup, nodesOf } from './agreed-group.ts'
+import { type ConsentStep, consentSteps } from './consent-steps.ts'
 import type { Role } from './content.ts'
 import { type MemberStep, memberSteps } from './member-steps.ts'
 import { type ActualRoles, roleSteps } from './plan.ts'
@@ -12,6 +18,7 @@ import { type ActualRoles, roleSteps } from './plan.ts'
 /** A transaction of the organisation, other than a change of a role in an open group. */
 export type RuleStep =
   | MemberStep
+  | ConsentStep
   | { readonly kind: 'regulators'; readonly members: string }
   /** The chain learns that a member has a new root key. */
   | { readonly kind: 'newKey'; readonly former: string; readonly member: string }
@@ -30,6 +37,11 @@ export type Step =
 
 /** The next steps of the organisation `self`. */
 export function stepsOf(agreed: AgreedGroup, actual: ActualRoles, self: string): readonly Step[] {
+  if (agreed.abstaining?.includes(self) === true) return []
+  return [...seatSteps(agreed, actual, self), ...consentSteps(agreed.consent, actual, self)]
+}
+
+function seatSteps(agreed: AgreedGroup, actual: ActualRoles, self: string): readonly Step[] {
   const { closed } = actual
   if (closed === undefined) {
     const wanted = new Map(
@@ -68,15 +80,20 @@ function regulatorSteps({ regulators = [] }: AgreedGroup, actual: ActualRoles): 
   return (actual.regulators ?? members) === members ? [] : [{ kind: 'regulators', members }]
 }
 
-/** The vote follows when the former key has left the group, and the new one is in it. */
+/** The vote follows when the former key has left the group, the new one is in it, and the chain has the consent. */
 function newKeySteps(
-  { formerKeys = [] }: AgreedGroup,
-  { closed, replacedMembers }: ActualRoles,
+  { formerKeys = [], approvals }: AgreedGroup,
+  { closed, replacedMembers, mandates }: ActualRoles,
 ): readonly Step[] {
   if (replacedMembers === undefined) return []
   const isIn = (id: string) => closed?.members.some(({ member }) => member === id) === true
+  const isAllowed = (former: string, member: string): boolean => {
+    if (mandates === undefined) return true
+    const onChain = decodeMandates(mandates)
+    return !needsConsent(onChain, former, approvals) || consentedKeyOf(onChain, former) === member
+  }
   return formerKeys
-    .filter(([former, member]) => isIn(member) && !isIn(former))
+    .filter(([former, member]) => isIn(member) && !isIn(former) && isAllowed(former, member))
     .filter(([former]) => !replacedMembers.includes(`${former}:`))
     .map(([former, member]) => ({ kind: 'newKey', former, member }))
 }

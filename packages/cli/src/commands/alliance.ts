@@ -30,8 +30,10 @@ import {
   printBackups,
   withBackupFlags,
 } from './alliance/backups.ts'
+import { addConsent, consentToNewKey } from './alliance/consent.ts'
 import { addDecisions } from './alliance/decisions.ts'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
+import { type FormerFlags, openNamedFile, withFormerFlags } from './alliance/former-file.ts'
 import { addHistory } from './alliance/history.ts'
 import {
   type FoundingFlags,
@@ -98,6 +100,7 @@ export function addAlliance({ program, ...context }: CommandContext): void {
   addHistory(parts)
   addMemberCommands(parts)
   addBackups(parts)
+  addConsent(parts)
   addRecovery(parts)
   addNextKey(parts)
   addAgent(parts)
@@ -278,7 +281,7 @@ function addWithdraw({ alliance, terminal }: Parts): void {
 }
 
 function addJoin({ alliance, terminal, clock }: Parts): void {
-  withBackupFlags(alliance.command('join'))
+  withFormerFlags(withBackupFlags(alliance.command('join')), 'a new root key')
     .description('join an alliance with an invitation')
     .argument('<invitation>', 'the text from a member')
     .argument('[rest...]', 'its other parts, if an e-mail has wrapped it')
@@ -288,12 +291,13 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
-    .action(async (first: string, rest: readonly string[], flags: NetworkFlags) => {
+    .action(async (first: string, rest: readonly string[], flags: NetworkFlags & FormerFlags) => {
       const text = [first, ...rest].join('')
       const { folder } = flags
       const invitation = decodeInvitation(text)
       const origin = { kind: 'candidate', invitation: text } as const
       const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
+      const named = await openNamedFile(flags, invitation.name, terminal)
       if (!hasAskedWith(folder, text)) {
         if (invitation.untilMs < clock.nowMs()) throw new InvitationError('it has expired')
         const { name, suite } = invitation
@@ -307,6 +311,7 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
         }
         await create(request, { terminal, clock })
       } else await continueBackups(flags, { terminal, clock })
+      await consentToNewKey(flags, named, terminal)
       const { self, title, members, groups } = await followRequest(
         folder,
         requestReporter(terminal),

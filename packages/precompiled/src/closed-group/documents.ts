@@ -25,6 +25,7 @@ import { builtIn, BY_OWN_RULES, BY_OWN_VOTE } from '../framework/built-in-functi
 import type { NativeContract, NativeFrame, NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { hasOwnership, withOwnership } from '../ownership.ts'
+import { assertOwnNode } from './consent.ts'
 import {
   advance,
   afterNewRegulators,
@@ -74,7 +75,9 @@ function requireAccountOf(call: NativeFrame, member: Address): void {
 function memberOfNode(call: NativeFrame): Address {
   requireDirectCall(call)
   const member = memberOfNodeAccount(readGroup(call.tables), call.origin, call.suite)
-  return member ?? refuse('Only the node of a member may call this function.')
+  if (member === undefined) refuse('Only the node of a member may call this function.')
+  assertOwnNode(call.tables, member)
+  return member
 }
 
 /** The row of the regulators, with their present keys. */

@@ -18,7 +18,8 @@ import { hasVersion2, mayWrite } from '@bcos-ts/protocol/internal/groups'
 import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { afterNewRole, assertNotReplaced, afterNewRight, ownerFunctions } from './owners.ts'
+import { consentFunctions } from './consent.ts'
+import { afterNewRole, assertMayJoin, afterNewRight, ownerFunctions } from './owners.ts'
 import {
   joinList,
   listKey,
@@ -78,7 +79,7 @@ function setMember(call: NativeFrame, change: MemberChange): number {
   const { member } = change
   const isVersion2 = hasVersion2(group, readValue(call.tables, rightsKey(GROUP_MEMBERS_ADDRESS)))
   const entry = entryOf(change, isVersion2)
-  if (entry) assertNotReplaced(call.tables, member)
+  if (entry) assertMayJoin(call.tables, member)
   const members = entry
     ? membersWith(group, entry, isVersion2)
     : group.members.filter((one) => one.member !== member)
@@ -178,5 +179,6 @@ export const groupMembers: NativeContract = {
       run: listAccounts,
     }),
     ...ownerFunctions,
+    ...consentFunctions,
   ],
 }

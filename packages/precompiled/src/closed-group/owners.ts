@@ -26,6 +26,7 @@ import { builtIn, BY_OWN_RULES, BY_OWN_VOTE } from '../framework/built-in-functi
 import type { NativeFrame, NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { hasOwnership, withOwnership } from '../ownership.ts'
+import { assertConsented, isProtectedMember } from './consent.ts'
 import {
   configOf,
   joinList,
@@ -33,6 +34,7 @@ import {
   readGroup,
   readValue,
   rightsIn,
+  sealersOf,
   splitList,
   writeValue,
 } from './stored.ts'
@@ -108,9 +110,18 @@ export function afterNewRole(tables: StateTables, member: Address, isRemoved: bo
 }
 
 /** Fails the call for a root key that has been replaced, which must not come back as a member. */
-export function assertNotReplaced(tables: StateTables, member: Address): void {
+function assertNotReplaced(tables: StateTables, member: Address): void {
   if (hasOwnership(tables) && isReplaced(tables, member))
     refuse('This key of a member has been replaced.')
+}
+
+/** Fails the call for an address that no vote may make a member. An account would lose its owner by that. */
+export function assertMayJoin(tables: StateTables, member: Address): void {
+  assertNotReplaced(tables, member)
+  if (!hasOwnership(tables)) return
+  const { owner } = readOwnership(tables, member)
+  if (owner !== member && isProtectedMember(tables, owner))
+    refuse('This account belongs to a member, so it cannot become one.')
 }
 
 function setOwner(call: NativeFrame, member: Address): number {
@@ -151,7 +162,26 @@ function releaseAccount(call: NativeFrame, account: Address): number {
   const { tables } = call
   if (readValue(tables, ownershipKey(account)) === '') return ResultCode.unchangedValue
   assertNotReplaced(tables, account)
-  return decide(call, account, NOT_OWNED)
+  return isProtectedMember(tables, readOwnership(tables, account).owner)
+    ? releaseWithOwner(call, account)
+    : decide(call, account, NOT_OWNED)
+}
+
+/** The owner asks first. Its request ends with its root key, and holds only for the state in which the account was. */
+function releaseWithOwner(call: NativeFrame, account: Address): number {
+  requireDirectCall(call)
+  const { tables, origin } = call
+  const ownership = readOwnership(tables, account)
+  const [key, asked] = [`release_${account}`, encodeOwnership(ownership)]
+  if (origin === ownership.owner) {
+    writeValue(tables, key, asked)
+    if (!sealersOf(readGroup(tables)).includes(origin)) return ResultCode.voteCounted
+  }
+  if (readValue(tables, key) !== asked)
+    refuse('The owner of this account must ask for its release first.')
+  const code = decide(call, account, NOT_OWNED)
+  if (code === DECIDED) writeValue(tables, key, '')
+  return code
 }
 
 function decide(call: NativeFrame, account: Address, next: Ownership): number {
@@ -166,6 +196,7 @@ function replaceMember(call: NativeFrame, former: Address, member: Address): num
   if (isReplaced(tables, former)) return ResultCode.unchangedValue
   if (isMember(tables, former) || !isMember(tables, member))
     refuse('The former key must have left the group, and the new one must be a member.')
+  assertConsented(tables, former, member)
   const { owner } = readOwnership(tables, former)
   const ballot = { subject: `member ${former}`, proposal: member, voters: [call.origin] }
   const code = vote(call, group, ballot)

@@ -76,7 +76,8 @@ const FUNCTIONS: Readonly<Record<NativeContractName, string>> = {
 const OF_CLOSED_GROUPS = `setMember(address member,string role,string nodeId) setObserverContract(address observer)
   setAccounts(string accounts,string right) close(string group,bytes signatures)
   setOwner(address member) retireAccount(address account,address successor) releaseAccount(address account)
-  replaceMember(address former,address member)`
+  replaceMember(address former,address member) setMandate(string mandate,bytes signature,bytes consent)
+  setNodes(string list,bytes signature)`
 
 const OF_DOCUMENTS = `send(address sender,bytes32 hash,uint256 space,string recipients,uint256 period)
   erase(bytes32 id) acknowledge(bytes32 id) complain(bytes32 id,address wrongFrom) expire(bytes32 id)

@@ -30,6 +30,7 @@ export type ExtensionName =
   | 'direct_calls'
   | 'work_receipts'
   | 'ownership'
+  | 'consent'
   | OptionalExtension
 
 /** The facts about a group that decide which extensions it can get. */
@@ -131,6 +132,13 @@ export const EXTENSIONS: Readonly<Table> = {
     needs: 'closed_group',
     flagHelp: 'only the account or contract that has created a table writes it',
     allianceRevision: 7,
+  },
+  consent: {
+    key: 'consent',
+    value: '1',
+    needs: 'closed_group',
+    includedIn: ['closed_group'],
+    allianceRevision: 8,
   },
 }
 

@@ -14,7 +14,7 @@ export interface GroupExtensions {
 }
 
 const NAMES = extensionNames()
-const IN_TEMPLATE: readonly ExtensionName[] = ['direct_calls', 'ownership']
+const IN_TEMPLATE: readonly ExtensionName[] = ['direct_calls', 'ownership', 'consent']
 
 /**
  * Asks the node if the group runs there, and otherwise reads its data. `client` is one of the node, if that runs. Throws

@@ -7,6 +7,8 @@ import { isTty, parseCount, readBytes, type Terminal, UsageError } from '@bcos-t
 import { askPassword } from '@bcos-ts/shell/internal'
 import type { WebConsoleInit } from '@bcos-ts/web'
 import type { Command } from 'commander'
+import { prepareNewRecoveryKey } from './consent.ts'
+import { type FormerFlags, withFormerFlags } from './former-file.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 
 const MINUTES_MAX = 10_080
@@ -17,6 +19,7 @@ export interface BackupFlags {
   readonly passphraseFile?: string
   readonly backupMinutes?: string
   readonly newRecoveryFile?: boolean
+  readonly formerRecoveryFile?: string | undefined
 }
 
 export function withBackupFlags(command: Command): Command {
@@ -37,7 +40,8 @@ export function withBackupFlags(command: Command): Command {
 export async function backupRequestOf(flags: BackupFlags): Promise<BackupRequest | undefined> {
   const { backupTo, recoveryFile, passphraseFile, backupMinutes, newRecoveryFile } = flags
   if (backupTo === undefined) {
-    if ((recoveryFile ?? passphraseFile ?? backupMinutes ?? newRecoveryFile) === undefined)
+    const ofNewFile = flags.formerRecoveryFile === undefined ? passphraseFile : undefined
+    if ((recoveryFile ?? ofNewFile ?? backupMinutes ?? newRecoveryFile) === undefined)
       return undefined
     throw new UsageError('--backup-to', 'the other options of backups need it')
   }
@@ -94,6 +98,22 @@ export async function continueBackups(
   printBackups(terminal, await setUpBackups(flags.folder, request, clock))
 }
 
+/** A new recovery file has a new recovery key, which the alliance must accept. */
+async function changeBackups(
+  flags: BackupFlags & FormerFlags,
+  parts: Pick<AllianceParts, 'terminal' | 'clock'>,
+): Promise<void> {
+  const { recoveryKeyIn } = await import('@bcos-ts/recovery')
+  const isNewFile =
+    flags.backupTo !== undefined &&
+    (flags.newRecoveryFile === true || recoveryKeyIn(flags.folder) === undefined)
+  if (!isNewFile && (flags.formerRecoveryFile ?? flags.formerPassphraseFile) !== undefined)
+    throw new UsageError('--former-recovery-file', 'it needs --backup-to and --new-recovery-file')
+  const announce = isNewFile ? await prepareNewRecoveryKey(flags, parts.terminal) : undefined
+  await continueBackups(flags, parts)
+  await announce?.()
+}
+
 /** The command that gives an organisation its backups. */
 export function backupCommandOf(folder: string): string {
   return `bcos-ts alliance backup --backup-to DIR${folder === FOLDER_DEFAULT ? '' : ` --folder ${folder}`}`
@@ -125,21 +145,21 @@ export function memberBackupsOf(folder: string, clock: Clock): WebConsoleInit['b
 }
 
 export function addBackups({ alliance, terminal, clock }: AllianceParts): void {
-  withBackupFlags(
+  const command = withBackupFlags(
     alliance
       .command('backup')
       .description(
         'make a complete backup now; with --backup-to, also set up or move the regular ones',
       ),
   )
+  withFormerFlags(command, 'a new one')
     .option('--new-recovery-file', 'replace a lost or stolen recovery file or passphrase')
     .option(...FOLDER_OPTION)
-    .action(async (flags: BackupFlags & FolderFlag) => {
+    .action(async (flags: BackupFlags & FormerFlags) => {
       const { folder } = flags
-      const { backUpNow, setUpBackups } = await import('@bcos-ts/provision/internal')
+      const { backUpNow } = await import('@bcos-ts/provision/internal')
       const { readBackupStatus } = await import('@bcos-ts/recovery')
-      const request = await backupRequestOf(flags)
-      if (request !== undefined) printBackups(terminal, await setUpBackups(folder, request, clock))
+      await changeBackups(flags, { terminal, clock })
       await ownKeysOf(folder)?.includeFormerAccounts()
       terminal.status('backing up')
       const { number, files, groups } = await backUpNow(folder, clock)

@@ -5,7 +5,7 @@ import { connectAgent } from '@bcos-ts/provision/organisation'
 import { isTty, type Terminal, UsageError } from '@bcos-ts/shell'
 import { APPROVE_HELP } from './approve-help.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
-import { printRequests, requestText } from './print-view.ts'
+import { consentText, printRequests, requestText } from './print-view.ts'
 
 /** Commands that approve and decline requests to join. */
 export function addDecisions({ alliance, terminal }: AllianceParts): void {
@@ -41,7 +41,7 @@ export function addDecisions({ alliance, terminal }: AllianceParts): void {
       terminal.print(
         open === undefined
           ? `${request.name} ${isMember ? outcome : 'is not admitted'}.`
-          : `${open.votesFor.length} of ${open.votesNeeded} members have approved ${open.name}.`,
+          : `${open.votesFor.length} of ${open.votesNeeded} members have approved ${open.name}${consentText(open)}.`,
       )
     })
   alliance

@@ -87,7 +87,14 @@ export function requestText(request: RequestView): string {
   const wish = request.isNewKey === true ? 'to replace its root key' : `to join${role}`
   const declined = votesAgainst.length === 0 ? '' : `; declined by ${votesAgainst.join(', ')}`
   const withdrawn = request.isWithdrawn === true ? ', who has withdrawn the invitation' : ''
-  return `${name} asks ${wish} from ${endpoint}, invited by ${invitedBy}${withdrawn}. ${votesFor.length} of ${votesNeeded} approvals${declined}`
+  return `${name} asks ${wish} from ${endpoint}, invited by ${invitedBy}${withdrawn}. ${votesFor.length} of ${votesNeeded} approvals${declined}${consentText(request)}`
+}
+
+/** The end of a sentence about a request. */
+export function consentText(request: RequestView | undefined): string {
+  return request?.lacksConsent === true
+    ? '; it also needs the consent of its recovery file or its trustee'
+    : ''
 }
 
 /** All groups with the roles on their chains, and what is wrong with them. */

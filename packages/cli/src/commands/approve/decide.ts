@@ -14,6 +14,7 @@ import {
 import { isBcosError } from '@bcos-ts/common'
 import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
 import { UsageError, visible } from '@bcos-ts/shell'
+import { consentText } from '../alliance/print-view.ts'
 import type { CommandContext } from '../context.ts'
 import type { Answers } from './answers.ts'
 import { awaitGroup } from './await-group.ts'
@@ -128,7 +129,11 @@ function outcomeText(
       ? `You have accepted ${group}.`
       : `You have accepted ${group}. It starts when all have: ${votes} of ${votesNeeded}.`
   }
-  if (kind !== 'request' || status !== 'decided') return countText(outcome)
+  if (kind !== 'request') return countText(outcome)
+  if (status !== 'decided') {
+    const consent = consentText(after.requests.find((one) => one.name === name))
+    return consent === '' ? countText(outcome) : `${votes} of ${votesNeeded} votes${consent}.`
+  }
   const member = after.members.find((one) => one.name === name)
   if (member === undefined || before.members.some(({ id }) => id === member.id))
     return `${name} is not admitted.`

@@ -69,7 +69,14 @@ export class ChainRules implements GroupRules {
   ): Promise<
     Pick<
       ActualRoles,
-      'closed' | 'consents' | 'regulators' | 'replacedMembers' | 'committee' | 'hasOperators'
+      | 'closed'
+      | 'consents'
+      | 'regulators'
+      | 'replacedMembers'
+      | 'mandates'
+      | 'nodeLists'
+      | 'committee'
+      | 'hasOperators'
     >
   > {
     const text = await this.#read(group, 'describe()').catch((error: unknown) => {
@@ -78,13 +85,20 @@ export class ChainRules implements GroupRules {
       throw error
     })
     const closed = decodeClosedGroup(text)
-    if (closed !== undefined)
+    if (closed !== undefined) {
+      const regulators = await this.#textOf(group, DOCUMENTS_ADDRESS, 'regulators()')
       return {
         closed,
-        regulators: await this.#textOf(group, DOCUMENTS_ADDRESS, 'regulators()'),
+        regulators,
+        mandates: await this.#textOf(group, GROUP_MEMBERS_ADDRESS, 'mandates()'),
+        nodeLists:
+          regulators === undefined
+            ? undefined
+            : await this.#textOf(group, GROUP_MEMBERS_ADDRESS, 'nodeLists()'),
         replacedMembers: await this.#textOf(group, GROUP_MEMBERS_ADDRESS, 'replacedMembers()'),
         consents: await this.#read(group, 'rightsOf(address)', `0x${GROUP_MEMBERS_ADDRESS}`),
       }
+    }
     const governance = new Governance(this.#userOf(group))
     const committee = (await governance.listCommitteeMembers()).map(({ address }) =>
       bareHex(address),
@@ -257,6 +271,12 @@ function callOf(step: RuleStep): Call {
         `0x${step.former}`,
         `0x${step.member}`,
       ]
+    case 'mandate': {
+      const signatures = [fromHex(step.signature), fromHex(step.consent ?? '')]
+      return [GROUP_MEMBERS_ADDRESS, 'setMandate(string,bytes,bytes)', step.text, ...signatures]
+    }
+    case 'nodes':
+      return [GROUP_MEMBERS_ADDRESS, 'setNodes(string,bytes)', step.text, fromHex(step.signature)]
     case 'observerContract':
       return [GROUP_MEMBERS_ADDRESS, 'setObserverContract(address)', `0x${step.address}`]
     case 'close': {

@@ -34,6 +34,7 @@ import { signerOf } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import { recoveryKeyIn } from '@bcos-ts/recovery'
 import { accountOfSigner, Client } from '@bcos-ts/sdk'
 import type { Credentials } from '@bcos-ts/secure-link'
 import { nodeTransport } from '@bcos-ts/shell'
@@ -104,6 +105,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     protection,
     furtherNodeOf,
     viewingKey: memory.load().isMember === undefined ? publicViewingKeyOf(folder) : undefined,
+    recoveryKey: () => recoveryKeyIn(folder),
     host,
     memory,
     onReplaced,
@@ -186,6 +188,7 @@ function dutiesOf(
     renewal,
     address,
     introduction,
+    repeated(INTRODUCTION_CHECK_MS, logger, () => control.keepMandate()),
     auditor,
     members,
     backupsOfAgent(folder, agent, { clock, logger }),

@@ -1,0 +1,79 @@
+/**
+ * What the people of an organisation see of its mandate.
+ * @module
+ */
+import { decodeMandates, type Mandates, trusteeOf } from '@bcos-ts/protocol/internal/groups'
+import { agreedGroups } from '../log/agreed-group.ts'
+import { consentOf } from '../log/consent.ts'
+import { nameOf, SINCE } from '../log/notes.ts'
+import type { ActualRoles } from '../log/plan.ts'
+import { obstacleIn } from '../log/revision.ts'
+import type { AllianceState, SignedMandate } from '../log/state.ts'
+import type { GroupStatus } from './chain-view.ts'
+import type { OwnState } from './find-by-name.ts'
+
+/** Who can consent to a new root key of this organisation. A candidate sees those of the member whose place it asks for. */
+export interface ConsentView {
+  /** The address of the key in a recovery file, 40 digits. */
+  readonly recoveryKey: string | undefined
+  /** One that is no member has no inbox. */
+  readonly trustee: { readonly name: string; readonly isMember: boolean } | undefined
+  /** The mandate of this organisation that is not in force yet. */
+  readonly waiting: { readonly text: string; readonly hasConsent: boolean } | undefined
+  /** Whether this root key replaces an earlier one. */
+  readonly isNewKey: boolean
+  /** The recovery key of that earlier root key. */
+  readonly formerRecoveryKey: string | undefined
+  /** Why the log takes no mandates. */
+  readonly obstacle: string | undefined
+  /** The numbers of its groups that lack the extension `consent`. */
+  readonly groupsWithoutRule: readonly number[]
+  /** The numbers of its other groups whose chains do not have what the log says. */
+  readonly groupsBehind: readonly number[]
+}
+
+export function consentView(
+  { state, self }: OwnState,
+  statuses: ReadonlyMap<number, GroupStatus>,
+): ConsentView {
+  const { mandates, waiting } = consentOf(state)
+  const request = [...state.requests.values()].find(({ candidate }) => candidate.id === self)
+  const { replaces = '' } = request?.candidate ?? state.members.get(self) ?? {}
+  const [member, signed] = request ? [replaces, request.signed] : [self, waiting.get(self)]
+  const groupsWhere = (holds: (actual: ActualRoles) => boolean): readonly number[] =>
+    agreedGroups(state).flatMap(({ number, members }) => {
+      const actual = statuses.get(number)?.actual
+      return actual && members.some((one) => one.member === self) && holds(actual) ? number : []
+    })
+  return {
+    ...mandateView(state, member, signed),
+    isNewKey: replaces !== '',
+    formerRecoveryKey: mandates.get(replaces)?.recoveryKey,
+    obstacle: obstacleIn(state, SINCE.consent),
+    groupsWithoutRule: groupsWhere((actual) => actual.mandates === undefined),
+    groupsBehind: groupsWhere((actual) => isBehind({ state, self }, actual)),
+  }
+}
+
+function mandateView(
+  state: AllianceState,
+  member: string,
+  signed: SignedMandate | undefined,
+): Pick<ConsentView, 'recoveryKey' | 'trustee' | 'waiting'> {
+  const { mandates } = consentOf(state)
+  const id = trusteeOf(mandates, member)
+  return {
+    recoveryKey: mandates.get(member)?.recoveryKey,
+    trustee:
+      id === undefined ? undefined : { name: nameOf(state, id), isMember: state.members.has(id) },
+    waiting: signed && { text: signed.text, hasConsent: signed.consent !== undefined },
+  }
+}
+
+function isBehind({ state, self }: OwnState, actual: ActualRoles): boolean {
+  if (actual.mandates === undefined) return false
+  const { mandates, nodeLists } = consentOf(state)
+  const keysIn = (all: Mandates) => [all.get(self)?.recoveryKey, trusteeOf(all, self)].join()
+  const lacksNodes = actual.nodeLists?.includes(nodeLists.get(self)?.text ?? `:${self}:`) === false
+  return lacksNodes || keysIn(decodeMandates(actual.mandates)) !== keysIn(mandates)
+}

@@ -1,0 +1,46 @@
+/**
+ * Turns the answer to the request of a candidate into statements of the log.
+ * @module
+ */
+import type { ErrorReason } from '@bcos-ts/common/internal'
+import type { AllianceAgent } from '../agent/agent.ts'
+import { RefusedError } from '../errors.ts'
+import { awaitedTrustee } from '../log/consent.ts'
+import type { Content } from '../log/content.ts'
+import { isUninvited } from '../log/notes.ts'
+import { admissionRule } from '../log/state.ts'
+import { isPhraseOf, publicIdOf } from '../phrase.ts'
+import type { AllianceControl } from './control.ts'
+
+/**
+ * The words prove that a request is that of the right organisation, not of a person who intercepted the invitation. The
+ * approval of a trustee is also its consent. Throws `ALLIANCE_REFUSED`.
+ */
+export function voteStatements(
+  agent: Pick<AllianceAgent, 'state' | 'self' | 'signText'>,
+  { request: given, isFor, words = '' }: Parameters<AllianceControl['vote']>[0],
+): readonly Content[] {
+  const { state, self } = agent
+  const request = [...state.requests.values()].find(({ id }) =>
+    [id, publicIdOf(id)].includes(given),
+  )
+  if (request === undefined) throw new RefusedError('there is no such request, or it was decided')
+  const { id, candidate } = request
+  if (isFor && isUninvited(state, candidate)) {
+    throw new RefusedError(`the invitation of ${candidate.name} was withdrawn; decline the request`)
+  }
+  if (isFor && !isPhraseOf(id, words)) {
+    if (words.trim() === '')
+      throw new RefusedError(
+        `an approval needs the words or digits that ${candidate.name} reads to you`,
+      )
+    throw new RefusedError(
+      'wrongWords' satisfies ErrorReason,
+      `these are not the words of the request; ask ${candidate.name} again, and decline it if they still differ`,
+    )
+  }
+  const vote = { kind: 'vote', request: id, isFor } as const
+  if (!isFor || !request.signed || awaitedTrustee(state, request) !== self) return [vote]
+  const consent = { kind: 'consent', ...agent.signText(request.signed.text) } as const
+  return admissionRule(state, candidate).voters.includes(self) ? [vote, consent] : [consent]
+}

@@ -1,0 +1,124 @@
+/**
+ * The statements with which members name and change their recovery keys and trustees, and with which these consent.
+ * @module
+ */
+import { fromHex } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import {
+  decodeNodeList,
+  isPrepared,
+  problemOfNextMandate,
+  signerOfText,
+  trusteeOf,
+} from '@bcos-ts/protocol/internal/groups'
+import { type Change, settleRequest, type Stated } from './apply-members.ts'
+import { consentOf, mandateRule, readMandate, withAccepted } from './consent.ts'
+import type { AboutConsent, SignedText } from './content.ts'
+import {
+  type AllianceState,
+  type SignedMandate,
+  type WaitingMandate,
+  withEntry,
+  without,
+} from './state.ts'
+
+const NOT_WAITING = 'no such mandate waits: it was decided, or its member has replaced it'
+
+export function applyAboutConsent(
+  state: AllianceState,
+  content: AboutConsent,
+  stated: Stated,
+  suite: CryptoSuite,
+): Change {
+  if (content.kind === 'mandateVote') return applyVote(state, content.text, stated.by)
+  const apply = { mandate: applyMandate, consent: applyConsent, nodes: applyNodes }[content.kind]
+  return apply(state, content, stated, suite)
+}
+
+function applyMandate(
+  state: AllianceState,
+  content: SignedText,
+  { by }: Stated,
+  suite: CryptoSuite,
+): Change {
+  const signed = readMandate(state, content, by, suite)
+  const before = consentOf(state).mandates.get(by)
+  if (signed?.mandate.number !== (before?.number ?? 0) + 1 || signed.mandate.former !== undefined)
+    return 'this is not the next mandate of this member'
+  const { trustee } = signed.mandate
+  if (trustee !== undefined && trustee !== before?.trustee && !state.members.has(trustee))
+    return 'a new trustee must be a member'
+  if (!isPrepared(before)) return withAccepted(state, signed)
+  return propose(state, signed)
+}
+
+/** A member takes its proposal back by proposing what it has. */
+function propose(state: AllianceState, signed: SignedMandate): Change {
+  const before = consentOf(state)
+  const { member, recoveryKey, trustee } = signed.mandate
+  const present = before.mandates.get(member)
+  if (present?.recoveryKey === recoveryKey && present?.trustee === trustee)
+    return { ...state, consent: { ...before, waiting: without(before.waiting, member) } }
+  return (
+    problemOfNextMandate(before.mandates, signed.mandate) ?? settle(state, { ...signed, votes: [] })
+  )
+}
+
+/** Anybody can hand a consent in, because neither a recovery key nor a former member writes to the log. */
+function applyConsent(
+  state: AllianceState,
+  { text, signature }: SignedText,
+  { timeMs }: Stated,
+  suite: CryptoSuite,
+): Change {
+  const consent = { by: signerOfText(text, fromHex(signature), suite) ?? '', signature }
+  const request = [...state.requests.values()].find(({ signed }) => signed?.text === text)
+  const waiting = waitingWith(state, text)
+  const signed = request?.signed ?? waiting
+  if (signed === undefined) return NOT_WAITING
+  if (signed.consent?.by === consent.by) return 'this key has consented already'
+  const trial = withAccepted(state, { ...signed, consent })
+  if (typeof trial === 'string') return trial
+  return request === undefined
+    ? settle(state, { votes: [], ...signed, consent })
+    : settleRequest(state, { ...request, signed: { ...signed, consent } }, timeMs)
+}
+
+function applyVote(state: AllianceState, text: string, by: string): Change {
+  const waiting = waitingWith(state, text)
+  if (waiting === undefined) return NOT_WAITING
+  if (waiting.mandate.member === by) return 'the other banks decide about this mandate'
+  return settle(state, { ...waiting, votes: [...new Set([...waiting.votes, by])] })
+}
+
+function waitingWith(state: AllianceState, text: string): WaitingMandate | undefined {
+  return [...consentOf(state).waiting.values()].find((one) => one.text === text)
+}
+
+/** The recovery key needs the banks beside it, because its thief also finds the root key in the backups. */
+function settle(state: AllianceState, next: WaitingMandate): Change {
+  const before = consentOf(state)
+  const { member } = next.mandate
+  const { voters, needed } = mandateRule(state, member)
+  const hasVotes = voters.filter((id) => next.votes.includes(id)).length >= needed
+  if (next.consent && (hasVotes || next.consent.by === trusteeOf(before.mandates, member)))
+    return withAccepted(state, next)
+  return { ...state, consent: { ...before, waiting: withEntry(before.waiting, member, next) } }
+}
+
+function applyNodes(
+  state: AllianceState,
+  { text, signature }: SignedText,
+  { by }: Stated,
+  suite: CryptoSuite,
+): Change {
+  const [before, list] = [consentOf(state), decodeNodeList(text)]
+  const isNext =
+    list?.alliance === state.id &&
+    list.member === by &&
+    list.number === (before.nodeLists.get(by)?.number ?? 0) + 1 &&
+    signerOfText(text, fromHex(signature), suite) === by
+  if (!isNext) return 'this is not the next list of the nodes of this member'
+  const nodeLists = withEntry(before.nodeLists, by, { ...list, text, signature })
+  return { ...state, consent: { ...before, nodeLists } }
+}

@@ -1,0 +1,115 @@
+/**
+ * Reads the mandates of a state: who can consent to the replacement of each member (protocol/consent).
+ * @module
+ */
+import { fromHex } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import {
+  decodeMandate,
+  isPrepared,
+  type Mandate,
+  needsConsent,
+  signerOfText,
+  trusteeOf,
+  withMandate,
+} from '@bcos-ts/protocol/internal/groups'
+import type { SignedText } from './content.ts'
+import { everyMember } from './notes.ts'
+import {
+  type AllianceState,
+  type ConsentState,
+  type JoinRequest,
+  type Member,
+  type SignedMandate,
+  votersOf,
+  without,
+} from './state.ts'
+
+const NO_CONSENT: ConsentState = {
+  mandates: new Map(),
+  accepted: [],
+  waiting: new Map(),
+  nodeLists: new Map(),
+}
+
+export function consentOf({ consent = NO_CONSENT }: AllianceState): ConsentState {
+  return consent
+}
+
+/** Whether a vote alone gets nothing of this member. */
+export function isProtectedMember({ consent, approvals }: AllianceState, id: string): boolean {
+  return consent !== undefined && needsConsent(consent.mandates, id, approvals)
+}
+
+/** Whether another root key has taken the place of this one. */
+export function isReplaced(state: AllianceState, id: string): boolean {
+  return !state.members.has(id) && everyMember(state).some(({ replaces }) => replaces === id)
+}
+
+/** Whether the recovery key of a member has signed for its next root key. */
+export function hasReplacedItself(state: AllianceState, id: string): boolean {
+  const { mandates, accepted } = consentOf(state)
+  const consent = accepted.find(({ mandate }) => mandate.former === id)?.consent
+  return consent !== undefined && consent.by === mandates.get(id)?.recoveryKey
+}
+
+/** The present members, and the former ones whose names are reserved. */
+export function holdersOfNames(state: AllianceState): readonly Member[] {
+  const reserved = [...state.former.values()].filter(
+    ({ id }) =>
+      consentOf(state).mandates.has(id) && isProtectedMember(state, id) && !isReplaced(state, id),
+  )
+  return [...state.members.values(), ...reserved]
+}
+
+/** The id of the trustee whose consent would complete a request. */
+export function awaitedTrustee(state: AllianceState, { signed }: JoinRequest): string | undefined {
+  if (signed?.mandate.former === undefined || signed.consent !== undefined) return undefined
+  return trusteeOf(consentOf(state).mandates, signed.mandate.former)
+}
+
+/** Who approves the next mandate of a member after its recovery key has signed, and how many must. */
+export function mandateRule(
+  state: AllianceState,
+  member: string,
+): { readonly voters: readonly string[]; readonly needed: number } {
+  const voters = votersOf(state).filter((id) => id !== member)
+  return { voters, needed: Math.min(voters.length, Math.floor(voters.length / 2) + 1) }
+}
+
+/** The mandate with which a new root key asks. `undefined` if nobody could consent to it. */
+export function mandateOfNewKey(
+  state: AllianceState,
+  { member, former, recoveryKey }: Pick<Mandate, 'member' | 'former' | 'recoveryKey'>,
+): Mandate | undefined {
+  const before = consentOf(state).mandates.get(former ?? '')
+  if (before === undefined || !isPrepared(before)) return undefined
+  const number = before.number + 1
+  return { ...before, member, former, number, recoveryKey: recoveryKey ?? before.recoveryKey }
+}
+
+/** `undefined` unless `member` has signed this as its own mandate in this alliance. */
+export function readMandate(
+  state: AllianceState,
+  { text, signature }: SignedText,
+  member: string,
+  suite: CryptoSuite,
+): SignedMandate | undefined {
+  const mandate = decodeMandate(text)
+  if (mandate?.alliance !== state.id || mandate.member !== member) return undefined
+  const isSigned = signerOfText(text, fromHex(signature), suite) === member
+  return isSigned ? { text, signature, mandate } : undefined
+}
+
+/** The state in which a mandate is in force, or why it cannot be. */
+export function withAccepted(state: AllianceState, signed: SignedMandate): AllianceState | string {
+  const before = consentOf(state)
+  const mandates = withMandate(before.mandates, signed.mandate, signed.consent?.by)
+  if (typeof mandates === 'string') return mandates
+  const { former, member } = signed.mandate
+  const waiting = without(before.waiting, former ?? member)
+  return {
+    ...state,
+    consent: { ...before, mandates, waiting, accepted: [...before.accepted, signed] },
+  }
+}

@@ -1,0 +1,287 @@
+/** What the log and the agents do so that no member is replaced without its consent (protocol/consent). */
+import { encodeMandate, encodeMandates } from '@bcos-ts/protocol/internal/groups'
+import { describe, expect, it } from 'vitest'
+import { checkConsent } from '../../doctor/src/consent.ts'
+import { decodeInvitation, keysOfSecret } from '../src/invitation.ts'
+import { agreedGroups } from '../src/log/agreed-group.ts'
+import { consentOf, mandateOfNewKey } from '../src/log/consent.ts'
+import type { Approvals } from '../src/log/content.ts'
+import { REVISION } from '../src/log/notes.ts'
+import type { ActualRoles } from '../src/log/plan.ts'
+import { stepsOf } from '../src/log/steps.ts'
+import { phraseOf } from '../src/phrase.ts'
+import { controlOf } from './inboxes.ts'
+import { TestLog, TestOrganisation } from './organisations.ts'
+
+const named = (name: string) => new TestOrganisation(name)
+const REGULATOR = { memberKind: 'regulator' } as const
+/** They stand for the keys in recovery files. */
+const [file, nextFile] = [named('file'), named('next-file')]
+
+/** Three banks, of which `c` has a recovery file. */
+class Alliance {
+  readonly log = new TestLog()
+  readonly a = named('a')
+  readonly b = named('b')
+  readonly c: TestOrganisation = Object.assign(named('bank-c'), { recoveryKey: file.id })
+  readonly regulator = named('regulator')
+  hasExtension = true
+
+  constructor({
+    approvals = 'majority' as Approvals,
+    revision = REVISION,
+    hasRegulator = true,
+  } = {}) {
+    const { log, a, b, c } = this
+    log.release = { revision }
+    log.found(a, approvals, { protection: 'closed' })
+    log.post(a, { kind: 'revision', revision })
+    for (const one of [b, c]) log.admit(one, [a, b])
+    if (hasRegulator) log.admit(this.regulator, [a, b], REGULATOR)
+  }
+
+  /** Group 1, when it has all that the log says. */
+  chain(): ActualRoles {
+    const closed = agreedGroups(this.log.state)[0]!
+    const nodes = (role: string) =>
+      closed.members.flatMap((one) => (one.role === role ? one.nodeId : []))
+    const all = new Set(closed.members.map(({ nodeId }) => nodeId))
+    const mandates = this.hasExtension
+      ? encodeMandates(consentOf(this.log.state).mandates)
+      : undefined
+    return {
+      sealers: nodes('sealer'),
+      observers: nodes('observer'),
+      current: all,
+      connected: all,
+      closed,
+      mandates,
+    }
+  }
+
+  at(one: TestOrganisation, actual = this.chain()) {
+    return controlOf(this.log, one, {
+      statuses: new Map([[1, { actual, isStalled: false, refusal: undefined }]]),
+    })
+  }
+
+  async runAgents(): Promise<this> {
+    for (const one of [this.a, this.b, this.c, this.regulator]) await this.at(one).keepMandate()
+    return this
+  }
+
+  /** A new key asks for the place of a member, and the two other banks vote for it. */
+  async voteForNewKey({ name, id: former }: TestOrganisation) {
+    const { log, a, b } = this
+    const next = named(name)
+    const invitation = decodeInvitation((await this.at(a).inviteNewKey({ name, hours: 1 })).text)
+    const mandate = mandateOfNewKey(log.state, {
+      member: next.id,
+      former,
+      recoveryKey: nextFile.id,
+    })
+    const text = mandate ? encodeMandate(mandate) : ''
+    log.release = { revision: REVISION, ...(mandate && { mandate: next.signText(text) }) }
+    expect(log.ask(next, keysOfSecret(invitation))).toBeUndefined()
+    const request = log.lastId
+    for (const one of [a, b]) log.post(one, { kind: 'vote', request, isFor: true })
+    const consent = (by: TestOrganisation, signed = text) =>
+      log.post(next, { kind: 'consent', ...by.signText(signed), text })
+    return {
+      next,
+      text,
+      consent,
+      words: phraseOf(request),
+      isDone: () => log.state.members.has(next.id),
+    }
+  }
+
+  /** Resolves with the text of the item. */
+  async approve(by: TestOrganisation, words?: string): Promise<string | undefined> {
+    const control = this.at(by)
+    const [item] = (await control.inbox()).items
+    if (item) await control.decide({ id: item.id, isApproved: true, words })
+    return item?.text
+  }
+
+  remove({ id: member }: TestOrganisation): void {
+    for (const one of [this.a, this.b]) this.log.post(one, { kind: 'remove', member })
+  }
+
+  async shown() {
+    return (await this.at(this.c).view()).consent!
+  }
+
+  async doctor(actual?: ActualRoles): Promise<string> {
+    const { consent } = await this.at(this.c, actual).view()
+    const { state, detail } = checkConsent('alliance', consent, this.c.recoveryKey)
+    return `${state}: ${detail}`
+  }
+}
+
+const started = (init?: ConstructorParameters<typeof Alliance>[0]) => new Alliance(init).runAgents()
+
+describe('a new root key', () => {
+  it('needs the recovery key beside the vote, and the next one needs the next recovery key', async () => {
+    const all = await started()
+    const first = await all.voteForNewKey(all.c)
+    for (const one of [all.a, all.c, first.next, nextFile])
+      expect(first.consent(one)).toMatch(/neither the recovery key/)
+    expect(first.isDone()).toBe(false)
+    first.consent(file)
+    expect(first.isDone()).toBe(true)
+    const second = await all.voteForNewKey(first.next)
+    for (const signed of [first.text, second.text]) second.consent(file, signed)
+    expect(second.isDone()).toBe(false)
+    second.consent(nextFile)
+    expect(second.isDone()).toBe(true)
+  })
+
+  it('is given by a majority together with the trustee', async () => {
+    const all = await started()
+    const { words, isDone } = await all.voteForNewKey(all.c)
+    await expect(all.approve(all.regulator, 'other words')).rejects.toThrow('not the words')
+    expect(await all.approve(all.regulator, words)).toContain('you are its trustee')
+    expect(isDone()).toBe(true)
+  })
+
+  it('cannot ask without a mandate', async () => {
+    const all = await started()
+    const { text } = await all.at(all.a).inviteNewKey({ name: 'bank-c', hours: 1 })
+    expect(all.log.ask(named('bank-c'), keysOfSecret(decodeInvitation(text)))).toMatch(
+      /only with its consent/,
+    )
+  })
+
+  it('needs only the vote for a member with neither recovery key nor trustee, whose agent does not help', async () => {
+    const all = new Alliance({ hasRegulator: false })
+    all.c.recoveryKey = undefined
+    await all.runAgents()
+    expect(await all.doctor()).toMatch(/^warning: .*neither a recovery key nor a trustee/)
+    const chain = all.chain()
+    expect((await all.voteForNewKey(all.c)).isDone()).toBe(true)
+    const votesOf = ({ id }: TestOrganisation) =>
+      stepsOf(agreedGroups(all.log.state)[0]!, chain, id)
+    expect(votesOf(all.a)).not.toEqual([])
+    expect(votesOf(all.c)).toEqual([])
+  })
+
+  it('is never given by the vote alone where one bank admits members', async () => {
+    const all = await started({ approvals: 1, hasRegulator: false })
+    all.log.admit(named('branch'), [all.a])
+    expect(all.log.state.members.size).toBe(4)
+    await expect(all.voteForNewKey(all.b)).rejects.toThrow('one bank admits members here')
+    const { consent, isDone } = await all.voteForNewKey(all.c)
+    consent(file)
+    expect(isDone()).toBe(true)
+  })
+})
+
+describe('the name of a removed member', () => {
+  it('goes to nobody else, and its owner can return', async () => {
+    const all = await started()
+    all.remove(all.c)
+    for (const name of ['bank-c', 'BANK-C', 'bank.c'])
+      await expect(all.at(all.a).invite({ name, hours: 1 })).rejects.toThrow(
+        /former member|mistaken for bank-c/,
+      )
+    const { consent, isDone } = await all.voteForNewKey(all.c)
+    expect(isDone()).toBe(false)
+    consent(file)
+    expect(isDone()).toBe(true)
+  })
+})
+
+describe('the trustee', () => {
+  it.each([true, false])(
+    'is no regulator that a majority admits later (%s)',
+    async (hasRegulator) => {
+      const [all, puppet] = [await started({ hasRegulator }), named('puppet')]
+      all.remove(all.regulator)
+      all.log.admit(puppet, [all.a, all.b], REGULATOR)
+      await all.runAgents()
+      const { consent, isDone } = await all.voteForNewKey(all.c)
+      expect(consent(puppet)).toMatch(/neither the recovery key/)
+      consent(all.regulator)
+      expect(isDone()).toBe(hasRegulator)
+    },
+  )
+
+  it.each([true, false])(
+    'passes its office to its new root key only with consent (%s)',
+    async (hasFile) => {
+      const all = new Alliance()
+      all.regulator.recoveryKey = hasFile ? nextFile.id : undefined
+      await all.runAgents()
+      const ofRegulator = await all.voteForNewKey(all.regulator)
+      if (hasFile) ofRegulator.consent(nextFile)
+      expect(ofRegulator.isDone()).toBe(true)
+      expect(await all.doctor()).toMatch(hasFile ? /^ok/ : /^warning: .*no member any more/)
+      const { consent } = await all.voteForNewKey(all.c)
+      const [wrong, right] = hasFile
+        ? [all.regulator, ofRegulator.next]
+        : [ofRegulator.next, all.regulator]
+      expect(consent(wrong)).toMatch(/neither the recovery key/)
+      expect(consent(right)).toBeUndefined()
+    },
+  )
+
+  it('approves the key of a new recovery file', async () => {
+    const all = await started()
+    all.c.recoveryKey = nextFile.id
+    await all.runAgents()
+    expect(await all.doctor()).toBe('warning: the present recovery file cannot give it yet')
+    expect(await all.approve(all.a)).toBeUndefined()
+    expect(await all.approve(all.regulator)).toContain(nextFile.id)
+    expect(await all.doctor()).toMatch(/^ok/)
+    expect((await all.voteForNewKey(all.c)).consent(file)).toMatch(/neither the recovery key/)
+  })
+
+  it('is not changed by the root key and a vote', async () => {
+    const all = await started()
+    await all.at(all.c).proposeMandate({ trustee: 'a' })
+    const { text } = (await all.shown()).waiting!
+    for (const one of [all.a, all.b]) all.log.post(one, { kind: 'mandateVote', text })
+    await expect(all.at(all.a).consent(all.a.signText(text))).rejects.toThrow('neither')
+    await all.at(all.c).proposeMandate({ trustee: 'regulator' })
+    expect(await all.shown()).toMatchObject({ trustee: { name: 'regulator' }, waiting: undefined })
+  })
+
+  it('is changed by the recovery file only with most other banks', async () => {
+    const all = await started()
+    await all.at(all.c).proposeMandate({ trustee: 'a' })
+    await all.at(all.c).consent(file.signText((await all.shown()).waiting!.text))
+    await all.approve(all.a)
+    expect((await all.shown()).trustee?.name).toBe('regulator')
+    await all.approve(all.b)
+    expect((await all.shown()).trustee?.name).toBe('a')
+  })
+})
+
+describe('an older log', () => {
+  it('keeps its replacements, and has the rules once all agents know them and a group has adopted them', async () => {
+    const all = new Alliance({ revision: 7, approvals: 1 })
+    const { log, a, b, c } = all
+    all.hasExtension = false
+    const earlier = await all.voteForNewKey(all.regulator)
+    expect(log.post(c, { kind: 'mandate', ...c.signText('any') })).toMatch(/newer release/)
+    for (const one of [a, b, c]) log.post(one, { kind: 'revision', revision: REVISION })
+    await all.runAgents()
+    expect(log.state.revisionMin).toBe(7)
+    expect(await all.doctor()).toMatch(/^warning: .*a vote alone can take/)
+    all.hasExtension = true
+    await all.runAgents()
+    expect(await all.doctor()).toBe('ok: only the recovery file or the trustee regulator gives it')
+    expect([earlier.isDone(), (await all.voteForNewKey(c)).isDone()]).toEqual([true, false])
+  })
+})
+
+it('tells a new chain the mandate of a member, and the doctor warns until it is there', async () => {
+  const all = await started({ hasRegulator: false })
+  const chain = { ...all.chain(), mandates: '', nodeLists: '' }
+  expect(await all.doctor(chain)).toMatch(/^warning: these groups lack/)
+  expect(stepsOf(agreedGroups(all.log.state)[0]!, chain, all.c.id)).toMatchObject([
+    { kind: 'mandate', member: all.c.id, isVote: false },
+    { kind: 'nodes', member: all.c.id, isVote: false },
+  ])
+})

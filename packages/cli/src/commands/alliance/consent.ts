@@ -1,0 +1,226 @@
+/**
+ * The commands with which a member consents to its new root key, and changes its recovery key or its trustee.
+ * @module
+ */
+import { type AllianceView, type ConsentView, RefusedError } from '@bcos-ts/alliance'
+import { isBcosError } from '@bcos-ts/common'
+import { decodeMandate } from '@bcos-ts/protocol/internal/groups'
+import { connectAgent, followAgent, readSettings } from '@bcos-ts/provision/organisation'
+import { type Terminal, UsageError, visible } from '@bcos-ts/shell'
+import { type FormerFlags, type OpenedFile, openFoundFile, openNamedFile } from './former-file.ts'
+import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
+import { requestReporter } from './print-view.ts'
+
+/**
+ * Waits until a candidate has asked, and signs the consent if it asks for the place of a member. Resolves with the former
+ * recovery file, if that could be opened.
+ */
+export async function consentToNewKey(
+  flags: FormerFlags,
+  named: OpenedFile | undefined,
+  terminal: Terminal,
+): Promise<OpenedFile | undefined> {
+  const report = requestReporter(terminal)
+  const { consent, phase } = await followAgent(
+    flags.folder,
+    (view) => view.phase !== 'asking' || view.phrase !== undefined,
+    (view) => view.problem !== undefined && report({ ...view, phrase: undefined }),
+  )
+  terminal.clearStatus()
+  if (consent?.isNewKey !== true) {
+    if (named !== undefined && phase !== 'declined')
+      throw new UsageError(
+        '--former-recovery-file',
+        'this invitation is for a new member; repeat the command without this option, or ask for an invitation with --new-key',
+      )
+    return undefined
+  }
+  const former = named ?? (await openFoundFile(flags, consent.formerRecoveryKey, terminal))
+  if (former !== undefined && named === undefined)
+    terminal.print(`Found the former recovery file ${visible(former.path)}.`)
+  if (phase === 'asking' && !(await signWith(former, { ...flags, consent }, terminal)))
+    terminal.say(
+      `The new root key needs a consent beside the vote. ${waysOf(consent, 'repeat this command with --former-recovery-file FILE')}`,
+    )
+  return former
+}
+
+/** Resolves with whether no mandate lacks its consent any more. */
+async function signWith(
+  file: OpenedFile | undefined,
+  { folder, consent: { waiting, recoveryKey } }: FolderFlag & { readonly consent: ConsentView },
+  terminal: Terminal,
+): Promise<boolean> {
+  if (waiting === undefined || waiting.hasConsent) return true
+  if (file === undefined) return false
+  const { recoveryKeyOf, signConsent } = await import('@bcos-ts/recovery')
+  if (recoveryKeyOf(file.keys.file) !== recoveryKey) {
+    terminal.say(
+      `Warning: the alliance does not know the key of ${visible(file.path)}, so that file cannot consent.`,
+    )
+    return false
+  }
+  const { text } = waiting
+  await connectAgent(folder).consent({ text, signature: signConsent(file.keys, text) })
+  terminal.print(`The recovery key in ${visible(file.path)} has consented.`)
+  return true
+}
+
+/** How a mandate that waits can get its consent. */
+function waysOf({ recoveryKey, trustee, waiting }: ConsentView, withFile: string): string {
+  const byFile =
+    recoveryKey === undefined
+      ? []
+      : `With the recovery file that the alliance knows and its passphrase, ${withFile}.`
+  if (trustee === undefined)
+    return [
+      byFile,
+      'There is no trustee, so nothing else can consent. If these are lost, join under another name, and pay your assets to that member.',
+    ]
+      .flat()
+      .join(' ')
+  const command = trustee.isMember ? 'approve' : `alliance consent ${waiting?.text}`
+  return [
+    byFile,
+    `The trustee ${trustee.name} can consent; call it, and let it run: bcos-ts ${command}`,
+  ]
+    .flat()
+    .join(' ')
+}
+
+interface Change extends FormerFlags {
+  /** See `AllianceControl.proposeMandate`. */
+  readonly trustee?: string | undefined
+  readonly file: OpenedFile | undefined
+}
+
+/** Proposes the next mandate, signs it if the recovery file opens, and says what it still waits for. */
+async function changeMandate(change: Change, terminal: Terminal): Promise<void> {
+  const { folder, trustee } = change
+  const control = connectAgent(folder)
+  await control.proposeMandate({ trustee })
+  await signWith(change.file, { folder, consent: consentIn(await control.view()) }, terminal)
+  printMandate(terminal, consentIn(await control.view()))
+}
+
+function consentIn({ consent }: AllianceView): ConsentView {
+  if (consent !== undefined) return consent
+  throw new RefusedError('the agent runs an earlier release; restart it')
+}
+
+const keyText = (key: string | undefined): string => (key === undefined ? 'none' : `0x${key}`)
+
+function printMandate(terminal: Terminal, consent: ConsentView): void {
+  const { recoveryKey, trustee, waiting } = consent
+  terminal.print(
+    `In force: recovery key ${keyText(recoveryKey)}, trustee ${trustee?.name ?? 'none'}.`,
+  )
+  if (waiting === undefined) return
+  const next = keyText(decodeMandate(waiting.text)?.recoveryKey)
+  terminal.print(
+    `A change waits, after which the recovery key is ${next}. Keep the recovery file that is in force until then.`,
+  )
+  const approvers =
+    trustee?.isMember === true ? `${trustee.name} or most other banks` : 'most other banks'
+  terminal.print(
+    waiting.hasConsent
+      ? `Call ${approvers}. They compare that key, and run: bcos-ts approve`
+      : waysOf(consent, 'run "bcos-ts alliance trustee --recovery-file FILE"'),
+  )
+}
+
+/**
+ * Call it before a new recovery file takes the place of the copy in the folder. The function that it resolves with asks
+ * the alliance to accept the new key. An agent that does not run asks by itself later.
+ */
+export async function prepareNewRecoveryKey(
+  flags: FormerFlags,
+  terminal: Terminal,
+): Promise<() => Promise<void>> {
+  const named = await openNamedFile(flags, readSettings(flags.folder).name, terminal)
+  const view = await viewIfRunning(flags.folder)
+  if (view === undefined)
+    return async () =>
+      terminal.say(
+        'The alliance learns of a new recovery file when the agent runs. Then see: bcos-ts alliance trustee',
+      )
+  const { recoveryKey, trustee } = view.consent ?? {}
+  // The agent names the first recovery key of a member without a trustee by itself.
+  if (view.phase !== 'member' || (recoveryKey ?? trustee) === undefined) return async () => {}
+  const file =
+    named ??
+    (recoveryKey === undefined ? undefined : await openFoundFile(flags, recoveryKey, terminal))
+  return () =>
+    changeMandate({ ...flags, file }, terminal).catch((error: unknown) => {
+      if (!isBcosError(error)) throw error
+      terminal.say(
+        `Warning: the alliance lacks the new recovery key: ${error.message}. Later, see: bcos-ts alliance trustee`,
+      )
+    })
+}
+
+async function viewIfRunning(folder: string): Promise<AllianceView | undefined> {
+  try {
+    return await connectAgent(folder).view()
+  } catch (error) {
+    if (isBcosError(error, 'ALLIANCE_NO_AGENT')) return undefined
+    throw error
+  }
+}
+
+interface TrusteeFlags extends FolderFlag {
+  readonly none?: boolean
+  readonly recoveryFile?: string
+  readonly passphraseFile?: string
+}
+
+async function changeTrustee(
+  name: string | undefined,
+  flags: TrusteeFlags,
+  terminal: Terminal,
+): Promise<void> {
+  const { folder, none, recoveryFile, passphraseFile } = flags
+  if (name === '' || (name !== undefined && none === true))
+    throw new UsageError('member', 'name either a member or --none')
+  const view = await connectAgent(folder).view()
+  const [trustee, consent] = [none === true ? '' : name, consentIn(view)]
+  if ((trustee ?? recoveryFile ?? passphraseFile) === undefined)
+    return printMandate(terminal, consent)
+  const given = { folder, formerRecoveryFile: recoveryFile, passphraseFile }
+  let file = await openNamedFile(given, view.self, terminal)
+  if (consent.recoveryKey !== undefined)
+    file ??= await openFoundFile(given, consent.recoveryKey, terminal)
+  return changeMandate({ folder, trustee, file }, terminal)
+}
+
+export function addConsent({ alliance, terminal }: AllianceParts): void {
+  alliance
+    .command('trustee')
+    .description('show or change who can consent to a new root key of this organisation')
+    .argument('[member]', 'the next trustee')
+    .option('--none', 'let only the recovery file consent')
+    .option('--recovery-file <file>', 'the one in force, which consents to the change')
+    .option('--passphrase-file <file>', 'its passphrase (default: asked)')
+    .option(...FOLDER_OPTION)
+    .action((name: string | undefined, flags: TrusteeFlags) => changeTrustee(name, flags, terminal))
+  alliance
+    .command('consent')
+    .description('sign as a trustee that has left the alliance, or hand in such a signature')
+    .argument('<mandate>', 'the text from the member')
+    .argument('[signature]', 'the answer of the trustee')
+    .option(...FOLDER_OPTION)
+    .action(async (text: string, signature: string | undefined, { folder }: FolderFlag) => {
+      const mandate = decodeMandate(text)
+      if (mandate === undefined)
+        throw new UsageError('mandate', 'copy the whole text, which begins with "mandate:"')
+      if (signature !== undefined) {
+        await connectAgent(folder).consent({ text, signature })
+        return terminal.print('The consent counts.')
+      }
+      const { signAsTrustee } = await import('@bcos-ts/provision/internal')
+      terminal.say(
+        `This gives power over all property of the member 0x${mandate.former ?? mandate.member}. Call that member, and compare the whole text. Only then send it this command:`,
+      )
+      terminal.print(`bcos-ts alliance consent ${text} ${await signAsTrustee(folder, text)}`)
+    })
+}

@@ -1,0 +1,120 @@
+/**
+ * Finds and opens the recovery file that the alliance knows, whose key consents for its member.
+ * @module
+ */
+import { dirname } from 'node:path'
+import { isBcosError, textOfFile } from '@bcos-ts/common'
+import { readSettings } from '@bcos-ts/provision/organisation'
+import type { FoundRecoveryFile, ReaderKeys } from '@bcos-ts/recovery'
+import { isTty, readBytes, type Terminal, UsageError, visible } from '@bcos-ts/shell'
+import { askPassword, memberPath } from '@bcos-ts/shell/internal'
+import type { Command } from 'commander'
+import type { FolderFlag } from './member-commands.ts'
+
+export interface FormerFlags extends FolderFlag {
+  readonly formerRecoveryFile?: string | undefined
+  readonly formerPassphraseFile?: string | undefined
+  readonly passphraseFile?: string | undefined
+}
+
+/** A recovery file that its passphrase has opened. */
+export interface OpenedFile {
+  readonly path: string
+  readonly keys: ReaderKeys
+}
+
+export function withFormerFlags(command: Command, purpose: string): Command {
+  return command
+    .option(
+      '--former-recovery-file <file>',
+      `the earlier recovery file, which consents to ${purpose}`,
+    )
+    .option(
+      '--former-passphrase-file <file>',
+      'its passphrase (default: that of --passphrase-file, or asked)',
+    )
+}
+
+/** Resolves with `undefined` if the flags name no file. Throws `RECOVERY_…` and `CLI_…`. */
+export async function openNamedFile(
+  flags: FormerFlags,
+  name: string,
+  terminal: Terminal,
+): Promise<OpenedFile | undefined> {
+  const path = flags.formerRecoveryFile
+  if (path === undefined) return undefined
+  const { readRecoveryFile } = await import('@bcos-ts/recovery')
+  const found = await readRecoveryFile(path)
+  if (found.file.name !== name)
+    throw new UsageError(
+      path,
+      `it is the recovery file of ${visible(found.file.name)}, not of ${name}`,
+    )
+  const opened = await open(found, flags, terminal)
+  if (opened !== undefined) return opened
+  throw new UsageError(
+    path,
+    'it needs its passphrase; without a terminal, name a file that contains it',
+  )
+}
+
+/**
+ * Looks in the working directory, beside the folder, beside the backups, and at the copy in the folder. Without the
+ * address of a key, it takes an earlier file only if there is no other. Resolves with `undefined` unless the file opens.
+ */
+export async function openFoundFile(
+  flags: FormerFlags,
+  recoveryKey: string | undefined,
+  terminal: Terminal,
+): Promise<OpenedFile | undefined> {
+  try {
+    const found = await findFile(flags.folder, recoveryKey)
+    return found && (await open(found, flags, terminal))
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    terminal.say(`Warning: ${visible(error.message)}`)
+    return undefined
+  }
+}
+
+async function findFile(
+  folder: string,
+  recoveryKey: string | undefined,
+): Promise<FoundRecoveryFile | undefined> {
+  const { findRecoveryFiles, readBackupSettings, recoveryKeyOf } = await import('@bcos-ts/recovery')
+  const own = readBackupSettings(folder)?.file
+  const places = ['.', dirname(folder), own?.destination ?? []].flat()
+  const all = await findRecoveryFiles(readSettings(folder).name, places)
+  if (recoveryKey !== undefined) {
+    const copy =
+      own === undefined ? [] : [{ path: memberPath(folder, 'backupSettings'), file: own }]
+    return [...all, ...copy].find(({ file }) => recoveryKeyOf(file) === recoveryKey)
+  }
+  const earlier = all.filter(({ file }) => file.publicKey !== own?.publicKey)
+  return new Set(earlier.map(({ file }) => file.publicKey)).size === 1 ? earlier[0] : undefined
+}
+
+/** Resolves with `undefined` if nobody gives a passphrase. */
+async function open(
+  { path, file }: FoundRecoveryFile,
+  { formerPassphraseFile, passphraseFile }: FormerFlags,
+  terminal: Terminal,
+): Promise<OpenedFile | undefined> {
+  const { unlockRecoveryFile } = await import('@bcos-ts/recovery')
+  const openWith = (passphrase: string) => ({
+    path,
+    keys: unlockRecoveryFile(file, passphrase, path),
+  })
+  const given = formerPassphraseFile ?? passphraseFile
+  const canAsk = formerPassphraseFile === undefined && isTty(terminal.input)
+  try {
+    if (given !== undefined) return openWith(textOfFile(await readBytes(given)))
+  } catch (error) {
+    // `--passphrase-file` may be meant only for the new file.
+    if (!canAsk || !isBcosError(error, 'RECOVERY_PASSPHRASE')) throw error
+  }
+  const typed = canAsk
+    ? await askPassword(terminal, `Passphrase of ${visible(path)} (Enter: it is lost): `)
+    : ''
+  return typed === '' ? undefined : openWith(typed)
+}

@@ -1,0 +1,79 @@
+/**
+ * Says whether the other members could replace an organisation without its consent, and whether it can give that consent.
+ * @module
+ */
+import type { ConsentView } from '@bcos-ts/alliance'
+import { type Finding, ok, warning } from './finding.ts'
+
+const CHECK = 'consent to a new root key'
+
+/** `ownKey` is the recovery key in the present recovery file of the organisation. */
+export function checkConsent(
+  folder: string,
+  consent: ConsentView | undefined,
+  ownKey: string | undefined,
+): Finding {
+  if (consent === undefined)
+    return warning(CHECK, 'the agent runs an earlier release', 'Restart node and agent.')
+  const problem = problemOfRules(folder, consent) ?? problemOfMandate(folder, consent, ownKey)
+  if (problem !== undefined) return problem
+  const { recoveryKey, trustee, groupsBehind } = consent
+  if (groupsBehind.length > 0) {
+    return warning(
+      CHECK,
+      `these groups lack the present recovery key, trustee or nodes of this organisation: ${groupsBehind.join(', ')}`,
+      'Repeat this in a minute. If it stays, see "bcos-ts group list", and keep no assets in these groups.',
+    )
+  }
+  if (trustee === undefined)
+    return ok(
+      CHECK,
+      'only the recovery file gives it; "bcos-ts alliance trustee NAME" prepares for the loss of that file',
+    )
+  const byFile = recoveryKey === undefined ? '' : 'the recovery file or '
+  return ok(CHECK, `only ${byFile}the trustee ${trustee.name} gives it`)
+}
+
+function problemOfRules(folder: string, consent: ConsentView): Finding | undefined {
+  const { obstacle, groupsWithoutRule: groups } = consent
+  if (obstacle !== undefined)
+    return warning(
+      CHECK,
+      'a vote alone can replace this organisation',
+      `To change that, ${obstacle}.`,
+    )
+  if (groups.length === 0) return undefined
+  return warning(
+    CHECK,
+    `in these groups, a vote alone can take the property of this organisation: ${groups.join(', ')}`,
+    `For each of them, a bank runs: bcos-ts extension propose consent -g ${groups[0]} --folder ${folder}`,
+  )
+}
+
+function problemOfMandate(
+  folder: string,
+  { recoveryKey, trustee, waiting }: ConsentView,
+  ownKey: string | undefined,
+): Finding | undefined {
+  const name = `bcos-ts alliance trustee NAME --folder ${folder}`
+  const show = `"bcos-ts alliance trustee --folder ${folder}" shows the next step.`
+  if (recoveryKey === undefined && trustee === undefined) {
+    return warning(
+      CHECK,
+      'the alliance knows neither a recovery key nor a trustee of this organisation',
+      ownKey === undefined
+        ? `bcos-ts alliance backup --backup-to DIR --folder ${folder}, or ${name}`
+        : 'The agent names them when the partners have joined. Repeat this then.',
+    )
+  }
+  if (ownKey !== undefined && ownKey !== recoveryKey)
+    return warning(CHECK, 'the present recovery file cannot give it yet', show)
+  if (waiting !== undefined)
+    return warning(CHECK, 'a change of the recovery key or the trustee waits', show)
+  if (trustee?.isMember !== false) return undefined
+  return warning(
+    CHECK,
+    `the key of the trustee ${trustee.name} is no member any more, and can still give it`,
+    name,
+  )
+}

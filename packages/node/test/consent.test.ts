@@ -1,0 +1,155 @@
+/** Two of three sealers send what they like to a chain with the extension `consent` (protocol/consent). */
+import { EMPTY_BYTES, utf8 } from '@bcos-ts/common'
+import { GROUP_MEMBERS_ADDRESS as MEMBERS, ResultCode } from '@bcos-ts/protocol'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
+import { encodeMandate, type Mandate } from '@bcos-ts/protocol/internal/groups'
+import { describe, expect, it } from 'vitest'
+import {
+  type Call,
+  ClosedChain,
+  type ClosedChainInit,
+  type Party,
+  partyOf,
+  setAccount,
+  setMember,
+  suites,
+} from './closed-chain.ts'
+
+const ALLIANCE = 'ab'.repeat(32)
+const NO_CONSENT = /either the recovery key nor the trustee/
+const replace = (former: Party, next: Party): Call => [
+  MEMBERS,
+  'replaceMember(address,address)',
+  former.address,
+  next.address,
+]
+
+describe.each([suites.standard, suites.guomi])('a majority, with the suite $name,', (suite) => {
+  const party = (digit: number) => partyOf(digit, suite)
+  const [a, b, bank, till, file] = [party(1), party(2), party(3), party(4), party(5)]
+  const [trustee, next, puppet] = [party(6), party(7), party(8)]
+  const release: Call = [MEMBERS, 'releaseAccount(address)', till.address]
+  const takeTill = ({ address }: Party): Call => [
+    MEMBERS,
+    'retireAccount(address,address)',
+    till.address,
+    address,
+  ]
+  const sign = (text: string, by?: Party) =>
+    by ? suite.sign(suite.hash(utf8(`consent of a member\n${text}`)), by.keys) : EMPTY_BYTES
+
+  function mandate(by: Party, fields: Partial<Mandate> = {}, consenter?: Party): Call {
+    const first = { alliance: ALLIANCE, member: by.address, number: 1 }
+    const text = encodeMandate({
+      ...first,
+      recoveryKey: file.address,
+      trustee: trustee.address,
+      ...fields,
+    })
+    return [MEMBERS, 'setMandate(string,bytes,bytes)', text, sign(text, by), sign(text, consenter)]
+  }
+
+  async function open(init: Partial<ClosedChainInit> = {}, isPrepared = true) {
+    const chain = await ClosedChain.open({
+      sealers: [a, b, bank],
+      suite,
+      extensions: ['ownership', 'consent'],
+      ...init,
+    })
+    await chain.send(bank, setAccount(till, 'write'))
+    await chain.send(till, [MEMBERS, 'setOwner(address)', bank.address])
+    if (isPrepared) expect(await chain.send(bank, mandate(bank))).toBe(1)
+    const decide = async (call: Call) => (await chain.sendAll([a, b], call))[1]
+    const seat = async (from: Party, to: Party) => {
+      await decide(setMember(from, 'none'))
+      await decide(setMember(to, 'sealer'))
+    }
+    return { chain, decide, seat }
+  }
+
+  it('removes a member, and gets none of its accounts', async () => {
+    const { chain, decide, seat } = await open()
+    await seat(bank, puppet)
+    expect(await decide(replace(bank, puppet))).toMatch(NO_CONSENT)
+    expect(await decide(release)).toMatch(/owner of this account must ask/)
+    expect(await decide(setMember(till, 'observer'))).toMatch(/belongs to a member/)
+    expect(await chain.send(puppet, takeTill(puppet))).toMatch(/Only the owner/)
+  })
+
+  it('changes no mandate, not even with the root key of its member', async () => {
+    const { decide } = await open()
+    const change = { number: 2, trustee: a.address }
+    expect(await decide(mandate(a, { ...change, member: bank.address }))).toMatch(/has not signed/)
+    for (const by of [undefined, a, bank])
+      expect(await decide(mandate(bank, change, by))).toMatch(NO_CONSENT)
+    await decide(mandate(puppet, { trustee: a.address }))
+    await decide(mandate(bank, { ...change, former: puppet.address }, a))
+    expect(await decide(mandate(bank, { ...change, number: 3 }, a))).toMatch(NO_CONSENT)
+    expect(await decide(mandate(bank, change, file))).toBe(1)
+  })
+
+  it.each([file, trustee])(
+    'uses a consent only for its key, its alliance and its turn (%#)',
+    async (by) => {
+      const { chain, decide, seat } = await open()
+      const terms = { number: 2, former: bank.address }
+      for (const wrong of [{ alliance: 'cd'.repeat(32) }, { number: 1 }, { number: 3 }])
+        expect(await decide(mandate(next, { ...terms, ...wrong }, by))).toMatch(/does not follow/)
+      expect(await chain.sendAll([a, b], mandate(next, terms, by))).toEqual([
+        ResultCode.voteCounted,
+        1,
+      ])
+      await seat(bank, puppet)
+      for (const former of [bank, next])
+        expect(await decide(replace(former, puppet))).toMatch(NO_CONSENT)
+      await seat(puppet, next)
+      expect(await decide(replace(bank, next))).toBe(1)
+      expect(await chain.send(next, takeTill(next))).toBe(1)
+      const rest = `${file.address}:${trustee.address}`
+      expect(chain.read(a, [MEMBERS, 'mandates()'])).toBe(
+        `mandate:${ALLIANCE}:${bank.address}:1:${rest}:>${next.address},mandate:${ALLIANCE}:${next.address}:2:${rest}:${bank.address}`,
+      )
+    },
+  )
+
+  it('gains nothing by replacing the trustee first', async () => {
+    const { decide } = await open()
+    await decide(setMember(puppet, 'observer'))
+    expect(await decide(replace(trustee, puppet))).toBe(1)
+    expect(await decide(mandate(next, { number: 2, former: bank.address }, puppet))).toMatch(
+      NO_CONSENT,
+    )
+  })
+
+  it('replaces a member without a mandate, unless one vote admits members', async () => {
+    const results = []
+    for (const init of [
+      {},
+      { approvals: 1 },
+      { approvals: 1, extensions: ['ownership' as const] },
+    ]) {
+      const { decide, seat } = await open(init, false)
+      await seat(bank, puppet)
+      results.push(await decide(replace(bank, puppet)))
+    }
+    expect(results).toEqual([1, expect.stringMatching(NO_CONSENT), 1])
+  })
+
+  it('releases an account whose owner asks for that', async () => {
+    const { chain } = await open()
+    expect(await chain.sendAll([bank, a], release)).toEqual([ResultCode.voteCounted, 1])
+  })
+
+  it('gives no receipt for a member through a node of its own', async () => {
+    const { chain, decide } = await open({ hasDocuments: true })
+    const text = `nodes:${ALLIANCE}:${bank.address}:1:${bank.nodeId}`
+    const list = (by: Party) =>
+      chain.send(a, [MEMBERS, 'setNodes(string,bytes)', text, sign(text, by)])
+    expect([await list(a), await list(bank)]).toEqual([expect.stringMatching(/No member/), 1])
+    await decide(setMember({ ...bank, nodeId: puppet.nodeId }, 'observer'))
+    const receipt: Call = [DOCUMENTS_ADDRESS, 'acknowledge(bytes32)', new Uint8Array(32)]
+    expect(await chain.send({ ...puppet, keys: puppet.nodeKeys }, receipt)).toMatch(
+      /has not listed this node/,
+    )
+  })
+})

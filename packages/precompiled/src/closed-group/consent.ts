@@ -1,0 +1,140 @@
+/**
+ * The functions that the extension `consent` adds to GroupMembers, and what it forbids to a vote (protocol/consent).
+ * @module
+ */
+import { type Address, EXTENSION_KEYS, type GroupMember, ResultCode } from '@bcos-ts/protocol'
+import {
+  consentedKeyOf,
+  decodeMandate,
+  decodeMandates,
+  decodeNodeList,
+  encodeMandate,
+  encodeMandates,
+  isOwnNode,
+  isPrepared,
+  type Mandate,
+  type Mandates,
+  MANDATES_KEY,
+  needsConsent,
+  NODE_LISTS_KEY,
+  nodeListOf,
+  signerOfText,
+  withMandate,
+} from '@bcos-ts/protocol/internal/groups'
+import type { StateTables } from '@bcos-ts/protocol/ports'
+import { committedConfig } from '../contracts/system-config.ts'
+import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import type { NativeFrame, NativeFunction } from '../framework/declaration.ts'
+import { refuse } from '../framework/refusal.ts'
+import { readGroup, readValue, writeValue } from './stored.ts'
+import { DECIDED, groupOfSealer, requireDirectCall, vote } from './votes.ts'
+
+function hasConsent(tables: StateTables): boolean {
+  return committedConfig(tables, EXTENSION_KEYS.consent) !== undefined
+}
+
+function readMandates(tables: StateTables): Mandates {
+  return decodeMandates(readValue(tables, MANDATES_KEY))
+}
+
+function entryOf(tables: StateTables, member: Address): GroupMember | undefined {
+  return readGroup(tables).members.find((one) => one.member === member)
+}
+
+/** Whether a vote alone gets nothing of this member. */
+export function isProtectedMember(tables: StateTables, member: Address | undefined): boolean {
+  if (member === undefined || !hasConsent(tables)) return false
+  return needsConsent(readMandates(tables), member, readGroup(tables).approvals)
+}
+
+/** Fails the call if the former key needs a consent, and has none for this new key. */
+export function assertConsented(tables: StateTables, former: Address, member: Address): void {
+  if (isProtectedMember(tables, former) && consentedKeyOf(readMandates(tables), former) !== member)
+    refuse('Neither the recovery key nor the trustee of the member has consented to this key.')
+}
+
+/** Fails the call if only a vote has given the member its present node. */
+export function assertOwnNode(tables: StateTables, member: Address): void {
+  if (!hasConsent(tables)) return
+  if (!isOwnNode(readValue(tables, NODE_LISTS_KEY), member, entryOf(tables, member)?.nodeId ?? ''))
+    refuse('The member has not listed this node as its own.')
+}
+
+function requireMember(call: NativeFrame): void {
+  requireDirectCall(call)
+  if (entryOf(call.tables, call.origin) === undefined)
+    refuse('Only the own account of a member may call this function.')
+}
+
+function isInForce(mandates: Mandates, mandate: Mandate, isConsented: boolean): boolean {
+  const { member, former } = mandate
+  if (isConsented && former !== undefined) return mandates.get(former)?.next === member
+  const present = mandates.get(member)
+  return present !== undefined && encodeMandate(present) === encodeMandate(mandate)
+}
+
+/** The first mandate of a member needs no vote. Every other one does, so that a thief cannot bypass the log of the alliance. */
+function setMandate(
+  call: NativeFrame,
+  text: string,
+  signature: Uint8Array,
+  consent: Uint8Array,
+): number {
+  requireMember(call)
+  const { tables, suite, origin } = call
+  const mandate = decodeMandate(text)
+  if (mandate === undefined || !isPrepared(mandate))
+    refuse('This is not a mandate that names a recovery key or a trustee.')
+  if (signerOfText(text, signature, suite) !== mandate.member)
+    refuse('The member has not signed this mandate.')
+  const [mandates, isConsented] = [readMandates(tables), consent.length > 0]
+  if (isInForce(mandates, mandate, isConsented)) return ResultCode.unchangedValue
+  const consenter = isConsented
+    ? (signerOfText(text, consent, suite) ?? refuse('The consent is not a signature.'))
+    : undefined
+  const next = withMandate(mandates, mandate, consenter)
+  if (typeof next === 'string') refuse(`The mandate is refused: ${next}.`)
+  if (isConsented || entryOf(tables, mandate.member) === undefined) {
+    const ballot = { subject: text, proposal: String(isConsented), voters: [origin] }
+    const code = vote(call, groupOfSealer(call), ballot)
+    if (code !== undefined) return code
+  }
+  writeValue(tables, MANDATES_KEY, encodeMandates(next))
+  return DECIDED
+}
+
+function setNodes(call: NativeFrame, text: string, signature: Uint8Array): number {
+  requireMember(call)
+  const { tables, suite } = call
+  const { member, number } = decodeNodeList(text) ?? refuse('This is not a list of nodes.')
+  if (signerOfText(text, signature, suite) !== member || entryOf(tables, member) === undefined)
+    refuse('No member of this group has signed this list for itself.')
+  const row = readValue(tables, NODE_LISTS_KEY)
+  if (number <= (nodeListOf(row, member)?.number ?? 0)) return ResultCode.unchangedValue
+  const others = row.split(',').filter((one) => one !== '' && !nodeListOf(one, member))
+  writeValue(tables, NODE_LISTS_KEY, [...others, text].join())
+  return DECIDED
+}
+
+function withConsent(one: NativeFunction): NativeFunction {
+  return { ...one, existsIn: (_, tables) => tables === undefined || hasConsent(tables) }
+}
+
+export const consentFunctions: readonly NativeFunction[] = [
+  builtIn('setMandate(string mandate, bytes signature, bytes consent) returns (int256)', {
+    administers: BY_OWN_RULES,
+    permission: 'the own account of a member; for a later mandate, those of the sealers, by vote',
+    run: setMandate,
+  }),
+  builtIn('setNodes(string list, bytes signature) returns (int256)', {
+    administers: BY_OWN_RULES,
+    permission: 'the own account of a member',
+    run: setNodes,
+  }),
+  builtIn('mandates() view returns (string)', {
+    run: ({ tables }) => readValue(tables, MANDATES_KEY),
+  }),
+  builtIn('nodeLists() view returns (string)', {
+    run: ({ tables }) => readValue(tables, NODE_LISTS_KEY),
+  }),
+].map(withConsent)

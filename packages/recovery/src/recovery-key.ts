@@ -1,0 +1,64 @@
+/**
+ * The key of a recovery file as the *recovery key* of its member, which consents to a new root key (protocol/consent).
+ * @module
+ */
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { fromHex, isHex, toHex } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { consentDigest } from '@bcos-ts/protocol/internal/groups'
+import { COPY_NAME } from './back-up.ts'
+import { readBackupSettings } from './backup-settings.ts'
+import { bytesAt } from './open-backup.ts'
+import { parseRecoveryFile, type ReaderKeys, type RecoveryFile } from './recovery-file.ts'
+
+const PUBLIC_KEY_BYTES = 64
+
+/** A recovery file, and where it lies. */
+export interface FoundRecoveryFile {
+  readonly path: string
+  readonly file: RecoveryFile
+}
+
+const suiteOf = ({ suite }: RecoveryFile) => (suite === 'guomi' ? guomiSuite : standardSuite)
+
+/** The address of its key, 40 digits. */
+export function recoveryKeyOf(file: RecoveryFile): string {
+  return toHex(suiteOf(file).address(fromHex(file.publicKey)))
+}
+
+/** That of the present recovery file of an organisation; `undefined` without backups. Throws `CLI_FILE_UNREADABLE`. */
+export function recoveryKeyIn(folder: string): string | undefined {
+  const settings = readBackupSettings(folder)
+  return settings && recoveryKeyOf(settings.file)
+}
+
+/** The consent to the text of a mandate, as hexadecimal digits. */
+export function signConsent({ file, keys }: ReaderKeys, text: string): string {
+  const suite = suiteOf(file)
+  return toHex(suite.sign(consentDigest(text, suite), keys))
+}
+
+/** Throws `RECOVERY_FILE`. */
+export async function readRecoveryFile(path: string): Promise<FoundRecoveryFile> {
+  return { path, file: parseRecoveryFile(await bytesAt(path), path) }
+}
+
+/** The recovery files of an organisation in these folders, also the copies beside its backups. It skips all that it cannot read. */
+export async function findRecoveryFiles(
+  name: string,
+  folders: readonly string[],
+): Promise<readonly FoundRecoveryFile[]> {
+  const found: FoundRecoveryFile[] = []
+  for (const folder of folders) {
+    const paths = (await readdir(folder).catch(() => [])).flatMap((entry) => {
+      if (entry.endsWith('.recovery')) return join(folder, entry)
+      return entry.startsWith(`${name}-`) ? join(folder, entry, COPY_NAME) : []
+    })
+    for (const path of paths) {
+      const one = await readRecoveryFile(path).catch(() => undefined)
+      if (one?.file.name === name && isHex(one.file.publicKey, PUBLIC_KEY_BYTES)) found.push(one)
+    }
+  }
+  return found
+}
