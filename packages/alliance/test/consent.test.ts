@@ -1,9 +1,12 @@
 /** What the log and the agents do so that no member is replaced without its consent (protocol/consent). */
+import { readFileSync } from 'node:fs'
+import { fromHex } from '@bcos-ts/common'
 import { encodeMandate, encodeMandates } from '@bcos-ts/protocol/internal/groups'
 import { describe, expect, it } from 'vitest'
 import { checkConsent } from '../../doctor/src/consent.ts'
 import { decodeInvitation, keysOfSecret } from '../src/invitation.ts'
 import { agreedGroups } from '../src/log/agreed-group.ts'
+import { applyAll } from '../src/log/apply.ts'
 import { consentOf, mandateOfNewKey } from '../src/log/consent.ts'
 import type { Approvals } from '../src/log/content.ts'
 import { REVISION } from '../src/log/notes.ts'
@@ -284,4 +287,12 @@ it('tells a new chain the mandate of a member, and the doctor warns until it is 
     { kind: 'mandate', member: all.c.id, isVote: false },
     { kind: 'nodes', member: all.c.id, isVote: false },
   ])
+})
+
+it('reads a stored log with a changed trustee and a new root key', () => {
+  const stored: { entries: [number, string][]; mandates: string } = JSON.parse(
+    readFileSync(new URL('../vectors/consent.json', import.meta.url), 'utf8'),
+  )
+  const entries = stored.entries.map(([timeMs, digits]) => ({ timeMs, bytes: fromHex(digits) }))
+  expect(encodeMandates(consentOf(applyAll(entries, file.suite)).mandates)).toBe(stored.mandates)
 })

@@ -65,7 +65,7 @@ describe('the inbox', () => {
     await at(a).proposeGroup({ ...members, observers: ['authority'] })
     const [listed] = await itemsOf(b)
     expect(listed!.text).toMatch(
-      /^a proposes the group loans; sealers with a vote: a, b, c; observers: authority; every document goes to authority; .*3653 days.*table_owners, consent \(1 of 4 have accepted\)\.$/,
+      /^a proposes the group loans; sealers with a vote: a, b, c; observers: authority; every document goes to authority; .*3653 days.*table_owners \(1 of 4 have accepted\)\.$/,
     )
     const underWay = answerStatement(log.state, { groups: ['loans'], isYes: true })
     await answerFirst(c, false)

@@ -21,7 +21,7 @@ export function checkConsent(
   if (groupsBehind.length > 0) {
     return warning(
       CHECK,
-      `these groups lack the present recovery key, trustee or nodes of this organisation: ${groupsBehind.join(', ')}`,
+      `these groups lack the present recovery key, trustee or nodes of this organisation, or do not answer: ${groupsBehind.join(', ')}`,
       'Repeat this in a minute. If it stays, see "bcos-ts group list", and keep no assets in these groups.',
     )
   }

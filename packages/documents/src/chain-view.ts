@@ -18,12 +18,7 @@ import {
   presentRegulators,
   reachableErasure,
 } from '@bcos-ts/protocol/internal/documents'
-import {
-  isOwnNode,
-  NODE_LISTS_KEY,
-  presentMember,
-  REPLACED_MEMBERS_KEY,
-} from '@bcos-ts/protocol/internal/groups'
+import { isOwnNode, presentMember, REPLACED_MEMBERS_KEY } from '@bcos-ts/protocol/internal/groups'
 import type { DocumentsInit } from './init.ts'
 
 /** What the latest block of this node says about documents and members. */
@@ -65,7 +60,7 @@ export class ChainView {
   /** A node that only a vote has given to a member has no member here. */
   memberOf(node: NodeId = this.#init.self): Address | undefined {
     const member = this.members().find(({ nodeId }) => nodeId === node)?.member
-    return member && isOwnNode(this.value(NODE_LISTS_KEY), member, node) ? member : undefined
+    return member && isOwnNode(member, node, this.#config) ? member : undefined
   }
 
   isParty(record: DocumentRecord, node?: NodeId): boolean {

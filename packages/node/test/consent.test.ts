@@ -17,6 +17,7 @@ import {
 
 const ALLIANCE = 'ab'.repeat(32)
 const NO_CONSENT = /either the recovery key nor the trustee/
+const RECEIPT: Call = [DOCUMENTS_ADDRESS, 'acknowledge(bytes32)', new Uint8Array(32)]
 const replace = (former: Party, next: Party): Call => [
   MEMBERS,
   'replaceMember(address,address)',
@@ -140,6 +141,15 @@ describe.each([suites.standard, suites.guomi])('a majority, with the suite $name
     expect(await chain.sendAll([bank, a], release)).toEqual([ResultCode.voteCounted, 1])
   })
 
+  it('gives no node to a new root key that has not listed its own yet', async () => {
+    const { chain, decide, seat } = await open({ hasDocuments: true })
+    await decide(mandate(next, { number: 2, former: bank.address }, file))
+    await seat(bank, { ...next, nodeId: puppet.nodeId })
+    expect(await chain.send({ ...puppet, keys: puppet.nodeKeys }, RECEIPT)).toMatch(
+      /has not listed/,
+    )
+  })
+
   it('gives no receipt for a member through a node of its own', async () => {
     const { chain, decide } = await open({ hasDocuments: true })
     const text = `nodes:${ALLIANCE}:${bank.address}:1:${bank.nodeId}`
@@ -147,8 +157,7 @@ describe.each([suites.standard, suites.guomi])('a majority, with the suite $name
       chain.send(a, [MEMBERS, 'setNodes(string,bytes)', text, sign(text, by)])
     expect([await list(a), await list(bank)]).toEqual([expect.stringMatching(/No member/), 1])
     await decide(setMember({ ...bank, nodeId: puppet.nodeId }, 'observer'))
-    const receipt: Call = [DOCUMENTS_ADDRESS, 'acknowledge(bytes32)', new Uint8Array(32)]
-    expect(await chain.send({ ...puppet, keys: puppet.nodeKeys }, receipt)).toMatch(
+    expect(await chain.send({ ...puppet, keys: puppet.nodeKeys }, RECEIPT)).toMatch(
       /has not listed this node/,
     )
   })

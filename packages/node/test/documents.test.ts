@@ -9,6 +9,7 @@ import { nodeSm4Gcm } from '@bcos-ts/crypto/node'
 import { backUpDocuments, openDocumentKey, restoreDocuments } from '@bcos-ts/documents'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { DOCUMENTS_ADDRESS, encodeManifest } from '@bcos-ts/protocol/internal/documents'
+import { consentDigest } from '@bcos-ts/protocol/internal/groups'
 import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { accountOf, Client, Documents, NativeContract } from '../../sdk/src/index.ts'
@@ -69,14 +70,14 @@ describe.each(SETTINGS)('documents with $title', ({ suite, hasOwnership }) => {
     await expect.poll(() => statuses(id), SOON).toEqual(['received', 'received'])
     return id
   }
-  const setRole = (at: number, role: string) =>
+  const setRole = (at: number, role: string, node = at) =>
     new NativeContract(userOf(SELLER), GROUP_MEMBERS_ADDRESS).write({
       signature: 'setMember(address,string,string)',
-      values: [address(at), role, cluster.nodes[at]!.nodeId],
+      values: [address(at), role, cluster.nodes[node]!.nodeId],
     })
 
   beforeAll(async () => {
-    const extensions = `[extensions]\nclosed_group=true\ndocuments=true\nownership=${hasOwnership}\nmember.0=${parties[0]!.address}`
+    const extensions = `[extensions]\nclosed_group=true\ndocuments=true\nownership=${hasOwnership}\nconsent=true\nmember.0=${parties[0]!.address}`
     cluster = new Cluster({
       size: 4,
       groups: { 1: [0] },
@@ -281,6 +282,26 @@ describe.each(SETTINGS)('documents with $title', ({ suite, hasOwnership }) => {
     if (hasOwnership) expect(await read(REGULATOR, brief)).toBe('brief')
     await expect(send()).rejects.toThrow('not another member')
     expect(existsSync(fileOf(BUYER, id))).toBe(false)
+  })
+
+  it('go to no node that only a vote has given to their recipient', async () => {
+    const list = () => {
+      const { address: member, keys } = parties[BUYER]!
+      const text = `nodes:${'ab'.repeat(32)}:${member}:1:${cluster.nodes[BUYER]!.nodeId}`
+      return new NativeContract(userOf(SELLER), GROUP_MEMBERS_ADDRESS).write({
+        signature: 'setNodes(string,bytes)',
+        values: [text, suite.sign(consentDigest(text, suite), keys)],
+      })
+    }
+    const id = await send('for the buyer')
+    await Promise.all([list(), setRole(RIVAL, 'none')])
+    await setRole(BUYER, 'observer', RIVAL)
+    await expect
+      .poll(() => cluster.nodes[RIVAL]!.heightOf(1), SOON)
+      .toBeGreaterThanOrEqual(cluster.nodes[SELLER]!.heightOf(1))
+    await expect(read(RIVAL, id)).rejects.toThrow('no party')
+    await setRole(BUYER, 'observer')
+    await setRole(RIVAL, 'observer')
   })
 
   it(`${hasOwnership ? 'follow' : 'are reported as lost by'} a regulator with a new root key`, async () => {

@@ -9,6 +9,7 @@
 import { toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { ClosedGroup } from './closed-group.ts'
+import type { ReadConfig } from './ownership.ts'
 import type { Address, NodeId } from './primitives.ts'
 
 /** Key in `_sys_config_` of {@link encodeMandates}. */
@@ -88,9 +89,13 @@ export function nodeListOf(row: string, member: Address): NodeList | undefined {
   return decodeNodeList(row.split(',').find((text) => text.includes(`:${member}:`)) ?? '')
 }
 
-/** A vote can give a member any node. It acts for that member only if the member has listed it, or has no list. */
-export function isOwnNode(row: string, member: Address, nodeId: NodeId): boolean {
-  return nodeListOf(row, member)?.nodes.includes(nodeId) ?? true
+/**
+ * A vote can give a member any node. It acts for that member only if the member has listed it, or has no list. A new root
+ * key inherits documents, so it needs its list first.
+ */
+export function isOwnNode(member: Address, nodeId: NodeId, config: ReadConfig): boolean {
+  const list = nodeListOf(config(NODE_LISTS_KEY) ?? '', member)
+  return list?.nodes.includes(nodeId) ?? config(MANDATES_KEY)?.includes(`>${member}`) !== true
 }
 
 /** The signed hash of a mandate or a list of nodes. */

@@ -28,7 +28,7 @@ export interface ConsentView {
   readonly obstacle: string | undefined
   /** The numbers of its groups that lack the extension `consent`. */
   readonly groupsWithoutRule: readonly number[]
-  /** The numbers of its other groups whose chains do not have what the log says. */
+  /** The numbers of its other groups whose chains do not have what the log says, or do not answer. */
   readonly groupsBehind: readonly number[]
 }
 
@@ -40,18 +40,22 @@ export function consentView(
   const request = [...state.requests.values()].find(({ candidate }) => candidate.id === self)
   const { replaces = '' } = request?.candidate ?? state.members.get(self) ?? {}
   const [member, signed] = request ? [replaces, request.signed] : [self, waiting.get(self)]
-  const groupsWhere = (holds: (actual: ActualRoles) => boolean): readonly number[] =>
+  const groupsWhere = (holds: (actual: ActualRoles | undefined) => boolean): readonly number[] =>
     agreedGroups(state).flatMap(({ number, members }) => {
       const actual = statuses.get(number)?.actual
-      return actual && members.some((one) => one.member === self) && holds(actual) ? number : []
+      return members.some((one) => one.member === self) && holds(actual) ? number : []
     })
   return {
     ...mandateView(state, member, signed),
     isNewKey: replaces !== '',
     formerRecoveryKey: mandates.get(replaces)?.recoveryKey,
     obstacle: obstacleIn(state, SINCE.consent),
-    groupsWithoutRule: groupsWhere((actual) => actual.mandates === undefined),
-    groupsBehind: groupsWhere((actual) => isBehind({ state, self }, actual)),
+    groupsWithoutRule: groupsWhere(
+      (actual) => actual !== undefined && actual.mandates === undefined,
+    ),
+    groupsBehind: groupsWhere(
+      (actual) => actual === undefined || isBehind({ state, self }, actual),
+    ),
   }
 }
 

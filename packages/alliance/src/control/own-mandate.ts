@@ -2,7 +2,7 @@
  * Keeps the mandate of an organisation, and the list of its nodes, in the log.
  * @module
  */
-import { encodeMandate, encodeNodeList } from '@bcos-ts/protocol/internal/groups'
+import { decodeMandates, encodeMandate, encodeNodeList } from '@bcos-ts/protocol/internal/groups'
 import type { AllianceAgent } from '../agent/agent.ts'
 import { rulesOf } from '../agent/ports.ts'
 import { RefusedError } from '../errors.ts'
@@ -62,7 +62,16 @@ export class OwnMandate {
   async bringTo(group: number): Promise<void> {
     const { state, self, host } = this.#agent
     const actual = isProtectedMember(state, self) ? await host.rolesOf(group) : undefined
-    for (const step of actual === undefined ? [] : consentSteps(state.consent, actual, self))
+    if (actual?.mandates === undefined) return
+    const [onChain, inLog] = [decodeMandates(actual.mandates), consentOf(state).mandates].map(
+      (all) => all.get(self),
+    )
+    if (onChain && inLog && encodeMandate(onChain) !== encodeMandate(inLog)) {
+      throw new RefusedError(
+        `group ${group} lacks the present recovery key or trustee of this organisation; repeat this when the agents of its sealers have voted`,
+      )
+    }
+    for (const step of consentSteps(state.consent, actual, self))
       if (step.member === self && !step.isVote) await rulesOf(host).send(group, step)
   }
 

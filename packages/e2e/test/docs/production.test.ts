@@ -149,6 +149,7 @@ describe.each([
     const doctor = await members.type('bank-c', 'bcos-ts doctor alliance')
     expect(doctor).toContain('OK sealers')
     expect(doctor).toContain('OK ports')
+    expect(doctor).toContain('only the recovery file or the trustee authority gives it')
   })
 
   it('go on paying while a bank loses its machine, and comes back', async ({ annotate }) => {

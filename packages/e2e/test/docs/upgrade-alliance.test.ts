@@ -94,7 +94,7 @@ describe.skipIf(!hasEarlierRelease)(`an alliance of ${RELEASE}${note}`, () => {
       await approveUntil(
         members,
         'bcos-ts doctor alliance',
-        /^(?![^]*lacks the extension)[^]*OK sealers/,
+        /^(?![^]*lacks the extension)[^]*OK sealers[^]*OK consent/,
       )
       await approveUntil(members, inConsole('getDocumentRules'), /regulator/)
       const [key = ''] = /0x0[23][0-9a-f]{64}/.exec(await members.type('regulator', newKey)) ?? []

@@ -26,7 +26,7 @@ import { committedConfig } from '../contracts/system-config.ts'
 import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
 import type { NativeFrame, NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { readGroup, readValue, writeValue } from './stored.ts'
+import { configOf, readGroup, readValue, writeValue } from './stored.ts'
 import { DECIDED, groupOfSealer, requireDirectCall, vote } from './votes.ts'
 
 function hasConsent(tables: StateTables): boolean {
@@ -56,7 +56,7 @@ export function assertConsented(tables: StateTables, former: Address, member: Ad
 /** Fails the call if only a vote has given the member its present node. */
 export function assertOwnNode(tables: StateTables, member: Address): void {
   if (!hasConsent(tables)) return
-  if (!isOwnNode(readValue(tables, NODE_LISTS_KEY), member, entryOf(tables, member)?.nodeId ?? ''))
+  if (!isOwnNode(member, entryOf(tables, member)?.nodeId ?? '', configOf(tables)))
     refuse('The member has not listed this node as its own.')
 }
 
