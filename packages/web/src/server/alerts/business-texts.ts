@@ -27,6 +27,7 @@ const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
   call: ['Calling a contract', '调用合约'],
   setApprovalRule: ['Changing the approval rule', '修改复核规则'],
   unreadable: ['An operation', '操作'],
+  vote: ['A vote of the member', '本机构的投票'],
 }
 
 type Money = (amount: string | undefined, asset: string) => string
@@ -42,7 +43,14 @@ export function businessText(language: Language, message: Message, isFull: boole
     (payment && paymentText(payment, money)) ??
     (offer && offerText(offer, message.id.startsWith('release-'), money)) ??
     (document && documentText(document, isFull))
-  return pair === undefined ? message.kind : pick(language, pair)
+  return pair === undefined
+    ? message.kind
+    : pick(language, pair) + pick(language, issuerText(message))
+}
+
+function issuerText({ operation, payment, offer }: Message): Pair {
+  const issuer = operation?.terms.issuer ?? (payment ?? offer)?.issuer?.name
+  return issuer === undefined ? ['', ''] : [` (issued by ${issuer})`, `（发行方：${issuer}）`]
 }
 
 function receiptText({ kind, terms, state }: Operation, money: Money): Pair {
