@@ -71,13 +71,16 @@ it('moves the coin, tokens and NFTs of a stolen key to its successor', async () 
   )
   const { abi, code } = await compiledContract('Token', 'standard')
   const token = await Contract.deploy({ client, account: old, abi }, code, ['Yuan', 1000])
+  await token.send('approve', voter.address, 500)
 
   expect((await rival.run('account', 'register', old.address)).err).toContain('another member owns')
   expect((await rival.run('account', 'replace', old.address, voter.address)).err).toContain(
     'bank owns',
   )
   const replaced = await bank.run('account', 'replace', old.address, fresh.address)
-  expect(replaced).toMatchObject({ exitCode: 0, err: expect.stringContaining('takeOverAssets') })
+  expect(replaced).toMatchObject({ exitCode: 0, out: expect.stringContaining('have moved') })
+  expect(await token.call('balanceOf', fresh.address)).toEqual([1000n])
+  expect(await token.call('allowance', old.address, voter.address)).toEqual([0n])
   await until('the rival has the block', async () =>
     (await inConsole(rival, `getAccountOwner ${old.address0x}`)).out.includes(fresh.address),
   )

@@ -19,3 +19,4 @@ export { amountOf, offerIds, readOffer, type StoredOffer } from './settlement/re
 export { findSettlementAccount } from './settlement/settlement-account.ts'
 export { encodeTerms } from './settlement/terms.ts'
 export { findVault } from './settlement/vault.ts'
+export { takeOverHidden } from './settlement/take-over.ts'

@@ -4,12 +4,17 @@
  */
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { to0x } from '@bcos-ts/common'
 import { createFile, makeFolder } from '@bcos-ts/common/internal/files'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { LOGIN_NAMES, MEMBER_FOLDER, memberPath, noteLoginPlaces } from '@bcos-ts/shell/internal'
 import type { FileEntry } from './backup-index.ts'
 import { hasDamagedUser, isGuard } from './folder-files.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { textIn, usualPlaceOfLogin } from './restore-files.ts'
+
+const PUBLIC_KEY_BYTES = 64
 
 /** An older backup with the guards of the newest one. `stale` has the paths of those that are damaged there. */
 export async function withNewestGuards(
@@ -39,12 +44,27 @@ export async function withNewestGuards(
 
 /** What the service of a member has had with its former root key. */
 export interface FormerFolder {
+  /** The address of that key. */
+  readonly rootKey: string
+  /** The addresses of the keys of the console. Those of browsers have passphrases, and are not among them. */
+  readonly consoleAccounts: readonly string[]
   /** The texts of its secret and its settings. Both are absent if it has never run. */
   readonly secret: string | undefined
   readonly settings: string | undefined
   /** The texts of its account keys, by the names of their files. */
   readonly accounts: ReadonlyMap<string, string>
   readonly viewingKeys: readonly string[]
+}
+
+/** The certificate shows it also for a key in an HSM. */
+async function rootKeyIn(backup: OpenBackup): Promise<string> {
+  const isGuomi = backup.keys.file.suite === 'guomi'
+  const path = MEMBER_FOLDER[isGuomi ? 'guomiRootKey' : 'rootKey'].path.replace(/key$/, 'crt')
+  const [certificate] = certificatesFromPem((await textIn(backup, path)) ?? '')
+  const publicKey = certificate?.publicKeyInfo.subarray(-PUBLIC_KEY_BYTES)
+  return publicKey === undefined
+    ? ''
+    : to0x((isGuomi ? guomiSuite : standardSuite).address(publicKey))
 }
 
 /** Changes nothing. */
@@ -60,6 +80,10 @@ export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder
     return found
   }
   return {
+    rootKey: await rootKeyIn(backup),
+    consoleAccounts: backup.index.files.flatMap(
+      ({ path }) => /^0x[0-9a-f]{40}(?=\.(?:pem|p12)$)/.exec(basename(path))?.[0] ?? [],
+    ),
     secret: await textIn(backup, serviceSecret.path),
     settings: await textIn(backup, serviceSettings.path),
     accounts: await keysIn(serviceAccounts.path),

@@ -21,7 +21,7 @@ export {
 export { recoveryErrorGuide } from './error-guide.ts'
 export { isNodeKey } from './folder-files.ts'
 export { type FormerFolder, readFormerFolder, takeOverLogins, withNewestGuards } from './guards.ts'
-export { type BackupChoice, type OpenBackup, openBackup } from './open-backup.ts'
+export { type BackupChoice, type OpenBackup, openBackup, readBackup } from './open-backup.ts'
 export { type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
 export {
   findRecoveryFiles,

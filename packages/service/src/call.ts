@@ -26,7 +26,8 @@ export interface Vote {
 
 /** What a folder with a new root key gets from the former one. */
 export interface FormerGuards {
-  readonly secret: string
+  readonly rootKey: string
+  readonly secret: string | undefined
   readonly settings: SettingsContent
   readonly heights: FormerService['heights']
 }

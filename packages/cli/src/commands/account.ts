@@ -18,7 +18,8 @@ import {
   UsageError,
 } from '@bcos-ts/shell'
 import { type Command, Option } from 'commander'
-import { addAccountCommands, addAccountReplacement } from './alliance/account-commands.ts'
+import { addAccountCommands } from './alliance/account-commands.ts'
+import { addAccountReplacement } from './alliance/emergencies.ts'
 import { atDesk, type DeskFlags, reading, WAIT_OPTION } from './business/desk.ts'
 import type { CommandContext } from './context.ts'
 import { tokenPin } from './token-pin.ts'
@@ -97,7 +98,7 @@ export function addAccount(context: CommandContext): void {
     )
     .action(async (folder: string | undefined) => listAccounts(terminal, folder))
   addOpen({ ...context, program: account })
-  addAccountReplacement({ program: account, terminal })
+  addAccountReplacement({ ...context, program: account })
   addAccountCommands({ program: account, terminal })
 }
 

@@ -18,7 +18,7 @@ import {
   followAgent,
   readSettings,
 } from '@bcos-ts/provision/organisation'
-import { parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
+import { EXIT_OK, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import {
@@ -32,6 +32,7 @@ import {
 } from './alliance/backups.ts'
 import { addConsent, consentToNewKey } from './alliance/consent.ts'
 import { addDecisions } from './alliance/decisions.ts'
+import { afterNewRootKey } from './alliance/emergencies.ts'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
 import { type FormerFlags, openNamedFile, withFormerFlags } from './alliance/former-file.ts'
 import { addHistory } from './alliance/history.ts'
@@ -95,7 +96,7 @@ export function addAlliance({ program, ...context }: CommandContext): void {
   addCreate(parts)
   addInvite(parts)
   addWithdraw(parts)
-  addJoin(parts)
+  addJoin(parts, context.action)
   addDecisions(parts)
   addHistory(parts)
   addMemberCommands(parts)
@@ -280,7 +281,7 @@ function addWithdraw({ alliance, terminal }: Parts): void {
     })
 }
 
-function addJoin({ alliance, terminal, clock }: Parts): void {
+function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['action']): void {
   withFormerFlags(withBackupFlags(alliance.command('join')), 'a new root key')
     .description('join an alliance with an invitation')
     .argument('<invitation>', 'the text from a member')
@@ -291,39 +292,44 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
-    .action(async (first: string, rest: readonly string[], flags: NetworkFlags & FormerFlags) => {
-      const text = [first, ...rest].join('')
-      const { folder } = flags
-      const invitation = decodeInvitation(text)
-      const origin = { kind: 'candidate', invitation: text } as const
-      const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
-      const named = await openNamedFile(flags, invitation.name, terminal)
-      if (!hasAskedWith(folder, text)) {
-        if (invitation.untilMs < clock.nowMs()) throw new InvitationError('it has expired')
-        const { name, suite } = invitation
-        const isGuomi = suite.name === 'guomi'
-        const request = {
-          ...(await machineOf(flags)),
-          name,
-          isGuomi,
-          hasClosedPorts: flags.backupTo !== undefined,
-          origin,
-        }
-        await create(request, { terminal, clock })
-      } else await continueBackups(flags, { terminal, clock })
-      await consentToNewKey(flags, named, terminal)
-      const { self, title, members, groups } = await followRequest(
-        folder,
-        requestReporter(terminal),
-      )
-      await showName(terminal, flags)
-      terminal.print(
-        `${self} is a member of ${title === 'alliance' ? 'the alliance' : title}, with ${counted(members.length - 1, 'other')}.`,
-      )
-      printPlaces(terminal, folder, readSettings(folder))
-      if (groups.some(({ isWaitingForSelf }) => isWaitingForSelf))
-        terminal.print(`Next, run: bcos-ts approve${folderHint(folder)}`)
-    })
+    .action(
+      action(async (first: string, rest: readonly string[], flags: NetworkFlags & FormerFlags) => {
+        const text = [first, ...rest].join('')
+        const { folder } = flags
+        const invitation = decodeInvitation(text)
+        const origin = { kind: 'candidate', invitation: text } as const
+        const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
+        const named = await openNamedFile(flags, invitation.name, terminal)
+        if (!hasAskedWith(folder, text)) {
+          if (invitation.untilMs < clock.nowMs()) throw new InvitationError('it has expired')
+          const { name, suite } = invitation
+          const isGuomi = suite.name === 'guomi'
+          const request = {
+            ...(await machineOf(flags)),
+            name,
+            isGuomi,
+            hasClosedPorts: flags.backupTo !== undefined,
+            origin,
+          }
+          await create(request, { terminal, clock })
+        } else await continueBackups(flags, { terminal, clock })
+        const former = await consentToNewKey(flags, named, terminal)
+        const { self, title, members, groups, consent } = await followRequest(
+          folder,
+          requestReporter(terminal),
+        )
+        await showName(terminal, flags)
+        terminal.print(
+          `${self} is a member of ${title === 'alliance' ? 'the alliance' : title}, with ${counted(members.length - 1, 'other')}.`,
+        )
+        printPlaces(terminal, folder, readSettings(folder))
+        if (groups.some(({ isWaitingForSelf }) => isWaitingForSelf))
+          terminal.print(`Next, run: bcos-ts approve${folderHint(folder)}`)
+        return consent?.isNewKey === true
+          ? afterNewRootKey({ terminal, clock }, flags, former)
+          : EXIT_OK
+      }),
+    )
 }
 
 /** Called by `agent/start.sh`. */

@@ -1,16 +1,21 @@
 import type { RecoverMemberRequest } from '@bcos-ts/provision/internal'
-import { wholeNumber } from '@bcos-ts/shell'
+import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
+import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
+import { Option } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import { askPassphrase } from './alliance/backups.ts'
+import { takeOverFrom } from './alliance/emergencies.ts'
 import type { CommandContext } from './context.ts'
+import { requireOrganisation } from './organisation-folder.ts'
 
 interface RecoverFlags extends Omit<RecoverMemberRequest, 'file' | 'askPassphrase'> {
   readonly passphraseFile?: string
   readonly backup?: string
   readonly skipDamaged?: boolean
+  readonly takeOver?: boolean
 }
 
-export function addRecover({ program, terminal, clock }: CommandContext): void {
+export function addRecover({ program, terminal, clock, action }: CommandContext): void {
   program
     .command('recover')
     .argument('<file>', 'the recovery file, or the folder of the backups')
@@ -24,6 +29,21 @@ export function addRecover({ program, terminal, clock }: CommandContext): void {
     )
     .option('-d, --folder <folder>', 'folder of the organisation (default: the name that it had)')
     .option('--keys-to <folder>', 'only save the accounts and viewing keys into this new folder')
+    .addOption(
+      new Option(
+        '--take-over',
+        'after a new root key: bring users, rules and assets from the former file',
+      ).conflicts([
+        'keysTo',
+        'from',
+        'allLost',
+        'host',
+        'ports',
+        'nodeKey',
+        'keyManager',
+        'blocksFromBackup',
+      ]),
+    )
     .option('--from <host:port>', 'ask only this member (default: all that the backup knows)')
     .option('--all-lost', 'start although no member answers, because all have lost their machines')
     .option('--host <address>', 'on a new machine: address at which other members reach it')
@@ -36,27 +56,40 @@ export function addRecover({ program, terminal, clock }: CommandContext): void {
       'PKCS#11 address of the new node key, if the lost one was in an HSM',
     )
     .option('--key-manager <host:port>', 'with disk encryption: a new key manager')
-    .action(async (file: string, flags: RecoverFlags) => {
-      const { recoverMember } = await import('@bcos-ts/provision/internal')
-      const { backup, passphraseFile, skipDamaged: skipsDamaged } = flags
-      const number = backup === undefined ? undefined : wholeNumber('--backup', backup)
-      await recoverMember(
-        {
-          ...flags,
-          file,
-          number,
-          skipsDamaged,
-          askPassphrase: () => askPassphrase(terminal, passphraseFile),
-        },
-        {
-          command: [process.execPath, MAIN_FILE],
-          clock,
-          onProgress: (text) => terminal.status(text),
-          onReport: (line) => {
-            terminal.clearStatus()
-            terminal.print(line)
-          },
-        },
-      )
-    })
+    .action(
+      action((file: string, flags: RecoverFlags) => recover(file, flags, { terminal, clock })),
+    )
+}
+
+async function recover(
+  file: string,
+  flags: RecoverFlags,
+  { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,
+): Promise<number> {
+  const { backup, passphraseFile, skipDamaged: skipsDamaged } = flags
+  const number = backup === undefined ? undefined : wholeNumber('--backup', backup)
+  const request = {
+    ...flags,
+    file,
+    number,
+    skipsDamaged,
+    askPassphrase: () => askPassphrase(terminal, passphraseFile),
+  }
+  const onProgress = (text: string): void => terminal.status(text)
+  if (flags.takeOver === true) {
+    const folder = requireOrganisation(flags.folder ?? FOLDER_DEFAULT)
+    const { openBackup } = await import('@bcos-ts/recovery')
+    return takeOverFrom(terminal, folder, await openBackup({ ...request, onProgress }, clock))
+  }
+  const { recoverMember } = await import('@bcos-ts/provision/internal')
+  await recoverMember(request, {
+    command: [process.execPath, MAIN_FILE],
+    clock,
+    onProgress,
+    onReport: (line) => {
+      terminal.clearStatus()
+      terminal.print(line)
+    },
+  })
+  return EXIT_OK
 }

@@ -3,8 +3,8 @@
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
-import { hasReason } from '@bcos-ts/common/internal'
-import { HiddenWallet, publicViewingKey, releaseHiddenOffer } from '@bcos-ts/privacy'
+import { publicViewingKey } from '@bcos-ts/privacy'
+import { takeOverHidden } from '@bcos-ts/privacy/internal'
 import { accountOfSuccessor } from '@bcos-ts/sdk'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
@@ -30,25 +30,14 @@ async function takeOver(session: Session, args: Arguments): Promise<Output> {
     session.say(
       'The viewing key stays the same. If somebody else may have it too, they read the new account: run replaceViewingKey.',
     )
-  const old = new HiddenWallet({ contract: inherited, asset, viewingKey: oldKey })
-  const next = new HiddenWallet({ contract: own, asset, viewingKey: newKey })
-  const before = await old.balance()
-  // This also fails for a wrong key of the successor, before any money moves.
-  await next.balance().catch((error: unknown) => {
-    if (!hasReason(error, 'unknownAccount')) throw error
-    return next.open()
-  })
-  if (before.isPaused === true) await old.cancelKeyChange()
-  for (const { id, from, state } of before.locked === undefined ? [] : await old.offers())
-    if (from === `0x${inherited.account.address}` && (state === 'expired' || state === 'void'))
-      await releaseHiddenOffer(own, id)
-  if ((await old.balance()).pending > 0n) await old.collect()
-  const { available, locked } = await old.balance()
-  if (available > 0n) await old.pay(signer.address, available)
-  if ((await next.balance()).pending > 0n) await next.collect()
+  const { moved, locked } = await takeOverHidden(
+    asset,
+    { contract: inherited, viewingKey: oldKey },
+    { contract: own, viewingKey: newKey },
+  )
   const rest = `${locked} in open offers; repeat the command when they have expired`
   return fields([
-    ['moved', String(available)],
+    ['moved', String(moved)],
     ...(locked === undefined ? [] : [['left', rest] as const]),
   ])
 }

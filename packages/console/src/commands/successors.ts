@@ -3,12 +3,12 @@
  * @module
  */
 import { acceptOwner, accountOfSuccessor, ownershipOf } from '@bcos-ts/sdk'
+import { takeOverTokens } from '@bcos-ts/sdk/internal'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'
 import { resultOutput } from '../native.ts'
 import { fields, json, message } from '../output.ts'
 import type { Session } from '../session.ts'
-import { takeOverTokens } from '../take-over.ts'
 import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 
 const RETIRED = { ...ACCOUNT, help: 'address of the retired account' }
@@ -99,7 +99,7 @@ export const SUCCESSOR_COMMANDS: readonly ConsoleCommand[] = [
       },
     ],
     details:
-      'It moves what the index of the node lists, and can be repeated. For a hidden asset use takeOverHidden, and for a claim in a contract use actFor.',
+      'It moves what the index of the node lists, ends the allowances of the old key, and can be repeated. For a hidden asset use takeOverHidden, and for a claim in a contract use actFor.',
     example: `takeOverAssets ${ACCOUNT_EXAMPLE}`,
     run: async (session, args) => {
       const retired = args.get('account')

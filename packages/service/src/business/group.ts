@@ -139,6 +139,11 @@ export class Group {
           this.suite,
           name === MAIN ? (await this.consoleAccount())?.[1] : undefined,
         )
+      if (await this.#isRetiredElsewhere(name))
+        await this.#createStandInKey(
+          name,
+          `the key of the account ${name} is retired in another group`,
+        )
       const taker = await this.#register(name)
       if (taker === undefined) return
       await this.#createStandIn(name, taker)
@@ -146,6 +151,25 @@ export class Group {
         fail('SERVICE_NOT_READY', `another member has registered the new key of ${name} first`)
     })
     return this.present(name)
+  }
+
+  /** A stolen key must not become an account in a group that is younger than its retirement. */
+  async #isRetiredElsewhere(name: string): Promise<boolean> {
+    const address = `0x${(await this.present(name)).address}`
+    const groups = (await this.parties.self()).accounts.flatMap((one) =>
+      one.address === address ? (one.group ?? []) : [],
+    )
+    if (groups.includes(this.number)) return false
+    const found = await Promise.all(
+      groups.map((number) =>
+        ownershipOf(this.client.group(number), address).catch((error: unknown) => {
+          // The node does not run that group, so nothing shows that the key is safe.
+          if (isBcosError(error, 'SDK_RPC_ERROR')) return { isRetired: true }
+          throw error
+        }),
+      ),
+    )
+    return found.some((one) => one?.isRetired === true)
   }
 
   /** Resolves with the other member that has taken the address, if any. */
@@ -167,7 +191,7 @@ export class Group {
 
   /** The chain gives an address for ever to the member that has registered it first, and only that member could replace its key. */
   async #createStandIn(name: string, taker: string): Promise<void> {
-    const [file, next] = this.#filesOf(name)
+    const [file] = this.#filesOf(name)
     const { address } = await this.keys.account(file, this.suite)
     const taken = `${taker} has registered the address of the account ${name} first in this group`
     this.#accounts.forget(name)
@@ -175,11 +199,16 @@ export class Group {
       fail('SERVICE_REFUSED', `${taken}; name another successor with "bcos-ts account replace"`)
     // The agent may have created the key a moment ago.
     if ((await this.parties.takerOf(`0x${address}`)) === undefined) return
+    await this.#createStandInKey(name, taken)
+  }
+
+  async #createStandInKey(name: string, reason: string): Promise<void> {
+    const [file, next] = this.#filesOf(name)
     const folder = memberPath(this.#around.init.folder, 'serviceAccounts')
     if (isPkcs11Uri((await readText(join(folder, `${file}.pem`))).trim()))
       fail(
         'SERVICE_REFUSED',
-        `${taken}; create a new key in the HSM, and write its URI into ${join(folder, `${next}.pem`)}`,
+        `${reason}; create a new key in the HSM, and write its URI into ${join(folder, `${next}.pem`)}`,
       )
     await this.keys.createAccount(next, this.suite)
     this.#accounts.forget(name)

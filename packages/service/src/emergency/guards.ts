@@ -34,7 +34,7 @@ export class Guards {
     let hadFolder = accounts.filter(({ group }) => group === undefined).length > 1
     const mains = accounts.filter(({ label }) => label === MAIN)
     const held = await Promise.all(mains.map(({ address }) => keys.accountAt(address, suite)))
-    hadFolder ||= held.length > 0 && held.every((one) => one === undefined)
+    hadFolder ||= held.includes(undefined)
     if (!this.areUnchecked) return
     if (hadFolder)
       fail(
@@ -59,15 +59,16 @@ const union = (...lists: readonly (readonly string[] | undefined)[]): readonly s
 
 function merged(
   own: SettingsContent,
-  { secret, settings: old, heights }: FormerGuards,
+  { rootKey, secret, settings: old, heights }: FormerGuards,
 ): SettingsContent {
   const former = {
-    secrets: union(own.former?.secrets, old.former?.secrets, [secret]),
+    secrets: union(own.former?.secrets, old.former?.secrets, secret === undefined ? [] : [secret]),
+    rootKeys: union(own.former?.rootKeys, old.former?.rootKeys, [rootKey]),
     senders: union(own.former?.senders, old.senders),
     heights: { ...own.former?.heights, ...heights },
   }
   const senders = union(own.senders, old.senders)
-  if (own.former?.secrets.includes(secret)) return { ...own, senders, former }
+  if (own.former?.rootKeys.includes(rootKey)) return { ...own, senders, former }
   return {
     ...own,
     senders,

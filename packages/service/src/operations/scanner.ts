@@ -6,7 +6,7 @@
  */
 import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
 import { outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { TransactionReceipt } from '@bcos-ts/sdk'
+import { ownershipOf, type TransactionReceipt } from '@bcos-ts/sdk'
 import { reasonOf } from '@bcos-ts/sdk/internal'
 import type { Scope } from '../business/action.ts'
 import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
@@ -121,10 +121,11 @@ export class Scanner {
       : undefined
     if (mark === undefined || settings.content.lostSecrets.includes(mark.fingerprint))
       return undefined
-    // The thief of a former account can have signed any mark with it.
-    if (!mark.hasSecret && settings.content.former?.senders.includes(transaction.from))
-      return undefined
-    if (!mark.hasSecret) this.#refuseSecret(mark.fingerprint, `transaction ${hash}`)
+    if (!mark.hasSecret) {
+      // The thief of an account can have signed any mark with it.
+      if (await this.#isReplaced(transaction.from)) return undefined
+      this.#refuseSecret(mark.fingerprint, `transaction ${hash}`)
+    }
     const receipt =
       (await client.getTransactionReceipt(hash)) ??
       fail('SERVICE_UNAVAILABLE', `the node lacks the receipt of ${hash}`)
@@ -193,10 +194,16 @@ export class Scanner {
     }
   }
 
+  async #isReplaced(sender: string): Promise<boolean> {
+    const { scope, settings } = this.#parts
+    if (settings.content.former?.senders.includes(sender)) return true
+    return (await ownershipOf(scope.group.client, sender))?.isRetired === true
+  }
+
   #refuseSecret(fingerprint: string, what: string): never {
     return fail(
       'SERVICE_DAMAGED',
-      `keys/service.secret is not the secret that made ${what}. If that one is lost for good, add "${fingerprint}" to lostSecrets in ${this.#parts.settings.file}, set the approval rule again, and repeat no earlier request`,
+      `keys/service.secret is not the secret that made ${what}. If a thief has signed it, run "bcos-ts account replace". If that secret is lost for good, add "${fingerprint}" to lostSecrets in ${this.#parts.settings.file}, set the approval rule again, and repeat no earlier request`,
     )
   }
 

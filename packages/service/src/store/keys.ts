@@ -2,11 +2,18 @@
  * The keys of the service. An account is a file `keys/service/NAME.pem`, which has a key or the PKCS#11 address of one.
  * @module
  */
+import { hash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { fromHex, messageOf, systemRandom, toHex } from '@bcos-ts/common'
+import { fromHex, messageOf, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { curveOf, generateAccountKey, openKeyFile, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import {
+  curveOf,
+  type EcKeyPair,
+  generateAccountKey,
+  openKeyFile,
+  privateKeyToPem,
+} from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
 import { publicViewingKey } from '@bcos-ts/privacy'
 import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
@@ -82,13 +89,33 @@ export class Keys {
     const content = source === undefined ? privateKeyToPem(key) : await readBytes(source)
     if (name === MAIN && source === undefined) {
       // The agent creates `main` too. With this copy first, neither process uses the key before its backup.
-      const file = `0x${toHex(suite.address(key.publicKey))}.pem`
-      await this.#create(
-        join(memberPath(this.#init.folder, 'accounts'), SUITE_FOLDERS[suite.name], file),
-        content,
-      )
+      await this.createConsoleAccount(suite, key)
     }
     await this.#create(join(this.#accounts, `${name}.pem`), content)
+  }
+
+  /** Saves a key where the console finds it. Resolves with its address. */
+  async createConsoleAccount(
+    suite: CryptoSuite,
+    key: EcKeyPair = generateAccountKey(curveOf(suite.name)),
+  ): Promise<string> {
+    const address = `0x${toHex(suite.address(key.publicKey))}`
+    const folder = join(memberPath(this.#init.folder, 'accounts'), SUITE_FOLDERS[suite.name])
+    await this.#create(join(folder, `${address}.pem`), privateKeyToPem(key))
+    return address
+  }
+
+  async isInHardware(address: string, suite: CryptoSuite): Promise<boolean> {
+    const found = await this.accountAt(address, suite)
+    return [...this.#signers.values()].some(
+      ({ text, account }) => account === found && isPkcs11Uri(text),
+    )
+  }
+
+  /** It still reads the payments from before a new root key, and opens no account. */
+  keepFormerViewingKey(text: string): Promise<void> {
+    const name = `former-${hash('sha256', text).slice(0, 16)}.pem`
+    return this.#create(join(memberPath(this.#init.folder, 'keys'), name), text)
   }
 
   /** The key with which new hidden accounts are opened. */
@@ -157,6 +184,15 @@ export class Keys {
       : accountOf(secretKeyIn(file, suite), suite)
     this.#signers.set(file, { text, account })
     return account
+  }
+}
+
+/** `undefined` for a key that is in an HSM, or has a password. */
+export function addressOfKey(text: string, suite: CryptoSuite): string | undefined {
+  try {
+    return `0x${toHex(suite.address(openKeyFile(utf8(text), { curve: curveOf(suite.name) }).open().publicKey))}`
+  } catch {
+    return undefined
   }
 }
 

@@ -32,6 +32,7 @@ export interface Pin {
 
 /** The services that the member has had with earlier root keys. */
 export interface FormerService {
+  readonly rootKeys: readonly string[]
   /** In hexadecimal digits. */
   readonly secrets: readonly string[]
   readonly senders: readonly string[]
@@ -83,6 +84,7 @@ const FORM: z.ZodType<SettingsContent> = z.object({
   isNew: z.literal(true).optional(),
   former: z
     .object({
+      rootKeys: senders,
       secrets: z.array(z.string().regex(SECRET)),
       senders,
       heights: z.record(z.string(), z.int()),
@@ -100,9 +102,16 @@ export function parseSettings(text: string): SettingsContent {
 /** The digits of `keys/service.secret`, or `undefined` for a damaged file. */
 export const parseSecret = (text: string): string | undefined => SECRET.exec(text.trim())?.[0]
 
+export const NO_SETTINGS: SettingsContent = {
+  senders: [],
+  pins: {},
+  approvalRules: {},
+  lostSecrets: [],
+}
+
 export class Settings {
   readonly file: string
-  #content: SettingsContent = { senders: [], pins: {}, approvalRules: {}, lostSecrets: [] }
+  #content: SettingsContent = NO_SETTINGS
 
   /** Only a service that has never run may lack the file, because it could have an approval rule. Throws `SERVICE_DAMAGED`. */
   constructor(folder: string, hasRun: boolean) {

@@ -30,7 +30,7 @@ export function evidenceRoute(
     })
 }
 
-/** The organisations of the sender and of the nodes. Evidence is complete without them. */
+/** The organisations of the nodes, and of a sender that has a name. Evidence is complete without them. */
 async function namesOf(
   alliance: (() => CompleteControl) | undefined,
   sender: string,
@@ -40,7 +40,9 @@ async function namesOf(
     const { organisations = [] } = (await alliance?.().directory()) ?? {}
     const names = organisations.flatMap(({ displayName, nodeIds, accounts }) => {
       const isSender = accounts.some(
-        (one) => one.address === sender && (one.group ?? group) === group,
+        (one) =>
+          one.address === sender &&
+          (one.group === undefined || (one.group === group && one.label !== undefined)),
       )
       return [...nodeIds, ...(isSender ? [sender] : [])].map((key) => [key, displayName] as const)
     })

@@ -10,7 +10,7 @@ import { tableOf } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
 import { APPROVE_HELP } from './approve-help.ts'
 import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
-import { sayOfOldAccount, warnOfAssets, warnOfUnowned } from './warnings.ts'
+import { RIGHTS, warnOfUnowned } from './warnings.ts'
 
 interface Flags extends FolderFlag {
   readonly groups?: string
@@ -22,12 +22,6 @@ const GROUPS_OPTION = [
   '-g, --groups <groups>',
   'names or numbers, separated by commas (default: all that this organisation seals, except group 1)',
 ] as const
-
-const RIGHTS: Readonly<Record<AccountRight, string>> = {
-  write: 'may write',
-  vote: 'may write and vote',
-  none: 'is not registered any more',
-}
 
 const RETIREMENTS = [
   ['retire', true, 'stop a key for all members: alone as its owner, and otherwise by vote'],
@@ -123,39 +117,4 @@ function addRetirements({ program, terminal }: Pick<CommandContext, 'program' | 
         }
       })
   }
-}
-
-export function addAccountReplacement({
-  program,
-  terminal,
-}: Pick<CommandContext, 'program' | 'terminal'>): void {
-  program
-    .command('replace')
-    .description(
-      'retire a lost or stolen account, and pass its rights, label and assets to a new one',
-    )
-    .argument('<old>', 'address of the account')
-    .argument('<new>', 'address of the new one')
-    .option(...FOLDER_OPTION)
-    .action(async (old: string, by: string, { folder }: FolderFlag) => {
-      const control = connectAgent(folder)
-      const address = `0x${bareHex(old)}`
-      const done = await control.replaceAccount({ account: old, by })
-      for (const one of done) {
-        const { group, account, right } = one
-        terminal.print(`${group}: 0x${account} ${RIGHTS[right]} in place of ${address}.`)
-        sayOfOldAccount(terminal, one, address)
-      }
-      await warnOfAssets(terminal, control, {
-        isConcerned: ({ account = address }) => account === address,
-        hasSuccessor: done.every((one) => one.old === 'succeeded'),
-      })
-      if (done.every((one) => one.old === 'succeeded' || one.old === 'retired')) return
-      const all = (await control.directory()).organisations.flatMap(({ accounts }) => accounts)
-      if (all.some((one) => one.address === address && one.sharedWith !== undefined)) {
-        terminal.say(
-          'Warning: another member has registered the old account too. It can write until all have unregistered it.',
-        )
-      }
-    })
 }

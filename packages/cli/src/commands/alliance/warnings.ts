@@ -13,12 +13,19 @@ import {
 } from '@bcos-ts/alliance'
 import { SINCE } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
+import type { AccountRight } from '@bcos-ts/protocol'
 import {
   extensionsOf,
   extensionsOfNewGroup,
   isListedExtension,
 } from '@bcos-ts/protocol/internal/groups'
 import { tableOf, type Terminal, visible } from '@bcos-ts/shell'
+
+export const RIGHTS: Readonly<Record<AccountRight, string>> = {
+  write: 'may write',
+  vote: 'may write and vote',
+  none: 'is not registered any more',
+}
 
 export function warnOfFewSealers(
   terminal: Terminal,
@@ -49,9 +56,9 @@ export function warnOfUnowned(terminal: Terminal, accounts: readonly AccountView
 
 /** Says what has become of a replaced account, and what is left to do. */
 export function sayOfOldAccount(terminal: Terminal, replacement: Replacement, old: string): void {
-  const { group, account } = replacement
+  const { group } = replacement
   const texts = {
-    succeeded: `${old} is retired. Move its assets soon, because allowances of the old key still hold. In the console: loadAccount 0x${account}; takeOverAssets ${old}`,
+    succeeded: `${old} is retired.`,
     retired: `${old} is retired. It never accepted an owner, so the new account cannot move its assets.`,
     needsVotes: `Warning: ${old} never accepted an owner, so any member can register it again until more than half of the sealers have run: bcos-ts account retire ${old}`,
   }
@@ -60,14 +67,13 @@ export function sayOfOldAccount(terminal: Terminal, replacement: Replacement, ol
 
 interface AssetsInit {
   readonly isConcerned?: (holding: Pick<Holding, 'group'> & Partial<Holding>) => boolean
-  readonly hasSuccessor?: boolean
 }
 
 /** Lists the assets that would stay behind. Resolves with whether there are any. */
 export async function warnOfAssets(
   terminal: Terminal,
   control: Required<AllianceControl>,
-  { isConcerned = () => true, hasSuccessor = false }: AssetsInit = {},
+  { isConcerned = () => true }: AssetsInit = {},
 ): Promise<boolean> {
   const found = await control.holdings().catch((error: unknown) => {
     // The agent is of an earlier release.
@@ -76,16 +82,12 @@ export async function warnOfAssets(
   const unknown = found?.unknown.filter((group) => isConcerned({ group })) ?? ['all groups']
   const items = found?.items.filter(isConcerned) ?? []
   if (items.length > 0) {
-    terminal.say(
-      hasSuccessor
-        ? 'These assets are still in the old account:'
-        : 'Warning: these assets cannot move while their account may not write:',
-    )
+    terminal.say('Warning: these assets cannot move while their account may not write:')
     const rows = items.map(({ group, account, token, amount }) => [group, account, token, amount])
     terminal.say(tableOf(terminal, ['group', 'account', 'token', 'smallest units'], rows))
   }
   const hidden = found?.hidden
-  const hasHidden = warnOfHiddenAssets(terminal, hidden?.filter(isConcerned), hasSuccessor)
+  const hasHidden = warnOfHiddenAssets(terminal, hidden?.filter(isConcerned))
   terminal.say(uncheckedText(unknown, hidden !== undefined))
   return items.length > 0 || hasHidden
 }
@@ -99,13 +101,10 @@ function uncheckedText(groups: readonly string[], knowsHidden: boolean): string 
 function warnOfHiddenAssets(
   terminal: Terminal,
   hidden: readonly Omit<Holding, 'amount'>[] | undefined,
-  hasSuccessor: boolean,
 ): boolean {
   if (hidden === undefined || hidden.length === 0) return false
   terminal.say(
-    hasSuccessor
-      ? 'The old account may have hidden money. Move it in the console with: takeOverHidden ASSET OLD VIEWING_KEY_FILE'
-      : 'Warning: hidden money in these assets cannot move while its account may not write. Check it with getHiddenBalance:',
+    'Warning: hidden money in these assets cannot move while its account may not write. Check it with getHiddenBalance:',
   )
   const rows = hidden.map(({ group, account, token }) => [group, account, visible(token)])
   terminal.say(tableOf(terminal, ['group', 'account', 'hidden asset'], rows))

@@ -45,9 +45,11 @@ function addStartAnew(program: Command, parts: Pick<CommandContext, 'clock' | 't
       const { ServiceGateway } = await import('@bcos-ts/service/internal')
       const gateway = new ServiceGateway(await memberServiceOf(folder), { hasThread: false })
       await (await loadStaff()).logCommand({ folder, clock: parts.clock }, 'startAnew', {})
-      await gateway
-        .send({ name: 'takeOverGuards', guards: undefined })
-        .finally(() => gateway.close())
+      try {
+        await gateway.send({ name: 'takeOverGuards', guards: undefined })
+      } finally {
+        await gateway.close()
+      }
       parts.terminal.print(
         'The service pays again. It would pay an idempotency key or a list of the lost folder a second time, so compare your open orders with "bcos-ts payments" first. Then set your approval rules again.',
       )

@@ -1,0 +1,170 @@
+/**
+ * Gives the commands for stolen keys their agent, their backup and their terminal.
+ * @module
+ */
+import { relative } from 'node:path'
+import { bareHex, isBcosError } from '@bcos-ts/common'
+import { connectAgent, FOLDER_DEFAULT, readSettings } from '@bcos-ts/provision/organisation'
+import type { OpenBackup } from '@bcos-ts/recovery'
+import type { EmergencyParts } from '@bcos-ts/service/internal'
+import { askYesNo, EXIT_OK, isTty, type Terminal, UsageError, visible } from '@bcos-ts/shell'
+import { memberServiceOf } from '../business/desk.ts'
+import { loadStaff } from '../business/owner-commands.ts'
+import type { CommandContext } from '../context.ts'
+import type { BackupFlags } from './backups.ts'
+import type { FormerFlags, OpenedFile } from './former-file.ts'
+import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
+import { RIGHTS, sayOfOldAccount } from './warnings.ts'
+
+/** As for a payment whose outcome is open. */
+const EXIT_UNFINISHED = 3
+
+/** Retires an account, and names its successor. It moves nothing. */
+async function retireAccount(
+  terminal: Terminal,
+  folder: string,
+  [old, by]: readonly [string, string],
+): Promise<void> {
+  const control = connectAgent(folder)
+  const done = await control.replaceAccount({ account: old, by })
+  terminal.clearStatus()
+  for (const one of done) {
+    terminal.print(`${one.group}: 0x${one.account} ${RIGHTS[one.right]} in place of ${old}.`)
+    sayOfOldAccount(terminal, one, old)
+  }
+  if (done.every((one) => one.old === 'succeeded' || one.old === 'retired')) return
+  const all = (await control.directory()).organisations.flatMap(({ accounts }) => accounts)
+  if (all.some((one) => one.address === old && one.sharedWith !== undefined))
+    terminal.say(
+      'Warning: another member has registered the old account too. It can write until all have unregistered it.',
+    )
+}
+
+async function emergencyPartsOf(terminal: Terminal, folder: string): Promise<EmergencyParts> {
+  return {
+    init: await memberServiceOf(folder),
+    replace: (old, by) => retireAccount(terminal, folder, [old, by]),
+    inherited: async () =>
+      (await connectAgent(folder).accounts()).flatMap(({ account, right }) =>
+        right === 'none' ? `0x${account}` : [],
+      ),
+    confirm: async (warning) => {
+      terminal.clearStatus()
+      terminal.say(warning)
+      return !isTty(terminal.input) || askYesNo(terminal, 'Move these assets?')
+    },
+    onProgress: (text) => terminal.status(text),
+    onReport: (line) => {
+      terminal.clearStatus()
+      terminal.print(line)
+    },
+  }
+}
+
+/** Returns the exit code. */
+function reportLeft(terminal: Terminal, left: readonly string[]): number {
+  terminal.clearStatus()
+  for (const line of left) terminal.say(`Left: ${line}.`)
+  if (left.length > 0) return EXIT_UNFINISHED
+  terminal.print(
+    'All coins, tokens, NFTs and hidden money have moved. Claims in other contracts are not checked.',
+  )
+  return EXIT_OK
+}
+
+/** Resolves with the exit code. */
+export async function takeOverFrom(
+  terminal: Terminal,
+  folder: string,
+  backup: OpenBackup,
+): Promise<number> {
+  const { readFormerFolder, takeOverLogins } = await import('@bcos-ts/recovery')
+  const { takeOver } = await import('@bcos-ts/service/internal')
+  const parts = await emergencyPartsOf(terminal, folder)
+  const { number, timeMs } = backup.index
+  parts.onReport(
+    `Taking over from backup ${number} of the former root key, made ${new Date(timeMs).toISOString()}.`,
+  )
+  const restoreLogins = async (): Promise<void> => {
+    for (const file of await takeOverLogins(folder, backup))
+      parts.onReport(`Restored: the users ${visible(relative('.', file))}`)
+  }
+  const left = await takeOver(parts, { ...(await readFormerFolder(backup)), restoreLogins })
+  const staff = (await (await loadStaff()).staffOf(folder)) ?? []
+  parts.onReport(
+    `Users and API tokens: ${visible(staff.map(({ name }) => name).join(', ')) || 'none'}`,
+  )
+  return reportLeft(terminal, left)
+}
+
+/** The end of `join`. A script that has not named the former recovery file replaces its accounts itself. Resolves with the exit code. */
+export async function afterNewRootKey(
+  { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,
+  { folder, formerRecoveryFile, backupTo }: FormerFlags & BackupFlags,
+  former: OpenedFile | undefined,
+): Promise<number> {
+  const hint = folder === FOLDER_DEFAULT ? '' : ` --folder ${folder}`
+  const next = `bcos-ts recover ${visible(former?.path ?? 'OLD_RECOVERY_FILE')} --take-over${hint}`
+  const without = `Without its backups, run "bcos-ts account replace --all${hint}" and "bcos-ts operations start-anew${hint}".`
+  if (former === undefined || formerRecoveryFile === undefined) {
+    terminal.print(
+      `The assets are still in the old accounts, and the service pays nothing yet. Now run: ${next}`,
+    )
+    if (former === undefined) terminal.print(without)
+    return EXIT_OK
+  }
+  const { readBackup } = await import('@bcos-ts/recovery')
+  terminal.status('checking the former backup')
+  try {
+    const backup = await readBackup(former.keys, {}, clock).catch((error: unknown) => {
+      // The new machine may have mounted the backups elsewhere.
+      if (backupTo === undefined || !isBcosError(error, 'RECOVERY_DESTINATION')) throw error
+      return readBackup(former.keys, { backups: backupTo }, clock)
+    })
+    return await takeOverFrom(terminal, folder, backup)
+  } catch (error) {
+    terminal.clearStatus()
+    terminal.say(
+      `The new root key is in force, but not all has moved. Continue with "${next}". ${without}`,
+    )
+    throw error
+  }
+}
+
+/** `program` is the command `account`. */
+export function addAccountReplacement({ program, terminal, action }: CommandContext): void {
+  type Given = string | undefined
+  const replace = async (
+    old: Given,
+    by: Given,
+    { folder, all }: FolderFlag & { readonly all?: true },
+  ): Promise<number> => {
+    if ((old === undefined) !== (all === true))
+      throw new UsageError('account replace', 'name either an account or --all')
+    if (old !== undefined && by !== undefined && readSettings(folder).furtherNodeOf !== undefined) {
+      await retireAccount(terminal, folder, [`0x${bareHex(old)}`, by])
+      terminal.say(
+        'A further node has no keys. To move the assets, repeat this in the first folder.',
+      )
+      return EXIT_OK
+    }
+    const { replaceAccount, takeOver } = await import('@bcos-ts/service/internal')
+    const parts = await emergencyPartsOf(terminal, folder)
+    const code = reportLeft(
+      terminal,
+      await (old === undefined ? takeOver(parts, undefined) : replaceAccount(parts, old, by)),
+    )
+    // A script that names the successor may keep its key elsewhere, and move the assets itself.
+    return by === undefined ? code : EXIT_OK
+  }
+  program
+    .command('replace')
+    .description(
+      'retire a lost or stolen account, and move its rights, name and assets to a new one',
+    )
+    .argument('[old]', 'name or address of the account, such as main')
+    .argument('[new]', 'address of its successor (default: a new key)')
+    .option('--all', 'after a new root key: every account of the former one')
+    .option(...FOLDER_OPTION)
+    .action(action(replace))
+}

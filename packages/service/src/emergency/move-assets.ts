@@ -1,0 +1,140 @@
+/**
+ * Moves all assets of retired accounts to their successors, and ends the allowances that their keys have given.
+ * @module
+ */
+import { messageOf } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal'
+import { HIDDEN_ASSET_ADDRESS, hiddenAssetDecimals } from '@bcos-ts/privacy'
+import { takeOverHidden } from '@bcos-ts/privacy/internal'
+import { acceptOwner, accountOfSuccessor, ownershipOf, type SigningAccount } from '@bcos-ts/sdk'
+import { type Move, takeOverTokens } from '@bcos-ts/sdk/internal'
+import { amountText, moneyText } from '../business/amounts.ts'
+import { hiddenAssetsOf } from '../business/asset-claims.ts'
+import type { Group } from '../business/group.ts'
+import { safe } from '../commands/desk.ts'
+import { ServiceError, unlessOutage } from '../errors.ts'
+import type { Emergency } from './emergency.ts'
+
+const SUCCESSORS_MAX = 256
+const INDEX_MS = 120_000
+
+/** An account and its successors. The last one is active, unless it was retired without a successor. */
+export async function lineOf({ client }: Group, first: string): Promise<readonly string[]> {
+  const line = [first]
+  for (const address of line) {
+    const { successor } = (await ownershipOf(client, address)) ?? {}
+    if (successor !== undefined && line.length < SUCCESSORS_MAX) line.push(successor)
+  }
+  return line
+}
+
+/** An asset that cannot move does not stop the others. It can be repeated. */
+export async function moveAssets(
+  emergency: Emergency,
+  addresses: ReadonlySet<string>,
+): Promise<void> {
+  const inherited: (readonly [Group, retired: string, successor: SigningAccount])[] = []
+  for (const group of await emergency.groups()) {
+    for (const address of (await group.parties.ownAddresses()).filter((one) =>
+      addresses.has(one),
+    )) {
+      const successor = await successorOf(emergency, group, address)
+      if (successor !== undefined) inherited.push([group, address, successor])
+    }
+  }
+  // The allowances of a thief still reach the tokens, so these go first.
+  for (const move of [moveTokens, moveHidden])
+    for (const one of inherited) await move(emergency, ...one)
+}
+
+async function successorOf(
+  emergency: Emergency,
+  group: Group,
+  address: string,
+): Promise<SigningAccount | undefined> {
+  const last = (await lineOf(group, address)).slice(1).at(-1)
+  const account = last === undefined ? undefined : await group.keys.accountAt(last, group.suite)
+  if (account === undefined) {
+    const reason =
+      last === undefined
+        ? 'it has no successor in this group, so only its own key can move them'
+        : `this folder lacks the key of its successor. In the console: loadAccount ${last}; takeOverAssets ${address}; and takeOverHidden for each hidden asset`
+    await emergency.leave(group, `the assets of ${address}: ${reason}`)
+    return undefined
+  }
+  // Without an owner, the assets would be lost with the key of the successor.
+  const request = { account: account.address, group: group.number, label: undefined }
+  const { owner } = await emergency.connection.init.host.register(request)
+  if (owner !== undefined) await acceptOwner({ client: group.client, account }, owner)
+  return account
+}
+
+async function moveTokens(
+  emergency: Emergency,
+  group: Group,
+  retired: string,
+  successor: SigningAccount,
+): Promise<void> {
+  const [{ client }, { confirm, onProgress: show }] = [group, emergency.parts]
+  const height = await client.getBlockNumber()
+  const error = () =>
+    new ServiceError(
+      'SERVICE_UNAVAILABLE',
+      `the index has not reached block ${height}; repeat the command`,
+    )
+  await until(
+    { periodMs: 100, timers: emergency.connection.timers, limit: { ms: INDEX_MS, error } },
+    async () => (await client.index.status()).indexedBlock >= height,
+  )
+  const user = { client, account: accountOfSuccessor(successor, retired) }
+  for (const move of await takeOverTokens(user, {
+    to: successor.address,
+    tokens: [],
+    confirm,
+    show,
+  })) {
+    const what = `${textOf(move)} of ${retired}`
+    if (move.problem !== undefined) await emergency.leave(group, `${what}: ${move.problem}`)
+    else await emergency.report(group, `${move.spender === undefined ? 'moved' : 'ended'} ${what}`)
+  }
+}
+
+function textOf({ token, tokenId, amount, spender }: Move): string {
+  if (spender !== undefined) return `the allowance for ${spender} in ${token}`
+  return tokenId === undefined
+    ? `${amount} smallest units in ${token}`
+    : `number ${tokenId} in ${token}`
+}
+
+async function moveHidden(
+  emergency: Emergency,
+  group: Group,
+  retired: string,
+  successor: SigningAccount,
+): Promise<void> {
+  const side = (account: SigningAccount, viewingKey: Uint8Array) => ({
+    contract: group.contract(account, HIDDEN_ASSET_ADDRESS),
+    viewingKey,
+  })
+  for (const asset of await hiddenAssetsOf(group, retired)) {
+    emergency.parts.onProgress(safe(`moving ${asset} of ${retired}`))
+    try {
+      const oldKey = await group.viewingKey(asset, retired)
+      if (oldKey === undefined) continue
+      const { moved, locked } = await takeOverHidden(
+        asset,
+        side(accountOfSuccessor(successor, retired), oldKey),
+        side(successor, await group.open(asset, successor)),
+      )
+      const decimals = await hiddenAssetDecimals(group.hidden, asset)
+      const money = (units: bigint) =>
+        `${moneyText(amountText(units, { decimals }), asset)} of ${retired}`
+      if (moved > 0n) await emergency.report(group, `moved ${money(moved)}`)
+      if (locked !== undefined)
+        await emergency.leave(group, `${money(locked)} is in open offers, until they expire`)
+    } catch (error) {
+      unlessOutage(error)
+      await emergency.leave(group, `the hidden asset ${asset} of ${retired}: ${messageOf(error)}`)
+    }
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * The one command for an account whose key is lost or stolen.
+ * @module
+ */
+import { bareHex, isHex } from '@bcos-ts/common'
+import { foldedName, presentLabel } from '@bcos-ts/sdk/audit'
+import type { Group } from '../business/group.ts'
+import { fail } from '../errors.ts'
+import { Emergency, type EmergencyParts } from './emergency.ts'
+import { lineOf, moveAssets } from './move-assets.ts'
+
+/** Every member runs the group of the alliance's log. */
+export const FIRST_GROUP = 1
+
+/**
+ * Retires an account, given by address or name, and moves its assets. Without `by`, it creates the successor, unless an earlier run
+ * has named one for this address. Resolves with what is left to do.
+ */
+export function replaceAccount(
+  parts: EmergencyParts,
+  old: string,
+  by: string | undefined,
+): Promise<readonly string[]> {
+  return Emergency.run(parts, async (emergency) => {
+    const isAddress = isHex(bareHex(old), 20)
+    const all = isAddress ? [`0x${bareHex(old)}`] : await addressesNamed(emergency, old)
+    for (const address of isAddress ? all : await activeAmong(emergency, all))
+      await parts.replace(address, by ?? (await successorFor(emergency, address)))
+    await moveAssets(emergency, new Set(all))
+  })
+}
+
+/** Its earlier addresses are among them, because an interrupted run may have left assets there. */
+async function addressesNamed(emergency: Emergency, name: string): Promise<readonly string[]> {
+  const { accounts } = await emergency.self()
+  const found = accounts.filter((one) => presentLabel(one) === foldedName(name))
+  if (found.length > 0) return [...new Set(found.map(({ address }) => address))]
+  const names = [...new Set(accounts.flatMap((one) => presentLabel(one) ?? []))].join(', ')
+  return fail(
+    'SERVICE_NOT_FOUND',
+    `"${name}" is neither an address of 40 hexadecimal digits nor an account of this member; it has ${names || 'none with a name'}`,
+  )
+}
+
+/** The groups in which the member has this address, each with the line of its successors. */
+async function linesOf(
+  emergency: Emergency,
+  address: string,
+): Promise<readonly (readonly [Group, readonly string[]])[]> {
+  const lines: (readonly [Group, readonly string[]])[] = []
+  for (const group of await emergency.groups())
+    if ((await group.parties.ownAddresses()).includes(address))
+      lines.push([group, await lineOf(group, address)])
+  return lines
+}
+
+async function activeAmong(
+  emergency: Emergency,
+  addresses: readonly string[],
+): Promise<readonly string[]> {
+  const active: string[] = []
+  for (const address of addresses)
+    if ((await linesOf(emergency, address)).some(([, line]) => line.length === 1))
+      active.push(address)
+  return active
+}
+
+/** The successor of an earlier run, or a new key. */
+export async function successorFor(emergency: Emergency, address: string): Promise<string> {
+  const { keys, suite } = await emergency.connection.group(FIRST_GROUP)
+  for (const [, line] of await linesOf(emergency, address)) {
+    const last = line.slice(1).at(-1)
+    if (last !== undefined && (await keys.accountAt(last, suite)) !== undefined) return last
+  }
+  if (await keys.isInHardware(address, suite))
+    fail(
+      'SERVICE_REFUSED',
+      `the key of ${address} is in an HSM; create its successor there, and name that address too`,
+    )
+  return keys.createConsoleAccount(suite)
+}
