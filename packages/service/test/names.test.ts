@@ -1,3 +1,4 @@
+// @module-tag system
 /** A name means one thing, whatever other members and unnamed keys do. */
 import { rmSync, writeFileSync } from 'node:fs'
 import { systemClock } from '@bcos-ts/common'

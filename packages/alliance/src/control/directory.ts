@@ -126,22 +126,31 @@ export class Directory {
     for (const [account, group, members] of found) {
       const [owner = ''] = members
       const keys = rootKeys.get(owner) ?? []
-      const naming = namingOf(state, keys, account)
-      // Only a registration by the root key that has set the label vouches for what the account does.
-      const voucher = naming.isFormer === true ? undefined : keys.at(-1)
-      const hasOthers = members.some((id) => id !== voucher && !keys.slice(0, -1).includes(id))
-      const isRevived =
-        naming.label !== undefined && hasOthers && (await this.#isGivenUp(group, account, voucher))
       const names = new Set(concerned.get(account)?.map((id) => nameOf(state, id)))
       names.delete(nameOf(state, owner))
       owned.get(owner)?.push({
         address: `0x${account}`,
         group,
-        ...(!isRevived && naming),
+        ...(await this.#naming(state, keys, { account, group, members })),
         ...(names.size > 0 && { sharedWith: [...names] }),
       })
     }
     return owned
+  }
+
+  /** `keys` are the root keys of its member, and `members` all that have registered it. */
+  async #naming(
+    state: AllianceState,
+    keys: readonly string[],
+    { account, group, members }: { account: string; group: number; members: readonly string[] },
+  ): Promise<Partial<Account>> {
+    const naming = namingOf(state, keys, account)
+    // Only a registration by the root key that has set the label vouches for what the account does.
+    const voucher = naming.isFormer === true ? undefined : keys.at(-1)
+    const hasOthers = members.some((id) => id !== voucher && !keys.slice(0, -1).includes(id))
+    const isRevived =
+      naming.label !== undefined && hasOthers && (await this.#isGivenUp(group, account, voucher))
+    return isRevived ? {} : naming
   }
 
   /** Whether an account has no right from this root key, and is not retired. Somebody else can then let it write again. */

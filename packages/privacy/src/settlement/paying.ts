@@ -80,7 +80,7 @@ export function offerExpiry({ nowMs, blockMs }: GroupTime, minutes: number): num
 
 /** The chain knows only the time of its latest block, so it can call an offer open that has expired. */
 export function offerStateAt(
-  { state, expiresAt }: HiddenOffer,
+  { state, expiresAt }: Pick<HiddenOffer, 'state' | 'expiresAt'>,
   nowMs: number,
 ): HiddenOffer['state'] {
   return state === 'open' && expiresAt <= nowMs ? 'expired' : state

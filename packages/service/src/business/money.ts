@@ -89,8 +89,8 @@ async function planPayment(step: Step): Promise<Plan> {
   return group.unsigned(asset.id, { signature: 'transfer(address,uint256)', values: [to, units] })
 }
 
-async function planAsset({ group, names, terms }: Step): Promise<Plan> {
-  const { name: given = '', decimals = 0, isPublic } = terms
+/** `given` is `NAME`, or `MEMBER/NAME` with the name of this member. */
+async function assertFree({ group, names }: Scope, given: string): Promise<void> {
   const name = shortNameIn(given)
   const full = `${foldedName((await group.parties.self()).name)}/${name}`
   if (given !== name && given !== full)
@@ -102,6 +102,12 @@ async function planAsset({ group, names, terms }: Step): Promise<Plan> {
       'SERVICE_REFUSED',
       `the asset ${given} exists already, and ${partyText(taken)} issues it${taken.isOwn ? '' : `; create your own as ${full}`}`,
     )
+}
+
+async function planAsset({ group, names, terms }: Step): Promise<Plan> {
+  const { name: given = '', decimals = 0, isPublic } = terms
+  const name = shortNameIn(given)
+  await assertFree({ group, names }, given)
   const hasHiddenAssets =
     (await group
       .read(HIDDEN_ASSET_ADDRESS, HiddenSignature.versionOf, 'uint256', '')

@@ -44,11 +44,11 @@ async function readerOf(
   { payment, keys }: LoggedPayment,
 ): Promise<Reader | undefined> {
   const owned = group.keys.viewingKeys()
-  const own = (await group.parties.self()).accounts.map(({ address }) => address)
+  const own = new Set((await group.parties.self()).accounts.map(({ address }) => address))
   const { asset } = payment
   for (const [at, reader] of READERS.entries()) {
     const owner = [payment.from, payment.to][at]
-    if (owner !== undefined && !own.includes(owner)) continue
+    if (owner !== undefined && !own.has(owner)) continue
     for (const viewingKey of owned.values()) {
       // An older payment does not name its keys, and a search with a wrong one is long.
       const isOther =

@@ -79,20 +79,7 @@ export async function perform(
       return wallet.takeSwap(text('offer'), { amount, price: { ...price, wallet: payer } })
     },
     release: () => releaseHiddenOffer(contract, text('offer')),
-    disclose: async () => {
-      const record = Number(number('record'))
-      const disclosed = await wallet.disclose(record)
-      const call = {
-        signature: 'holderCount(string)',
-        values: [asset],
-        outputs: ['uint256', 'uint256'],
-      }
-      const latest = await wallet.history({ fromBlock: Number((await contract.read(call))[1]) })
-      // Evidence is final only with a later block.
-      if (disclosed.disclosure.event === undefined || latest.some(({ index }) => index === record))
-        await contract.write({ signature: HiddenSignature.versionOf, values: [asset] })
-      return { disclosed }
-    },
+    disclose: () => disclose(contract, wallet, asset, Number(number('record'))),
     create: async () =>
       createBackedAsset(contract, asset, {
         token: text('token'),
@@ -103,6 +90,25 @@ export async function perform(
   }
   const result = await acts[act]()
   return { notice, ...(typeof result !== 'string' && result) }
+}
+
+async function disclose(
+  contract: HiddenAssetContract<string>,
+  wallet: HiddenWallet<string>,
+  asset: string,
+  record: number,
+): Promise<ActResult> {
+  const disclosed = await wallet.disclose(record)
+  const call = {
+    signature: 'holderCount(string)',
+    values: [asset],
+    outputs: ['uint256', 'uint256'],
+  }
+  const latest = await wallet.history({ fromBlock: Number((await contract.read(call))[1]) })
+  // Evidence is final only with a later block.
+  if (disclosed.disclosure.event === undefined || latest.some(({ index }) => index === record))
+    await contract.write({ signature: HiddenSignature.versionOf, values: [asset] })
+  return { disclosed }
 }
 
 /** Without a key, it is the auditor that the group requires, if any. */

@@ -20,6 +20,7 @@ import { useFormats, useText } from '../state/language.ts'
 import { useMayWrite } from '../state/rights.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
+import { AuditorNotice } from './auditor-notice.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Backing, HiddenAmount, Records } from './hidden-payments.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
@@ -113,11 +114,7 @@ export function HiddenWalletPanel() {
       </Form>
       <OutcomeText action={isLocal(act) ? task : action} />
       {keyTask.outcome?.isGood === false && <OutcomeText action={keyTask} />}
-      {result.notice !== undefined && (
-        <p class="notice warning long" lang="en">
-          {result.notice}
-        </p>
-      )}
+      <AuditorNotice text={result.notice} />
       {result.text !== undefined && (
         <p>
           {t('walletPassOn')} <output class="code long">{result.text}</output>

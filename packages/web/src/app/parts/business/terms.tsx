@@ -1,5 +1,6 @@
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
+import { AuditorNotice } from '../auditor-notice.tsx'
 import { cut } from '../chain-lists.tsx'
 import { Facts } from '../layout.tsx'
 import { assetText, type BusinessText, useWords, type Words } from './words.ts'
@@ -95,11 +96,7 @@ export function TermsList(draft: Draft) {
           ),
         ])}
       />
-      {notice !== undefined && (
-        <p class="notice warning long" lang="en">
-          {notice}
-        </p>
-      )}
+      <AuditorNotice text={notice} />
       {note !== undefined && <p class="note">{b(note)}</p>}
     </>
   )
