@@ -33,6 +33,8 @@ export interface Owner {
   /** Empty when it is not known. */
   readonly organisation: string
   readonly label: string
+  /** The organisation lets this key write, but has not labelled it. So it does not act in the name of the organisation. */
+  readonly isUnnamed?: boolean
 }
 
 /** A line of a report, by column. */
@@ -141,11 +143,11 @@ export class Audit {
   })
 
   #account(column: string, address: string): ReportRow {
-    const { organisation = '', label = '' } = this.#ownerOf(address) ?? {}
+    const { organisation = '', label = '', isUnnamed } = this.#ownerOf(address) ?? {}
     return {
       [column]: address,
       [`${column}_organisation`]: organisation,
-      [`${column}_name`]: label,
+      [`${column}_name`]: label === '' && isUnnamed === true ? '(unnamed key)' : label,
     }
   }
 

@@ -19,11 +19,7 @@ export interface Organisation {
 }
 
 /** An owner, with the names of all organisations that have the account. */
-export type NamedOwner = Owner & {
-  readonly names: readonly string[]
-  /** The organisation lets this key write, but has not labelled it. So it does not act in the name of the organisation. */
-  readonly isUnnamed?: boolean
-}
+export type NamedOwner = Owner & { readonly names: readonly string[] }
 
 /**
  * The owner of each account in a group, by address: the first organisation that has it. It also counts for those that share
