@@ -31,10 +31,10 @@ class Alliance {
   hasExtension = true
 
   constructor({
-    approvals = 'majority' as Approvals,
+    approvals = 'majority',
     revision = REVISION,
     hasRegulator = true,
-  } = {}) {
+  }: { approvals?: Approvals; revision?: number; hasRegulator?: boolean } = {}) {
     const { log, a, b, c } = this
     log.release = { revision }
     log.found(a, approvals, { protection: 'closed' })
@@ -85,7 +85,8 @@ class Alliance {
     })
     const text = mandate ? encodeMandate(mandate) : ''
     log.release = { revision: REVISION, ...(mandate && { mandate: next.signText(text) }) }
-    expect(log.ask(next, keysOfSecret(invitation))).toBeUndefined()
+    const refusal = log.ask(next, keysOfSecret(invitation))
+    if (refusal !== undefined) throw new Error(refusal)
     const request = log.lastId
     for (const one of [a, b]) log.post(one, { kind: 'vote', request, isFor: true })
     const consent = (by: TestOrganisation, signed = text) =>

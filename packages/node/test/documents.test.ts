@@ -293,6 +293,7 @@ describe.each(SETTINGS)('documents with $title', ({ suite, hasOwnership }) => {
         values: [text, suite.sign(consentDigest(text, suite), keys)],
       })
     }
+    await setRole(BUYER, 'observer')
     const id = await send('for the buyer')
     await Promise.all([list(), setRole(RIVAL, 'none')])
     await setRole(BUYER, 'observer', RIVAL)
@@ -300,7 +301,7 @@ describe.each(SETTINGS)('documents with $title', ({ suite, hasOwnership }) => {
       .poll(() => cluster.nodes[RIVAL]!.heightOf(1), SOON)
       .toBeGreaterThanOrEqual(cluster.nodes[SELLER]!.heightOf(1))
     await expect(read(RIVAL, id)).rejects.toThrow('no party')
-    await setRole(BUYER, 'observer')
+    await setRole(BUYER, 'none')
     await setRole(RIVAL, 'observer')
   })
 
