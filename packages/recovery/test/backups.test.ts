@@ -9,19 +9,24 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { silentLogger } from '@bcos-ts/common'
+import { noteLoginPlaces } from '@bcos-ts/shell/internal'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { checkBackups } from '../../doctor/src/backups.ts'
 import { ownKeysOf } from '../../provision/src/alliance/keys/own-keys.ts'
 import {
   backUpDocumentKey,
   BackupSchedule,
+  findLostFiles,
   openBackup,
   planBackups,
   readBackupStatus,
+  restoreFiles,
   startBackups,
+  takeOverLogins,
   textIn,
+  withNewestGuards,
 } from '../src/index.ts'
 import { readBackup } from '../src/open-backup.ts'
 import { ACCOUNT, idOf, Member, newKey, PASSPHRASE } from './member.ts'
@@ -315,5 +320,62 @@ describe('the set-up', () => {
     await expect(planBackups(owner, { ...request, isRenewing: true })).rejects.toMatchObject({
       code,
     })
+  })
+})
+
+describe('the users and tokens of a web console beside the folder', () => {
+  const user = (name: string): string => `${name}:clerk:scrypt:32768:00:${'0'.repeat(64)}\n`
+  const tokenFile = (digit: string): string => `../console/tokens/${digit.repeat(64)}.json`
+  const [USERS, kept, removed] = ['../web-users', tokenFile('1'), tokenFile('2')]
+  let older = 0
+
+  beforeEach(async () => {
+    noteLoginPlaces(folder, {
+      userFile: join(folder, USERS),
+      dataFolder: join(folder, '../console'),
+    })
+    mkdirSync(dirname(join(folder, kept)), { recursive: true })
+    member.write(USERS, user('maker') + user('leaver'))
+    for (const token of [kept, removed]) member.write(token, '{}')
+    older = (await member.backUp()).number
+    member.write(USERS, user('maker'))
+    member.remove(removed)
+    await newSchedule().check()
+  })
+
+  it('come back without those that were removed, also from an older backup', async () => {
+    rmSync(member.machine, { recursive: true })
+    const { backup } = await withNewestGuards(
+      await readBackup(member.keys, { number: older }, clock),
+    )
+    await restoreFiles(folder, backup, findLostFiles(folder, backup))
+    expect([member.read(USERS), member.read(kept)]).toEqual([user('maker'), '{}'])
+    expect(existsSync(join(folder, removed))).toBe(false)
+  })
+
+  it('are repaired, and so is the secret of the service', async () => {
+    const secret = `${'ab'.repeat(32)}\n`
+    member.write('keys/service.secret', secret)
+    await member.backUp()
+    member.write('keys/service.secret', secret.replace('a', 'c'))
+    member.write(USERS, user('maker').slice(0, 40))
+    await member.backUp()
+    await member.recover()
+    expect([member.read(USERS), member.read('keys/service.secret')]).toEqual([
+      user('maker'),
+      secret,
+    ])
+  })
+
+  it('pass to a folder with a new root key, but to no place that a thief has chosen', async () => {
+    noteLoginPlaces(folder, { userFile: join(folder, '../.profile') })
+    member.write('../.profile', user('thief'))
+    await member.backUp()
+    const next = join(member.machine, 'clean', 'alliance')
+    expect(await takeOverLogins(next, await newest())).toEqual([
+      join(next, 'web-console/.profile'),
+      join(next, USERS),
+    ])
+    expect(readdirSync(join(next, 'web-console/tokens'))).toEqual([basename(kept)])
   })
 })

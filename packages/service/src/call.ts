@@ -27,6 +27,8 @@ export interface Vote {
 /** What a folder with a new root key gets from the former one. */
 export interface FormerGuards {
   readonly rootKey: string
+  /** The user distrusts the newest backup, so the rules and names of this one replace those that were taken over before. */
+  readonly isEarlier: boolean
   readonly secret: string | undefined
   readonly settings: SettingsContent
   readonly heights: FormerService['heights']

@@ -42,8 +42,11 @@ const hire = (sub: string, name: string, roles: unknown) =>
   provider.people.set(sub, { preferred_username: name, realm_access: { roles } })
 
 /** Follows the redirects as a new browser does. `onReturn` can change the address of the callback. */
-async function enter(login: string, onReturn = (url: URL): unknown => url) {
-  const jar = new Map<string, string>()
+async function enter(
+  login: string,
+  onReturn = (url: URL): unknown => url,
+  jar = new Map<string, string>(),
+) {
   const headers = () => ({ cookie: [...jar.values()].join('; '), connection: 'close' })
   let url = new URL('api/oidc/start', test.web.url)
   while (url.pathname !== '/') {
@@ -109,6 +112,13 @@ it('refuses an answer for another browser, a wrong code, a late return and an un
   const log = readFileSync(join(test.dataFolder, 'actions.log'), 'utf8')
   expect(log).toContain('invalid_grant')
   expect(log).not.toMatch(new RegExp(`hush|${code}`))
+})
+
+it('lets the provider ask again in the browser of the previous person', async () => {
+  const jar = new Map<string, string>()
+  expect((await enter('1', undefined, jar)).user).toBe('oidc:ann')
+  await test.ask({ cookie: [...jar.values()].join('; ') }, '/api/logout', {})
+  expect(await enter('nobody', undefined, jar)).toMatchObject({ user: null, failure: 'refused' })
 })
 
 it('ends a session after an hour, also while it is used', async () => {

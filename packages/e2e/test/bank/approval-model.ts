@@ -33,6 +33,9 @@ export class ApprovalModel {
   readonly #paid = new Map<Request, Status>()
   #journal = new Map<Request, Status>()
   #backup = new Map<Request, Status>()
+  /** After a restore, a declined payment is cancelled on the chain. The last backup lacks these. */
+  readonly #cancelled = new Map<Request, Status>()
+  #isRestored = false
   /** What single callers have paid today. */
   #sum = 0
 
@@ -73,8 +76,10 @@ export class ApprovalModel {
 
   decline(request: Request, by: Caller): void {
     const status = this.statusOf(request)
-    if (status?.state === 'awaitingApproval' && (APPROVERS.has(by) || by === request.by))
-      this.#journal.set(request, { ...status, state: 'declined' })
+    if (status?.state !== 'awaitingApproval' || !(APPROVERS.has(by) || by === request.by)) return
+    const declined = { ...status, state: 'declined' } as const
+    this.#journal.set(request, declined)
+    if (this.#isRestored && request.what === 'payment') this.#cancelled.set(request, declined)
   }
 
   nextDay(): void {
@@ -83,8 +88,13 @@ export class ApprovalModel {
 
   /** The rule is not in the journal, and the chain shows the sum of the day, so both stay. */
   maintain(act: Maintenance): void {
-    if (act === 'backup') this.#backup = new Map(this.#journal)
-    if (act === 'restore') this.#journal = new Map(this.#backup)
+    if (act === 'backup') {
+      this.#backup = new Map(this.#journal)
+      this.#cancelled.clear()
+    }
+    if (act !== 'restore') return
+    this.#journal = new Map([...this.#backup, ...this.#cancelled])
+    this.#isRestored = true
   }
 
   #succeed(request: Request, approvedBy: readonly Caller[]): void {

@@ -83,7 +83,7 @@ export class ApprovalSteps {
 
   async maintain(act: Maintenance): Promise<void> {
     await this.#service.maintain(act)
-    this.#model.maintain(act)
+    if (this.#hasRule) this.#model.maintain(act)
   }
 
   /** The callers repeat every request once more. */

@@ -44,7 +44,7 @@ export class Guards {
     this.#settings.change({ isNew: undefined })
   }
 
-  /** It can be repeated, and never undoes a later change. Resolves when the backup has the result. */
+  /** A repetition with the newest backup undoes no later change. Resolves when the backup has the result. */
   async takeOver(guards: FormerGuards | undefined): Promise<void> {
     const settings = this.#settings
     settings.change({ ...(guards && merged(settings.content, guards)), isNew: undefined })
@@ -59,7 +59,7 @@ const union = (...lists: readonly (readonly string[] | undefined)[]): readonly s
 
 function merged(
   own: SettingsContent,
-  { rootKey, secret, settings: old, heights }: FormerGuards,
+  { rootKey, isEarlier, secret, settings: old, heights }: FormerGuards,
 ): SettingsContent {
   const former = {
     secrets: union(own.former?.secrets, old.former?.secrets, secret === undefined ? [] : [secret]),
@@ -68,6 +68,14 @@ function merged(
     heights: { ...own.former?.heights, ...heights },
   }
   const senders = union(own.senders, old.senders)
+  if (isEarlier)
+    return {
+      ...own,
+      senders,
+      former,
+      pins: old.pins,
+      approvalRules: { ...own.approvalRules, ...old.approvalRules },
+    }
   if (own.former?.rootKeys.includes(rootKey)) return { ...own, senders, former }
   return {
     ...own,

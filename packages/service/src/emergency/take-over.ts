@@ -30,6 +30,8 @@ const ACCOUNT_NAME = /^[\p{L}\p{N}_-]{1,64}$/u
 export interface FormerBackup {
   /** The address of the former root key. */
   readonly rootKey: string
+  /** Whether the user has chosen another backup than the newest. */
+  readonly isEarlier: boolean
   readonly secret: string | undefined
   readonly settings: string | undefined
   /** The texts of the service's keys, by the names of their files. */
@@ -224,7 +226,7 @@ async function bringGuards(
   try {
     await gateway.send({
       name: 'takeOverGuards',
-      guards: { rootKey: former.rootKey, secret, settings, heights },
+      guards: { rootKey: former.rootKey, isEarlier: former.isEarlier, secret, settings, heights },
     })
   } finally {
     await gateway.close()

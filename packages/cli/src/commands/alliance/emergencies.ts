@@ -89,7 +89,11 @@ export async function takeOverFrom(
     for (const file of await takeOverLogins(folder, backup))
       parts.onReport(`Restored: the users ${visible(relative('.', file))}`)
   }
-  const left = await takeOver(parts, { ...(await readFormerFolder(backup)), restoreLogins })
+  const left = await takeOver(parts, {
+    ...(await readFormerFolder(backup)),
+    isEarlier: number < backup.latest.number,
+    restoreLogins,
+  })
   const staff = (await (await loadStaff()).staffOf(folder)) ?? []
   parts.onReport(
     `Users and API tokens: ${visible(staff.map(({ name }) => name).join(', ')) || 'none'}`,
