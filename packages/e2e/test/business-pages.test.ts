@@ -150,12 +150,7 @@ describe.skipIf(reason !== undefined)(
         // The message of the browser names neither the request nor the cause.
         page.on('response', async (answer) => {
           if (answer.status() < 500) return
-          const cause = await answer.text().catch(String)
-          // On an overloaded machine, a node can miss the deadline of a read. The page then repeats it.
-          const isLate =
-            answer.request().method() === 'GET' &&
-            /nothing within \d+ ms|calls are waiting/.test(cause)
-          if (!isLate) errors.push([`${name} ${answer.url()}: ${cause}`])
+          errors.push([`${name} ${answer.url()}: ${await answer.text().catch(String)}`])
         })
         await page.goto(urls.get(member) ?? '')
       }
@@ -385,10 +380,8 @@ describe.skipIf(reason !== undefined)(
       await page.getByRole('link', { name: 'Decide' }).click()
       await press(page, 'Decline')
       await sees(page, 'Nothing waits for a decision')
-      // The test has caused these refusals and losses itself. An unexpected 503 has an entry with its cause.
-      expect(
-        errors.flat().filter((one) => !/\b(?:401|422)\b|ERR_FAILED|status of 503/.test(one)),
-      ).toEqual([])
+      // The test has caused these refusals and losses itself.
+      expect(errors.flat().filter((one) => !/\b(?:401|422)\b|ERR_FAILED/.test(one))).toEqual([])
     })
   },
 )

@@ -30,10 +30,10 @@ const GRACE_MS = 2000
 const COMMIT_MS = 5
 /** Calls that run or wait longer are logged. */
 const LONG_MS = 1000
-/** A thread is flooded when this many calls wait, and it has been busy for a while. */
+/** A thread is flooded when more than this many calls have waited all through this time. The burst of a page is no flood. */
 const FLOOD = { calls: 4, busyMs: 1000 } as const
-/** A priority cannot be raised again, so such a thread ends after this idle time. */
-const LOWERED_IDLE_MS = 10_000
+/** A priority cannot be raised again, so such a thread ends when it is idle this long after the flood. */
+const LOWERED_MS = 10_000
 const YOUNG_MIB = 6
 
 export interface CallThreadInit extends CallLimits {
@@ -80,6 +80,7 @@ export class CallThread {
   /** The running call, and those that wait. */
   #calls = 0
   #busySinceMs = 0
+  #floodedAtMs = 0
   /** The system's id of the thread, where threads have their own priorities. */
   #systemId: number | undefined
   #isLowered = false
@@ -136,7 +137,9 @@ export class CallThread {
       this.#calls -= 1
       if (this.#calls === 0 && this.#end === undefined) {
         this.#cancelIdle = this.#timers.after(
-          this.#isLowered ? LOWERED_IDLE_MS : IDLE_MS,
+          this.#isLowered
+            ? Math.max(0, this.#floodedAtMs + LOWERED_MS - this.#clock.nowMs())
+            : IDLE_MS,
           () => void this.#endThread(GRACE_MS),
         )
       }
@@ -145,8 +148,9 @@ export class CallThread {
 
   /** Under a flood, the thread gives way to consensus on a busy machine. */
   #watchLoad(nowMs: number): void {
-    if (this.#calls === 1 || this.#systemId === undefined) this.#busySinceMs = nowMs
+    if (!this.isCrowded || this.#systemId === undefined) this.#busySinceMs = nowMs
     const isFlooded = this.isCrowded && nowMs - this.#busySinceMs > FLOOD.busyMs
+    if (isFlooded) this.#floodedAtMs = nowMs
     if (!isFlooded || this.#isLowered) return
     this.#isLowered = true
     const { PRIORITY_BELOW_NORMAL, PRIORITY_LOW } = constants.priority
