@@ -3,7 +3,8 @@
  * @module
  */
 import { bareHex, isHex } from '@bcos-ts/common'
-import { foldedName, presentLabel } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import { presentLabel } from '@bcos-ts/sdk/internal'
 import type { Group } from '../business/group.ts'
 import { fail } from '../errors.ts'
 import { Emergency, type EmergencyParts } from './emergency.ts'
