@@ -1,13 +1,14 @@
-/**
- * Finds groups whose hidden assets can have the unsafe version 1 of the rules (protocol/hidden-transfers §10).
- * @module
- */
 import { concatBytes, recordOf, to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GenesisParameters, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
+/**
+ * Finds groups whose hidden assets can have the unsafe version 1 of the rules (protocol/hidden-transfers §10).
+ * @module
+ */
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { type Finding, ok, skipped, warning } from './finding.ts'
 import { say } from './messages.ts'
 import { numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
@@ -26,7 +27,10 @@ export async function checkHiddenAssets(
   suite: CryptoSuite,
 ): Promise<Finding[]> {
   // The version for a name without an asset is that of the group.
-  const data = concatBytes(selectorOf('versionOf(string)', suite), encodeAbi(['string'], ['']))
+  const data = concatBytes(
+    selectorOf(HiddenSignature.versionOf, suite),
+    encodeAbi(['string'], ['']),
+  )
   const request = { from: `0x${ZERO_ADDRESS}`, to: HIDDEN_ASSET, value: '0x0', data: to0x(data) }
   const findings: Finding[] = []
   for (const { genesis } of groups) {

@@ -9,7 +9,7 @@ import { findAutostart, type Machine, thisMachine } from '@bcos-ts/provision/int
 import { isEveryAddress } from '@bcos-ts/provision/internal/organisation'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { connectAgent, filesOf } from '@bcos-ts/provision/organisation'
-import { recoveryKeyIn } from '@bcos-ts/recovery'
+import { recoveryKeyIn } from '@bcos-ts/recovery/internal'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { checkBackups } from './backups.ts'
 import { checkConsent } from './consent.ts'

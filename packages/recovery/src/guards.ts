@@ -43,7 +43,7 @@ export async function withNewestGuards(
 }
 
 /** What the service of a member has had with its former root key. */
-export interface FormerFolder {
+interface FormerFolder {
   /** The address of that key. */
   readonly rootKey: string
   /** The addresses of the keys of the console. Those of browsers have passphrases, and are not among them. */

@@ -20,17 +20,7 @@ export {
 } from './chain-source.ts'
 export { recoveryErrorGuide } from './error-guide.ts'
 export { isNodeKey } from './folder-files.ts'
-export { type FormerFolder, readFormerFolder, takeOverLogins, withNewestGuards } from './guards.ts'
-export { type BackupChoice, type OpenBackup, openBackup, readBackup } from './open-backup.ts'
-export { type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
-export {
-  findRecoveryFiles,
-  type FoundRecoveryFile,
-  readRecoveryFile,
-  recoveryKeyIn,
-  recoveryKeyOf,
-  signConsent,
-} from './recovery-key.ts'
+export { type BackupChoice, type OpenBackup, openBackup } from './open-backup.ts'
 export { findLostDocuments, lossOfBlocks, restoreBlocks, restoreDocuments } from './restore-data.ts'
 export {
   dataKeyIn,

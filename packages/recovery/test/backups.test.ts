@@ -24,11 +24,9 @@ import {
   readBackupStatus,
   restoreFiles,
   startBackups,
-  takeOverLogins,
   textIn,
-  withNewestGuards,
 } from '../src/index.ts'
-import { readBackup } from '../src/open-backup.ts'
+import { readBackup, takeOverLogins, withNewestGuards } from '../src/internal.ts'
 import { ACCOUNT, idOf, Member, newKey, PASSPHRASE } from './member.ts'
 
 const DAY_MS = 86_400_000

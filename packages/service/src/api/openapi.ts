@@ -3,9 +3,10 @@
  * @module
  */
 import { z } from 'zod'
+import { NAMED } from './fields.ts'
 import { STATUSES } from './http.ts'
 import { API_PATH, type Route, ROUTES } from './routes.ts'
-import { Failure, KEY_PATTERN, NAMED } from './schemas.ts'
+import { Failure, KEY_PATTERN } from './schemas.ts'
 
 const DESCRIPTION = `The service of one member of an alliance. It holds the keys, and does the steps that prepare a transaction.
 

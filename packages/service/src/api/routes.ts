@@ -3,8 +3,9 @@
  * @module
  */
 import type { z } from 'zod'
+import { flag, hash, text, whole } from './fields.ts'
 import * as Schema from './schemas.ts'
-import { BODIES, BY_ACCOUNT, flag, hash, pageOf, text, whole } from './schemas.ts'
+import { BODIES, BY_ACCOUNT, pageOf } from './schemas.ts'
 import type { Kind, Right, RouteName } from './types.ts'
 
 /** All paths begin with it. */

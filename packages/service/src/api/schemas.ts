@@ -5,61 +5,29 @@
 import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import { z } from 'zod'
 import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
+import {
+  amount,
+  anyObject,
+  asset,
+  assetId,
+  AUDITED,
+  block,
+  flag,
+  hash,
+  list,
+  named,
+  NEW_NAME,
+  NEW_NAME_RULE,
+  newName,
+  party,
+  receivable,
+  shownAmount,
+  text,
+  time,
+  values,
+  whole,
+} from './fields.ts'
 import type * as Api from './types.ts'
-
-/** The schemas that have a name in the document. A Go client has a function `NewX` for each schema `X`, so no two are named like that. */
-export const NAMED: z.core.$ZodRegistry<{ id: string }> = z.registry()
-
-function named<T extends z.ZodType>(id: string, description: string, schema: T): T {
-  const described = schema.describe(description)
-  NAMED.add(described, { id })
-  return described
-}
-
-export const text = (description: string, max = 200): z.ZodString =>
-  z.string().min(1).max(max).describe(description)
-export const whole = (description: string, min: number, max = 2_147_483_647): z.ZodNumber =>
-  z.int().min(min).max(max).describe(description)
-export const flag = (description: string): z.ZodOptional<z.ZodBoolean> =>
-  z.boolean().describe(description).optional()
-export const hash = (description: string): z.ZodString =>
-  z
-    .string()
-    .regex(/^0x[0-9a-fA-F]{64}$/, 'must be 0x and 64 hexadecimal digits')
-    .describe(description)
-
-const list = <T extends z.ZodType>(item: T) => z.array(item).readonly()
-const anyObject = z.record(z.string(), z.unknown())
-const time = z.string().describe('A time in UTC, in the form of ISO 8601.')
-const block = z.int().meta({ format: 'int64' })
-const shownAmount = z.string().describe('Decimal text in the unit of the asset.')
-const amount = z
-  .string()
-  .regex(
-    /^[0-9]{1,60}(\.[0-9]{1,36})?$/,
-    'must be decimal text such as "1250.50", without separators',
-  )
-  .describe('Decimal text in the unit of the asset, such as "1250.50". It is never rounded.')
-const asset = text('The name of an asset, ISSUER/NAME, or its assetId.')
-const assetId = z
-  .string()
-  .describe('Means this asset to every member, for ever: the address of a token, or hidden:NAME.')
-  .optional()
-const AUDITED = {
-  auditor: z
-    .string()
-    .describe('The public key that reads the amounts of a hidden asset.')
-    .optional(),
-  notice: z.string().describe('What a payer must know about that auditor.').optional(),
-}
-const party = (role: string) =>
-  text(`${role}: the name of a member, MEMBER/ACCOUNT, or an address.`)
-const receivable = whole('The number of the receivable.', 1)
-const values = list(z.unknown()).describe('Integers are decimal text, and a tuple is a list.')
-const NEW_NAME = String.raw`[a-z\u4e00-\u9fff][a-z0-9\u4e00-\u9fff-]{0,19}`
-const NEW_NAME_RULE =
-  'must be 1 to 20 lower-case letters, digits, hyphens or Chinese characters, and begin with a letter'
-const newName = z.string().regex(new RegExp(`^${NEW_NAME}$`), NEW_NAME_RULE)
 
 export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
   account: text('The account of the service that signs. By default: main.').optional(),

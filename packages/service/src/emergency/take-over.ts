@@ -1,11 +1,12 @@
+import { bareHex } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal'
+import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 /**
  * The one command after a new root key: it retires the accounts that a thief may have, brings the guards over, and moves the assets.
  * The old keys never enter the new folder, except for the viewing keys, which only read.
  * @module
  */
-import { bareHex } from '@bcos-ts/common'
-import { until } from '@bcos-ts/common/internal'
-import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { ownershipOf } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Group } from '../business/group.ts'
@@ -96,7 +97,9 @@ async function untilPassed(
       `waiting for group ${number}: block ${height} of ${Math.max(height, knownHighestNumber)}`,
     )
     const closed = decodeClosedGroup(
-      (await group.read(GROUP_MEMBERS_ADDRESS, 'describe()', 'string').catch(unlessRefused)) ?? '',
+      (await group
+        .read(GROUP_MEMBERS_ADDRESS, GroupSignature.describe, 'string')
+        .catch(unlessRefused)) ?? '',
     )
     if (closed === undefined) return height > 0 && height >= knownHighestNumber - 1
     const root = bareHex(rootOf(await emergency.self()))

@@ -103,7 +103,7 @@ async function changeBackups(
   flags: BackupFlags & FormerFlags,
   parts: Pick<AllianceParts, 'terminal' | 'clock'>,
 ): Promise<void> {
-  const { recoveryKeyIn } = await import('@bcos-ts/recovery')
+  const { recoveryKeyIn } = await import('@bcos-ts/recovery/internal')
   const isNewFile =
     flags.backupTo !== undefined &&
     (flags.newRecoveryFile === true || recoveryKeyIn(flags.folder) === undefined)

@@ -53,7 +53,7 @@ async function signWith(
 ): Promise<boolean> {
   if (waiting === undefined || waiting.hasConsent) return true
   if (file === undefined) return false
-  const { recoveryKeyOf, signConsent } = await import('@bcos-ts/recovery')
+  const { recoveryKeyOf, signConsent } = await import('@bcos-ts/recovery/internal')
   if (recoveryKeyOf(file.keys.file) !== recoveryKey) {
     terminal.say(
       `Warning: the alliance does not know the key of ${visible(file.path)}, so that file cannot consent.`,

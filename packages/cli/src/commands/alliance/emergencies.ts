@@ -78,7 +78,7 @@ export async function takeOverFrom(
   folder: string,
   backup: OpenBackup,
 ): Promise<number> {
-  const { readFormerFolder, takeOverLogins } = await import('@bcos-ts/recovery')
+  const { readFormerFolder, takeOverLogins } = await import('@bcos-ts/recovery/internal')
   const { takeOver } = await import('@bcos-ts/service/internal')
   const parts = await emergencyPartsOf(terminal, folder)
   const { number, timeMs } = backup.index
@@ -117,7 +117,7 @@ export async function afterNewRootKey(
     if (former === undefined) terminal.print(without)
     return EXIT_OK
   }
-  const { readBackup } = await import('@bcos-ts/recovery')
+  const { readBackup } = await import('@bcos-ts/recovery/internal')
   terminal.status('checking the former backup')
   try {
     const backup = await readBackup(former.keys, {}, clock).catch((error: unknown) => {

@@ -5,7 +5,7 @@
 import { dirname } from 'node:path'
 import { isBcosError, textOfFile } from '@bcos-ts/common'
 import { readSettings } from '@bcos-ts/provision/organisation'
-import type { FoundRecoveryFile, ReaderKeys } from '@bcos-ts/recovery'
+import type { FoundRecoveryFile, ReaderKeys } from '@bcos-ts/recovery/internal'
 import { isTty, readBytes, type Terminal, UsageError, visible } from '@bcos-ts/shell'
 import { askPassword, memberPath } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
@@ -43,7 +43,7 @@ export async function openNamedFile(
 ): Promise<OpenedFile | undefined> {
   const path = flags.formerRecoveryFile
   if (path === undefined) return undefined
-  const { readRecoveryFile } = await import('@bcos-ts/recovery')
+  const { readRecoveryFile } = await import('@bcos-ts/recovery/internal')
   const found = await readRecoveryFile(path)
   if (found.file.name !== name)
     throw new UsageError(
@@ -81,7 +81,8 @@ async function findFile(
   folder: string,
   recoveryKey: string | undefined,
 ): Promise<FoundRecoveryFile | undefined> {
-  const { findRecoveryFiles, readBackupSettings, recoveryKeyOf } = await import('@bcos-ts/recovery')
+  const { readBackupSettings } = await import('@bcos-ts/recovery')
+  const { findRecoveryFiles, recoveryKeyOf } = await import('@bcos-ts/recovery/internal')
   const own = readBackupSettings(folder)?.file
   const places = ['.', dirname(folder), own?.destination ?? []].flat()
   const all = await findRecoveryFiles(readSettings(folder).name, places)
@@ -100,7 +101,7 @@ async function open(
   { formerPassphraseFile, passphraseFile }: FormerFlags,
   terminal: Terminal,
 ): Promise<OpenedFile | undefined> {
-  const { unlockRecoveryFile } = await import('@bcos-ts/recovery')
+  const { unlockRecoveryFile } = await import('@bcos-ts/recovery/internal')
   const openWith = (passphrase: string) => ({
     path,
     keys: unlockRecoveryFile(file, passphrase, path),

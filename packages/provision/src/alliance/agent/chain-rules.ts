@@ -1,7 +1,3 @@
-/**
- * The contracts that protect a group, through the JSON-RPC of the own node.
- * @module
- */
 import { RefusedError } from '@bcos-ts/alliance'
 import type {
   AccountOwner,
@@ -25,6 +21,11 @@ import {
 } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
+/**
+ * The contracts that protect a group, through the JSON-RPC of the own node.
+ * @module
+ */
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import {
   type Client,
   Governance,
@@ -79,7 +80,7 @@ export class ChainRules implements GroupRules {
       | 'hasOperators'
     >
   > {
-    const text = await this.#read(group, 'describe()').catch((error: unknown) => {
+    const text = await this.#read(group, GroupSignature.describe).catch((error: unknown) => {
       // An open group has no contract at this address.
       if (isBcosError(error, 'SDK_CALL_FAILED')) return ''
       throw error

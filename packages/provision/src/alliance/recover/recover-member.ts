@@ -27,8 +27,8 @@ import {
   restoreFiles,
   saveOwnersKeys,
   textIn,
-  withNewestGuards,
 } from '@bcos-ts/recovery'
+import { withNewestGuards } from '@bcos-ts/recovery/internal'
 import { UsageError } from '@bcos-ts/shell'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'

@@ -1,0 +1,15 @@
+/**
+ * What other packages of bcos-ts need for a new root key. It can change in any release.
+ * @module
+ */
+export { readFormerFolder, takeOverLogins, withNewestGuards } from './guards.ts'
+export { readBackup } from './open-backup.ts'
+export { type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
+export {
+  findRecoveryFiles,
+  type FoundRecoveryFile,
+  readRecoveryFile,
+  recoveryKeyIn,
+  recoveryKeyOf,
+  signConsent,
+} from './recovery-key.ts'

@@ -1,0 +1,64 @@
+/**
+ * The forms of single values, from which `schemas.ts` and `routes.ts` build those of the API.
+ * @module
+ */
+import { z } from 'zod'
+
+/** The schemas that have a name in the document. A Go client has a function `NewX` for each schema `X`, so no two are named like that. */
+export const NAMED: z.core.$ZodRegistry<{ id: string }> = z.registry()
+
+export function named<T extends z.ZodType>(id: string, description: string, schema: T): T {
+  const described = schema.describe(description)
+  NAMED.add(described, { id })
+  return described
+}
+
+export const text = (description: string, max = 200): z.ZodString =>
+  z.string().min(1).max(max).describe(description)
+export const whole = (description: string, min: number, max = 2_147_483_647): z.ZodNumber =>
+  z.int().min(min).max(max).describe(description)
+export const flag = (description: string): z.ZodOptional<z.ZodBoolean> =>
+  z.boolean().describe(description).optional()
+export const hash = (description: string): z.ZodString =>
+  z
+    .string()
+    .regex(/^0x[0-9a-fA-F]{64}$/, 'must be 0x and 64 hexadecimal digits')
+    .describe(description)
+
+export const list = <T extends z.ZodType>(item: T): z.ZodReadonly<z.ZodArray<T>> =>
+  z.array(item).readonly()
+export const anyObject: z.ZodRecord<z.ZodString, z.ZodUnknown> = z.record(z.string(), z.unknown())
+export const time: z.ZodString = z.string().describe('A time in UTC, in the form of ISO 8601.')
+export const block: z.ZodNumber = z.int().meta({ format: 'int64' })
+export const shownAmount: z.ZodString = z
+  .string()
+  .describe('Decimal text in the unit of the asset.')
+export const amount: z.ZodString = z
+  .string()
+  .regex(
+    /^[0-9]{1,60}(\.[0-9]{1,36})?$/,
+    'must be decimal text such as "1250.50", without separators',
+  )
+  .describe('Decimal text in the unit of the asset, such as "1250.50". It is never rounded.')
+export const asset: z.ZodString = text('The name of an asset, ISSUER/NAME, or its assetId.')
+export const assetId: z.ZodOptional<z.ZodString> = z
+  .string()
+  .describe('Means this asset to every member, for ever: the address of a token, or hidden:NAME.')
+  .optional()
+export const AUDITED: Readonly<Record<'auditor' | 'notice', z.ZodOptional<z.ZodString>>> = {
+  auditor: z
+    .string()
+    .describe('The public key that reads the amounts of a hidden asset.')
+    .optional(),
+  notice: z.string().describe('What a payer must know about that auditor.').optional(),
+}
+export const party = (role: string): z.ZodString =>
+  text(`${role}: the name of a member, MEMBER/ACCOUNT, or an address.`)
+export const receivable: z.ZodNumber = whole('The number of the receivable.', 1)
+export const values: z.ZodReadonly<z.ZodArray<z.ZodUnknown>> = list(z.unknown()).describe(
+  'Integers are decimal text, and a tuple is a list.',
+)
+export const NEW_NAME: string = String.raw`[a-z\u4e00-\u9fff][a-z0-9\u4e00-\u9fff-]{0,19}`
+export const NEW_NAME_RULE =
+  'must be 1 to 20 lower-case letters, digits, hyphens or Chinese characters, and begin with a letter'
+export const newName: z.ZodString = z.string().regex(new RegExp(`^${NEW_NAME}$`), NEW_NAME_RULE)
