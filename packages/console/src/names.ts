@@ -3,8 +3,10 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { everyItem, type NativeContract, ownershipOf } from '@bcos-ts/sdk'
 import { foldedName, type Organisation } from '@bcos-ts/sdk/audit'
+import { presentLabel } from '@bcos-ts/sdk/internal'
 import type { Arguments } from './arguments.ts'
 import { readOnly } from './commands/hidden-shared.ts'
 import { ArgumentError } from './errors.ts'
@@ -12,6 +14,7 @@ import { formOf } from './forms.ts'
 import type { CallForm, ParameterKind } from './parameter.ts'
 import type { Session } from './session.ts'
 
+const MAIN = 'main'
 const ACCOUNTS_MAX = 100
 const ACCOUNTS_SHOWN = 5
 const TOKENS_MAX = 5000
@@ -74,21 +77,32 @@ export function ownAccountOf({ accounts }: Organisation): string {
   return accounts.findLast(({ group }) => group === undefined)?.address ?? ''
 }
 
-/** `MEMBER` or `MEMBER/LABEL`. Money may follow, so a name that fits several accounts is refused. */
+/** `MEMBER` or `MEMBER/LABEL`. Money may follow, so it means only an account that the member has chosen, and only one. */
 async function accountNamed(text: string, lookup: Lookup): Promise<string> {
   const { session, asset, fail } = lookup
   const [name = '', ...rest] = text.split('/')
   const member = await memberNamed(name, lookup)
-  const named = member.accounts.filter(
-    ({ group, label = '' }) =>
-      group === session.groupId &&
-      (rest.length === 0 || foldedName(label) === foldedName(rest.join('/'))),
+  const all = member.accounts.filter(({ group }) => group === session.groupId)
+  // Until a member has chosen its main account, the user of its console means the signing key by its name.
+  const hasMain = all.some((one) => presentLabel(one) === MAIN)
+  const signer = hasMain || rest.length > 0 ? undefined : `0x${(await session.signer()).address}`
+  const labelOf = (one: Organisation['accounts'][number]): string | undefined =>
+    one.address === signer ? MAIN : presentLabel(one)
+  const wanted = foldedName(rest.join('/'))
+  const named = all.filter((one) =>
+    wanted === '' ? labelOf(one) !== undefined : labelOf(one) === wanted,
   )
   const usable = named.length > ACCOUNTS_MAX ? named : await usableOf(named, lookup)
   const [first, second] = usable
   const place = asset === undefined ? `group ${session.groupId}` : asset
-  if (first === undefined) return fail(`${text} has no account in ${place}`)
-  if (second === undefined) return first.address
+  if (first === undefined)
+    return fail(
+      `${text} has no account in ${place} that it has labelled; give an address, or let it run: bcos-ts account register ADDRESS --label ${wanted || MAIN}`,
+    )
+  if (second === undefined)
+    return labelOf(first) === (wanted || MAIN)
+      ? first.address
+      : fail(`${text} has no main account in ${place}, but ${member.name}/${first.label}`)
   const shown = usable
     .slice(0, ACCOUNTS_SHOWN)
     .map(({ address, label }) => (label === undefined ? address : `${address} (${label})`))
@@ -119,9 +133,9 @@ async function assetNamed(text: string, { session, fail }: Lookup): Promise<stri
     if (!isBcosError(error, 'CONSOLE_STATE')) throw error
   })
   if (reader === undefined) return text
-  if (await succeeds(reader, 'assetOf(string)', [text])) {
+  if (await succeeds(reader, HiddenSignature.assetOf, [text])) {
     for (const other of new Set([text.toLowerCase(), text.toUpperCase()]))
-      if (other !== text && (await succeeds(reader, 'assetOf(string)', [other])))
+      if (other !== text && (await succeeds(reader, HiddenSignature.assetOf, [other])))
         session.say(`Warning: ${text} and ${other} are different assets. This uses ${text}.`)
     return text
   }
@@ -131,7 +145,7 @@ async function assetNamed(text: string, { session, fail }: Lookup): Promise<stri
   const found: string[] = []
   // The index lists an asset only after its first payment.
   for (const name of new Set([text.toLowerCase(), text.toUpperCase(), ...similar]))
-    if (await succeeds(reader, 'assetOf(string)', [name])) found.push(name)
+    if (await succeeds(reader, HiddenSignature.assetOf, [name])) found.push(name)
   if (found.length > 1) return fail(`there are the assets ${found.join(' and ')}; name one exactly`)
   return found[0] ?? text
 }

@@ -56,10 +56,12 @@ export const MEMBER_FOLDER = {
   journal: { path: 'service/local/journal', kind: 'derived' },
   uploads: { path: 'service/local/uploads', kind: 'derived' },
   pendingCommands: { path: 'service/local/commands', kind: 'derived' },
+  acceptedAuditors: { path: 'service/local/auditors', kind: 'derived' },
   hsmPublicKeys: { path: 'service/local/hsm', kind: 'derived' },
 
   webConsole: { path: 'web-console', kind: 'mixed' },
   apiTokens: { path: 'web-console/tokens', kind: 'mixed' },
+  loginPlaces: { path: 'agent/logins.json', kind: 'setting', mode: 0o600 },
   launcher: { path: 'bcos-ts', kind: 'setting', mode: 0o755 },
   startAll: { path: 'start_all.sh', kind: 'setting', mode: 0o755 },
   stopAll: { path: 'stop_all.sh', kind: 'setting', mode: 0o755 },

@@ -91,6 +91,10 @@ export interface NamedOrganisation {
     readonly address: string
     readonly group?: number
     readonly label?: string
+    /** Only a former root key has set its label. It keeps that name for the past, and receives nothing by it. */
+    readonly isFormer?: boolean
+    /** The label that it has had until this time, in milliseconds since 1970. */
+    readonly removedLabel?: { readonly label: string; readonly timeMs: number }
     /** Names of members that have registered it too: later, or in another group. */
     readonly sharedWith?: readonly string[]
   }[]
@@ -221,6 +225,13 @@ export interface AllianceControl {
   addNode?(init: NewNode): Promise<void>
   /** Invites a member to take its own place with a new root key and a new node. The other members approve that. */
   inviteNewKey?(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
+  /**
+   * Names the key of the present recovery file and a trustee, which can consent to a new root key. An empty name stands for
+   * no trustee, and without one the trustee stays. Once the organisation has either, a change waits for their consent.
+   */
+  proposeMandate?(init: { readonly trustee?: string | undefined }): Promise<void>
+  /** Hands in the signature of a recovery key or a trustee, as hexadecimal digits, for a mandate that waits. */
+  consent?(init: { readonly text: string; readonly signature: string }): Promise<void>
   /** Chooses which node of this organisation seals while both run. The groups follow within seconds. */
   handOver?(init: { readonly isToStandby: boolean }): Promise<void>
   /** Passes the rights and the label of an account to another one. Its assets do not move. */

@@ -3,8 +3,9 @@
  * @module
  */
 import type { z } from 'zod'
+import { flag, hash, text, whole } from './fields.ts'
 import * as Schema from './schemas.ts'
-import { BODIES, BY_ACCOUNT, flag, hash, pageOf, text, whole } from './schemas.ts'
+import { BODIES, BY_ACCOUNT, pageOf } from './schemas.ts'
 import type { Kind, Right, RouteName } from './types.ts'
 
 /** All paths begin with it. */
@@ -232,7 +233,12 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
       '/operations/{id}/approval',
       'Approve an operation as a second person',
       Schema.Operation,
-      { id, wait: wait(WAIT_SECONDS) },
+      {
+        id: text(
+          'The approvalId that the person has read. The id also works, unless the request has changed.',
+        ),
+        wait: wait(WAIT_SECONDS),
+      },
     ),
     ...decision,
     reportsOutcome: true,
@@ -245,6 +251,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
       { id },
     ),
     ...decision,
+    reportsOutcome: true,
   },
   getApprovalRule: read(
     '/approval-rule',

@@ -29,14 +29,20 @@ export interface Member {
 }
 
 /** An account or a contract. `name` is what a request calls it. */
-export interface Party extends Optional<{ displayName: string }> {
+export interface Party extends Optional<{ displayName: string; registeredBy: string }> {
   readonly name: string
   readonly address: string
   readonly isOwn: boolean
 }
 
 /** Money that a group knows by a name. */
-export interface Asset extends Optional<{ issuer: Party; token: string }> {
+export interface Asset extends Optional<{
+  assetId: string
+  issuer: Party
+  token: string
+  auditor: string
+  notice: string
+}> {
   readonly name: string
   readonly decimals: number
   readonly isHidden: boolean
@@ -54,6 +60,8 @@ export interface Payment extends Optional<{
   to: Party
   amount: string
   smallestUnits: string
+  assetId: string
+  issuer: Party
   offer: string
 }> {
   readonly asset: string
@@ -82,7 +90,12 @@ export interface Receivable extends Optional<{ documentName: string }> {
 }
 
 /** Hidden money that waits for a delivery. */
-export interface Offer extends Optional<{ amount: string; receivable: Receivable }> {
+export interface Offer extends Optional<{
+  amount: string
+  receivable: Receivable
+  assetId: string
+  issuer: Party
+}> {
   readonly id: string
   readonly state: 'open' | 'expired' | 'void' | 'settled' | 'released'
   readonly from: Party
@@ -149,6 +162,9 @@ export type Terms = Optional<{
   to: string
   amount: string
   asset: string
+  issuer: string
+  auditor: string
+  notice: string
   name: string
   decimals: number
   isPublic: boolean
@@ -165,6 +181,10 @@ export type Terms = Optional<{
   rule: ApprovalRule
   /** The people of the present rule who have another password or token in the new one. */
   renewed: readonly string[]
+  /** The owner of the folder has set the rule without a second person. */
+  isReset: boolean
+  /** What the member would vote for. */
+  vote: string
 }>
 
 /** What a successful operation has created or returned. */
@@ -189,13 +209,14 @@ export type State =
 /** One write of the member. It takes effect at most once. */
 export interface Operation extends Optional<{
   key: string
+  approvalId: string
   transaction: string
   block: number
   result: Result
   problem: Problem
 }> {
   readonly id: string
-  readonly kind: Kind | 'unreadable'
+  readonly kind: Kind | 'vote' | 'unreadable'
   readonly outcome: 'committed' | 'never' | 'unknown'
   readonly state: State
   readonly text: string

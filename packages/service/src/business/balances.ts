@@ -3,11 +3,13 @@
  * @module
  */
 import { messageOf } from '@bcos-ts/common'
-import { everyItem, type SigningAccount } from '@bcos-ts/sdk'
+import { checkAuditor } from '@bcos-ts/privacy/internal'
+import type { SigningAccount } from '@bcos-ts/sdk'
 import type { Asset, Balance, Page } from '../api/types.ts'
-import { unlessOutage, unlessRefused } from '../errors.ts'
+import { unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
 import { amountText } from './amounts.ts'
+import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
@@ -15,26 +17,17 @@ import { createdAssets } from './new-assets.ts'
 /** Any member can create assets, and send tokens to any account. */
 const TOKENS_MAX = 200
 
-export const shownAsset = ({ name, decimals, isHidden, token, issuer }: KnownAsset): Asset => ({
-  name,
-  decimals,
-  isHidden,
-  token,
-  issuer,
+const shownAsset = ({ id, ...asset }: KnownAsset): Asset => ({
+  ...asset,
+  assetId: assetIdOf({ id, isHidden: asset.isHidden }),
 })
 
-/** The names of the hidden assets in which an account is open. */
-export async function hiddenAssetsOf(group: Group, address: string): Promise<ReadonlySet<string>> {
-  const at = group.hidden.address
-  const count = await group.read(at, 'assetCount(address)', 'uint256', address).catch(unlessRefused)
-  const names = new Set<string>()
-  for (let index = 0; index < Number(count ?? 0); index++)
-    names.add(await group.read(at, 'assetAt(address,uint256)', 'string', address, index))
-  if (count !== undefined) return names
-  // A group without the extension ownership has no such list.
-  for await (const { asset } of everyItem(group.client.index.tokens, { token: `0x${at}` }))
-    if (asset !== undefined) names.add(asset)
-  return names
+/** With its present auditor. */
+export async function auditedAsset(group: Group, asset: KnownAsset): Promise<Asset> {
+  return {
+    ...shownAsset(asset),
+    ...(asset.isHidden && (await checkAuditor(group.hidden, asset.id))),
+  }
 }
 
 /** Those that members have created with the service, and those that its accounts have. */
@@ -42,12 +35,14 @@ export async function listAssets(scope: Scope): Promise<Page<Asset>> {
   const found = new Map<string, KnownAsset>()
   const gaps: string[] = []
   for (const [, account] of await scope.group.accounts(gaps))
-    for (const asset of await assetsOf(scope, account, gaps)) found.set(asset.id, asset)
-  for (const name of (await createdAssets(scope.group)).names) {
-    const asset = await scope.names.asset(name).catch(unlessOutage)
-    if (asset !== undefined) found.set(asset.id, asset)
+    for (const asset of await assetsOf(scope, account, gaps)) found.set(assetIdOf(asset), asset)
+  for (const created of await createdAssets(scope.group)) {
+    const asset = await scope.names.asset(assetIdOf(created)).catch(unlessOutage)
+    if (asset !== undefined) found.set(assetIdOf(asset), asset)
   }
-  return { items: [...found.values()].map(shownAsset), ...(gaps.length > 0 && { gaps }) }
+  const items: Asset[] = []
+  for (const asset of found.values()) items.push(await auditedAsset(scope.group, asset))
+  return { items, ...(gaps.length > 0 && { gaps }) }
 }
 
 export async function listBalances(scope: Scope, only: string | undefined): Promise<Page<Balance>> {
@@ -59,6 +54,7 @@ export async function listBalances(scope: Scope, only: string | undefined): Prom
       const amounts = await amountsOf(scope.group, account, asset).catch(
         (error: unknown) => unlessOutage(error) ?? { problem: messageOf(error) },
       )
+      if ('amount' in amounts && Number(amounts.amount) > 0) scope.names.pinReceived(asset)
       items.push({ account: name, asset: shownAsset(asset), ...amounts })
     }
   }

@@ -2,22 +2,21 @@
  * Accounts, assets and payments.
  * @module
  */
-import { bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
-import {
-  HIDDEN_ASSET_ADDRESS,
-  HiddenWallet,
-  releaseHiddenOffer,
-  requiredHiddenAuditors,
-} from '@bcos-ts/privacy'
-import { findSettlementAccount, findVault, readOffer } from '@bcos-ts/privacy/internal'
+import { bytesToBigInt, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { HIDDEN_ASSET_ADDRESS, type HiddenWallet, requiredHiddenAuditors } from '@bcos-ts/privacy'
+import { type AuditorCheck, checkAuditor, findVault, fund } from '@bcos-ts/privacy/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
-import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
+import { GroupSignature, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import type { Terms } from '../api/types.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText, unitsOf } from './amounts.ts'
+import { freeEntryOf, issuerOf } from './asset-claims.ts'
 import type { Group, Unsigned } from './group.ts'
-import type { KnownAsset } from './names.ts'
+import { type KnownAsset, shortNameIn } from './names.ts'
+import { partyText } from './parties.ts'
 import { abiOf, creationOf } from './shipped.ts'
 
 const ACCOUNTS_MAX = 100
@@ -39,32 +38,31 @@ export async function moneyOf(
     : fail('SERVICE_INVALID_REQUEST', 'amount: it must be above 0')
 }
 
-/** Both in their usual form. */
-export async function checkMoney(scope: Scope, money: Money): Promise<Money> {
+/** Both in their usual form, and the issuer. */
+export async function checkMoney(scope: Scope, money: Money): Promise<Terms> {
   const { asset, units } = await moneyOf(scope, money)
-  return { amount: amountText(units, asset), asset: asset.name }
+  return { amount: amountText(units, asset), asset: asset.name, issuer: partyText(asset.issuer) }
 }
 
-/** A wallet that can spend the amount. If its balance is too low, it first releases expired offers and collects received money. */
+/** Who will read the amount of a payment or an offer. It is part of the terms, so that those who approve them see it. */
+export async function auditorOf(scope: Scope, money: Money): Promise<AuditorCheck> {
+  const { id, isHidden } = await scope.names.asset(money.asset ?? '')
+  return isHidden ? checkAuditor(scope.group.hidden, id) : {}
+}
+
+/** A wallet that can spend the amount, and shows it only to the auditor of the terms. */
 export async function fundedWallet(
-  { group, account }: Step,
+  { group, account, terms }: Step,
   asset: KnownAsset,
   units: bigint,
 ): Promise<{ readonly wallet: HiddenWallet<Unsigned>; readonly viewingKey: Uint8Array }> {
   const viewingKey = await group.open(asset.id, account)
   const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
-  const sending = new HiddenWallet({ contract, asset: asset.id, viewingKey })
-  if ((await sending.balance()).available < units) {
-    for (const id of (await findSettlementAccount(group.hidden, asset.id, account.address))
-      ?.openOffers ?? []) {
-      if ((await readOffer(group.hidden, id)).offer.state !== 'open')
-        await releaseHiddenOffer(contract, id)
-    }
-    const { available, pending } = await sending.balance()
-    if (available + pending < units) refuseAmount(available + pending, asset)
-    await sending.collect()
-  }
-  return { wallet: group.wallet(asset.id, account, viewingKey), viewingKey }
+  const balance = await fund({ contract, asset: asset.id, viewingKey }, units)
+  if (balance < units) refuseAmount(balance, asset)
+  const wallet = group.wallet(asset.id, account, viewingKey)
+  if (terms.auditor !== undefined) wallet.acceptAuditor(fromHex(terms.auditor))
+  return { wallet, viewingKey }
 }
 
 function refuseAmount(balance: bigint, asset: KnownAsset): never {
@@ -91,19 +89,29 @@ async function planPayment(step: Step): Promise<Plan> {
   return group.unsigned(asset.id, { signature: 'transfer(address,uint256)', values: [to, units] })
 }
 
-async function planAsset({ group, names, terms }: Step): Promise<Plan> {
-  const { name = '', decimals = 0, isPublic } = terms
-  const taken = await names.asset(name).catch(unlessOutage)
-  const hasHiddenAssets =
-    (await group
-      .read(HIDDEN_ASSET_ADDRESS, 'versionOf(string)', 'uint256', '')
-      .catch(unlessRefused)) !== undefined
-  // Only the names of hidden assets are unique. Where they exist, another published contract does not take a name.
-  if (hasHiddenAssets ? (await names.issuerOf(name)) !== undefined : taken !== undefined)
+/** `given` is `NAME`, or `MEMBER/NAME` with the name of this member. */
+async function assertFree({ group, names }: Scope, given: string): Promise<void> {
+  const name = shortNameIn(given)
+  const full = `${foldedName((await group.parties.self()).name)}/${name}`
+  if (given !== name && given !== full)
+    fail('SERVICE_REFUSED', `this member can create only ${full}`)
+  const taken =
+    (await names.asset(given).catch(unlessOutage))?.issuer ?? (await names.claims(given))[0]?.by
+  if (taken !== undefined)
     fail(
       'SERVICE_REFUSED',
-      `the asset ${name} exists already, and ${taken?.issuer?.name ?? 'another member'} issues it`,
+      `the asset ${given} exists already, and ${partyText(taken)} issues it${taken.isOwn ? '' : `; create your own as ${full}`}`,
     )
+}
+
+async function planAsset({ group, names, terms }: Step): Promise<Plan> {
+  const { name: given = '', decimals = 0, isPublic } = terms
+  const name = shortNameIn(given)
+  await assertFree({ group, names }, given)
+  const hasHiddenAssets =
+    (await group
+      .read(HIDDEN_ASSET_ADDRESS, HiddenSignature.versionOf, 'uint256', '')
+      .catch(unlessRefused)) !== undefined
   if (!hasHiddenAssets && isPublic !== true)
     fail(
       'SERVICE_REFUSED',
@@ -112,7 +120,8 @@ async function planAsset({ group, names, terms }: Step): Promise<Plan> {
   const [auditor = EMPTY_BYTES] =
     (hasHiddenAssets ? await requiredHiddenAuditors(group.hidden) : []) ?? []
   const contract = isPublic === true ? 'PublicAsset' : 'HiddenIssuer'
-  const values = [name, decimals, auditor, ...(isPublic === true ? [hasHiddenAssets] : [])]
+  const entry = given === name ? name : freeEntryOf(name)
+  const values = [entry, decimals, auditor, ...(isPublic === true ? [hasHiddenAssets] : [])]
   return {
     data: creationOf(group, contract, values),
     description: publishedData({ name }, abiOf(contract)),
@@ -120,7 +129,7 @@ async function planAsset({ group, names, terms }: Step): Promise<Plan> {
 }
 
 async function planIssue(step: Step): Promise<Plan> {
-  const { group, names, terms, account } = step
+  const { group, terms, account } = step
   const { asset, units } = await moneyOf(step, terms)
   const hidden = asset.isHidden ? asset.id : undefined
   const viewingKey =
@@ -136,7 +145,7 @@ async function planIssue(step: Step): Promise<Plan> {
   }
   const to =
     terms.to === undefined ? account.address : await group.parties.address(terms.to, hidden)
-  const issuer = hidden === undefined ? asset.id : ((await names.issuerOf(hidden)) ?? '')
+  const issuer = hidden === undefined ? asset.id : ((await issuerOf(group, hidden)) ?? '')
   const isContract = await group.hidden.at(issuer).hasCode()
   const owner = isContract
     ? await group.read(issuer, 'issuer()', 'address').catch(unlessRefused)
@@ -145,7 +154,7 @@ async function planIssue(step: Step): Promise<Plan> {
     group,
     account,
     owner ?? issuer,
-    `only ${asset.issuer?.name} issues ${asset.name}, with the account that has created it`,
+    `only ${partyText(asset.issuer)} issues ${asset.name}, with the account that has created it`,
   )
   const unsigned = isContract
     ? group.unsigned(issuer, { signature: 'issue(address,uint256)', values: [to, units] })
@@ -165,7 +174,7 @@ export async function actingFor(
 ): Promise<SigningAccount> {
   if (address === `0x${account.address}`) return account
   const acting = await group
-    .read(SUCCESSORS_ADDRESS, 'actingAccount(address)', 'address', address)
+    .read(SUCCESSORS_ADDRESS, GroupSignature.actingAccount, 'address', address)
     .catch(unlessRefused)
   return acting === `0x${account.address}`
     ? accountOfSuccessor(account, address)
@@ -176,7 +185,7 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
   openAccount: {
     approval: 'never',
     check: async ({ name, asset }, { group, names }) => {
-      const known = group.keys.accountNames()
+      const known = group.accountNames()
       if (known.length >= ACCOUNTS_MAX && !known.includes(name))
         fail('SERVICE_REFUSED', `the service can have ${ACCOUNTS_MAX} accounts`)
       return { account: name, asset: asset && (await names.asset(asset)).name }
@@ -212,6 +221,7 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
     check: async (request, scope) => ({
       to: await scope.group.parties.checked(request.to),
       ...(await checkMoney(scope, request)),
+      ...(await auditorOf(scope, request)),
     }),
     plan: planPayment,
     resultOf: ({ output, logs }) => {

@@ -2,30 +2,32 @@
  * Buys and sells receivables for hidden money. One transaction moves both, or neither.
  * @module
  */
-import { equalBytes, fromUtf8 } from '@bcos-ts/common'
+import { Buffer } from 'node:buffer'
+import { equalBytes } from '@bcos-ts/common'
 import { HIDDEN_ASSET_ADDRESS, type HiddenDelivery } from '@bcos-ts/privacy'
 import {
   amountOf,
   encodeTerms,
   findSettlementAccount,
+  offerExpiry,
   offerIds,
+  offerStateAt,
   readKeyRing,
   readOffer,
   type StoredOffer,
 } from '@bcos-ts/privacy/internal'
+import { HiddenSignature, OFFER_LIFE_MS_MAX } from '@bcos-ts/protocol/internal/hidden'
 import type { Offer, Page, Terms } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText } from './amounts.ts'
-import { hiddenAssetsOf } from './balances.ts'
+import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
-import { checkMoney, fundedWallet, moneyOf } from './money.ts'
+import { auditorOf, checkMoney, fundedWallet, moneyOf } from './money.ts'
 import { getReceivable } from './receivables.ts'
 import { ensureShared, findShared } from './shipped.ts'
 
 const MINUTES_DEFAULT = 60
-/** The chain lets an offer last this long at most. */
-const OFFER_MS = 30 * 86_400_000
 
 async function deliveryOf(group: Group, receivable: number): Promise<HiddenDelivery | undefined> {
   const [register, contract] = [
@@ -49,25 +51,29 @@ async function receivableOf(
 }
 
 export async function shownOffer({ group, names }: Scope, stored: StoredOffer): Promise<Offer> {
-  const { id, state, expiresAt, contract, call } = stored.offer
-  const asset = await names.hiddenAsset(fromUtf8(stored.asset))
+  const { id, expiresAt, contract, call } = stored.offer
+  // Without its byte-order mark, the name would be that of another asset.
+  const asset = await names.hiddenAsset(Buffer.from(stored.asset).toString())
   const [from, to] = [
     await group.parties.ofAddress(stored.offer.from),
     await group.parties.ofAddress(stored.offer.to),
   ]
-  const owner = to.isOwn ? to.address : from.address
+  if (to.isOwn) names.pinReceived(asset)
+  const isReceiver = (await group.parties.ownAddresses()).includes(to.address)
+  const owner = isReceiver ? to.address : from.address
   const viewingKey = await group.viewingKey(asset.id, owner).catch(unlessOutage)
   const keys =
     viewingKey && (await readKeyRing(group.hidden, { asset: asset.id, owner, viewingKey }))
-  const units = keys && amountOf(stored, keys, to.isOwn ? 'receiver' : 'sender')
+  const units = keys && amountOf(stored, keys, isReceiver ? 'receiver' : 'sender')
   const number = await receivableOf(group, stored)
   return {
     id,
-    // The chain knows only the time of its latest block.
-    state: state === 'open' && expiresAt <= group.nowMs() ? 'expired' : state,
+    state: offerStateAt(stored.offer, group.nowMs()),
     from,
     to,
     asset: asset.name,
+    assetId: assetIdOf(asset),
+    issuer: asset.issuer,
     amount: units === undefined ? undefined : amountText(units, asset),
     receivable:
       number === undefined ? undefined : await getReceivable(group, number).catch(unlessOutage),
@@ -89,7 +95,7 @@ async function* lockedOffers(
     if (id.startsWith(`0x${address}`)) continue
     const stored = await readOffer(group.hidden, id)
     // It was made before its expiry, so all earlier offers have expired too.
-    if (stored.offer.expiresAt < group.nowMs() - OFFER_MS) return
+    if (stored.offer.expiresAt < group.nowMs() - OFFER_LIFE_MS_MAX) return
     if (stored.offer.state === 'open') yield stored
   }
 }
@@ -123,7 +129,10 @@ async function planOffer(step: Step): Promise<Plan> {
   const { asset, units } = await moneyOf(step, terms)
   const { owner, debtor, isConfirmed } = await getReceivable(group, receivable)
   if (!isConfirmed)
-    fail('SERVICE_REFUSED', `${debtor.name} has not confirmed receivable ${receivable}`)
+    fail(
+      'SERVICE_REFUSED',
+      `${debtor.registeredBy ?? debtor.name} has not confirmed receivable ${receivable}`,
+    )
   if (owner.name !== terms.to || owner.address === `0x${account.address}`)
     fail('SERVICE_REFUSED', `receivable ${receivable} now belongs to ${owner.name}`)
   const to = await group.parties.address(owner.address, asset.id)
@@ -132,11 +141,10 @@ async function planOffer(step: Step): Promise<Plan> {
   const delivery =
     (await deliveryOf(group, receivable)) ??
     fail('SERVICE_UNAVAILABLE', 'the sale is not published yet')
-  // The time of a group can be ahead of this clock.
   const { timestamp } = await group.client.getBlockHeaderByNumber(
     await group.client.getBlockNumber(),
   )
-  const expiresAt = Math.max(group.nowMs(), Number(timestamp)) + 60_000 * minutes
+  const expiresAt = offerExpiry({ nowMs: group.nowMs(), blockMs: Number(timestamp) }, minutes)
   const { id, result } = await wallet.offer({ to, amount: units, expiresAt, delivery })
   return { ...result, viewingKey, result: { offer: id } }
 }
@@ -193,6 +201,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
     approval: 'byAmount',
     check: async (request, scope) => ({
       ...(await checkPrice(scope, request)),
+      ...(await auditorOf(scope, request)),
       to: (await getReceivable(scope.group, request.receivable)).owner.name,
       minutes: request.minutes ?? MINUTES_DEFAULT,
     }),
@@ -227,7 +236,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
           `until ${new Date(expiresAt).toISOString()}, only its receiver can end the offer`,
         )
       return group.unsigned(HIDDEN_ASSET_ADDRESS, {
-        signature: 'release(bytes32)',
+        signature: HiddenSignature.release,
         values: [offer],
       })
     },

@@ -2,11 +2,12 @@
  * Payments that have happened, with the amounts that the viewing keys of the member read, and their evidence.
  * @module
  */
+import { Buffer } from 'node:buffer'
 import { toHex } from '@bcos-ts/common'
 import { hasReason } from '@bcos-ts/common/internal'
-import { discloseAuditedPayment, HiddenWallet, publicViewingKey } from '@bcos-ts/privacy'
+import { publicViewingKey } from '@bcos-ts/privacy'
 import {
-  countRecords,
+  discloseLogged,
   type LoggedPayment,
   paymentsIn,
   readAmount,
@@ -20,6 +21,7 @@ import type { EvidenceFile, Page, Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
 import { amountText } from './amounts.ts'
+import { assetIdOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 
 const NO_PARTY = `0x${ZERO_ADDRESS}`
@@ -32,8 +34,7 @@ const OTHER_GAPS: ReadonlySet<string> = new Set(['hidden-amounts', 'fees'])
 
 interface Reader {
   readonly reader: (typeof READERS)[number]
-  /** The present key of its account or of the auditor, and the one of the time of the payment. */
-  readonly viewingKey: Uint8Array
+  /** Its viewing key at the time of the payment. */
   readonly secret: Uint8Array
 }
 
@@ -43,10 +44,11 @@ async function readerOf(
   { payment, keys }: LoggedPayment,
 ): Promise<Reader | undefined> {
   const owned = group.keys.viewingKeys()
+  const own = new Set((await group.parties.self()).accounts.map(({ address }) => address))
   const { asset } = payment
   for (const [at, reader] of READERS.entries()) {
     const owner = [payment.from, payment.to][at]
-    if (owner !== undefined && !(await group.parties.ofAddress(owner)).isOwn) continue
+    if (owner !== undefined && !own.has(owner)) continue
     for (const viewingKey of owned.values()) {
       // An older payment does not name its keys, and a search with a wrong one is long.
       const isOther =
@@ -57,7 +59,7 @@ async function readerOf(
         ? undefined
         : await readKeyRing(group.hidden, { asset, owner: owner ?? ZERO_ADDRESS, viewingKey })
       const secret = ring?.secretFor(keys && pointsOf(keys, at))
-      if (secret !== undefined) return { reader, viewingKey, secret }
+      if (secret !== undefined) return { reader, secret }
     }
   }
   return undefined
@@ -90,6 +92,10 @@ async function readHidden(
   }
 }
 
+/** The index gives an unusual name of a hidden asset as its bytes. */
+const exactName = ({ asset = '' }: IndexedTransfer): string =>
+  asset.startsWith('0x') ? Buffer.from(asset.slice(2), 'hex').toString() : asset
+
 /** `undefined` for what is no money, such as an NFT. */
 export async function shownPayment(
   { group, names }: Scope,
@@ -97,19 +103,29 @@ export async function shownPayment(
 ): Promise<Payment | undefined> {
   const { standard, token, from, to, transactionHash: transaction } = transfer
   if (standard !== 'hidden' && standard !== 'erc20') return undefined
-  const asset = await (
-    standard === 'hidden' ? names.hiddenAsset(transfer.asset ?? '') : names.token(token)
-  ).catch(unlessOutage)
+  const isHidden = standard === 'hidden'
+  const assetId = assetIdOf({ id: isHidden ? exactName(transfer) : token, isHidden })
+  const asset = await names.asset(assetId).catch(unlessOutage)
+  const [payer, receiver] = await Promise.all(
+    [from, to].map(async (one) =>
+      one === NO_PARTY ? undefined : group.parties.ofAddress(one, () => transfer.time),
+    ),
+  )
+  if (asset !== undefined && receiver?.isOwn === true) names.pinReceived(asset)
   const { units, offer } =
     transfer.isAmountHidden === true
       ? await readHidden(group, transfer)
       : { units: transfer.amount, offer: undefined }
   return {
-    from: from === NO_PARTY ? undefined : await group.parties.ofAddress(from),
-    to: to === NO_PARTY ? undefined : await group.parties.ofAddress(to),
-    asset: asset?.name ?? token,
-    amount: units === undefined ? undefined : amountText(units, asset ?? { decimals: 0 }),
-    smallestUnits: units === undefined ? undefined : String(units),
+    from: payer,
+    to: receiver,
+    asset: asset?.name ?? assetId,
+    assetId,
+    issuer: asset?.issuer,
+    ...(units !== undefined && {
+      amount: amountText(units, asset ?? { decimals: 0 }),
+      smallestUnits: String(units),
+    }),
     offer,
     transaction,
     block: transfer.blockNumber,
@@ -176,50 +192,9 @@ async function disclosureOf(group: Group, receipt: TransactionReceipt): Promise<
       'SERVICE_REFUSED',
       'the transaction does not show exactly one hidden payment; use discloseHiddenPayment of the console',
     )
-  const { reader, viewingKey } =
-    (await readerOf(group, logged)) ??
-    fail('SERVICE_REFUSED', 'no viewing key of this member reads the payment')
-  const { asset, from, to } = logged.payment
-  const owner = reader === 'receiver' ? to : from
-  const index = await recordIndexOf(
-    group,
-    { asset, owner, amounts: logged.amounts },
-    receipt.blockNumber,
+  const reader = await readerOf(group, logged)
+  return discloseLogged(
+    logged,
+    reader ?? fail('SERVICE_REFUSED', 'no viewing key of this member reads the payment'),
   )
-  const contract = Object.assign(group.hidden.at(group.hidden.address), {
-    account: { ...group.hidden.account, address: owner.slice(2) },
-  })
-  const { disclosure } =
-    reader === 'auditor'
-      ? await discloseAuditedPayment(group.hidden, { asset, owner, index, viewingKey })
-      : await new HiddenWallet({
-          contract: Object.assign(contract, { read: group.hidden.read.bind(group.hidden) }),
-          asset,
-          viewingKey,
-        }).disclose(index)
-  return disclosure
-}
-
-/** The records of an account are in the order of their blocks. */
-async function recordIndexOf(
-  group: Group,
-  { asset, owner, amounts }: { asset: string; owner: string; amounts: Uint8Array },
-  block: number,
-): Promise<number> {
-  const outputs = ['uint256', 'address', 'address', 'bytes32', 'uint256', 'bytes']
-  const at = (index: number) =>
-    group.hidden.read({
-      signature: 'recordAt(string,address,uint256)',
-      values: [asset, owner, index],
-      outputs,
-    })
-  const count = Number((await countRecords(group.hidden, asset, owner)).count)
-  let [low, high] = [0, count]
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2)
-    if (Number((await at(middle))[0]) < block) low = middle + 1
-    else high = middle
-  }
-  for (; low < count; low++) if ((await at(low))[5] === `0x${toHex(amounts)}`) return low
-  return fail('SERVICE_REFUSED', 'the payment was undone')
 }

@@ -6,12 +6,14 @@ import { bareHex, to0x } from '@bcos-ts/common'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import { readOffer } from '@bcos-ts/privacy/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { everyItem } from '@bcos-ts/sdk'
-import type { Message, Page } from '../api/types.ts'
+import type { Message, Page, Party } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
 import { documentsFrom, isOwnDocument, shownDocument } from '../business/documents.ts'
 import { shownOffer } from '../business/offers.ts'
+import { partyText } from '../business/parties.ts'
 import { shownPayment } from '../business/payments.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
@@ -25,7 +27,7 @@ const TERMS_HEAD_BYTES = 31
 
 const SIGNATURES = {
   offer: 'offer(string,address,address,bytes32,bytes,bytes,bytes,bytes)',
-  release: 'release(bytes32)',
+  release: HiddenSignature.release,
 }
 
 interface Entry {
@@ -39,12 +41,18 @@ interface Blocks {
   readonly toBlock: number
 }
 
+const issuedBy = (issuer: Party | string | undefined): string =>
+  issuer === undefined
+    ? ''
+    : ` (issued by ${typeof issuer === 'string' ? issuer : partyText(issuer)})`
+
 function receiptOf(record: OperationRecord, place: string): Message {
   const operation = shownOperation(record)
+  const { issuer, notice } = record.terms
   return {
     id: `receipt-${record.id}-${place}`,
     kind: 'receipt',
-    text: `${operation.text}: ${record.state}`,
+    text: `${operation.text}: ${record.state}${issuedBy(issuer)}${notice === undefined ? '' : `. Warning: ${notice}`}`,
     operation,
   }
 }
@@ -83,7 +91,7 @@ async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
         payment && {
           id,
           kind: 'payment',
-          text: `${payment.to?.name} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from?.name ?? 'the issuer'}`,
+          text: `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from === undefined ? 'the issuer' : partyText(payment.from)}${issuedBy(payment.issuer)}`,
           payment,
         }
       )
@@ -114,14 +122,8 @@ async function* offers(
         hidden,
         method === 'offer' ? offerIdIn(input) : to0x(input.subarray(0, 32)),
       )
-      if (
-        !(
-          await scope.group.parties.ofAddress(
-            method === 'offer' ? stored.offer.to : stored.offer.from,
-          )
-        ).isOwn
-      )
-        return undefined
+      const concerned = method === 'offer' ? stored.offer.to : stored.offer.from
+      if (!(await scope.group.parties.ownAddresses()).includes(concerned)) return undefined
       const offer = await shownOffer(scope, stored)
       const price = `${moneyText(offer.amount, offer.asset)} for ${offer.receivable === undefined ? offer.delivery : `receivable ${offer.receivable.number}`}`
       return {
@@ -129,8 +131,8 @@ async function* offers(
         kind: 'offer',
         text:
           method === 'offer'
-            ? `${offer.from.name} offers ${price}`
-            : `The offer of ${price} has ended`,
+            ? `${partyText(offer.from)} offers ${price}${issuedBy(offer.issuer)}`
+            : `The offer of ${price} has ended${issuedBy(offer.issuer)}`,
         offer,
       }
     }

@@ -1,7 +1,3 @@
-/**
- * The contracts that protect a group, through the JSON-RPC of the own node.
- * @module
- */
 import { RefusedError } from '@bcos-ts/alliance'
 import type {
   AccountOwner,
@@ -25,6 +21,11 @@ import {
 } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
+/**
+ * The contracts that protect a group, through the JSON-RPC of the own node.
+ * @module
+ */
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import {
   type Client,
   Governance,
@@ -69,22 +70,36 @@ export class ChainRules implements GroupRules {
   ): Promise<
     Pick<
       ActualRoles,
-      'closed' | 'consents' | 'regulators' | 'replacedMembers' | 'committee' | 'hasOperators'
+      | 'closed'
+      | 'consents'
+      | 'regulators'
+      | 'replacedMembers'
+      | 'mandates'
+      | 'nodeLists'
+      | 'committee'
+      | 'hasOperators'
     >
   > {
-    const text = await this.#read(group, 'describe()').catch((error: unknown) => {
+    const text = await this.#read(group, GroupSignature.describe).catch((error: unknown) => {
       // An open group has no contract at this address.
       if (isBcosError(error, 'SDK_CALL_FAILED')) return ''
       throw error
     })
     const closed = decodeClosedGroup(text)
-    if (closed !== undefined)
+    if (closed !== undefined) {
+      const regulators = await this.#textOf(group, DOCUMENTS_ADDRESS, 'regulators()')
       return {
         closed,
-        regulators: await this.#textOf(group, DOCUMENTS_ADDRESS, 'regulators()'),
+        regulators,
+        mandates: await this.#textOf(group, GROUP_MEMBERS_ADDRESS, 'mandates()'),
+        nodeLists:
+          regulators === undefined
+            ? undefined
+            : await this.#textOf(group, GROUP_MEMBERS_ADDRESS, 'nodeLists()'),
         replacedMembers: await this.#textOf(group, GROUP_MEMBERS_ADDRESS, 'replacedMembers()'),
         consents: await this.#read(group, 'rightsOf(address)', `0x${GROUP_MEMBERS_ADDRESS}`),
       }
+    }
     const governance = new Governance(this.#userOf(group))
     const committee = (await governance.listCommitteeMembers()).map(({ address }) =>
       bareHex(address),
@@ -257,6 +272,12 @@ function callOf(step: RuleStep): Call {
         `0x${step.former}`,
         `0x${step.member}`,
       ]
+    case 'mandate': {
+      const signatures = [fromHex(step.signature), fromHex(step.consent ?? '')]
+      return [GROUP_MEMBERS_ADDRESS, 'setMandate(string,bytes,bytes)', step.text, ...signatures]
+    }
+    case 'nodes':
+      return [GROUP_MEMBERS_ADDRESS, 'setNodes(string,bytes)', step.text, fromHex(step.signature)]
     case 'observerContract':
       return [GROUP_MEMBERS_ADDRESS, 'setObserverContract(address)', `0x${step.address}`]
     case 'close': {

@@ -1,5 +1,6 @@
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
+import { AuditorNotice } from '../auditor-notice.tsx'
 import { cut } from '../chain-lists.tsx'
 import { Facts } from '../layout.tsx'
 import { assetText, type BusinessText, useWords, type Words } from './words.ts'
@@ -71,7 +72,7 @@ export function TermsList(draft: Draft) {
   const { b, exactParty, list } = words
   const { asset, account, reference, arguments: values } = draft.terms
   const known = useService('assets', {}, ASSETS_MS).value?.items.find(({ name }) => name === asset)
-  const issuer = known?.issuer && exactParty(known.issuer.name)
+  const issuer = exactParty(draft.terms.issuer ?? known?.issuer?.name) || undefined
   const facts: readonly Fact[] = [
     ...exchangeOf(words, draft),
     ['asset', issuer && b('assetOf', { asset: assetText(asset ?? ''), issuer })],
@@ -82,6 +83,7 @@ export function TermsList(draft: Draft) {
     ['requestedBy', draft.decision?.requestedBy],
   ]
   const note = NOTES[draft.kind]
+  const { notice = known?.notice } = draft.terms
   return (
     <>
       <Facts
@@ -94,6 +96,7 @@ export function TermsList(draft: Draft) {
           ),
         ])}
       />
+      <AuditorNotice text={notice} />
       {note !== undefined && <p class="note">{b(note)}</p>}
     </>
   )
