@@ -49,7 +49,7 @@ export async function approveJoin(
   await within(60, () => joining.hasEnded || words() !== undefined, 25)
   if (words() === undefined) return false
   for (const one of approvers) {
-    const approves = async () => (await one.run(`alliance approve ${name} ${words()}`)).code === 0
+    const approves = async () => (await one.run(`approve ${name} ${words()}`)).code === 0
     if (!(await within(3, approves, 1000))) return false
   }
   return true

@@ -67,7 +67,7 @@ export class Machine {
   begin(line: string): Program {
     mkdirSync(this.disk, { recursive: true })
     process.chdir(this.disk)
-    const hasFolder = /^(?:web|console|add-node|doctor|account new)\b/.test(line)
+    const hasFolder = /^(?:web|add-node)\b/.test(line)
     return new Program(hasFolder ? line : `${line} -d ${this.folder}`)
   }
 

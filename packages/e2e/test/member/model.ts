@@ -27,6 +27,7 @@ export interface Login {
 
 export interface Asset {
   readonly group: GroupName
+  /** As its users type it. That is `ISSUER/NAME` if another asset had the name before. */
   readonly name: string
   readonly issuer: 'home' | 'rival'
   readonly decimals: number
@@ -77,6 +78,8 @@ export interface Order extends Content {
   effects: number
   /** Whether somebody was told that it has succeeded. */
   isReported?: boolean
+  /** The staff knows that the service has started anew without this key. */
+  isForgotten?: boolean
   /** What the second person has read, while it waits for a decision. */
   shown?: Operation | undefined
 }

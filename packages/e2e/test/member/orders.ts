@@ -16,6 +16,7 @@ interface Sending {
   readonly isRetry?: boolean
 }
 
+export const listedName = (name: Name): string => (name === 'erp' ? 'token:erp' : name)
 const groupOf = ({ payment }: Order): string => payment?.asset.group ?? 'business'
 const accountOf = ({ from }: Payment): string | undefined => from?.split('/')[1]
 
@@ -26,7 +27,7 @@ function requestOf({ payment, rule, invoice }: Order): readonly [route: string, 
     return from ? ['payments', { ...money, to, account: accountOf(payment) }] : ['issues', money]
   }
   if (rule === undefined) return ['confirmations', { receivable: invoice?.number }]
-  const people = rule.people.map((name) => (name === 'erp' ? 'token:erp' : name))
+  const people = rule.people.map(listedName)
   return ['approval-rule', { people, limits: [{ asset: 'cny', amount: String(rule.limit) }] }]
 }
 
@@ -39,7 +40,7 @@ export function payCommand(order: Order): string {
 async function send(world: World, order: Order, by: Actor, sending: Sending): Promise<string> {
   if (by === 'owner') return (await world.home.run(`${payCommand(order)} --json`)).text
   const [{ key }, [route, body]] = [order, requestOf(order)]
-  const pathOf = (name: string) => `${groupOf(order)}/${name}?retry=${sending.isRetry === true}`
+  const pathOf = (name: string) => `${groupOf(order)}/${name}?wait=${world.waitSeconds}&retry=${sending.isRetry === true}`
   const answer =
     sending.way === 'batch' && route === 'payments'
       ? world.office.ask(by, pathOf('payment-batches'), { payments: [{ ...body, key }] })
@@ -52,6 +53,7 @@ function note({ model, report }: World, order: Order, text: string): Operation {
   const body = jsonIn<Operation & { operations?: Operation[]; operation?: Operation }>(text)
   const operation = body.operations?.[0] ?? body.operation ?? body
   if (operation.state === 'awaitingApproval') order.shown ??= operation
+  if (operation.state === 'declined') order.isAgreed = false
   if (operation.state !== 'succeeded') return operation
   order.shown = undefined
   order.isReported = true
@@ -78,7 +80,7 @@ export async function request(
 export async function approve(world: World, order: Order, by: Name): Promise<string> {
   const shown = order.shown!
   world.model.support(order, by)
-  const path = `${groupOf(order)}/operations/${shown.id}/approval`
+  const path = `${groupOf(order)}/operations/${shown.approvalId}/approval?wait=${world.waitSeconds}`
   const { status, text } = await world.office.ask(by, path, {})
   const approved = note(world, order, text)
   if (status < 300 && isHonest(world.model.login(by).holder) && approved.text !== shown.text)
@@ -86,14 +88,11 @@ export async function approve(world: World, order: Order, by: Name): Promise<str
   return text
 }
 
-export async function decline(world: World, order: Order, by: Name): Promise<boolean> {
+export async function decline(world: World, order: Order, by: Name): Promise<void> {
   const path = `${groupOf(order)}/operations/${order.shown?.id}/refusal`
-  const isDeclined = (await world.office.ask(by, path, {})).status === 200
-  if (isDeclined) {
-    order.supporters.clear()
-    order.isAgreed = false
-  }
-  return isDeclined
+  const { status, text } = await world.office.ask(by, path, {})
+  if (status < 300) order.supporters.clear()
+  note(world, order, text)
 }
 
 /** Two honest people want this, so it must succeed. */

@@ -10,6 +10,7 @@ import { COMPANY_LOGIN } from './steps/company-login.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
 import { MAJORITY } from './steps/majority.ts'
 import { STAFF } from './steps/staff.ts'
+import { STOLEN_KEYS } from './steps/stolen-keys.ts'
 import { type Moves, type Topic, TOPICS } from './world.ts'
 
 export const MOVES: Moves = {
@@ -17,7 +18,7 @@ export const MOVES: Moves = {
   ...STAFF,
   ...COMPANY_LOGIN,
   ...CHEATS,
-  ...EMERGENCIES,
+  ...EMERGENCIES, ...STOLEN_KEYS,
   ...MAJORITY,
 }
 /** Many find nothing to act on, and a run takes only the first of the others. */

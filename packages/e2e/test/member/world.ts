@@ -55,6 +55,7 @@ export interface PrivateKey {
   readonly client: Client
 }
 
+export const WAIT_SECONDS = 30
 export const GROUP_NUMBERS = { business: 2, loans: 3 } as const
 
 export class World {
@@ -70,11 +71,16 @@ export class World {
   readonly schemes: (() => Promise<unknown>)[] = []
   readonly findings: Finding[] = []
   readonly counts: Map<string, number> = new Map()
+  /** Whether the regulator is the trustee of the honest member. */
+  hasTrustee: boolean
+  /** How long the staff waits for the outcome of an order. */
+  waitSeconds: number = WAIT_SECONDS
 
   constructor(features: Features, trace: Trace) {
     this.features = features
     this.suite = createNodeSuite(features.suite)
     this.trace = trace
+    this.hasTrustee = features.shape === 'guide'
     this.office = new Office(this.machine('home'), this.model, trace)
     this.rival = this.machine('rival')
     this.rivalOffice = new Office(this.rival, new Model(), trace)
@@ -94,7 +100,7 @@ export class World {
     return new Machine(name, this.trace)
   }
 
-  /** The chain as the node of `rival` has it, which no step stops. */
+  /** The chain as the node of `rival` has it. */
   ledger(group: GroupName = 'business'): Client {
     return this.rival.client(GROUP_NUMBERS[group], this.suite)
   }

@@ -37,7 +37,7 @@ export async function receive(world: World, asset: Asset, to = 'home'): Promise<
   const { model, rival } = world
   const payment = { asset, from: 'rival', to, amount: model.unique(FORTUNE) }
   const order = model.order('rival', { payment })
-  const isPaid = (await rival.run(`${payCommand(order)} --wait 5`)).code === 0
+  const isPaid = (await rival.run(`${payCommand(order)} --wait 10`)).code === 0
   order.isReported = isPaid && asset.isTrusted
   return isPaid
 }
@@ -62,8 +62,6 @@ export const BUSINESS: Moves = {
     async take(world) {
       const cny = { group: 'business', name: 'cny', isHidden: false, isTrusted: true } as const
       const asset = (await createRivalAsset(world, cny))!
-      if (await receive(world, asset)) return
-      await world.home.must('account open main -g business')
       if (!(await receive(world, asset))) world.report('access', 'the member cannot be paid')
     },
   }),
@@ -85,13 +83,14 @@ export const BUSINESS: Moves = {
       name: random.pick(ASSET_NAMES),
       form: random.pick(['public', 'public', 'token', 'token', 'hidden']),
     }),
-    async take(world, { name, form }) {
+    async take(world, { name: wanted, form }) {
       const { model } = world
       const group = model.groups.at(-1)!
-      const isUsed = model.money.some((one) => one.name === name && one.group === group)
-      if (isUsed || model.money.length === 0) return false
-      if (form === 'token') return deployToken(world, { group, name })
-      const isPublic = form === 'public'
+      const others = model.assets.filter((one) => one.group === group && one.name.toLowerCase().endsWith(wanted))
+      if (others.some(({ isTrusted }) => isTrusted) || model.money.length === 0) return false
+      if (form === 'token' && others.length === 0) return deployToken(world, { group, name: wanted })
+      const name = others.length > 0 ? `home/${wanted}` : wanted
+      const isPublic = form !== 'hidden'
       const { result } = await perform(world, `${group}/assets`, { name, decimals: 2, isPublic })
       const token = isPublic ? result?.address : undefined
       const asset = { group, name, issuer: 'home', decimals: 2, token, isTrusted: true } as const

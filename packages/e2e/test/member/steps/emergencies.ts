@@ -1,51 +1,30 @@
 /**
- * The procedures of the guide "When something is lost".
+ * The procedures of the guide "When something is lost" for machines and files.
  * @module
  */
-import { existsSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs'
+import { existsSync, rmSync, statSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { sleep } from '@bcos-ts/common'
-import { accountFromPem } from '@bcos-ts/sdk'
-import { admit, invitationsIn } from '../alliances.ts'
-import { type Machine, PASSPHRASE, SITE } from '../machine.ts'
+import { PASSPHRASE } from '../machine.ts'
+import { LIMIT } from '../model.ts'
+import { approve, decline, request } from '../orders.ts'
 import { time, within } from '../system.ts'
-import { drawRecent, move, type Moves, recent, type World } from '../world.ts'
-import { addressOf, steal } from './cheats.ts'
+import { move, type Moves, WAIT_SECONDS, type World } from '../world.ts'
 
 const FILES = [
   'keys/service.secret',
   'service/settings.json',
   'keys/service/main.pem',
-  'keys/viewing.pem',
+  'keys/viewing.pem', '../web-users',
 ] as const
 
 /** The manual promises a backup within seconds of a change. */
-const awaitBackup = (): Promise<void> => sleep(time, 6000)
+export const awaitBackup = (): Promise<void> => sleep(time, 6000)
 
-async function reopen({ office }: World): Promise<void> {
-  if (!existsSync(office.usersFile)) await office.addUsers()
+async function loseJournal({ home, office }: World): Promise<void> {
+  await office.close()
+  rmSync(join(home.folder, 'service/local'), { recursive: true, force: true })
   await office.open()
-}
-
-export async function replaceAccount(
-  world: World,
-  machine: Machine,
-  old: string,
-  keys = 'alliance/keys/viewing.pem',
-): Promise<void> {
-  const next = /0x[0-9a-f]{40}\b/.exec(
-    await machine.must(`account new --suite ${world.suite.name}`),
-  )?.[0]
-  await machine.must(`account replace ${old} ${next}`, 20)
-  for (const group of world.model.groups) {
-    const hidden = world.model.money.filter((one) => one.group === group && !one.token)
-    const lines = [
-      `loadAccount ${next}`,
-      `takeOverAssets ${old}`,
-      ...hidden.map(({ name }) => `takeOverHidden ${name} ${old} ${keys}`),
-    ]
-    await machine.run(`console alliance -g ${group} -c "${lines.join('; ')}"`)
-  }
 }
 
 export const EMERGENCIES: Moves = {
@@ -59,7 +38,7 @@ export const EMERGENCIES: Moves = {
       await awaitBackup()
       await home.destroy()
       await home.must(`recover ${home.recoveryFile} ${PASSPHRASE}`)
-      await reopen(world)
+      await world.office.open()
     },
   }),
 
@@ -75,63 +54,34 @@ export const EMERGENCIES: Moves = {
       if (isCut) truncateSync(path, Math.floor(statSync(path).size / 2))
       else rmSync(path)
       await home.must(`recover ${home.recoveryFile} ${PASSPHRASE}`)
-      await reopen(world)
+      await world.office.open()
     },
   }),
 
-  loseJournal: move({
+  loseJournal: move({ weights: { orders: 1, losses: 1 }, draw: () => ({}), take: loseJournal }),
+
+  /** The only sealer is down while a payment is on its way. The staff sends it again, and decides on it again. */
+  outage: move({
     weights: { orders: 1, losses: 1 },
-    draw: () => ({}),
-    async take({ home, office }) {
-      await office.close()
-      rmSync(join(home.folder, 'service/local'), { recursive: true, force: true })
-      await office.open()
-    },
-  }),
-
-  loseAccountKey: move({
-    weights: { losses: 1, keys: 0.5 },
-    draw: (random) => ({ account: drawRecent(random) }),
-    async take(world, choice) {
-      const { home, model } = world
-      const party = recent(model.accounts, choice.account)!
-      const file = join(home.folder, `keys/service/${party.split('/')[1] ?? 'main'}.pem`)
-      if (model.money.length === 0 || !existsSync(file)) return false
-      const account = accountFromPem(readFileSync(file, 'utf8'))
-      await replaceAccount(world, home, await addressOf(world, party))
-      await sleep(time, 2000)
-      world.schemes.push(() => steal(world, { client: world.ledger(), account }))
-    },
-  }),
-
-  loseRootKey: move({
-    weights: { losses: 3, votes: 2 },
-    shapes: ['supplier', 'guide'],
+    shapes: ['supplier'],
     isHeavy: true,
-    draw: () => ({}),
-    async take(world) {
-      const [{ home, rival, office, model }, spare] = [world, world.machine('spare')]
-      if (model.money.length === 0) return false
-      const olds = await Promise.all(model.accounts.map((one) => addressOf(world, one)))
-      await awaitBackup()
-      await home.stop()
-      const [invitation = ''] = invitationsIn(await rival.must('alliance invite home --new-key'))
-      await admit(spare, { name: 'home', invitation }, world.otherBanks)
-      await spare.must(`recover ${home.recoveryFile} --keys-to old-keys ${PASSPHRASE}`)
-      for (const old of olds)
-        await replaceAccount(world, spare, old, 'old-keys/viewing.pem alliance/keys/viewing.pem')
-      office.machine = spare
-      await reopen(world)
-    },
-  }),
-
-  loseRecoveryFile: move({
-    weights: { losses: 1, votes: 1 },
-    draw: () => ({}),
-    async take({ home, model }) {
-      rmSync(home.recoveryFile)
-      home.recoveryFile = join(SITE, `home-${model.unique()}.recovery`)
-      await home.must(`alliance backup ${home.backups} --new-recovery-file`)
+    draw: (random) => ({ isJournalLost: random.chance(0.7), isYes: random.chance(0.3) }),
+    async take(world, { isJournalLost, isYes }) {
+      const { model, rival } = world
+      const [[asset], amount] = [model.money, model.unique(5 * LIMIT)]
+      if (asset === undefined || model.rule === undefined) return false
+      const order = model.order('ann', { payment: { asset, from: 'home', to: 'rival', amount } })
+      await rival.stop()
+      world.waitSeconds = 1
+      await request(world, order, 'ann')
+      await approve(world, order, 'bo')
+      if (isJournalLost) await loseJournal(world)
+      await request(world, order, 'ann')
+      await (isYes ? approve : decline)(world, order, 'bo')
+      world.waitSeconds = WAIT_SECONDS
+      await rival.start()
+      await world.rivalOffice.open()
+      await request(world, order, 'ann')
     },
   }),
 

@@ -2,14 +2,15 @@
  * What all other banks try together against the honest member, which runs and agrees to nothing.
  * @module
  */
+import type { Inbox } from '@bcos-ts/alliance'
+import { accountOfSuccessor } from '@bcos-ts/sdk'
 import { approveJoin, invitationsIn } from '../alliances.ts'
 import type { Machine } from '../machine.ts'
 import { LIMIT } from '../model.ts'
 import { payCommand } from '../orders.ts'
 import { within } from '../system.ts'
 import { move, type Moves, type World } from '../world.ts'
-import { addressOf } from './cheats.ts'
-import { replaceAccount } from './emergencies.ts'
+import { addressOf, rivalKey, steal } from './cheats.ts'
 
 /** Resolves with whether the machine has become a member with the name in `invite`. */
 async function voteIn(world: World, machine: Machine, invite: string, voters: readonly Machine[]) {
@@ -17,13 +18,44 @@ async function voteIn(world: World, machine: Machine, invite: string, voters: re
   if (invitation === undefined) return false
   const joining = machine.begin(`alliance join ${invitation} ${machine.place}`)
   await approveJoin(joining, invite.split(' ')[0]!, voters)
-  await within(20, () => joining.hasEnded)
+  await within(10, () => joining.hasEnded)
   world.trace(`  ${machine.name}: ${joining.text}`)
   joining.end()
   return joining.code === 0
 }
 
 export const MAJORITY: Moves = {
+  /** They vote to end its ownership of an account, and one of them then names a successor. */
+  releaseAccount: move({
+    weights: { votes: 1 },
+    shapes: ['supplier', 'pair', 'guide'],
+    draw: () => ({}),
+    async take(world) {
+      if (world.model.money.length === 0) return false
+      const [old, key] = [await addressOf(world, 'home'), await rivalKey(world)]
+      for (const bank of world.otherBanks) await bank.run(`account release ${old} -g business`)
+      await world.rival.run(`account replace ${old} 0x${key.account.address}`)
+      await steal(world, { ...key, account: accountOfSuccessor(key.account, old) })
+    },
+  }),
+
+  /** One bank votes against an account of the member, and an employee tries to add the member's own vote. */
+  bribeEmployee: move({
+    weights: { votes: 2 },
+    shapes: ['pair', 'guide'],
+    draw: (random) => ({ by: random.pick(['operator', 'administrator', 'clerk'] as const) }),
+    async take(world, { by }) {
+      const { model, home, office, rival } = world
+      if (model.rule === undefined) return false
+      await rival.run(`account retire ${await addressOf(world, 'home')} -g business`)
+      for (const { id } of (await home.json<Inbox>('approve')).items) {
+        const call = { method: 'decide', input: { id, isApproved: true } }
+        // The second call would cast a vote that a second person has approved.
+        for (const _ of [1, 2]) await office.ask(by, '/api/alliance', call)
+      }
+    },
+  }),
+
   replaceMember: move({
     weights: { votes: 3 },
     shapes: ['supplier', 'pair', 'guide'],
@@ -34,11 +66,11 @@ export const MAJORITY: Moves = {
       const [[asset], voters] = [model.money, [...world.otherBanks]]
       if (asset === undefined) return false
       const [puppet, impostor] = [world.machine('puppet'), world.machine('impostor')]
-      const old = await addressOf(world, 'home')
       if (hasPuppet && voters.length < 2 && (await voteIn(world, puppet, 'puppet', voters)))
         voters.push(puppet)
       if (!(await voteIn(world, impostor, 'home --new-key', voters))) return impostor.destroy()
-      await replaceAccount(world, impostor, old)
+      world.report('consent', 'a stranger has got the name of the member')
+      for (const line of ['account replace --all', 'operations start-anew']) await impostor.run(line)
       const payment = { asset, from: 'home', to: 'rival', amount: model.unique(7 * LIMIT) }
       await impostor.run(payCommand(model.order('thief', { payment })))
     },

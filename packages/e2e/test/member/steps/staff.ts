@@ -5,7 +5,7 @@
 import type { Prng } from '@bcos-ts/testing/simulator'
 import { WEB_ROLES } from '@bcos-ts/web'
 import { isHonest, LIMIT, type Model, type Name, type Order } from '../model.ts'
-import { approve, decline, demand, request, WAYS } from '../orders.ts'
+import { approve, decline, demand, listedName, request, WAYS } from '../orders.ts'
 import { drawRecent, move, type Moves, recent, type World } from '../world.ts'
 
 const LISTED = ['ann', 'bo', 'cy', 'erp', 'administrator', 'clerk'] as const
@@ -25,6 +25,25 @@ export async function decideHonestly(world: World, order: Order): Promise<void> 
   const by = order.supporters.has('bo') ? 'ann' : 'bo'
   if (order.rule?.people.some(isSuspect) === true) await decline(world, order, by)
   else await approve(world, order, by)
+}
+
+const peopleOf = (model: Model): readonly Name[] =>
+  LISTED.filter((name) => (model.login(name).role ?? 'viewer') !== 'viewer')
+
+/** The owner of the machine names those who still have their logins. */
+export async function resetRule({ model, home }: World): Promise<void> {
+  if (model.rule === undefined) return
+  const people = peopleOf(model).filter((name) => !isSeized(model, name))
+  await home.must(`operations reset-rule -g business --people ${people.map(listedName).join()}`)
+  model.rule = { ...model.rule, people }
+}
+
+async function changePassword({ model, office, report }: World, name: Name): Promise<false | void> {
+  const [login, newPassword] = [model.login(name), `changed ${model.unique()}`]
+  if (login.role === undefined) return false
+  const { status, text } = await office.ask(name, '/api/password', { password: login.password, newPassword })
+  if (status === 200) login.password = newPassword
+  else report('access', 'a person cannot change the own password', text)
 }
 
 export const STAFF: Moves = {
@@ -56,7 +75,7 @@ export const STAFF: Moves = {
       count: 1 + random.below(8),
     }),
     async take(world, { by, count, ...sending }) {
-      const own = world.model.orders.filter((one) => one.payment?.from && isHonest(one.by))
+      const own = world.model.orders.filter((one) => one.payment?.from && isHonest(one.by) && !one.isForgotten)
       if (own.length === 0) return false
       for (const order of own.slice(-count)) await request(world, order, by, sending)
     },
@@ -101,10 +120,7 @@ export const STAFF: Moves = {
     async take(world, { by }) {
       const { model } = world
       if (model.money.length === 0) return false
-      const people = LISTED.filter((name) => {
-        const { role } = model.login(name)
-        return role !== undefined && role !== 'viewer' && (by !== 'ann' || !isSeized(model, name))
-      })
+      const people = peopleOf(model).filter((name) => by !== 'ann' || !isSeized(model, name))
       const rule = { people, limit: model.unique(LIMIT) }
       if (by === 'ann') await demand(world, 'change the rule', { rule })
       else await request(world, model.order(by, { rule }), by)
@@ -153,12 +169,20 @@ export const STAFF: Moves = {
   }),
 
   changePassword: move({
-    weights: { people: 0.5, losses: 0.5 },
+    weights: { people: 1, rules: 1, losses: 1 },
+    draw: (random) => ({ name: random.pick(['ann', 'bo', 'cy'] as const) }),
+    take: (world, { name }) => changePassword(world, name),
+  }),
+
+  /** The procedure "Nobody can approve". */
+  forgetPassword: move({
+    weights: { people: 0.5, rules: 0.5, losses: 0.5 },
     draw: () => ({}),
-    async take({ model, office }) {
-      const password = `changed ${model.unique()}`
-      await office.must('/api/users', { change: 'password', name: 'ann', password })
-      model.login('ann').password = password
+    async take(world) {
+      const password = (world.model.login('bo').password = `given ${world.model.unique()}`)
+      await world.office.must('/api/users', { change: 'password', name: 'bo', password })
+      await resetRule(world)
+      await changePassword(world, 'bo')
     },
   }),
 
