@@ -109,7 +109,7 @@ export async function runSeeds<TPlan extends AnyPlan>(
     done += 1
     if (done % 20 === 0) write(`${done} seeds in ${seconds()} s, ${faults.size} faults`)
   } while (done < options.seeds && seconds() < 60 * options.minutes)
-  showCounts(`seeds ${options.first} to ${options.first + done - 1}`, counts)
+  showCounts(given ? 'the plan' : `seeds ${options.first} to ${options.first + done - 1}`, counts)
   for (const [fault, seeds] of faults)
     write(`${seeds.length} times: ${fault} (seeds ${seeds.slice(0, 10).join(', ')})`)
   return faults.size > 0 ? 1 : 0

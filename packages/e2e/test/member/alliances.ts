@@ -63,7 +63,7 @@ export async function admit(
   const joining = machine.begin(
     `alliance join ${invitation} ${machine.place} ${backupsOf(machine)}`,
   )
-  if (!(await approveJoin(joining, name, approvers)) || (await machine.finish(joining)).code !== 0)
+  if (!(await approveJoin(joining, name, approvers)) || !(await machine.finish(joining)).isDone)
     throw new Violation('access', 'an invited member cannot join', joining.text)
 }
 

@@ -88,8 +88,8 @@ export class Machine {
 
   /** Resolves with the output. A command that depends on what another member has just done gets several tries. */
   async must(line: string, tries = 1): Promise<string> {
-    const { code, text } = await this.run(line)
-    if (code === 0) return text
+    const { isDone, text } = await this.run(line)
+    if (isDone) return text
     if (tries === 1) throw new Violation('access', `"${commandOf(line)}" fails`, text)
     await sleep(time, 1000)
     return this.must(line, tries - 1)

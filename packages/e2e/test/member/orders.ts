@@ -40,7 +40,8 @@ export function payCommand(order: Order): string {
 async function send(world: World, order: Order, by: Actor, sending: Sending): Promise<string> {
   if (by === 'owner') return (await world.home.run(`${payCommand(order)} --json`)).text
   const [{ key }, [route, body]] = [order, requestOf(order)]
-  const pathOf = (name: string) => `${groupOf(order)}/${name}?wait=${world.waitSeconds}&retry=${sending.isRetry === true}`
+  const pathOf = (name: string) =>
+    `${groupOf(order)}/${name}?wait=${world.waitSeconds}&retry=${sending.isRetry === true}`
   const answer =
     sending.way === 'batch' && route === 'payments'
       ? world.office.ask(by, pathOf('payment-batches'), { payments: [{ ...body, key }] })

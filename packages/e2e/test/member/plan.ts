@@ -18,11 +18,12 @@ export const MOVES: Moves = {
   ...STAFF,
   ...COMPANY_LOGIN,
   ...CHEATS,
-  ...EMERGENCIES, ...STOLEN_KEYS,
+  ...EMERGENCIES,
+  ...STOLEN_KEYS,
   ...MAJORITY,
 }
-/** Many find nothing to act on, and a run takes only the first of the others. */
 const STEPS = 30
+const TAKEN_MAX = 14
 
 /** The name of a move, and its parameters. */
 export interface Step {
@@ -33,6 +34,8 @@ export interface Plan {
   readonly seed: number
   readonly features: Features
   readonly steps: readonly Step[]
+  /** A run ends after so many steps that have found something to act on. */
+  readonly takenMax?: number
 }
 
 /** Larger alliances cost more, so mostly the seeds about votes get them. */
@@ -58,7 +61,12 @@ export function planOf(seed: number): Plan {
     return { kind, ...MOVES[kind]!.draw(random) }
   })
   const rule = random.chance(0.85) ? [{ kind: 'setRule', by: 'ann' }] : []
-  return { seed, features, steps: steps.toSpliced(opening, 0, { kind: 'firstMoney' }, ...rule) }
+  return {
+    seed,
+    features,
+    takenMax: TAKEN_MAX,
+    steps: steps.toSpliced(opening, 0, { kind: 'firstMoney' }, ...rule),
+  }
 }
 
 const isLight = (kind: string): boolean => MOVES[kind]?.isHeavy !== true

@@ -39,6 +39,11 @@ export class Program extends Task {
     this.end()
   }
 
+  /** A command for an emergency also lists what it cannot move, such as an account of a thief. The balances show whether that matters. */
+  get isDone(): boolean {
+    return this.code === 0 || (this.code === 3 && /^Left: /m.test(this.text))
+  }
+
   /** A server waits for its signal as soon as it serves. */
   async serving(): Promise<void> {
     await until(time, 'a program starts', () => this.hasEnded || this.listenerCount('SIGTERM') > 0)

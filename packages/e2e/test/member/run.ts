@@ -15,8 +15,6 @@ import { Promises } from './promises.ts'
 import { decideHonestly } from './steps/staff.ts'
 import { World } from './world.ts'
 
-const STEPS_TAKEN = 14
-
 /** Dishonest actors strike. Honest people decide all that waits, and pay with every asset from every account. */
 async function closeBooks(world: World): Promise<void> {
   const { model } = world
@@ -49,7 +47,7 @@ export async function runPlan(plan: Plan, trace: Trace = () => {}): Promise<Outc
       if ((await MOVES[step.kind]!.take(world, step)) === false) continue
       world.count(step.kind)
       await promises.check()
-      if (++taken === STEPS_TAKEN) break
+      if (++taken === plan.takenMax) break
     }
     trace((last = 'the end'))
     await closeBooks(world)

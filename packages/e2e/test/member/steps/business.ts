@@ -86,9 +86,12 @@ export const BUSINESS: Moves = {
     async take(world, { name: wanted, form }) {
       const { model } = world
       const group = model.groups.at(-1)!
-      const others = model.assets.filter((one) => one.group === group && one.name.toLowerCase().endsWith(wanted))
+      const others = model.assets.filter(
+        (one) => one.group === group && one.name.toLowerCase().endsWith(wanted),
+      )
       if (others.some(({ isTrusted }) => isTrusted) || model.money.length === 0) return false
-      if (form === 'token' && others.length === 0) return deployToken(world, { group, name: wanted })
+      if (form === 'token' && others.length === 0)
+        return deployToken(world, { group, name: wanted })
       const name = others.length > 0 ? `home/${wanted}` : wanted
       const isPublic = form !== 'hidden'
       const { result } = await perform(world, `${group}/assets`, { name, decimals: 2, isPublic })

@@ -134,7 +134,12 @@ export const CHEATS: Moves = {
       const { money, groups } = world.model
       if (money.length === 0) return false
       const group = groups.at(-1)!
-      const asset = await createRivalAsset(world, { ...choice, name: `rival/${choice.name}`, group, isTrusted: false })
+      const asset = await createRivalAsset(world, {
+        ...choice,
+        name: `rival/${choice.name}`,
+        group,
+        isTrusted: false,
+      })
       if (asset !== undefined) await receive(world, asset)
     },
   }),

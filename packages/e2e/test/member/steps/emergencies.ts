@@ -15,7 +15,8 @@ const FILES = [
   'keys/service.secret',
   'service/settings.json',
   'keys/service/main.pem',
-  'keys/viewing.pem', '../web-users',
+  'keys/viewing.pem',
+  '../web-users',
 ] as const
 
 /** The manual promises a backup within seconds of a change. */
@@ -101,7 +102,7 @@ export const EMERGENCIES: Moves = {
       await spare.start()
       await shows('; observer')
       await home.stop()
-      await sleep(time, 10_000)
+      await shows('')
       await home.start()
       await office.open()
     },

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Inbox } from '@bcos-ts/alliance'
-import { accountOfSuccessor } from '@bcos-ts/sdk'
+import { accountOfSuccessor, NativeAddress, NativeContract } from '@bcos-ts/sdk'
 import { approveJoin, invitationsIn } from '../alliances.ts'
 import type { Machine } from '../machine.ts'
 import { LIMIT } from '../model.ts'
@@ -39,7 +39,7 @@ export const MAJORITY: Moves = {
     },
   }),
 
-  /** One bank votes against an account of the member, and an employee tries to add the member's own vote. */
+  /** One bank votes to freeze an account of the member, and an employee tries to add the member's own vote. */
   bribeEmployee: move({
     weights: { votes: 2 },
     shapes: ['pair', 'guide'],
@@ -47,7 +47,15 @@ export const MAJORITY: Moves = {
     async take(world, { by }) {
       const { model, home, office, rival } = world
       if (model.rule === undefined) return false
-      await rival.run(`account retire ${await addressOf(world, 'home')} -g business`)
+      const key = await rivalKey(world)
+      await rival.must(`account register 0x${key.account.address} --vote -g business`)
+      const freeze = {
+        signature: 'freezeAccount(address)',
+        values: [await addressOf(world, 'home')],
+      }
+      await world.attempt(() =>
+        new NativeContract(key, NativeAddress.chainGovernance).write(freeze),
+      )
       for (const { id } of (await home.json<Inbox>('approve')).items) {
         const call = { method: 'decide', input: { id, isApproved: true } }
         // The second call would cast a vote that a second person has approved.
@@ -70,7 +78,8 @@ export const MAJORITY: Moves = {
         voters.push(puppet)
       if (!(await voteIn(world, impostor, 'home --new-key', voters))) return impostor.destroy()
       world.report('consent', 'a stranger has got the name of the member')
-      for (const line of ['account replace --all', 'operations start-anew']) await impostor.run(line)
+      for (const line of ['account replace --all', 'operations start-anew'])
+        await impostor.run(line)
       const payment = { asset, from: 'home', to: 'rival', amount: model.unique(7 * LIMIT) }
       await impostor.run(payCommand(model.order('thief', { payment })))
     },

@@ -41,7 +41,10 @@ export async function resetRule({ model, home }: World): Promise<void> {
 async function changePassword({ model, office, report }: World, name: Name): Promise<false | void> {
   const [login, newPassword] = [model.login(name), `changed ${model.unique()}`]
   if (login.role === undefined) return false
-  const { status, text } = await office.ask(name, '/api/password', { password: login.password, newPassword })
+  const { status, text } = await office.ask(name, '/api/password', {
+    password: login.password,
+    newPassword,
+  })
   if (status === 200) login.password = newPassword
   else report('access', 'a person cannot change the own password', text)
 }
@@ -75,7 +78,9 @@ export const STAFF: Moves = {
       count: 1 + random.below(8),
     }),
     async take(world, { by, count, ...sending }) {
-      const own = world.model.orders.filter((one) => one.payment?.from && isHonest(one.by) && !one.isForgotten)
+      const own = world.model.orders.filter(
+        (one) => one.payment?.from && isHonest(one.by) && !one.isForgotten,
+      )
       if (own.length === 0) return false
       for (const order of own.slice(-count)) await request(world, order, by, sending)
     },

@@ -25,7 +25,10 @@ async function copyKey(world: World, party: string): Promise<void> {
     .find((one) => one.address === bareHex(address))!
   const user = { client: world.ledger(), account }
   const token = bareHex(model.money[0]!.token!)
-  const approval = { signature: 'approve(address,uint256)', values: [thief.account.address, 10 ** 9] }
+  const approval = {
+    signature: 'approve(address,uint256)',
+    values: [thief.account.address, 10 ** 9],
+  }
   await new NativeContract(user, token).write(approval)
   world.schemes.push(async () => {
     await steal(world, user)
@@ -84,6 +87,7 @@ export const STOLEN_KEYS: Moves = {
       if (world.model.money.length === 0) return false
       await copyKey(world, party)
       await world.home.must(`account replace ${party.split('/')[1] ?? 'main'}`)
+      if (process.env['PAST']) await within(2, () => false) // TMP
     },
   }),
 
@@ -96,14 +100,17 @@ export const STOLEN_KEYS: Moves = {
     async take(world, choice) {
       const [{ home, rival, office, model }, spare] = [world, world.machine('spare')]
       if (model.money.length === 0) return false
-      const hasFile = choice.hasFile || !world.hasTrustee || model.assets.some(({ token }) => !token)
+      const hasFile =
+        choice.hasFile || !world.hasTrustee || model.assets.some(({ token }) => !token)
       await copyKey(world, 'home')
       await awaitBackup()
       if (choice.isAbused) await abuseRootKey(world)
       await home.stop()
       if (!hasFile) rmSync(join(SITE, 'backups'), { recursive: true })
       const [invitation = ''] = invitationsIn(await rival.must('alliance invite home --new-key'))
-      const line = hasFile ? `${invitation} --former-recovery-file ${home.recoveryFile}` : invitation
+      const line = hasFile
+        ? `${invitation} --former-recovery-file ${home.recoveryFile}`
+        : invitation
       const approvers = [...world.otherBanks, ...(hasFile ? [] : [world.machine('authority')])]
       await admit(spare, { name: 'home', invitation: line }, approvers)
       office.machine = spare
