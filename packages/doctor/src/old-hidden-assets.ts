@@ -1,13 +1,13 @@
+/**
+ * Finds groups whose hidden assets can have the unsafe version 1 of the rules (protocol/hidden-transfers §10).
+ * @module
+ */
 import { concatBytes, recordOf, to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GenesisParameters, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
-/**
- * Finds groups whose hidden assets can have the unsafe version 1 of the rules (protocol/hidden-transfers §10).
- * @module
- */
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { type Finding, ok, skipped, warning } from './finding.ts'
 import { say } from './messages.ts'

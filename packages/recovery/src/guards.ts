@@ -2,17 +2,17 @@
  * The users, tokens, approval rules and idempotency keys in a backup. No emergency may lose them, or bring back older ones unnoticed.
  * @module
  */
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { to0x } from '@bcos-ts/common'
-import { createFile, makeFolder } from '@bcos-ts/common/internal/files'
+import { createFile, makeFolder, setAside } from '@bcos-ts/common/internal/files'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { LOGIN_NAMES, MEMBER_FOLDER, memberPath, noteLoginPlaces } from '@bcos-ts/shell/internal'
 import type { FileEntry } from './backup-index.ts'
 import { hasDamagedUser, isGuard } from './folder-files.ts'
 import type { OpenBackup } from './open-backup.ts'
-import { textIn, usualPlaceOfLogin } from './restore-files.ts'
+import { newestTextIn, textIn, usualPlaceOfLogin } from './restore-files.ts'
 
 const PUBLIC_KEY_BYTES = 64
 
@@ -103,12 +103,22 @@ function placeInNewFolder(folder: string, entry: FileEntry): string | undefined 
   return isPlain ? resolve(folder, path) : usualPlaceOfLogin(folder, entry)
 }
 
-/** Gives a folder with a new root key the users and tokens of the former one. It replaces no file. Resolves with the files of users. */
+/** Gives a folder with a new root key the users and tokens of the former one. An earlier backup replaces what the newest one has brought, and no other file is replaced. Resolves with the files of users. */
 export async function takeOverLogins(
   folder: string,
   backup: OpenBackup,
 ): Promise<readonly string[]> {
   const userFiles: string[] = []
+  const isEarlier = backup.index.number < backup.latest.number
+  for (const entry of isEarlier ? backup.latest.files : []) {
+    const file = placeInNewFolder(folder, entry)
+    if (
+      file !== undefined &&
+      existsSync(file) &&
+      readFileSync(file, 'utf8') === (await newestTextIn(backup, entry.path))
+    )
+      setAside(file)
+  }
   for (const entry of backup.index.files) {
     const file = placeInNewFolder(folder, entry)
     const text = file && (await textIn(backup, entry.path))

@@ -10,6 +10,7 @@ import { isOutcomeUnknown } from './client/unknown-outcome.ts'
 import { NativeContract, type NativeUser } from './services/native-contract.ts'
 
 const PAGE = 1000
+const ALLOWANCES_AT_ONCE = 50
 /** How ERC-20 tokens and NFTs log, report and end the right of another account to spend. The approval of one NFT ends with its transfer. */
 const ALLOWANCES = [
   {
@@ -47,46 +48,59 @@ interface TakeOver {
 }
 
 /** `user` acts for the retired account. An asset that cannot move does not stop the others. */
-export async function takeOverTokens(
-  user: NativeUser,
-  { to, tokens, confirm, show }: TakeOver,
-): Promise<readonly Move[]> {
-  const moves = await moveCoin(user, to)
-  const unread = (token: string) => (error: unknown) => {
-    if (!isBcosError(error)) throw error
-    moves.push({ token, amount: 'unknown', problem: messageOf(error) })
-    return []
+export async function takeOverTokens(user: NativeUser, init: TakeOver): Promise<readonly Move[]> {
+  const moves = await moveCoin(user, init.to)
+  const held = await agreedTo(init, moves, (isChosen) => tokensOf(user, isChosen))
+  for (const [index, balance] of held.entries()) {
+    init.show(`moving asset ${index + 1} of ${held.length}`)
+    const { token, tokenId, amount } = balance
+    const move = { token, amount, ...(tokenId !== null && { tokenId }) }
+    moves.push(await attempt(move, () => moveToken(user, balance, init.to)))
   }
+  return moves
+}
+
+/** A contract can still pay the retired account, and the thief could then take that money. */
+export async function endAllowances(user: NativeUser, init: TakeOver): Promise<readonly Move[]> {
+  const moves: Move[] = []
+  const open = [...(await agreedTo(init, moves, (isChosen) => allowancesOf(user, isChosen)))]
+  const end = ({ kind, ...move }: Allowance): Promise<Move> => {
+    const call = { signature: kind.end, values: [move.spender, kind.none] }
+    return attempt(move, () =>
+      new NativeContract(user, bareHex(move.token)).write(call).then(() => ({})),
+    )
+  }
+  while (open.length > 0) {
+    init.show(`allowances to end: ${open.length}`)
+    moves.push(...(await Promise.all(open.splice(0, ALLOWANCES_AT_ONCE).map(end))))
+  }
+  return moves
+}
+
+/** What `find` lists, if the user agrees to call these contracts. Otherwise `moves` gets the reason. */
+async function agreedTo<T extends { readonly token: string }>(
+  { tokens, confirm }: TakeOver,
+  moves: Move[],
+  find: (isChosen: (token: string) => boolean) => Promise<readonly T[]>,
+): Promise<readonly T[]> {
   const isChosen = (token: string): boolean =>
     tokens.length === 0
       ? bareHex(token) !== BALANCES_ADDRESS
       : tokens.some((one) => bareHex(one) === bareHex(token))
-  const held = await tokensOf(user, isChosen).catch(unread('tokens and NFTs'))
-  const allowances = await allowancesOf(user, isChosen).catch(unread('allowances'))
-  const contracts = [...new Set([...held, ...allowances].map(({ token }) => token))].join(', ')
+  const found = await find(isChosen).catch((error: unknown) => {
+    if (!isBcosError(error)) throw error
+    moves.push({ token: 'tokens and NFTs', amount: 'unknown', problem: messageOf(error) })
+    return []
+  })
+  const contracts = [...new Set(found.map(({ token }) => token))].join(', ')
   const warning = `Anybody can send a token to an account, and its code runs with the permissions of that account. These contracts are called: ${contracts}`
-  if (tokens.length === 0 && contracts !== '' && !(await confirm(warning)))
-    return [
-      ...moves,
-      { token: contracts, amount: 'unknown', problem: 'you have not agreed to call them' },
-    ]
-  for (const [index, balance] of held.entries()) {
-    show(`moving asset ${index + 1} of ${held.length}`)
-    const { token, tokenId, amount } = balance
-    const move = { token, amount, ...(tokenId !== null && { tokenId }) }
-    moves.push(await attempt(move, () => moveToken(user, balance, to)))
-  }
-  // A contract can still pay the retired account, and the thief could then take that money.
-  for (const { kind, ...move } of allowances) {
-    show(`ending the allowance of ${move.spender}`)
-    const call = { signature: kind.end, values: [move.spender, kind.none] }
-    moves.push(
-      await attempt(move, () =>
-        new NativeContract(user, bareHex(move.token)).write(call).then(() => ({})),
-      ),
-    )
-  }
-  return moves
+  if (tokens.length > 0 || found.length === 0 || (await confirm(warning))) return found
+  moves.push({
+    token: contracts,
+    amount: 'unknown',
+    problem: 'you have not agreed; takeOverAssets in the console takes single tokens',
+  })
+  return []
 }
 
 async function attempt(move: Move, send: () => Promise<Partial<Move>>): Promise<Move> {

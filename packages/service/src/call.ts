@@ -22,6 +22,9 @@ export interface Vote {
   /** Of all that it agrees to. */
   readonly digest: string
   readonly text: string
+  /** A vote that needs the words of a candidate can be typed again. Any other uses its approval up. */
+  readonly isRepeatable: boolean
+  readonly knownActors: readonly Actor[]
 }
 
 /** What a folder with a new root key gets from the former one. */
@@ -29,6 +32,10 @@ export interface FormerGuards {
   readonly rootKey: string
   /** The user distrusts the newest backup, so the rules and names of this one replace those that were taken over before. */
   readonly isEarlier: boolean
+  /** False if that folder has lacked the guards itself. */
+  readonly isComplete: boolean
+  /** The accounts that former root keys have labelled. */
+  readonly labelled: readonly string[]
   readonly secret: string | undefined
   readonly settings: SettingsContent
   readonly heights: FormerService['heights']

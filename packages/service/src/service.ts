@@ -203,6 +203,7 @@ export class Service {
   async #requestVote(vote: Vote, actor: Actor): Promise<void> {
     const asked = new Set<string>()
     const waiting: string[] = []
+    const approved: (readonly [Operations, id: string])[] = []
     for (const { number, name } of await this.#connection.hostedGroups()) {
       const rule = this.#settings.content.approvalRules[number]
       const people = rule?.people
@@ -211,8 +212,10 @@ export class Service {
         .join()
       if (people === undefined || asked.has(people)) continue
       asked.add(people)
-      const { state } = await (await this.#contextOf(number)).operations.requestVote(vote, actor)
-      if (state !== 'succeeded') waiting.push(name)
+      const { operations } = await this.#contextOf(number)
+      const { id, state } = await operations.requestVote(vote, actor)
+      if (state === 'succeeded') approved.push([operations, id])
+      else waiting.push(name)
     }
     if (asked.size === 0)
       fail(
@@ -224,6 +227,8 @@ export class Service {
         'SERVICE_FORBIDDEN',
         `this vote awaits a second person, who approves it on the page Desk of ${waiting.join(' and ')}. Cast it again after that`,
       )
+    if (!vote.isRepeatable)
+      await Promise.all(approved.map(([operations, id]) => operations.noteCast(id)))
   }
 
   async #answerRoute(call: ServiceCall): Promise<unknown> {

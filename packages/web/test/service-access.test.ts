@@ -240,6 +240,7 @@ it('casts a vote of the member only after two people of the rule have allowed it
   expect((await decide('b')).status).toBe(400)
   expect(cast).toEqual([])
   await decide('a')
+  expect((await decide('a')).status).toBe(400)
   await decide('b', false)
   expect(cast).toEqual([
     { id: 'a', isApproved: true },

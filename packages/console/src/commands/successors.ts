@@ -3,7 +3,7 @@
  * @module
  */
 import { acceptOwner, accountOfSuccessor, ownershipOf } from '@bcos-ts/sdk'
-import { takeOverTokens } from '@bcos-ts/sdk/internal'
+import { endAllowances, takeOverTokens } from '@bcos-ts/sdk/internal'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'
 import { resultOutput } from '../native.ts'
@@ -106,14 +106,16 @@ export const SUCCESSOR_COMMANDS: readonly ConsoleCommand[] = [
       await assertSuccessor(session, retired)
       const signer = await session.signer()
       const user = { client: session.client, account: accountOfSuccessor(signer, retired) }
-      const moves = await session.whileShowing('moving assets', (show) =>
-        takeOverTokens(user, {
+      const moves = await session.whileShowing('moving assets', async (show) => {
+        const tokens = args.rest.map(({ text }) => text)
+        const init = {
           to: signer.address,
-          tokens: args.rest.map(({ text }) => text),
-          confirm: (warning) => session.confirm(warning),
+          tokens,
+          confirm: (text: string) => session.confirm(text),
           show,
-        }),
-      )
+        }
+        return [...(await takeOverTokens(user, init)), ...(await endAllowances(user, init))]
+      })
       const failed = moves.filter(({ problem }) => problem !== undefined)
       if (moves.length === 0) return message('the index lists no coin, token or NFT to move', [])
       if (failed.length === 0) return json(moves)

@@ -2,6 +2,7 @@
  * What the commands for a stolen key work with. They sign as the owner of the folder, beside the service and without its rules.
  * @module
  */
+import { isBcosError } from '@bcos-ts/common'
 import { Connection } from '../business/connection.ts'
 import type { Group } from '../business/group.ts'
 import { safe } from '../commands/desk.ts'
@@ -20,11 +21,29 @@ export interface EmergencyParts {
   readonly onReport: (line: string) => void
 }
 
+/** The last backup of the former folder. A thief may have written it. */
+export interface FormerBackup {
+  /** The address of the former root key. */
+  readonly rootKey: string
+  /** Whether the user has chosen another backup than the newest. */
+  readonly isEarlier: boolean
+  readonly secret: string | undefined
+  readonly settings: string | undefined
+  /** The texts of the service's keys, by the names of their files. */
+  readonly accounts: ReadonlyMap<string, string>
+  /** The addresses of the keys of the console. */
+  readonly consoleAccounts: readonly string[]
+  readonly viewingKeys: readonly string[]
+  readonly restoreLogins: () => Promise<void>
+}
+
 export class Emergency {
   readonly parts: EmergencyParts
   readonly connection: Connection
   /** What a person must still see to. */
   readonly left: string[] = []
+  /** The numbers of the groups that are not ready. They delay no other group. */
+  readonly skipped: Set<number> = new Set()
 
   private constructor(parts: EmergencyParts) {
     this.parts = parts
@@ -55,8 +74,22 @@ export class Emergency {
   /** The groups in which the member writes. */
   async groups(): Promise<readonly Group[]> {
     this.connection.refresh()
-    const hosted = (await this.connection.hostedGroups()).filter(({ mayWrite }) => mayWrite)
+    const hosted = (await this.connection.hostedGroups()).filter(
+      ({ mayWrite, number }) => mayWrite && !this.skipped.has(number),
+    )
     return Promise.all(hosted.map(({ number }) => this.connection.group(number)))
+  }
+
+  /** A step that fails is left to do, and stops no other. Resolves with whether it has succeeded. */
+  async attempt(group: Group, what: string, work: () => Promise<unknown>): Promise<boolean> {
+    try {
+      await work()
+      return true
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+      await this.leave(group, `${what}: ${error.message}`)
+      return false
+    }
   }
 
   async report(group: Group, text: string): Promise<void> {

@@ -9,7 +9,7 @@ import type { FormerGuards } from '../call.ts'
 import { fail } from '../errors.ts'
 import type { Marks } from '../operations/marks.ts'
 import { MAIN } from '../store/keys.ts'
-import type { Settings, SettingsContent } from '../store/settings.ts'
+import type { FormerService, Settings, SettingsContent } from '../store/settings.ts'
 
 export class Guards {
   readonly #connection: Connection
@@ -32,42 +32,56 @@ export class Guards {
     const { accounts } = await parties.self()
     // The log shows a former root key at once, also while the node still lacks the blocks with its accounts.
     let hadFolder = accounts.filter(({ group }) => group === undefined).length > 1
-    const mains = accounts.filter(({ label }) => label === MAIN)
-    const held = await Promise.all(mains.map(({ address }) => keys.accountAt(address, suite)))
-    hadFolder ||= held.includes(undefined)
+    const labelled = accounts.filter(
+      ({ label = '' }) => label === MAIN || keys.accountNames().includes(label),
+    )
+    const held = await Promise.all(labelled.map(({ address }) => keys.accountAt(address, suite)))
+    hadFolder ||= labelled.some(({ label }, at) => label === MAIN && held[at] === undefined)
     if (!this.areUnchecked) return
     if (hadFolder)
       fail(
         'SERVICE_DAMAGED',
         'this folder lacks the idempotency keys and approval rules that the member has had before. Bring them over with "bcos-ts recover OLD_RECOVERY_FILE --take-over". If that file is lost, run "bcos-ts operations start-anew"',
       )
-    this.#settings.change({ isNew: undefined })
+    // Until the node shows an account of this folder, it may lack the blocks with the earlier ones.
+    if (held.some((one) => one !== undefined)) this.#settings.change({ isNew: undefined })
   }
 
   /** A repetition with the newest backup undoes no later change. Resolves when the backup has the result. */
   async takeOver(guards: FormerGuards | undefined): Promise<void> {
     const settings = this.#settings
-    settings.change({ ...(guards && merged(settings.content, guards)), isNew: undefined })
+    const { content } = settings
+    const next = guards === undefined ? withGaps(content) : merged(content, guards)
+    settings.change({ ...next, isNew: guards?.isComplete === false ? content.isNew : undefined })
     this.#marks.setFormerSecrets(settings.content.former?.secrets ?? [])
     await this.#connection.keys.backUp()
   }
 }
 
-const union = (...lists: readonly (readonly string[] | undefined)[]): readonly string[] => [
-  ...new Set(lists.flatMap((list) => list ?? [])),
+const union = (...lists: readonly (readonly string[])[]): readonly string[] => [
+  ...new Set(lists.flat()),
 ]
 
-function merged(
-  own: SettingsContent,
-  { rootKey, isEarlier, secret, settings: old, heights }: FormerGuards,
-): SettingsContent {
+const NO_FORMER: FormerService = { rootKeys: [], secrets: [], senders: [], heights: {} }
+
+const knownHeights = ({ heights }: FormerService): FormerService['heights'] =>
+  Object.fromEntries(Object.entries(heights).filter(([, height]) => height !== null))
+
+function withGaps({ former = NO_FORMER, ...own }: SettingsContent): SettingsContent {
+  return { ...own, former: { ...former, heights: knownHeights(former), hasGaps: true } }
+}
+
+function merged(own: SettingsContent, guards: FormerGuards): SettingsContent {
+  const { rootKey, isEarlier, secret, settings: old, heights, labelled } = guards
+  const [known, inherited] = [own.former ?? NO_FORMER, old.former ?? NO_FORMER]
   const former = {
-    secrets: union(own.former?.secrets, old.former?.secrets, secret === undefined ? [] : [secret]),
-    rootKeys: union(own.former?.rootKeys, old.former?.rootKeys, [rootKey]),
-    senders: union(own.former?.senders, old.senders),
-    heights: { ...own.former?.heights, ...heights },
+    ...known,
+    secrets: union(known.secrets, inherited.secrets, secret === undefined ? [] : [secret]),
+    rootKeys: union(known.rootKeys, inherited.rootKeys, [rootKey]),
+    senders: union(known.senders, old.senders, labelled),
+    heights: { ...heights, ...knownHeights(known) },
   }
-  const senders = union(own.senders, old.senders)
+  const senders = union(own.senders, former.senders)
   if (isEarlier)
     return {
       ...own,
@@ -76,7 +90,7 @@ function merged(
       pins: old.pins,
       approvalRules: { ...own.approvalRules, ...old.approvalRules },
     }
-  if (own.former?.rootKeys.includes(rootKey)) return { ...own, senders, former }
+  if (known.rootKeys.includes(rootKey)) return { ...own, senders, former }
   return {
     ...own,
     senders,

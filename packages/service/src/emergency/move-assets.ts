@@ -7,7 +7,7 @@ import { until } from '@bcos-ts/common/internal'
 import { HIDDEN_ASSET_ADDRESS, hiddenAssetDecimals } from '@bcos-ts/privacy'
 import { takeOverHidden } from '@bcos-ts/privacy/internal'
 import { acceptOwner, accountOfSuccessor, ownershipOf, type SigningAccount } from '@bcos-ts/sdk'
-import { type Move, takeOverTokens } from '@bcos-ts/sdk/internal'
+import { endAllowances, type Move, takeOverTokens } from '@bcos-ts/sdk/internal'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import type { Group } from '../business/group.ts'
@@ -42,9 +42,12 @@ export async function moveAssets(
       if (successor !== undefined) inherited.push([group, address, successor])
     }
   }
-  // The allowances of a thief still reach the tokens, so these go first.
-  for (const move of [moveTokens, moveHidden])
-    for (const one of inherited) await move(emergency, ...one)
+  // The allowances of a thief reach the tokens, so these move first. Anybody can invent allowances, so those end last.
+  for (const move of [withIndex(takeOverTokens), moveHidden, withIndex(endAllowances)])
+    for (const [group, retired, successor] of inherited)
+      await emergency.attempt(group, `the assets of ${retired}`, () =>
+        move(emergency, group, retired, successor),
+      )
 }
 
 async function successorOf(
@@ -64,40 +67,42 @@ async function successorOf(
   }
   // Without an owner, the assets would be lost with the key of the successor.
   const request = { account: account.address, group: group.number, label: undefined }
-  const { owner } = await emergency.connection.init.host.register(request)
-  if (owner !== undefined) await acceptOwner({ client: group.client, account }, owner)
-  return account
+  const what = `the assets of ${address}, because its successor ${last} cannot write. Where gas has a price, send it coins first`
+  const mayWrite = await emergency.attempt(group, what, async () => {
+    const { owner } = await emergency.connection.init.host.register(request)
+    if (owner !== undefined) await acceptOwner({ client: group.client, account }, owner)
+  })
+  return mayWrite ? account : undefined
 }
 
-async function moveTokens(
-  emergency: Emergency,
-  group: Group,
-  retired: string,
-  successor: SigningAccount,
-): Promise<void> {
-  const [{ client }, { confirm, onProgress: show }] = [group, emergency.parts]
-  const height = await client.getBlockNumber()
-  const error = () =>
-    new ServiceError(
-      'SERVICE_UNAVAILABLE',
-      `the index has not reached block ${height}; repeat the command`,
+/** For the steps that find their work in the index. */
+const withIndex =
+  (run: typeof takeOverTokens): typeof moveHidden =>
+  async (emergency, group, retired, successor) => {
+    const [{ client }, { confirm, onProgress: show }] = [group, emergency.parts]
+    const height = await client.getBlockNumber()
+    const error = () =>
+      new ServiceError(
+        'SERVICE_UNAVAILABLE',
+        `the index has not reached block ${height}; repeat the command`,
+      )
+    await until(
+      { periodMs: 100, timers: emergency.connection.timers, limit: { ms: INDEX_MS, error } },
+      async () => (await client.index.status()).indexedBlock >= height,
     )
-  await until(
-    { periodMs: 100, timers: emergency.connection.timers, limit: { ms: INDEX_MS, error } },
-    async () => (await client.index.status()).indexedBlock >= height,
-  )
-  const user = { client, account: accountOfSuccessor(successor, retired) }
-  for (const move of await takeOverTokens(user, {
-    to: successor.address,
-    tokens: [],
-    confirm,
-    show,
-  })) {
-    const what = `${textOf(move)} of ${retired}`
-    if (move.problem !== undefined) await emergency.leave(group, `${what}: ${move.problem}`)
-    else await emergency.report(group, `${move.spender === undefined ? 'moved' : 'ended'} ${what}`)
+    const user = { client, account: accountOfSuccessor(successor, retired) }
+    for (const move of await run(user, {
+      to: successor.address,
+      tokens: [],
+      confirm,
+      show,
+    })) {
+      const what = `${textOf(move)} of ${retired}`
+      if (move.problem !== undefined) await emergency.leave(group, `${what}: ${move.problem}`)
+      else
+        await emergency.report(group, `${move.spender === undefined ? 'moved' : 'ended'} ${what}`)
+    }
   }
-}
 
 function textOf({ token, tokenId, amount, spender }: Move): string {
   if (spender !== undefined) return `the allowance for ${spender} in ${token}`

@@ -11,7 +11,7 @@ import { Emergency, type EmergencyParts } from './emergency.ts'
 import { lineOf, moveAssets } from './move-assets.ts'
 
 /** Every member runs the group of the alliance's log. */
-export const FIRST_GROUP = 1
+const FIRST_GROUP = 1
 
 /**
  * Retires an account, given by address or name, and moves its assets. Without `by`, it creates the successor, unless an earlier run

@@ -5,10 +5,17 @@
 import { ROUTES } from '../api/routes.ts'
 import type { Right } from '../api/types.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
-import type { Actor } from '../host.ts'
+import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
 import { hasTwoPeople, isListed } from './approval.ts'
-import { type AwaitingRecord, type Ending, isKind, shownOperation, versionOf } from './record.ts'
+import {
+  type AwaitingRecord,
+  type Ending,
+  isKind,
+  type OperationRecord,
+  shownOperation,
+  versionOf,
+} from './record.ts'
 import type { OperationEvent } from './step.ts'
 
 export interface Decision {
@@ -49,6 +56,18 @@ export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): 
         `${requester.name} has requested it, and has been removed or has lost that right since`,
       )
     : undefined
+}
+
+/** A vote is cast some time after its approval, by the `actor` who has requested it. */
+export function isStillApproved(
+  { approvedBy }: OperationRecord,
+  rule: StoredRule | undefined,
+  { actor, knownActors = [] }: Decision,
+): boolean {
+  const approvers = [...knownActors, LOCAL_ACTOR].filter(
+    ({ name, rights }) => approvedBy.includes(name) && rights?.includes('pay') !== false,
+  )
+  return rule === undefined || hasTwoPeople(rule, [actor, ...approvers])
 }
 
 /** Throws `SERVICE_FORBIDDEN`. */

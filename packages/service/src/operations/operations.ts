@@ -10,7 +10,14 @@ import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
 import { allowanceFor, renewedPeople, shownRule, storedRuleOf } from './approval.ts'
-import { approvalOf, assertMayDecide, type Decision, declined, lapsed } from './decisions.ts'
+import {
+  approvalOf,
+  assertMayDecide,
+  type Decision,
+  declined,
+  isStillApproved,
+  lapsed,
+} from './decisions.ts'
 import { KeyedQueue } from './keyed-queue.ts'
 import { ACTIONS, type Ending, isFinished, type OperationRecord, shownOperation } from './record.ts'
 import { bareKey, digestOf, spellingsOf } from './request-identity.ts'
@@ -22,7 +29,7 @@ import { type OperationEvent, step } from './step.ts'
 const UNFINISHED_MAX = 10_000
 const [CATCH_UP_TRIES, CATCH_UP_MS] = [50, 100]
 /** How long after its request an approved vote can be cast. */
-const VOTE_MS = 86_400_000
+const VOTE_MS = 7 * 86_400_000
 
 /** A write as its caller has sent it. */
 export interface Submission {
@@ -165,15 +172,19 @@ export class Operations {
     await Promise.all(found.map(({ id }) => this.#inTurn(id, end)))
   }
 
-  /** The operation by which two people allow a vote of the member. It is requested unless it waits, or was approved lately. */
-  async requestVote({ digest, text }: Vote, actor: Actor): Promise<Operation> {
+  /** The operation by which two people allow a vote of the member. It is requested unless it waits, or its approval still holds. */
+  async requestVote({ digest, text, knownActors }: Vote, actor: Actor): Promise<Operation> {
     const { store, marks, scope } = this.#parts
     const [group, timeMs] = [scope.group.number, scope.group.nowMs()]
+    const stillHolds = (vote: OperationRecord): boolean =>
+      timeMs - vote.timeMs <= VOTE_MS &&
+      store.counter(`cast/${vote.id}`) === 0n &&
+      isStillApproved(vote, this.rule, { actor, knownActors })
     for (let count = 0; ; count++) {
       // No idempotency key has a blank.
       const id = marks.idOf(group, `vote ${digest} ${actor.name} ${actor.credential} ${count}`)
       const known = store.get(id)
-      if (known?.state === 'succeeded' && timeMs - known.timeMs > VOTE_MS) continue
+      if (known?.state === 'succeeded' && !stillHolds(known)) continue
       this.#assertRoomFor(actor)
       const operation = {
         id,
@@ -189,12 +200,20 @@ export class Operations {
     }
   }
 
+  /** Uses the approval of a vote up. */
+  noteCast(id: string): Promise<void> {
+    this.#parts.store.setCounter(`cast/${id}`, 1)
+    return this.#parts.store.durable()
+  }
+
   /** The id of the operation that a key has, or would get. */
   idOf(key: string): string {
     const { store, marks, scope } = this.#parts
     const group = scope.group.number
     const ids = spellingsOf(key).flatMap((one) => marks.idsOf(group, one))
-    return ids.find((id) => store.get(id) !== undefined) ?? marks.idOf(group, bareKey(key))
+    const known = ids.flatMap((id) => store.get(id) ?? [])
+    const effective = known.find((one) => one.state === 'succeeded' || !isFinished(one))
+    return (effective ?? known[0])?.id ?? marks.idOf(group, bareKey(key))
   }
 
   async list({

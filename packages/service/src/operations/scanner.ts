@@ -6,13 +6,13 @@
  */
 import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
 import { outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { ownershipOf, type TransactionReceipt } from '@bcos-ts/sdk'
+import { type MinedTransaction, ownershipOf, type TransactionReceipt } from '@bcos-ts/sdk'
 import { reasonOf } from '@bcos-ts/sdk/internal'
 import type { Scope } from '../business/action.ts'
 import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import type { Settings } from '../store/settings.ts'
 import { countedAgain } from './approval.ts'
-import type { Marks } from './marks.ts'
+import type { Mark, Marks } from './marks.ts'
 import type { OperationStore } from './operation-store.ts'
 import {
   ACTIONS,
@@ -119,13 +119,7 @@ export class Scanner {
     const mark = settings.content.senders.includes(transaction.from)
       ? marks.read(transaction.extraData, () => keys.viewingKeys().values())
       : undefined
-    if (mark === undefined || settings.content.lostSecrets.includes(mark.fingerprint))
-      return undefined
-    if (!mark.hasSecret) {
-      // The thief of an account can have signed any mark with it.
-      if (await this.#isReplaced(transaction.from)) return undefined
-      this.#refuseSecret(mark.fingerprint, `transaction ${hash}`)
-    }
+    if (mark === undefined || !(await this.#counts(mark, transaction))) return undefined
     const receipt =
       (await client.getTransactionReceipt(hash)) ??
       fail('SERVICE_UNAVAILABLE', `the node lacks the receipt of ${hash}`)
@@ -194,10 +188,41 @@ export class Scanner {
     }
   }
 
-  async #isReplaced(sender: string): Promise<boolean> {
+  /** The thief of a key can have signed any mark. Throws `SERVICE_DAMAGED` for one that may belong to a missing secret. */
+  async #counts(
+    { fingerprint, hasSecret }: Mark,
+    { from, hash, blockNumber }: MinedTransaction,
+  ): Promise<boolean> {
+    const { scope, settings, marks } = this.#parts
+    const { former, lostSecrets } = settings.content
+    if (lostSecrets.includes(fingerprint)) return false
+    if (fingerprint === marks.fingerprint) return true
+    if (former?.senders.includes(from)) {
+      if (blockNumber > (former.heights[scope.group.number] ?? Infinity)) return false
+      if (hasSecret || former.hasGaps) return hasSecret
+      fail(
+        'SERVICE_DAMAGED',
+        `the backup of the former root key lacks the secret that made transaction ${hash}. Repeat "bcos-ts recover --take-over" with an earlier --backup. If a thief has signed it, or that secret is lost, run "bcos-ts operations start-anew"`,
+      )
+    }
+    if ((await ownershipOf(scope.group.client, from))?.isRetired === true) return false
+    return this.#refuseSecret(fingerprint, `transaction ${hash}`)
+  }
+
+  /** The nonces of a former secret do not exclude new ones, so all its transactions must be known. */
+  #assertTakenOver(height: number): void {
     const { scope, settings } = this.#parts
-    if (settings.content.former?.senders.includes(sender)) return true
-    return (await ownershipOf(scope.group.client, sender))?.isRetired === true
+    const last = settings.content.former?.heights[scope.group.number]
+    if (last === null)
+      fail(
+        'SERVICE_DAMAGED',
+        'this group was not ready for the new root key; repeat "bcos-ts recover OLD_RECOVERY_FILE --take-over"',
+      )
+    if (height < (last ?? 0))
+      fail(
+        'SERVICE_UNAVAILABLE',
+        `the index has reached block ${height}, and former accounts have paid up to block ${last}`,
+      )
   }
 
   #refuseSecret(fingerprint: string, what: string): never {
@@ -225,22 +250,20 @@ export class Scanner {
     const { client, keys, suite, clock } = scope.group
     for (const name of keys.accountNames())
       this.addSender(`0x${(await keys.account(name, suite)).address}`)
-    const { senders } = settings.content
+    const { senders, former } = settings.content
     const { indexedBlock: height, latestBlock } = await client.index.status()
     if (latestBlock - height > LAG_MAX)
       fail('SERVICE_UNAVAILABLE', `the index has reached block ${height} of ${latestBlock}`)
-    const takenOverAt = settings.content.former?.heights[scope.group.number] ?? 0
-    if (height < takenOverAt)
-      fail(
-        'SERVICE_UNAVAILABLE',
-        `the index has reached block ${height}, and former accounts have paid up to block ${takenOverAt}`,
-      )
+    this.#assertTakenOver(height)
+    // A further secret opens marks that an earlier scan has passed.
+    const prefix = `scanned${former?.secrets.length || ''}`
     const starts = new Map<number, string[]>()
     for (const sender of senders) {
-      const start = Number(store.counter(`scanned/${sender}`)) + 1
+      const start = Number(store.counter(`${prefix}/${sender}`)) + 1
       if (start <= height) starts.set(start, [...(starts.get(start) ?? []), sender])
     }
-    for (const [fromBlock, sender] of starts) await this.#scanRange(sender, fromBlock, height)
+    for (const [fromBlock, sender] of starts)
+      await this.#scanRange(prefix, sender, fromBlock, height)
     if (senders !== settings.content.senders) return this.#scanAll()
     const fingerprint = BigInt(`0x${marks.fingerprint}`)
     if (store.counter('fingerprint') !== fingerprint) store.setCounter('fingerprint', fingerprint)
@@ -248,7 +271,12 @@ export class Scanner {
     return height
   }
 
-  async #scanRange(sender: readonly string[], fromBlock: number, toBlock: number): Promise<void> {
+  async #scanRange(
+    prefix: string,
+    sender: readonly string[],
+    fromBlock: number,
+    toBlock: number,
+  ): Promise<void> {
     const { scope, store } = this.#parts
     let cursor: string | undefined
     do {
@@ -274,7 +302,7 @@ export class Scanner {
       cursor = page.next ?? undefined
       const done =
         cursor === undefined ? toBlock : (page.items.at(-1)?.blockNumber ?? fromBlock) - 1
-      for (const one of sender) store.setCounter(`scanned/${one}`, done)
+      for (const one of sender) store.setCounter(`${prefix}/${one}`, done)
     } while (cursor !== undefined)
   }
 }

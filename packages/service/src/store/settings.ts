@@ -36,8 +36,10 @@ export interface FormerService {
   /** In hexadecimal digits. */
   readonly secrets: readonly string[]
   readonly senders: readonly string[]
-  /** For each group, a block at which those senders were retired. */
-  readonly heights: Readonly<Record<string, number>>
+  /** For each group, a block at which those senders were retired. `null` until they are. */
+  readonly heights: Readonly<Record<string, number | null>>
+  /** The owner of the folder has accepted that some earlier idempotency keys may be unknown. */
+  readonly hasGaps?: true | undefined
 }
 
 export interface SettingsContent {
@@ -87,7 +89,8 @@ const FORM: z.ZodType<SettingsContent> = z.object({
       rootKeys: senders,
       secrets: z.array(z.string().regex(SECRET)),
       senders,
-      heights: z.record(z.string(), z.int()),
+      heights: z.record(z.string(), z.int().nullable()),
+      hasGaps: z.literal(true).optional(),
     })
     .optional(),
 })

@@ -95,7 +95,10 @@ export class MemberService {
     const gateway = this.gateway()
     if (gateway === undefined || user === undefined) return control
     return withSecondPerson(control, (describe) =>
-      gateway.assertVoteAllowed(this.#actorOf(user), describe),
+      gateway.assertVoteAllowed(this.#actorOf(user), async () => ({
+        ...(await describe()),
+        knownActors: await this.#staff(),
+      })),
     )
   }
 

@@ -20,18 +20,23 @@ function gone(): never {
 /** A control whose votes first pass `assertAllowed`. Declining needs no second person. */
 export function withSecondPerson(
   control: CompleteControl,
-  assertAllowed: (describe: () => Promise<Vote>) => Promise<void>,
+  assertAllowed: (describe: () => Promise<Omit<Vote, 'knownActors'>>) => Promise<void>,
 ): CompleteControl {
-  const allow = (content: unknown, describe: () => Promise<string> | string) =>
+  const allow = (
+    content: unknown,
+    describe: () => Promise<string> | string,
+    isRepeatable = false,
+  ) =>
     assertAllowed(async () => ({
       digest: hash('sha256', JSON.stringify(content)),
       text: await describe(),
+      isRepeatable,
     }))
   const guarded: Partial<CompleteControl> = {
     decide: async (input) => {
       const describe = async () =>
         ((await control.inbox()).items.find(({ id }) => id === input.id) ?? gone()).text
-      if (input.isApproved) await allow(['decide', input.id], describe)
+      if (input.isApproved) await allow(['decide', input.id], describe, Boolean(input.words))
       return control.decide(input)
     },
     vote: async (input) => {
@@ -41,7 +46,7 @@ export function withSecondPerson(
         const admission = `admit ${name} ${isObserver === true ? 'without' : 'with'} a vote`
         return `${isNewKey === true ? `give ${name} a new root key` : admission}; its node is at ${endpoint}`
       }
-      if (input.isFor) await allow(['vote', input.request], describe)
+      if (input.isFor) await allow(['vote', input.request], describe, true)
       return control.vote(input)
     },
     // Only the agent knows whether a call is a vote of the member. Its signature leaves the server after the approval.
@@ -62,6 +67,16 @@ export function withSecondPerson(
         () => `give ${member} the role ${role} in ${groups.join(', ')}${marks}`,
       )
       return control.changeRole(input)
+    },
+    // A new group has no approval rule yet.
+    proposeGroup: async (input) => {
+      await allow(['proposeGroup', input], () => `propose the group ${JSON.stringify(input)}`)
+      return control.proposeGroup(input)
+    },
+    answer: async (input) => {
+      if (input.isYes)
+        await allow(['answer', input], () => `take part in ${input.groups.join(', ')}`)
+      return control.answer(input)
     },
     register: async (input) => {
       const [[account = ''], [group] = []] = [input.accounts, input.groups]

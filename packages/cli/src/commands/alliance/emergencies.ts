@@ -65,7 +65,12 @@ async function emergencyPartsOf(terminal: Terminal, folder: string): Promise<Eme
 function reportLeft(terminal: Terminal, left: readonly string[]): number {
   terminal.clearStatus()
   for (const line of left) terminal.say(`Left: ${line}.`)
-  if (left.length > 0) return EXIT_UNFINISHED
+  if (left.length > 0) {
+    terminal.say(
+      'Remove these causes. Then "bcos-ts account replace OLD_ADDRESS" or "bcos-ts recover --take-over" continues.',
+    )
+    return EXIT_UNFINISHED
+  }
   terminal.print(
     'All coins, tokens, NFTs and hidden money have moved. Claims in other contracts are not checked.',
   )
@@ -87,7 +92,7 @@ export async function takeOverFrom(
   )
   const restoreLogins = async (): Promise<void> => {
     for (const file of await takeOverLogins(folder, backup))
-      parts.onReport(`Restored: the users ${visible(relative('.', file))}`)
+      parts.onReport(`The users are in ${visible(relative('.', file))}`)
   }
   const left = await takeOver(parts, {
     ...(await readFormerFolder(backup)),

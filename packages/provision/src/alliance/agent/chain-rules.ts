@@ -1,3 +1,7 @@
+/**
+ * The contracts that protect a group, through the JSON-RPC of the own node.
+ * @module
+ */
 import { RefusedError } from '@bcos-ts/alliance'
 import type {
   AccountOwner,
@@ -21,10 +25,6 @@ import {
 } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
-/**
- * The contracts that protect a group, through the JSON-RPC of the own node.
- * @module
- */
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import {
   type Client,

@@ -1,3 +1,11 @@
+/**
+ * The open votes of one closed group.
+ *
+ * The chain stores only hashes, so the calls come from its transactions. Whether one is open is never computed here: a
+ * read-only call in the name of a member answers "voted already" exactly while that member has a vote for these bytes.
+ * A decision, a replacement, an expiry and a lost right all end that.
+ * @module
+ */
 import { type InboxOutcome, RefusedError, type VoteCount } from '@bcos-ts/alliance'
 import { ITEMS_PER_MEMBER, type OpenVote, type OpenVotes } from '@bcos-ts/alliance/internal'
 import { bareHex, equalBytes, to0x, toHex, utf8 } from '@bcos-ts/common'
@@ -9,14 +17,6 @@ import {
   ResultCode,
   resultCodeMessage,
 } from '@bcos-ts/protocol'
-/**
- * The open votes of one closed group.
- *
- * The chain stores only hashes, so the calls come from its transactions. Whether one is open is never computed here: a
- * read-only call in the name of a member answers "voted already" exactly while that member has a vote for these bytes.
- * A decision, a replacement, an expiry and a lost right all end that.
- * @module
- */
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { type Client, NativeContract, type NativeUser } from '@bcos-ts/sdk'
 import { shownValue } from './shown-value.ts'

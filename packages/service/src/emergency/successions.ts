@@ -1,0 +1,148 @@
+/**
+ * Gives each account of a former root key its successor. No account gets the money of another one, such as a customer's.
+ * @module
+ */
+import { bareHex } from '@bcos-ts/common'
+import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
+import { ownershipOf } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import type { Group } from '../business/group.ts'
+import { rootOf } from '../business/parties.ts'
+import { fail, unlessRefused } from '../errors.ts'
+import { addressOfKey, MAIN } from '../store/keys.ts'
+import type { Emergency, FormerBackup } from './emergency.ts'
+import { lineOf } from './move-assets.ts'
+import { successorFor } from './replace-account.ts'
+
+const ACCOUNT_NAME = /^[\p{L}\p{N}_-]{1,64}$/u
+
+/** For each old address, the account of the service that succeeds it. `undefined` gives it a key of the console. */
+type Successions = Map<string, string | undefined>
+
+/** Retires the accounts whose keys are in the backup, or all without one. Resolves with their addresses. */
+export async function retireFormerAccounts(
+  emergency: Emergency,
+  former: FormerBackup | undefined,
+): Promise<ReadonlySet<string>> {
+  const groups = await emergency.groups()
+  const successions: Successions = new Map()
+  for (const group of groups) await plan(successions, { emergency, group, former })
+  const root = rootOf(await emergency.self())
+  const mainFirst = [...successions].toSorted(
+    ([, a], [, b]) => Number(b === MAIN) - Number(a === MAIN),
+  )
+  for (const [address, name] of mainFirst) {
+    const owned = await Promise.all(groups.map(({ client }) => ownershipOf(client, address)))
+    const group = groups.find((_, at) => owned[at]?.owner === root)
+    if (group === undefined) continue
+    await emergency.attempt(group, `the successor of ${address}`, async () => {
+      const by = await (name === undefined
+        ? successorFor(emergency, address)
+        : serviceKey(group, name, former))
+      if (by !== address) await emergency.parts.replace(address, by)
+      if (name === undefined) await passLabel(emergency, group, [address, by])
+    })
+  }
+  for (const group of groups) {
+    const names = (await group.parties.ownAddresses()).flatMap((one) => successions.get(one) ?? [])
+    for (const name of new Set(names))
+      await emergency.attempt(group, `the account ${name}`, () =>
+        serviceKey(group, name, former).then(() => group.writer(name)),
+      )
+  }
+  return new Set(successions.keys())
+}
+
+/** The names of the key files count first, then the labels, and then the lines of successors, which a thief may have changed. */
+async function plan(
+  successions: Successions,
+  {
+    emergency,
+    group,
+    former,
+  }: {
+    readonly emergency: Emergency
+    readonly group: Group
+    readonly former: FormerBackup | undefined
+  },
+): Promise<void> {
+  const { keys, suite, parties } = group
+  const own = new Set(await parties.ownAddresses())
+  const files = Array.from(
+    former?.accounts ?? [],
+    ([file, text]) => [addressOfKey(text, suite) ?? '', file.replace(/\..*/, '')] as const,
+  )
+  const labelled = (await parties.self()).accounts
+    .filter(({ isFormer }) => isFormer)
+    .map(({ address, label = '' }) => [address, foldedName(label)] as const)
+    .filter(([, label]) => former?.accounts.has(label) ?? true)
+  const named = [...files, ...labelled].filter(
+    ([address, name]) => own.has(address) && ACCOUNT_NAME.test(name),
+  )
+  const others = former?.consoleAccounts ?? [
+    ...(await emergency.parts.inherited()),
+    ...(await retiredAccounts(group)),
+  ]
+  const add = (address: string, name: string | undefined) =>
+    successions.set(address, successions.get(address) ?? name)
+  for (const [address, name] of named) add(address, name)
+  for (const [first, name] of [
+    ...named,
+    ...others.filter((one) => own.has(one)).map((one) => [one, undefined] as const),
+  ]) {
+    // The folder has the keys of the successors that an earlier run has named.
+    for (const address of await lineOf(group, first))
+      if (address === first || (await keys.accountAt(address, suite)) === undefined)
+        add(address, name)
+  }
+}
+
+/** Those that the thief or an earlier run has retired. One whose successor the member trusts and keeps elsewhere is left alone. */
+async function retiredAccounts(group: Group): Promise<readonly string[]> {
+  const found: string[] = []
+  for (const address of await group.parties.ownAddresses()) {
+    const acting =
+      (await group
+        .read(SUCCESSORS_ADDRESS, GroupSignature.actingAccount, 'address', address)
+        .catch(unlessRefused)) ?? address
+    if (acting === address) continue
+    if (
+      acting === `0x${ZERO_ADDRESS}` ||
+      (await group.keys.accountAt(acting, group.suite)) !== undefined
+    )
+      found.push(address)
+  }
+  return found
+}
+
+/** Creates the key of an account of the service unless it exists. Resolves with its address. */
+async function serviceKey(
+  group: Group,
+  name: string,
+  former: FormerBackup | undefined,
+): Promise<string> {
+  if (!group.keys.accountNames().includes(name)) {
+    if (isPkcs11Uri(former?.accounts.get(name)?.trim() ?? ''))
+      fail(
+        'SERVICE_REFUSED',
+        `the key of ${name} was in an HSM; create a new one there, and write its URI into keys/service/${name}.pem`,
+      )
+    await group.keys.createAccount(name, group.suite)
+  }
+  return `0x${(await group.present(name)).address}`
+}
+
+/** The agent passes only the labels that the present root key has set. */
+async function passLabel(
+  emergency: Emergency,
+  { number: group }: Group,
+  [old, by]: readonly [string, string],
+): Promise<void> {
+  const { accounts } = await emergency.self()
+  const label = accounts.find(({ address, isFormer }) => address === old && isFormer)?.label
+  if (label !== undefined && !accounts.some((one) => one.address === by && one.label !== undefined))
+    await emergency.parts.init.host.register({ account: bareHex(by), group, label })
+}
