@@ -1,11 +1,12 @@
+import { bareHex } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal'
+import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 /**
  * The one command after a new root key: it retires the accounts that a thief may have, brings the guards over, and moves the assets.
  * The old keys never enter the new folder, except for the viewing keys, which only read.
  * @module
  */
-import { bareHex } from '@bcos-ts/common'
-import { until } from '@bcos-ts/common/internal'
-import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { ownershipOf } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Group } from '../business/group.ts'
@@ -30,6 +31,8 @@ const ACCOUNT_NAME = /^[\p{L}\p{N}_-]{1,64}$/u
 export interface FormerBackup {
   /** The address of the former root key. */
   readonly rootKey: string
+  /** Whether the user has chosen another backup than the newest. */
+  readonly isEarlier: boolean
   readonly secret: string | undefined
   readonly settings: string | undefined
   /** The texts of the service's keys, by the names of their files. */
@@ -94,7 +97,9 @@ async function untilPassed(
       `waiting for group ${number}: block ${height} of ${Math.max(height, knownHighestNumber)}`,
     )
     const closed = decodeClosedGroup(
-      (await group.read(GROUP_MEMBERS_ADDRESS, 'describe()', 'string').catch(unlessRefused)) ?? '',
+      (await group
+        .read(GROUP_MEMBERS_ADDRESS, GroupSignature.describe, 'string')
+        .catch(unlessRefused)) ?? '',
     )
     if (closed === undefined) return height > 0 && height >= knownHighestNumber - 1
     const root = bareHex(rootOf(await emergency.self()))
@@ -224,7 +229,7 @@ async function bringGuards(
   try {
     await gateway.send({
       name: 'takeOverGuards',
-      guards: { rootKey: former.rootKey, secret, settings, heights },
+      guards: { rootKey: former.rootKey, isEarlier: former.isEarlier, secret, settings, heights },
     })
   } finally {
     await gateway.close()

@@ -78,7 +78,7 @@ export async function takeOverFrom(
   folder: string,
   backup: OpenBackup,
 ): Promise<number> {
-  const { readFormerFolder, takeOverLogins } = await import('@bcos-ts/recovery')
+  const { readFormerFolder, takeOverLogins } = await import('@bcos-ts/recovery/internal')
   const { takeOver } = await import('@bcos-ts/service/internal')
   const parts = await emergencyPartsOf(terminal, folder)
   const { number, timeMs } = backup.index
@@ -89,7 +89,11 @@ export async function takeOverFrom(
     for (const file of await takeOverLogins(folder, backup))
       parts.onReport(`Restored: the users ${visible(relative('.', file))}`)
   }
-  const left = await takeOver(parts, { ...(await readFormerFolder(backup)), restoreLogins })
+  const left = await takeOver(parts, {
+    ...(await readFormerFolder(backup)),
+    isEarlier: number < backup.latest.number,
+    restoreLogins,
+  })
   const staff = (await (await loadStaff()).staffOf(folder)) ?? []
   parts.onReport(
     `Users and API tokens: ${visible(staff.map(({ name }) => name).join(', ')) || 'none'}`,
@@ -113,7 +117,7 @@ export async function afterNewRootKey(
     if (former === undefined) terminal.print(without)
     return EXIT_OK
   }
-  const { readBackup } = await import('@bcos-ts/recovery')
+  const { readBackup } = await import('@bcos-ts/recovery/internal')
   terminal.status('checking the former backup')
   try {
     const backup = await readBackup(former.keys, {}, clock).catch((error: unknown) => {
