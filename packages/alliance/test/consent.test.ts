@@ -251,6 +251,34 @@ describe('the trustee', () => {
     expect(await all.shown()).toMatchObject({ trustee: { name: 'regulator' }, waiting: undefined })
   })
 
+  it('is not named by default where one bank can admit a regulator', async () => {
+    expect((await (await started({ approvals: 1 })).shown()).trustee).toBeUndefined()
+  })
+
+  it('is shown before it is signed, and a signed change ends only with another mandate', async () => {
+    const all = await started()
+    await all.at(all.c).proposeMandate({ trustee: 'a' })
+    const { text, newTrustee } = (await all.shown()).waiting!
+    expect(newTrustee).toBe('a')
+    await all.at(all.c).consent(file.signText(text))
+    await all.at(all.c).proposeMandate({ trustee: 'regulator' })
+    expect(await all.doctor()).toContain('warning: a change')
+    await all.approve(all.regulator)
+    expect(consentOf(all.log.state).mandates.get(all.c.id)).toMatchObject({
+      number: 2,
+      trustee: all.regulator.id,
+    })
+  })
+
+  it('is not asked for an earlier recovery key by a twin with an old folder', async () => {
+    const all = await started()
+    for (const { id: recoveryKey } of [nextFile, file]) {
+      await all.at(Object.assign(all.c, { recoveryKey })).keepMandate()
+      await all.approve(all.regulator)
+    }
+    expect(await all.shown()).toMatchObject({ recoveryKey: nextFile.id, waiting: undefined })
+  })
+
   it('is changed by the recovery file only with most other banks', async () => {
     const all = await started()
     await all.at(all.c).proposeMandate({ trustee: 'a' })

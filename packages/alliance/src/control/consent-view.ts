@@ -19,7 +19,14 @@ export interface ConsentView {
   /** One that is no member has no inbox. */
   readonly trustee: { readonly name: string; readonly isMember: boolean } | undefined
   /** The mandate of this organisation that is not in force yet. */
-  readonly waiting: { readonly text: string; readonly hasConsent: boolean } | undefined
+  readonly waiting:
+    | {
+        readonly text: string
+        readonly hasConsent: boolean
+        /** The name of the next trustee, if that is another one. Empty for none. */
+        readonly newTrustee?: string
+      }
+    | undefined
   /** Whether this root key replaces an earlier one. */
   readonly isNewKey: boolean
   /** The recovery key of that earlier root key. */
@@ -65,12 +72,18 @@ function mandateView(
   signed: SignedMandate | undefined,
 ): Pick<ConsentView, 'recoveryKey' | 'trustee' | 'waiting'> {
   const { mandates } = consentOf(state)
-  const id = trusteeOf(mandates, member)
+  const [id, next] = [trusteeOf(mandates, member), signed?.mandate.trustee]
   return {
     recoveryKey: mandates.get(member)?.recoveryKey,
     trustee:
       id === undefined ? undefined : { name: nameOf(state, id), isMember: state.members.has(id) },
-    waiting: signed && { text: signed.text, hasConsent: signed.consent !== undefined },
+    waiting: signed && {
+      text: signed.text,
+      hasConsent: signed.consent !== undefined,
+      ...(next !== mandates.get(member)?.trustee && {
+        newTrustee: next === undefined ? '' : nameOf(state, next),
+      }),
+    },
   }
 }
 

@@ -31,14 +31,14 @@ export class OwnMandate {
     const isPossible = phase === 'member' && state.members.has(self) && this.#isAdopted()
     if (!isPossible || obstacleIn(state, SINCE.consent) !== undefined) return false
     if (!consentOf(state).mandates.has(self) && isFounding(state)) return false
-    return (this.#nextMandate() ?? nextNodeList(this.#agent)) !== undefined
+    return (this.#dueMandate() ?? nextNodeList(this.#agent)) !== undefined
   }
 
   /** States the first mandate, asks for the key of a new recovery file, and lists new nodes. */
   keep(): Promise<void> {
     return this.#inTurn(async () => {
       if (!this.isDue) return
-      await this.#state('mandate', this.#nextMandate())
+      await this.#state('mandate', this.#dueMandate())
       await this.#state('nodes', nextNodeList(this.#agent))
     })
   }
@@ -81,6 +81,15 @@ export class OwnMandate {
     return state.consent !== undefined || hasChain
   }
 
+  /** The folder of a twin can have an earlier recovery file. So the agent asks by itself only for a key that was never in force. */
+  #dueMandate(): string | undefined {
+    const { state, self, recoveryKey } = this.#agent
+    const isEarlier = consentOf(state).accepted.some(
+      ({ mandate }) => mandate.member === self && mandate.recoveryKey === recoveryKey,
+    )
+    return isEarlier ? undefined : this.#nextMandate()
+  }
+
   /** `undefined` if the log has it. Only the first mandate gets the regulator, because a majority can admit another one. */
   #nextMandate(chosen?: { readonly trustee: string | undefined }): string | undefined {
     const { state, self: member } = this.#agent
@@ -116,6 +125,8 @@ function isFounding({ members, groups }: AllianceState): boolean {
 
 /** The regulator of the earliest group that has one, or else the earliest one of the alliance. */
 function regulatorFor({ state, self }: OwnState): string | undefined {
+  // One bank may have admitted a regulator of its own.
+  if (state.approvals === 1) return undefined
   const ofGroups = [...state.groups.values()].flatMap((group) => regulatorsOf(state, group))
   const byKind = [...state.members.values()].find(({ memberKind }) => memberKind === 'regulator')
   const regulator = ofGroups[0] ?? byKind?.id

@@ -56,11 +56,10 @@ export function inboxControl({ agent, control, declare, random, parts }: Init): 
         (text) => decodeExtensionProposal(text)?.name ?? [],
       )
       // These notes came with the same release as `table_owners`.
-      const behind = (others ?? []).filter((id) =>
-        [...proposed, 'table_owners' as const].some(
-          (name) => membersUnawareOf(state, name, [id]).length > 0,
-        ),
+      const unaware = [...proposed, 'table_owners' as const].flatMap((name) =>
+        membersUnawareOf(state, name, others ?? []),
       )
+      const behind = [...new Set(unaware)]
       if (behind.length === 0) return extensions.propose(request)
       const names = behind.map((id) => nameOf(state, id)).join(', ')
       throw new RefusedError(

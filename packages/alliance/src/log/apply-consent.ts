@@ -52,15 +52,18 @@ function applyMandate(
   return propose(state, signed)
 }
 
-/** A member takes its proposal back by proposing what it has. */
+/** A member takes its proposal back by proposing what it has. After a consent, that is a change like any other. */
 function propose(state: AllianceState, signed: SignedMandate): Change {
   const before = consentOf(state)
   const { member, recoveryKey, trustee } = signed.mandate
   const present = before.mandates.get(member)
-  if (present?.recoveryKey === recoveryKey && present?.trustee === trustee)
+  const earlier = before.waiting.get(member)
+  const followsConsent = earlier?.consent !== undefined || earlier?.followsConsent === true
+  if (!followsConsent && present?.recoveryKey === recoveryKey && present?.trustee === trustee)
     return { ...state, consent: { ...before, waiting: without(before.waiting, member) } }
   return (
-    problemOfNextMandate(before.mandates, signed.mandate) ?? settle(state, { ...signed, votes: [] })
+    problemOfNextMandate(before.mandates, signed.mandate) ??
+    settle(state, { ...signed, votes: [], followsConsent })
   )
 }
 

@@ -106,7 +106,9 @@ export function membersUnawareOf(
   name: ExtensionName,
   members: readonly string[],
 ): readonly string[] {
-  return members.filter(
+  // Such a chain replaces no root key without a mandate, and the log takes mandates only when all members know them.
+  const needsAll = name === 'consent' && state.approvals === 1
+  return [...new Set([...members, ...(needsAll ? state.members.keys() : [])])].filter(
     (id) => revisionOf(state, state.members.get(id) ?? { id }) < EXTENSIONS[name].allianceRevision,
   )
 }

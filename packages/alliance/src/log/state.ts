@@ -63,6 +63,8 @@ export interface SignedMandate extends SignedText {
 /** The next mandate of a member, with the banks that have approved it. */
 export interface WaitingMandate extends SignedMandate {
   readonly votes: readonly string[]
+  /** An earlier text with this number has a consent, which every chain accepts until another mandate has used the number. */
+  readonly followsConsent?: boolean
 }
 
 /** Who can consent for each member (protocol/consent). */

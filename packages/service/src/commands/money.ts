@@ -156,7 +156,7 @@ export async function printBalances(desk: Desk, only: string | undefined): Promi
   )
   sayIssuers(
     desk,
-    items.map(({ asset }) => ({ ...asset, asset: asset.name })),
+    items.map(({ asset }) => Object.assign({ asset: asset.name }, asset)),
   )
 }
 

@@ -21,7 +21,7 @@ import {
 import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
 import type { Plan } from '../business/action.ts'
-import { fail, problemOf, ServiceError } from '../errors.ts'
+import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import { KeyedQueue } from './keyed-queue.ts'
 import { BLOCKS_AHEAD } from './operation-store.ts'
 import {
@@ -243,10 +243,20 @@ export class Runner {
   async #afterError(record: SentRecord, error: unknown, progress: Progress): Promise<void> {
     if (isNeverCommitted(error)) return this.#afterNever(record, error, progress)
     const isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
+    if (isRefused && (await this.#hasRetiredSigner(record)))
+      return this.#prepareAgain(record, progress)
     progress.isRefused = isRefused && progress.replacements >= REPLACEMENTS_MAX
     if (isRefused) await this.#parts.scanner.scan()
     if (isRefused && !progress.isRefused) await this.#replace(record, progress)
     throw error
+  }
+
+  /** Whether `account replace` has given the account another key since these bytes were signed. */
+  async #hasRetiredSigner({ raw, terms }: SentRecord): Promise<boolean> {
+    const { group } = this.#parts.scope
+    const present = await group.present(terms.account ?? '').catch(unlessOutage)
+    const signer = new Transaction(Buffer.from(raw, 'base64'), group.suite).sender(group.suite)
+    return present !== undefined && present.address !== signer
   }
 
   /** The new transaction has the same nonce, so at most one of the two is executed. */

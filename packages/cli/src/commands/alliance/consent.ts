@@ -99,7 +99,10 @@ async function changeMandate(change: Change, terminal: Terminal): Promise<void> 
   const { folder, trustee } = change
   const control = connectAgent(folder)
   await control.proposeMandate({ trustee })
-  await signWith(change.file, { folder, consent: consentIn(await control.view()) }, terminal)
+  const consent = consentIn(await control.view())
+  // The thief of the root key can have asked for a trustee, so the recovery key signs only one that this command names.
+  if (trustee !== undefined || consent.waiting?.newTrustee === undefined)
+    await signWith(change.file, { folder, consent }, terminal)
   printMandate(terminal, consentIn(await control.view()))
 }
 
@@ -120,12 +123,18 @@ function printMandate(terminal: Terminal, consent: ConsentView): void {
   terminal.print(
     `A change waits, after which the recovery key is ${next}. Keep the recovery file that is in force until then.`,
   )
+  const { newTrustee } = waiting
+  if (newTrustee !== undefined)
+    terminal.print(
+      `It also changes the trustee to ${newTrustee || 'none'}. If you have not asked for that, your root key may be stolen.`,
+    )
+  const named = newTrustee === undefined ? '' : ` ${newTrustee || '--none'}`
   const approvers =
     trustee?.isMember === true ? `${trustee.name} or most other banks` : 'most other banks'
   terminal.print(
     waiting.hasConsent
       ? `Call ${approvers}. They compare that key, and run: bcos-ts approve`
-      : waysOf(consent, 'run "bcos-ts alliance trustee --recovery-file FILE"'),
+      : waysOf(consent, `run "bcos-ts alliance trustee${named} --recovery-file FILE"`),
   )
 }
 
