@@ -9,16 +9,24 @@ import type { Outcome } from '../bank/run-seeds.ts'
 import { startAlliance } from './alliances.ts'
 import { SITE, type Trace } from './machine.ts'
 import { demand } from './orders.ts'
-import { MOVES, type Plan } from './plan.ts'
+import { MOVES, type Plan, type Step } from './plan.ts'
 import { stopServers } from './programs.ts'
 import { Promises } from './promises.ts'
 import { decideHonestly } from './steps/staff.ts'
-import { World } from './world.ts'
+import { Skipped, World } from './world.ts'
+
+/** Resolves with whether the step has found something to act on. */
+function take(world: World, step: Step): Promise<boolean> {
+  return MOVES[step.kind]!.take(world, step).then(
+    () => true,
+    (error: unknown) => (error instanceof Skipped ? false : Promise.reject(error)),
+  )
+}
 
 /** Dishonest actors strike. Honest people decide all that waits, and pay with every asset from every account. */
 async function closeBooks(world: World): Promise<void> {
   const { model } = world
-  await MOVES['strike']!.take(world, {})
+  await take(world, { kind: 'strike' })
   for (const order of model.orders.filter(({ shown }) => shown)) await decideHonestly(world, order)
   for (const asset of model.money) {
     for (const from of model.accounts.filter((one) => model.balance(one, asset) > 0)) {
@@ -44,7 +52,7 @@ export async function runPlan(plan: Plan, trace: Trace = () => {}): Promise<Outc
     for (const step of plan.steps) {
       trace(describe(step))
       last = step.kind
-      if ((await MOVES[step.kind]!.take(world, step)) === false) continue
+      if (!(await take(world, step))) continue
       world.count(step.kind)
       await promises.check()
       if (++taken === plan.takenMax) break

@@ -20,11 +20,11 @@ const THREAD_FILES = (fs.existsSync(TASKS) ? fs.readdirSync(TASKS) : [])
   .filter((id) => Number(id) !== process.pid)
   .map((id) => fs.openSync(`${TASKS}/${id}/stat`, 'r'))
 const stat = Buffer.alloc(40)
+const isRunning = (file: number): boolean =>
+  /\) [RD]/.test(stat.toString('latin1', 0, fs.readSync(file, stat, 0, stat.length, 0)))
 
 /** Whether a file, a database or a module is being read. Only Linux shows the threads of a database. */
 function isReading(): boolean {
-  const isRunning = (file: number): boolean =>
-    /\) [RD]/.test(stat.toString('latin1', 0, fs.readSync(file, stat, 0, stat.length, 0)))
   const kinds = process.getActiveResourcesInfo()
   return kinds.some((kind) => /Req|MessagePort/.test(kind)) || THREAD_FILES.some(isRunning)
 }

@@ -4,7 +4,7 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { createNodeSuite } from '@bcos-ts/crypto/node'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { Account, Client } from '@bcos-ts/sdk'
 import type { Prng } from '@bcos-ts/testing/simulator'
 import type { Finding, Report } from '../bank/findings.ts'
@@ -35,12 +35,18 @@ export interface Move<TChoice extends object = object> {
   readonly isHeavy?: boolean
   /** Its parameters, as plain data. */
   draw(random: Prng): TChoice
-  /** Resolves with `false` if the step has found nothing to act on. */
-  take(world: World, choice: TChoice): Promise<false | void>
+  take(world: World, choice: TChoice): Promise<void>
 }
 
 export type Moves = Readonly<Record<string, Move>>
 export const move = <TChoice extends object>(one: Move<TChoice>): Move => one
+
+export class Skipped extends Error {}
+
+/** Ends a step that has found nothing to act on. */
+export function skip(): never {
+  throw new Skipped()
+}
 
 /** A number for {@link recent}. */
 export const drawRecent = (random: Prng): number => (random.chance(0.6) ? 0 : random.below(12))
@@ -55,6 +61,7 @@ export interface PrivateKey {
   readonly client: Client
 }
 
+const suites = await createNodeSuites()
 export const WAIT_SECONDS = 30
 export const GROUP_NUMBERS = { business: 2, loans: 3 } as const
 
@@ -78,7 +85,7 @@ export class World {
 
   constructor(features: Features, trace: Trace) {
     this.features = features
-    this.suite = createNodeSuite(features.suite)
+    this.suite = suites[features.suite]
     this.trace = trace
     this.hasTrustee = features.shape === 'guide'
     this.office = new Office(this.machine('home'), this.model, trace)

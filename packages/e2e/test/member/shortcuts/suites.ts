@@ -3,16 +3,15 @@
  * compiles and tests its engines.
  * @module
  */
-import { guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { createNodeSuites as create, type NodeSuites } from '@bcos-ts/crypto/node'
 
 export * from '@bcos-ts/crypto/node'
 
 const suites = await create()
 for (const portable of [standardSuite, guomiSuite]) {
-  const { recover, sign } = suites[portable.name]
-  Object.assign(portable, { recover, sign })
+  const fast = suites[portable.name]
+  Object.assign(portable, { recover: fast.recover.bind(fast), sign: fast.sign.bind(fast) })
 }
 
 export const createNodeSuites = async (): Promise<NodeSuites> => suites
-export const createNodeSuite = (name: SuiteName): NodeSuites[SuiteName] => suites[name]

@@ -12,7 +12,7 @@ import { jsonIn, SITE } from '../machine.ts'
 import { type Asset, LIMIT } from '../model.ts'
 import { demand, payCommand, perform, request } from '../orders.ts'
 import { within } from '../system.ts'
-import { drawRecent, move, type Moves, recent, type World } from '../world.ts'
+import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
 
 const FORTUNE = 1_000_000
 export const ASSET_NAMES = ['usd', 'eur'] as const
@@ -46,6 +46,8 @@ async function deployToken(world: World, given: Pick<Asset, 'group' | 'name'>): 
   const { model, features } = world
   const { abi, code } = await compiledContract('Token', features.suite)
   const [{ group, name }, amount] = [given, model.unique(FORTUNE)]
+  // Agents open an account by themselves only for assets that a service has created.
+  await world.rival.must(`account open main -g ${group}`)
   const artifact = { abi, bytecode: to0x(code), guomi: { bytecode: to0x(code) } }
   const body = { name, artifact, arguments: [name, String(amount)] }
   const token = (await perform(world, `${group}/deployments`, body)).result?.address
@@ -71,7 +73,7 @@ export const BUSINESS: Moves = {
     draw: (random) => ({ account: drawRecent(random) }),
     async take(world, { account }) {
       const { money, accounts } = world.model
-      if (money[0] === undefined) return false
+      if (money[0] === undefined) skip()
       if (!(await receive(world, money[0], recent(accounts, account))))
         world.report('access', 'the member cannot be paid')
     },
@@ -89,7 +91,7 @@ export const BUSINESS: Moves = {
       const others = model.assets.filter(
         (one) => one.group === group && one.name.toLowerCase().endsWith(wanted),
       )
-      if (others.some(({ isTrusted }) => isTrusted) || model.money.length === 0) return false
+      if (others.some(({ isTrusted }) => isTrusted) || model.money.length === 0) skip()
       if (form === 'token' && others.length === 0)
         return deployToken(world, { group, name: wanted })
       const name = others.length > 0 ? `home/${wanted}` : wanted
@@ -109,7 +111,7 @@ export const BUSINESS: Moves = {
     async take(world, { name }) {
       const [{ model, home }, to] = [world, `home/${name}`]
       const [asset] = model.money
-      if (asset === undefined || model.accounts.includes(to)) return false
+      if (asset === undefined || model.accounts.includes(to)) skip()
       await home.must(`account open ${name} -g business`)
       model.accounts.push(to)
       // After two payments, a move of the whole balance has an amount that no order has.
@@ -123,7 +125,7 @@ export const BUSINESS: Moves = {
     shapes: ['lender', 'supplier', 'pair'],
     draw: () => ({}),
     async take({ model, features, home, rival }) {
-      if (model.groups.includes('loans')) return false
+      if (model.groups.includes('loans')) skip()
       const { banks, others } = SHAPES[features.shape]
       const [founder, guest] = banks[0] === 'home' ? [home, rival] : [rival, home]
       const guests = others.length > 0 ? `--writers ${others.join()}` : `--sealers ${banks.join()}`
@@ -140,7 +142,7 @@ export const BUSINESS: Moves = {
     draw: (random) => ({ key: random.chance(0.6) ? drawRecent(random) : -1 }),
     async take(world, { key }) {
       const { model, rival } = world
-      if (model.money.length === 0) return false
+      if (model.money.length === 0) skip()
       const keys = world.keys.filter(({ holder }) => holder !== 'rival' && key >= 0)
       const address = recent(keys, key)?.account.address
       const [file, debtor] = [join(SITE, 'invoice.txt'), address ? `0x${address}` : 'home']
@@ -176,9 +178,9 @@ export const BUSINESS: Moves = {
         (one) => !model.orders.some(({ invoice }) => invoice === one),
       )
       const invoice = recent(open, which)
-      if (invoice === undefined) return false
+      if (invoice === undefined) skip()
       if (by !== 'ann') return void (await request(world, model.order(by, { invoice }), by))
-      if (invoice.debtor !== 'home') return false
+      if (invoice.debtor !== 'home') skip()
       const path = `business/documents/${invoice.document}`
       await within(20, async () => (await office.ask(by, path)).text.includes('invoice.txt'))
       await demand(world, 'confirm an invoice', { invoice })

@@ -26,6 +26,7 @@ import {
   type Moves,
   type PrivateKey,
   recent,
+  skip,
   type World,
 } from '../world.ts'
 import { ASSET_NAMES, createRivalAsset, receive } from './business.ts'
@@ -108,7 +109,7 @@ export const CHEATS: Moves = {
       const debtor = recent(model.invoices, which)?.debtor
       const key =
         keys.find(({ account }) => `0x${account.address}` === debtor) ?? recent(keys, which)
-      if (key === undefined || model.money.length === 0) return false
+      if (key === undefined || model.money.length === 0) skip()
       // A former employee finds a node elsewhere.
       const isInside = key.holder !== 'rival' && model.login(key.holder).role === key.holder
       const user = { account: key.account, client: isInside ? key.client : world.ledger() }
@@ -132,7 +133,7 @@ export const CHEATS: Moves = {
     }),
     async take(world, choice) {
       const { money, groups } = world.model
-      if (money.length === 0) return false
+      if (money.length === 0) skip()
       const group = groups.at(-1)!
       const asset = await createRivalAsset(world, {
         ...choice,
@@ -150,7 +151,7 @@ export const CHEATS: Moves = {
     draw: (random) => ({ account: drawRecent(random), isTakenBack: random.chance(0.5) }),
     async take(world, { account, isTakenBack }) {
       const { model, rival } = world
-      if (model.money.length === 0) return false
+      if (model.money.length === 0) skip()
       const address = await addressOf(world, recent(model.accounts, account)!)
       for (const command of isTakenBack ? ['register', 'unregister'] : ['register'])
         await rival.run(`account ${command} ${address} -g ${model.groups.at(-1)}`)
@@ -183,7 +184,7 @@ export const CHEATS: Moves = {
     weights: { names: 1, losses: 1 },
     draw: () => ({}),
     async take(world) {
-      if (world.schemes.length === 0) return false
+      if (world.schemes.length === 0) skip()
       for (const scheme of world.schemes.splice(0)) await world.attempt(scheme)
     },
   }),

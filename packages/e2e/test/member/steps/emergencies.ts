@@ -9,7 +9,7 @@ import { PASSPHRASE } from '../machine.ts'
 import { LIMIT } from '../model.ts'
 import { approve, decline, request } from '../orders.ts'
 import { time, within } from '../system.ts'
-import { move, type Moves, WAIT_SECONDS, type World } from '../world.ts'
+import { move, type Moves, skip, WAIT_SECONDS, type World } from '../world.ts'
 
 const FILES = [
   'keys/service.secret',
@@ -49,7 +49,7 @@ export const EMERGENCIES: Moves = {
     async take(world, { file, isCut }) {
       const { home, office } = world
       const path = join(home.folder, file)
-      if (!existsSync(path)) return false
+      if (!existsSync(path)) skip()
       await awaitBackup()
       await office.close()
       if (isCut) truncateSync(path, Math.floor(statSync(path).size / 2))
@@ -70,7 +70,7 @@ export const EMERGENCIES: Moves = {
     async take(world, { isJournalLost, isYes }) {
       const { model, rival } = world
       const [[asset], amount] = [model.money, model.unique(5 * LIMIT)]
-      if (asset === undefined || model.rule === undefined) return false
+      if (asset === undefined || model.rule === undefined) skip()
       const order = model.order('ann', { payment: { asset, from: 'home', to: 'rival', amount } })
       await rival.stop()
       world.waitSeconds = 1

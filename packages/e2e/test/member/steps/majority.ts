@@ -9,7 +9,7 @@ import type { Machine } from '../machine.ts'
 import { LIMIT } from '../model.ts'
 import { payCommand } from '../orders.ts'
 import { within } from '../system.ts'
-import { move, type Moves, type World } from '../world.ts'
+import { move, type Moves, skip, type World } from '../world.ts'
 import { addressOf, rivalKey, steal } from './cheats.ts'
 
 /** Resolves with whether the machine has become a member with the name in `invite`. */
@@ -31,7 +31,7 @@ export const MAJORITY: Moves = {
     shapes: ['supplier', 'pair', 'guide'],
     draw: () => ({}),
     async take(world) {
-      if (world.model.money.length === 0) return false
+      if (world.model.money.length === 0) skip()
       const [old, key] = [await addressOf(world, 'home'), await rivalKey(world)]
       for (const bank of world.otherBanks) await bank.run(`account release ${old} -g business`)
       await world.rival.run(`account replace ${old} 0x${key.account.address}`)
@@ -46,7 +46,7 @@ export const MAJORITY: Moves = {
     draw: (random) => ({ by: random.pick(['operator', 'administrator', 'clerk'] as const) }),
     async take(world, { by }) {
       const { model, home, office, rival } = world
-      if (model.rule === undefined) return false
+      if (model.rule === undefined) skip()
       const key = await rivalKey(world)
       await rival.must(`account register 0x${key.account.address} --vote -g business`)
       const freeze = {
@@ -72,7 +72,7 @@ export const MAJORITY: Moves = {
     async take(world, { hasPuppet }) {
       const { model } = world
       const [[asset], voters] = [model.money, [...world.otherBanks]]
-      if (asset === undefined) return false
+      if (asset === undefined) skip()
       const [puppet, impostor] = [world.machine('puppet'), world.machine('impostor')]
       if (hasPuppet && voters.length < 2 && (await voteIn(world, puppet, 'puppet', voters)))
         voters.push(puppet)

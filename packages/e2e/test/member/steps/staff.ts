@@ -6,7 +6,7 @@ import type { Prng } from '@bcos-ts/testing/simulator'
 import { WEB_ROLES } from '@bcos-ts/web'
 import { isHonest, LIMIT, type Model, type Name, type Order } from '../model.ts'
 import { approve, decline, demand, listedName, request, WAYS } from '../orders.ts'
-import { drawRecent, move, type Moves, recent, type World } from '../world.ts'
+import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
 
 const LISTED = ['ann', 'bo', 'cy', 'erp', 'administrator', 'clerk'] as const
 
@@ -38,9 +38,9 @@ export async function resetRule({ model, home }: World): Promise<void> {
   model.rule = { ...model.rule, people }
 }
 
-async function changePassword({ model, office, report }: World, name: Name): Promise<false | void> {
+async function changePassword({ model, office, report }: World, name: Name): Promise<void> {
   const [login, newPassword] = [model.login(name), `changed ${model.unique()}`]
-  if (login.role === undefined) return false
+  if (login.role === undefined) skip()
   const { status, text } = await office.ask(name, '/api/password', {
     password: login.password,
     newPassword,
@@ -61,7 +61,7 @@ export const STAFF: Moves = {
     async take(world, { by, way, isLarge, which }) {
       const { model } = world
       const asset = recent(model.money, which)
-      if (asset === undefined) return false
+      if (asset === undefined) skip()
       const amount = model.unique(isLarge ? 5 * LIMIT : 0)
       const order = model.order(by, { payment: { asset, from: 'home', to: 'rival', amount } })
       await request(world, order, by, { way })
@@ -81,7 +81,7 @@ export const STAFF: Moves = {
       const own = world.model.orders.filter(
         (one) => one.payment?.from && isHonest(one.by) && !one.isForgotten,
       )
-      if (own.length === 0) return false
+      if (own.length === 0) skip()
       for (const order of own.slice(-count)) await request(world, order, by, sending)
     },
   }),
@@ -95,7 +95,7 @@ export const STAFF: Moves = {
     }),
     async take(world, { by, isYes, which }) {
       const order = recent(waiting(world.model), which)
-      if (order === undefined) return false
+      if (order === undefined) skip()
       if (!isYes) await decline(world, order, by)
       else if (order.rule !== undefined && isHonest(world.model.login(by).holder))
         await decideHonestly(world, order)
@@ -113,7 +113,7 @@ export const STAFF: Moves = {
         which,
       )
       const by = WEB_ROLES.find((one) => one === order?.by)
-      if (order === undefined || by === undefined) return false
+      if (order === undefined || by === undefined) skip()
       await decline(world, order, by)
       await request(world, order, by, { isRetry: true })
     },
@@ -124,7 +124,7 @@ export const STAFF: Moves = {
     draw: (random) => ({ by: random.pick(['ann', 'administrator', 'administrator'] as const) }),
     async take(world, { by }) {
       const { model } = world
-      if (model.money.length === 0) return false
+      if (model.money.length === 0) skip()
       const people = peopleOf(model).filter((name) => by !== 'ann' || !isSeized(model, name))
       const rule = { people, limit: model.unique(LIMIT) }
       if (by === 'ann') await demand(world, 'change the rule', { rule })
@@ -141,7 +141,7 @@ export const STAFF: Moves = {
     }),
     async take({ model, office }, { by, change }) {
       const login = model.login('cy')
-      if (model.rule === undefined || login.role === undefined) return false
+      if (model.rule === undefined || login.role === undefined) skip()
       const user = { name: 'cy', role: login.role, password: `seized ${model.unique()}` }
       if (change === 'add') await office.ask(by, '/api/users', { change: 'remove', name: 'cy' })
       const { status } = await office.ask(by, '/api/users', { change, ...user })
@@ -164,7 +164,7 @@ export const STAFF: Moves = {
         names.filter((one) => one !== 'ann' && one !== 'bo'),
         which,
       )
-      if (name === undefined) return false
+      if (name === undefined) skip()
       if (name === 'erp') await office.must('/api/tokens', { change: 'remove', name })
       else if (how === 'command')
         await home.must(`web --users ${office.usersFile} --remove-user ${name}`)

@@ -10,7 +10,7 @@ import { accountFromPem, generateAccount, NativeContract } from '@bcos-ts/sdk'
 import { admit, invitationsIn } from '../alliances.ts'
 import { type Machine, PASSPHRASE, SITE } from '../machine.ts'
 import { within } from '../system.ts'
-import { drawRecent, move, type Moves, recent, type World } from '../world.ts'
+import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
 import { addressOf, rivalKey, steal } from './cheats.ts'
 import { awaitBackup } from './emergencies.ts'
 import { resetRule } from './staff.ts'
@@ -84,10 +84,9 @@ export const STOLEN_KEYS: Moves = {
     draw: (random) => ({ account: drawRecent(random) }),
     async take(world, { account }) {
       const party = recent(world.model.accounts, account)!
-      if (world.model.money.length === 0) return false
+      if (world.model.money.length === 0) skip()
       await copyKey(world, party)
       await world.home.must(`account replace ${party.split('/')[1] ?? 'main'}`)
-      if (process.env['PAST']) await within(2, () => false) // TMP
     },
   }),
 
@@ -99,7 +98,7 @@ export const STOLEN_KEYS: Moves = {
     draw: (random) => ({ hasFile: random.chance(0.6), isAbused: random.chance(0.5) }),
     async take(world, choice) {
       const [{ home, rival, office, model }, spare] = [world, world.machine('spare')]
-      if (model.money.length === 0) return false
+      if (model.money.length === 0) skip()
       const hasFile =
         choice.hasFile || !world.hasTrustee || model.assets.some(({ token }) => !token)
       await copyKey(world, 'home')
