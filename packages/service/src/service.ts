@@ -260,7 +260,10 @@ export class Service {
       this.#dropUpload(context, call)
     }
     const seconds = Number(wait ?? WAIT_SECONDS)
-    return unlessFailed(await context.operations.outcome(checked.id, seconds, checked.digest))
+    const operation = await context.operations.outcome(checked.id, seconds, checked.digest)
+    // The first write has registered an account, which ends the check. The next request would report its failure.
+    if (this.#guards.areUnchecked) await this.#guards.check(context.group).catch(() => {})
+    return unlessFailed(operation)
   }
 
   #dropUpload({ store, operations }: GroupContext, { upload, key = '' }: ServiceCall): void {

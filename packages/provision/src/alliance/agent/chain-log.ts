@@ -2,6 +2,7 @@ import { type LogEntry, RefusedError, UntrustedError } from '@bcos-ts/alliance'
 import type { StatementLog } from '@bcos-ts/alliance/agent'
 import { bareHex, fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import { type Client, Contract, type SigningAccount } from '@bcos-ts/sdk'
+import { BlockCache } from './block-cache.ts'
 import { LOG_ABI, LOG_CODE } from './log-contract.ts'
 
 const ENTRIES_AT_ONCE = 50
@@ -35,6 +36,7 @@ export class ChainLog implements StatementLog {
   readonly #times = new Map<number, number>()
   /** Numbers of blocks, by time. */
   readonly #blocks = new Map<number, number>()
+  readonly #count = new BlockCache<readonly [bigint]>()
   #hasSeconds = false
 
   constructor(address: string, { client, account }: Access) {
@@ -43,7 +45,7 @@ export class ChainLog implements StatementLog {
   }
 
   async read(from: number): Promise<readonly LogEntry[]> {
-    const [count] = await this.#contract.call('count').catch((error: unknown) => {
+    const [count] = await this.#access.client.getBlockNumber().then((height) => this.#count.get(height, () => this.#contract.call('count'))).catch((error: unknown) => {
       if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== NOT_IN_GROUP) {
         throw error
       }

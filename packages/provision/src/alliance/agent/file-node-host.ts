@@ -25,6 +25,7 @@ import { prepareDocumentKey } from '../recover/backups.ts'
 import { releaseVotes } from '../recover/held-votes.ts'
 import { filesOf, withHistory } from '../settings.ts'
 import { ChainLog, createChainLog } from './chain-log.ts'
+import { BlockCache } from './block-cache.ts'
 import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
 import { forwardedSealers, heardSealers } from './forwarded-sealers.ts'
 import { hiddenAssetsOf } from './hidden-holdings.ts'
@@ -45,6 +46,7 @@ export interface FileNodeHostInit extends ChainRulesInit {
 /** The node of an organisation: its files, its file signals and its JSON-RPC. */
 export class FileNodeHost implements NodeHost {
   readonly rules: ChainRules
+  readonly #protections = new Map<number, BlockCache<Awaited<ReturnType<ChainRules['protectionOf']>>>>()
   readonly #init: FileNodeHostInit
   readonly #files: ReturnType<typeof filesOf>
 
@@ -105,13 +107,15 @@ export class FileNodeHost implements NodeHost {
     try {
       // Alone, because it fails for every group of other members.
       const sealers = await client.getSealerList()
-      const [observers, sync, connected, pending, protection] = await Promise.all([
+      const [observers, sync, connected, pending] = await Promise.all([
         client.getObserverList(),
         client.getSyncStatus(),
         client.node.getNodeIDList(),
         client.getPendingTxSize(),
-        this.rules.protectionOf(group),
       ])
+      const cache = this.#protections.get(group) ?? new BlockCache()
+      this.#protections.set(group, cache)
+      const protection = await cache.get(sync.latestHash, () => this.rules.protectionOf(group))
       // Another node of the organisation answers for a group that is assigned to it.
       const { blockNumber, knownHighestNumber, peers, nodeId: answering } = sync
       const current = peers.filter((peer) => peer.blockNumber >= blockNumber)
