@@ -158,10 +158,11 @@ describe('the owner of an account', () => {
       registrarsOf: async (_, account) =>
         registrations.flatMap(([by, one]) => (one === account ? [by] : [])),
     }
-    const { state, nodeOwners } = followed(log)
+    const { state, nodeOwners, events } = followed(log)
     const { organisations } = await new Directory({
       state,
       nodeOwners,
+      history: async () => events,
       self: a.id,
       host: { rules: rules as GroupRules },
     }).read()
@@ -209,8 +210,36 @@ describe('the owner of an account', () => {
     }
     expect(await withWriters(a.id, b.id)).toHaveProperty('label', 'main')
     expect(await withWriters(a.id)).not.toHaveProperty('label')
+    expect(await withWriters(a.id)).toHaveProperty('removedLabel.label', 'main')
     log.post(b, { kind: 'accounts', accounts: [X], groups: [], label: '' })
     expect(await withWriters(b.id)).toHaveProperty('removedLabel.label', 'main')
+  })
+
+  it('keeps the label of a former root key for the past', async () => {
+    const [log, next] = [twoBanks(), new TestOrganisation(b.name)]
+    log.post(b, { kind: 'accounts', accounts: [X], groups: [], label: 'main' })
+    log.post(b, { kind: 'leave' })
+    log.admit(next, [a])
+    const admittedMs = log.entries.at(-1)!.timeMs
+    const ownerOf = async () => ({
+      owner: undefined,
+      successor: undefined,
+      isRetired: false,
+      registrars: [a.id],
+    })
+    const removed = async (...by: string[]) =>
+      (
+        await ownersIn(
+          log,
+          by.map((id) => [id, X]),
+          { ownerOf },
+        )
+      )['bank-b']?.[0]?.removedLabel
+    expect(await removed(b.id, a.id)).toEqual({ label: 'main', timeMs: admittedMs })
+    log.nowMs += 1000
+    log.post(next, { kind: 'accounts', accounts: [X], groups: [], label: '' })
+    expect(await removed(b.id)).toEqual({ label: 'main', timeMs: log.entries.at(-1)!.timeMs })
+    expect(await removed(b.id, a.id)).toHaveProperty('timeMs', admittedMs)
   })
 
   it('is the first member that claims it in an open group, also after the group is closed', async () => {

@@ -116,6 +116,8 @@ it('every interface tells a payer of an auditor to which the old one has not agr
   const notice = `in block ${receipt.blockNumber} the auditor was replaced without its old key; ${key} now reads every payment`
   await expect(byCommand()).rejects.toThrow(notice)
   await expect(byCommand('0x02')).rejects.toThrow(`--accept-auditor ${key}`)
+  const row = { group: '1', to: 'shop', amount: '1', asset }
+  await expect(bank.call('pay', row, { key: 'row', auditor: '0x02' })).rejects.toThrow(notice)
   expect(await byBrowser()).toEqual({ notice, isStopped: true })
   await expectBalance(shop, asset, '3')
 

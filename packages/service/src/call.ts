@@ -15,6 +15,8 @@ export interface ServiceCall {
   readonly knownActors?: readonly Actor[] | undefined
   /** Sets an approval rule without a second person. Only a command of the folder's owner has it. */
   readonly isReset?: true | undefined
+  /** The auditor that the payer has accepted. A payment is refused if another one has a notice. */
+  readonly auditor?: string | undefined
 }
 
 /** A vote that a user of the web console wants to cast for the member. */

@@ -1,6 +1,6 @@
 // @module-tag system
 import { Buffer } from 'node:buffer'
-import { readdirSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PassThrough, Writable } from 'node:stream'
 import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
@@ -8,8 +8,10 @@ import { exitCodeOf, Terminal } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/list-payments.ts'
+import { digestOf, pendingKey } from '../src/commands/pending-key.ts'
 import { commands, type Desk, ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
+import { expectBalance, write } from './support.ts'
 
 let members: Members
 let client: ServiceClient
@@ -156,6 +158,29 @@ describe('a list', { concurrent: false }, () => {
     expect(await received()).toBe(10)
     for (const batch of ['February', 'february']) await payList(changed, { batch })
     expect(await received()).toBe(35.5)
+  })
+
+  it('keeps the keys of 0.2.0 for a hidden asset that is shown under another name', async () => {
+    await write(client, 'createAsset', { name: 'cny', decimals: 0 })
+    await write(client, 'issue', { asset: 'cny', amount: '9' })
+    await write(receiver, 'openAccount', { name: 'main', asset: 'cny' })
+    const request = { to: 'bank-b', amount: '1', asset: 'cny' }
+    for (const key of [
+      `list-${digestOf(['', 'bank-b', '1', 'cny', '', undefined])}-1`,
+      pendingKey(folder, ['1', ['pay', request]]).key,
+    ])
+      await client.call('pay', { group, ...request }, { key })
+    await client.gateway.close()
+    const file = memberPath(folder, 'serviceSettings')
+    const settings = JSON.parse(readFileSync(file, 'utf8'))
+    const pins = { '1/asset/bank-a/cny': { id: 'cny', decimals: 0 } }
+    writeFileSync(file, JSON.stringify({ ...settings, pins }))
+    client = members.open('bank-a')
+    expect((await payList('bank-b,1,cny')).text).toContain('1 bank-a/cny in all, 1 paid before')
+    expect((await run((desk) => commands.pay(desk, request))).text).toContain(
+      'nothing was repeated',
+    )
+    await expectBalance(receiver, 'cny', '2')
   })
 
   it('pays more rows than are in flight at a time', async () => {

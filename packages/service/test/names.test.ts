@@ -2,15 +2,33 @@
 /** A name means one thing, whatever other members and unnamed keys do. */
 import { rmSync, writeFileSync } from 'node:fs'
 import { systemClock } from '@bcos-ts/common'
-import { createHiddenAsset, HIDDEN_ASSET_ADDRESS, issueHiddenAsset } from '@bcos-ts/privacy'
-import { Cns, Contract, generateAccount, NativeContract, registerContract } from '@bcos-ts/sdk'
+import { startDevNode } from '@bcos-ts/node'
+import {
+  createBackedAsset,
+  createHiddenAsset,
+  HIDDEN_ASSET_ADDRESS,
+  issueHiddenAsset,
+} from '@bcos-ts/privacy'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import {
+  accountOf,
+  Client,
+  Cns,
+  Contract,
+  generateAccount,
+  httpTransport,
+  NativeContract,
+  registerContract,
+} from '@bcos-ts/sdk'
 import { disputeOfName } from '@bcos-ts/sdk/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { assetIdOf, hiddenAssetsOf } from '../src/business/asset-claims.ts'
 import { Connection } from '../src/business/connection.ts'
+import { shownDocument } from '../src/business/documents.ts'
 import type { Group } from '../src/business/group.ts'
 import { prepareMember } from '../src/business/new-assets.ts'
+import { Parties } from '../src/business/parties.ts'
 import { abiOf, creationOf, ensureShared, findShared } from '../src/business/shipped.ts'
 import type { NamedMember } from '../src/index.ts'
 import type { ServiceClient } from '../src/internal.ts'
@@ -31,6 +49,9 @@ beforeAll(async () => {
   await write(bank, 'createAsset', { name: 'cny', decimals: 2 })
   await write(bank, 'createAsset', { name: 'eur', decimals: 2, isPublic: true })
   await write(bank, 'issue', { asset: 'eur', amount: '1000' })
+  await write(shop, 'openAccount', { name: 'main' })
+  // The folder sees its own account before the tests list those of a former root key.
+  later()
   await write(shop, 'openAccount', { name: 'main' })
 })
 afterAll(() => members.stop())
@@ -84,6 +105,46 @@ describe('the name of a member', () => {
     await expect(pay('shop/sales')).rejects.toThrow('shop has no account "sales"')
   })
 
+  it('does not hide the unnamed key that has sent a document', async () => {
+    const signerOf = async (naming: Parameters<typeof keyOf>[1]) => {
+      const { account } = await keyOf('bank', naming)
+      const sent = {
+        id: '',
+        hash: '',
+        space: 0,
+        block: 0,
+        sentMs: 0,
+        keptUntilMs: 0,
+        recipients: [],
+      }
+      const record = { ...sent, sender: `0x${'1'.repeat(40)}`, account: account.address0x }
+      return (await shownDocument(await groupOf('shop'), record)).signer
+    }
+    expect(await signerOf({})).toMatchObject({ registeredBy: 'bank' })
+    expect(await signerOf({ label: 'post' })).toBeUndefined()
+  })
+
+  it('stands for what a key has done before the member gave it up', async () => {
+    const node = await startDevNode({ extensions: ['closed_group'] })
+    const client = new Client({ transport: httpTransport({ url: node.url }) })
+    onTestFinished(() => client.close().then(() => node.stop()))
+    const account = accountOf(node.accounts[0]!.secretKey, await client.suite())
+    const rules = new NativeContract({ client, account }, GROUP_MEMBERS_ADDRESS)
+    const address = `0x${'7'.repeat(40)}`
+    for (const right of ['write', 'none'])
+      await rules.write({
+        signature: 'setAccounts(string,string)',
+        values: [address.slice(2), right],
+      })
+    const removedLabel = { label: 'main', timeMs: Number.MAX_SAFE_INTEGER }
+    const accounts = [{ address: account.address0x }, { address, group: 1, removedLabel }]
+    const member = { name: 'mill', displayName: '', isSelf: false, isFormer: false, accounts }
+    const parties = new Parties({ clock: time, members: async () => [member], refresh() {} }, rules)
+    const endMs = (await client.index.transactions({ limit: 1 })).items[0]!.time
+    expect(await parties.ofAddress(address, () => endMs)).toHaveProperty('name', 'mill')
+    expect(await parties.ofAddress(address, () => endMs + 1)).toHaveProperty('name', address)
+  })
+
   it('gets another key where a stranger has registered its address first', async () => {
     const { keys, suite } = await groupOf('farm')
     await keys.createAccount('main', suite)
@@ -124,6 +185,7 @@ describe('the register of invoices', () => {
       [{}, false],
       [{ label: 'main', isFormer: true }, true],
       [{ removedLabel: { label: 'main', timeMs: 1 } }, false],
+      [{ removedLabel: { label: 'main', timeMs: Number.MAX_SAFE_INTEGER } }, false],
       [{ removedLabel: { label: 'main', timeMs: time.nowMs() } }, true],
     ] as const) {
       list('shop', account.address, naming)
@@ -208,6 +270,50 @@ describe('the name of an asset', () => {
     await expect(write(bank, 'pay', { to: 'shop', asset: name, amount: '2' })).rejects.toThrow(
       '2 assets are named',
     )
+  })
+
+  async function deployToken(name: string, naming: Parameters<typeof keyOf>[1]) {
+    const [user, abi] = [await keyOf('bank', naming), abiOf('PublicAsset')]
+    const code = creationOf(await groupOf('bank'), 'PublicAsset')
+    const token = await Contract.deploy({ ...user, abi }, code, [name, 2, '0x', false])
+    return { user, name, abi, address: token.address0x }
+  }
+
+  const assetOf = (asset: string) => (later(), shop.call('getAsset', { group, asset }))
+
+  it('names a bank as the issuer of a backed asset only if that bank has named the token', async () => {
+    for (const name of ['sek', 'nok']) {
+      const token = await deployToken(name, { label: 'mint' })
+      const user = name === 'sek' ? token.user : await keyOf('rival', { label: 'mint' })
+      await registerContract(user, token)
+      await createBackedAsset(new NativeContract(user, HIDDEN_ASSET_ADDRESS), name, {
+        token: token.address,
+      })
+    }
+    expect((await assetOf('nok')).issuer?.name).toMatch(/^0x/)
+    expect(await assetOf('sek')).toMatchObject({ isHidden: true, issuer: { name: 'bank/mint' } })
+    await expect(assetOf('bank/sek')).rejects.toThrow('2 assets are named')
+  })
+
+  it('shows the address of what an unnamed key has published', async () => {
+    const token = await deployToken('dkk', {})
+    await registerContract(token.user, token)
+    await expect(assetOf('bank/dkk')).rejects.toThrow(`but it has ${token.address}`)
+  })
+
+  it('is neither lost nor blocked by an unknown issuing contract', async () => {
+    const abi = abiOf('HiddenIssuer')
+    const code = Uint8Array.from(creationOf(await groupOf('bank'), 'HiddenIssuer'))
+    // Its memory starts one word later, so it is not the shipped contract.
+    code[1]! += 32
+    const deploy = async (member: string, name: string) =>
+      Contract.deploy({ ...(await keyOf(member, { label: 'mint' })), abi }, code, [name, 2, '0x'])
+    await deploy('bank', 'won')
+    await giveFake('WON')
+    expect((await lastMessage(shop))?.payment).toMatchObject({ asset: 'rival/WON' })
+    await write(bank, 'createAsset', { name: 'aud', decimals: 2 })
+    await deploy('rival', 'AUD')
+    expect(await assetOf('aud')).toMatchObject({ assetId: 'hidden:aud' })
   })
 
   it('is opened later, if its opening was refused', async () => {

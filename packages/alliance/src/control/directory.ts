@@ -6,6 +6,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import type { GroupRules } from '../agent/ports.ts'
+import type { HistoryEvent } from '../log/history.ts'
 import { displayNameOf, everyMember, nameOf, notesOf } from '../log/notes.ts'
 import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
 import { sameName } from '../names.ts'
@@ -16,6 +17,7 @@ interface Source {
   readonly self: string
   readonly nodeOwners: ReadonlyMap<string, string>
   readonly host: { readonly rules?: GroupRules }
+  history(): Promise<readonly HistoryEvent[]>
 }
 
 /** What has been read of a closed group. */
@@ -33,21 +35,25 @@ function namingOf(
   state: AllianceState,
   rootKeys: readonly string[],
   account: string,
-): Pick<Account, 'label' | 'isFormer' | 'removedLabel'> {
+): Pick<Account, 'label' | 'isFormer' | 'removedLabel'> & {
+  readonly nextRootKey?: string | undefined
+} {
   const { labels, removedLabels } = notesOf(state)
-  const by = rootKeys.findLast((id) => labels.has(`${id} ${account}`))
-  const [label, removedLabel] = [
-    labels.get(`${by} ${account}`),
-    removedLabels?.get(`${by} ${account}`),
-  ]
-  if (!label) return { ...(removedLabel && { removedLabel }) }
-  return { label, ...(by !== rootKeys.at(-1) && { isFormer: true }) }
+  const keys = rootKeys.map((id) => `${id} ${account}`)
+  const given = keys.map((key) => labels.get(key) || removedLabels?.get(key)?.label)
+  const at = given.findLastIndex(Boolean)
+  const [label, nextRootKey] = [given[at], rootKeys[at + 1]]
+  if (!label) return {}
+  const removal = removedLabels?.get(keys.slice(at).find((key) => labels.get(key) === '') ?? '')
+  if (removal !== undefined) return { removedLabel: { label, timeMs: removal.timeMs }, nextRootKey }
+  return { label, ...(nextRootKey !== undefined && { isFormer: true, nextRootKey }) }
 }
 
 /** Reads each registration once. */
 export class Directory {
   readonly #source: Source
   readonly #groups = new Map<number, Registrations>()
+  readonly #admittedMs = new Map<string, number>()
   #reading: Promise<unknown> = Promise.resolve()
 
   constructor(source: Source) {
@@ -144,13 +150,33 @@ export class Directory {
     keys: readonly string[],
     { account, group, members }: { account: string; group: number; members: readonly string[] },
   ): Promise<Partial<Account>> {
-    const naming = namingOf(state, keys, account)
+    const { nextRootKey, ...naming } = namingOf(state, keys, account)
+    const { label, timeMs } = naming.removedLabel ?? { label: naming.label, timeMs: Infinity }
     // Only a registration by the root key that has set the label vouches for what the account does.
-    const voucher = naming.isFormer === true ? undefined : keys.at(-1)
+    const voucher = nextRootKey === undefined ? keys.at(-1) : undefined
     const hasOthers = members.some((id) => id !== voucher && !keys.slice(0, -1).includes(id))
     const isRevived =
-      naming.label !== undefined && hasOthers && (await this.#isGivenUp(group, account, voucher))
-    return isRevived ? {} : naming
+      label !== undefined && hasOthers && (await this.#isGivenUp(group, account, voucher))
+    if (!isRevived) return naming
+    // The label has ended at the latest with its root key. Only the history of the group tells an earlier end.
+    const endMs =
+      nextRootKey === undefined
+        ? Number.MAX_SAFE_INTEGER
+        : await this.#admissionOf(nextRootKey, keys)
+    return { removedLabel: { label, timeMs: Math.min(timeMs, endMs) } }
+  }
+
+  /** The time at which one of the root keys of a member was admitted. */
+  async #admissionOf(id: string, keys: readonly string[]): Promise<number> {
+    const known = this.#admittedMs.get(id)
+    if (known !== undefined) return known
+    const name = nameOf(this.#source.state, id)
+    const admissions = (await this.#source.history()).filter(({ action, by, subject = '' }) =>
+      action === 'founded' ? sameName(by, name) : action === 'admitted' && sameName(subject, name),
+    )
+    const timeMs = admissions[keys.indexOf(id)]?.timeMs ?? 0
+    this.#admittedMs.set(id, timeMs)
+    return timeMs
   }
 
   /** Whether an account has no right from this root key, and is not retired. Somebody else can then let it write again. */

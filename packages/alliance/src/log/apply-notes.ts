@@ -207,7 +207,8 @@ function withLabel(
   const [labels, removedLabels] = [new Map(notes.labels), new Map(notes.removedLabels)]
   for (const key of keys) {
     const before = labels.get(key)
-    if (label === '' && before) removedLabels.set(key, { label: before, timeMs })
+    // Without a label of its own, a root key removes that of a former one.
+    if (label === '' && before !== '') removedLabels.set(key, { label: before ?? '', timeMs })
     labels.set(key, label)
   }
   return { labels, ...(removedLabels.size > 0 && { removedLabels }) }

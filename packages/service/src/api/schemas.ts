@@ -159,6 +159,9 @@ export const Document: z.ZodType<Api.Document> = named(
     name: z.string().describe('Absent unless the node of this member has the content.').optional(),
     size: z.int32().optional(),
     sender: Party,
+    signer: Party.optional().describe(
+      'The key that has sent it, if that is no named account of the sender.',
+    ),
     recipients: list(
       named(
         'Recipient',

@@ -74,6 +74,8 @@ export interface Payment extends Optional<{
 export interface Document extends Optional<{ name: string; size: number; number: number }> {
   readonly id: string
   readonly sender: Party
+  /** The key that has sent it, if that is no named account of the sender. */
+  readonly signer?: Party | undefined
   readonly recipients: readonly { readonly party: Party; readonly status: string }[]
   readonly isErased: boolean
   readonly time: string

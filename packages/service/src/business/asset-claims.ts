@@ -12,7 +12,7 @@ import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Party } from '../api/types.ts'
 import { unlessOutage, unlessRefused } from '../errors.ts'
 import type { Group } from './group.ts'
-import { memberOf } from './parties.ts'
+import { isAddress, memberOf } from './parties.ts'
 import { creationOf, inputOf, textsIn } from './shipped.ts'
 
 const HIDDEN = 'hidden:'
@@ -82,12 +82,31 @@ export async function isToken(group: Group, address: string): Promise<boolean> {
   return allowance !== undefined && !/^0x0{32}/.test(address)
 }
 
+/** The folded name that the creator of a token has published; '' without one. */
+export async function publishedName(group: Group, id: string): Promise<string> {
+  const { registration } = await group.client.index.address({ address: id })
+  if (!registration) return ''
+  const by = await group.parties.ofAddress(registration.sender)
+  return (await isOwnToken(group, { id, by })) ? foldedName(registration.name) : ''
+}
+
+/**
+ * The address whose creator is the issuer of a hidden asset. Anybody can back an asset of any name with the token of a bank.
+ * So that bank is its issuer only under the name that it has given its token.
+ */
+export async function sourceOf(group: Group, entry: string): Promise<string | undefined> {
+  const { token = '', unit } = (await findVault(group.hidden, entry)) ?? {}
+  const isBacked = isAddress(token) && /^10*$/.test(String(unit))
+  return isBacked && (await publishedName(group, token)) === entry ? token : issuerOf(group, entry)
+}
+
 /** The asset of an entry; `undefined` if the chain has no such entry. */
 export async function claimOfEntry(group: Group, entry: string): Promise<Claim | undefined> {
   const issuer = await issuerOf(group, entry)
   if (issuer === undefined) return undefined
   const isHidden = (await group.read(issuer, 'isPublic()', 'bool').catch(unlessOutage)) !== 'true'
-  return { id: isHidden ? entry : issuer, isHidden, entry, by: await creatorOf(group, issuer) }
+  const by = await creatorOf(group, (await sourceOf(group, entry)) ?? issuer)
+  return { id: isHidden ? entry : issuer, isHidden, entry, by }
 }
 
 /** The contracts that are published under a folded name, the oldest first. */
@@ -102,10 +121,14 @@ export async function publishedAs(group: Group, name: string): Promise<readonly 
 }
 
 /** All assets that claim a name, in any letter case. */
-export async function claimsOf(group: Group, text: string): Promise<readonly Claim[]> {
+export async function claimsOf(
+  group: Group,
+  text: string,
+  paid: readonly string[],
+): Promise<readonly Claim[]> {
   const name = foldedName(text)
   const published = await publishedAs(group, name)
-  const entries = new Set([name, text, name.toUpperCase(), ...(await paidEntries(group))])
+  const entries = new Set([name, text, name.toUpperCase(), ...paid])
   for (const { id } of published)
     entries.add((await group.read(id, 'name()', 'string').catch(unlessOutage)) ?? '')
   const claims: Claim[] = []
@@ -119,18 +142,26 @@ export async function claimsOf(group: Group, text: string): Promise<readonly Cla
 }
 
 /** A stranger must not give the token of a bank the name of another currency. A token that a contract has created has no known creator. */
-async function isOwnToken(group: Group, { id, by }: Claim): Promise<boolean> {
+async function isOwnToken(group: Group, { id, by }: Pick<Claim, 'id' | 'by'>): Promise<boolean> {
   const creator = await creatorOf(group, id)
   const isOwn =
     creator.address === id || [memberOf(creator), creator.registeredBy].includes(memberOf(by))
   return isOwn && isToken(group, id)
 }
 
-async function paidEntries({ client, hidden }: Group): Promise<readonly string[]> {
+/** The entries that have had a payment, by the folded name that they claim, in the order of their first payments. */
+export async function paidEntries({
+  client,
+  hidden,
+}: Group): Promise<ReadonlyMap<string, readonly string[]>> {
   const filter = { token: `0x${hidden.address}`, order: 'oldest' } as const
-  const entries: string[] = []
-  for await (const { asset = '' } of everyItem(client.index.tokens, filter))
-    if (entries.push(asset) === SEARCHED_MAX) break
+  const entries = new Map<string, readonly string[]>()
+  let count = 0
+  for await (const { asset = '' } of everyItem(client.index.tokens, filter)) {
+    const name = claimedName(asset)?.toLowerCase()
+    if (name !== undefined) entries.set(name, [...(entries.get(name) ?? []), asset])
+    if (++count === SEARCHED_MAX) break
+  }
   return entries
 }
 
@@ -141,28 +172,44 @@ async function paidEntries({ client, hidden }: Group): Promise<readonly string[]
 export async function firstClaim(
   group: Group,
   claims: readonly Claim[],
+  paid: readonly string[],
 ): Promise<Claim | undefined> {
   if (claims.length < 2) return claims[0]
-  const blocks: number[] = []
-  for (const { block, entry = '' } of claims) blocks.push(block ?? (await blockOf(group, entry)))
+  const ages: Age[] = []
+  for (const { block, entry = '' } of claims)
+    ages.push(block === undefined ? await ageOf(group, entry) : exactly(block))
+  const placeOf = (at: number): number => [...paid, claims[at]!.entry].indexOf(claims[at]!.entry)
+  // An entry without a lower bound could block every name, so it must have had the earlier first payment.
+  const isOlder = (at: number, its: number): boolean =>
+    (ages[at]!.latest ?? Infinity) <
+    (ages[its]!.earliest ?? (placeOf(its) < placeOf(at) ? 0 : Infinity))
   return claims.find(
     ({ entry, by }, at) =>
       entry !== undefined &&
       claims.every(
         (other, its) =>
-          memberOf(other.by) === memberOf(by) || (!other.by.isOwn && blocks[at]! < blocks[its]!),
+          memberOf(other.by) === memberOf(by) || (!other.by.isOwn && isOlder(at, its)),
       ),
   )
 }
 
-/** The block that has created an entry; `Infinity` if nothing proves it. An unknown contract can be much older than its entry. */
-async function blockOf(group: Group, entry: string): Promise<number> {
+/** The blocks between which a claim was made, as far as they are known. */
+interface Age {
+  readonly earliest?: number | undefined
+  readonly latest?: number | undefined
+}
+
+const exactly = (block: number | undefined): Age => ({ earliest: block, latest: block })
+
+/** An unknown contract can have made its entry at any time after its own creation. */
+async function ageOf(group: Group, entry: string): Promise<Age> {
   const { client, hidden } = group
   const issuer = (await issuerOf(group, entry)) ?? ''
   if ((await findVault(hidden, entry)) !== undefined) {
     // No transaction names the creation of a vault, so its first use counts.
     const first = { contract: issuer, outcome: 'success', order: 'oldest', limit: 1 } as const
-    return (await client.index.transactions(first)).items[0]?.blockNumber ?? Infinity
+    const [used] = (await client.index.transactions(first)).items
+    return exactly(used?.blockNumber)
   }
   const { creation } = await client.index.address({ address: issuer })
   if (creation !== null) {
@@ -170,7 +217,8 @@ async function blockOf(group: Group, entry: string): Promise<number> {
     const isShipped = (['HiddenIssuer', 'PublicAsset'] as const).some(
       (name) => input.indexOf(creationOf(group, name)) === 0,
     )
-    return isShipped ? creation.blockNumber : Infinity
+    const earliest = creation.blockNumber
+    return { earliest, latest: isShipped ? earliest : undefined }
   }
   for await (const one of everyItem(client.index.transactions, {
     sender: issuer,
@@ -178,9 +226,10 @@ async function blockOf(group: Group, entry: string): Promise<number> {
     method: HiddenSignature.createAsset,
     outcome: 'success',
   })) {
-    if (textsIn((await inputOf(group, one)).subarray(4), 1)[0] === entry) return one.blockNumber
+    if (textsIn((await inputOf(group, one)).subarray(4), 1)[0] === entry)
+      return exactly(one.blockNumber)
   }
-  return Infinity
+  return {}
 }
 
 /** The names of the hidden assets in which an account is open. */

@@ -16,7 +16,7 @@ import type { Document, Page } from '../api/types.ts'
 import { fail, unlessRefused } from '../errors.ts'
 import type { Actions } from './action.ts'
 import type { Group } from './group.ts'
-import { rootOf } from './parties.ts'
+import { memberOf, rootOf } from './parties.ts'
 
 /** The records that one page looks at. */
 const SEARCHED_MAX = 2000
@@ -46,6 +46,7 @@ export async function shownDocument(
   const { id, position, erasedBlock, sentMs } = record
   const { parties } = group
   const sender = await parties.ofAddress(record.sender)
+  const signer = await parties.ofAddress(record.account, () => sentMs)
   const recipients = await Promise.all(
     record.recipients.map(async ({ member, status }) => ({
       party: await parties.ofAddress(member),
@@ -61,6 +62,7 @@ export async function shownDocument(
     name: content?.name,
     size: content?.size,
     sender,
+    ...(memberOf(signer) !== memberOf(sender) && { signer }),
     recipients,
     isErased: erasedBlock !== undefined,
     time: new Date(sentMs).toISOString(),

@@ -6,7 +6,6 @@
  * @module
  */
 import { hiddenAssetDecimals } from '@bcos-ts/privacy'
-import { findVault } from '@bcos-ts/privacy/internal'
 import { tokenDetails } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Asset, Party } from '../api/types.ts'
@@ -23,9 +22,11 @@ import {
   firstClaim,
   hiddenNameIn,
   isSameAsset,
-  issuerOf,
   isToken,
+  paidEntries,
   publishedAs,
+  publishedName,
+  sourceOf,
 } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import { isAddress, memberOf, partyText } from './parties.ts'
@@ -42,11 +43,13 @@ export class Names {
   readonly #group: Group
   readonly #settings: Settings
   readonly #assets: Cache<KnownAsset>
+  readonly #paid: Cache<ReadonlyMap<string, readonly string[]>>
 
   constructor(group: Group, settings: Settings) {
     this.#group = group
     this.#settings = settings
     this.#assets = new Cache(group.clock, VALID_MS)
+    this.#paid = new Cache(group.clock, VALID_MS)
   }
 
   /** Throws `SERVICE_NOT_FOUND`, also for a name with several meanings. */
@@ -85,7 +88,7 @@ export class Names {
 
   /** The assets that `NAME` or `MEMBER/NAME` can mean. */
   async claims(text: string): Promise<readonly Claim[]> {
-    return ofMemberIn(text, await claimsOf(this.#group, shortNameIn(text)))
+    return ofMemberIn(text, await this.#allClaims(text))
   }
 
   /** The address for an address, a published name or `MEMBER/NAME`. Throws `SERVICE_NOT_FOUND`. */
@@ -94,10 +97,20 @@ export class Names {
     const name = foldedName(text)
     const pinned = this.#settings.content.pins[this.#keyOf('contract', name)]?.address
     if (pinned !== undefined) return pinned
-    const claims = ofMemberIn(name, await publishedAs(this.#group, shortNameIn(name)))
-    const { id: address } = (claims.length === 1 && claims[0]) || refuse('contract', name, claims)
+    const all = await publishedAs(this.#group, shortNameIn(name))
+    const claims = ofMemberIn(name, all)
+    const { id: address } = (claims.length === 1 && claims[0]) || refuse('contract', name, all)
     if (isPinned) this.#pin('contract', name, { address })
     return address
+  }
+
+  async #allClaims(text: string): Promise<readonly Claim[]> {
+    return claimsOf(this.#group, shortNameIn(text), await this.#paidAs(text))
+  }
+
+  async #paidAs(text: string): Promise<readonly string[]> {
+    const paid = await this.#paid.get('', () => paidEntries(this.#group))
+    return paid.get(foldedName(shortNameIn(text))) ?? []
   }
 
   async #meaning(text: string): Promise<AssetRef & Pick<Claim, 'entry'>> {
@@ -107,18 +120,25 @@ export class Names {
     const pins = this.#assetPins().filter(([name]) => foldedName(name) === foldedName(text))
     const [, pinned] = pins.find(([name]) => name === text) ?? pins[0] ?? []
     if (pinned !== undefined) return pinned
-    const claims = await this.claims(text)
-    const first = await firstClaim(this.#group, claims)
+    const all = await this.#allClaims(text)
+    const claims = ofMemberIn(text, all)
+    const first = await firstClaim(this.#group, claims, await this.#paidAs(text))
     // Who types exactly the name of another asset may mean that one.
     const isOther = claims.some((one) => one !== first && one.entry === shortNameIn(text))
-    return first === undefined || isOther ? refuse('asset', text, claims) : first
+    // Up to 0.2.0, `MEMBER/NAME` has always meant the token. A list with that name must not be paid again in the hidden asset.
+    const isMixed = text.includes('/') && claims.some((one) => one.isHidden !== first?.isHidden)
+    return first === undefined || isOther || isMixed ? refuse('asset', text, all) : first
   }
 
   async #describe({ id, isHidden }: AssetRef): Promise<KnownAsset> {
     const group = this.#group
     if (!isHidden && !(await isToken(group, id)))
       fail('SERVICE_NOT_FOUND', `${id} is no ERC-20 token`)
-    const issuer = await creatorOf(group, isHidden ? await this.#sourceOf(id) : id)
+    const source = isHidden ? await sourceOf(group, id) : id
+    const issuer = await creatorOf(
+      group,
+      source ?? refuse('asset', assetIdOf({ id, isHidden }), []),
+    )
     const name = await this.#nameOf({ id, isHidden }, issuer)
     if (isHidden)
       return { id, name, decimals: await hiddenAssetDecimals(group.hidden, id), isHidden, issuer }
@@ -126,22 +146,12 @@ export class Names {
     return { id, name, decimals, isHidden, token: id, issuer }
   }
 
-  /** Anybody can back an asset of any name with the token of a bank. So that bank is its issuer only under the name of its token. */
-  async #sourceOf(id: string): Promise<string> {
-    const { token = '', unit } = (await findVault(this.#group.hidden, id)) ?? {}
-    if (isAddress(token) && /^10*$/.test(String(unit)) && (await this.#publishedName(token)) === id)
-      return token
-    return (
-      (await issuerOf(this.#group, id)) ?? refuse('asset', assetIdOf({ id, isHidden: true }), [])
-    )
-  }
-
-  /** The keys of a payment list contain the name of a hidden asset, so a pinned name stays even if a shorter one becomes free. */
+  /** A pinned name stays even if a shorter one becomes free. */
   async #nameOf(asset: AssetRef, issuer: Party): Promise<string> {
     const [pinned] =
       this.#assetPins().find(([name, one]) => !isAddress(name) && isSameAsset(one, asset)) ?? []
     if (pinned !== undefined) return pinned
-    const name = claimedName(asset.isHidden ? asset.id : await this.#publishedName(asset.id))
+    const name = claimedName(asset.isHidden ? asset.id : await publishedName(this.#group, asset.id))
     if (name === undefined) return assetIdOf(asset)
     const meaningOf = async (text: string) => {
       const meant = await this.#meaning(text).catch(unlessOutage)
@@ -151,11 +161,6 @@ export class Names {
     const full = `${memberOf(issuer)}/${name}`
     // A deployer can publish its token under another name at any time, so only an entry gives it a full name.
     return (await meaningOf(full))?.entry === undefined ? assetIdOf(asset) : full
-  }
-
-  async #publishedName(address: string): Promise<string> {
-    const { registration } = await this.#group.client.index.address({ address })
-    return foldedName(registration?.name ?? '')
   }
 
   #assetPins(): readonly (readonly [name: string, asset: AssetRef])[] {
@@ -197,11 +202,23 @@ const refOf = (name: string, { address, id = name }: Pin): AssetRef => ({
   isHidden: address === undefined,
 })
 
-function refuse(what: string, text: string, claims: readonly Claim[]): never {
-  if (claims.length === 0) fail('SERVICE_NOT_FOUND', `the group has no ${what} "${text}"`)
-  const shown = claims.slice(0, 5).map((one) => `${assetIdOf(one)} of ${partyText(one.by)}`)
+const claimsText = (claims: readonly Claim[]): string =>
+  claims
+    .slice(0, 5)
+    .map((one) => `${assetIdOf(one)} of ${partyText(one.by)}`)
+    .join(', ')
+
+/** `all` are the claims of all members to the short name. */
+function refuse(what: string, text: string, all: readonly Claim[]): never {
+  const claims = ofMemberIn(text, all)
+  if (claims.length === 0) {
+    const [member] = foldedName(text).split('/')
+    const unnamed = claimsText(all.filter(({ by }) => foldedName(by.registeredBy ?? '') === member))
+    const hint = unnamed && `, but it has ${unnamed}; name one as it stands here`
+    fail('SERVICE_NOT_FOUND', `the group has no ${what} "${text}"${hint}`)
+  }
   return fail(
     'SERVICE_NOT_FOUND',
-    `${claims.length} ${what}s are named "${text}", such as ${shown.join(', ')}; name one as MEMBER/NAME, or as it stands here`,
+    `${claims.length} ${what}s are named "${text}", such as ${claimsText(claims)}; name one ${text.includes('/') ? '' : 'as MEMBER/NAME, or '}as it stands here`,
   )
 }

@@ -13,6 +13,7 @@ import { Cache } from '../cache.ts'
 import { fail, unlessRefused } from '../errors.ts'
 import type { NamedMember } from '../host.ts'
 import { MAIN } from '../store/keys.ts'
+import { type RightChange, rightChangesOf } from './past-rights.ts'
 
 const ADDRESS = /^0x[0-9a-f]{40}$/i
 const VALID_MS = 2000
@@ -39,6 +40,7 @@ export class Parties {
   readonly #hidden: NativeContract
   readonly #usual: Cache<string>
   readonly #resolved: Cache<string>
+  readonly #rights: Cache<readonly RightChange[]>
   readonly #owners = new WeakMap<
     readonly NamedMember[],
     ReadonlyMap<string, readonly [NamedMember, Account]>
@@ -47,6 +49,7 @@ export class Parties {
   constructor(directory: Directory, hidden: NativeContract) {
     this.#directory = directory
     this.#hidden = hidden
+    this.#rights = new Cache(directory.clock, VALID_MS)
     this.#usual = new Cache(directory.clock, VALID_MS)
     this.#resolved = new Cache(directory.clock, VALID_MS)
   }
@@ -102,13 +105,31 @@ export class Parties {
   ): Promise<Party> {
     const found = await this.#ownerOf(address)
     if (found === undefined) return { name: address, address, isOwn: false }
-    const [member, { group, label: present, removedLabel: removed }] = found
-    const earlier = removed && (await timeOf()) <= removed.timeMs ? removed.label : undefined
+    const [member, { group, label: present, removedLabel }] = found
+    const earlier = removedLabel && (await this.#labelAt(...found, await timeOf()))
     const label = group === undefined ? MAIN : (present ?? earlier)
     if (label === undefined)
       return { name: address, address, isOwn: false, registeredBy: member.name }
     const name = foldedName(label) === MAIN ? member.name : `${member.name}/${label}`
     return { name, displayName: member.displayName, address, isOwn: member.isSelf }
+  }
+
+  /** Another member can let a key write that its owner has given up. So a former label counts only while its owner gave the right. */
+  async #labelAt(
+    member: NamedMember,
+    { address, removedLabel }: Account,
+    atMs: number,
+  ): Promise<string | undefined> {
+    if (removedLabel === undefined || atMs > removedLabel.timeMs) return undefined
+    const changes = await this.#rights.get(member.name, () =>
+      rightChangesOf(this.#hidden.client, member),
+    )
+    const last = changes.findLast(
+      ({ accounts, timeMs, mayWrite }) =>
+        accounts.includes(address.slice(2)) && (mayWrite ? timeMs <= atMs : timeMs < atMs),
+    )
+    const hasKnownEnd = removedLabel.timeMs < Number.MAX_SAFE_INTEGER
+    return (last?.mayWrite ?? hasKnownEnd) ? removedLabel.label : undefined
   }
 
   /** Each present member, and its accounts with another label than `main`. */

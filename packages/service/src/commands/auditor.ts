@@ -10,13 +10,13 @@ import { createDurably } from '../store/files.ts'
 import { type Desk, safe } from './desk.ts'
 import { digestOf } from './pending-key.ts'
 
-/** The folder remembers each notice that its user has accepted. Throws `SERVICE_REFUSED`. */
-export async function assertAuditorAccepted(desk: Desk, asset: string): Promise<void> {
+/** Resolves with the key that a payment must carry. The folder remembers each notice that its user has accepted. Throws `SERVICE_REFUSED`. */
+export async function acceptedAuditor(desk: Desk, asset: string): Promise<string> {
   const { client, group, folder, acceptedAuditors = [] } = desk
   const { name, assetId, auditor = '', notice } = await client.call('getAsset', { group, asset })
-  if (notice === undefined) return
+  if (notice === undefined) return auditor
   const file = join(memberPath(folder, 'acceptedAuditors'), digestOf([group, assetId, notice]))
-  if (existsSync(file)) return
+  if (existsSync(file)) return auditor
   if (!acceptedAuditors.some((one) => one.toLowerCase() === auditor))
     fail(
       'SERVICE_REFUSED',
@@ -25,4 +25,5 @@ export async function assertAuditorAccepted(desk: Desk, asset: string): Promise<
       ),
     )
   createDurably(file, `${notice}\n`)
+  return auditor
 }

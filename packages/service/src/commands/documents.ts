@@ -14,6 +14,7 @@ import {
   UsageError,
 } from '@bcos-ts/shell'
 import type { Operation } from '../api/types.ts'
+import { partyText } from '../business/parties.ts'
 import { OWNER_ONLY } from '../store/files.ts'
 import {
   counted,
@@ -84,10 +85,10 @@ export async function printDocuments(desk: Desk, limit: number): Promise<void> {
   showList(desk, page, {
     head: ['number', 'name', 'from', 'to', 'time'],
     empty: 'This member has no document yet.',
-    cellsOf: ({ number, name, isErased, sender, recipients, time }) => [
+    cellsOf: ({ number, name, isErased, sender, signer, recipients, time }) => [
       String(number),
       name ?? (isErased ? '(erased)' : '(has not arrived)'),
-      sender.name,
+      partyText(signer ?? sender),
       recipients.map(({ party }) => party.name).join(', '),
       timeText(time),
     ],
@@ -97,7 +98,7 @@ export async function printDocuments(desk: Desk, limit: number): Promise<void> {
 /** `target` is a new file or a folder. Throws `CLI_OUTPUT_EXISTS`, and `CLI_USAGE` for a name that is not plain. */
 export async function saveDocument(desk: Desk, document: string, target = '.'): Promise<void> {
   const { client, group } = desk
-  const { sender } = await client.call('getDocument', { group, document })
+  const { sender, signer } = await client.call('getDocument', { group, document })
   const content = await client.readDocument({ group, document })
   const { name, size } = content
   const isFolder = (await stat(target).catch(() => undefined))?.isDirectory() === true
@@ -120,10 +121,15 @@ export async function saveDocument(desk: Desk, document: string, target = '.'): 
   } finally {
     await handle.close()
   }
-  show(desk, `Saved "${name}" from ${sender.name} as ${file}, with ${counted(size, 'byte')}.`, {
-    file,
-    name,
-    size,
-    sender,
-  })
+  show(
+    desk,
+    `Saved "${name}" from ${partyText(signer ?? sender)} as ${file}, with ${counted(size, 'byte')}.`,
+    {
+      file,
+      name,
+      size,
+      sender,
+      signer,
+    },
+  )
 }

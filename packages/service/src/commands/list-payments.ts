@@ -9,6 +9,7 @@ import { isBcosError, messageOf } from '@bcos-ts/common'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { UsageError } from '@bcos-ts/shell'
 import type { Asset, Requests } from '../api/types.ts'
+import { bareAsset } from '../operations/request-identity.ts'
 import { counted, type Desk, partyName, safe, signerOf } from './desk.ts'
 import type { ListFile, ListRow } from './list-file.ts'
 import { requestMoney } from './money.ts'
@@ -69,7 +70,7 @@ export async function paymentsOf(
         batch,
         to,
         String(units),
-        request.asset,
+        bareAsset(request.asset),
         comparable(reference),
         request.account,
       ]

@@ -32,10 +32,10 @@ interface Money {
   readonly asset: string
 }
 
-/** A token can get a name later, so its address keeps a repeated request the same. */
+/** The name of an asset depends on the time and the folder, so its id keeps a repeated request the same. */
 export const requestMoney = (units: bigint, asset: Asset): Money => ({
   amount: amountText(units, asset),
-  asset: asset.token ?? asset.name,
+  asset: asset.token ?? asset.assetId ?? asset.name,
 })
 
 /** Every spelling of the same money gives the same request. Throws `CLI_USAGE` and `SERVICE_NOT_FOUND`. */

@@ -7,7 +7,7 @@ import type { Asset, Operation, Problem } from '../api/types.ts'
 import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
 import { fail, problemOf } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
-import { assertAuditorAccepted } from './auditor.ts'
+import { acceptedAuditor } from './auditor.ts'
 import { counted, type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
 import { readList } from './list-file.ts'
 import { type ListedPayment, type ListOptions, paymentsOf } from './list-payments.ts'
@@ -63,8 +63,9 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
       'SERVICE_REFUSED',
       `nothing was paid, because the balance of ${lacks.join(' and ')} is too low`,
     )
+  const auditors = new Map<string, string>()
   for (const asset of new Set(open.map(({ request }) => request.asset)))
-    await assertAuditorAccepted(desk, asset)
+    auditors.set(asset, await acceptedAuditor(desk, asset))
   if (open.length > 0 && !options.isAgreed) {
     if (!isTty(terminal.input))
       throw new UsageError(
@@ -76,7 +77,7 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
       return EXIT_FAILURE
     }
   }
-  await payRows(desk, open)
+  await payRows(desk, open, auditors)
   return report(desk, rows)
 }
 
@@ -204,7 +205,11 @@ async function summaryOf(
 }
 
 /** After an unknown outcome, such as in an outage, it starts no further row. */
-async function payRows(desk: Desk, rows: readonly Row[]): Promise<void> {
+async function payRows(
+  desk: Desk,
+  rows: readonly Row[],
+  auditors: ReadonlyMap<string, string>,
+): Promise<void> {
   const meter = meterOf(desk)
   const run = { done: 0, isStopped: false }
   const showProgress = (problem?: Problem): void =>
@@ -220,7 +225,8 @@ async function payRows(desk: Desk, rows: readonly Row[]): Promise<void> {
     const request =
       known === undefined ? row.request : { ...row.request, reference: known.terms.reference }
     try {
-      const write = { kind: 'pay', key, request, isRetry: known !== undefined } as const
+      const auditor = auditors.get(request.asset)
+      const write = { kind: 'pay', key, request, auditor, isRetry: known !== undefined } as const
       const operation = await submit(desk, write, ({ problem }) => showProgress(problem))
       Object.assign(row, { operation, status: statusOf(operation), problem: operation.problem })
       if (isWaiting(operation)) run.isStopped = true

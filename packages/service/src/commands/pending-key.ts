@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { removeFile } from '@bcos-ts/common/internal/files'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { fail } from '../errors.ts'
+import { bareAsset } from '../operations/request-identity.ts'
 import { createDurably } from '../store/files.ts'
 
 const KEY = /^command-[\da-f-]{36}$/
@@ -20,8 +21,11 @@ export interface PendingKey {
   forget(): void
 }
 
+const withBareAsset = (name: string, value: unknown): unknown =>
+  name === 'asset' && typeof value === 'string' ? bareAsset(value) : value
+
 export const digestOf = (value: unknown): string =>
-  createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 40)
+  createHash('sha256').update(JSON.stringify(value, withBareAsset)).digest('hex').slice(0, 40)
 
 /** The key is durable when this returns. Throws `CLI_FILE_UNWRITABLE` and `SERVICE_DAMAGED`. */
 export function pendingKey(folder: string, request: unknown): PendingKey {

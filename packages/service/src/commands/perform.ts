@@ -7,7 +7,7 @@ import { EXIT_OK, isTty } from '@bcos-ts/shell'
 import type { Kind, Operation, Problem, Requests } from '../api/types.ts'
 import type { ServiceCall } from '../call.ts'
 import { fail, operationOf, problemOf } from '../errors.ts'
-import { assertAuditorAccepted } from './auditor.ts'
+import { acceptedAuditor } from './auditor.ts'
 import { type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
 import { hasPendingKeys, pendingKey } from './pending-key.ts'
 
@@ -72,7 +72,7 @@ export async function follow(
 /** Sends a write with its key, and follows it. */
 export function submit<TKind extends Kind>(
   desk: Desk,
-  write: Pick<ServiceCall, 'key' | 'upload'> & {
+  write: Pick<ServiceCall, 'key' | 'upload' | 'auditor'> & {
     readonly kind: TKind
     readonly request: Requests[TKind]
     readonly isRetry: boolean
@@ -143,10 +143,11 @@ export async function perform(
     const known = pending.isNew ? undefined : await findOperation(desk, key)
     // The user must learn of a refusal by a person before that person is asked again.
     const isRetry = known !== undefined && (known.state !== 'declined' || desk.key !== undefined)
+    let auditor = known?.terms.auditor
     if (known?.state === 'succeeded' || known?.outcome === 'unknown') earlier.push(known)
     else if (PAYING.has(kind) && 'asset' in input)
-      await assertAuditorAccepted(desk, input.asset ?? '')
-    const write = { kind, request: input, key, isRetry, ...(upload && { upload }) }
+      auditor = await acceptedAuditor(desk, input.asset ?? '')
+    const write = { kind, request: input, key, isRetry, auditor, ...(upload && { upload }) }
     const operation = await submit(desk, write, progressOf(desk))
     operations.push(operation)
     if (operation.state !== 'succeeded') throw new Stopped()

@@ -168,7 +168,7 @@ async function* documents({ group }: Scope, { fromBlock, toBlock }: Blocks): Asy
       return {
         id: `document-${bareHex(record.id)}`,
         kind: 'document',
-        text: `${document.sender.name} has sent the document ${document.name === undefined ? record.position : JSON.stringify(document.name)}`,
+        text: `${partyText(document.signer ?? document.sender)} has sent the document ${document.name === undefined ? record.position : JSON.stringify(document.name)}`,
         document,
       }
     }

@@ -39,6 +39,7 @@ export interface Submission {
   readonly actor: Actor
   readonly isRetry: boolean
   readonly isReset?: true | undefined
+  readonly auditor?: string | undefined
   readonly upload?: { readonly file: string; readonly digest: string } | undefined
   readonly knownActors?: readonly Actor[] | undefined
 }
@@ -314,10 +315,13 @@ export class Operations {
     upload,
     knownActors = [],
     isReset,
+    auditor,
   }: Submission): Promise<Resolved> {
     const { scope } = this.#parts
     const { account, reference, arguments: values, artifact } = recordOf(request)
     const checked = await ACTIONS[kind].check(request, scope)
+    if (auditor !== undefined && checked.notice !== undefined && checked.auditor !== auditor)
+      fail('SERVICE_REFUSED', `${checked.notice}; type the command again to check that auditor`)
     const rule = checked.rule && (await storedRuleOf(checked.rule, scope, knownActors))
     const terms = {
       account:

@@ -20,6 +20,10 @@ export function spellingsOf(key: string): readonly string[] {
 const bareAmount = (text: string): string =>
   (text.includes('.') ? text.replace(/\.?0*$/, '') : text).replace(/^0+(?=\d)/, '')
 
+/** An asset in a key or a digest. Up to 0.2.0, commands have sent the exact name of a hidden asset in place of its id. */
+export const bareAsset = (text: string): string =>
+  text.replace(/^hidden:(?!0[xX][\da-fA-F]{40}$)(?=[\w.\u4000-\u9FFF-]+$)/, '')
+
 const sorted = (_: string, value: unknown): unknown =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
     ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
@@ -31,7 +35,10 @@ export function digestOf(
   given: Requests[Kind],
   uploadDigest: string | undefined,
 ): string {
-  const request = 'amount' in given ? { ...given, amount: bareAmount(given.amount) } : given
+  const request =
+    'amount' in given
+      ? { ...given, amount: bareAmount(given.amount), asset: bareAsset(given.asset) }
+      : given
   return hash('sha256', JSON.stringify([kind, request, uploadDigest], sorted), 'base64url').slice(
     0,
     20,

@@ -57,7 +57,10 @@ function Content({ id }: { readonly id: string }) {
       ) : (
         <>
           <p class="note">
-            {b('documentOf', { from: exactParty(value.sender.name), n: value.size })}
+            {b('documentOf', {
+              from: exactParty((value.signer ?? value.sender).name),
+              n: value.size,
+            })}
           </p>
           {value.text === undefined ? <p>{b('documentNoText')}</p> : <pre>{value.text}</pre>}
         </>

@@ -1,0 +1,40 @@
+/**
+ * When a member has let its accounts write in a closed group. The state of the chain has only the present rights.
+ * @module
+ */
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { type Client, everyItem } from '@bcos-ts/sdk'
+import { fail } from '../errors.ts'
+import type { NamedMember } from '../host.ts'
+import { textsIn } from './shipped.ts'
+
+export interface RightChange {
+  readonly timeMs: number
+  /** Bare addresses, with commas between them. */
+  readonly accounts: string
+  readonly mayWrite: boolean
+}
+
+/** Those by all root keys of a member, the oldest first. */
+export async function rightChangesOf(
+  client: Client,
+  member: NamedMember,
+): Promise<readonly RightChange[]> {
+  const changes: RightChange[] = []
+  for (const { address } of member.accounts.filter(({ group }) => group === undefined)) {
+    for await (const { time, transactionHash } of everyItem(client.index.transactions, {
+      sender: address,
+      contract: `0x${GROUP_MEMBERS_ADDRESS}`,
+      method: 'setAccounts(string,string)',
+      outcome: 'success',
+      order: 'oldest',
+    })) {
+      const { input } =
+        (await client.getTransactionByHash(transactionHash)) ??
+        fail('SERVICE_UNAVAILABLE', `the node does not have the transaction ${transactionHash}`)
+      const [accounts = '', right] = textsIn(input.subarray(4), 2)
+      changes.push({ timeMs: time, accounts, mayWrite: right !== 'none' })
+    }
+  }
+  return changes
+}
