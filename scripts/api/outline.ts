@@ -30,11 +30,15 @@ function pathsOf(text: string): readonly string[] {
     })
 }
 
+/** The line of a flag or an argument that may now be left out. */
+const asOptional = (path: string): string =>
+  path.replace(/, to be given$/, '').replace(/ › <(\w+)>$/, ' › [$1]')
+
 /** What `before` has and `now` lacks. What stood below a missing line is not told again. */
 export function missingLines(before: string, now: string): readonly string[] {
   const there = new Set(pathsOf(now))
   const isKept = (path: string): boolean =>
-    there.has(path) || there.has(path.replace(/, to be given$/, '')) || isExtended(path)
+    there.has(path) || there.has(asOptional(path)) || isExtended(path)
   // A key may get a default, and further choices.
   const isExtended = (path: string): boolean =>
     [...there].some((line) => line.startsWith(path.includes('; ') ? `${path}, ` : `${path} = `))
