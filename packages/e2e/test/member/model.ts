@@ -28,7 +28,7 @@ export interface Login {
 export interface Asset {
   readonly group: GroupName
   /** As its users type it. That is `ISSUER/NAME` if another asset had the name before. */
-  readonly name: string
+  name: string
   readonly issuer: 'home' | 'rival'
   readonly decimals: number
   /** `undefined` for a hidden asset. */

@@ -75,6 +75,9 @@ async function startAnew({ home, model, office }: World): Promise<void> {
   await home.must('operations start-anew')
   await office.addUsers()
   model.rule = undefined
+  // The meaning of short names is lost with the backups. The service refuses an ambiguous one, and asks for the issuer.
+  for (const asset of model.assets)
+    if (asset.issuer === 'home' && !asset.name.includes('/')) asset.name = `home/${asset.name}`
   for (const order of model.orders) Object.assign(order, { isForgotten: true, shown: undefined })
 }
 
