@@ -79,6 +79,9 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
   'It belongs to version 1 of hidden assets, which no new group has.': {
     HiddenAsset: 'createAsset collect upgradeAsset upgradeGroup',
   },
+  'Only agents call it, and the member test runs them.': {
+    GroupMembers: 'setMandate setNodes',
+  },
   'The model does not know weights of votes.': {
     ChainGovernance: 'updateCommitteeMemberWeight updateThreshold',
   },
