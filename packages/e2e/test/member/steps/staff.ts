@@ -184,7 +184,7 @@ export const STAFF: Moves = {
     weights: { people: 0.5, rules: 0.5, losses: 0.5 },
     draw: () => ({}),
     async take(world) {
-      const password = (world.model.login('bo').password = `given ${world.model.unique()}`)
+      const password = (world.model.login('bo').password = `assigned ${world.model.unique()}`)
       await world.office.must('/api/users', { change: 'password', name: 'bo', password })
       await resetRule(world)
       await changePassword(world, 'bo')
