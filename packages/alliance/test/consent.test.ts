@@ -303,8 +303,9 @@ describe('an older log', () => {
     expect(await all.doctor()).toMatch(/^warning: .*a vote alone can take/)
     all.hasExtension = true
     await all.runAgents()
-    expect(await all.doctor()).toBe('ok: only the recovery file or the trustee regulator gives it')
+    expect(await all.doctor()).toMatch(/^ok: only the recovery file gives it/)
     expect([earlier.isDone(), (await all.voteForNewKey(c)).isDone()]).toEqual([true, false])
+    expect(await all.doctor()).toMatch(/^warning: somebody asks to take the place/)
   })
 })
 

@@ -17,6 +17,12 @@ export function checkConsent(
     return warning(CHECK, 'the agent runs an earlier release', 'Restart node and agent.')
   const problem = problemOfRules(folder, consent) ?? problemOfMandate(folder, consent, ownKey)
   if (problem !== undefined) return problem
+  if (consent.isBeingReplaced === true)
+    return warning(
+      CHECK,
+      'somebody asks to take the place of this organisation with a new root key',
+      'Unless that is you, tell your trustee at once not to consent, and ask the banks to decline it.',
+    )
   const { recoveryKey, trustee, groupsBehind } = consent
   if (groupsBehind.length > 0) {
     return warning(

@@ -44,6 +44,8 @@ interface TakeOver {
   /** The only tokens to move. Empty: all that the index lists. */
   readonly tokens: readonly string[]
   readonly confirm: (warning: string) => Promise<boolean>
+  /** The user is not asked about a contract whose code is known. */
+  readonly isKnown?: (token: string) => Promise<boolean>
   readonly show: (text: string) => void
 }
 
@@ -79,7 +81,7 @@ export async function endAllowances(user: NativeUser, init: TakeOver): Promise<r
 
 /** What `find` lists, if the user agrees to call these contracts. Otherwise `moves` gets the reason. */
 async function agreedTo<T extends { readonly token: string }>(
-  { tokens, confirm }: TakeOver,
+  { tokens, confirm, isKnown }: TakeOver,
   moves: Move[],
   find: (isChosen: (token: string) => boolean) => Promise<readonly T[]>,
 ): Promise<readonly T[]> {
@@ -92,15 +94,17 @@ async function agreedTo<T extends { readonly token: string }>(
     moves.push({ token: 'tokens and NFTs', amount: 'unknown', problem: messageOf(error) })
     return []
   })
-  const contracts = [...new Set(found.map(({ token }) => token))].join(', ')
+  const unknown = new Set(found.map(({ token }) => token))
+  for (const token of unknown) if (await isKnown?.(token)) unknown.delete(token)
+  const contracts = [...unknown].join(', ')
   const warning = `Anybody can send a token to an account, and its code runs with the permissions of that account. These contracts are called: ${contracts}`
-  if (tokens.length > 0 || found.length === 0 || (await confirm(warning))) return found
+  if (tokens.length > 0 || unknown.size === 0 || (await confirm(warning))) return found
   moves.push({
     token: contracts,
     amount: 'unknown',
     problem: 'you have not agreed; takeOverAssets in the console takes single tokens',
   })
-  return []
+  return found.filter(({ token }) => !unknown.has(token))
 }
 
 async function attempt(move: Move, send: () => Promise<Partial<Move>>): Promise<Move> {

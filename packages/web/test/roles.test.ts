@@ -137,6 +137,8 @@ it('applies changes of users to open sessions', async () => {
   await ask('link', 'users', { change: 'add', name: 'viewer', role: 'administrator', password })
   expect(await status('viewer', 'rpc', READ)).toBe(401)
   await setWebPassword(users, { name: 'developer', password })
+  expect(await status('developer', 'rpc', READ)).toBe(200)
+  await setWebPassword(users, { name: 'developer', password: `another ${password}` })
   expect(await status('developer', 'rpc', READ)).toBe(401)
   expect(await listWebUsers(users)).toContainEqual({ name: 'developer', role: 'viewer' })
 })

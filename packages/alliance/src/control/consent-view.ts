@@ -29,6 +29,8 @@ export interface ConsentView {
     | undefined
   /** Whether this root key replaces an earlier one. */
   readonly isNewKey: boolean
+  /** Whether another key asks to replace this one. */
+  readonly isBeingReplaced?: boolean
   /** The recovery key of that earlier root key. */
   readonly formerRecoveryKey: string | undefined
   /** Why the log takes no mandates. */
@@ -55,6 +57,9 @@ export function consentView(
   return {
     ...mandateView(state, member, signed),
     isNewKey: replaces !== '',
+    isBeingReplaced: [...state.requests.values()].some(
+      ({ candidate }) => candidate.replaces === self,
+    ),
     formerRecoveryKey: mandates.get(replaces)?.recoveryKey,
     obstacle: obstacleIn(state, SINCE.consent),
     groupsWithoutRule: groupsWhere(

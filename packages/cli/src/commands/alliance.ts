@@ -314,6 +314,10 @@ function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['a
           await create(request, { terminal, clock })
         } else await continueBackups(flags, { terminal, clock })
         const former = await consentToNewKey(flags, named, terminal)
+        if (named !== undefined)
+          terminal.say(
+            'The assets move only while this command runs. If you stop it, repeat it later.',
+          )
         const { self, title, members, groups, consent } = await followRequest(
           folder,
           requestReporter(terminal),

@@ -212,6 +212,10 @@ async function changeUser(terminal: Terminal, options: WebOptions): Promise<void
   const user = (await listWebUsers(users)).find(({ name }) => name === addUser)
   terminal.print(`${addUser} can log in with this password.`)
   terminal.say(`Role: ${user?.role}`)
+  if (before.some(({ name }) => name === addUser))
+    terminal.say(
+      `If this password is new, approval rules count ${addUser} only after "bcos-ts operations reset-rule".`,
+    )
   if (role === undefined && !before.some(({ name }) => name === addUser)) {
     terminal.say(
       `Warning: without --role, a new user is an administrator, who decides for the organisation and manages its node and its users. For fewer rights, repeat this with --role and one of ${WEB_ROLES.filter((one) => one !== 'administrator').join(', ')}.`,

@@ -13,7 +13,8 @@ import type { Party } from '../api/types.ts'
 import { unlessOutage, unlessRefused } from '../errors.ts'
 import type { Group } from './group.ts'
 import { isAddress, memberOf } from './parties.ts'
-import { creationOf, inputOf, textsIn } from './shipped.ts'
+import { creationOf, inputOf } from './shipped.ts'
+import { textsIn } from './texts-in.ts'
 
 const HIDDEN = 'hidden:'
 /** It has no invisible character and no letter of another alphabet, and does not look like an address. */

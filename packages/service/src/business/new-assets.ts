@@ -10,7 +10,8 @@ import { MAIN } from '../store/keys.ts'
 import { type AssetRef, claimedName, claimOfEntry, hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import { memberOf } from './parties.ts'
-import { firstSharedBlock, textsIn } from './shipped.ts'
+import { firstSharedBlock } from './shipped.ts'
+import { textsIn } from './texts-in.ts'
 
 /** Each hidden asset costs every member a transaction, so each creator has a share. A public one costs only a line in a list. */
 const SHARES = { hidden: 20, public: 200 }

@@ -6,7 +6,7 @@ import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { type Client, everyItem } from '@bcos-ts/sdk'
 import { fail } from '../errors.ts'
 import type { NamedMember } from '../host.ts'
-import { textsIn } from './shipped.ts'
+import { textsIn } from './texts-in.ts'
 
 export interface RightChange {
   readonly timeMs: number

@@ -4,13 +4,14 @@
  */
 import { Buffer } from 'node:buffer'
 import { bareHex, concatBytes, EMPTY_BYTES, fromHex, isHex, to0x } from '@bcos-ts/common'
-import { type AbiItem, type AbiValue, decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
+import { type AbiItem, type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { ChainPosition } from '@bcos-ts/protocol/ports'
 import { everyItem, registerContract, type SigningAccount } from '@bcos-ts/sdk'
-import { fail, unlessOutage } from '../errors.ts'
+import { fail } from '../errors.ts'
 import type { Group } from './group.ts'
 import { SHIPPED } from './shipped-data.ts'
+import { textsIn } from './texts-in.ts'
 
 /** One of each serves a whole group. */
 type SharedName = 'Receivables' | 'HiddenNftSale'
@@ -55,18 +56,6 @@ export async function inputOf(
     found?.input ??
       fail('SERVICE_UNAVAILABLE', `the node does not have the transaction ${transactionHash}`),
   )
-}
-
-/** The first arguments of a call or an event, or none if they are no texts. A byte-order mark stays, because it makes another name. */
-export function textsIn(data: Uint8Array, count: number): readonly string[] {
-  try {
-    return decodeAbi(
-      Array.from({ length: count }, () => 'bytes'),
-      data,
-    ).map((one) => Buffer.from(fromHex(String(one))).toString())
-  } catch (error) {
-    return unlessOutage(error) ?? []
-  }
 }
 
 /** The block of the first shared contract of a group, or of an earlier event that claims to be one. */

@@ -3,6 +3,7 @@
  * @module
  */
 import { randomUUID } from 'node:crypto'
+import { messageOf } from '@bcos-ts/common'
 import { EXIT_OK } from '@bcos-ts/shell'
 import type { Operation, Page, State } from '../api/types.ts'
 import { fail } from '../errors.ts'
@@ -117,7 +118,7 @@ interface RuleReset {
   /** Without them, the rule keeps its people. An empty list removes it. */
   readonly people: readonly string[] | undefined
   readonly knownActors: readonly Actor[] | undefined
-  readonly log: (details: Readonly<Record<string, unknown>>) => Promise<void>
+  readonly log: (action: string, details: Readonly<Record<string, unknown>>) => Promise<void>
 }
 
 /** Sets the rule again without a second person, with the present passwords and tokens of its people. */
@@ -134,8 +135,13 @@ export async function resetRule(
     )
   const rule =
     people?.length === 0 ? { people, limits: [] } : { ...before, people: people ?? before.people }
-  await log({ group, before: before.people, people: rule.people })
+  await log('resetApprovalRule', { group, before: before.people, people: rule.people })
   const options = { key: `reset-${randomUUID()}`, knownActors, isReset: true } as const
-  const operation = await client.call('setApprovalRule', { group, ...rule }, options)
+  const operation = await client
+    .call('setApprovalRule', { group, ...rule }, options)
+    .catch(async (error: unknown) => {
+      await log('failed', { action: 'resetApprovalRule', reason: messageOf(error) })
+      throw error
+    })
   show(desk, `${operation.text}: done.`, operation)
 }

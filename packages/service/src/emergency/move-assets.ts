@@ -2,15 +2,23 @@
  * Moves all assets of retired accounts to their successors, and ends the allowances that their keys have given.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
 import { HIDDEN_ASSET_ADDRESS, hiddenAssetDecimals } from '@bcos-ts/privacy'
 import { takeOverHidden } from '@bcos-ts/privacy/internal'
-import { acceptOwner, accountOfSuccessor, ownershipOf, type SigningAccount } from '@bcos-ts/sdk'
+import {
+  acceptOwner,
+  accountOfSuccessor,
+  ownershipOf,
+  type SigningAccount,
+  tokenDetails,
+} from '@bcos-ts/sdk'
 import { endAllowances, type Move, takeOverTokens } from '@bcos-ts/sdk/internal'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import type { Group } from '../business/group.ts'
+import { isAddress } from '../business/parties.ts'
+import { creationOf, findShared, inputOf } from '../business/shipped.ts'
 import { safe } from '../commands/desk.ts'
 import { ServiceError, unlessOutage } from '../errors.ts'
 import type { Emergency } from './emergency.ts'
@@ -94,21 +102,40 @@ const withIndex =
     for (const move of await run(user, {
       to: successor.address,
       tokens: [],
+      isKnown: (token) => isShipped(group, token),
       confirm,
       show,
     })) {
-      const what = `${textOf(move)} of ${retired}`
+      const what = `${await textOf(group, move)} of ${retired}`
       if (move.problem !== undefined) await emergency.leave(group, `${what}: ${move.problem}`)
       else
         await emergency.report(group, `${move.spender === undefined ? 'moved' : 'ended'} ${what}`)
     }
   }
 
-function textOf({ token, tokenId, amount, spender }: Move): string {
+/** Whether it is a public asset of a service, or the register of invoices. In doubt, the user is asked. */
+async function isShipped(group: Group, token: string): Promise<boolean> {
+  try {
+    const { creation } = await group.client.index.address({ address: token })
+    const input = creation && (await inputOf(group, creation))
+    return (
+      input?.indexOf(creationOf(group, 'PublicAsset')) === 0 ||
+      token === (await findShared(group, 'Receivables'))
+    )
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return false
+  }
+}
+
+async function textOf(group: Group, { token, tokenId, amount, spender }: Move): Promise<string> {
   if (spender !== undefined) return `the allowance for ${spender} in ${token}`
-  return tokenId === undefined
-    ? `${amount} smallest units in ${token}`
-    : `number ${tokenId} in ${token}`
+  if (tokenId !== undefined) return `number ${tokenId} in ${token}`
+  if (amount === 'unknown') return token
+  if (!isAddress(token) || !(await isShipped(group, token)))
+    return `${amount} smallest units in ${token}`
+  const name = await group.read(token, 'name()', 'string')
+  return moneyText(amountText(amount, await tokenDetails(group.client, token)), name)
 }
 
 async function moveHidden(

@@ -27,7 +27,7 @@ export function addOwnerCommands({ program, action, ...parts }: CommandContext):
           return all.resetRule(desk, {
             people: flags.remove ? [] : named,
             knownActors: await staffOf(desk.folder),
-            log: (details) => logCommand(desk, 'resetApprovalRule', details),
+            log: (name, details) => logCommand(desk, name, details),
           })
         })
       }),

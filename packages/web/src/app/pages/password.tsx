@@ -1,3 +1,4 @@
+import { useState } from 'preact/hooks'
 import { callServer } from '../net/server.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Field, PageTitle, Panel } from '../parts/layout.tsx'
@@ -10,22 +11,25 @@ import { useSession } from '../state/session.ts'
 /** A user who changes the own password stays the same person for approval rules. */
 export function PasswordPage() {
   const [t, task, { user }] = [useText(), useTask(), useSession()]
+  // A new key empties the fields.
+  const [changes, setChanges] = useState(0)
   const save = ({ text }: FormValues) =>
     task.run(async () => {
       await callServer('password', { password: text('present'), newPassword: text('password') })
+      setChanges(changes + 1)
       return { isGood: true, text: t('done') }
     })
   return (
     <>
       <PageTitle title={t('changePassword')} />
       <Panel title={t('passwordOf', { name: user ?? '' })}>
-        <Form class="stack" onSend={save}>
+        <Form key={changes} class="stack" onSend={save}>
           <Field label={t('presentPassword')}>
             <input name="present" type="password" required autoComplete="current-password" />
           </Field>
           <PasswordFields
             name="password"
-            label={t('newPassword')}
+            label={t('nextPassword')}
             again={t('passwordAgain')}
             hint={t('passwordRule')}
           />

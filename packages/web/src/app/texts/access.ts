@@ -108,6 +108,7 @@ export const en = {
   logUser: 'User',
   newPassword: 'New password',
   presentPassword: 'Present password',
+  nextPassword: 'New password',
   noAlerts: 'There is no alert yet.',
   noUserFile:
     'The link logs in as an administrator. For users with passwords and roles, start the console with --users.',
@@ -273,6 +274,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   logUser: '用户',
   newPassword: '重设密码',
   presentPassword: '当前密码',
+  nextPassword: '新密码',
   noAlerts: '还没有告警。',
   noUserFile: '通过链接登录即为管理员。如需带密码和角色的用户，请使用 --users 启动控制台。',
   offlineMemberAlert: '成员离线',

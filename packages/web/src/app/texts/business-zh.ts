@@ -74,7 +74,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   do_sellTo: '以 {money} 将 {n} 号应收账款卖给 {to}',
   do_sendDocument: '向 {to} 发送“{name}”',
   do_unreadable: '一项缺少查看密钥、无法读取的操作',
-  do_vote: '允许本机构投出这一票：{vote}',
+  do_vote: '允许这次投票（批准后须由发起人再投一次）：{vote}',
   documentNoText: '该文件不是短文本，请保存后打开。',
   documentNotHere: '本机构没有该文档的内容',
   documentOf: '发送方：{from}，{n} 字节',

@@ -79,7 +79,7 @@ export const en = {
   do_sellTo: 'Sell receivable {n} to {to} for {money}',
   do_sendDocument: 'Send “{name}” to {to}',
   do_unreadable: 'An operation whose viewing key is missing',
-  do_vote: 'Allow this vote of the member: {vote}',
+  do_vote: 'Allow this vote, which its requester must then cast again: {vote}',
   documentNoText: 'This file is no short text. Save it to open it.',
   documentNotHere: 'This organisation does not have the content',
   documentOf: 'Sent by {from}, {n} bytes',

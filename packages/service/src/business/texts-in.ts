@@ -1,0 +1,16 @@
+import { Buffer } from 'node:buffer'
+import { fromHex } from '@bcos-ts/common'
+import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { unlessOutage } from '../errors.ts'
+
+/** The first arguments of a call or an event, or none if they are no texts. A byte-order mark stays, because it makes another name. */
+export function textsIn(data: Uint8Array, count: number): readonly string[] {
+  try {
+    return decodeAbi(
+      Array.from({ length: count }, () => 'bytes'),
+      data,
+    ).map((one) => Buffer.from(fromHex(String(one))).toString())
+  } catch (error) {
+    return unlessOutage(error) ?? []
+  }
+}
