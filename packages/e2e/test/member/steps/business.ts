@@ -128,7 +128,8 @@ export const BUSINESS: Moves = {
       if (model.groups.includes('loans')) skip()
       const { banks, others } = SHAPES[features.shape]
       const [founder, guest] = banks[0] === 'home' ? [home, rival] : [rival, home]
-      const guests = others.length > 0 ? `--writers ${others.join()}` : `--sealers ${banks.join()}`
+      const guests =
+        others.length > 0 ? `--writers ${others.join()}` : `--with ${banks.slice(1).join()}`
       await founder.must(`group create loans --business ${guests}`)
       await guest.must('group accept loans', 5)
       for (const one of [founder, guest]) await one.must('asset list -g loans', 30)
