@@ -231,6 +231,9 @@ describe('an approval rule', () => {
       await expect(
         approveAfter((await pay(maker, '2', 'eur')).id, 'maker', change),
       ).rejects.toThrow('has been removed or has lost that right')
+    await expect(
+      approveAfter((await setRule(RULE, 'outdated')).id, 'third', { credential: 'reset' }),
+    ).rejects.toThrow('request the rule again')
     const ofToken = await pay(as(actor('erp', false)), '2', 'eur')
     expect(await approveAfter(ofToken.id, 'erp', { credential: 'renewed' })).toMatchObject(WAITING)
     const { id } = await pay(as(actor('newcomer')), '2', 'eur')

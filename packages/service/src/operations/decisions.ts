@@ -48,8 +48,17 @@ export const declined = (reason: string): Ending => ({
   problem: problemOf(new ServiceError('SERVICE_REFUSED', reason)),
 })
 
-/** The ending of a request whose user or token was removed, or has lost the right to make it. */
+/** The ending of a request whose user or token was removed, or has lost the right to make it, and of a rule whose people have changed. */
 export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): Ending | undefined {
+  const isOutdated = (person: Actor): boolean =>
+    presentUsers(person, undefined, known)?.every((one) => one.credential !== person.credential) ??
+    false
+  // Such a rule could lock its people out.
+  const outdated = record.rule?.people.find(isOutdated)
+  if (outdated !== undefined)
+    return declined(
+      `${outdated.name} has been removed or has got another password or token since; request the rule again`,
+    )
   const [requester] = record.signers
   return requester && presentUsers(requester, rightToRequest(record), known)?.length === 0
     ? declined(
