@@ -176,6 +176,8 @@ it.skipIf(noBrowser !== undefined)(
     await page.getByText('Your company account has no role').waitFor()
     hire('4', 'dora', ['bcos:administrator'])
     await click('Use the company login')
+    await page.getByLabel('Login', { exact: true }).fill('4')
+    await click('Continue')
     await page.getByRole('navigation').first().waitFor()
     await page.goto(`${test.web.url}#/1/settings`)
     await page.getByRole('cell', { name: 'oidc:dora' }).first().waitFor()

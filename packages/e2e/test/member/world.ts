@@ -80,6 +80,8 @@ export class World {
   readonly counts: Map<string, number> = new Map()
   /** Whether the regulator is the trustee of the honest member. */
   hasTrustee: boolean
+  /** The banks that have joined during the run. */
+  readonly newBanks: MachineName[] = []
   /** How long the staff waits for the outcome of an order. */
   waitSeconds: number = WAIT_SECONDS
 
@@ -100,7 +102,9 @@ export class World {
   /** The banks beside the honest member. */
   get otherBanks(): readonly Machine[] {
     const { banks } = SHAPES[this.features.shape]
-    return banks.filter((name) => name !== 'home').map((name) => this.machine(name))
+    return [...banks, ...this.newBanks]
+      .filter((name) => name !== 'home')
+      .map((name) => this.machine(name))
   }
 
   machine(name: MachineName): Machine {

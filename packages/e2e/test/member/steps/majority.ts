@@ -71,12 +71,13 @@ export const MAJORITY: Moves = {
     draw: (random) => ({ hasPuppet: random.chance(0.8) }),
     async take(world, { hasPuppet }) {
       const { model } = world
-      const [[asset], voters] = [model.money, [...world.otherBanks]]
+      const [[asset], voters] = [model.money, world.otherBanks]
       if (asset === undefined) skip()
       const [puppet, impostor] = [world.machine('puppet'), world.machine('impostor')]
       if (hasPuppet && voters.length < 2 && (await voteIn(world, puppet, 'puppet', voters)))
-        voters.push(puppet)
-      if (!(await voteIn(world, impostor, 'home --new-key', voters))) return impostor.destroy()
+        world.newBanks.push('puppet')
+      if (!(await voteIn(world, impostor, 'home --new-key', world.otherBanks)))
+        return impostor.destroy()
       world.report('consent', 'a stranger has got the name of the member')
       for (const line of ['account replace --all', 'operations start-anew'])
         await impostor.run(line)
