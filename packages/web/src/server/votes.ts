@@ -40,12 +40,7 @@ export function withSecondPerson(
       return control.decide(input)
     },
     vote: async (input) => {
-      const describe = async (): Promise<string> => {
-        const { name, endpoint, isNewKey, isObserver } =
-          (await control.view()).requests.find(({ id }) => id === input.request) ?? gone()
-        const admission = `admit ${name} ${isObserver === true ? 'without' : 'with'} a vote`
-        return `${isNewKey === true ? `give ${name} a new root key` : admission}; its node is at ${endpoint}`
-      }
+      const describe = () => requestText(control, input.request)
       if (input.isFor) await allow(['vote', input.request], describe, true)
       return control.vote(input)
     },
@@ -91,6 +86,13 @@ export function withSecondPerson(
     },
   }
   return { ...control, ...guarded }
+}
+
+async function requestText(control: CompleteControl, request: string): Promise<string> {
+  const { name, endpoint, isNewKey, isObserver } =
+    (await control.view()).requests.find(({ id }) => id === request) ?? gone()
+  const admission = `admit ${name} ${isObserver === true ? 'without' : 'with'} a vote`
+  return `${isNewKey === true ? `give ${name} a new root key` : admission}; its node is at ${endpoint}`
 }
 
 /** What a key gains by its registration. A new key gains nothing of the member. Throws `ALLIANCE_REFUSED`. */

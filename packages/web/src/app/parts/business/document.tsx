@@ -45,10 +45,10 @@ function Content({ id }: { readonly id: string }) {
   const { groupId } = useChain()
   const url = serviceUrl(groupId, `documents/${id}/content`)
   const { value, error } = useAnswer(async () => {
-    const { size = 0, sender } = await readService(groupId, `documents/${id}`)
+    const { size = 0, sender, signer } = await readService(groupId, `documents/${id}`)
     const isShown = size <= SHOWN_BYTES_MAX
     const text = isShown ? await textOf(await (await fetchService(url)).blob()) : undefined
-    return { size, sender, text }
+    return { size, sender, signer, text }
   }, [id])
   return (
     <>
