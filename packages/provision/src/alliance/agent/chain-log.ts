@@ -45,14 +45,17 @@ export class ChainLog implements StatementLog {
   }
 
   async read(from: number): Promise<readonly LogEntry[]> {
-    const [count] = await this.#access.client.getBlockNumber().then((height) => this.#count.get(height, () => this.#contract.call('count'))).catch((error: unknown) => {
-      if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== NOT_IN_GROUP) {
-        throw error
-      }
-      throw new RefusedError(
-        'the other members no longer count this node in; they may have removed it',
-      )
-    })
+    const [count] = await this.#access.client
+      .getBlockNumber()
+      .then((height) => this.#count.get(height, () => this.#contract.call('count')))
+      .catch((error: unknown) => {
+        if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== NOT_IN_GROUP) {
+          throw error
+        }
+        throw new RefusedError(
+          'the other members no longer count this node in; they may have removed it',
+        )
+      })
     const length = Math.min(Math.max(0, Number(count) - from), ENTRIES_AT_ONCE)
     return Promise.all(Array.from({ length }, async (_, index) => this.#entry(from + index)))
   }

@@ -24,8 +24,8 @@ import { issueNodeCertificates } from '../keys/node-certificates.ts'
 import { prepareDocumentKey } from '../recover/backups.ts'
 import { releaseVotes } from '../recover/held-votes.ts'
 import { filesOf, withHistory } from '../settings.ts'
-import { ChainLog, createChainLog } from './chain-log.ts'
 import { BlockCache } from './block-cache.ts'
+import { ChainLog, createChainLog } from './chain-log.ts'
 import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
 import { forwardedSealers, heardSealers } from './forwarded-sealers.ts'
 import { hiddenAssetsOf } from './hidden-holdings.ts'
@@ -46,7 +46,10 @@ export interface FileNodeHostInit extends ChainRulesInit {
 /** The node of an organisation: its files, its file signals and its JSON-RPC. */
 export class FileNodeHost implements NodeHost {
   readonly rules: ChainRules
-  readonly #protections = new Map<number, BlockCache<Awaited<ReturnType<ChainRules['protectionOf']>>>>()
+  readonly #protections = new Map<
+    number,
+    BlockCache<Awaited<ReturnType<ChainRules['protectionOf']>>>
+  >()
   readonly #init: FileNodeHostInit
   readonly #files: ReturnType<typeof filesOf>
 
