@@ -4,7 +4,9 @@
  */
 export { readAmount } from './hidden/audit.ts'
 export { readAccount } from './hidden/contract.ts'
+export { idOf as idOfInvoice } from './hidden/invoice.ts'
 export { discloseLogged } from './settlement/disclosure.ts'
+export { handSecret, takeSecret } from './settlement/handed-secret.ts'
 export { type KeyRing, readKeyRing } from './settlement/key-ring.ts'
 export { type LoggedPayment, paymentsIn } from './settlement/logged-payments.ts'
 export {

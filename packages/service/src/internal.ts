@@ -17,6 +17,7 @@ export { takeOver } from './emergency/take-over.ts'
 export { ServiceGateway } from './gateway.ts'
 export { LOCAL_ACTOR } from './host.ts'
 export { operationOf } from './errors.ts'
+export type { InvoiceFlags } from './commands/invoices.ts'
 export type { Desk } from './commands/desk.ts'
 /** The commands of a member. */
 export { commands }

@@ -16,12 +16,12 @@ import { findDocument, listDocuments, shownDocument } from './business/documents
 import { Names } from './business/names.ts'
 import { listOffers } from './business/offers.ts'
 import { getEvidence, listPayments } from './business/payments.ts'
-import { getReceivable, listReceivables } from './business/receivables.ts'
 import { Cache } from './cache.ts'
 import type { AnyCall, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
 import { fail, ServiceError } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
+import { getReceivable, listReceivables } from './invoices/lists.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
 import { Marks } from './operations/marks.ts'
@@ -95,9 +95,9 @@ const HANDLERS: Handlers = {
     listDocuments(group, before(cursor), limit),
   getDocument,
   readDocument: getDocument,
-  listReceivables: ({ group }, { cursor, limit = LIMIT_DEFAULT }) =>
-    listReceivables(group, before(cursor), limit),
-  getReceivable: ({ group }, { receivable }) => getReceivable(group, receivable),
+  listReceivables: (context, { cursor, limit = LIMIT_DEFAULT, ...filter }) =>
+    listReceivables(context, { ...filter, before: before(cursor), limit }),
+  getReceivable: (context, { receivable }) => getReceivable(context, receivable),
   listOffers,
   query,
   getEvidence: (context, { transaction, disclose = false }) =>

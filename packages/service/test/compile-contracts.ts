@@ -14,6 +14,7 @@ const FILES = {
   SharedContractMaker: OWN,
   Receivables: join(INCLUDED_FOLDER, 'Receivables.sol'),
   HiddenNftSale: join(INCLUDED_FOLDER, 'HiddenNftSale.sol'),
+  InvoiceBook: join(import.meta.dirname, '../contracts/InvoiceBook.sol'),
 }
 
 /** The ABI as JSON and the code for each suite in Base64, by the name of the contract and `abi` or the suite. */

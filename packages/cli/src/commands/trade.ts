@@ -1,5 +1,7 @@
 import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
+import type { InvoiceFlags } from '@bcos-ts/service/internal'
 import { wholeNumber } from '@bcos-ts/shell'
+import type { Command } from 'commander'
 import {
   atDesk,
   type DeskFlags,
@@ -8,6 +10,7 @@ import {
   numberOf,
   paying,
   reading,
+  withAmount,
   writing,
 } from './business/desk.ts'
 import type { CommandContext } from './context.ts'
@@ -20,25 +23,34 @@ const TARGET = [
 ] as const
 const BUYER = ['--buyer <member>', 'whose offer, if there are several'] as const
 
+const YES = ['-y, --yes', 'do not ask at a terminal'] as const
+
 type Flags<T> = DeskFlags & Partial<T>
 
 export function addInvoice({ program, action, ...parts }: CommandContext): void {
   const invoice = program.command('invoice')
-  writing(invoice.command('send'))
+  withAmount(invoice.command('send'))
     .description('send an invoice as a document, and create its receivable')
     .argument('<file>', 'the invoice')
     .argument('<debtor>', 'the member that owes the money')
+    .option('--number <text>', 'your number of the invoice; it needs the next three options')
+    .option('--amount <amount>', 'what the debtor owes')
+    .option('--asset <asset>', 'the asset in which it repays')
+    .option('--due <date>', 'the due date, such as 2027-03-31')
     .option('--also <members>', 'further readers, separated by commas', append)
     .action(
-      action((file: string, debtor: string, flags: Flags<{ also: readonly string[] }>) =>
-        atDesk(parts, flags, (all, desk) => all.sendInvoice(desk, file, debtor, flags.also ?? [])),
+      action((file: string, debtor: string, flags: Flags<InvoiceFlags>) =>
+        atDesk(parts, flags, (all, desk) => all.sendInvoice(desk, file, debtor, flags)),
       ),
     )
   listing(invoice.command('list'))
     .description('list the invoices of the group, the newest first')
+    .option('--open', 'only the open ones that this member owes or owns')
+    .option('--awaiting', 'only those that this member has to confirm or reject')
+    .option('--due [date]', 'only its confirmed ones that are due by this date (default: today)')
     .action(
-      action((flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.printInvoices(desk, limitOf(flags))),
+      action((flags: Flags<{ open: true; awaiting: true; due: string | true }>) =>
+        atDesk(parts, flags, (all, desk) => all.printInvoices(desk, limitOf(flags), flags)),
       ),
     )
   reading(invoice.command('save'))
@@ -52,17 +64,62 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
         ),
       ),
     )
-  writing(invoice.command('confirm'))
-    .description('confirm that this member owes an invoice')
+  writing(invoice.command('share'))
+    .description('show number, amount and due date of an own invoice to a buyer')
     .argument(...INVOICE)
-    .option('-y, --yes', 'do not ask at a terminal')
+    .argument('<member>', 'the reader')
     .action(
-      action((number: string, flags: Flags<{ yes: boolean }>) =>
+      action((number: string, reader: string, flags: DeskFlags) =>
         atDesk(parts, flags, (all, desk) =>
-          all.confirmInvoice(desk, numberOf('invoice', number), flags.yes === true),
+          all.shareInvoice(desk, numberOf('invoice', number), reader),
         ),
       ),
     )
+  addDecisions(invoice, { action, ...parts })
+}
+
+function addDecisions(
+  invoice: Command,
+  { action, ...parts }: Omit<CommandContext, 'program'>,
+): void {
+  for (const [name, withOptions, description] of [
+    ['confirm', withAmount, 'confirm that this member owes an invoice'],
+    ['repay', paying, 'pay the present owner of an invoice, and end it'],
+  ] as const)
+    withOptions(invoice.command(name))
+      .description(description)
+      .argument(...INVOICE)
+      .argument('[amount]', 'what this member owes; the terms must have exactly this')
+      .argument('[asset]', 'the asset of that amount')
+      .option(...YES)
+      .action(
+        action(
+          (
+            number: string,
+            amount: string | undefined,
+            asset: string | undefined,
+            flags: Flags<InvoiceFlags>,
+          ) =>
+            atDesk(parts, flags, (all, desk) =>
+              all[`${name}Invoice`](desk, numberOf('invoice', number), { ...flags, amount, asset }),
+            ),
+        ),
+      )
+  for (const [name, description] of [
+    ['reject', 'end an unconfirmed invoice, as its debtor'],
+    ['cancel', 'end an invoice without a payment, as its owner'],
+  ] as const)
+    writing(invoice.command(name))
+      .description(description)
+      .argument(...INVOICE)
+      .option(...YES)
+      .action(
+        action((number: string, flags: Flags<InvoiceFlags>) =>
+          atDesk(parts, flags, (all, desk) =>
+            all.endInvoice(desk, name, numberOf('invoice', number), flags),
+          ),
+        ),
+      )
 }
 
 export function addOffer({ program, action, ...parts }: CommandContext): void {
@@ -89,7 +146,7 @@ export function addOffer({ program, action, ...parts }: CommandContext): void {
       action((flags: DeskFlags) => atDesk(parts, flags, (all, desk) => all.printOffers(desk))),
     )
   priced('accept')
-    .description('sell an invoice, but only for exactly this price')
+    .description('sell an invoice or accept its repayment, but only for exactly this price')
     .option(...BUYER)
     .action(
       action((number: string, amount: string, asset: string, flags: Flags<{ buyer: string }>) =>

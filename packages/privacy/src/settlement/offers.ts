@@ -36,6 +36,8 @@ export interface HiddenOfferTerms {
   readonly amount: bigint
   /** Milliseconds since 1970, within 30 days. Until then the sender cannot take the offer back. */
   readonly expiresAt: number
+  /** The secret of an invoice, which lets the delivery check the amount. Unlike with `invoice`, no earlier payment can block the offer. */
+  readonly blinding?: Uint8Array
 }
 
 /** What buyer and seller have agreed on. */
@@ -58,6 +60,7 @@ export async function makeOffer<TResult>(
     expiresAt,
     delivery,
     invoice,
+    blinding,
   }: HiddenOfferTerms & HiddenSale & { readonly invoice?: HiddenInvoice },
   id: string = newId(own),
 ): Promise<MadeOffer<TResult>> {
@@ -74,6 +77,7 @@ export async function makeOffer<TResult>(
     amount,
     memo,
     prefix,
+    ...(blinding && { blinding }),
     ...(invoice && { blinding: invoice.secret }),
   })
   const signature = 'offer(string,address,address,bytes32,bytes,bytes,bytes,bytes)'

@@ -62,3 +62,23 @@ export const NEW_NAME: string = String.raw`[a-z\u4e00-\u9fff][a-z0-9\u4e00-\u9ff
 export const NEW_NAME_RULE =
   'must be 1 to 20 lower-case letters, digits, hyphens or Chinese characters, and begin with a letter'
 export const newName: z.ZodString = z.string().regex(new RegExp(`^${NEW_NAME}$`), NEW_NAME_RULE)
+export const invoiceNumber: z.ZodString = text(
+  'The number that the creditor has given the invoice.',
+  64,
+)
+  .refine((one) => /[\p{L}\p{N}]/u.test(one), 'must have a letter or a digit')
+  .refine(
+    (one) => !/[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u.test(one),
+    'must have only visible characters',
+  )
+export const dueDate: z.ZodString = z
+  .string()
+  .refine((one) => z.regexes.date.test(one), 'must be a date such as 2027-03-31')
+  .describe('A date such as 2027-03-31.')
+
+export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
+  account: text('The account of the service that signs. By default: main.').optional(),
+  reference: text(
+    'Your own note, such as the number of an order. Other members cannot read it.',
+  ).optional(),
+}

@@ -3,9 +3,9 @@
  * @module
  */
 import type { z } from 'zod'
-import { flag, hash, text, whole } from './fields.ts'
+import { BY_ACCOUNT, dueDate, flag, hash, text, whole } from './fields.ts'
 import * as Schema from './schemas.ts'
-import { BODIES, BY_ACCOUNT, pageOf } from './schemas.ts'
+import { BODIES, pageOf } from './schemas.ts'
 import type { Kind, Right, RouteName } from './types.ts'
 
 /** All paths begin with it. */
@@ -105,6 +105,26 @@ const WRITES: Readonly<Record<Kind, Route>> = {
     'Confirm a receivable, as its debtor',
     BODIES.confirmReceivable,
   ),
+  shareReceivable: write(
+    '/readers',
+    'Show the terms of a receivable to a buyer, as its owner',
+    BODIES.shareReceivable,
+  ),
+  repayReceivable: write(
+    '/repayments',
+    'Pay the present owner of a receivable, and end it',
+    BODIES.repayReceivable,
+  ),
+  rejectReceivable: write(
+    '/rejections',
+    'Reject a receivable, as its debtor',
+    BODIES.rejectReceivable,
+  ),
+  cancelReceivable: write(
+    '/cancellations',
+    'Cancel a receivable, as its owner',
+    BODIES.cancelReceivable,
+  ),
   makeOffer: write('/offers', 'Offer hidden money for a receivable', BODIES.makeOffer),
   acceptOffer: write(
     '/acceptances',
@@ -187,7 +207,14 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
     '/receivables',
     'List the receivables of the group, the newest first',
     pageOf('Receivable', Schema.Receivable),
-    paged,
+    {
+      ...paged,
+      open: flag('Only those that this member owes or owns, and that have not ended.'),
+      awaiting: flag('Only those that this member has to confirm or reject.'),
+      dueBy: dueDate
+        .describe('Only its open, confirmed ones that are due by this date, such as 2027-03-31.')
+        .optional(),
+    },
   ),
   getReceivable: read('/receivables/{receivable}', 'Show a receivable', Schema.Receivable, {
     receivable: whole('Its number.', 1),
@@ -260,7 +287,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   ),
   listMessages: read(
     '/messages',
-    'List receipts, received payments, offers and documents, the oldest first',
+    'List receipts, received payments, offers, documents, and sold or ended receivables, the oldest first',
     pageOf('Message', Schema.Message),
     {
       cursor: text(

@@ -12,6 +12,7 @@ import {
   assetId,
   AUDITED,
   block,
+  BY_ACCOUNT,
   flag,
   hash,
   list,
@@ -27,14 +28,8 @@ import {
   values,
   whole,
 } from './fields.ts'
+import { INVOICE_BODIES } from './invoice-schemas.ts'
 import type * as Api from './types.ts'
-
-export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
-  account: text('The account of the service that signs. By default: main.').optional(),
-  reference: text(
-    'Your own note, such as the number of an order. Other members cannot read it.',
-  ).optional(),
-}
 
 const PAYMENT = { to: party('The receiver'), amount, asset, ...BY_ACCOUNT }
 
@@ -188,6 +183,14 @@ export const Receivable: z.ZodType<Api.Receivable> = named(
     document: z.string().describe('The id of the invoice.'),
     documentName: z.string().optional(),
     isConfirmed: z.boolean().describe('Whether the debtor has confirmed the debt.'),
+    state: z.enum(['unconfirmed', 'confirmed', 'repaid', 'rejected', 'cancelled']).optional(),
+    hasTerms: flag('Whether it has a number, an amount and a due date. Only its readers get them.'),
+    invoiceNumber: z.string().optional(),
+    amount: shownAmount.optional(),
+    asset: z.string().optional(),
+    assetId,
+    issuer: Party.optional(),
+    dueDate: z.string().optional(),
   }),
 )
 
@@ -204,6 +207,7 @@ export const Offer: z.ZodType<Api.Offer> = named(
     issuer: Party.optional(),
     amount: shownAmount.optional(),
     receivable: Receivable.optional(),
+    isRepayment: flag('Whether it ends the receivable, and does not buy it.'),
     delivery: z
       .string()
       .describe('The call for which it pays. Without receivable, only the console takes it.'),
@@ -256,6 +260,11 @@ export const Terms: z.ZodType<Api.Terms> = named(
       document: z.string(),
       debtor: z.string(),
       receivable: z.int32(),
+      invoiceNumber: z.string(),
+      dueDate: z.string(),
+      owedAmount: z.string().describe('The amount of an invoice that is traded or cancelled.'),
+      owedAsset: z.string(),
+      isRepayment: z.boolean(),
       minutes: z.int32(),
       buyer: z.string(),
       offer: z.string(),
@@ -283,6 +292,7 @@ export const Result: z.ZodType<Api.Result> = named(
       receivable: z.int32(),
       offer: z.string(),
       values,
+      digest: z.string().describe('The SHA-256 hash of a confirmed invoice.'),
     })
     .partial(),
 )
@@ -338,20 +348,7 @@ export const BODIES: {
     }),
   ),
   pay: named('PaymentRequest', 'A payment.', z.strictObject(PAYMENT)),
-  createReceivable: named(
-    'ReceivableRequest',
-    'A claim for an invoice that the debtor has been sent.',
-    z.strictObject({
-      document: text('The id or the number of the invoice.'),
-      debtor: party('Who owes the money'),
-      ...BY_ACCOUNT,
-    }),
-  ),
-  confirmReceivable: named(
-    'NewConfirmation',
-    'The acknowledgement of a debt.',
-    z.strictObject({ receivable, ...BY_ACCOUNT }),
-  ),
+  ...INVOICE_BODIES,
   makeOffer: named(
     'OfferRequest',
     'A price for a confirmed receivable. It is locked until the offer ends.',
@@ -361,6 +358,9 @@ export const BODIES: {
       asset,
       minutes: whole('How long the offer lasts. By default: 60.', 1, OFFER_MINUTES_MAX).optional(),
       ...BY_ACCOUNT,
+      isRepayment: flag(
+        'For the debtor of an invoice without terms: its acceptance ends the claim.',
+      ),
     }),
   ),
   acceptOffer: named(
@@ -459,12 +459,14 @@ export const Message: z.ZodType<Api.Message> = named(
   'News for the member. It has the one member that belongs to its kind.',
   z.object({
     id: z.string().describe('The same in each delivery.'),
-    kind: z.enum(['receipt', 'payment', 'offer', 'document']),
+    kind: z.enum(['receipt', 'payment', 'offer', 'document', 'receivable']),
     text: z.string(),
     operation: Operation.optional(),
     payment: Payment.optional(),
     offer: Offer.optional(),
     document: Document.optional(),
+    receivable: Receivable.optional(),
+    buyer: Party.optional().describe('The new owner, if the news is the sale of a receivable.'),
   }),
 )
 

@@ -81,8 +81,27 @@ export interface Document extends Optional<{ name: string; size: number; number:
   readonly time: string
 }
 
+type InvoiceTerms = Optional<{
+  invoiceNumber: string
+  amount: string
+  asset: string
+  dueDate: string
+}>
+
+/** Each of these selects among the open receivables that this member owes or owns. */
+export type ReceivableFilter = Optional<{ open: boolean; awaiting: boolean; dueBy: string }>
+
 /** A claim to the payment of an invoice. */
-export interface Receivable extends Optional<{ documentName: string }> {
+export interface Receivable
+  extends
+    InvoiceTerms,
+    Optional<{
+      documentName: string
+      state: 'unconfirmed' | 'confirmed' | 'repaid' | 'rejected' | 'cancelled'
+      hasTerms: boolean
+      assetId: string
+      issuer: Party
+    }> {
   readonly number: number
   readonly creditor: Party
   readonly debtor: Party
@@ -95,6 +114,7 @@ export interface Receivable extends Optional<{ documentName: string }> {
 export interface Offer extends Optional<{
   amount: string
   receivable: Receivable
+  isRepayment: boolean
   assetId: string
   issuer: Party
 }> {
@@ -120,6 +140,7 @@ interface Money {
   readonly amount: string
   readonly asset: string
 }
+type OfReceivable = ByAccount & { readonly receivable: number }
 type Arguments = Optional<{ arguments: readonly unknown[] }>
 
 /** A call of a function of a published contract. */
@@ -136,10 +157,15 @@ export interface Requests {
   readonly issue: ByAccount & Money & Optional<{ to: string }>
   readonly pay: ByAccount & Money & { readonly to: string }
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
-  readonly createReceivable: ByAccount & { readonly document: string; readonly debtor: string }
-  readonly confirmReceivable: ByAccount & { readonly receivable: number }
+  readonly createReceivable: ByAccount &
+    InvoiceTerms & { readonly document: string; readonly debtor: string }
+  readonly confirmReceivable: OfReceivable & Optional<Money>
+  readonly shareReceivable: OfReceivable & { readonly to: string }
+  readonly repayReceivable: OfReceivable & Optional<Money>
+  readonly rejectReceivable: OfReceivable
+  readonly cancelReceivable: OfReceivable
   readonly makeOffer: ByAccount &
-    Money & { readonly receivable: number } & Optional<{ minutes: number }>
+    Money & { readonly receivable: number } & Optional<{ minutes: number; isRepayment: boolean }>
   readonly acceptOffer: ByAccount &
     Money & { readonly receivable: number } & Optional<{ buyer: string }>
   readonly releaseOffer: ByAccount & { readonly offer: string }
@@ -173,6 +199,12 @@ export type Terms = Optional<{
   document: string
   debtor: string
   receivable: number
+  invoiceNumber: string
+  dueDate: string
+  /** The amount of an invoice that is traded or cancelled. */
+  owedAmount: string
+  owedAsset: string
+  isRepayment: boolean
   minutes: number
   buyer: string
   offer: string
@@ -196,6 +228,7 @@ export type Result = Optional<{
   receivable: number
   offer: string
   values: readonly unknown[]
+  digest: string
 }>
 
 /** Where an operation stands. */
@@ -234,9 +267,11 @@ export interface Message extends Optional<{
   payment: Payment
   offer: Offer
   document: Document
+  receivable: Receivable
+  buyer: Party
 }> {
   readonly id: string
-  readonly kind: 'receipt' | 'payment' | 'offer' | 'document'
+  readonly kind: 'receipt' | 'payment' | 'offer' | 'document' | 'receivable'
   readonly text: string
 }
 
@@ -267,7 +302,7 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly listDocuments: [Paged, Page<Document>]
   readonly getDocument: [InGroup<{ readonly document: string }>, Document]
   readonly readDocument: [InGroup<{ readonly document: string }>, Document]
-  readonly listReceivables: [Paged, Page<Receivable>]
+  readonly listReceivables: [Paged<ReceivableFilter>, Page<Receivable>]
   readonly getReceivable: [InGroup<{ readonly receivable: number }>, Receivable]
   readonly listOffers: [InGroup, Page<Offer>]
   readonly query: [InGroup<ContractCall>, Result]

@@ -21,11 +21,30 @@ export interface Payload {
   readonly upload?: string | undefined
 }
 
+/** An earlier or a running operation. */
+export interface StoredOperation {
+  readonly kind: string
+  readonly terms: Terms
+  readonly result?: Result | undefined
+}
+
+/** The part of `OperationStore` that a plan uses. */
+interface StepStore {
+  unfinished(): readonly StoredOperation[]
+  list(
+    name: 'committed',
+    range: { gt: string; lt: string },
+  ): AsyncIterable<readonly [string, StoredOperation]>
+  counter(name: string): bigint
+  setCounter(name: string, value: bigint | number): void
+}
+
 /** An operation that is about to be signed. */
 export interface Step extends Scope {
   readonly terms: Terms
   readonly payload: Payload
   readonly account: SigningAccount
+  readonly store: StepStore
   /** How often its transaction has failed in a block before. */
   readonly round: number
 }

@@ -3,52 +3,36 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { equalBytes } from '@bcos-ts/common'
-import { HIDDEN_ASSET_ADDRESS, type HiddenDelivery } from '@bcos-ts/privacy'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import {
   amountOf,
-  encodeTerms,
-  findSettlementAccount,
-  offerExpiry,
-  offerIds,
   offerStateAt,
   readKeyRing,
   readOffer,
   type StoredOffer,
 } from '@bcos-ts/privacy/internal'
-import { HiddenSignature, OFFER_LIFE_MS_MAX } from '@bcos-ts/protocol/internal/hidden'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Offer, Page, Terms } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
+import { checkTerms } from '../invoices/agreed-terms.ts'
+import { approveClaim, claimOf, openClaim } from '../invoices/claims.ts'
+import { deliveryOf, expiryAfter, subjectOf } from '../invoices/deliveries.ts'
+import { assertRepayable } from '../invoices/endings.ts'
+import { getReceivable, shownClaim } from '../invoices/lists.ts'
+import { owedTerms, owedText } from '../invoices/terms-text.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText } from './amounts.ts'
 import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
-import type { Group } from './group.ts'
 import { auditorOf, checkMoney, fundedWallet, moneyOf } from './money.ts'
-import { getReceivable } from './receivables.ts'
-import { ensureShared, findShared } from './shipped.ts'
+import { madeOffers, receivedOffers } from './open-offers.ts'
+import { prepareToOwn } from './receivables.ts'
+import { ensureShared } from './shipped.ts'
 
 const MINUTES_DEFAULT = 60
 
-async function deliveryOf(group: Group, receivable: number): Promise<HiddenDelivery | undefined> {
-  const [register, contract] = [
-    await findShared(group, 'Receivables'),
-    await findShared(group, 'HiddenNftSale'),
-  ]
-  if (register === undefined || contract === undefined) return undefined
-  return { contract, signature: 'sell(bytes32,address,uint256)', values: [register, receivable] }
-}
-
-/** The number of the receivable, if the offer is exactly for its sale in the contracts of the group. */
-async function receivableOf(
-  group: Group,
-  { offer, terms }: StoredOffer,
-): Promise<number | undefined> {
-  const number = Number(/, (\d{1,9})\)$/.exec(offer.call)?.[1] ?? 0)
-  const delivery = number > 0 ? await deliveryOf(group, number) : undefined
-  return delivery && equalBytes(encodeTerms(offer.id, offer.expiresAt, delivery), terms)
-    ? number
-    : undefined
-}
+/** Such an offer only prepares a repayment, so its receiver has nothing to decide. */
+export const isSettledByPayer = ({ isRepayment, delivery }: Offer): boolean =>
+  isRepayment === true && delivery.includes('.repay(')
 
 export async function shownOffer({ group, names }: Scope, stored: StoredOffer): Promise<Offer> {
   const { id, expiresAt, contract, call } = stored.offer
@@ -65,7 +49,7 @@ export async function shownOffer({ group, names }: Scope, stored: StoredOffer): 
   const keys =
     viewingKey && (await readKeyRing(group.hidden, { asset: asset.id, owner, viewingKey }))
   const units = keys && amountOf(stored, keys, isReceiver ? 'receiver' : 'sender')
-  const number = await receivableOf(group, stored)
+  const subject = await subjectOf(group, stored)
   return {
     id,
     state: offerStateAt(stored.offer, group.nowMs()),
@@ -75,28 +59,10 @@ export async function shownOffer({ group, names }: Scope, stored: StoredOffer): 
     assetId: assetIdOf(asset),
     issuer: asset.issuer,
     amount: units === undefined ? undefined : amountText(units, asset),
-    receivable:
-      number === undefined ? undefined : await getReceivable(group, number).catch(unlessOutage),
+    receivable: subject && (await shownClaim({ group, names }, subject.claim).catch(unlessOutage)),
+    ...(subject && subject.purpose !== 'sell' && { isRepayment: true }),
     delivery: `${contract}.${call}`,
     expiresAt: new Date(expiresAt).toISOString(),
-  }
-}
-
-/** The own offers of an account that keep money, and the open ones that it has received. */
-async function* lockedOffers(
-  group: Group,
-  asset: string,
-  address: string,
-): AsyncGenerator<StoredOffer> {
-  const settlement = await findSettlementAccount(group.hidden, asset, address)
-  if (settlement === undefined) return
-  for (const id of settlement.openOffers) yield readOffer(group.hidden, id)
-  for await (const id of offerIds(group.hidden, asset, address)) {
-    if (id.startsWith(`0x${address}`)) continue
-    const stored = await readOffer(group.hidden, id)
-    // It was made before its expiry, so all earlier offers have expired too.
-    if (stored.offer.expiresAt < group.nowMs() - OFFER_LIFE_MS_MAX) return
-    if (stored.offer.state === 'open') yield stored
   }
 }
 
@@ -106,9 +72,13 @@ export async function listOffers(scope: Scope): Promise<Page<Offer>> {
   const gaps: string[] = []
   for (const [, { address }] of await group.accounts(gaps))
     for (const asset of await hiddenAssetsOf(group, address))
-      for await (const stored of lockedOffers(group, asset, address))
+      for (const stored of [
+        ...(await madeOffers(group, asset, address)),
+        ...(await receivedOffers(group, asset, address)),
+      ])
         items.set(stored.offer.id, await shownOffer(scope, stored))
-  return { items: [...items.values()], ...(gaps.length > 0 && { gaps }) }
+  const shown = [...items.values()].filter((one) => one.from.isOwn || !isSettledByPayer(one))
+  return { items: shown, ...(gaps.length > 0 && { gaps }) }
 }
 
 async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {
@@ -117,17 +87,40 @@ async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {
   if (!asset.isHidden)
     fail(
       'SERVICE_INVALID_REQUEST',
-      `asset: offers need a hidden asset, and ${asset.name} is public`,
+      `asset: offers need a hidden asset, and ${asset.name} is public${request.isRepayment ? '; pay the owner, which then cancels the invoice' : ''}`,
     )
-  const { debtor, documentName: name } = await getReceivable(scope.group, receivable)
-  return { receivable, name, debtor: debtor.name, ...(await checkMoney(scope, request)) }
+  return {
+    ...owedTerms(await getReceivable(scope, receivable)),
+    ...(await checkMoney(scope, request)),
+  }
+}
+
+async function checkOffer(request: Terms, scope: Scope): Promise<Terms> {
+  const { receivable = 0, isRepayment, minutes = MINUTES_DEFAULT } = request
+  const claim = await claimOf(scope.group, receivable)
+  if (claim.debt !== undefined) {
+    if (isRepayment === true)
+      fail('SERVICE_REFUSED', `receivable ${receivable} has terms, so its repayment needs no offer`)
+    // The amount of the terms ends the claim, whatever its document says. So a buyer must know it.
+    await checkTerms(scope, claim, {})
+  }
+  return {
+    ...(await checkPrice(scope, request)),
+    ...(await auditorOf(scope, request)),
+    to: (await scope.group.parties.ofAddress(claim.owner)).name,
+    minutes,
+    isRepayment,
+  }
 }
 
 async function planOffer(step: Step): Promise<Plan> {
   const { group, terms, account } = step
-  const { receivable = 0, minutes = MINUTES_DEFAULT } = terms
+  const { receivable = 0, minutes = MINUTES_DEFAULT, isRepayment = false } = terms
   const { asset, units } = await moneyOf(step, terms)
-  const { owner, debtor, isConfirmed } = await getReceivable(group, receivable)
+  const claim = await openClaim(group, receivable)
+  const shown = await shownClaim(step, claim)
+  const { owner, debtor, isConfirmed } = shown
+  if (isRepayment) assertRepayable(shown)
   if (!isConfirmed)
     fail(
       'SERVICE_REFUSED',
@@ -137,14 +130,10 @@ async function planOffer(step: Step): Promise<Plan> {
     fail('SERVICE_REFUSED', `receivable ${receivable} now belongs to ${owner.name}`)
   const to = await group.parties.address(owner.address, asset.id)
   const { wallet, viewingKey } = await fundedWallet(step, asset, units)
-  await ensureShared(group, 'HiddenNftSale', account)
-  const delivery =
-    (await deliveryOf(group, receivable)) ??
-    fail('SERVICE_UNAVAILABLE', 'the sale is not published yet')
-  const { timestamp } = await group.client.getBlockHeaderByNumber(
-    await group.client.getBlockNumber(),
-  )
-  const expiresAt = offerExpiry({ nowMs: group.nowMs(), blockMs: Number(timestamp) }, minutes)
+  await ensureShared(group, isRepayment ? 'InvoiceBook' : 'HiddenNftSale', account)
+  await prepareToOwn(step, claim)
+  const delivery = await deliveryOf(group, isRepayment ? 'acceptRepayment' : 'sell', claim)
+  const expiresAt = await expiryAfter(group, minutes)
   const { id, result } = await wallet.offer({ to, amount: units, expiresAt, delivery })
   return { ...result, viewingKey, result: { offer: id } }
 }
@@ -153,12 +142,11 @@ async function planAcceptance(step: Step): Promise<Plan> {
   const { group, terms, account } = step
   const { receivable = 0, buyer } = terms
   const { asset, units } = await moneyOf(step, terms)
+  const claim = await openClaim(group, receivable)
   const offers: Offer[] = []
-  for await (const stored of lockedOffers(group, asset.id, account.address)) {
-    if (
-      stored.offer.to === `0x${account.address}` &&
-      (await receivableOf(group, stored)) === receivable
-    )
+  for (const stored of await receivedOffers(group, asset.id, account.address)) {
+    const subject = await subjectOf(group, stored)
+    if (subject?.claim.number === receivable && subject.purpose !== 'repay')
       offers.push(await shownOffer(step, stored))
   }
   const open = offers.filter(
@@ -167,28 +155,22 @@ async function planAcceptance(step: Step): Promise<Plan> {
       (buyer === undefined || [from.name, from.address, `${from.name}/main`].includes(buyer)),
   )
   const fitting = open.filter(({ amount }) => amount === terms.amount)
-  const [offer, delivery] = [fitting[0], await deliveryOf(group, receivable)]
+  const [offer] = fitting
   const listed = open
     .slice(0, 5)
     .map(({ from, amount }) => `${from.name} offers ${moneyText(amount, asset.name)}`)
     .join(', ')
-  if (offer === undefined || delivery === undefined)
+  if (offer === undefined)
     return fail(
       'SERVICE_REFUSED',
       `no open offer has this price for receivable ${receivable}${listed && `; ${listed}`}`,
     )
   if (fitting.some(({ from }) => from.address !== offer.from.address))
     fail('SERVICE_REFUSED', `name the buyer: ${listed}`)
-  const register = (await findShared(group, 'Receivables')) ?? ''
   if (offer.receivable?.owner.address !== `0x${account.address}`)
     fail('SERVICE_REFUSED', `receivable ${receivable} belongs to ${offer.receivable?.owner.name}`)
-  if (
-    (await group.read(register, 'getApproved(uint256)', 'address', receivable)) !==
-    delivery.contract
-  )
-    await group
-      .contract(account, register)
-      .write({ signature: 'approve(address,uint256)', values: [delivery.contract, receivable] })
+  const delivery = await deliveryOf(group, offer.isRepayment ? 'acceptRepayment' : 'sell', claim)
+  await approveClaim(group, account, claim, delivery.contract)
   const viewingKey = await group.open(asset.id, account)
   const unsigned = await group
     .wallet(asset.id, account, viewingKey)
@@ -199,15 +181,12 @@ async function planAcceptance(step: Step): Promise<Plan> {
 export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
   makeOffer: {
     approval: 'byAmount',
-    check: async (request, scope) => ({
-      ...(await checkPrice(scope, request)),
-      ...(await auditorOf(scope, request)),
-      to: (await getReceivable(scope.group, request.receivable)).owner.name,
-      minutes: request.minutes ?? MINUTES_DEFAULT,
-    }),
+    check: checkOffer,
     plan: planOffer,
-    text: ({ amount, asset, to, receivable, debtor }) =>
-      `Offer ${moneyText(amount, asset)} to ${to} for receivable ${receivable}, which ${debtor} owes`,
+    text: ({ amount, asset, to, receivable, debtor, ...terms }) =>
+      terms.isRepayment === true
+        ? `Offer ${moneyText(amount, asset)} to ${to} as the repayment of receivable ${receivable}`
+        : `Offer ${moneyText(amount, asset)} to ${to} for receivable ${receivable}, which ${debtor} owes${owedText(terms)}`,
   },
   // A low price is the danger here, so no limit makes a sale safe.
   acceptOffer: {
@@ -217,8 +196,8 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
       buyer: request.buyer && (await scope.group.parties.checked(request.buyer)),
     }),
     plan: planAcceptance,
-    text: ({ amount, asset, receivable, buyer }) =>
-      `Sell receivable ${receivable}${buyer === undefined ? '' : ` to ${buyer}`} for ${moneyText(amount, asset)}`,
+    text: ({ amount, asset, receivable, buyer, ...terms }) =>
+      `Sell receivable ${receivable}${owedText(terms)}${buyer === undefined ? '' : ` to ${buyer}`} for ${moneyText(amount, asset)}`,
   },
   releaseOffer: {
     approval: 'never',
@@ -228,8 +207,9 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
     },
     plan: async ({ group, terms: { offer = '' }, account }) => {
       const { state, to, expiresAt } = (await readOffer(group.hidden, offer)).offer
-      if (state === 'settled' || state === 'released')
-        fail('SERVICE_REFUSED', `the offer is ${state}`)
+      // The agent releases expired offers too, and may have been first.
+      if (state === 'released') return undefined
+      if (state === 'settled') fail('SERVICE_REFUSED', `the offer is ${state}`)
       if (state === 'open' && to !== `0x${account.address}` && expiresAt > group.nowMs())
         fail(
           'SERVICE_REFUSED',

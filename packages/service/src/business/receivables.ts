@@ -1,174 +1,144 @@
 /**
- * Claims to the payment of invoices, in the one register of a group.
+ * Creates and confirms claims to the payment of invoices, and shows their terms to a buyer.
  * @module
  */
-import { createHash } from 'node:crypto'
 import { bytesToBigInt } from '@bcos-ts/common'
-import { everyItem, type OpenDocument } from '@bcos-ts/sdk'
-import type { Page, Receivable } from '../api/types.ts'
-import { fail, unlessOutage, unlessRefused } from '../errors.ts'
-import type { Actions, Plan, Step } from './action.ts'
+import { handSecret, readAccount } from '@bcos-ts/privacy/internal'
+import type { Terms } from '../api/types.ts'
+import { fail } from '../errors.ts'
+import { checkTerms, readTerms } from '../invoices/agreed-terms.ts'
+import { type Claim, claimOf, openClaim } from '../invoices/claims.ts'
+import { assertFirstConfirmation } from '../invoices/confirmed-once.ts'
+import { shownClaim } from '../invoices/lists.ts'
+import { keptKey, sealTerms } from '../invoices/sealed-terms.ts'
+import { termsText } from '../invoices/terms-text.ts'
+import type { Actions, Plan, Scope, Step } from './action.ts'
+import { assetIdOf, hiddenAssetsOf, hiddenNameIn } from './asset-claims.ts'
 import { findContent, findDocument, shownDocument } from './documents.ts'
-import type { Group } from './group.ts'
-import { actingFor } from './money.ts'
+import { actingFor, checkMoney, moneyOf } from './money.ts'
 import { isAddress, memberOf, partyText } from './parties.ts'
-import { ensureShared, findShared } from './shipped.ts'
+import { ensureShared } from './shipped.ts'
 
-const CONFIRMED = 'Confirmed(uint256,address)'
-const COMPARED_MAX = 100
+const TERMS = ['invoiceNumber', 'amount', 'asset', 'dueDate'] as const
+const SHARE = 'share(uint256,address,bytes)'
 
-async function claimOf(
-  group: Group,
-  register: string,
-  number: number | bigint,
-): Promise<readonly string[]> {
-  const outputs = ['address', 'address', 'bytes32', 'bool']
-  return (
-    await group.hidden
-      .at(register)
-      .read({ signature: 'claims(uint256)', values: [number], outputs })
-  ).map(String)
+async function checkNewTerms(scope: Scope, request: Terms): Promise<Terms> {
+  const missing = TERMS.filter((name) => request[name] === undefined)
+  if (missing.length === TERMS.length) return {}
+  if (missing.length > 0)
+    fail(
+      'SERVICE_INVALID_REQUEST',
+      `${missing.join(', ')}: give all of ${TERMS.join(', ')}, or none`,
+    )
+  const { invoiceNumber, dueDate } = request
+  return { invoiceNumber, dueDate, ...(await checkMoney(scope, request)) }
 }
 
-/** Throws `SERVICE_NOT_FOUND`. */
-export async function getReceivable(group: Group, number: number): Promise<Receivable> {
-  const register = await findShared(group, 'Receivables')
-  const owner =
-    register &&
-    (await group.read(register, 'ownerOf(uint256)', 'address', number).catch(unlessRefused))
-  if (register === undefined || owner === undefined)
-    return fail('SERVICE_NOT_FOUND', `the group has no receivable ${number}`)
-  const [creditor = '', debtor = '', document = '', isConfirmed] = await claimOf(
-    group,
-    register,
-    number,
-  )
-  const record = await findDocument(group, document).catch(unlessOutage)
-  const owing = await group.parties.ofAddress(debtor, () =>
-    confirmedAt(group, register, number, debtor),
-  )
-  return {
-    number,
-    creditor: await group.parties.ofAddress(creditor),
-    debtor: owing,
-    owner: await group.parties.ofAddress(owner),
-    document,
-    documentName: record && (await shownDocument(group, record)).name,
-    // An unnamed key cannot make a debt of the member that has registered it.
-    isConfirmed: isConfirmed === 'true' && owing.registeredBy === undefined,
+async function planCreation(step: Step): Promise<Plan> {
+  const { group, terms, account } = step
+  const { document = '', invoiceNumber, dueDate = '' } = terms
+  const register = await ensureShared(group, 'Receivables', account)
+  const debtor = await group.parties.address(terms.debtor ?? '')
+  if (invoiceNumber === undefined)
+    return group.unsigned(register, {
+      signature: 'issue(address,bytes32)',
+      values: [debtor, document],
+    })
+  const { asset, units } = await moneyOf(step, terms)
+  const { salt } =
+    (await findContent(group, document)) ??
+    fail('SERVICE_NOT_READY', 'the node of this member does not have the document')
+  if (asset.isHidden) await group.open(asset.id, account)
+  const owed = { invoiceNumber, dueDate, units, assetId: assetIdOf(asset) }
+  const { debt, sealed, key } = sealTerms(group, owed, salt)
+  const { handed, viewingKey } = await keptKey(group, key)
+  const call = {
+    signature: 'issue(address,bytes32,bytes32,bytes,bytes)',
+    values: [debtor, document, debt, sealed, handed],
   }
+  return { ...group.unsigned(await ensureShared(group, 'InvoiceBook', account), call), viewingKey }
 }
 
-/** The time of the first confirmation; `Infinity` without one. */
-async function confirmedAt(
-  { client }: Group,
-  contract: string,
-  number: number,
-  debtor: string,
-): Promise<number> {
-  const filter = { contract, event: CONFIRMED, party: debtor, order: 'oldest' } as const
-  for await (const { topics, time } of everyItem(client.index.events, filter))
-    if (Number(topics[1]) === number) return time
-  return Infinity
-}
-
-export async function listReceivables(
-  group: Group,
-  before: number,
-  limit: number,
-): Promise<Page<Receivable>> {
-  const register = await findShared(group, 'Receivables')
-  const last = Math.min(
-    before - 1,
-    register === undefined ? 0 : Number(await group.read(register, 'count()', 'uint256')),
+/** A program that knows no terms reads only the document, so it must not confirm an amount that it has not seen. */
+async function checkConfirmedTerms(scope: Scope, claim: Claim, request: Terms): Promise<Terms> {
+  const given = [request.amount, request.asset].filter((one) => one !== undefined)
+  if (claim.debt === undefined)
+    return given.length === 0
+      ? {}
+      : fail(
+          'SERVICE_REFUSED',
+          `receivable ${claim.number} has no terms, so only its document has the amount`,
+        )
+  const terms = await checkTerms(scope, claim, request)
+  if (given.length === 2) return terms
+  return fail(
+    'SERVICE_INVALID_REQUEST',
+    `receivable ${claim.number} has terms${termsText(terms)}; confirm them by naming amount and asset`,
   )
-  const first = Math.max(1, last - limit + 1)
-  const items: Receivable[] = []
-  for (let number = last; number >= first; number--) items.push(await getReceivable(group, number))
-  return { items, ...(first > 1 && { next: String(first) }) }
 }
 
-/** The same file gets another id when it is sent again, so the content of the last confirmed invoices is compared. */
-async function assertNoCopy(
-  group: Group,
-  register: string,
-  { document }: Receivable,
-): Promise<void> {
-  const { items } = await group.client.index.events({
-    contract: register,
-    event: CONFIRMED,
-    party: await group.parties.namedAddresses(),
-    order: 'newest',
-    limit: COMPARED_MAX,
-  })
-  const own = await findContent(group, document)
-  let digest: string | undefined
-  for (const { topics } of items) {
-    const other = BigInt(topics[1] ?? 0)
-    const [, , id = ''] = await claimOf(group, register, other)
-    if (id === document) continue
-    const earlier = await findContent(group, id)
-    if (own === undefined || earlier?.size !== own.size) continue
-    if ((digest ??= await digestOf(own)) === (await digestOf(earlier)))
-      fail(
-        'SERVICE_REFUSED',
-        `this member has confirmed receivable ${other} for an invoice with the same content`,
-      )
+/** Several members can name one document. The contracts let a debtor confirm all such claims, so the service refuses that. */
+async function planConfirmation(step: Step): Promise<Plan> {
+  const { group, account, terms } = step
+  const claim = await openClaim(group, terms.receivable ?? 0)
+  const { number, debtor, creditor, document, isConfirmed } = await shownClaim(step, claim)
+  const refusal = `only ${debtor.name} confirms receivable ${number}`
+  const signer = await actingFor(group, account, debtor.address, refusal)
+  if (isConfirmed) fail('SERVICE_REFUSED', `receivable ${number} is confirmed already`)
+  const { sender } = await shownDocument(group, await findDocument(group, document))
+  // The request has the name under which the number of the invoice is remembered.
+  if (sender.name !== memberOf(creditor) || sender.name !== terms.to?.split('/')[0])
+    fail('SERVICE_REFUSED', `${terms.to} claims an invoice that ${sender.name} has sent`)
+  const result = { digest: await assertFirstConfirmation(step, claim) }
+  if (claim.debt === undefined) {
+    const call = { signature: 'confirm(uint256)', values: [number] }
+    return { ...group.unsigned(claim.contract, call), signer, result }
   }
+  await checkConfirmedTerms(step, claim, terms)
+  const { handed, viewingKey } = await keptKey(group, (await readTerms(group, claim)).key)
+  const call = { signature: 'confirm(uint256,bytes)', values: [number, handed] }
+  return { ...group.unsigned(claim.contract, call), signer, result, viewingKey }
 }
 
-async function digestOf(document: OpenDocument): Promise<string> {
-  const hash = createHash('sha256')
-  for await (const piece of document.pieces()) hash.update(piece)
-  return hash.digest('hex')
+/** Before a purchase: the account can be repaid, and reads the terms even after the creditor has erased the document. */
+export async function prepareToOwn({ group, account }: Step, claim: Claim): Promise<void> {
+  if (claim.debt === undefined) return
+  const { key, isKept, assetId } = await readTerms(group, claim)
+  const hidden = hiddenNameIn(assetId)
+  if (hidden !== undefined) await group.open(hidden, account)
+  if (isKept) return
+  const values = [claim.number, account.address, (await keptKey(group, key)).handed]
+  await group.contract(account, claim.contract).write({ signature: SHARE, values })
 }
 
-/** Several members can name one document. The contract lets a debtor confirm all such claims, so the service refuses that. */
-async function planConfirmation({
+async function planSharing({
   group,
-  terms: { receivable = 0 },
   account,
+  terms: { receivable = 0, to = '' },
 }: Step): Promise<Plan> {
-  const claim = await getReceivable(group, receivable)
-  const { debtor, creditor, document, isConfirmed } = claim
-  const signer = await actingFor(
-    group,
-    account,
-    debtor.address,
-    `only ${debtor.name} confirms receivable ${receivable}`,
-  )
-  if (isConfirmed) fail('SERVICE_REFUSED', `receivable ${receivable} is confirmed already`)
-  const { sender, name } = await shownDocument(group, await findDocument(group, document))
-  if (sender.name !== memberOf(creditor))
-    fail('SERVICE_REFUSED', `${creditor.name} claims an invoice that ${sender.name} has sent`)
-  if (name === undefined)
-    fail('SERVICE_NOT_READY', `this member does not have the invoice of receivable ${receivable}`)
-  const register = (await findShared(group, 'Receivables')) ?? ''
-  const { indexedBlock, latestBlock } = await group.client.index.status()
-  const filter = {
-    contract: register,
-    event: CONFIRMED,
-    party: await group.parties.namedAddresses(),
-    fromBlock: (await findDocument(group, document)).block,
-  }
-  if (indexedBlock < latestBlock - 1)
-    fail('SERVICE_UNAVAILABLE', `the index has reached block ${indexedBlock} of ${latestBlock}`)
-  await assertNoCopy(group, register, claim)
-  for await (const { topics } of everyItem(group.client.index.events, filter)) {
-    const other = BigInt(topics[1] ?? 0)
-    if ((await claimOf(group, register, other))[2] === document)
-      fail('SERVICE_REFUSED', `this member has confirmed receivable ${other} for the same invoice`)
-  }
-  return {
-    ...group.unsigned(register, { signature: 'confirm(uint256)', values: [receivable] }),
-    signer,
-  }
+  const claim = await openClaim(group, receivable)
+  if (claim.debt === undefined)
+    fail('SERVICE_REFUSED', `receivable ${receivable} has no terms; send its document instead`)
+  const { name } = await group.parties.ofAddress(claim.owner)
+  const refusal = `only ${name} shares the terms of receivable ${receivable}`
+  const signer = await actingFor(group, account, claim.owner, refusal)
+  const reader = await group.parties.address(to)
+  const { key, assetId } = await readTerms(group, claim)
+  const assets = [...(await hiddenAssetsOf(group, reader))]
+  const asset =
+    assets.find((one) => one === hiddenNameIn(assetId)) ??
+    assets.at(-1) ??
+    fail('SERVICE_NOT_READY', `${to} has no viewing key yet; it opens an account in a hidden asset`)
+  const { viewingKey } = await readAccount(group.hidden, asset, reader)
+  const values = [receivable, reader, handSecret(key, viewingKey)]
+  return { ...group.unsigned(claim.contract, { signature: SHARE, values }), signer }
 }
 
-export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable'> = {
+export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable' | 'shareReceivable'> = {
   createReceivable: {
     approval: 'never',
-    check: async (request, { group }) => {
+    check: async (request, scope) => {
+      const { group } = scope
       const { id, name, sender, recipients } = await shownDocument(
         group,
         await findDocument(group, request.document),
@@ -183,25 +153,32 @@ export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable'> = {
       const [member] = (key?.name ?? debtor).split('/')
       if (!sender.isOwn || !recipients.some(({ party }) => party.name === member))
         fail('SERVICE_REFUSED', `this member has not sent that document to ${debtor}`)
-      return { document: id, name, debtor }
+      return { document: id, name, debtor, ...(await checkNewTerms(scope, request)) }
     },
-    plan: async ({ group, terms, account }) => {
-      const register = await ensureShared(group, 'Receivables', account)
-      const values = [await group.parties.address(terms.debtor ?? ''), terms.document ?? '']
-      return group.unsigned(register, { signature: 'issue(address,bytes32)', values })
-    },
+    plan: planCreation,
     resultOf: ({ output }) => ({ receivable: Number(bytesToBigInt(output)) }),
-    text: ({ name = 'a document', debtor }) =>
-      `Create a receivable that ${debtor} owes for ${JSON.stringify(name)}`,
+    text: ({ name = 'a document', debtor, ...terms }) =>
+      `Create a receivable that ${debtor} owes for ${JSON.stringify(name)}${termsText(terms)}`,
   },
   confirmReceivable: {
     approval: 'always',
-    check: async ({ receivable }, { group }) => {
-      const { documentName: name, creditor } = await getReceivable(group, receivable)
-      return { receivable, name, to: creditor.name }
+    check: async (request, scope) => {
+      const claim = await claimOf(scope.group, request.receivable)
+      const terms = await checkConfirmedTerms(scope, claim, request)
+      const { number, document, documentName: name, creditor } = await shownClaim(scope, claim)
+      return { receivable: number, document, name, to: creditor.name, ...terms }
     },
     plan: planConfirmation,
-    text: ({ receivable, to, name }) =>
-      `Confirm the debt to ${to} in receivable ${receivable}${name === undefined ? '' : `, for ${JSON.stringify(name)}`}`,
+    text: ({ receivable, to, name, ...terms }) =>
+      `Confirm the debt to ${to} in receivable ${receivable}${name === undefined ? '' : `, for ${JSON.stringify(name)}`}${termsText(terms)}`,
+  },
+  shareReceivable: {
+    approval: 'never',
+    check: async ({ receivable, to }, { group }) => ({
+      receivable: (await claimOf(group, receivable)).number,
+      to: await group.parties.checked(to),
+    }),
+    plan: planSharing,
+    text: ({ receivable, to }) => `Show the terms of receivable ${receivable} to ${to}`,
   },
 }

@@ -14,7 +14,7 @@ import { SHIPPED } from './shipped-data.ts'
 import { textsIn } from './texts-in.ts'
 
 /** One of each serves a whole group. */
-type SharedName = 'Receivables' | 'HiddenNftSale'
+type SharedName = 'Receivables' | 'HiddenNftSale' | 'InvoiceBook'
 type ShippedName = SharedName | 'HiddenIssuer' | 'PublicAsset' | 'SharedContractMaker'
 
 /** The address of a shared contract, or the block from which the search for it goes on. */
@@ -36,9 +36,18 @@ export function creationOf(
   )
 }
 
-function addressBy(group: Group, maker: string, name: SharedName): string {
+/** The book of invoices is bound to the register of its group. */
+async function sharedCode(group: Group, name: SharedName): Promise<Uint8Array> {
+  if (name !== 'InvoiceBook') return creationOf(group, name)
+  const register = await findShared(group, 'Receivables')
+  return creationOf(group, name, [
+    register ?? fail('SERVICE_NOT_FOUND', 'the group has no invoice'),
+  ])
+}
+
+async function addressBy(group: Group, maker: string, name: SharedName): Promise<string> {
   const { suite } = group
-  const code = suite.hash(creationOf(group, name))
+  const code = suite.hash(await sharedCode(group, name))
   return to0x(
     suite
       .hash(concatBytes(Uint8Array.of(0xff), fromHex(maker), new Uint8Array(32), code))
@@ -68,15 +77,22 @@ export async function firstSharedBlock({ client }: Group): Promise<number | unde
 /**
  * The contract of the first entry of this name in the CNS whose version is the address of a maker that had created it by then.
  * That proves its code and its constructor. No later transaction changes the answer, so all members find the same contract for
- * ever, and need not trust who has deployed it.
+ * ever, and need not trust who has deployed it. `undefined` means that the group had none in `block`, by default the latest.
  */
-export async function findShared(group: Group, name: SharedName): Promise<string | undefined> {
+export async function findShared(
+  group: Group,
+  name: SharedName,
+  block?: number,
+): Promise<string | undefined> {
   const known = FOUND.get(group) ?? new Map<SharedName, string | number>()
   FOUND.set(group, known)
   const found = known.get(name)
   if (typeof found === 'string') return found
+  if (name === 'InvoiceBook' && (await findShared(group, 'Receivables', block)) === undefined)
+    return undefined
+  const height = block ?? (await group.client.getBlockNumber())
+  if (found !== undefined && found > height) return undefined
   const { index } = group.client
-  const height = await group.client.getBlockNumber()
   const { indexedBlock: toBlock } = await index.status()
   const fromBlock = found ?? (await firstSharedBlock(group)) ?? Infinity
   const filter = {
@@ -100,8 +116,8 @@ export async function findShared(group: Group, name: SharedName): Promise<string
 }
 
 /** Groups have their contracts from this code of the maker, so it must stay recognised. */
-const makerOf = (group: Group, name: SharedName): Uint8Array =>
-  creationOf(group, 'SharedContractMaker', [creationOf(group, name)])
+const makerOf = async (group: Group, name: SharedName): Promise<Uint8Array> =>
+  creationOf(group, 'SharedContractMaker', [await sharedCode(group, name)])
 
 async function sharedIn(
   group: Group,
@@ -113,7 +129,7 @@ async function sharedIn(
   if (entered !== name || !isHex(maker, 20)) return undefined
   const { creation } = await group.client.index.address({ address: `0x${maker}` })
   if (creation === null || creation.blockNumber > entry.blockNumber) return undefined
-  const isMaker = (await inputOf(group, creation)).equals(makerOf(group, name))
+  const isMaker = (await inputOf(group, creation)).equals(await makerOf(group, name))
   return isMaker ? addressBy(group, maker, name) : undefined
 }
 
@@ -126,9 +142,9 @@ export async function ensureShared(
   const known = await findShared(group, name)
   if (known !== undefined) return known
   const { client } = group
-  const data = makerOf(group, name)
+  const data = await makerOf(group, name)
   const { contractAddress: maker } = await client.send(account, { data })
-  const address = addressBy(group, maker, name)
+  const address = await addressBy(group, maker, name)
   const { message } = await registerContract(
     { client, account },
     { name, address, abi: abiOf(name), version: maker },

@@ -5,6 +5,15 @@
 export { openDesk } from './desk.ts'
 export { printDocuments, saveDocument, sendDocument } from './documents.ts'
 export {
+  confirmInvoice,
+  endInvoice,
+  printInvoices,
+  repayInvoice,
+  saveInvoice,
+  sendInvoice,
+  shareInvoice,
+} from './invoices.ts'
+export {
   createAsset,
   issueAsset,
   openAccount,
@@ -16,14 +25,4 @@ export {
 export { approveOperation, declineOperation, printOperations, resetRule } from './operations.ts'
 export { payList } from './pay-list.ts'
 export { warnOfEarlierRuns } from './perform.ts'
-export {
-  acceptOffer,
-  confirmInvoice,
-  declineOffer,
-  makeOffer,
-  printInvoices,
-  printOffers,
-  releaseOffers,
-  saveInvoice,
-  sendInvoice,
-} from './trade.ts'
+export { acceptOffer, declineOffer, makeOffer, printOffers, releaseOffers } from './trade.ts'

@@ -15,7 +15,7 @@ import { hasPendingKeys, pendingKey } from './pending-key.ts'
 export const EXIT_UNFINISHED = 3
 const POLL_SECONDS = 2
 /** These show an amount to the auditor of their asset. */
-const PAYING: ReadonlySet<Kind> = new Set(['pay', 'makeOffer'])
+const PAYING: ReadonlySet<Kind> = new Set(['pay', 'makeOffer', 'repayReceivable'])
 
 /** Sends one operation of a command, and resolves when it has succeeded. */
 export type Step = <TKind extends Kind>(

@@ -1,90 +1,26 @@
 /**
- * The commands for invoices, and for the offers that buy their receivables.
+ * The commands for the offers that buy receivables.
  * @module
  */
-import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell'
-import type { Offer, Receivable } from '../api/types.ts'
+import { UsageError } from '@bcos-ts/shell'
+import type { Offer } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/parties.ts'
 import { fail } from '../errors.ts'
+import { owedText } from '../invoices/terms-text.ts'
 import {
   counted,
   type Desk,
   partyName,
-  readPages,
   safe,
   sayIssuers,
   showList,
   signerOf,
   timeText,
 } from './desk.ts'
-import { prepareDocument, saveDocument, sentText } from './documents.ts'
+import { receivableOf } from './invoices.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
-
-const receivableOf = ({ client, group }: Desk, receivable: number): Promise<Receivable> =>
-  client.call('getReceivable', { group, receivable })
-
-export async function sendInvoice(
-  desk: Desk,
-  file: string,
-  typedDebtor: string,
-  others: readonly string[],
-): Promise<number> {
-  const debtor = partyName(typedDebtor)
-  const document = await prepareDocument(desk, file, [debtor.split('/')[0] ?? '', ...others])
-  return perform(desk, ['sendInvoice', document.request, debtor], async (step) => {
-    const sent = await document.send(step)
-    const request = { document: sent.result?.document ?? '', debtor, ...signerOf(desk) }
-    const { result, terms } = await step('createReceivable', request)
-    return `${sentText(sent)} as invoice ${result?.receivable}, which ${terms.debtor} can now confirm.`
-  })
-}
-
-export async function printInvoices(desk: Desk, limit: number): Promise<void> {
-  const { client, group } = desk
-  const page = await readPages(limit, (paging) =>
-    client.call('listReceivables', { group, ...paging }),
-  )
-  showList(desk, page, {
-    head: ['invoice', 'document', 'creditor', 'debtor', 'confirmed', 'owner'],
-    empty: 'The group has no invoice yet.',
-    cellsOf: ({ number, documentName = '', creditor, debtor, isConfirmed, owner }) => [
-      String(number),
-      documentName,
-      partyText(creditor),
-      partyText(debtor),
-      isConfirmed ? 'yes' : 'no',
-      partyText(owner),
-    ],
-  })
-}
-
-export async function saveInvoice(desk: Desk, number: number, target?: string): Promise<void> {
-  return saveDocument(desk, (await receivableOf(desk, number)).document, target)
-}
-
-/** A person at a terminal is asked first, because a mistyped number would confirm another debt. */
-export async function confirmInvoice(
-  desk: Desk,
-  receivable: number,
-  isAgreed: boolean,
-): Promise<number> {
-  const { terminal } = desk
-  const { creditor, documentName, isConfirmed } = await receivableOf(desk, receivable)
-  const debt = (name: string | undefined): string =>
-    `the debt to ${creditor.name} for invoice ${receivable}${name === undefined ? '' : `, "${name}"`}`
-  const isAsked = !isAgreed && !isConfirmed && isTty(terminal.input)
-  if (isAsked && !(await askYesNo(terminal, safe(`Confirm ${debt(documentName)}?`)))) {
-    terminal.say('Nothing is confirmed.')
-    return EXIT_FAILURE
-  }
-  const request = { receivable, ...signerOf(desk) }
-  return perform(desk, ['confirmReceivable', request], async (step) => {
-    const { terms } = await step('confirmReceivable', request)
-    return `Confirmed ${debt(terms.name ?? documentName)}.`
-  })
-}
 
 export async function makeOffer(
   desk: Desk,
@@ -96,7 +32,7 @@ export async function makeOffer(
   return perform(desk, ['makeOffer', request], async (step) => {
     const done = await step('makeOffer', request)
     const { to, debtor } = done.terms
-    return `Offered ${moneyIn(done)} to ${to} for invoice ${receivable}, which ${debtor} owes. The money is locked for ${counted(minutes, 'minute')}.`
+    return `Offered ${moneyIn(done)} to ${to} for invoice ${receivable}, which ${debtor} owes${owedText(done.terms)}. The money is locked for ${counted(minutes, 'minute')}.`
   })
 }
 
@@ -111,6 +47,8 @@ export async function acceptOffer(
     const done = await step('acceptOffer', request)
     // The sale has happened, so the name of its buyer is not worth a failure.
     const sold = await receivableOf(desk, receivable).catch(() => undefined)
+    if (sold?.state === 'repaid' && sold.owner.isOwn)
+      return `Accepted ${moneyIn(done)} as the repayment of invoice ${receivable}.`
     const to = sold === undefined || sold.owner.isOwn ? '' : ` to ${sold.owner.name}`
     return `Sold invoice ${receivable}${to} for ${moneyIn(done)}.`
   })
@@ -121,8 +59,10 @@ export async function printOffers(desk: Desk): Promise<void> {
   showList(desk, page, {
     head: ['invoice', 'from', 'to', 'price', 'state', 'until'],
     empty: 'This member has no open offer.',
-    cellsOf: ({ receivable, delivery, from, to, amount, asset, state, expiresAt }) => [
-      receivable === undefined ? `none, but ${delivery}` : String(receivable.number),
+    cellsOf: ({ receivable, isRepayment, delivery, from, to, amount, asset, state, expiresAt }) => [
+      receivable === undefined
+        ? `none, but ${delivery}`
+        : `${receivable.number}${isRepayment ? ' (repayment)' : ''}`,
       partyText(from),
       partyText(to),
       moneyText(amount, asset),

@@ -18,9 +18,10 @@ import { amountText, moneyText } from '../business/amounts.ts'
 import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
-import { creationOf, findShared, inputOf } from '../business/shipped.ts'
+import { creationOf, inputOf } from '../business/shipped.ts'
 import { safe } from '../commands/desk.ts'
 import { ServiceError, unlessOutage } from '../errors.ts'
+import { invoiceContracts } from '../invoices/claims.ts'
 import type { Emergency } from './emergency.ts'
 
 const SUCCESSORS_MAX = 256
@@ -113,14 +114,14 @@ const withIndex =
     }
   }
 
-/** Whether it is a public asset of a service, or the register of invoices. In doubt, the user is asked. */
+/** Whether it is a public asset of a service, or a contract of invoices. In doubt, the user is asked. */
 async function isShipped(group: Group, token: string): Promise<boolean> {
   try {
     const { creation } = await group.client.index.address({ address: token })
     const input = creation && (await inputOf(group, creation))
     return (
       input?.indexOf(creationOf(group, 'PublicAsset')) === 0 ||
-      token === (await findShared(group, 'Receivables'))
+      (await invoiceContracts(group)).includes(token)
     )
   } catch (error) {
     if (!isBcosError(error)) throw error

@@ -99,10 +99,11 @@ export class Marks {
     },
   ): Uint8Array {
     const { key, digest, kind, terms, requestedBy, approvedBy, timeMs, result } = record
+    const amounts = [terms.amount ?? '', terms.owedAmount ?? []].flat()
     const padding =
       viewingKey === undefined
         ? ''
-        : ' '.repeat(Math.max(0, AMOUNT_LENGTH - (terms.amount?.length ?? 0)))
+        : amounts.map(({ length }) => ' '.repeat(Math.max(0, AMOUNT_LENGTH - length))).join('')
     const facts = [key, digest, kind, terms, requestedBy, approvedBy, timeMs, result]
     const text = JSON.stringify(record.ending ? [...facts, record.ending.as] : facts) + padding
     const head = Buffer.from(

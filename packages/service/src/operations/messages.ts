@@ -12,10 +12,11 @@ import type { Message, Page, Party } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
 import { documentsFrom, isOwnDocument, shownDocument } from '../business/documents.ts'
-import { shownOffer } from '../business/offers.ts'
+import { isSettledByPayer, shownOffer } from '../business/offers.ts'
 import { partyText } from '../business/parties.ts'
 import { shownPayment } from '../business/payments.ts'
 import { fail, unlessOutage } from '../errors.ts'
+import { invoiceNews } from '../invoices/news.ts'
 import { padded } from '../store/journal.ts'
 import type { OperationStore } from './operation-store.ts'
 import { isFinished, type OperationRecord, shownOperation } from './record.ts'
@@ -125,7 +126,8 @@ async function* offers(
       const concerned = method === 'offer' ? stored.offer.to : stored.offer.from
       if (!(await scope.group.parties.ownAddresses()).includes(concerned)) return undefined
       const offer = await shownOffer(scope, stored)
-      const price = `${moneyText(offer.amount, offer.asset)} for ${offer.receivable === undefined ? offer.delivery : `receivable ${offer.receivable.number}`}`
+      if (method === 'offer' && isSettledByPayer(offer)) return undefined
+      const price = `${moneyText(offer.amount, offer.asset)} for ${offer.receivable === undefined ? offer.delivery : `${offer.isRepayment ? 'the repayment of ' : ''}receivable ${offer.receivable.number}`}`
       return {
         id: `${method}-${bareHex(offer.id)}`,
         kind: 'offer',
@@ -195,6 +197,8 @@ export async function listMessages(
     () => offers(scope, blocks, 'offer'),
     () => offers(scope, blocks, 'release'),
     () => documents(scope, blocks),
+    () => invoiceNews(scope, blocks, 'sale'),
+    () => invoiceNews(scope, blocks, 'end'),
   ]
   for (const source of blocks.fromBlock > height ? [] : sources) {
     let count = 0

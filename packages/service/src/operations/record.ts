@@ -12,6 +12,7 @@ import { MONEY } from '../business/money.ts'
 import { OFFERS } from '../business/offers.ts'
 import { RECEIVABLES } from '../business/receivables.ts'
 import type { Actor } from '../host.ts'
+import { ENDINGS } from '../invoices/endings.ts'
 import type { StoredRule } from '../store/settings.ts'
 
 const ARGUMENTS_SHOWN = 2000
@@ -112,6 +113,7 @@ export const ACTIONS: Readonly<Record<Kind, Action>> = {
   ...MONEY,
   ...DOCUMENTS,
   ...RECEIVABLES,
+  ...ENDINGS,
   ...OFFERS,
   ...CONTRACTS,
   setApprovalRule: SET_RULE,

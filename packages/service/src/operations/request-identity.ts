@@ -36,7 +36,7 @@ export function digestOf(
   uploadDigest: string | undefined,
 ): string {
   const request =
-    'amount' in given
+    'amount' in given && given.amount !== undefined && given.asset !== undefined
       ? { ...given, amount: bareAmount(given.amount), asset: bareAsset(given.asset) }
       : given
   return hash('sha256', JSON.stringify([kind, request, uploadDigest], sorted), 'base64url').slice(

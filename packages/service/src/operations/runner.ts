@@ -130,7 +130,7 @@ export class Runner {
   }
 
   async #prepare(basis: PreparingRecord, progress: Progress): Promise<void> {
-    const { scope, scanner } = this.#parts
+    const { scope, scanner, store } = this.#parts
     const { kind, terms, payload = {}, round, ending } = basis
     let event
     try {
@@ -140,7 +140,7 @@ export class Runner {
       scanner.addSender(address)
       const plan =
         ending === undefined
-          ? await ACTIONS[kind].plan({ terms, payload, account, round, ...scope })
+          ? await ACTIONS[kind].plan({ terms, payload, account, round, store, ...scope })
           : this.#cancellation(account)
       event =
         plan === undefined

@@ -52,14 +52,17 @@ export function writing(command: Command): Command {
 }
 
 /** For a command that takes an amount. */
-export function paying(command: Command): Command {
+export function withAmount(command: Command): Command {
   const mark = new Option('--decimal-mark <mark>', 'decides how 1,234 and 1.234 are read')
-  return writing(command)
-    .addOption(mark.choices(['.', ',']))
-    .option(
-      '--accept-auditor <keys>',
-      'pay although these public keys, separated by commas, have replaced an auditor',
-    )
+  return writing(command).addOption(mark.choices(['.', ',']))
+}
+
+/** For a command that pays an amount. */
+export function paying(command: Command): Command {
+  return withAmount(command).option(
+    '--accept-auditor <keys>',
+    'pay although these public keys, separated by commas, have replaced an auditor',
+  )
 }
 
 export const limitOf = ({ limit = '' }: DeskFlags): number => wholeNumber('--limit', limit)

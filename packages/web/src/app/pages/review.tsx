@@ -1,6 +1,6 @@
 import { UnlockBar } from '../parts/auditor-key.tsx'
 import { DocumentsPanel } from '../parts/business/money-panels.tsx'
-import { ReceivablesPanel } from '../parts/business/trade-panels.tsx'
+import { ReceivablesPanel } from '../parts/business/receivables.tsx'
 import { PageTitle } from '../parts/layout.tsx'
 import { RecentSentences } from '../parts/overview/recent.tsx'
 import { useChain } from '../state/chain.ts'

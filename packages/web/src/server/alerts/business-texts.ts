@@ -20,6 +20,10 @@ const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
   sendDocument: ['Sending a document', '发送文档'],
   createReceivable: ['Creating a receivable', '登记应收账款'],
   confirmReceivable: ['Confirming a receivable', '确认应收账款'],
+  shareReceivable: ['Showing the terms of a receivable', '出示应收账款条款'],
+  repayReceivable: ['Repaying a receivable', '偿还应收账款'],
+  rejectReceivable: ['Rejecting a receivable', '拒绝应收账款'],
+  cancelReceivable: ['Cancelling a receivable', '作废应收账款'],
   makeOffer: ['An offer', '报价'],
   acceptOffer: ['Accepting an offer', '接受报价'],
   releaseOffer: ['Releasing an offer', '解除报价'],
@@ -42,7 +46,8 @@ export function businessText(language: Language, message: Message, isFull: boole
     (operation && receiptText(operation, money)) ??
     (payment && paymentText(payment, money)) ??
     (offer && offerText(offer, message.id.startsWith('release-'), money)) ??
-    (document && documentText(document, isFull))
+    (document && documentText(document, isFull)) ??
+    receivableText(message)
   return pair === undefined
     ? message.kind
     : pick(language, pair) + pick(language, issuerText(message))
@@ -75,6 +80,23 @@ function offerText({ from, to, amount, asset }: Offer, hasEnded: boolean, money:
   return hasEnded
     ? [`The offer of ${sum} to ${to.name} has ended`, `向 ${to.name} 的报价已结束：${sum}`]
     : [`${from.name} offers ${sum}`, `${from.name} 发来报价：${sum}`]
+}
+
+const ENDINGS: Readonly<Record<string, string>> = {
+  repaid: '已还款',
+  rejected: '已被拒绝',
+  cancelled: '已作废',
+}
+
+function receivableText({ receivable, buyer }: Message): Pair | undefined {
+  if (receivable === undefined) return undefined
+  const { number, state = '' } = receivable
+  return buyer === undefined
+    ? [`Receivable ${number} is ${state}`, `${number} 号应收账款${ENDINGS[state]}`]
+    : [
+        `Receivable ${number} was sold to ${buyer.name}`,
+        `${number} 号应收账款已转让给 ${buyer.name}`,
+      ]
 }
 
 function documentText({ sender, name }: Document, isFull: boolean): Pair {

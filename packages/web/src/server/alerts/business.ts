@@ -8,7 +8,7 @@ import { businessText } from './business-texts.ts'
 import type { Language } from './texts.ts'
 import { DETAILS_LENGTH_MAX, type News, type Webhook } from './webhook.ts'
 
-export const BUSINESS_KINDS = ['receipt', 'payment', 'offer', 'document'] as const
+export const BUSINESS_KINDS = ['receipt', 'payment', 'offer', 'document', 'receivable'] as const
 
 export interface ChosenBusiness {
   readonly group: number
@@ -45,9 +45,9 @@ export async function readBusiness(
 }
 
 /** Only the values of a contract can be long. */
-function detailsOf({ operation, payment, offer, document }: Message): object {
+function detailsOf({ operation, payment, offer, document, receivable, buyer }: Message): object {
   if (operation === undefined || JSON.stringify(operation).length <= DETAILS_LENGTH_MAX)
-    return { operation, payment, offer, document }
+    return { operation, payment, offer, document, receivable, buyer }
   const { terms, result, problem } = operation
   return {
     operation: {

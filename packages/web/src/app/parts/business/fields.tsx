@@ -76,12 +76,13 @@ export function Choice(props: {
   readonly label: string
   readonly name: string
   readonly choices: readonly (readonly [value: string, text: string])[] | undefined
+  readonly isOptional?: boolean
 }) {
   const { b } = useWords()
   const { label, name, choices = [] } = props
   return (
     <Field label={label}>
-      <select name={name} required>
+      <select name={name} required={props.isOptional !== true}>
         {choices.length !== 1 && (
           <option key="" value="">
             {b(props.choices?.length === 0 ? 'noChoice' : 'choose')}

@@ -2,7 +2,7 @@
  * The forms of a clerk.
  * @module
  */
-import type { Balance, Receivable } from '@bcos-ts/service/internal'
+import type { Asset, Balance, Receivable } from '@bcos-ts/service/internal'
 import { useRef } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
@@ -18,8 +18,8 @@ import {
   moneyIn,
   partyChoices,
 } from './fields.tsx'
-import { durationText } from './terms.tsx'
-import { useWords } from './words.ts'
+import { durationText, owedTerms } from './terms.tsx'
+import { accountOf, useWords, type Words } from './words.ts'
 
 const OFFER_MINUTES = [1440, 60, 3 * 1440, 7 * 1440, 29 * 1440]
 
@@ -77,6 +77,14 @@ export function PayForm({ onDone }: FormProps) {
   )
 }
 
+/** Throws unless the form has all terms, or none. */
+function termsIn(words: Words, values: FormValues, assets: readonly Asset[] | undefined) {
+  const typed = ['invoiceNumber', 'dueDate', 'amount'].map((name) => values.text(name).trim())
+  if (typed.every((one) => one === '')) return {}
+  if (typed.includes('')) throw new Error(words.b('termsIncomplete'))
+  return { invoiceNumber: typed[0], dueDate: typed[1], ...moneyIn(words, values, assets) }
+}
+
 export function InvoiceForm({ onDone }: FormProps) {
   const words = useWords()
   const { b } = words
@@ -86,14 +94,16 @@ export function InvoiceForm({ onDone }: FormProps) {
     value?.items.filter(({ isOwn, name }) => !isOwn && !name.includes('/')),
   )
   const input = useRef<HTMLInputElement>(null)
-  const draftOf = ({ text, texts }: FormValues): Draft => {
+  const assets = useService('assets', {}, CHOICES_MS).value?.items
+  const draftOf = (values: FormValues): Draft => {
+    const [{ text, texts }, owed] = [values, termsIn(words, values, assets)]
     const [file, debtor] = [input.current?.files?.[0], text('debtor')]
     const [name = '', to] = [file?.name, [...new Set([debtor, ...texts('reader')])].join(',')]
     return {
       kind: 'createReceivable',
       path: 'receivables',
-      body: { debtor },
-      terms: { debtor, name },
+      body: { debtor, ...owed },
+      terms: { debtor, name, ...owed },
       upload: { name, to, file },
     }
   }
@@ -103,33 +113,80 @@ export function InvoiceForm({ onDone }: FormProps) {
         <input ref={input} type="file" required />
       </Field>
       <Choice label={b('debtor')} name="debtor" choices={members} />
+      <Field label={b('invoiceNumber')} hint={b('termsHint')}>
+        <input name="invoiceNumber" maxLength={64} autoComplete="off" />
+      </Field>
+      <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} isOptional />
+      <AmountField label={b('amount')} isOptional />
+      <Field label={b('dueDate')}>
+        <input name="dueDate" type="date" max="9999-12-31" />
+      </Field>
       <Boxes legend={b('furtherReaders')} name="reader" choices={members} />
       <p class="note">{b('noteReaders')}</p>
     </DraftForm>
   )
 }
 
-export function OfferForm({ onDone, receivable }: FormProps & { readonly receivable: Receivable }) {
+type ReceivableProps = FormProps & { readonly receivable: Receivable }
+
+export function ShareForm({ onDone, receivable: { number, owner } }: ReceivableProps) {
+  const words = useWords()
+  const { value, error } = useService('parties', {}, CHOICES_MS)
+  const others = value?.items.filter(({ isOwn, name }) => !isOwn && !name.includes('/'))
+  const draftOf = ({ text }: FormValues): Draft => {
+    const body = { receivable: number, to: text('to'), account: accountOf(owner) }
+    return { kind: 'shareReceivable', path: 'readers', body, terms: body }
+  }
+  return (
+    <DraftForm {...{ draftOf, onDone, error }}>
+      <Choice label={words.b('buyer')} name="to" choices={partyChoices(words, others)} />
+    </DraftForm>
+  )
+}
+
+export function RepaymentForm({ onDone, receivable }: ReceivableProps) {
+  const { b, money } = useWords()
+  const { value, error } = useService('balances', {}, CHOICES_MS)
+  const { number, amount, asset, invoiceNumber = '', dueDate = '', documentName: name } = receivable
+  const draftOf = (values: FormValues): Draft => {
+    const body = { receivable: number, amount, asset, ...noted(values) }
+    const terms = { ...body, invoiceNumber, dueDate, name }
+    return { kind: 'repayReceivable', path: 'repayments', body, terms }
+  }
+  return (
+    <DraftForm {...{ draftOf, onDone, error }}>
+      <p>{b('termsLine', { number: invoiceNumber, money: money(receivable), date: dueDate })}</p>
+      <AccountField balances={value?.items} />
+    </DraftForm>
+  )
+}
+
+export function OfferForm({
+  onDone,
+  receivable,
+  isRepayment,
+}: ReceivableProps & { readonly isRepayment?: true }) {
   const words = useWords()
   const { b } = words
   const { value, error } = useService('balances', {}, CHOICES_MS)
   const assets = value?.items.map(({ asset }) => asset).filter(({ isHidden }) => isHidden)
-  const { number, owner, debtor, documentName: name } = receivable
+  const { number, owner } = receivable
   const draftOf = (values: FormValues): Draft => {
     const minutes = Number(values.text('minutes'))
     const body = {
       receivable: number,
       ...moneyIn(words, values, assets),
       minutes,
+      isRepayment,
       ...noted(values),
     }
-    const terms = { ...body, to: owner.name, debtor: debtor.name, name }
+    const terms = { ...owedTerms(receivable), ...body, to: owner.name }
     return { kind: 'makeOffer', path: 'offers', body, terms }
   }
   return (
     <DraftForm {...{ draftOf, onDone, error }}>
       <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} />
-      <AmountField label={b('price')} />
+      <AmountField label={b(isRepayment ? 'amount' : 'price')} />
       <AccountField balances={value?.items} />
       <Field label={b('validFor')}>
         <select name="minutes">

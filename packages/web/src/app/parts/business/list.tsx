@@ -24,6 +24,7 @@ export function ListPanel<T>(props: {
   readonly paging?: Paging
   readonly empty?: string
   readonly class?: string
+  readonly filter?: ComponentChildren
   readonly row: (item: T) => ComponentChildren
 }) {
   const t = useText()
@@ -38,6 +39,7 @@ export function ListPanel<T>(props: {
   }
   return (
     <Panel title={title}>
+      {props.filter}
       <Loading error={answer.error} isQuiet={answer.value !== undefined} />
       {gaps.map((gap) => (
         <p key={gap} class="notice warning" lang="en">

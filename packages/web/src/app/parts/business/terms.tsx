@@ -1,3 +1,4 @@
+import type { Receivable, Terms } from '@bcos-ts/service/internal'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import { AuditorNotice } from '../auditor-notice.tsx'
@@ -9,9 +10,24 @@ const ASSETS_MS = 30_000
 
 type Fact = readonly [name: BusinessText, value: string | undefined]
 
+/** An invoice in a draft that does not pay its amount. */
+export function owedTerms(receivable: Receivable): Terms {
+  const { debtor, documentName: name, invoiceNumber, dueDate, amount, asset } = receivable
+  return { debtor: debtor.name, name, invoiceNumber, dueDate, owedAmount: amount, owedAsset: asset }
+}
+
+function invoiceFacts({ money }: Words, terms: Terms): readonly Fact[] {
+  const { invoiceNumber, dueDate, owedAmount: amount, owedAsset: asset } = terms
+  return [
+    ['invoiceNumber', invoiceNumber],
+    ['invoiceAmount', amount && money({ amount, asset })],
+    ['dueDate', dueDate],
+  ]
+}
+
 /** What the member gives and gets. */
 function exchangeOf({ b, money, exactParty }: Words, { kind, terms }: Draft): readonly Fact[] {
-  const { to, buyer, debtor, receivable, name, minutes } = terms
+  const { to, buyer, debtor, receivable, name, minutes, amount, isRepayment } = terms
   const claim = b('claimOwedBy', { n: String(receivable), debtor: exactParty(debtor) })
   const invoice: Fact = ['invoiceName', name && cut(name)]
   const exchanges: Partial<Record<Draft['kind'], readonly Fact[]>> = {
@@ -25,19 +41,19 @@ function exchangeOf({ b, money, exactParty }: Words, { kind, terms }: Draft): re
     ],
     makeOffer: [
       ['youPay', money(terms)],
-      ['youReceive', claim],
-      ['seller', exactParty(to)],
+      ['youReceive', isRepayment ? b('endOfDebt') : claim],
+      [isRepayment ? 'receiver' : 'seller', exactParty(to)],
       invoice,
       ['validFor', durationText(b, minutes)],
     ],
     acceptOffer: [
       ['youGive', claim],
       ['youReceive', money(terms)],
-      ['buyer', buyer && exactParty(buyer)],
+      [isRepayment ? 'debtor' : 'buyer', buyer && exactParty(buyer)],
       invoice,
     ],
     confirmReceivable: [
-      ['youOwe', b('owedAmount')],
+      ['youOwe', amount === undefined ? b('owedAmount') : money(terms)],
       ['creditor', exactParty(to)],
       invoice,
       ['youPay', b('nothingNow')],
@@ -46,7 +62,11 @@ function exchangeOf({ b, money, exactParty }: Words, { kind, terms }: Draft): re
       ['youReceive', b('newClaim', { debtor: exactParty(debtor) })],
       invoice,
       ['youPay', b('nothing')],
+      ['invoiceAmount', amount && money(terms)],
     ],
+    repayReceivable: [['youPay', money(terms)], ['youReceive', b('endOfDebt')], invoice],
+    rejectReceivable: [['creditor', exactParty(to)], invoice],
+    cancelReceivable: [['youGive', claim], ['youReceive', b('nothing')], invoice],
     call: [['contractAddress', terms.address]],
   }
   return exchanges[kind] ?? []
@@ -64,6 +84,9 @@ const NOTES: Partial<Record<Draft['kind'], BusinessText>> = {
   makeOffer: 'noteOffer',
   acceptOffer: 'noteSale',
   confirmReceivable: 'noteDebt',
+  repayReceivable: 'noteRepayment',
+  rejectReceivable: 'noteRejection',
+  cancelReceivable: 'noteCancellation',
 }
 
 /** All that a person must know to confirm or approve an operation. */
@@ -75,6 +98,7 @@ export function TermsList(draft: Draft) {
   const issuer = exactParty(draft.terms.issuer ?? known?.issuer?.name) || undefined
   const facts: readonly Fact[] = [
     ...exchangeOf(words, draft),
+    ...invoiceFacts(words, draft.terms),
     ['asset', issuer && b('assetOf', { asset: assetText(asset ?? ''), issuer })],
     ['readers', draft.upload && list(draft.upload.to.split(',').map(exactParty))],
     ['ownAccount', account === 'main' ? undefined : account],
@@ -82,7 +106,7 @@ export function TermsList(draft: Draft) {
     ['callArguments', values && JSON.stringify(values)],
     ['requestedBy', draft.decision?.requestedBy],
   ]
-  const note = NOTES[draft.kind]
+  const note = draft.terms.isRepayment ? 'noteOfferedRepayment' : NOTES[draft.kind]
   const { notice = known?.notice } = draft.terms
   return (
     <>

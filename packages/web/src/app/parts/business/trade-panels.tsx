@@ -1,8 +1,8 @@
 /**
- * Receivables and offers, with what the user can do about each.
+ * Offers, with what the user can do about each.
  * @module
  */
-import type { Offer, Receivable } from '@bcos-ts/service/internal'
+import type { Offer } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import type { Draft } from '../../net/orders.ts'
 import { useFormats } from '../../state/language.ts'
@@ -10,11 +10,9 @@ import { useService } from '../../state/service.ts'
 import { cut } from '../chain-lists.tsx'
 import { filled } from '../filled.ts'
 import { Badge } from '../layout.tsx'
-import { DocumentButton } from './document.tsx'
-import { FormButton } from './fields.tsx'
-import { OfferForm } from './forms.tsx'
-import { Item, ListPanel, usePaging } from './list.tsx'
+import { Item, ListPanel } from './list.tsx'
 import { useConfirm } from './orders.tsx'
+import { owedTerms } from './terms.tsx'
 import { accountOf, useWords } from './words.ts'
 
 export function DraftButton(props: {
@@ -34,66 +32,6 @@ export function DraftButton(props: {
   )
 }
 
-export function ReceivablesPanel({
-  mayAct,
-  size,
-}: {
-  readonly mayAct: boolean
-  readonly size: number
-}) {
-  const [{ b, party }, paging] = [useWords(), usePaging(size)]
-  const row = (one: Receivable) => (
-    <Item
-      key={one.number}
-      text={b('receivableLine', {
-        n: String(one.number),
-        debtor: party(one.debtor.name),
-        owner: party(one.owner.name),
-      })}
-      details={
-        <>
-          <DocumentButton id={one.document} name={one.documentName} />
-          {one.creditor.name !== one.owner.name && (
-            <span>{b('invoicedBy', { from: party(one.creditor.name) })}</span>
-          )}
-        </>
-      }
-    >
-      <Badge tone={one.isConfirmed ? 'good' : 'warning'}>
-        {b(one.isConfirmed ? 'confirmed' : 'unconfirmed')}
-      </Badge>
-      {mayAct && <ReceivableAction receivable={one} />}
-    </Item>
-  )
-  const answer = useService('receivables', paging.query)
-  return (
-    <ListPanel title={b('receivables')} empty={b('noReceivables')} {...{ answer, paging, row }} />
-  )
-}
-
-function ReceivableAction({ receivable }: { readonly receivable: Receivable }) {
-  const { b } = useWords()
-  const { number, debtor, creditor, owner, isConfirmed, documentName: name } = receivable
-  if (isConfirmed) {
-    if (owner.isOwn) return null
-    return (
-      <FormButton
-        text={b('buy')}
-        title={b('buyReceivable', { n: String(number) })}
-        form={(onDone) => <OfferForm {...{ receivable, onDone }} />}
-      />
-    )
-  }
-  if (!debtor.isOwn) return null
-  const body = { receivable: number, account: accountOf(debtor) }
-  const terms = { ...body, name, to: creditor.name }
-  return (
-    <DraftButton isMain draft={{ kind: 'confirmReceivable', path: 'confirmations', body, terms }}>
-      {b('confirmDebt')}
-    </DraftButton>
-  )
-}
-
 export function OffersPanel() {
   const [{ b, party, money }, { time }] = [useWords(), useFormats()]
   const row = (one: Offer) => (
@@ -107,7 +45,7 @@ export function OffersPanel() {
           one.receivable === undefined ? (
             <bdi class="code long">{cut(one.delivery)}</bdi>
           ) : (
-            b('claimOwedBy', {
+            b(one.isRepayment ? 'repaymentOf' : 'claimOwedBy', {
               n: String(one.receivable.number),
               debtor: party(one.receivable.debtor.name),
             })
@@ -127,7 +65,7 @@ export function OffersPanel() {
 
 function OfferActions({ offer }: { readonly offer: Offer }) {
   const { b } = useWords()
-  const { id, state, from, to, amount, asset, receivable } = offer
+  const { id, state, from, to, amount, asset, receivable, isRepayment } = offer
   const ending = { offer: id, account: accountOf(from.isOwn && state !== 'open' ? from : to) }
   const release: Draft = {
     kind: 'releaseOffer',
@@ -137,7 +75,7 @@ function OfferActions({ offer }: { readonly offer: Offer }) {
   }
   if (state !== 'open')
     return from.isOwn ? <DraftButton draft={release}>{b('takeBack')}</DraftButton> : null
-  if (!to.isOwn) return <Badge>{b('waitsForSeller')}</Badge>
+  if (!to.isOwn) return <Badge>{b(isRepayment ? 'moneyLocked' : 'waitsForSeller')}</Badge>
   const body = {
     receivable: receivable?.number,
     amount,
@@ -145,12 +83,12 @@ function OfferActions({ offer }: { readonly offer: Offer }) {
     buyer: from.name,
     account: accountOf(to),
   }
-  const terms = { ...body, debtor: receivable?.debtor.name, name: receivable?.documentName }
+  const terms = { ...(receivable && owedTerms(receivable)), ...body, isRepayment }
   return (
     <>
       {receivable?.owner.address === to.address && amount !== undefined && (
         <DraftButton isMain draft={{ kind: 'acceptOffer', path: 'acceptances', body, terms }}>
-          {b('sell')}
+          {b(isRepayment ? 'acceptRepayment' : 'sell')}
         </DraftButton>
       )}
       <DraftButton draft={release}>{b('declineIt')}</DraftButton>

@@ -71,7 +71,8 @@ export function operationText(
   const variants: Partial<Record<typeof kind, BusinessText | false>> = {
     createAsset: terms.isPublic === true && 'do_createPublicAsset',
     issue: to !== undefined && 'do_issueTo',
-    acceptOffer: buyer !== undefined && 'do_sellTo',
+    makeOffer: terms.isRepayment === true && 'do_offerRepayment',
+    acceptOffer: terms.isRepayment ? 'do_acceptRepayment' : buyer !== undefined && 'do_sellTo',
     openAccount: terms.asset !== undefined && 'do_openInAsset',
   }
   return b(variants[kind] || `do_${kind}`, {

@@ -11,7 +11,7 @@ import { useAnswer } from '../../state/use-answer.ts'
 import { UnlockBar } from '../auditor-key.tsx'
 import { Loading } from '../layout.tsx'
 import { onDemand } from '../on-demand.tsx'
-import { DOCUMENTS, REGISTER, TransactionSentence, useTransfersOf } from './sentence.tsx'
+import { DOCUMENTS, REGISTERS, TransactionSentence, useTransfersOf } from './sentence.tsx'
 
 const DocumentById = onDemand(async () => (await import('../business/document.tsx')).DocumentById)
 
@@ -57,14 +57,14 @@ function useInvoice(
   const contract = useContract(register)
   const call = decodeCall(contract?.abi, receipt.input, suite)
   const number = moved?.tokenId ?? (call?.item.name === 'confirm' ? String(call.values[0]) : '')
-  const isRegister = contract?.name === REGISTER
+  const signature = REGISTERS.get(contract?.name)
   return useAnswer(async () => {
-    if (!isRegister || number === '') return undefined
+    if (signature === undefined || number === '') return undefined
     const claim = await new NativeContract({ client, account }, register.slice(2)).read({
-      signature: 'claims(uint256)',
+      signature,
       values: [BigInt(number)],
       outputs: ['address', 'address', 'bytes32', 'bool'],
     })
     return String(claim[2])
-  }, [isRegister, register, number]).value
+  }, [signature, register, number]).value
 }

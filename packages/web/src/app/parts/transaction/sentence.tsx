@@ -27,8 +27,11 @@ import { AddressLink, shortText } from '../references.tsx'
 
 const TRANSFERS_MAX = 25
 const INDEX_MS = 1000
-/** The name under which the service publishes the register of receivables. */
-export const REGISTER = 'Receivables'
+/** The names under which the service publishes the contracts of receivables, each with its function that reads a claim. */
+export const REGISTERS: ReadonlyMap<unknown, string> = new Map([
+  ['Receivables', 'claims(uint256)'],
+  ['InvoiceBook', 'claimOf(uint256)'],
+])
 export const DOCUMENTS = `0x${DOCUMENTS_ADDRESS}`
 
 /** The calls of native contracts that have a sentence of their own. */
@@ -150,7 +153,7 @@ function PartyLink({ address }: { readonly address: string }) {
 function Moved({ transfer }: { readonly transfer: IndexedTransfer }) {
   const t = useText()
   const { token, tokenId, asset, amount, standard, isAmountHidden } = transfer
-  const isReceivable = useContract(token)?.name === REGISTER
+  const isReceivable = REGISTERS.has(useContract(token)?.name)
   if (isReceivable && tokenId !== null) return <ReceivableLink register={token} id={tokenId} />
   const link = <TokenLink address={token} id={tokenId} asset={asset} />
   if (isAmountHidden === true) return <>{filled(t, 'txHiddenAmount', { asset: link })}</>
@@ -190,7 +193,7 @@ function CallSentence({ receipt }: { readonly receipt: TransactionReceipt }) {
     if (to === NO_ADDRESS) return isGood ? 'txDeployed' : 'txNotDeployed'
     if (!isGood) return 'txFailed'
     if (isHeartbeat(chain, from, to)) return 'txHeartbeat'
-    if (contract?.name === REGISTER && method === 'confirm') return 'txConfirmed'
+    if (REGISTERS.has(contract?.name) && method === 'confirm') return 'txConfirmed'
     return NATIVE_CALLS.get(`${to} ${method}`) ?? (input.length === 0 ? 'txSent' : 'txCalled')
   }
   // The calls of hidden assets name the asset first, and an offer names its receiver third.

@@ -1,0 +1,78 @@
+/**
+ * Finds the offers that have not ended, at a cost that does not grow with the ended ones.
+ * @module
+ */
+import { findSettlementAccount, readOffer, type StoredOffer } from '@bcos-ts/privacy/internal'
+import type { Group } from './group.ts'
+
+/** How many offers an account had at its last list, and which received ones had not ended or expired. */
+interface Seen {
+  readonly count: number
+  readonly ids: readonly string[]
+}
+
+const SEEN = new WeakMap<Group, Map<string, Seen>>()
+
+async function readAll(group: Group, ids: Iterable<string> = []): Promise<StoredOffer[]> {
+  const offers: StoredOffer[] = []
+  for (const id of ids) offers.push(await readOffer(group.hidden, id))
+  return offers
+}
+
+/** The own offers of an account that keep money. */
+export async function madeOffers(
+  group: Group,
+  asset: string,
+  address: string,
+): Promise<readonly StoredOffer[]> {
+  return readAll(group, (await findSettlementAccount(group.hidden, asset, address))?.openOffers)
+}
+
+/**
+ * Ids that include all open offers in this part of the list of an account. The chain lists open offers only by their senders.
+ * So it asks each holder of the asset, if those are fewer than the offers.
+ */
+async function* idsAmong(
+  group: Group,
+  [asset, address]: readonly [asset: string, address: string],
+  start: number,
+  end: number,
+): AsyncGenerator<string> {
+  if (start >= end) return
+  const at = group.hidden.address
+  const holders = Number(await group.read(at, 'holderCount(string)', 'uint256', asset))
+  if (end - start <= holders) {
+    for (let index = end - 1; index >= start; index--)
+      yield group.read(at, 'offerAt(string,address,uint256)', 'bytes32', asset, address, index)
+    return
+  }
+  for (let index = 0; index < holders; index++) {
+    const holder = await group.read(at, 'holderAt(string,uint256)', 'address', asset, index)
+    yield* (await findSettlementAccount(group.hidden, asset, holder))?.openOffers ?? []
+  }
+}
+
+/** The open offers to an account, the newest first. */
+export async function receivedOffers(
+  group: Group,
+  asset: string,
+  address: string,
+): Promise<readonly StoredOffer[]> {
+  const seen = SEEN.get(group) ?? new Map<string, Seen>()
+  SEEN.set(group, seen)
+  const last = seen.get(`${address} ${asset}`)
+  const count = (await findSettlementAccount(group.hidden, asset, address))?.offers ?? 0
+  // A restored node can have fewer offers than before.
+  const known = last !== undefined && last.count <= count ? last : { count: 0, ids: [] }
+  const ids = new Set<string>(known.ids)
+  for await (const id of idsAmong(group, [asset, address], known.count, count))
+    if (!id.startsWith(`0x${address}`)) ids.add(id)
+  // A void offer is open again when the group accepts its auditor.
+  const offers = (await readAll(group, ids)).filter(
+    ({ offer }) => offer.to === `0x${address}` && ['open', 'void'].includes(offer.state),
+  )
+  seen.set(`${address} ${asset}`, { count, ids: offers.map(({ offer }) => offer.id) })
+  return offers
+    .filter(({ offer }) => offer.state === 'open')
+    .toSorted((a, b) => b.offer.blockNumber - a.offer.blockNumber)
+}

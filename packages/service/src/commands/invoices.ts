@@ -1,0 +1,237 @@
+/**
+ * The commands for invoices, from their sending to their end.
+ * @module
+ */
+import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell'
+import type { z } from 'zod'
+import { dueDate, invoiceNumber } from '../api/fields.ts'
+import type { Receivable } from '../api/types.ts'
+import { moneyText } from '../business/amounts.ts'
+import { partyText } from '../business/parties.ts'
+import { termsText } from '../invoices/terms-text.ts'
+import { type Desk, partyName, readPages, safe, sayIssuers, showList, signerOf } from './desk.ts'
+import { prepareDocument, saveDocument, sentText } from './documents.ts'
+import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
+import { perform } from './perform.ts'
+
+/** How long the owner of an invoice without terms has to accept its repayment. */
+const REPAYMENT_MINUTES = 1440
+const TERMS = ['number', 'amount', 'asset', 'due'] as const
+
+/** What the user has typed about an invoice. */
+export type InvoiceFlags = Pick<TypedMoney, 'decimalMark'> & {
+  readonly [TName in (typeof TERMS)[number]]?: string | undefined
+} & { readonly also?: readonly string[]; readonly yes?: boolean }
+
+export const receivableOf = ({ client, group }: Desk, receivable: number): Promise<Receivable> =>
+  client.call('getReceivable', { group, receivable })
+
+function typed(flag: string, form: z.ZodType<string>, text = ''): string {
+  const { data, error } = form.safeParse(text.normalize('NFKC').trim())
+  if (error === undefined) return data
+  throw new UsageError(flag, error.issues[0]?.message ?? error.message)
+}
+
+async function typedMoney(desk: Desk, { amount, asset, decimalMark }: InvoiceFlags) {
+  if (amount === undefined) return undefined
+  if (asset === undefined) throw new UsageError('asset', 'name it after the amount')
+  return moneyOf(desk, { amount, asset, decimalMark })
+}
+
+/** They are checked before the document is sent. */
+async function typedTerms(desk: Desk, flags: InvoiceFlags) {
+  const missing = TERMS.filter((name) => flags[name] === undefined)
+  if (missing.length === TERMS.length) return undefined
+  if (missing.length > 0)
+    throw new UsageError(`--${missing[0]}`, 'give all of --number, --amount, --asset and --due')
+  return {
+    invoiceNumber: typed('--number', invoiceNumber, flags.number),
+    dueDate: typed('--due', dueDate, flags.due),
+    ...(await typedMoney(desk, flags)),
+  }
+}
+
+export async function sendInvoice(
+  desk: Desk,
+  file: string,
+  typedDebtor: string,
+  flags: InvoiceFlags,
+): Promise<number> {
+  const [debtor, owed] = [partyName(typedDebtor), await typedTerms(desk, flags)]
+  const readers = [debtor.split('/')[0] ?? '', ...(flags.also ?? [])]
+  const document = await prepareDocument(desk, file, readers)
+  const command = ['sendInvoice', document.request, debtor, ...(owed ? [owed] : [])]
+  return perform(desk, command, async (step) => {
+    const sent = await document.send(step)
+    const request = { document: sent.result?.document ?? '', debtor, ...owed, ...signerOf(desk) }
+    const { result, terms } = await step('createReceivable', request)
+    return `${sentText(sent)} as invoice ${result?.receivable}${termsText(terms)}, which ${terms.debtor} can now confirm.`
+  })
+}
+
+/** In the time zone of the user. */
+function today({ clock }: Desk): string {
+  const nowMs = clock.nowMs()
+  return new Date(nowMs - 60_000 * new Date(nowMs).getTimezoneOffset()).toISOString().slice(0, 10)
+}
+
+function termsCell(one: Receivable): string {
+  if (one.amount === undefined) return one.hasTerms === true ? 'hidden' : ''
+  return `no. ${one.invoiceNumber}, ${moneyText(one.amount, one.asset)}, due on ${one.dueDate}`
+}
+
+export async function printInvoices(
+  desk: Desk,
+  limit: number,
+  {
+    open,
+    awaiting,
+    due,
+  }: { readonly open?: true; readonly awaiting?: true; readonly due?: string | true },
+): Promise<void> {
+  const { client, group } = desk
+  const dueBy =
+    due === undefined ? undefined : typed('--due', dueDate, due === true ? today(desk) : due)
+  const page = await readPages(limit, (paging) =>
+    client.call('listReceivables', { group, open, awaiting, dueBy, ...paging }),
+  )
+  showList(desk, page, {
+    head: ['invoice', 'document', 'creditor', 'debtor', 'confirmed', 'owner', 'state', 'terms'],
+    empty:
+      (open ?? awaiting ?? due)
+        ? 'This member has no such invoice.'
+        : 'The group has no invoice yet.',
+    cellsOf: (one) => [
+      String(one.number),
+      one.documentName ?? '',
+      partyText(one.creditor),
+      partyText(one.debtor),
+      one.isConfirmed ? 'yes' : 'no',
+      partyText(one.owner),
+      isOpen(one) ? 'open' : String(one.state),
+      termsCell(one),
+    ],
+  })
+  sayIssuers(desk, page.items)
+}
+
+const isOpen = ({ state = 'confirmed' }: Receivable): boolean =>
+  state === 'confirmed' || state === 'unconfirmed'
+
+export async function saveInvoice(desk: Desk, number: number, target?: string): Promise<void> {
+  return saveDocument(desk, (await receivableOf(desk, number)).document, target)
+}
+
+/** A person at a terminal is asked first, because a mistyped number would mean another invoice. */
+const asks = ({ terminal }: Desk, { yes }: InvoiceFlags, invoice: Receivable): boolean =>
+  yes !== true && isTty(terminal.input) && isOpen(invoice)
+
+async function declines(
+  desk: Desk,
+  invoice: Receivable,
+  question: string,
+  done: string,
+): Promise<boolean> {
+  sayIssuers(desk, [invoice])
+  if (await askYesNo(desk.terminal, safe(question))) return false
+  desk.terminal.say(`Nothing is ${done}.`)
+  return true
+}
+
+const owedIn = ({ amount, assetId: asset }: Receivable) =>
+  amount === undefined || asset === undefined ? undefined : { amount, asset }
+
+/** It confirms only an amount that the user has typed, or has read in the question. */
+export async function confirmInvoice(
+  desk: Desk,
+  receivable: number,
+  flags: InvoiceFlags,
+): Promise<number> {
+  const [money, invoice] = [await typedMoney(desk, flags), await receivableOf(desk, receivable)]
+  const { creditor, documentName, isConfirmed } = invoice
+  const debt = (name: string | undefined): string =>
+    `the debt to ${creditor.name} for invoice ${receivable}${name === undefined ? '' : `, "${name}"`}`
+  const isAsked = asks(desk, flags, invoice) && !isConfirmed
+  const question = `Confirm ${debt(documentName)}${termsText(invoice)}?`
+  if (isAsked && (await declines(desk, invoice, question, 'confirmed'))) return EXIT_FAILURE
+  const seen = isAsked || isConfirmed ? owedIn(invoice) : undefined
+  const request = { receivable, ...(money ?? seen), ...signerOf(desk) }
+  return perform(desk, ['confirmReceivable', request], async (step) => {
+    const { terms } = await step('confirmReceivable', request)
+    return `Confirmed ${debt(terms.name ?? documentName)}${termsText(terms)}.`
+  })
+}
+
+export async function repayInvoice(
+  desk: Desk,
+  receivable: number,
+  flags: InvoiceFlags,
+): Promise<number> {
+  const [money, invoice] = [await typedMoney(desk, flags), await receivableOf(desk, receivable)]
+  if (invoice.hasTerms !== true) return offerRepayment(desk, receivable, money)
+  const question = `Repay invoice ${receivable}${termsText(invoice)}, which ${invoice.owner.name} owns?`
+  if (asks(desk, flags, invoice) && (await declines(desk, invoice, question, 'paid')))
+    return EXIT_FAILURE
+  const request = { receivable, ...(money ?? owedIn(invoice)), ...signerOf(desk) }
+  return perform(desk, ['repayReceivable', request], async (step) => {
+    const done = await step('repayReceivable', request)
+    // The repayment has happened, so the name of its receiver is not worth a failure.
+    const ended = await receivableOf(desk, receivable).catch(() => undefined)
+    return `Repaid invoice ${receivable} with ${moneyIn(done)} to ${ended?.owner.name ?? 'its owner'}.`
+  })
+}
+
+function offerRepayment(
+  desk: Desk,
+  receivable: number,
+  money: ReturnType<typeof owedIn>,
+): Promise<number> {
+  if (money === undefined)
+    throw new UsageError('amount', `invoice ${receivable} has no terms, so name amount and asset`)
+  const request = {
+    receivable,
+    ...money,
+    isRepayment: true,
+    minutes: REPAYMENT_MINUTES,
+    ...signerOf(desk),
+  }
+  return perform(desk, ['makeOffer', request], async (step) => {
+    const done = await step('makeOffer', request)
+    const { to, amount, asset } = done.terms
+    return `Offered ${moneyIn(done)} to ${to} as the repayment of invoice ${receivable}. The money is locked for one day. The invoice has no terms, so it ends only when ${to} runs "bcos-ts offer accept ${receivable} ${amount} ${asset}".`
+  })
+}
+
+const ENDINGS = {
+  reject: ['rejectReceivable', 'Reject', 'Rejected'],
+  cancel: ['cancelReceivable', 'Cancel', 'Cancelled'],
+} as const
+
+export async function endInvoice(
+  desk: Desk,
+  how: keyof typeof ENDINGS,
+  receivable: number,
+  flags: InvoiceFlags,
+): Promise<number> {
+  const [kind, verb, done] = ENDINGS[how]
+  const invoice = await receivableOf(desk, receivable)
+  const what = `invoice ${receivable} from ${invoice.creditor.name} to ${invoice.debtor.name}${termsText(invoice)}`
+  if (
+    asks(desk, flags, invoice) &&
+    (await declines(desk, invoice, `${verb} ${what}?`, done.toLowerCase()))
+  )
+    return EXIT_FAILURE
+  const request = { receivable, ...signerOf(desk) }
+  return perform(desk, [kind, request], async (step) => {
+    await step(kind, request)
+    return `${done} ${what}.`
+  })
+}
+
+export function shareInvoice(desk: Desk, receivable: number, reader: string): Promise<number> {
+  const request = { receivable, to: partyName(reader), ...signerOf(desk) }
+  return perform(desk, ['shareReceivable', request], async (step) => {
+    const { terms } = await step('shareReceivable', request)
+    return `${terms.to} can now read number, amount and due date of invoice ${receivable}.`
+  })
+}

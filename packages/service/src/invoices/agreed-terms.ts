@@ -1,0 +1,61 @@
+/**
+ * The terms of an invoice in an operation: what a person approves, and what a caller expects.
+ * @module
+ */
+import { until } from '@bcos-ts/common/internal'
+import type { Terms } from '../api/types.ts'
+import type { Scope } from '../business/action.ts'
+import { amountText, moneyText } from '../business/amounts.ts'
+import { isSameAsset } from '../business/asset-claims.ts'
+import { findContent, findDocument, isOwnDocument } from '../business/documents.ts'
+import type { Group } from '../business/group.ts'
+import { checkMoney, moneyOf } from '../business/money.ts'
+import { fail, ServiceError, unlessOutage } from '../errors.ts'
+import type { Claim } from './claims.ts'
+import { findTerms, type OpenedTerms } from './sealed-terms.ts'
+
+const DELIVERY_MS = 20_000
+
+/** It waits for a document that is on its way. Throws `SERVICE_REFUSED` and `SERVICE_NOT_READY`. */
+export async function readTerms(
+  group: Group,
+  claim: Claim,
+): Promise<OpenedTerms & { readonly isKept: boolean }> {
+  const { number, document } = claim
+  const known = await findTerms(group, claim)
+  if (known !== undefined) return known
+  const record = await findDocument(group, document).catch(unlessOutage)
+  const share = `its owner shows the terms with "bcos-ts invoice share ${number} ${(await group.parties.self()).name}"`
+  if (!record || record.erasedBlock !== undefined || !(await isOwnDocument(group, record)))
+    fail('SERVICE_REFUSED', `this member cannot read receivable ${number}; ${share}`)
+  const error = () =>
+    new ServiceError(
+      'SERVICE_NOT_READY',
+      `the invoice of receivable ${number} has not arrived; ${share}`,
+    )
+  await until(
+    { periodMs: 250, timers: group.client.timers, limit: { ms: DELIVERY_MS, error } },
+    async () => (await findContent(group, document)) !== undefined,
+  )
+  return (
+    (await findTerms(group, claim)) ??
+    fail('SERVICE_REFUSED', `the terms of receivable ${number} are damaged; its debtor rejects it`)
+  )
+}
+
+/** The terms in their usual form. Throws `SERVICE_REFUSED` if `expected` names other money. */
+export async function checkTerms(scope: Scope, claim: Claim, expected: Terms): Promise<Terms> {
+  const { invoiceNumber, dueDate, units, assetId } = await readTerms(scope.group, claim)
+  const asset = await scope.names.asset(assetId)
+  const amount = amountText(units, asset)
+  const given = await moneyOf(scope, {
+    amount: expected.amount ?? amount,
+    asset: expected.asset ?? assetId,
+  })
+  if (given.units !== units || !isSameAsset(given.asset, asset))
+    fail(
+      'SERVICE_REFUSED',
+      `receivable ${claim.number} is for exactly ${moneyText(amount, asset.name)}`,
+    )
+  return { invoiceNumber, dueDate, ...(await checkMoney(scope, { amount, asset: assetId })) }
+}

@@ -1,0 +1,174 @@
+/**
+ * Keeps a member from confirming an invoice twice. The journal lists the document, the content and the number of each invoice that
+ * any named account of the member has confirmed. That list follows the chain, so a new journal gets it back.
+ * @module
+ */
+import { createHash, hash } from 'node:crypto'
+import { everyItem } from '@bcos-ts/sdk'
+import type { Terms } from '../api/types.ts'
+import type { Step, StoredOperation } from '../business/action.ts'
+import { findContent, findDocument, isOwnDocument } from '../business/documents.ts'
+import type { Group } from '../business/group.ts'
+import { memberOf } from '../business/parties.ts'
+import { fail, unlessOutage } from '../errors.ts'
+import { KeyedQueue } from '../operations/keyed-queue.ts'
+import { padded } from '../store/journal.ts'
+import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
+import { findTerms } from './sealed-terms.ts'
+
+/** `to` is the creditor. */
+type Identity = Pick<Terms, 'document' | 'to' | 'invoiceNumber'> & {
+  readonly digest?: string | undefined
+}
+
+/** The confirmations that have passed the check and may not be signed yet, by their receivables. */
+const PLANNED = new WeakMap<Group, { plans: Map<number, Identity>; turns: KeyedQueue }>()
+
+/** Case, width and punctuation make no other number. Only between two digits does a separator count, as in 1-11 and 11-1. */
+export const foldedNumber = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .toUpperCase()
+    .replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '')
+    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
+    .replaceAll(/(?<!\d)-|-(?!\d)/g, '')
+
+/** The names of its entries in the journal, each with the words for an invoice that has it too. */
+function entriesOf({ document, digest, to = '', invoiceNumber }: Identity): Map<string, string> {
+  const number = invoiceNumber && `${to.split('/')[0]} ${foldedNumber(invoiceNumber)}`
+  const all = [
+    [document, 'the same invoice'],
+    [digest, 'an invoice with the same content'],
+    [number, 'an invoice of this creditor with the same number'],
+  ] as const
+  return new Map(
+    all.flatMap(([value, words]) =>
+      value === undefined
+        ? []
+        : [[`confirmed/${hash('sha256', value, 'base64url')}`, words] as const],
+    ),
+  )
+}
+
+async function digestOf(group: Group, document: string): Promise<string | undefined> {
+  const content = await findContent(group, document)
+  if (content === undefined) return undefined
+  const digest = createHash('sha256')
+  for await (const piece of content.pieces()) digest.update(piece)
+  return digest.digest('hex')
+}
+
+/** Resolves with the digest of the content, which the operation must keep as its result. Throws `SERVICE_REFUSED` and `SERVICE_NOT_READY`. */
+export async function assertFirstConfirmation(step: Step, claim: Claim): Promise<string> {
+  const [{ group, store, terms }, { number, document }] = [step, claim]
+  const digest =
+    (await digestOf(group, document)) ??
+    fail('SERVICE_NOT_READY', `this member does not have the invoice of receivable ${number}`)
+  const identity = { ...terms, document, digest }
+  const planned = PLANNED.get(group) ?? { plans: new Map(), turns: new KeyedQueue() }
+  PLANNED.set(group, planned)
+  await planned.turns.run('', 1, async () => {
+    // In this order, a confirmation of another account is either still unfinished, or in the list.
+    assertNoneUnderWay(step, identity, planned.plans)
+    await followChain(step)
+    await readMissing(step, terms.to?.split('/')[0] ?? '')
+    for (const [entry, words] of entriesOf(identity)) {
+      const other = store.counter(entry)
+      if (other !== 0n)
+        fail('SERVICE_REFUSED', `this member has confirmed receivable ${other} for ${words}`)
+    }
+    planned.plans.set(number, identity)
+  })
+  return digest
+}
+
+const identityIn = ({ terms, result }: StoredOperation): Identity | undefined =>
+  result?.digest === undefined ? undefined : { ...terms, digest: result.digest }
+
+function assertNoneUnderWay(
+  { store, terms }: Step,
+  own: Identity,
+  plans: Map<number, Identity>,
+): void {
+  const running = store.unfinished().filter(({ kind }) => kind === 'confirmReceivable')
+  for (const number of plans.keys())
+    if (!running.some((one) => one.terms.receivable === number)) plans.delete(number)
+  const entries = entriesOf(own)
+  for (const one of running) {
+    const { receivable = 0 } = one.terms
+    const others = entriesOf(identityIn(one) ?? plans.get(receivable) ?? {})
+    if (receivable !== terms.receivable && [...others.keys()].some((entry) => entries.has(entry)))
+      fail(
+        'SERVICE_NOT_READY',
+        `this member is confirming receivable ${receivable} for the same invoice`,
+      )
+  }
+}
+
+async function followChain(step: Step): Promise<void> {
+  const { group, store } = step
+  const toBlock = await group.client.getBlockNumber()
+  const { indexedBlock } = await group.client.index.status()
+  if (indexedBlock < toBlock)
+    fail('SERVICE_UNAVAILABLE', `the index has reached block ${indexedBlock} of ${toBlock}`)
+  const contract = await invoiceContracts(group)
+  const accounts = await group.parties.namedAddresses()
+  const lastOf = (account: string): number => Number(store.counter(`confirmed/block/${account}`))
+  for (const last of new Set(accounts.map(lastOf).filter((one) => one < toBlock))) {
+    const party = accounts.filter((one) => lastOf(one) === last)
+    const filter = { contract, event: CONFIRMED, party, fromBlock: last + 1, toBlock }
+    for await (const { topics, blockNumber } of everyItem(group.client.index.events, filter))
+      await addConfirmation(step, Number(topics[1]), blockNumber)
+    for (const one of party) store.setCounter(`confirmed/block/${one}`, toBlock)
+  }
+}
+
+function add({ store }: Step, number: number, identity: Identity): void {
+  for (const entry of entriesOf(identity).keys()) store.setCounter(entry, number)
+}
+
+/** The operation knows the content even after the creditor has erased it. One of 0.2.0 or of the console does not. */
+async function addConfirmation(step: Step, number: number, block: number): Promise<void> {
+  const { group, store } = step
+  for await (const [, one] of store.list('committed', {
+    gt: padded(block),
+    lt: padded(block + 1),
+  })) {
+    const identity = one.terms.receivable === number ? identityIn(one) : undefined
+    if (identity !== undefined) return add(step, number, identity)
+  }
+  const claim = await claimOf(group, number)
+  // A contract can name itself as debtor, and confirm within any transaction of this member.
+  if (!(await group.parties.namedAddresses()).includes(claim.debtor)) return undefined
+  const creditor = await addFromDocument(step, claim)
+  if (creditor === undefined) return undefined
+  const count = store.counter(`confirmed/missing/${creditor}`) + 1n
+  store.setCounter(`confirmed/missing/${creditor}/${count}`, number)
+  return store.setCounter(`confirmed/missing/${creditor}`, count)
+}
+
+/** Resolves with the creditor if the node still has to fetch the document, as after a recovery. */
+async function addFromDocument(step: Step, claim: Claim): Promise<string | undefined> {
+  const [{ group }, { number, document }] = [step, claim]
+  const record = await findDocument(group, document).catch(unlessOutage)
+  if (record === undefined) return undefined
+  const to = memberOf(await group.parties.ofAddress(record.sender))
+  const digest = await digestOf(group, document)
+  const { invoiceNumber } = (await findTerms(group, claim)) ?? {}
+  add(step, number, { document, digest, to, invoiceNumber })
+  const isAwaited = record.erasedBlock === undefined && (await isOwnDocument(group, record))
+  return digest === undefined && isAwaited ? to : undefined
+}
+
+async function readMissing(step: Step, creditor: string): Promise<void> {
+  const [{ group, store }, list] = [step, `confirmed/missing/${creditor}`]
+  for (let count = store.counter(list); count > 0n; count--) {
+    const claim = await claimOf(group, Number(store.counter(`${list}/${count}`)))
+    if ((await addFromDocument(step, claim)) !== undefined)
+      fail(
+        'SERVICE_NOT_READY',
+        `this may be a copy of receivable ${claim.number}, whose invoice the node has to fetch again; if all parties have lost that document, ${creditor} erases it`,
+      )
+    store.setCounter(list, count - 1n)
+  }
+}

@@ -1,0 +1,54 @@
+/**
+ * The calls for which an offer can pay: the sale of a receivable, and the two forms of its repayment.
+ * @module
+ */
+import { equalBytes } from '@bcos-ts/common'
+import type { HiddenDelivery } from '@bcos-ts/privacy'
+import { encodeTerms, offerExpiry, type StoredOffer } from '@bcos-ts/privacy/internal'
+import type { Group } from '../business/group.ts'
+import { findShared } from '../business/shipped.ts'
+import { fail, unlessOutage } from '../errors.ts'
+import { type Claim, claimOf } from './claims.ts'
+
+/** The debtor calls `repay` itself. The owner calls the other two. */
+const PURPOSES = ['sell', 'repay', 'acceptRepayment'] as const
+type Purpose = (typeof PURPOSES)[number]
+
+/** Throws `SERVICE_NOT_READY` in a group without that contract. */
+export async function deliveryOf(
+  group: Group,
+  purpose: Purpose,
+  claim: Claim,
+): Promise<HiddenDelivery> {
+  const name = purpose === 'sell' ? 'HiddenNftSale' : 'InvoiceBook'
+  const contract =
+    (await findShared(group, name)) ?? fail('SERVICE_NOT_READY', `${name} is not published yet`)
+  return purpose === 'sell'
+    ? {
+        contract,
+        signature: 'sell(bytes32,address,uint256)',
+        values: [claim.contract, claim.number],
+      }
+    : { contract, signature: `${purpose}(bytes32,uint256)`, values: [claim.number] }
+}
+
+/** What an offer is for, if that is exactly one of these calls in the contracts of the group. */
+export async function subjectOf(
+  group: Group,
+  { offer, terms }: StoredOffer,
+): Promise<{ readonly purpose: Purpose; readonly claim: Claim } | undefined> {
+  const [, name, number] = /^(\w+)\((?:\w+, )?(\d{1,9})\)$/.exec(offer.call) ?? []
+  const purpose = PURPOSES.find((one) => one === name)
+  const claim = purpose && (await claimOf(group, Number(number)).catch(unlessOutage))
+  if (purpose === undefined || claim === undefined) return undefined
+  const delivery = await deliveryOf(group, purpose, claim).catch(unlessOutage)
+  return delivery && equalBytes(encodeTerms(offer.id, offer.expiresAt, delivery), terms)
+    ? { purpose, claim }
+    : undefined
+}
+
+export async function expiryAfter(group: Group, minutes: number): Promise<number> {
+  const { client } = group
+  const { timestamp } = await client.getBlockHeaderByNumber(await client.getBlockNumber())
+  return offerExpiry({ nowMs: group.nowMs(), blockMs: Number(timestamp) }, minutes)
+}

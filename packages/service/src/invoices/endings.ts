@@ -1,0 +1,168 @@
+/**
+ * How a receivable ends: its debtor repays or rejects it, or its owner cancels it.
+ * @module
+ */
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
+import type { Receivable } from '../api/types.ts'
+import type { Actions, Plan, Step } from '../business/action.ts'
+import { amountText, moneyText } from '../business/amounts.ts'
+import { actingFor, auditorOf, fundedWallet, moneyOf } from '../business/money.ts'
+import { madeOffers } from '../business/open-offers.ts'
+import { ensureShared } from '../business/shipped.ts'
+import { fail, problemOf } from '../errors.ts'
+import { checkTerms, readTerms } from './agreed-terms.ts'
+import { approveClaim, type Claim, claimOf, openClaim } from './claims.ts'
+import { deliveryOf, expiryAfter, subjectOf } from './deliveries.ts'
+import { getReceivable, shownClaim } from './lists.ts'
+import { blindingOf } from './sealed-terms.ts'
+import { owedTerms, owedText, termsText } from './terms-text.ts'
+
+/** How long the offer of a repayment lasts. If a sale overtakes the repayment, its money is locked for that time. */
+const OFFER_MINUTES = 5
+
+/** Throws `SERVICE_REFUSED` unless this member has a confirmed debt to another one. */
+export function assertRepayable({ number, debtor, owner, isConfirmed }: Receivable): void {
+  if (!debtor.isOwn) fail('SERVICE_REFUSED', `only ${debtor.name} repays receivable ${number}`)
+  if (!isConfirmed) fail('SERVICE_REFUSED', `confirm receivable ${number} before its repayment`)
+  if (owner.isOwn)
+    fail('SERVICE_REFUSED', `this member owns receivable ${number} itself; cancel it instead`)
+}
+
+async function planRepayment(step: Step): Promise<Plan> {
+  const { group, terms, account } = step
+  const claim = await openClaim(group, terms.receivable ?? 0)
+  const { contract, number } = claim
+  assertRepayable(await shownClaim(step, claim))
+  await checkTerms(step, claim, terms)
+  const { asset, units } = await moneyOf(step, terms)
+  // This refuses an owner that could not use the money.
+  await group.parties.address(claim.owner, asset.isHidden ? asset.id : undefined)
+  const blinding = blindingOf(await readTerms(group, claim))
+  if (asset.isHidden) {
+    const viewingKey = await group.open(asset.id, account)
+    const offer = await offerToOwner(step, claim, blinding)
+    const call = { signature: 'repay(bytes32,uint256)', values: [offer, number] }
+    return { ...group.unsigned(contract, call), viewingKey, result: { offer } }
+  }
+  await allowToken(step, contract)
+  return group.unsigned(contract, {
+    signature: 'repayInToken(uint256,address,uint256,bytes32)',
+    values: [number, asset.id, units, blinding],
+  })
+}
+
+/** The book takes tokens only from the account that calls it. */
+async function allowToken(step: Step, book: string): Promise<void> {
+  const { group, terms, account } = step
+  const { asset, units } = await moneyOf(step, terms)
+  const read = async (signature: string, ...more: string[]) =>
+    BigInt(await group.read(asset.id, signature, 'uint256', account.address, ...more))
+  const balance = await read('balanceOf(address)')
+  if (balance < units)
+    fail(
+      'SERVICE_REFUSED',
+      `the account has only ${moneyText(amountText(balance, asset), asset.name)}`,
+    )
+  if ((await read('allowance(address,address)', book)) >= units) return
+  const call = { signature: 'approve(address,uint256)', values: [book, units] }
+  await group.contract(account, asset.id).write(call)
+}
+
+/** Locks the amount for the owner, unless an earlier attempt has done so. Only this account can settle that offer. */
+async function offerToOwner(step: Step, claim: Claim, blinding: Uint8Array): Promise<string> {
+  const { group, terms, account } = step
+  const { asset, units: amount } = await moneyOf(step, terms)
+  let lockedUntil = 0
+  for (const stored of await madeOffers(group, asset.id, account.address)) {
+    const { id, to, state, expiresAt } = stored.offer
+    const subject = state === 'open' ? await subjectOf(group, stored) : undefined
+    if (subject?.purpose !== 'repay' || subject.claim.number !== claim.number) continue
+    if (to === claim.owner && expiresAt > group.nowMs()) return id
+    lockedUntil = expiresAt
+  }
+  const { wallet } = await fundedWallet(step, asset, amount).catch((error: unknown) => {
+    const { code, message } = problemOf(error)
+    if (lockedUntil === 0 || code !== 'SERVICE_REFUSED') throw error
+    return fail(
+      code,
+      `${message}, because the invoice was sold during its repayment. Nothing was paid. Repeat the repayment after ${new Date(lockedUntil).toISOString()}, when the money is free again`,
+    )
+  })
+  const { id, result } = await wallet.offer({
+    to: claim.owner,
+    amount,
+    blinding,
+    expiresAt: await expiryAfter(group, OFFER_MINUTES),
+    delivery: await deliveryOf(group, 'repay', claim),
+  })
+  await group.client.send(account, { to: HIDDEN_ASSET_ADDRESS, data: result.data })
+  return id
+}
+
+async function planEnding(
+  { group, account, terms: { receivable = 0 } }: Step,
+  verb: 'reject' | 'cancel',
+): Promise<Plan> {
+  const claim = await openClaim(group, receivable)
+  const { name, address } = await group.parties.ofAddress(
+    verb === 'reject' ? claim.debtor : claim.owner,
+  )
+  const signer = await actingFor(
+    group,
+    account,
+    address,
+    `only ${name} ${verb}s receivable ${receivable}`,
+  )
+  if (verb === 'reject' && claim.isConfirmed)
+    fail(
+      'SERVICE_REFUSED',
+      `receivable ${receivable} is confirmed; repay it, or ask its owner to cancel it`,
+    )
+  const book = await ensureShared(group, 'InvoiceBook', account)
+  if (verb === 'cancel') await approveClaim(group, signer, claim, book)
+  return {
+    ...group.unsigned(book, { signature: `${verb}(uint256)`, values: [receivable] }),
+    signer,
+  }
+}
+
+export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelReceivable'> = {
+  repayReceivable: {
+    approval: 'byAmount',
+    check: async (request, scope) => {
+      const { receivable } = request
+      const claim = await claimOf(scope.group, receivable)
+      const shown = await shownClaim(scope, claim)
+      assertRepayable(shown)
+      if (claim.debt === undefined)
+        fail(
+          'SERVICE_REFUSED',
+          `receivable ${receivable} has no terms, so its owner must accept the amount; make an offer with isRepayment`,
+        )
+      const terms = await checkTerms(scope, claim, request)
+      return { receivable, name: shown.documentName, ...terms, ...(await auditorOf(scope, terms)) }
+    },
+    plan: planRepayment,
+    text: (terms) => `Repay receivable ${terms.receivable} to its present owner${termsText(terms)}`,
+  },
+  rejectReceivable: {
+    approval: 'never',
+    check: async ({ receivable }, scope) => {
+      const { creditor, documentName: name } = await getReceivable(scope, receivable)
+      return { receivable, name, to: creditor.name }
+    },
+    plan: (step) => planEnding(step, 'reject'),
+    text: ({ receivable, to }) => `Reject receivable ${receivable} of ${to}`,
+  },
+  // It gives a claim away, as a sale for nothing would.
+  cancelReceivable: {
+    approval: 'always',
+    check: async ({ receivable }, scope) => owedTerms(await getReceivable(scope, receivable)),
+    plan: async (step) => ({
+      ...(await planEnding(step, 'cancel')),
+      viewingKey: await step.group.keys.firstViewingKey(),
+    }),
+    text: ({ receivable, debtor, ...terms }) =>
+      `Cancel receivable ${receivable}${owedText(terms)}, so that ${debtor} owes nothing for it`,
+  },
+}

@@ -1,0 +1,125 @@
+/**
+ * Shows and lists receivables. A list of open ones reads none that has ended.
+ * @module
+ */
+import { everyItem } from '@bcos-ts/sdk'
+import type { Page, Receivable, ReceivableFilter } from '../api/types.ts'
+import type { Scope } from '../business/action.ts'
+import { amountText } from '../business/amounts.ts'
+import { findDocument, shownDocument } from '../business/documents.ts'
+import type { Group } from '../business/group.ts'
+import { unlessOutage } from '../errors.ts'
+import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
+import { findTerms } from './sealed-terms.ts'
+
+/** A page ends after this many claims or searches, even if it is not full. */
+const READS_MAX = 500
+
+/** Throws `SERVICE_NOT_FOUND`. */
+export async function getReceivable(scope: Scope, number: number): Promise<Receivable> {
+  return shownClaim(scope, await claimOf(scope.group, number))
+}
+
+export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable> {
+  const [{ group }, { number, document }] = [scope, claim]
+  const record = await findDocument(group, document).catch(unlessOutage)
+  const debtor = await group.parties.ofAddress(claim.debtor, () => confirmedAt(group, claim))
+  // An unnamed key cannot make a debt of the member that has registered it.
+  const isConfirmed = claim.isConfirmed && debtor.registeredBy === undefined
+  return {
+    number,
+    creditor: await group.parties.ofAddress(claim.creditor),
+    debtor,
+    owner: await group.parties.ofAddress(claim.owner),
+    document,
+    documentName: record && (await shownDocument(group, record)).name,
+    isConfirmed,
+    state: claim.ending ?? (isConfirmed ? 'confirmed' : 'unconfirmed'),
+    hasTerms: claim.debt !== undefined,
+    ...(await shownTerms(scope, claim).catch(unlessOutage)),
+  }
+}
+
+async function shownTerms({ group, names }: Scope, claim: Claim) {
+  const terms = await findTerms(group, claim)
+  if (terms === undefined) return undefined
+  const { invoiceNumber, dueDate, assetId, units } = terms
+  const asset = await names.asset(assetId)
+  const money = { amount: amountText(units, asset), asset: asset.name, issuer: asset.issuer }
+  return { invoiceNumber, dueDate, assetId, ...money }
+}
+
+/** The time of the first confirmation; `Infinity` without one. */
+async function confirmedAt(
+  { client }: Group,
+  { contract, number, debtor }: Claim,
+): Promise<number> {
+  const filter = { contract, event: CONFIRMED, party: debtor, order: 'oldest' } as const
+  for await (const { topics, time } of everyItem(client.index.events, filter))
+    if (Number(topics[1]) === number) return time
+  return Infinity
+}
+
+const isFiltered = ({ open, awaiting, dueBy }: ReceivableFilter): boolean =>
+  open === true || awaiting === true || dueBy !== undefined
+
+/** Each step has the number below which the search goes on, and the claim that it has found, if any. */
+async function* search(
+  group: Group,
+  before: number,
+  filter: ReceivableFilter,
+): AsyncGenerator<readonly [before: number, claim: Claim | undefined]> {
+  const [register, book] = await invoiceContracts(group)
+  if (register === undefined) return
+  const own = isFiltered(filter) ? await group.parties.namedAddresses() : undefined
+  let last = Math.min(before - 1, Number(await group.read(register, 'count()', 'uint256')))
+  if (book === undefined || own === undefined) {
+    // In a group without the book, no claim has ended.
+    for (; last > 0; last--) {
+      const claim = await claimOf(group, last)
+      const isListed = own?.some((one) => one === claim.debtor || one === claim.owner) ?? true
+      yield [last, isListed ? claim : undefined]
+    }
+    return
+  }
+  while (last > 0) {
+    const [numbers, next] = await group.hidden.at(book).read({
+      signature: 'search(address[],uint256,bool)',
+      values: [own, last, filter.awaiting === true],
+      outputs: ['uint256[]', 'uint256'],
+    })
+    for (const number of [numbers].flat().map(Number)) yield [number, await claimOf(group, number)]
+    last = Number(next)
+    yield [last + 1, undefined]
+  }
+}
+
+function isWanted(one: Receivable, { awaiting, dueBy }: ReceivableFilter): boolean {
+  if (awaiting === true && (one.isConfirmed || !one.debtor.isOwn)) return false
+  return dueBy === undefined || (one.isConfirmed && (one.dueDate ?? '') <= dueBy)
+}
+
+export async function listReceivables(
+  scope: Scope,
+  filter: ReceivableFilter & { readonly before: number; readonly limit: number },
+): Promise<Page<Receivable>> {
+  const items: Receivable[] = []
+  const undated: number[] = []
+  let [reads, next] = [0, 0]
+  for await (const [before, claim] of search(scope.group, filter.before, filter)) {
+    const one = claim && (await shownClaim(scope, claim))
+    if (one !== undefined && isWanted(one, filter)) {
+      if (filter.dueBy !== undefined && one.dueDate === undefined) undated.push(one.number)
+      else items.push(one)
+    }
+    if (items.length < filter.limit && ++reads < READS_MAX) continue
+    next = before
+    break
+  }
+  const gap = `these open invoices have no due date that this member can read: ${undated.join(', ')}`
+  return {
+    items,
+    ...(next > 1 && { next: String(next) }),
+    ...(undated.length > 0 && { gaps: [gap] }),
+  }
+}

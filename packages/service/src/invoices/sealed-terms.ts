@@ -1,0 +1,129 @@
+/**
+ * The terms of an invoice as the chain stores them: encrypted, and with a commitment that a repayment must meet (ADR 0047).
+ * @module
+ */
+import { Buffer } from 'node:buffer'
+import { createCipheriv, createDecipheriv, createHmac } from 'node:crypto'
+import { fromHex, systemRandom, to0x } from '@bcos-ts/common'
+import { publicViewingKey } from '@bcos-ts/privacy'
+import { handSecret, idOfInvoice, takeSecret } from '@bcos-ts/privacy/internal'
+import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { z } from 'zod'
+import { dueDate, invoiceNumber } from '../api/fields.ts'
+import { hiddenNameIn } from '../business/asset-claims.ts'
+import { findContent } from '../business/documents.ts'
+import type { Group } from '../business/group.ts'
+import { unlessRefused } from '../errors.ts'
+import type { Claim } from './claims.ts'
+
+const CIPHER = 'aes-256-gcm'
+const [IV_BYTES, TAG_BYTES, HANDED_BYTES] = [12, 16, 65]
+/** The terms are padded to a multiple of this, and the amount to the digits of 2^256. So their length does not reveal the amount. */
+const [PADDED_BYTES, UNITS_DIGITS] = [256, 78]
+
+/** A dishonest creditor can have sealed anything. */
+const STORED = z.tuple([invoiceNumber, z.string().regex(/^\d{78}$/), z.string(), dueDate])
+
+interface InvoiceTerms {
+  readonly invoiceNumber: string
+  readonly units: bigint
+  readonly assetId: string
+  readonly dueDate: string
+}
+
+/** Terms that match the commitment on the chain. */
+export interface OpenedTerms extends InvoiceTerms {
+  readonly key: Uint8Array
+}
+
+const derived = (key: Uint8Array, purpose: string): Buffer =>
+  createHmac('sha256', key).update(`bcos-ts invoice v1 ${purpose}`).digest()
+
+const keyOf = (salt: string, sealed: Uint8Array): Buffer =>
+  derived(fromHex(salt), to0x(sealed.subarray(0, IV_BYTES)))
+
+/** It hides the amount in the commitment. */
+export const blindingOf = ({ key }: OpenedTerms): Uint8Array => derived(key, 'blinding')
+
+function debtOf({ suite }: Pick<Group, 'suite'>, terms: OpenedTerms): string {
+  const [{ assetId, units }, blinding] = [terms, blindingOf(terms)]
+  const hidden = hiddenNameIn(assetId)
+  const encoded =
+    hidden === undefined
+      ? encodeAbi(['address', 'uint256', 'bytes32'], [assetId, units, blinding])
+      : encodeAbi(['string', 'bytes32'], [hidden, idOfInvoice(units, blinding)])
+  return to0x(suite.hash(encoded))
+}
+
+/** `salt` is that of the document, so each of its readers opens the terms. */
+export function sealTerms(
+  group: Pick<Group, 'suite'>,
+  terms: InvoiceTerms,
+  salt: string,
+): { readonly debt: string; readonly sealed: Uint8Array; readonly key: Uint8Array } {
+  const units = String(terms.units).padStart(UNITS_DIGITS, '0')
+  const text = JSON.stringify([terms.invoiceNumber, units, terms.assetId, terms.dueDate])
+  const padded = text + ' '.repeat(PADDED_BYTES - (Buffer.byteLength(text) % PADDED_BYTES))
+  const iv = systemRandom.bytes(IV_BYTES)
+  const key = keyOf(salt, iv)
+  const cipher = createCipheriv(CIPHER, derived(key, 'terms'), iv)
+  const sealed = Buffer.concat([iv, cipher.update(padded), cipher.final(), cipher.getAuthTag()])
+  return { debt: debtOf(group, { ...terms, key }), sealed, key }
+}
+
+/** `undefined` for another key, and for terms that differ from what a repayment must pay. */
+export function openTerms(
+  group: Pick<Group, 'suite'>,
+  { debt, sealed, key }: ReturnType<typeof sealTerms>,
+): OpenedTerms | undefined {
+  try {
+    const cipher = createDecipheriv(CIPHER, derived(key, 'terms'), sealed.subarray(0, IV_BYTES), {
+      authTagLength: TAG_BYTES,
+    }).setAuthTag(sealed.subarray(-TAG_BYTES))
+    const text = Buffer.concat([
+      cipher.update(sealed.subarray(IV_BYTES, -TAG_BYTES)),
+      cipher.final(),
+    ])
+    const [number, units, assetId, date] = STORED.parse(JSON.parse(text.toString()))
+    const terms = { invoiceNumber: number, units: BigInt(units), assetId, dueDate: date, key }
+    const isId = /^(?:hidden:.+|0x[\da-f]{40})$/.test(assetId)
+    return isId && terms.units > 0n && debtOf(group, terms) === debt ? terms : undefined
+  } catch {
+    // The key is another one, or the creditor has sealed something else than terms.
+    return undefined
+  }
+}
+
+/** `isKept` says that this member has stored the key itself, so that no other member can take it away. */
+export async function findTerms(
+  group: Group,
+  { contract, number, document, debt }: Claim,
+): Promise<(OpenedTerms & { readonly isKept: boolean }) | undefined> {
+  if (debt === undefined) return undefined
+  const [bytes, found] = await group.hidden.at(contract).read({
+    signature: 'termsOf(uint256,address[])',
+    values: [number, await group.parties.namedAddresses()],
+    outputs: ['bytes', 'bytes[]'],
+  })
+  const sealed = fromHex(String(bytes))
+  for (const [at, text] of [found].flat().entries()) {
+    const handed = fromHex(String(text))
+    if (handed.length !== HANDED_BYTES) continue
+    for (const viewingKey of group.keys.viewingKeys().values()) {
+      const terms = openTerms(group, { debt, sealed, key: takeSecret(handed, viewingKey) })
+      if (terms !== undefined) return { ...terms, isKept: at % 2 === 0 }
+    }
+  }
+  const content = await findContent(group, document).catch(unlessRefused)
+  const terms = content && openTerms(group, { debt, sealed, key: keyOf(content.salt, sealed) })
+  return terms && { ...terms, isKept: false }
+}
+
+/** The key of the terms as this member stores it on the chain, and the viewing key that opens it. */
+export async function keptKey(
+  group: Group,
+  key: Uint8Array,
+): Promise<{ readonly handed: Uint8Array; readonly viewingKey: Uint8Array }> {
+  const viewingKey = await group.keys.firstViewingKey()
+  return { handed: handSecret(key, publicViewingKey(viewingKey)), viewingKey }
+}

@@ -1,0 +1,28 @@
+import type { Receivable, Terms } from '../api/types.ts'
+import { moneyText } from '../business/amounts.ts'
+
+/** For the end of a sentence about an invoice. It is empty without terms. */
+export function termsText({
+  invoiceNumber,
+  amount,
+  asset,
+  dueDate,
+}: Pick<Terms, 'invoiceNumber' | 'amount' | 'asset' | 'dueDate'>): string {
+  if (invoiceNumber === undefined) return ''
+  return ` (no. ${JSON.stringify(invoiceNumber)}, ${moneyText(amount, asset)}, due on ${dueDate})`
+}
+
+/** An invoice in an operation that does not pay its amount: an offer, a sale or a cancellation. */
+export const owedTerms = (invoice: Receivable): Terms => ({
+  receivable: invoice.number,
+  name: invoice.documentName,
+  debtor: invoice.debtor.name,
+  invoiceNumber: invoice.invoiceNumber,
+  dueDate: invoice.dueDate,
+  owedAmount: invoice.amount,
+  owedAsset: invoice.asset,
+})
+
+/** {@link termsText} for such an operation. */
+export const owedText = (terms: Terms): string =>
+  termsText({ ...terms, amount: terms.owedAmount, asset: terms.owedAsset })
