@@ -2,17 +2,23 @@
  * The users, tokens, approval rules and idempotency keys in a backup. No emergency may lose them, or bring back older ones unnoticed.
  * @module
  */
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { to0x } from '@bcos-ts/common'
 import { createFile, makeFolder, setAside } from '@bcos-ts/common/internal/files'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
-import { LOGIN_NAMES, MEMBER_FOLDER, memberPath, noteLoginPlaces } from '@bcos-ts/shell/internal'
+import {
+  LOGIN_NAMES,
+  MEMBER_FOLDER,
+  memberPath,
+  noteLoginPlaces,
+  readLoginPlaces,
+} from '@bcos-ts/shell/internal'
 import type { FileEntry } from './backup-index.ts'
 import { hasDamagedUser, isGuard } from './folder-files.ts'
 import type { OpenBackup } from './open-backup.ts'
-import { newestTextIn, textIn, usualPlaceOfLogin } from './restore-files.ts'
+import { textIn, usualPlaceOfLogin } from './restore-files.ts'
 
 const PUBLIC_KEY_BYTES = 64
 
@@ -103,30 +109,36 @@ function placeInNewFolder(folder: string, entry: FileEntry): string | undefined 
   return isPlain ? resolve(folder, path) : usualPlaceOfLogin(folder, entry)
 }
 
-/** Gives a folder with a new root key the users and tokens of the former one. An earlier backup replaces what the newest one has brought, and no other file is replaced. Resolves with the files of users. */
+const isUserFile = (folder: string, file: string): boolean =>
+  readLoginPlaces(folder).userFiles.some((path) => resolve(folder, path) === resolve(file))
+
+/** The thief of a root key can know every password and API token in a backup, so all get new secrets. */
+interface Renewal {
+  renewUsers(text: string): Promise<string>
+  renewToken(text: string): Promise<void>
+}
+
+/** Gives a folder with a new root key the users and tokens of the former one. Only an earlier backup replaces a file. Resolves with the files of users. */
 export async function takeOverLogins(
   folder: string,
   backup: OpenBackup,
+  renewal: Renewal,
 ): Promise<readonly string[]> {
   const userFiles: string[] = []
   const isEarlier = backup.index.number < backup.latest.number
-  for (const entry of isEarlier ? backup.latest.files : []) {
-    const file = placeInNewFolder(folder, entry)
-    if (
-      file !== undefined &&
-      existsSync(file) &&
-      readFileSync(file, 'utf8') === (await newestTextIn(backup, entry.path))
-    )
-      setAside(file)
+  const write = async (file: string, text: string, hasUsers: boolean): Promise<void> => {
+    if (existsSync(file) && isEarlier && (!hasUsers || isUserFile(folder, file))) setAside(file)
+    makeFolder(dirname(file))
+    if (!existsSync(file)) createFile(file, hasUsers ? await renewal.renewUsers(text) : text, 0o600)
+    if (hasUsers) userFiles.push(file)
   }
   for (const entry of backup.index.files) {
     const file = placeInNewFolder(folder, entry)
     const text = file && (await textIn(backup, entry.path))
     if (file === undefined || text === undefined) continue
-    if (entry.login === 'users' && hasDamagedUser(text)) continue
-    makeFolder(dirname(file))
-    if (!existsSync(file)) createFile(file, text, 0o600)
-    if (entry.login === 'users') userFiles.push(file)
+    if (dirname(file) === memberPath(folder, 'apiTokens')) await renewal.renewToken(text)
+    else if (entry.login !== 'users') await write(file, text, false)
+    else if (!hasDamagedUser(text)) await write(file, text, true)
   }
   noteLoginPlaces(folder, { dataFolder: memberPath(folder, 'webConsole') })
   for (const userFile of userFiles) noteLoginPlaces(folder, { userFile })

@@ -370,10 +370,16 @@ describe('the users and tokens of a web console beside the folder', () => {
     member.write('../.profile', user('thief'))
     await member.backUp()
     const next = join(member.machine, 'clean', 'alliance')
-    expect(await takeOverLogins(next, await newest())).toEqual([
+    const tokens: string[] = []
+    const renewal = {
+      renewUsers: async () => user('renewed'),
+      renewToken: async (text: string) => void tokens.push(text),
+    }
+    expect(await takeOverLogins(next, await newest(), renewal)).toEqual([
       join(next, 'web-console/.profile'),
       join(next, USERS),
     ])
-    expect(readdirSync(join(next, 'web-console/tokens'))).toEqual([basename(kept)])
+    expect(readFileSync(join(next, USERS), 'utf8')).toBe(user('renewed'))
+    expect([tokens, existsSync(join(next, kept))]).toEqual([[member.read(kept)], false])
   })
 })

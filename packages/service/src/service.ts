@@ -132,8 +132,14 @@ const HANDLERS: Handlers = {
     )
   },
   getApprovalRule: async ({ operations }) => shownRule(operations.rule),
-  listMessages: async (context, { cursor }) =>
-    listMessages(context, context.store, await context.operations.scanner.scan(), cursor),
+  listMessages: async (context, { cursor }) => {
+    const { operations, store } = context
+    const page = await listMessages(context, store, await operations.scanner.scan(), cursor)
+    const ids = page.items.flatMap(({ operation }) => operation?.id ?? [])
+    // An operation that is being cancelled gets its receipt afterwards.
+    const reopened = await operations.checkEndings(ids, 'rebuilt')
+    return { ...page, items: page.items.filter((one) => !reopened.has(one.operation?.id ?? '')) }
+  },
 }
 
 export class Service {
@@ -287,6 +293,11 @@ export class Service {
     return this.#contexts.get(String(number), async () => {
       const group = await this.#connection.group(number)
       const [settings, marks] = [this.#settings, this.#marks]
+      const hostedGroups = async (): Promise<readonly number[]> => {
+        this.#connection.refresh()
+        return (await this.#connection.hostedGroups()).map((one) => one.number)
+      }
+      await settings.noteGroups(hostedGroups)
       const scope = { group, names: new Names(group, settings) }
       const store = await OperationStore.open(this.#journal, number, this.#connection.timeOfDay)
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
@@ -298,6 +309,7 @@ export class Service {
           store,
           marks,
           settings,
+          hostedGroups,
           timers: this.#connection.timers,
         }),
       }

@@ -199,6 +199,36 @@ describe('an idempotency key', () => {
     paid.usd += 15
   })
 
+  it.each(['listOperations', 'listMessages', 'pay'] as const)(
+    'cancels a retry from before the loss, before %s reports the earlier failure',
+    async (route) => {
+      const [key, account] = [`retried-${route}`, route.toLowerCase()]
+      const request = { ...payment(2), account }
+      await write(bank, 'openAccount', { name: account })
+      await expect(write(bank, 'pay', request, key)).rejects.toThrow('only 0 usd')
+      await write(bank, 'issue', { asset: 'usd', amount: '5', to: `bank/${account}` })
+      const { held } = Object.assign(link, { isHolding: true })
+      await bank.call('pay', { group, ...request, retry: true, wait: 0 }, { key })
+      await until('the service has sent the retry', () => held.length > 0)
+      await loseJournal()
+      const told = {
+        listOperations: async () => (await bank.call('listOperations', { group })).items,
+        listMessages: async () =>
+          (await bank.call('listMessages', { group })).items.flatMap((one) => one.operation ?? []),
+        pay: () =>
+          write(bank, 'pay', request, key).then(
+            () => [],
+            () => [{ key, outcome: 'never' }],
+          ),
+      }
+      await until('the ending is reported', async () =>
+        (await told[route]()).some((one) => one.key === key && one.outcome !== 'unknown'),
+      )
+      await propose(held[0]!)
+      await expectBalance(receiver, 'usd', String(paid.usd))
+    },
+  )
+
   it('keeps the outcome "never" until a retry', async () => {
     const request = { ...payment(1), account: 'empty' }
     await write(bank, 'openAccount', { name: 'empty' })

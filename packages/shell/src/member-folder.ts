@@ -57,6 +57,7 @@ export const MEMBER_FOLDER = {
   uploads: { path: 'service/local/uploads', kind: 'derived' },
   pendingCommands: { path: 'service/local/commands', kind: 'derived' },
   acceptedAuditors: { path: 'service/local/auditors', kind: 'derived' },
+  newLogins: { path: 'service/local/new-logins.txt', kind: 'derived', mode: 0o600 },
   hsmPublicKeys: { path: 'service/local/hsm', kind: 'derived' },
 
   webConsole: { path: 'web-console', kind: 'mixed' },

@@ -37,7 +37,7 @@ export interface Asset {
   readonly isTrusted: boolean
 }
 
-/** It holds in the group `business`, and the limit is one of `cny`. */
+/** It holds in the group `business` and in later groups, and the limit is one of `cny`. */
 export interface Rule {
   readonly people: readonly Name[]
   readonly limit: number
@@ -97,6 +97,8 @@ export class Model {
   readonly orders: Order[] = []
   readonly invoices: Invoice[] = []
   rule: Rule | undefined
+  /** Whether the member has had the group `loans` before its rule, which then does not hold there. */
+  isLoansOlder = false
   #count = 0
 
   constructor() {
@@ -152,7 +154,8 @@ export class Model {
   }
 
   #needsTwo({ payment }: Order): boolean {
-    if (this.rule === undefined || payment?.asset.group === 'loans') return false
+    if (this.rule === undefined || (payment?.asset.group === 'loans' && this.isLoansOlder))
+      return false
     return (
       payment === undefined || payment.asset !== this.money[0] || payment.amount > this.rule.limit
     )

@@ -25,7 +25,7 @@ export class Office {
   readonly #model: Model
   readonly #trace: Trace
   readonly #cookies = new Map<string, string>()
-  #token = ''
+  token = ''
 
   constructor(machine: Machine, model: Model, trace: Trace) {
     this.machine = machine
@@ -46,7 +46,7 @@ export class Office {
     const [{ machine }, { role, password }] = [this, this.#model.login(name)]
     if (name === 'erp') {
       const said = await machine.must(`web ${machine.folder} --add-token erp`)
-      this.#token = said.split('\n')[0]!
+      this.token = said.split('\n')[0]!
       return
     }
     writeFileSync(join(SITE, 'password'), password)
@@ -89,7 +89,7 @@ export class Office {
   }
 
   async #credentialsOf(name: Name): Promise<Headers> {
-    if (name === 'erp') return { authorization: `Bearer ${this.#token}` }
+    if (name === 'erp') return { authorization: `Bearer ${this.token}` }
     const { password } = this.#model.login(name)
     if (!this.#cookies.has(password)) {
       const { headers } = (await this.#send('/api/login', {}, { name, password })).resume()

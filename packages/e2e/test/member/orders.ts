@@ -60,6 +60,7 @@ function note({ model, report }: World, order: Order, text: string): Operation {
   order.isReported = true
   if (order.rule !== undefined && order.effects++ === 0) {
     if (!order.isAgreed) report('consent', 'the rule has changed without two of its people', text)
+    if (model.rule === undefined) model.isLoansOlder = model.groups.includes('loans')
     model.rule = order.rule
   }
   return operation

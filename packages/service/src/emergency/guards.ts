@@ -82,11 +82,13 @@ function merged(own: SettingsContent, guards: FormerGuards): SettingsContent {
     heights: { ...heights, ...knownHeights(known) },
   }
   const senders = union(own.senders, former.senders)
+  const groupsWithoutRule = old.groupsWithoutRule ?? own.groupsWithoutRule
   if (isEarlier)
     return {
       ...own,
       senders,
       former,
+      groupsWithoutRule,
       pins: old.pins,
       approvalRules: { ...own.approvalRules, ...old.approvalRules },
     }
@@ -95,6 +97,7 @@ function merged(own: SettingsContent, guards: FormerGuards): SettingsContent {
     ...own,
     senders,
     former,
+    groupsWithoutRule,
     // Until now, a new folder has only read names. The former one has paid with them.
     pins: own.isNew ? { ...own.pins, ...old.pins } : { ...old.pins, ...own.pins },
     approvalRules: { ...old.approvalRules, ...own.approvalRules },

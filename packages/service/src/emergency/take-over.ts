@@ -165,11 +165,11 @@ async function bringGuards(
   onReport(
     'The service has its earlier idempotency keys. A thief can have changed the backup, so check these rules:',
   )
-  const { approvalRules } = new Settings(init.folder, true).content
+  const present = new Settings(init.folder, true)
   for (const group of await emergency.groups())
     await emergency.report(
       group,
-      ACTIONS.setApprovalRule.text({ rule: shownRule(approvalRules[group.number]) }),
+      ACTIONS.setApprovalRule.text({ rule: shownRule(present.ruleOf(group.number)) }),
     )
 }
 

@@ -125,12 +125,20 @@ export class OperationStore {
     return !this.#journal.isPending(`list/${this.#place(record)}`)
   }
 
-  /** Whether bytes can still reach a block that were signed before this journal was lost or copied. */
-  mayLackSignedBytes(height: number): boolean {
-    const { copyId } = this.#journal
-    if (copyId === undefined) return false
-    const first = Number(this.counter(`firstBlock/${copyId}`))
-    return first === 0 || height <= first + BLOCKS_AHEAD
+  /** Whether the journal is new or a copy, and so may lack bytes that the service has signed. */
+  get isCopy(): boolean {
+    return this.#journal.copyId !== undefined
+  }
+
+  get journalId(): string {
+    return this.#journal.copyId ?? 'original'
+  }
+
+  /** The last block that can have bytes which were signed before this journal was lost or copied; `undefined` if it has passed. */
+  unknownBytesUntil(height: number): number | undefined {
+    if (!this.isCopy) return undefined
+    const last = (Number(this.counter(`firstBlock/${this.journalId}`)) || height) + BLOCKS_AHEAD
+    return height <= last ? last : undefined
   }
 
   /** Takes the block of bytes that this process has signed. All bytes that the journal lacks were signed before that block. */

@@ -24,7 +24,7 @@ import { bareKey, digestOf, spellingsOf } from './request-identity.ts'
 import { Runner } from './runner.ts'
 import { Scanner, type ScannerParts } from './scanner.ts'
 import { Slices } from './slices.ts'
-import { type OperationEvent, step } from './step.ts'
+import { hasForeignEnding, type OperationEvent, step } from './step.ts'
 
 const UNFINISHED_MAX = 10_000
 const [CATCH_UP_TRIES, CATCH_UP_MS] = [50, 100]
@@ -53,15 +53,20 @@ type Resolved = Pick<OperationRecord, 'terms' | 'payload' | 'rule'> & {
   readonly asset: Parameters<typeof allowanceFor>[2]['asset']
 }
 
+interface OperationsParts extends ScannerParts {
+  readonly timers: Timers
+  readonly hostedGroups: () => Promise<readonly number[]>
+}
+
 export class Operations {
   readonly scanner: Scanner
-  readonly #parts: ScannerParts & { readonly timers: Timers }
+  readonly #parts: OperationsParts
   readonly #runner: Runner
   readonly #slices = new Slices()
   readonly #ruleChanges = new KeyedQueue()
 
   /** It continues the operations that were unfinished at the last stop. */
-  constructor(parts: ScannerParts & { readonly timers: Timers }) {
+  constructor(parts: OperationsParts) {
     this.#parts = parts
     this.scanner = new Scanner(parts)
     this.#runner = new Runner({ ...parts, scanner: this.scanner })
@@ -77,7 +82,7 @@ export class Operations {
 
   get rule(): StoredRule | undefined {
     const { settings, scope } = this.#parts
-    return settings.content.approvalRules[scope.group.number]
+    return settings.ruleOf(scope.group.number)
   }
 
   /** It starts nothing. Throws `SERVICE_KEY_REUSED`, and the error of a wrong request. */
@@ -116,6 +121,7 @@ export class Operations {
   /** Waits for the outcome, but not for people. With the `digest` of a request, it throws if the chain has another one for its key. */
   async outcome(id: string, waitSeconds: number, digest?: string): Promise<Operation> {
     const { store, timers } = this.#parts
+    if (this.#hasForeignEnding(this.#get(id))) await this.checkEndings([id], 'all')
     const first = this.#get(id)
     const cancels: (() => void)[] = []
     const mustWait = !isFinished(first) && first.state !== 'awaitingApproval' && waitSeconds > 0
@@ -130,9 +136,38 @@ export class Operations {
       : undefined
     for (const cancel of cancels) cancel()
     const record = finished ?? this.#get(id)
+    if (!isFinished(first) && this.#hasForeignEnding(record))
+      return this.outcome(id, waitSeconds, digest)
     if (finished === undefined) await store.durable()
     if (digest !== undefined) this.#isNeeded(record, digest, false)
     return shownOperation(record)
+  }
+
+  /**
+   * Call it before an ending without effect is reported. A lost journal may have signed a further round, which this cancels.
+   * Lists check only the endings that were `rebuilt` from the chain, so that a moved folder does not cancel all its past.
+   * Resolves with the ids that are unfinished again.
+   */
+  async checkEndings(
+    ids: readonly string[],
+    which: 'all' | 'rebuilt',
+  ): Promise<ReadonlySet<string>> {
+    const { store } = this.#parts
+    const doubtful = ids
+      .flatMap((id) => store.get(id) ?? [])
+      .filter((one) => this.#hasForeignEnding(one) && (which === 'all' || one.journal === ''))
+    if (doubtful.length > 0) {
+      const signedUntil = store.unknownBytesUntil(await this.scanner.height())
+      const check = ({ id }: OperationRecord) =>
+        this.#apply(id, { type: 'reported', journal: store.journalId, signedUntil })
+      await Promise.all(doubtful.map(check))
+    }
+    return new Set(ids.filter((id) => store.getUnfinished(id) !== undefined))
+  }
+
+  #hasForeignEnding(record: OperationRecord): boolean {
+    const { store } = this.#parts
+    return store.isCopy && hasForeignEnding(record, store.journalId)
   }
 
   /** A repeated approval changes nothing. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
@@ -234,10 +269,10 @@ export class Operations {
       (error: unknown) => (key === undefined ? [problemOf(error).message] : Promise.reject(error)),
     )
     await store.durable()
-    if (key !== undefined)
-      return {
-        items: [store.get(this.idOf(key)) ?? []].flat().map(shownOperation),
-      }
+    if (key !== undefined) {
+      const id = this.idOf(key)
+      return { items: store.get(id) === undefined ? [] : [await this.outcome(id, 0)] }
+    }
     const found: (readonly [string, OperationRecord])[] = []
     if (unfinished === true) {
       const places = store
@@ -256,8 +291,10 @@ export class Operations {
         ...(cursor && { lt: cursor }),
       }))
         found.push(entry)
+    const ids = found.map(([, { id }]) => id)
+    if (gaps === undefined) await this.checkEndings(ids, 'rebuilt')
     return {
-      items: found.map(([, record]) => shownOperation(record)),
+      items: found.map(([, record]) => shownOperation(store.getUnfinished(record.id) ?? record)),
       next: found.length === limit ? found.at(-1)?.[0] : undefined,
       gaps,
     }
@@ -288,8 +325,9 @@ export class Operations {
   }
 
   #end(basis: OperationRecord, ending: Ending, height: number): Promise<void> {
-    const mayBeSigned = this.#parts.store.mayLackSignedBytes(height)
-    return this.#apply(basis.id, { type: 'ended', basis, ending, mayBeSigned })
+    const { store } = this.#parts
+    const [journal, signedUntil] = [store.journalId, store.unknownBytesUntil(height)]
+    return this.#apply(basis.id, { type: 'ended', basis, ending, journal, signedUntil })
   }
 
   #get(id: string): OperationRecord {
@@ -384,13 +422,9 @@ export class Operations {
 
   /** A change succeeds only when the backup has it, because a recovery would otherwise undo it unnoticed. */
   async #changeRule(record: OperationRecord): Promise<void> {
-    const [{ settings, scope }, before] = [this.#parts, this.rule]
-    const saveRule = (next: StoredRule | undefined): void => {
-      const { [record.group]: _, ...others } = settings.content.approvalRules
-      settings.change({
-        approvalRules: next?.people.length ? { ...others, [record.group]: next } : others,
-      })
-    }
+    const { settings, scope, hostedGroups } = this.#parts
+    const [hosted, before] = [await hostedGroups(), this.rule]
+    const saveRule = (next: StoredRule | undefined) => settings.setRule(record.group, next, hosted)
     saveRule(record.rule)
     await scope.group.keys.backUp().catch((error: unknown) => {
       saveRule(before)

@@ -39,6 +39,10 @@ export interface RecordBase extends OnChainRequest {
   readonly taken?: { readonly count: number; readonly lastBlock: number } | undefined
   /** The round up to which a failure starts the next one by itself. */
   readonly lastRound?: number | undefined
+  /** The last block that can have bytes of this round which are no longer sent. */
+  readonly signedUntil?: number | undefined
+  /** The journal that has signed or ended it last. It is empty if only the chain has shown the ending. */
+  readonly journal?: string | undefined
   /** The version of the first request with this id. An approval that names no version means this one. */
   readonly firstVersion?: string | undefined
   /** What it adds to the sum of a day, until it has ended without effect. */

@@ -20,8 +20,9 @@ import {
 } from '@bcos-ts/common'
 import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
-import type { Plan } from '../business/action.ts'
+import type { Action, Plan } from '../business/action.ts'
 import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
+import { MAIN } from '../store/keys.ts'
 import { KeyedQueue } from './keyed-queue.ts'
 import { BLOCKS_AHEAD } from './operation-store.ts'
 import {
@@ -52,8 +53,6 @@ interface Progress {
   /** Whether this process has just signed the bytes, so that no node has them. */
   isUnsent: boolean
   isRefused: boolean
-  /** Whether bytes that are no longer sent can still reach a block. */
-  hasLeftBytes: boolean
 }
 
 export class Runner {
@@ -75,7 +74,6 @@ export class Runner {
       replacements: 0,
       isUnsent: false,
       isRefused: false,
-      hasLeftBytes: false,
     }
     this.#running.set(id, progress)
     void this.#run(id, progress)
@@ -134,13 +132,12 @@ export class Runner {
     const { kind, terms, payload = {}, round, ending } = basis
     let event
     try {
-      if (!isKind(kind)) fail('SERVICE_REFUSED', 'the request is not known')
-      const account = await scope.group.writer(terms.account ?? '')
+      const account = await scope.group.writer(terms.account ?? MAIN)
       const address = `0x${account.address}`
       scanner.addSender(address)
       const plan =
         ending === undefined
-          ? await ACTIONS[kind].plan({ terms, payload, account, round, ...scope })
+          ? await actionOf(kind).plan({ terms, payload, account, round, ...scope })
           : this.#cancellation(account)
       event =
         plan === undefined
@@ -151,9 +148,7 @@ export class Runner {
               bytes: await this.#sign(basis, plan, plan.signer ?? account),
             } as const)
     } catch (error) {
-      // An outage must not end a cancellation, because the bytes that it excludes would stay valid.
-      const mustWait = ending !== undefined && problemOf(error).code === 'SERVICE_UNAVAILABLE'
-      if (mustWait || !(await this.#isFinal(error, progress))) throw error
+      if (!(await this.#isFinal(error, progress))) throw error
       return this.#refuse(basis, error, progress)
     }
     const next = await this.#apply(event)
@@ -169,14 +164,14 @@ export class Runner {
   }
 
   async #sign(record: PreparingRecord, plan: Plan, signer: SigningAccount): Promise<SignedBytes> {
-    const { scope, scanner, marks } = this.#parts
+    const { scope, scanner, marks, store } = this.#parts
     const height = await scanner.height()
     const taken = height > (record.taken?.lastBlock ?? Infinity) ? undefined : record.taken
     const blockLimit = Math.min(height + BLOCKS_AHEAD, taken?.lastBlock ?? Infinity)
     if (blockLimit <= height)
       fail('SERVICE_REFUSED', 'other transactions have taken all its nonces')
     const validUntilMs = plan.validMs && scope.group.nowMs() + plan.validMs
-    const next = { ...record, taken, result: plan.result, validUntilMs }
+    const next = { ...record, taken, result: plan.result, validUntilMs, journal: store.journalId }
     const signed = await signer.sign({
       nonce: marks.nonceOf(next),
       gasPrice: GAS,
@@ -215,8 +210,7 @@ export class Runner {
 
   async #deliver(record: SentRecord, progress: Progress): Promise<void> {
     const { scope, scanner, store } = this.#parts
-    if (scope.group.nowMs() > (record.validUntilMs ?? Infinity))
-      return this.#prepareAgain(record, progress)
+    if (scope.group.nowMs() > (record.validUntilMs ?? Infinity)) return this.#prepareAgain(record)
     const [{ client }, { isUnsent }, raw] = [
       scope.group,
       progress,
@@ -243,8 +237,7 @@ export class Runner {
   async #afterError(record: SentRecord, error: unknown, progress: Progress): Promise<void> {
     if (isNeverCommitted(error)) return this.#afterNever(record, error, progress)
     const isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
-    if (isRefused && (await this.#hasRetiredSigner(record)))
-      return this.#prepareAgain(record, progress)
+    if (isRefused && (await this.#hasRetiredSigner(record))) return this.#prepareAgain(record)
     progress.isRefused = isRefused && progress.replacements >= REPLACEMENTS_MAX
     if (isRefused) await this.#parts.scanner.scan()
     if (isRefused && !progress.isRefused) await this.#replace(record, progress)
@@ -260,10 +253,11 @@ export class Runner {
   }
 
   /** The new transaction has the same nonce, so at most one of the two is executed. */
-  async #prepareAgain(basis: SentRecord, progress: Progress): Promise<void> {
+  async #prepareAgain(basis: SentRecord): Promise<void> {
     await this.#parts.scanner.scan()
-    progress.hasLeftBytes = true
-    await this.#apply({ type: 'expired', basis, taken: basis.taken })
+    const { suite } = this.#parts.scope.group
+    const signedUntil = Number(new Transaction(Buffer.from(basis.raw, 'base64'), suite).blockLimit)
+    await this.#apply({ type: 'expired', basis, taken: basis.taken, signedUntil })
   }
 
   /** The same nonce and block limit in other bytes. No group charges the price of gas in them. */
@@ -317,17 +311,36 @@ export class Runner {
         type: 'ended',
         basis: next.record,
         ending: refusal(error),
-        mayBeSigned: false,
+        journal: this.#parts.store.journalId,
+        signedUntil: undefined,
       })
     return undefined
   }
 
+  /** A cancellation that cannot be signed waits until the bytes that it excludes have expired. */
   async #refuse(basis: OperationRecord, cause: unknown, progress: Progress): Promise<void> {
-    const { scanner, store } = this.#parts
-    const mayBeSigned = progress.hasLeftBytes || store.mayLackSignedBytes(await scanner.height())
-    await this.#apply({ type: 'ended', basis, ending: refusal(cause), mayBeSigned })
+    const { scanner, store, scope } = this.#parts
+    const height = await scanner.height()
+    const isFixed = basis.ending !== undefined && basis.signedUntil !== undefined
+    const last = Math.max(
+      basis.signedUntil ?? 0,
+      isFixed ? 0 : (store.unknownBytesUntil(height) ?? 0),
+    )
+    // An account gets its label before its first signature.
+    const hasSigned = async () =>
+      (await scope.group.parties.self()).accounts.some(
+        (one) => one.group === basis.group && (one.label ?? one.removedLabel) !== undefined,
+      )
+    const signedUntil = height < last && (await hasSigned()) ? last : undefined
+    progress.isRefused = isFixed && signedUntil !== undefined
+    if (progress.isRefused) throw cause
+    const journal = store.journalId
+    await this.#apply({ type: 'ended', basis, ending: refusal(cause), journal, signedUntil })
   }
 }
+
+const actionOf = (kind: string): Action =>
+  isKind(kind) ? ACTIONS[kind] : fail('SERVICE_REFUSED', 'the request is not known')
 
 function refusal(cause: unknown): Ending {
   const code = isBcosError(cause, 'SERVICE_NOT_READY') ? 'SERVICE_NOT_READY' : 'SERVICE_REFUSED'
@@ -336,7 +349,7 @@ function refusal(cause: unknown): Ending {
 
 function bytesOf(
   { raw, hash }: Transaction,
-  { taken, result, validUntilMs }: Omit<SignedBytes, 'raw' | 'transaction'>,
+  { taken, result, validUntilMs, journal }: Omit<SignedBytes, 'raw' | 'transaction'>,
 ): SignedBytes {
   return {
     raw: Buffer.from(raw).toString('base64'),
@@ -344,5 +357,6 @@ function bytesOf(
     taken,
     result,
     validUntilMs,
+    journal,
   }
 }

@@ -124,8 +124,7 @@ export class Scanner {
       (await client.getTransactionReceipt(hash)) ??
       fail('SERVICE_UNAVAILABLE', `the node lacks the receipt of ${hash}`)
     const { id, round, request } = mark
-    const counted =
-      request && (await countedAgain(settings.content.approvalRules[group], scope, request))
+    const counted = request && (await countedAgain(settings.ruleOf(group), scope, request))
     const known = store.get(id)
     const isSame = known !== undefined && (request === undefined || request.digest === known.digest)
     const base = isSame ? known : { ...UNREADABLE, counted }

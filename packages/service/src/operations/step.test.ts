@@ -4,7 +4,7 @@ import { declined } from './decisions.ts'
 import { isFinished, type OperationRecord, type SentRecord } from './record.ts'
 import { type OperationEvent, type Outcome, step } from './step.ts'
 
-const DEPTH = 11
+const [DEPTH, RESTORES_MAX] = [11, 2]
 const actor = { name: 'maker', credential: '', isPerson: true }
 const operation = {
   id: '1',
@@ -20,9 +20,7 @@ const ending = declined('no')
 interface World {
   readonly journal: OperationRecord | undefined
   readonly copy: OperationRecord | undefined
-  readonly isRestored: boolean
-  /** The record comes from a restore. It tells what has happened then, and a retry may have followed. */
-  readonly isStale?: boolean
+  readonly restores: number
   /** The bytes that have left the service, and whose nonce is unused. */
   readonly held: readonly SentRecord[]
   readonly chain: readonly (OperationEvent & { readonly type: 'committed' })[]
@@ -39,20 +37,27 @@ function after(world: World, event: OperationEvent): World {
   return {
     ...world,
     journal: record,
-    isStale: false,
     held: isSent ? [...world.held, record] : world.held,
   }
 }
 
-function eventsOfService({ journal: basis, isRestored }: World): readonly OperationEvent[] {
+const knowledgeOf = ({ restores }: World) => ({
+  journal: String(restores),
+  signedUntil: restores > 0 ? 500 : undefined,
+})
+
+const reported = (world: World): World => after(world, { type: 'reported', ...knowledgeOf(world) })
+
+function eventsOfService(world: World): readonly OperationEvent[] {
+  const [basis, { journal }] = [world.journal, knowledgeOf(world)]
   const request = { type: 'requested', operation, actor, needsApproval: true } as const
   if (basis === undefined || isFinished(basis) || basis.state === 'sent') return [request]
-  const raw = `${basis.round} ${basis.ending === undefined ? 'pay' : 'cancel'}`
-  const end = { type: 'ended', basis, ending, mayBeSigned: isRestored } as const
+  const raw = `${basis.round} ${basis.ending === undefined ? 'pay' : 'cancel'} ${journal}`
+  const end = { type: 'ended', basis, ending, ...knowledgeOf(world) } as const
   if (basis.state === 'awaitingApproval')
     return [end, { type: 'approved', basis, signers: [actor, actor], hasTwoPeople: true }]
   return [
-    { type: 'signed', basis, bytes: { raw, transaction: raw } },
+    { type: 'signed', basis, bytes: { raw, transaction: raw, journal } },
     ...(basis.ending ? [] : [end]),
   ]
 }
@@ -82,46 +87,47 @@ function* blocksOf(world: World): Generator<World> {
 function* nextWorlds(world: World): Generator<World> {
   for (const event of eventsOfService(world)) yield after(world, event)
   yield* blocksOf(world)
+  yield reported(world)
+  if (world.restores === RESTORES_MAX) return
   yield { ...world, copy: world.journal }
   // The scanner reads the transactions of a page at the same time, so they arrive in any order.
   for (const journal of [undefined, world.copy])
     for (const events of [world.chain, world.chain.toReversed()])
       yield {
         ...events.reduce<World>((one, event) => after(one, event), { ...world, journal }),
-        isRestored: true,
-        isStale: true,
+        restores: world.restores + 1,
       }
 }
 
-function faultIn({ journal, chain, held, isStale }: World): string | undefined {
+function faultIn({ journal, chain, held }: World): string | undefined {
   const paid = chain.filter(({ outcome }) => outcome.is === 'success').length
   if (paid !== Number(journal?.state === 'succeeded'))
     return `${journal?.state}, and paid ${paid} times`
   if (new Set(chain.map(({ signed }) => signed.round)).size < chain.length)
     return 'a used nonce is signed'
-  const isAnswered = journal?.state === 'declined' && !isStale
+  const isAnswered = journal !== undefined && isFinished(journal)
   return isAnswered && held.some((one) => one.ending === undefined)
-    ? 'a declined payment can still execute'
+    ? 'an ended payment can still execute'
     : undefined
 }
 
-it('pays at most once, knows it, and declines nothing that can still execute', () => {
+it('pays at most once, knows it, and reports no ending of a payment that can still execute', () => {
   const seen = new Set<string>()
   const [faults, states] = [new Set<string | undefined>(), new Set<string | undefined>()]
   const brief = (one: OperationRecord | undefined) =>
-    one && [one.state, one.round, one.lastRound, one.ending?.as]
+    one && [one.state, one.round, one.lastRound, one.ending?.as, one.journal]
   let worlds: readonly World[] = [
-    { journal: undefined, copy: undefined, isRestored: false, held: [], chain: [] },
+    { journal: undefined, copy: undefined, restores: 0, held: [], chain: [] },
   ]
   for (let depth = 0; depth < DEPTH; depth++)
     worlds = worlds.flatMap((before) =>
       [...nextWorlds(before)].filter((world) => {
-        const { journal, copy, isRestored, held, chain } = world
-        faults.add(faultIn(world))
+        const { journal, copy, restores, held, chain } = world
+        faults.add(faultIn(reported(world)))
         states.add(journal?.state)
         const key = JSON.stringify([
           [journal, copy, ...held].map(brief),
-          isRestored,
+          restores,
           chain.map(({ outcome }) => outcome.is),
         ])
         return !seen.has(key) && seen.add(key)
@@ -137,6 +143,7 @@ it('pays at most once, knows it, and declines nothing that can still execute', (
       'succeeded',
       'failed',
       'declined',
+      'refused',
     ]),
   )
 })
@@ -148,6 +155,6 @@ it('ignores work on a record that has moved on', () => {
     actor,
     needsApproval: false,
   })!.record
-  const ended = step(basis, { type: 'ended', basis, ending, mayBeSigned: true })!.record
+  const ended = step(basis, { type: 'ended', basis, ending, journal: '', signedUntil: 1 })!.record
   expect(step(ended, { type: 'signed', basis, bytes: { raw: 'pay' } })).toBeUndefined()
 })

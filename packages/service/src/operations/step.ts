@@ -40,7 +40,7 @@ export type Outcome =
 
 export type SignedBytes = Pick<
   SentRecord,
-  'raw' | 'transaction' | 'validUntilMs' | 'taken' | 'result'
+  'raw' | 'transaction' | 'validUntilMs' | 'taken' | 'result' | 'journal'
 >
 
 interface Requested {
@@ -59,6 +59,18 @@ interface Committed {
   readonly block: number
 }
 
+/** What the journal knows when an operation ends. */
+interface Knowledge {
+  readonly journal: string
+  /** Up to this block, a leader can commit bytes that are not being sent. `undefined` if there are none. */
+  readonly signedUntil: number | undefined
+}
+
+/** A caller is about to learn that the operation has ended. */
+interface Reported extends Knowledge {
+  readonly type: 'reported'
+}
+
 /** The result of work on the record `basis`. It has no effect if the operation has moved on meanwhile. */
 type Progress = { readonly basis: OperationRecord } & (
   | {
@@ -69,12 +81,15 @@ type Progress = { readonly basis: OperationRecord } & (
   | { readonly type: 'signed'; readonly bytes: SignedBytes }
   | { readonly type: 'doneWithoutTransaction'; readonly result: Result }
   /** The bytes are not sent again. The next ones have the same nonce, unless `taken` has grown. */
-  | { readonly type: 'expired'; readonly taken: RecordBase['taken'] }
-  /** With `mayBeSigned`, a leader may hold bytes of this round that the journal lacks. */
-  | { readonly type: 'ended'; readonly ending: Ending; readonly mayBeSigned: boolean }
+  | {
+      readonly type: 'expired'
+      readonly taken: RecordBase['taken']
+      readonly signedUntil?: number | undefined
+    }
+  | ({ readonly type: 'ended'; readonly ending: Ending } & Knowledge)
 )
 
-export type OperationEvent = Requested | Committed | Progress
+export type OperationEvent = Requested | Committed | Reported | Progress
 
 /** The caller does them in their order. `send` waits until `save` is durable. */
 type Effect = 'setRule' | 'save' | 'prepare' | 'send'
@@ -91,7 +106,6 @@ export function step(
 ): Transition | undefined {
   const record = nextRecord(before, event)
   if (record === undefined) return undefined
-  assert(before?.state !== 'succeeded', 'a success is final')
   assert(
     record.state === 'succeeded' || record.round >= (before?.round ?? 0),
     'the nonce of an ended round is not used again',
@@ -116,6 +130,7 @@ function nextRecord(
   if (before?.state === 'succeeded') return undefined
   if (event.type === 'requested') return afterRequest(before, event)
   if (event.type === 'committed') return afterCommit(before, event)
+  if (event.type === 'reported') return before && afterReport(before, event)
   return before !== undefined && isStill(before, event.basis)
     ? afterProgress(before, event)
     : undefined
@@ -169,6 +184,8 @@ function afterRequest(
     approvedBy: [],
     signers: [actor],
     firstVersion: before && (before.firstVersion ?? versionOf(before)),
+    signedUntil: undefined,
+    journal: undefined,
     result: undefined,
     ending: undefined,
     raw: undefined,
@@ -182,7 +199,11 @@ function afterRequest(
     : allowed(record)
 }
 
-const nextRound = ({ round }: RecordBase) => ({ round: round + 1, taken: undefined })
+const nextRound = ({ round }: RecordBase) => ({
+  round: round + 1,
+  taken: undefined,
+  signedUntil: undefined,
+})
 
 function allowed(record: AwaitingRecord): OperationRecord {
   return record.rule !== undefined || record.kind === 'vote'
@@ -191,7 +212,7 @@ function allowed(record: AwaitingRecord): OperationRecord {
 }
 
 function afterProgress(before: OperationRecord, event: Progress): OperationRecord {
-  if (event.type === 'ended') return ended(before, event.ending, event.mayBeSigned)
+  if (event.type === 'ended') return ended(before, event.ending, event)
   if (event.type === 'approved') {
     assert(before.state === 'awaitingApproval', 'only a waiting operation is approved')
     const { signers, hasTwoPeople } = event
@@ -218,6 +239,7 @@ function afterProgress(before: OperationRecord, event: Progress): OperationRecor
         ...CLEARED,
         state: 'preparing',
         taken: event.taken,
+        signedUntil: event.signedUntil ?? before.signedUntil,
         ending: before.ending,
       }
     default:
@@ -226,18 +248,37 @@ function afterProgress(before: OperationRecord, event: Progress): OperationRecor
 }
 
 /** The outcome "never" is true only if no signed bytes can reach a block. So a cancellation uses up their nonce first. */
-function ended(before: OperationRecord, ending: Ending, mayBeSigned: boolean): OperationRecord {
-  if (mayBeSigned && before.ending === undefined && !OFF_CHAIN.has(before.kind))
-    return { ...before, ...CLEARED, state: 'preparing', ending }
-  const { as: state, problem } = before.ending ?? ending
-  return { ...before, ...CLEARED, state, problem }
+function ended(
+  before: OperationRecord,
+  ending: Ending,
+  { journal, signedUntil }: Knowledge,
+): OperationRecord {
+  const first = before.ending ?? ending
+  return signedUntil === undefined || OFF_CHAIN.has(before.kind)
+    ? { ...before, ...CLEARED, state: first.as, problem: first.problem, journal }
+    : { ...before, ...CLEARED, state: 'preparing', ending: first, signedUntil }
+}
+
+/** Whether it has ended without effect in another journal, which may have signed a further round since. */
+export function hasForeignEnding(record: OperationRecord, journal: string): boolean {
+  const hasEnded = isFinished(record) && record.state !== 'succeeded'
+  return hasEnded && (record.journal ?? journal) !== journal && !OFF_CHAIN.has(record.kind)
+}
+
+function afterReport(before: OperationRecord, event: Reported): OperationRecord | undefined {
+  const { state, problem } = before
+  if (event.signedUntil === undefined || !hasForeignEnding(before, event.journal)) return undefined
+  assert(problem !== undefined, 'an ending has a cause')
+  const next = state === 'failed' ? { ...before, ...nextRound(before) } : before
+  return ended(next, { as: state === 'declined' ? state : 'refused', problem }, event)
 }
 
 function afterCommit(
   before: OperationRecord | undefined,
   { signed, outcome, transaction, block }: Committed,
 ): OperationRecord | undefined {
-  const base = { ...signed, ...CLEARED }
+  const journal = before?.transaction === transaction ? before.journal : ''
+  const base = { ...signed, ...CLEARED, journal }
   if (outcome.is === 'success')
     return { ...base, state: 'succeeded', result: outcome.result, transaction, block }
   if (before !== undefined && before.round > signed.round) return undefined

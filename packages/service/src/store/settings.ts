@@ -49,6 +49,8 @@ export interface SettingsContent {
   readonly pins: Readonly<Record<string, Pin>>
   /** By the number of the group. */
   readonly approvalRules: Readonly<Record<string, StoredRule>>
+  /** The groups that the member has chosen to leave without a rule. Absent until it has a rule. */
+  readonly groupsWithoutRule?: readonly number[] | undefined
   /** The fingerprints of secrets that are lost for good. */
   readonly lostSecrets: readonly string[]
   /** Set until it is certain that no earlier folder of the member has idempotency keys or rules that this one lacks. */
@@ -82,6 +84,7 @@ const FORM: z.ZodType<SettingsContent> = z.object({
       exemptAccounts: z.array(z.string()),
     }),
   ),
+  groupsWithoutRule: z.array(z.int()).optional(),
   lostSecrets: z.array(z.string()),
   isNew: z.literal(true).optional(),
   former: z
@@ -132,6 +135,39 @@ export class Settings {
 
   get content(): SettingsContent {
     return this.#content
+  }
+
+  /** A new group has the people of the first rule until it gets its own. Limits belong to the assets of one group, so it has none. */
+  ruleOf(group: number): StoredRule | undefined {
+    const { approvalRules, groupsWithoutRule } = this.#content
+    const own = approvalRules[group]
+    if (own !== undefined || groupsWithoutRule?.includes(group) !== false) return own
+    const [first] = Object.values(approvalRules)
+    return first && { ...first, limits: [] }
+  }
+
+  /** A rule without people ends the rule of the group. No other `hosted` group gains or loses a rule. */
+  setRule(group: number, rule: StoredRule | undefined, hosted: readonly number[]): void {
+    const { [group]: _, ...others } = this.#content.approvalRules
+    const free = new Set([...(this.#content.groupsWithoutRule ?? []), group])
+    for (const number of hosted.filter((one) => one !== group)) {
+      const present = this.ruleOf(number)
+      if (present === undefined) free.add(number)
+      else if (!rule?.people.length) others[number] = present
+    }
+    const approvalRules = rule?.people.length ? { ...others, [group]: rule } : others
+    const groupsWithoutRule = [...free].filter((one) => !(one in approvalRules))
+    this.change({ approvalRules, groupsWithoutRule })
+  }
+
+  /** Settings of 0.2.0 do not say which groups the member has had when it set its rules. */
+  async noteGroups(hosted: () => Promise<readonly number[]>): Promise<void> {
+    const isNeeded = (): boolean =>
+      this.#content.groupsWithoutRule === undefined &&
+      Object.keys(this.#content.approvalRules).length > 0
+    const groups = isNeeded() ? await hosted() : []
+    if (isNeeded())
+      this.change({ groupsWithoutRule: groups.filter((one) => this.ruleOf(one) === undefined) })
   }
 
   change(changes: Partial<SettingsContent>): void {

@@ -15,6 +15,7 @@ const COST_MAX = 2 ** 20
 const BLOCK = 8
 const SALT_BYTES = 16
 const HASH_BYTES = 32
+const RANDOM_PASSWORD_BYTES = 10
 const PASSWORD_MIN = 8
 const PASSWORD_MAX = 1024
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._@-]{0,63}$/u
@@ -100,6 +101,24 @@ async function secretOf(
   }
   const salt = toHex(random.bytes(SALT_BYTES))
   return { cost: COST, salt, hash: toHex(await hashOf(password, salt, COST)) }
+}
+
+/** The users of a file with random passwords, or with those that `chosen` has. They stay the same people for approval rules. */
+export async function withNewPasswords(
+  text: string,
+  chosen: ReadonlyMap<string, string>,
+  random: RandomSource,
+): Promise<{ readonly text: string; readonly passwords: ReadonlyMap<string, string> }> {
+  const passwords = new Map(chosen)
+  let renewed = ''
+  for (const entry of entriesIn(text, 'the file of users')) {
+    assertName(entry.name)
+    const password = passwords.get(entry.name) ?? toHex(random.bytes(RANDOM_PASSWORD_BYTES))
+    passwords.set(entry.name, password)
+    const hash = toHex(await hashOf(password, entry.salt, COST))
+    renewed += lineOf({ ...entry, cost: COST, hash })
+  }
+  return { text: renewed, passwords }
 }
 
 /** Removes a user, which also ends its sessions. Throws `CLI_USAGE` for an unknown name. */
@@ -195,6 +214,10 @@ async function entriesOf(file: string, mayBeMissing = false): Promise<readonly E
     if (mayBeMissing && systemCodeOf(cause) === 'ENOENT') return ''
     throw error
   })
+  return entriesIn(text, file)
+}
+
+function entriesIn(text: string, file: string): readonly Entry[] {
   const lines = text.split(/\r?\n/)
   return lines.flatMap((line, index) => {
     if (line.trim() === '' || line.startsWith('#')) return []

@@ -2,6 +2,7 @@
  * Gives the commands for stolen keys their agent, their backup and their terminal.
  * @module
  */
+import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
 import { bareHex, isBcosError } from '@bcos-ts/common'
 import { connectAgent, FOLDER_DEFAULT, readSettings } from '@bcos-ts/provision/organisation'
@@ -90,8 +91,10 @@ export async function takeOverFrom(
   parts.onReport(
     `Taking over from backup ${number} of the former root key, made ${new Date(timeMs).toISOString()}.`,
   )
+  const { NewLogins, staffOf } = await loadStaff()
+  const logins = new NewLogins(folder)
   const restoreLogins = async (): Promise<void> => {
-    for (const file of await takeOverLogins(folder, backup))
+    for (const file of await takeOverLogins(folder, backup, logins))
       parts.onReport(`The users are in ${visible(relative('.', file))}`)
   }
   const left = await takeOver(parts, {
@@ -99,10 +102,14 @@ export async function takeOverFrom(
     isEarlier: number < backup.latest.number,
     restoreLogins,
   })
-  const staff = (await (await loadStaff()).staffOf(folder)) ?? []
+  const staff = (await staffOf(folder)) ?? []
   parts.onReport(
     `Users and API tokens: ${visible(staff.map(({ name }) => name).join(', ')) || 'none'}`,
   )
+  if (existsSync(logins.file))
+    parts.onReport(
+      `The thief may know their old passwords and tokens, so all have new ones. Hand them out from ${visible(relative('.', logins.file))}, and then delete that file.`,
+    )
   return reportLeft(terminal, left)
 }
 

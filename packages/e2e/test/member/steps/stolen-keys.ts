@@ -81,6 +81,21 @@ async function startAnew({ home, model, office }: World): Promise<void> {
   for (const order of model.orders) Object.assign(order, { isForgotten: true, shown: undefined })
 }
 
+/** Neither a token that the thief has written into the backup nor an old password opens the new folder. */
+async function handOutLogins(
+  { home, model, office, report }: World,
+  planted: string,
+): Promise<void> {
+  office.token = planted
+  for (const name of ['erp', 'ann'] as const)
+    if ((await office.ask(name, 'business/balances')).status !== 401)
+      report('consent', 'a login from the stolen machine still works', name)
+  const lines = readFileSync(join(home.folder, 'service/local/new-logins.txt'), 'utf8').split('\n')
+  const secretOf = (name: string) => lines.find((one) => one.startsWith(`${name} `))?.split(' ')[1]
+  for (const [name, login] of model.logins) login.password = secretOf(name) ?? login.password
+  office.token = secretOf('token:erp') ?? ''
+}
+
 export const STOLEN_KEYS: Moves = {
   loseAccountKey: move({
     weights: { losses: 2, keys: 0.5, groups: 1 },
@@ -105,6 +120,7 @@ export const STOLEN_KEYS: Moves = {
       const hasFile =
         choice.hasFile || !world.hasTrustee || model.assets.some(({ token }) => !token)
       await copyKey(world, 'home')
+      const planted = await home.must(`web ${home.folder} --add-token thief`)
       await awaitBackup()
       if (choice.isAbused) await abuseRootKey(world)
       await home.stop()
@@ -118,7 +134,7 @@ export const STOLEN_KEYS: Moves = {
       office.machine = spare
       if (!hasFile) await startAnew(world)
       await office.open()
-      if (model.login('erp').role !== undefined) await office.addUser('erp')
+      if (hasFile) await handOutLogins(world, planted.split('\n')[0]!)
       await resetRule(world)
     },
   }),
