@@ -112,6 +112,10 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
       description: 'send, list and save private documents',
       load: async () => (await import('./commands/trade.ts')).addDocument,
     },
+    redeem: {
+      description: 'give money back to its issuer, which then owes you its value',
+      load: async () => (await import('./commands/money.ts')).addRedeem,
+    },
     operations: {
       description: 'list unfinished payments and other operations; approve or decline one',
       load: async () => (await import('./commands/money.ts')).addOperations,

@@ -11,6 +11,8 @@ export {
   type AuditorCheck,
   checkAuditor,
   fund,
+  PENDING_PAYMENTS_MAX,
+  releaseEndedOffers,
   type GroupTime,
   offerExpiry,
   offerStateAt,

@@ -9,7 +9,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { silentLogger } from '@bcos-ts/common'
 import { noteLoginPlaces } from '@bcos-ts/shell/internal'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'

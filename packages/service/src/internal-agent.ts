@@ -7,25 +7,40 @@ import { localTransport } from '@bcos-ts/sdk/internal'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'
 import { prepareMember } from './business/new-assets.ts'
+import { Tidying } from './business/tidying.ts'
 import type { ServiceInit } from './host.ts'
 
 const PERIOD_MS = 2000
 
-/** Opens the account of the member in each new asset, so that it can be paid while no console of it runs. */
+/** Opens the account of the member in each new asset, so that it can be paid while no console of it runs. It also tidies its accounts. */
 export function accountOpener(init: ServiceInit, logger: Logger): Startable {
   const connection = new Connection(init, 'http')
   const node = localTransport({ url: init.nodeUrl, getToken: localTokenOf(init.nodeFolder) })
-  const seen = new Map<number, { height?: number; problem?: string; readonly done: Set<string> }>()
+  const seen = new Map<
+    number,
+    { height?: number; problem?: string; tidying?: Tidying; readonly done: Set<string> }
+  >()
+  const mayWrite = (number: number) => async () =>
+    (await connection.hostedGroups()).some((one) => one.number === number && one.mayWrite)
+  const tidy = async (number: number): Promise<void> => {
+    await seen
+      .get(number)
+      ?.tidying?.run(mayWrite(number))
+      .catch((error: unknown) =>
+        logger.warn(
+          `group ${number}: expired offers or income are not tidied yet: ${messageOf(error)}`,
+        ),
+      )
+  }
   const look = async (number: number): Promise<void> => {
     const state = seen.get(number) ?? { done: new Set() }
     seen.set(number, state)
     try {
       const group = await connection.group(number)
+      state.tidying ??= new Tidying(group)
       if ((await group.client.getBlockNumber()) === state.height) return
       const { indexedBlock } = await group.client.index.status()
-      await prepareMember(group, state.done, async () =>
-        (await connection.hostedGroups()).some((one) => one.number === number && one.mayWrite),
-      )
+      await prepareMember(group, state.done, mayWrite(number))
       state.height = indexedBlock
     } catch (error) {
       const problem = `group ${number}: accounts in new assets are not opened yet: ${messageOf(error)}`
@@ -40,7 +55,7 @@ export function accountOpener(init: ServiceInit, logger: Logger): Startable {
     // The agent reports a node that does not answer.
     const groups: unknown = await node.request('getGroupList', []).catch(() => [])
     for (const number of Array.isArray(groups) ? groups.map(Number) : [])
-      if (number > 1) await look(number)
+      if (number > 1) await look(number).then(() => tidy(number))
     running = undefined
   }
   return {

@@ -17,6 +17,7 @@ import { Names } from './business/names.ts'
 import { listOffers } from './business/offers.ts'
 import { getEvidence, listPayments } from './business/payments.ts'
 import { getReceivable, listReceivables } from './business/receivables.ts'
+import { listRedemptions } from './business/redemptions.ts'
 import { Cache } from './cache.ts'
 import type { AnyCall, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
@@ -86,6 +87,8 @@ const HANDLERS: Handlers = {
       wait: batch.wait ?? WAIT_SECONDS,
     }),
   listParties: async ({ group }) => ({ items: await group.parties.list() }),
+  listRedemptions: (context, { cursor, limit = LIMIT_DEFAULT }) =>
+    listRedemptions(context, { cursor, limit }),
   listAssets,
   getAsset: async ({ group, names }, { asset }) => auditedAsset(group, await names.asset(asset)),
   listBalances: (context, { asset }) => listBalances(context, asset),

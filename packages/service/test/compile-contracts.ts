@@ -11,6 +11,7 @@ const OWN = join(import.meta.dirname, '../contracts/Assets.sol')
 const FILES = {
   HiddenIssuer: OWN,
   PublicAsset: OWN,
+  RedeemableAsset: join(OWN, '../RedeemableAsset.sol'),
   SharedContractMaker: OWN,
   Receivables: join(INCLUDED_FOLDER, 'Receivables.sol'),
   HiddenNftSale: join(INCLUDED_FOLDER, 'HiddenNftSale.sol'),

@@ -2,4 +2,5 @@
  * What the commands of a member need of its web consoles. It is no part of the public interface.
  * @module
  */
+export { NewLogins } from './server/new-logins.ts'
 export { logCommand, staffOf } from './server/staff.ts'

@@ -58,10 +58,28 @@ export function addAsset({ program, action, ...parts }: CommandContext): void {
         ),
       ),
     )
+  listing(asset.command('redemptions'))
+    .description('list what holders have redeemed of the assets of this member')
+    .action(
+      action((flags: DeskFlags) =>
+        atDesk(parts, flags, (all, desk) => all.printRedemptions(desk, limitOf(flags))),
+      ),
+    )
   reading(asset.command('list'))
     .description('list the assets of the group')
     .action(
       action((flags: DeskFlags) => atDesk(parts, flags, (all, desk) => all.printAssets(desk))),
+    )
+}
+
+export function addRedeem({ program, action, ...parts }: CommandContext): void {
+  paying(program.command('redeem'))
+    .argument('<amount>', 'such as 1250.50; all members see it')
+    .argument('<asset>', 'such as cny')
+    .action(
+      action((amount: string, asset: string, flags: DeskFlags) =>
+        atDesk(parts, flags, (all, desk) => all.redeem(desk, { ...flags, amount, asset })),
+      ),
     )
 }
 

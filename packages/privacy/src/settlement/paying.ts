@@ -5,8 +5,8 @@
 import { isBcosError, to0x } from '@bcos-ts/common'
 import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import { InvalidPrivacyInputError } from '../errors.ts'
-import type { HiddenAssetReader } from '../hidden/contract.ts'
-import type { HiddenWalletInit } from '../hidden/own-account.ts'
+import type { HiddenAssetContract, HiddenAssetReader } from '../hidden/contract.ts'
+import { type HiddenWalletInit, OwnAccount } from '../hidden/own-account.ts'
 import { HiddenWallet } from '../hidden/wallet.ts'
 import { releaseHiddenOffer } from './offers.ts'
 import { type HiddenOffer, readOffer } from './read-offers.ts'
@@ -44,22 +44,41 @@ export async function checkAuditor(
   }
 }
 
+/** Each reading of a balance searches for the pending sum, which takes longer with each payment. So this many are collected. */
+export const PENDING_PAYMENTS_MAX = 100n
+
+/** Releases the offers of an account that are void, or have expired at this time. Their money becomes pending. */
+export async function releaseEndedOffers(
+  contract: HiddenAssetContract,
+  asset: string,
+  nowMs: number,
+): Promise<void> {
+  const settlement = await findSettlementAccount(contract, asset, contract.account.address)
+  const release = async (id: string): Promise<void> => {
+    const stateOf = async (atMs: number) =>
+      offerStateAt((await readOffer(contract, id)).offer, atMs)
+    if (!['expired', 'void'].includes(await stateOf(nowMs))) return
+    await releaseHiddenOffer(contract, id).catch(async (error: unknown) => {
+      // Another program has released it first, or the chain's clock has not reached its end.
+      if (['expired', 'void'].includes(await stateOf(0))) throw error
+    })
+  }
+  await Promise.all(settlement?.openOffers.map(release) ?? [])
+}
+
 /**
- * Makes an amount available: if the balance is too low, it releases the offers that have ended, and collects received money.
+ * Makes an amount available: it releases the offers that have ended, and collects received money if that is needed or has piled up.
  * Resolves with what the account can spend. If that is too little, it has not collected.
  */
-export async function fund(init: HiddenWalletInit, amount: bigint): Promise<bigint> {
-  const { contract, asset } = init
-  const wallet = new HiddenWallet(init)
-  const before = await wallet.balance()
-  if (before.available >= amount) return before.available
-  const settlement = await findSettlementAccount(contract, asset, contract.account.address)
-  for (const id of settlement?.openOffers ?? [])
-    if ((await readOffer(contract, id)).offer.state !== 'open')
-      await releaseHiddenOffer(contract, id)
-  const { available, pending } = await wallet.balance()
-  if (available + pending >= amount) await wallet.collect()
-  return available + pending
+export async function fund(init: HiddenWalletInit, amount: bigint, nowMs = 0): Promise<bigint> {
+  await releaseEndedOffers(init.contract, init.asset, nowMs)
+  const own = new OwnAccount(init)
+  const account = await own.read()
+  const available = await own.availableIn(account)
+  if (available >= amount && account.payments < PENDING_PAYMENTS_MAX) return available
+  const total = available + own.pendingIn(account)
+  if (total >= amount) await new HiddenWallet(init).collect()
+  return total
 }
 
 /** The own clock, and the time of the latest block, which can be ahead of it. Both count milliseconds since 1970. */

@@ -73,6 +73,7 @@ function write(
   return { ...route, method: 'POST', right, body, isWrite: true, reportsOutcome: true }
 }
 
+const PAYMENTS = pageOf('Payment', Schema.Payment)
 const upload = write('/documents', 'Send a document to some members', 'content')
 const WRITES: Readonly<Record<Kind, Route>> = {
   openAccount: write(
@@ -82,6 +83,7 @@ const WRITES: Readonly<Record<Kind, Route>> = {
   ),
   createAsset: write('/assets', 'Create an asset', BODIES.createAsset, 'contracts'),
   issue: write('/issues', 'Issue money of an own asset', BODIES.issue, 'contracts'),
+  redeem: write('/redemptions', 'Give money back to its issuer', BODIES.redeem),
   pay: write('/payments', 'Pay', BODIES.pay),
   sendDocument: {
     ...upload,
@@ -149,6 +151,12 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
     pageOf('Party', Schema.Party),
   ),
   listAssets: read('/assets', 'List the assets', pageOf('Asset', Schema.Asset)),
+  listRedemptions: read(
+    '/redemptions',
+    'List the redemptions of the assets of this member, the newest first',
+    PAYMENTS,
+    paged,
+  ),
   getAsset: read('/assets/{asset}', 'Show an asset', Schema.Asset, {
     asset: text('Its name or address.'),
   }),
@@ -163,7 +171,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listPayments: read(
     '/payments',
     'List payments from and to this member, the newest first',
-    pageOf('Payment', Schema.Payment),
+    PAYMENTS,
     {
       ...paged,
       all: flag('Also those between other members. An auditor reads their amounts.'),

@@ -115,6 +115,7 @@ export const Asset: z.ZodType<Api.Asset> = named(
     decimals: z.int32(),
     isHidden: z.boolean().describe('Whether only the parties and the auditor read its amounts.'),
     token: z.string().describe('The address of a public asset.').optional(),
+    supply: shownAmount.describe('What has been issued and not redeemed.').optional(),
     ...AUDITED,
     issuer: Party.optional(),
   }),
@@ -327,6 +328,11 @@ export const BODIES: {
       ...BY_ACCOUNT,
     }),
   ),
+  redeem: named(
+    'RedemptionRequest',
+    'Money for its issuer. All members see the amount.',
+    z.strictObject({ asset, amount, ...BY_ACCOUNT }),
+  ),
   issue: named(
     'NewIssue',
     'New money. All members see the amount.',
@@ -459,7 +465,7 @@ export const Message: z.ZodType<Api.Message> = named(
   'News for the member. It has the one member that belongs to its kind.',
   z.object({
     id: z.string().describe('The same in each delivery.'),
-    kind: z.enum(['receipt', 'payment', 'offer', 'document']),
+    kind: z.enum(['receipt', 'payment', 'redemption', 'offer', 'document']),
     text: z.string(),
     operation: Operation.optional(),
     payment: Payment.optional(),

@@ -40,6 +40,7 @@ export interface Asset extends Optional<{
   assetId: string
   issuer: Party
   token: string
+  supply: string
   auditor: string
   notice: string
 }> {
@@ -133,6 +134,7 @@ export interface Requests {
     readonly name: string
     readonly decimals: number
   } & Optional<{ isPublic: boolean }>
+  readonly redeem: ByAccount & Money
   readonly issue: ByAccount & Money & Optional<{ to: string }>
   readonly pay: ByAccount & Money & { readonly to: string }
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
@@ -236,7 +238,7 @@ export interface Message extends Optional<{
   document: Document
 }> {
   readonly id: string
-  readonly kind: 'receipt' | 'payment' | 'offer' | 'document'
+  readonly kind: 'receipt' | 'payment' | 'redemption' | 'offer' | 'document'
   readonly text: string
 }
 
@@ -260,6 +262,7 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly payMany: [Written<PaymentBatch>, { readonly operations: readonly Operation[] }]
   readonly getMember: [object, Member]
   readonly listParties: [InGroup, Page<Party>]
+  readonly listRedemptions: [Paged, Page<Payment>]
   readonly listAssets: [InGroup, Page<Asset>]
   readonly getAsset: [InGroup<{ readonly asset: string }>, Asset]
   readonly listBalances: [InGroup<Optional<{ asset: string }>>, Page<Balance>]

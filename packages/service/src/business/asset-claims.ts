@@ -13,7 +13,8 @@ import type { Party } from '../api/types.ts'
 import { unlessOutage, unlessRefused } from '../errors.ts'
 import type { Group } from './group.ts'
 import { isAddress, memberOf } from './parties.ts'
-import { creationOf, inputOf } from './shipped.ts'
+import { shippedAssetAt } from './shipped-assets.ts'
+import { inputOf } from './shipped.ts'
 import { textsIn } from './texts-in.ts'
 
 const HIDDEN = 'hidden:'
@@ -214,10 +215,7 @@ async function ageOf(group: Group, entry: string): Promise<Age> {
   }
   const { creation } = await client.index.address({ address: issuer })
   if (creation !== null) {
-    const input = await inputOf(group, creation)
-    const isShipped = (['HiddenIssuer', 'PublicAsset'] as const).some(
-      (name) => input.indexOf(creationOf(group, name)) === 0,
-    )
+    const isShipped = (await shippedAssetAt(group, issuer)) !== undefined
     const earliest = creation.blockNumber
     return { earliest, latest: isShipped ? earliest : undefined }
   }

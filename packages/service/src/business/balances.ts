@@ -13,6 +13,7 @@ import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
+import { supplyOf } from './redemptions.ts'
 
 /** Any member can create assets, and send tokens to any account. */
 const TOKENS_MAX = 200
@@ -22,10 +23,12 @@ const shownAsset = ({ id, ...asset }: KnownAsset): Asset => ({
   assetId: assetIdOf({ id, isHidden: asset.isHidden }),
 })
 
-/** With its present auditor. */
+/** With its present supply and auditor. */
 export async function auditedAsset(group: Group, asset: KnownAsset): Promise<Asset> {
+  const supply = await supplyOf(group, asset).catch(unlessOutage)
   return {
     ...shownAsset(asset),
+    ...(supply !== undefined && { supply: amountText(supply, asset) }),
     ...(asset.isHidden && (await checkAuditor(group.hidden, asset.id))),
   }
 }

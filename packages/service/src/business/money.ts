@@ -58,11 +58,23 @@ export async function fundedWallet(
 ): Promise<{ readonly wallet: HiddenWallet<Unsigned>; readonly viewingKey: Uint8Array }> {
   const viewingKey = await group.open(asset.id, account)
   const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
-  const balance = await fund({ contract, asset: asset.id, viewingKey }, units)
+  const balance = await fund({ contract, asset: asset.id, viewingKey }, units, group.nowMs())
   if (balance < units) refuseAmount(balance, asset)
   const wallet = group.wallet(asset.id, account, viewingKey)
   if (terms.auditor !== undefined) wallet.acceptAuditor(fromHex(terms.auditor))
   return { wallet, viewingKey }
+}
+
+/** Throws `SERVICE_REFUSED` if the account has less of a public asset. */
+export async function assertTokens(
+  { group, account }: Step,
+  asset: KnownAsset,
+  units: bigint,
+): Promise<void> {
+  const balance = BigInt(
+    await group.read(asset.id, 'balanceOf(address)', 'uint256', account.address),
+  )
+  if (balance < units) refuseAmount(balance, asset)
 }
 
 function refuseAmount(balance: bigint, asset: KnownAsset): never {
@@ -73,7 +85,7 @@ function refuseAmount(balance: bigint, asset: KnownAsset): never {
 }
 
 async function planPayment(step: Step): Promise<Plan> {
-  const { group, terms, account, round } = step
+  const { group, terms, round } = step
   const { asset, units } = await moneyOf(step, terms)
   const to = await group.parties.address(terms.to ?? '', asset.isHidden ? asset.id : undefined)
   if (asset.isHidden) {
@@ -81,11 +93,7 @@ async function planPayment(step: Step): Promise<Plan> {
     return { ...(await wallet.pay(to, units)), viewingKey }
   }
   // The token checks the balance itself. Only a failure is worth the request that explains it.
-  const balance =
-    round === 0
-      ? units
-      : BigInt(await group.read(asset.id, 'balanceOf(address)', 'uint256', account.address))
-  if (balance < units) refuseAmount(balance, asset)
+  if (round > 0) await assertTokens(step, asset, units)
   return group.unsigned(asset.id, { signature: 'transfer(address,uint256)', values: [to, units] })
 }
 
@@ -119,7 +127,7 @@ async function planAsset({ group, names, terms }: Step): Promise<Plan> {
     )
   const [auditor = EMPTY_BYTES] =
     (hasHiddenAssets ? await requiredHiddenAuditors(group.hidden) : []) ?? []
-  const contract = isPublic === true ? 'PublicAsset' : 'HiddenIssuer'
+  const contract = isPublic === true ? 'RedeemableAsset' : 'HiddenIssuer'
   const entry = given === name ? name : freeEntryOf(name)
   const values = [entry, decimals, auditor, ...(isPublic === true ? [hasHiddenAssets] : [])]
   return {

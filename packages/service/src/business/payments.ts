@@ -136,6 +136,7 @@ export async function shownPayment(
 export async function listPayments(
   scope: Scope,
   { all = false, ...filter }: TransferFilter & { readonly all?: boolean | undefined },
+  show: typeof shownPayment = shownPayment,
 ): Promise<Page<Payment>> {
   const { group } = scope
   const { transaction } = filter
@@ -151,7 +152,7 @@ export async function listPayments(
       throw error
     })
   const items: (Payment | undefined)[] = []
-  for (const transfer of page.items) items.push(await shownPayment(scope, transfer))
+  for (const transfer of page.items) items.push(await show(scope, transfer))
   const gaps =
     page.gaps?.filter(({ kind }) => !OTHER_GAPS.has(kind)).map(({ reason }) => reason) ?? []
   return {

@@ -15,7 +15,12 @@ import { textsIn } from './texts-in.ts'
 
 /** One of each serves a whole group. */
 type SharedName = 'Receivables' | 'HiddenNftSale'
-type ShippedName = SharedName | 'HiddenIssuer' | 'PublicAsset' | 'SharedContractMaker'
+type ShippedName =
+  | SharedName
+  | 'HiddenIssuer'
+  | 'PublicAsset'
+  | 'RedeemableAsset'
+  | 'SharedContractMaker'
 
 /** The address of a shared contract, or the block from which the search for it goes on. */
 const FOUND = new WeakMap<Group, Map<SharedName, string | number>>()

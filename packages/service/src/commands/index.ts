@@ -15,6 +15,7 @@ export {
 } from './money.ts'
 export { approveOperation, declineOperation, printOperations, resetRule } from './operations.ts'
 export { payList } from './pay-list.ts'
+export { printRedemptions, redeem } from './redemptions.ts'
 export { warnOfEarlierRuns } from './perform.ts'
 export {
   acceptOffer,

@@ -124,13 +124,14 @@ export async function openAccount(
 
 export async function printAssets(desk: Desk): Promise<void> {
   showList(desk, await desk.client.call('listAssets', { group: desk.group }), {
-    head: ['asset', 'decimals', 'amounts', 'issuer'],
+    head: ['asset', 'decimals', 'amounts', 'issuer', 'supply'],
     empty: 'The group has no asset yet. Create one with: bcos-ts asset create',
-    cellsOf: ({ name, decimals, isHidden, issuer }) => [
+    cellsOf: ({ name, decimals, isHidden, issuer, supply }) => [
       name,
       String(decimals),
       isHidden ? 'hidden' : 'public',
       cellOf(issuer),
+      supply === undefined ? '' : moneyText(supply, name),
     ],
   })
 }

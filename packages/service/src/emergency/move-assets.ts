@@ -18,7 +18,8 @@ import { amountText, moneyText } from '../business/amounts.ts'
 import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
-import { creationOf, findShared, inputOf } from '../business/shipped.ts'
+import { shippedAssetAt } from '../business/shipped-assets.ts'
+import { findShared } from '../business/shipped.ts'
 import { safe } from '../commands/desk.ts'
 import { ServiceError, unlessOutage } from '../errors.ts'
 import type { Emergency } from './emergency.ts'
@@ -116,10 +117,8 @@ const withIndex =
 /** Whether it is a public asset of a service, or the register of invoices. In doubt, the user is asked. */
 async function isShipped(group: Group, token: string): Promise<boolean> {
   try {
-    const { creation } = await group.client.index.address({ address: token })
-    const input = creation && (await inputOf(group, creation))
     return (
-      input?.indexOf(creationOf(group, 'PublicAsset')) === 0 ||
+      (await shippedAssetAt(group, token)) !== undefined ||
       token === (await findShared(group, 'Receivables'))
     )
   } catch (error) {

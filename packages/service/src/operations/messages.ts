@@ -15,6 +15,7 @@ import { documentsFrom, isOwnDocument, shownDocument } from '../business/documen
 import { shownOffer } from '../business/offers.ts'
 import { partyText } from '../business/parties.ts'
 import { shownPayment } from '../business/payments.ts'
+import { redemptionAddresses, shownRedemption } from '../business/redemptions.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
 import type { OperationStore } from './operation-store.ts'
@@ -95,6 +96,28 @@ async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
           payment,
         }
       )
+    }
+    yield { block, index, load }
+  }
+}
+
+async function* redemptions(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
+  const { client, number } = scope.group
+  const to = await redemptionAddresses(scope)
+  let [hash, count] = ['', 0]
+  for await (const transfer of everyItem(client.index.transfers, {
+    ...blocks,
+    to,
+    order: 'oldest',
+  })) {
+    const { blockNumber: block, transactionIndex: index, transactionHash } = transfer
+    ;[hash, count] = [transactionHash, transactionHash === hash ? count + 1 : 0]
+    const id = `redemption-${number}-${block}-${index}-${count}`
+    const load = async (): Promise<Message | undefined> => {
+      const payment = await shownRedemption(scope, transfer)
+      if (payment?.from === undefined) return undefined
+      const text = `${partyText(payment.from)} has redeemed ${moneyText(payment.amount, payment.asset)}${issuedBy(payment.issuer)}`
+      return { id, kind: 'redemption', text, payment }
     }
     yield { block, index, load }
   }
@@ -192,6 +215,7 @@ export async function listMessages(
   const sources = [
     () => receipts(store, blocks),
     () => payments(scope, blocks),
+    () => redemptions(scope, blocks),
     () => offers(scope, blocks, 'offer'),
     () => offers(scope, blocks, 'release'),
     () => documents(scope, blocks),

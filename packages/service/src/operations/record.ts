@@ -11,6 +11,7 @@ import { DOCUMENTS } from '../business/documents.ts'
 import { MONEY } from '../business/money.ts'
 import { OFFERS } from '../business/offers.ts'
 import { RECEIVABLES } from '../business/receivables.ts'
+import { REDEMPTIONS } from '../business/redemptions.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
 
@@ -114,6 +115,7 @@ const SET_RULE: Action<'setApprovalRule'> = {
 
 export const ACTIONS: Readonly<Record<Kind, Action>> = {
   ...MONEY,
+  ...REDEMPTIONS,
   ...DOCUMENTS,
   ...RECEIVABLES,
   ...OFFERS,

@@ -22,7 +22,7 @@ import {
 
 /** A transaction also fails when the account has changed since its proof. The next preparation shows a lasting cause. */
 const REPEATS = 3
-const REPEATED: ReadonlySet<string> = new Set(['pay', 'makeOffer', 'acceptOffer'])
+const REPEATED: ReadonlySet<string> = new Set(['pay', 'redeem', 'makeOffer', 'acceptOffer'])
 /** These kinds have no transaction of their own. */
 const OFF_CHAIN: ReadonlySet<string> = new Set(['setApprovalRule', 'vote', 'openAccount'])
 

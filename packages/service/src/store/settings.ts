@@ -148,7 +148,7 @@ export class Settings {
 
   /** A rule without people ends the rule of the group. No other `hosted` group gains or loses a rule. */
   setRule(group: number, rule: StoredRule | undefined, hosted: readonly number[]): void {
-    const { [group]: _, ...others } = this.#content.approvalRules
+    const { [group]: _, ...others }: Record<string, StoredRule> = this.#content.approvalRules
     const free = new Set([...(this.#content.groupsWithoutRule ?? []), group])
     for (const number of hosted.filter((one) => one !== group)) {
       const present = this.ruleOf(number)

@@ -14,8 +14,6 @@ import { makePrivateFolder } from './private-files.ts'
 import { rightsOf, type WebUser } from './roles.ts'
 import { Tokens } from './tokens.ts'
 
-export { NewLogins } from './new-logins.ts'
-
 const actorsOf = (users: readonly WebUser[], origin: string): readonly Actor[] =>
   users.map(({ name, role, credential = '', isProgram = false }) => ({
     name,

@@ -10,6 +10,7 @@ export type Query = Readonly<Record<string, string | number | boolean | undefine
 /** The answer of each path that the pages read. */
 export interface Reads {
   readonly 'approval-rule': Api['getApprovalRule'][1]
+  readonly redemptions: Api['listRedemptions'][1]
   readonly assets: Api['listAssets'][1]
   readonly balances: Api['listBalances'][1]
   readonly documents: Api['listDocuments'][1]

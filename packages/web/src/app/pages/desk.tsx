@@ -3,6 +3,7 @@ import { InvoiceForm, PayForm } from '../parts/business/forms.tsx'
 import { BalancesPanel, DocumentsPanel, PaymentsPanel } from '../parts/business/money-panels.tsx'
 import { ApprovalsPanel, OperationsPanel } from '../parts/business/operation-panels.tsx'
 import { Orders } from '../parts/business/orders.tsx'
+import { RedeemForm } from '../parts/business/redemptions.tsx'
 import { OffersPanel, ReceivablesPanel } from '../parts/business/trade-panels.tsx'
 import { useWords } from '../parts/business/words.ts'
 import { PageTitle } from '../parts/layout.tsx'
@@ -28,6 +29,7 @@ export function DeskPage() {
               form={(onDone) => <InvoiceForm onDone={onDone} />}
             />
           )}
+          <FormButton text={b('redeem')} form={(onDone) => <RedeemForm onDone={onDone} />} />
         </div>
       ) : (
         <p class="note">{t('onlyReads')}</p>

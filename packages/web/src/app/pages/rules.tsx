@@ -3,6 +3,7 @@ import type { Draft } from '../net/orders.ts'
 import { AmountField, assetChoices, Choice, DraftForm, moneyIn } from '../parts/business/fields.tsx'
 import { ApprovalsPanel } from '../parts/business/operation-panels.tsx'
 import { Orders } from '../parts/business/orders.tsx'
+import { RedemptionsPanel } from '../parts/business/redemptions.tsx'
 import { RulePanel } from '../parts/business/rule-form.tsx'
 import { useWords } from '../parts/business/words.ts'
 import type { FormValues } from '../parts/form.tsx'
@@ -36,6 +37,7 @@ function Panels() {
         </div>
         <div>
           <RulePanel assets={value?.items} />
+          {value?.items.some(({ issuer }) => issuer?.isOwn) && <RedemptionsPanel />}
         </div>
       </div>
     </>

@@ -15,7 +15,7 @@ const PLAIN = { autoComplete: 'off', spellcheck: false } as const
 const REFRESH_MS = 5000
 
 type Kind = (typeof KINDS)[number]
-type BusinessKind = 'receipt' | 'payment' | 'offer' | 'document'
+type BusinessKind = 'receipt' | 'payment' | 'redemption' | 'offer' | 'document'
 
 interface AlertView {
   readonly name: string

@@ -149,6 +149,7 @@ export const en = {
     'Replace the API token of {name}? The old one stops working at once, and an approval rule no longer knows the name.',
   receiptAlert: 'An own operation has ended',
   paymentAlert: 'Money has arrived',
+  redemptionAlert: 'A holder has redeemed an asset of this member',
   offerAlert: 'An offer has arrived, or an own one was released',
   documentAlert: 'A document has arrived',
   oidcExpired: 'This login took too long, or began in another window. Try again.',

@@ -15,6 +15,7 @@ import { type Language, type Pair, pick } from './texts.ts'
 const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
   openAccount: ['Opening an account', '开立账户'],
   createAsset: ['Creating an asset', '创建资产'],
+  redeem: ['Redeeming money', '赎回'],
   issue: ['Issuing money', '发行'],
   pay: ['A payment', '付款'],
   sendDocument: ['Sending a document', '发送文档'],
@@ -64,6 +65,7 @@ function receiptText({ kind, terms, state }: Operation, money: Money): Pair {
 
 function paymentText({ from, to, amount, asset }: Payment, money: Money): Pair {
   const sum = money(amount, asset)
+  if (to === undefined) return [`${from?.name} has redeemed ${sum}`, `${from?.name} 赎回了 ${sum}`]
   return [
     `${to?.name} has received ${sum} from ${from?.name ?? 'the issuer'}`,
     `${to?.name} 收到 ${from?.name ?? '发行方'} 的付款：${sum}`,

@@ -8,7 +8,7 @@ import { businessText } from './business-texts.ts'
 import type { Language } from './texts.ts'
 import { DETAILS_LENGTH_MAX, type News, type Webhook } from './webhook.ts'
 
-export const BUSINESS_KINDS = ['receipt', 'payment', 'offer', 'document'] as const
+export const BUSINESS_KINDS = ['receipt', 'payment', 'redemption', 'offer', 'document'] as const
 
 export interface ChosenBusiness {
   readonly group: number

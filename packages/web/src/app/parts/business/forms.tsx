@@ -28,7 +28,7 @@ interface FormProps {
 }
 
 /** It is absent while the service has only one account. */
-function AccountField({ balances }: { readonly balances: readonly Balance[] | undefined }) {
+export function AccountField({ balances }: { readonly balances: readonly Balance[] | undefined }) {
   const { b } = useWords()
   const accounts = [...new Set(balances?.map(({ account }) => account))]
   if (accounts.every((one) => one === 'main')) return null

@@ -1,0 +1,103 @@
+/**
+ * A holder gives money back to its issuer. That lowers the supply, and the issuer owes the holder its value outside the chain.
+ * @module
+ */
+import { findVault } from '@bcos-ts/privacy/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
+import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { Page, Payment } from '../api/types.ts'
+import { fail, unlessOutage } from '../errors.ts'
+import type { Actions, Plan, Scope, Step } from './action.ts'
+import { moneyText } from './amounts.ts'
+import type { AssetRef } from './asset-claims.ts'
+import type { Group } from './group.ts'
+import { assertTokens, checkMoney, fundedWallet, moneyOf } from './money.ts'
+import { createdAssets } from './new-assets.ts'
+import { listPayments, shownPayment } from './payments.ts'
+import { shippedAssetAt } from './shipped-assets.ts'
+
+/** Tokens of 0.2.0 cannot be burnt. They are redeemed by a payment to the token itself, from where no account can move them. */
+async function planRedemption(step: Step): Promise<Plan> {
+  const { group, terms } = step
+  const { asset, units } = await moneyOf(step, terms)
+  if (asset.isHidden) return (await fundedWallet(step, asset, units)).wallet.withdraw(units)
+  const contract =
+    (await shippedAssetAt(group, asset.id)) ??
+    fail(
+      'SERVICE_REFUSED',
+      `"asset create" has not made ${asset.name}; ask its issuer how that token is redeemed`,
+    )
+  await assertTokens(step, asset, units)
+  return group.unsigned(
+    asset.id,
+    contract === 'RedeemableAsset'
+      ? { signature: 'redeem(uint256)', values: [units] }
+      : { signature: 'transfer(address,uint256)', values: [asset.id, units] },
+  )
+}
+
+export const REDEMPTIONS: Actions<'redeem'> = {
+  redeem: {
+    approval: 'byAmount',
+    check: (request, scope) => checkMoney(scope, request),
+    plan: planRedemption,
+    text: ({ amount, asset }) => `Redeem ${moneyText(amount, asset)}`,
+  },
+}
+
+/** What has been issued and not redeemed, in the smallest unit. */
+export async function supplyOf(group: Group, { id, isHidden }: AssetRef): Promise<bigint> {
+  if (isHidden) {
+    const outputs = ['address', 'bytes', 'uint256']
+    const found = await group.hidden.read({
+      signature: HiddenSignature.assetOf,
+      values: [id],
+      outputs,
+    })
+    return BigInt(String(found[2]))
+  }
+  const total = BigInt(await group.read(id, 'totalSupply()', 'uint256'))
+  if ((await shippedAssetAt(group, id)) === undefined) return total
+  return total - BigInt(await group.read(id, 'balanceOf(address)', 'uint256', id))
+}
+
+/** The addresses to which the redeemed money of this member goes. */
+export async function redemptionAddresses({ group, names }: Scope): Promise<readonly string[]> {
+  const addresses = [`0x${ZERO_ADDRESS}`]
+  for (const { id, isHidden } of await createdAssets(group)) {
+    const token = isHidden ? undefined : await names.token(id).catch(unlessOutage)
+    if (token?.issuer.isOwn === true) addresses.push(id)
+  }
+  return addresses
+}
+
+/** Whether this member owes the value of a payment to one of those addresses. The vault of a backed asset has paid it already. */
+async function isOwed({ group, names }: Scope, { from, to, issuer, assetId = '' }: Payment) {
+  if (issuer?.isOwn !== true || from === undefined) return false
+  const asset = await names.asset(assetId).catch(unlessOutage)
+  if (asset === undefined) return false
+  if (asset.isHidden)
+    return to === undefined && (await findVault(group.hidden, asset.id)) === undefined
+  return (
+    (to?.address ?? asset.id) === asset.id && (await shippedAssetAt(group, asset.id)) !== undefined
+  )
+}
+
+/** `undefined` unless the transfer redeems an asset of this member. */
+export async function shownRedemption(
+  scope: Scope,
+  transfer: IndexedTransfer,
+): Promise<Payment | undefined> {
+  const payment = await shownPayment(scope, transfer)
+  return payment && (await isOwed(scope, payment)) ? { ...payment, to: undefined } : undefined
+}
+
+/** The redemptions of the assets of this member, the newest first. */
+export async function listRedemptions(
+  scope: Scope,
+  paging: { readonly cursor: string | undefined; readonly limit: number },
+): Promise<Page<Payment>> {
+  const to = await redemptionAddresses(scope)
+  return listPayments(scope, { ...paging, to, all: true }, shownRedemption)
+}
