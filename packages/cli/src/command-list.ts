@@ -101,7 +101,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
       load: async () => (await import('./commands/money.ts')).addAsset,
     },
     invoice: {
-      description: 'send, confirm and read invoices, whose receivables can be sold',
+      description: 'send, confirm and repay invoices, whose receivables can be sold',
       load: async () => (await import('./commands/trade.ts')).addInvoice,
     },
     offer: {
@@ -111,6 +111,10 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
     document: {
       description: 'send, list and save private documents',
       load: async () => (await import('./commands/trade.ts')).addDocument,
+    },
+    redeem: {
+      description: 'give money back to its issuer, which then owes you its value',
+      load: async () => (await import('./commands/money.ts')).addRedeem,
     },
     operations: {
       description: 'list unfinished payments and other operations; approve or decline one',

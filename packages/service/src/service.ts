@@ -16,6 +16,7 @@ import { findDocument, listDocuments, shownDocument } from './business/documents
 import { Names } from './business/names.ts'
 import { listOffers } from './business/offers.ts'
 import { getEvidence, listPayments } from './business/payments.ts'
+import { listRedemptions } from './business/redemptions.ts'
 import { Cache } from './cache.ts'
 import type { AnyCall, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
@@ -86,6 +87,8 @@ const HANDLERS: Handlers = {
       wait: batch.wait ?? WAIT_SECONDS,
     }),
   listParties: async ({ group }) => ({ items: await group.parties.list() }),
+  listRedemptions: (context, { cursor, limit = LIMIT_DEFAULT }) =>
+    listRedemptions(context, { cursor, limit }),
   listAssets,
   getAsset: async ({ group, names }, { asset }) => auditedAsset(group, await names.asset(asset)),
   listBalances: (context, { asset }) => listBalances(context, asset),
@@ -132,8 +135,14 @@ const HANDLERS: Handlers = {
     )
   },
   getApprovalRule: async ({ operations }) => shownRule(operations.rule),
-  listMessages: async (context, { cursor }) =>
-    listMessages(context, context.store, await context.operations.scanner.scan(), cursor),
+  listMessages: async (context, { cursor }) => {
+    const { operations, store } = context
+    const page = await listMessages(context, store, await operations.scanner.scan(), cursor)
+    const ids = page.items.flatMap(({ operation }) => operation?.id ?? [])
+    // An operation that is being cancelled gets its receipt afterwards.
+    const reopened = await operations.checkEndings(ids, 'rebuilt')
+    return { ...page, items: page.items.filter((one) => !reopened.has(one.operation?.id ?? '')) }
+  },
 }
 
 export class Service {
@@ -287,6 +296,11 @@ export class Service {
     return this.#contexts.get(String(number), async () => {
       const group = await this.#connection.group(number)
       const [settings, marks] = [this.#settings, this.#marks]
+      const hostedGroups = async (): Promise<readonly number[]> => {
+        this.#connection.refresh()
+        return (await this.#connection.hostedGroups()).map((one) => one.number)
+      }
+      await settings.noteGroups(hostedGroups)
       const scope = { group, names: new Names(group, settings) }
       const store = await OperationStore.open(this.#journal, number, this.#connection.timeOfDay)
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
@@ -298,6 +312,7 @@ export class Service {
           store,
           marks,
           settings,
+          hostedGroups,
           timers: this.#connection.timers,
         }),
       }

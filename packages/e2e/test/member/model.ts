@@ -37,7 +37,7 @@ export interface Asset {
   readonly isTrusted: boolean
 }
 
-/** It holds in the group `business`, and the limit is one of `cny`. */
+/** It holds in the group `business` and in later groups, and the limit is one of `cny`. */
 export interface Rule {
   readonly people: readonly Name[]
   readonly limit: number
@@ -62,6 +62,8 @@ export interface Invoice {
 
 export interface Content {
   readonly payment?: Payment
+  /** What makes the payment, if that is no plain one. */
+  readonly request?: readonly [route: string, body: object]
   readonly rule?: Rule
   /** The invoice to confirm. */
   readonly invoice?: Invoice
@@ -96,7 +98,12 @@ export class Model {
   readonly assets: Asset[] = []
   readonly orders: Order[] = []
   readonly invoices: Invoice[] = []
+  /** The confirmed invoices with terms, by their numbers. */
+  readonly debts: Map<number, Pick<Payment, 'asset' | 'amount'>> = new Map()
+  readonly endedInvoices: Set<number> = new Set()
   rule: Rule | undefined
+  /** Whether the member has had the group `loans` before its rule, which then does not hold there. */
+  isLoansOlder = false
   #count = 0
 
   constructor() {
@@ -152,7 +159,8 @@ export class Model {
   }
 
   #needsTwo({ payment }: Order): boolean {
-    if (this.rule === undefined || payment?.asset.group === 'loans') return false
+    if (this.rule === undefined || (payment?.asset.group === 'loans' && this.isLoansOlder))
+      return false
     return (
       payment === undefined || payment.asset !== this.money[0] || payment.amount > this.rule.limit
     )

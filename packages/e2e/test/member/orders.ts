@@ -6,7 +6,7 @@ import type { Operation, Page } from '@bcos-ts/service/internal'
 import { Violation } from '../bank/findings.ts'
 import { jsonIn } from './machine.ts'
 import { type Actor, type Content, isHonest, type Name, type Order, type Payment } from './model.ts'
-import type { World } from './world.ts'
+import { skip, type World } from './world.ts'
 
 /** The ways in which a key reaches the service. The draft of the IETF puts it in quotes. */
 export const WAYS = ['header', 'quoted', 'batch'] as const
@@ -38,8 +38,9 @@ export function payCommand(order: Order): string {
 }
 
 async function send(world: World, order: Order, by: Actor, sending: Sending): Promise<string> {
+  if (by === 'owner' && order.request !== undefined) skip()
   if (by === 'owner') return (await world.home.run(`${payCommand(order)} --json`)).text
-  const [{ key }, [route, body]] = [order, requestOf(order)]
+  const [{ key }, [route, body]] = [order, order.request ?? requestOf(order)]
   const pathOf = (name: string) =>
     `${groupOf(order)}/${name}?wait=${world.waitSeconds}&retry=${sending.isRetry === true}`
   const answer =
@@ -60,6 +61,7 @@ function note({ model, report }: World, order: Order, text: string): Operation {
   order.isReported = true
   if (order.rule !== undefined && order.effects++ === 0) {
     if (!order.isAgreed) report('consent', 'the rule has changed without two of its people', text)
+    if (model.rule === undefined) model.isLoansOlder = model.groups.includes('loans')
     model.rule = order.rule
   }
   return operation

@@ -12,6 +12,7 @@ import { demand } from './orders.ts'
 import { MOVES, type Plan, type Step } from './plan.ts'
 import { stopServers } from './programs.ts'
 import { Promises } from './promises.ts'
+import { endInvoices } from './steps/invoices.ts'
 import { decideHonestly } from './steps/staff.ts'
 import { Skipped, World } from './world.ts'
 
@@ -28,6 +29,7 @@ async function closeBooks(world: World): Promise<void> {
   const { model } = world
   await take(world, { kind: 'strike' })
   for (const order of model.orders.filter(({ shown }) => shown)) await decideHonestly(world, order)
+  await endInvoices(world)
   for (const asset of model.money) {
     for (const from of model.accounts.filter((one) => model.balance(one, asset) > 0)) {
       const payment = { asset, from, to: 'rival', amount: model.unique() }

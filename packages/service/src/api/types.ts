@@ -40,6 +40,7 @@ export interface Asset extends Optional<{
   assetId: string
   issuer: Party
   token: string
+  supply: string
   auditor: string
   notice: string
 }> {
@@ -154,6 +155,7 @@ export interface Requests {
     readonly name: string
     readonly decimals: number
   } & Optional<{ isPublic: boolean }>
+  readonly redeem: ByAccount & Money
   readonly issue: ByAccount & Money & Optional<{ to: string }>
   readonly pay: ByAccount & Money & { readonly to: string }
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
@@ -271,7 +273,7 @@ export interface Message extends Optional<{
   buyer: Party
 }> {
   readonly id: string
-  readonly kind: 'receipt' | 'payment' | 'offer' | 'document' | 'receivable'
+  readonly kind: 'receipt' | 'payment' | 'redemption' | 'offer' | 'document' | 'receivable'
   readonly text: string
 }
 
@@ -295,6 +297,7 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly payMany: [Written<PaymentBatch>, { readonly operations: readonly Operation[] }]
   readonly getMember: [object, Member]
   readonly listParties: [InGroup, Page<Party>]
+  readonly listRedemptions: [Paged, Page<Payment>]
   readonly listAssets: [InGroup, Page<Asset>]
   readonly getAsset: [InGroup<{ readonly asset: string }>, Asset]
   readonly listBalances: [InGroup<Optional<{ asset: string }>>, Page<Balance>]

@@ -24,5 +24,6 @@ export {
 } from './money.ts'
 export { approveOperation, declineOperation, printOperations, resetRule } from './operations.ts'
 export { payList } from './pay-list.ts'
+export { printRedemptions, redeem } from './redemptions.ts'
 export { warnOfEarlierRuns } from './perform.ts'
 export { acceptOffer, declineOffer, makeOffer, printOffers, releaseOffers } from './trade.ts'

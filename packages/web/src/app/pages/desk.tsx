@@ -4,6 +4,7 @@ import { BalancesPanel, DocumentsPanel, PaymentsPanel } from '../parts/business/
 import { ApprovalsPanel, OperationsPanel } from '../parts/business/operation-panels.tsx'
 import { Orders } from '../parts/business/orders.tsx'
 import { ReceivablesPanel } from '../parts/business/receivables.tsx'
+import { RedeemForm } from '../parts/business/redemptions.tsx'
 import { OffersPanel } from '../parts/business/trade-panels.tsx'
 import { useWords } from '../parts/business/words.ts'
 import { PageTitle } from '../parts/layout.tsx'
@@ -29,6 +30,7 @@ export function DeskPage() {
               form={(onDone) => <InvoiceForm onDone={onDone} />}
             />
           )}
+          <FormButton text={b('redeem')} form={(onDone) => <RedeemForm onDone={onDone} />} />
         </div>
       ) : (
         <p class="note">{t('onlyReads')}</p>

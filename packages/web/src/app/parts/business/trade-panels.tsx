@@ -32,12 +32,17 @@ export function DraftButton(props: {
   )
 }
 
+function sentenceOf({ isRepayment, to }: Offer) {
+  if (isRepayment) return 'repaymentOffer'
+  return to.isOwn ? 'offerToUs' : 'offerOfUs'
+}
+
 export function OffersPanel() {
   const [{ b, party, money }, { time }] = [useWords(), useFormats()]
   const row = (one: Offer) => (
     <Item
       key={one.id}
-      text={filled(b, one.to.isOwn ? 'offerToUs' : 'offerOfUs', {
+      text={filled(b, sentenceOf(one), {
         from: <bdi>{party(one.from.name)}</bdi>,
         to: <bdi>{party(one.to.name)}</bdi>,
         money: <strong>{money(one)}</strong>,
@@ -45,7 +50,7 @@ export function OffersPanel() {
           one.receivable === undefined ? (
             <bdi class="code long">{cut(one.delivery)}</bdi>
           ) : (
-            b(one.isRepayment ? 'repaymentOf' : 'claimOwedBy', {
+            b('claimOwedBy', {
               n: String(one.receivable.number),
               debtor: party(one.receivable.debtor.name),
             })

@@ -87,11 +87,21 @@ export function TransactionSentence(props: {
   readonly transfers: readonly IndexedTransfer[]
 }) {
   const t = useText()
-  const { receipt, transfers } = props
+  const { receipt } = props
+  const isBook = useContract(receipt.to)?.name === 'InvoiceBook'
+  // The book takes a token of the register only to reserve its number.
+  const transfers = props.transfers.filter(
+    ({ from, to, tokenId }) =>
+      !isBook || tokenId === null || from !== NO_ADDRESS || to !== receipt.to,
+  )
   const hasMoved = transfers.length > 0 && receipt.contractAddress === NO_ADDRESS
   return (
     <span class="summed-up">
-      {hasMoved ? ofTransfers(transfers, receipt.from, t) : <CallSentence receipt={receipt} />}
+      {hasMoved ? (
+        ofTransfers(transfers, receipt.from, t, isBook)
+      ) : (
+        <CallSentence receipt={receipt} />
+      )}
     </span>
   )
 }
@@ -100,16 +110,16 @@ function ofTransfers(
   transfers: readonly IndexedTransfer[],
   signer: string,
   t: Translate,
+  isBook: boolean,
 ): ComponentChildren {
   // A settlement of hidden money has the price as one transfer, and the goods as the other.
   const [first, second] = transfers.toSorted(
     (a, b) => Number(b.tokenId !== null) - Number(a.tokenId !== null),
   )
   if (first === undefined) return null
-  const isTrade = second?.from === first.to && second.to === first.from && first.from !== first.to
-  const isSale = isTrade && ![first.from, first.to].includes(NO_ADDRESS)
-  const more = transfers.length - (isSale ? 2 : 1)
-  const sentence = filled(t, isSale ? 'txSold' : nameOfTransfer(first, signer), {
+  const pair = second && nameOfPair(first, second, isBook && second.from === signer)
+  const more = transfers.length - (pair === undefined ? 1 : 2)
+  const sentence = filled(t, pair ?? nameOfTransfer(first, signer), {
     who: <PartyLink address={signer} />,
     from: <PartyLink address={first.from} />,
     to: <PartyLink address={first.to} />,
@@ -119,7 +129,7 @@ function ofTransfers(
   const n = transfers.length < TRANSFERS_MAX ? String(more) : `${more}+`
   return [
     sentence,
-    <Signer key="signer" {...{ signer, first }} />,
+    pair !== 'txRepaid' && <Signer key="signer" {...{ signer, first }} />,
     more > 0 && ` ${t('txMore', { n })}`,
   ]
 }
@@ -129,6 +139,17 @@ function Signer({ signer, first }: { readonly signer: string; readonly first: In
   const t = useText()
   if ([signer, NO_ADDRESS].includes(first.from)) return null
   return <> {filled(t, 'txSignedBy', { who: <PartyLink address={signer} /> })}</>
+}
+
+/** `undefined` unless the second transfer pays for the first. */
+function nameOfPair(
+  goods: IndexedTransfer,
+  price: IndexedTransfer,
+  mayRepay: boolean,
+): TextName | undefined {
+  if (price.to !== goods.from || [goods.to, NO_ADDRESS].includes(goods.from)) return undefined
+  if (goods.to === NO_ADDRESS) return mayRepay ? 'txRepaid' : undefined
+  return price.from === goods.to ? 'txSold' : undefined
 }
 
 function nameOfTransfer({ from, to, tokenId }: IndexedTransfer, signer: string): TextName {
