@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer'
 import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { compileContract, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
 
 const OWN = join(import.meta.dirname, '../contracts/Assets.sol')
@@ -22,7 +22,11 @@ const FILES = {
 export async function compileShipped(): Promise<Record<string, string>> {
   const data: Record<string, string> = {}
   for (const [contract, file] of Object.entries(FILES)) {
-    const sources = await sourcesOfFile(file, INCLUDED_FOLDER)
+    // The OpenZeppelin beside the included contracts has an ERC-721 that only runs with the extension ethereum.
+    const sources = await sourcesOfFile(
+      file,
+      contract === 'InvoiceBook' ? dirname(file) : INCLUDED_FOLDER,
+    )
     for (const suite of ['standard', 'guomi'] as const) {
       const { abi, errors = [], code } = compileContract({ ...sources, contract, suite })
       data[`${contract} abi`] = JSON.stringify([...abi, ...errors])
