@@ -96,6 +96,11 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
       description: 'list the payments of this member, the newest first',
       load: async () => (await import('./commands/money.ts')).addPayments,
     },
+    statement: {
+      operands: '<asset>',
+      description: 'show the balances and movements of a period, also as CSV or camt.053',
+      load: async () => (await import('./commands/statement.ts')).addStatement,
+    },
     asset: {
       description: 'create, issue and list kinds of money',
       load: async () => (await import('./commands/money.ts')).addAsset,

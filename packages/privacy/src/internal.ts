@@ -2,11 +2,19 @@
  * What other packages of bcos-ts need. It is no part of the public interface.
  * @module
  */
-export { readAmount } from './hidden/audit.ts'
-export { readAccount } from './hidden/contract.ts'
+export { bytesAt, readAmount } from './hidden/audit.ts'
+export { readAccount, readAuditor } from './hidden/contract.ts'
+export { countRecords, readRecord, type StoredRecord } from './hidden/records.ts'
 export { discloseLogged } from './settlement/disclosure.ts'
-export { type KeyRing, readKeyRing } from './settlement/key-ring.ts'
-export { type LoggedPayment, paymentsIn } from './settlement/logged-payments.ts'
+export { type KeyRing, readKeyChanges, readKeyRing } from './settlement/key-ring.ts'
+export { isLogOf, type LoggedPayment, paymentsIn } from './settlement/logged-payments.ts'
+export {
+  type OpenedReference,
+  referenceKeyOf,
+  type ReferenceParties,
+  SealedReference,
+  sealReference,
+} from './settlement/reference.ts'
 export {
   type AuditorCheck,
   checkAuditor,
@@ -20,3 +28,4 @@ export { findSettlementAccount } from './settlement/settlement-account.ts'
 export { encodeTerms } from './settlement/terms.ts'
 export { findVault } from './settlement/vault.ts'
 export { takeOverHidden } from './settlement/take-over.ts'
+export { partyAmounts } from './settlement/party-amounts.ts'

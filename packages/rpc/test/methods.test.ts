@@ -21,6 +21,7 @@ describe('the table of methods', () => {
     const additions = [
       'getBalance',
       ...Object.values(INDEX_METHODS),
+      'callAtBlock',
       'getBlockLanes',
       'getConsensusProgress',
       'getExecutionDifference',

@@ -59,6 +59,12 @@ const GUIDE = {
     remedy:
       'Ask that member to start its node and its agent. Then repeat the request with the same key and retry=true.',
   },
+  SERVICE_UNBALANCED: {
+    cause:
+      'The movements in the index do not lead from the opening balance of a statement to its closing balance. The index is damaged, or a token changes balances without reporting transfers.',
+    evidence: 'The answer has the status 422, and states both amounts. No statement is written.',
+    remedy: 'Run `bcos-ts index rebuild`. If the error stays, ask the issuer of the token.',
+  },
   SERVICE_BUSY: {
     cause:
       'A caller has sent too many requests in a second, or has too many unfinished operations.',

@@ -20,6 +20,7 @@ import { fail } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
 import { remoteService } from './local-port.ts'
 import type { ServiceThread, ThreadOwner } from './service-thread.ts'
+import { statementFile, wholeStatement } from './statements/files.ts'
 import { makePrivateFolder, OWNER_ONLY } from './store/files.ts'
 import { Settings } from './store/settings.ts'
 
@@ -121,6 +122,22 @@ export class ServiceGateway {
     makePrivateFolder(uploads)
     await replaceFileAsync(file, counted(), OWNER_ONLY)
     return { file, digest: hash.digest('hex') }
+  }
+
+  /** The answer of a route that gives a file. */
+  async openContent(
+    call: ServiceCall,
+  ): Promise<
+    Pick<OpenDocument, 'name' | 'size'> & {
+      pieces(): Iterable<Uint8Array> | AsyncIterable<Uint8Array>
+    }
+  > {
+    if (call.name !== 'getStatementFile') return this.openDocument(call)
+    const statement = await wholeStatement(async (part) =>
+      Object(await this.send({ ...call, input: { ...call.input, ...part } })),
+    )
+    const { name, text } = statementFile(statement, Object(call.input))
+    return { name, size: Buffer.byteLength(text), pieces: () => [Buffer.from(text)] }
   }
 
   /** The content for a call of `readDocument`. It comes from the node, piece by piece. */

@@ -6,7 +6,7 @@ import { every, type Logger, messageOf, type Startable, systemTimers } from '@bc
 import { localTransport } from '@bcos-ts/sdk/internal'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'
-import { prepareMember } from './business/new-assets.ts'
+import { prepareMember, publishViewingKeys } from './business/new-assets.ts'
 import type { ServiceInit } from './host.ts'
 
 const PERIOD_MS = 2000
@@ -26,6 +26,7 @@ export function accountOpener(init: ServiceInit, logger: Logger): Startable {
       await prepareMember(group, state.done, async () =>
         (await connection.hostedGroups()).some((one) => one.number === number && one.mayWrite),
       )
+      await publishViewingKeys(group, state.done)
       state.height = indexedBlock
     } catch (error) {
       const problem = `group ${number}: accounts in new assets are not opened yet: ${messageOf(error)}`

@@ -6,13 +6,14 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { memberPath } from '@bcos-ts/shell/internal'
-import { WAIT_SECONDS } from './api/routes.ts'
+import { ROUTES, WAIT_SECONDS } from './api/routes.ts'
 import type { Api, Kind, Operation, RouteName } from './api/types.ts'
 import type { Scope } from './business/action.ts'
 import { auditedAsset, listAssets, listBalances } from './business/balances.ts'
 import { Connection } from './business/connection.ts'
 import { query } from './business/contracts.ts'
 import { findDocument, listDocuments, shownDocument } from './business/documents.ts'
+import { Freshness } from './business/freshness.ts'
 import { Names } from './business/names.ts'
 import { listOffers } from './business/offers.ts'
 import { getEvidence, listPayments } from './business/payments.ts'
@@ -29,6 +30,7 @@ import { listMessages } from './operations/messages.ts'
 import { OperationStore } from './operations/operation-store.ts'
 import { type CheckedSubmission, Operations } from './operations/operations.ts'
 import { isKind } from './operations/record.ts'
+import { getStatement } from './statements/statement.ts'
 import { makePrivateFolder } from './store/files.ts'
 import { below, Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
@@ -46,10 +48,15 @@ const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
   'getApprovalRule',
 ])
 
+/** The answers of these reads are also true while the node is behind. */
+const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set(['getOperation', 'getApprovalRule'])
+
 /** What the routes of one group use. */
 interface GroupContext extends Scope {
   readonly store: OperationStore
   readonly operations: Operations
+  readonly journal: Journal
+  readonly freshness: Freshness
 }
 
 /** The routes that are not exactly one operation. */
@@ -91,6 +98,8 @@ const HANDLERS: Handlers = {
   listBalances: (context, { asset }) => listBalances(context, asset),
   listPayments: (context, { cursor, limit = LIMIT_DEFAULT, all, transaction }) =>
     listPayments(context, { cursor, limit, all, transaction: transaction?.toLowerCase() }),
+  getStatement,
+  getStatementFile: getStatement,
   listDocuments: ({ group }, { cursor, limit = LIMIT_DEFAULT }) =>
     listDocuments(group, before(cursor), limit),
   getDocument,
@@ -134,6 +143,15 @@ const HANDLERS: Handlers = {
   getApprovalRule: async ({ operations }) => shownRule(operations.rule),
   listMessages: async (context, { cursor }) =>
     listMessages(context, context.store, await context.operations.scanner.scan(), cursor),
+}
+
+function handle(name: keyof Handlers, context: GroupContext, call: ServiceCall): Promise<unknown> {
+  // The gateway has checked the input with the schemas of this route.
+  const run = async (): Promise<unknown> =>
+    Reflect.apply(HANDLERS[name], undefined, [context, call.input, call])
+  return ROUTES[name].right === 'read' && !ALWAYS_CURRENT.has(name)
+    ? context.freshness.answer(run)
+    : run()
 }
 
 export class Service {
@@ -240,8 +258,7 @@ export class Service {
     const context = await this.#contextOf((await this.#connection.groupNamed(String(group))).number)
     if (this.#guards.areUnchecked && (isKind(name) || NEEDS_GUARDS.has(name)))
       await this.#guards.check(context.group)
-    // The gateway has checked the input with the schemas of this route.
-    if (!isKind(name)) return Reflect.apply(HANDLERS[name], undefined, [context, input, call])
+    if (!isKind(name)) return handle(name, context, call)
     const submission = {
       kind: name,
       actor,
@@ -293,6 +310,8 @@ export class Service {
       const context = {
         ...scope,
         store,
+        journal: this.#journal,
+        freshness: new Freshness(group, this.#connection.timers),
         operations: new Operations({
           scope,
           store,

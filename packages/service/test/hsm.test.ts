@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
 import { expect, it, onTestFinished } from 'vitest'
 import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
+import { Connection } from '../src/business/connection.ts'
+import { createdAssets, publishViewingKeys } from '../src/business/new-assets.ts'
 import { GROUP as group, startMembers } from './members.ts'
 import { expectBalance, write } from './support.ts'
 
@@ -42,5 +44,19 @@ it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
       await write(bank, 'pay', { ...request, retry: true }, key)
     }
     await expectBalance(shop, 'usd', '22')
+
+    // The agent publishes a viewing key, with which the account reads references.
+    const agent = new Connection(members.initOf('bank'), 'http')
+    await createdAssets(await agent.group(1))
+    await publishViewingKeys(await agent.group(1), new Set()).finally(() => agent.close())
+    await write(shop, 'pay', { asset: 'usd', amount: '2', to: 'bank/vault', reference: 'change' })
+    const { movements } = await bank.call('getStatement', {
+      group,
+      asset: 'usd',
+      account: 'vault',
+      since: '2020-01-01',
+    })
+    expect(movements.at(-1)?.reference).toBe('change')
+    expect((await bank.call('listBalances', { group })).items).toHaveLength(2)
   },
 )

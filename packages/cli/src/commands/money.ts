@@ -82,7 +82,7 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .argument('[receiver]', 'a member, or MEMBER/ACCOUNT')
     .argument('[amount]', 'such as 1250.50')
     .argument('[asset]', 'such as cny')
-    .option('--reference <text>', 'your own note, which other members cannot read')
+    .option('--reference <text>', 'a text that the receiver and the regulator read too')
     .option('--list <file>', 'CSV with receiver, amount, asset, reference; up to 20,000 rows')
     .option('--asset <name>', 'with --list: the asset of rows that name none')
     .option('--batch <name>', 'with --list: under a new name, rows that were paid are paid anew')

@@ -86,11 +86,8 @@ async function verify(_: Session, args: Arguments): Promise<Output> {
   if (!('evidence' in file && 'disclosure' in file))
     throw new ConsoleStateError(args.get('file'), 'it is not a file of discloseHiddenPayment')
   const proven = verifyEvidence(file.evidence, { blockHash: args.get('blockHash') })
-  const { asset, amount, from, to, blockNumber, memo, offer, limit } = verifyHiddenDisclosure(
-    file.disclosure,
-    proven,
-    { allowsLimit: true },
-  )
+  const { asset, amount, from, to, blockNumber, memo, offer, limit, reference } =
+    verifyHiddenDisclosure(file.disclosure, proven, { allowsLimit: true })
   // Anybody can create an asset whose name looks like another one.
   const name = asset.replaceAll(
     /[^\w.\u4000-\u9FFF-]/gu,
@@ -103,6 +100,7 @@ async function verify(_: Session, args: Arguments): Promise<Output> {
     ['to', to],
     ['block', blockNumber],
     ...(BigInt(memo) === 0n ? [] : [['memo', memo] as const]),
+    ...(reference === undefined ? [] : [['reference', JSON.stringify(reference)] as const]),
     ...(offer === undefined ? [] : [['offer', offer] as const]),
     ...(limit === undefined ? [] : [['limit', limit] as const]),
   ])

@@ -56,6 +56,9 @@ export interface HiddenAssetContract<TResult = unknown> {
 export interface LoggedTransaction {
   readonly to: string
   readonly input: Uint8Array
+  /** With its signer and its `extraData`, a disclosure also has the reference of the payment. */
+  readonly from?: string
+  readonly extraData?: Uint8Array | undefined
   readonly logs: readonly {
     readonly address: string
     readonly topics: readonly Uint8Array[]

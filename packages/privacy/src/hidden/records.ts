@@ -14,6 +14,7 @@ import {
   bytesOf,
   type HiddenAssetReader,
   integerOf,
+  readIfKnown,
 } from './contract.ts'
 
 const FIELDS = ['uint256', 'address', 'address', 'bytes32', 'uint256', 'bytes']
@@ -55,7 +56,7 @@ interface RecordList extends BlockRange {
 }
 
 /** A record, and for a payment the points that encrypt its amount. */
-interface StoredRecord {
+export interface StoredRecord {
   readonly record: HiddenRecord
   readonly amounts: Uint8Array
   /** The public keys of that time, if they can have changed. */
@@ -166,6 +167,17 @@ async function* newestFirst(
     if (stored.record.blockNumber < fromBlock) return
     if (stored.record.blockNumber <= toBlock) yield stored
   }
+}
+
+/** One record of an account, with its amount still encrypted. */
+export async function readRecord(
+  contract: HiddenAssetReader,
+  { asset, owner }: Pick<RecordList, 'asset' | 'owner'>,
+  index: number,
+): Promise<StoredRecord> {
+  const values = [asset, owner, index]
+  const found = await readIfKnown(contract, { ...PAYMENT_AT, values })
+  return storedRecordOf(asset, index, found ?? (await contract.read({ ...RECORD_AT, values })))
 }
 
 /** From the answer of `recordAt` or `paymentAt`. */

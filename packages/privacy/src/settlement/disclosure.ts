@@ -15,6 +15,7 @@ import {
   HIDDEN_ASSET_ADDRESS,
   type HiddenAssetContract,
   type HiddenAssetReader,
+  type LoggedTransaction,
 } from '../hidden/contract.ts'
 import { VALUE } from '../hidden/generators.ts'
 import { publicViewingKey, secretOf } from '../hidden/keys.ts'
@@ -23,6 +24,7 @@ import { countRecords, PAYMENT_AT, roleOf, storedRecordOf } from '../hidden/reco
 import { type KeyHolder, readKeyRing } from './key-ring.ts'
 import { type LoggedPayment, paymentsIn } from './logged-payments.ts'
 import { DECRYPTION, prove } from './proofs.ts'
+import { type OpenedReference, referenceKeyOf, referenceOfLogged } from './reference.ts'
 import { assertSettlement, refuse } from './settlement-account.ts'
 
 /** The types of the arguments of `paymentAt`. */
@@ -37,6 +39,9 @@ export interface HiddenDisclosure {
   /** With `event`: who has made the proof, and its public viewing key. */
   readonly reader?: PaymentReader
   readonly key?: string
+  /** The reference of the payment, and the `0x` text that proves it. Remove both to disclose only the amount. */
+  readonly reference?: string
+  readonly referenceSeed?: string
 }
 
 /** A disclosure, and the transaction whose evidence goes with it. */
@@ -146,7 +151,10 @@ async function fromBlock<TResult>(
         ),
     )
     if (found === undefined) continue
-    const disclosure = ofEvent(opened, found.event)
+    const disclosure = {
+      ...ofEvent(opened, found.event),
+      ...disclosedReference(referenceIn(transaction, found, opened)),
+    }
     const isDirect = bareAddress(transaction.to) === HIDDEN_ASSET_ADDRESS
     return {
       disclosed: { disclosure, result: transaction.result },
@@ -156,14 +164,29 @@ async function fromBlock<TResult>(
   return undefined
 }
 
+function referenceIn(
+  { extraData, from = '' }: LoggedTransaction,
+  logged: LoggedPayment,
+  { key, secret, record }: OpenedRecord,
+): OpenedReference | undefined {
+  const sealed = referenceOfLogged(logged, from, extraData)
+  const at = sealed?.readers.indexOf(referenceKeyOf(key)) ?? -1
+  return at < 0 ? undefined : sealed?.open(at, secret, record)
+}
+
+const disclosedReference = (opened: OpenedReference | undefined) =>
+  opened && { reference: opened.text, referenceSeed: to0x(opened.seed) }
+
 /** Proves a payment whose log names its keys. `secret` is the viewing key that its reader had then. Throws `PRIVACY_REFUSED`. */
 export function discloseLogged(
   { amounts, event }: LoggedPayment,
   { reader, secret }: { readonly reader: PaymentReader; readonly secret: Uint8Array },
+  reference?: OpenedReference,
 ): HiddenDisclosure {
   const amount =
     readAmount(amounts, secret, reader) ?? refuse('the payment is for another viewing key')
-  return ofEvent({ amounts, reader, secret, key: publicViewingKey(secret), amount }, event)
+  const opened = { amounts, reader, secret, key: publicViewingKey(secret), amount }
+  return { ...ofEvent(opened, event), ...disclosedReference(reference) }
 }
 
 function ofEvent(opened: Omit<OpenedRecord, 'record'>, event: number): HiddenDisclosure {

@@ -5,7 +5,7 @@
  */
 import { bytesToBigInt, to0x } from '@bcos-ts/common'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
-import { AMOUNTS_BYTES, AT, pointsOf } from '@bcos-ts/protocol/internal/hidden'
+import { AMOUNTS_BYTES, AT, creditFor, pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import { bytesAt, exactText } from '../hidden/audit.ts'
 import {
   bareAddress,
@@ -41,6 +41,18 @@ export function paymentsIn(transaction: LoggedTransaction): readonly LoggedPayme
     if (isNewer) return is(log, 'payment') ? newerPayment(log, event) : []
     return is(log, 'transfer') ? (olderPayment(transaction, log, event) ?? []) : []
   })
+}
+
+/** Whether this is the log of a payment that the index lists. */
+export function isLogOf(
+  { payment, amounts }: LoggedPayment,
+  listed: Readonly<Record<'from' | 'to' | 'encryptedAmount', string>>,
+): boolean {
+  return (
+    payment.from === listed.from &&
+    payment.to === listed.to &&
+    to0x(creditFor(amounts, 'auditor')) === listed.encryptedAmount
+  )
 }
 
 function is(log: Log | undefined, kind: keyof typeof TOPICS): boolean {

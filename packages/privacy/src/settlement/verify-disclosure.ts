@@ -18,8 +18,9 @@ import {
   RECORD_ARGUMENTS,
   statementOf,
 } from './disclosure.ts'
-import { paymentsIn } from './logged-payments.ts'
+import { type LoggedPayment, paymentsIn } from './logged-payments.ts'
 import { DECRYPTION, verify } from './proofs.ts'
+import { referenceOfLogged } from './reference.ts'
 
 const READERS = ['sender', 'receiver', 'auditor'] as const
 
@@ -28,6 +29,7 @@ interface ProvenCall {
   readonly suite: CryptoSuite
   readonly summary: Readonly<Record<'contract' | 'input' | 'output', string>> & {
     readonly status: number
+    readonly sender?: string
     readonly blockNumber?: number
     readonly events?: readonly {
       readonly contract: string
@@ -36,18 +38,22 @@ interface ProvenCall {
     }[]
   }
   readonly isAtomic?: boolean
+  readonly extraData?: string
 }
 
 /** A payment that a disclosure proves. */
 export interface ProvenPayment extends HiddenRecord {
   /** What the evidence leaves open. Only a payment from before the extension `ownership` can have it. */
   readonly limit?: string
+  /** The text that the payer has attached, if the disclosure has it. */
+  readonly reference?: string
 }
 
 interface Claim {
   readonly record: ProvenPayment
   readonly opening: Opening
   readonly context: Uint8Array
+  readonly logged?: LoggedPayment
 }
 
 /**
@@ -62,7 +68,7 @@ export function verifyHiddenDisclosure(
   const amount = BigInt(textOf(disclosure, 'amount', /^\d{1,20}$/))
   const proof = fromHex(textOf(disclosure, 'proof', /^0x[\da-f]{128}$/))
   assertAmount(amount)
-  const { record, opening, context } =
+  const { record, opening, context, logged } =
     fieldOf(disclosure, 'event') === undefined
       ? claimOfRecord(proven, amount)
       : claimOfLog(disclosure, proven, amount)
@@ -72,7 +78,26 @@ export function verifyHiddenDisclosure(
   )
     throw invalid('its proof is not for this amount and payment')
   if (record.limit !== undefined && !allowsLimit) throw invalid(record.limit)
-  return { ...record, amount }
+  return { ...record, amount, ...provenReference(disclosure, proven, logged) }
+}
+
+function provenReference(
+  disclosure: unknown,
+  { summary, extraData = '' }: ProvenCall,
+  logged: LoggedPayment | undefined,
+): Pick<ProvenPayment, 'reference'> {
+  const claimed = fieldOf(disclosure, 'reference')
+  if (claimed === undefined) return {}
+  const seed = fromHex(textOf(disclosure, 'referenceSeed', /^0x[\da-f]{64}$/))
+  const opened =
+    logged &&
+    referenceOfLogged(logged, summary.sender ?? '', fromHex(extraData))?.openWithSeed(
+      seed,
+      logged.payment,
+    )
+  if (opened === undefined || opened.text !== claimed)
+    throw invalid('its reference is not that of the payment')
+  return { reference: opened.text }
 }
 
 /** The transaction has read the record of the payment. */
@@ -138,6 +163,7 @@ function claimOfLog(disclosure: unknown, { summary, isAtomic }: ProvenCall, amou
     },
     opening,
     context: contextOf(opening),
+    logged: found,
   }
 }
 

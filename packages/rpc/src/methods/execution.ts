@@ -2,8 +2,9 @@
  * Methods for read-only calls and transactions (protocol/pushes §1, protocol/json-rpc §14).
  * @module
  */
-import { to0x } from '@bcos-ts/common'
+import { isBcosError, to0x } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
+import { completeInspector } from '@bcos-ts/protocol/internal/parts'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
 import type { CallRequest, CallResult } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
@@ -45,6 +46,24 @@ export const call: Method = method(['i', 'o'], (context, [groupId, request]) => 
   })
   return result instanceof Promise ? result.then(view) : view(result)
 })
+
+/** `call` on the state after an earlier block. `null` when the node does not have that state. */
+export const callAtBlock: Method = method(
+  ['i', 'o', 'i'],
+  async (context, [groupId, request, block]) => {
+    const { chain, inspector } = memberGroupOf(context, groupId)
+    const { from, to, data } = callRequest(request)
+    if (inspector === undefined || block < 0 || block > chain.height()) return null
+    try {
+      const ofClient = completeInspector(inspector).forClient(context.caller.client ?? '')
+      const { status, output } = await ofClient.simulate({ block, from, to, data, value: 0n })
+      return { output: to0x(output), status: quantity(status) }
+    } catch (error) {
+      if (isBcosError(error, 'EXECUTOR_NO_HISTORY')) return null
+      throw error
+    }
+  },
+)
 
 const sending = (withProofs: boolean): Method =>
   method(['i', 's'], (context, [groupId, text]) => {

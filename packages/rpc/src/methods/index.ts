@@ -131,6 +131,7 @@ const TABLE: Readonly<Record<string, BuiltInMethod>> = {
     target: 'group',
     method: transactions.getTransactionTimes,
   },
+  callAtBlock: { access: 'read', target: 'group', method: execution.callAtBlock },
   getTransactionTrace: { access: 'trace', target: 'group', method: getTransactionTrace },
   putDocumentPiece: {
     access: 'documents',

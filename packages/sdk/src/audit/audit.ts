@@ -44,10 +44,17 @@ export type ReportRow = Readonly<Record<string, string>>
 export class Audit {
   readonly #client: Client
   readonly #ownerOf: (address: string) => Owner | undefined
+  readonly #hiddenDecimalsOf: (asset: string) => Promise<number>
   readonly #tokens = new Map<string, Promise<TokenDetails>>()
   readonly #names = new Map<string, Promise<string>>()
 
-  constructor(client: Client, ownerOf: (address: string) => Owner | undefined = () => undefined) {
+  /** Without `hiddenDecimalsOf`, the amounts of hidden assets count smallest units. */
+  constructor(
+    client: Client,
+    ownerOf: (address: string) => Owner | undefined = () => undefined,
+    hiddenDecimalsOf: (asset: string) => Promise<number> = async () => 0,
+  ) {
+    this.#hiddenDecimalsOf = hiddenDecimalsOf
     this.#client = client
     this.#ownerOf = ownerOf
   }
@@ -92,7 +99,10 @@ export class Audit {
     ...(await this.#amount(one)),
     ...this.#signed(one),
     log_index: String(one.logIndex),
-    ...(one.asset !== undefined && { symbol: one.asset }),
+    ...(one.asset !== undefined && {
+      symbol: one.asset,
+      amount: formatAmount(one.amount, await this.#hiddenDecimalsOf(one.asset)),
+    }),
     ...(one.isAmountHidden === true && { amount: 'hidden', smallest_units: '' }),
     ...(one.isFee === true && { standard: 'fee' }),
   })

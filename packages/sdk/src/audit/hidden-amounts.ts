@@ -1,4 +1,6 @@
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type { ChainIndex, IndexedTransfer, TransferFilter } from '@bcos-ts/protocol/ports'
+import { parseAmount } from '../contract/token.ts'
 
 /** Decrypts amounts, in their order, such as `auditedAmounts` of `@bcos-ts/privacy` with a viewing key. */
 export type AmountReader = (
@@ -40,4 +42,33 @@ function isWithin(amount: bigint, token: string, filter: TransferFilter): boolea
     ({ min = filter.minAmount, max = filter.maxAmount }) =>
       amount >= BigInt(min ?? 0) && (max === undefined || amount <= BigInt(max)),
   )
+}
+
+/**
+ * Applies the limits of an audit to hidden assets in whole units. The node cannot do that, because
+ * all hidden assets have one address.
+ */
+export function withHiddenLimits(
+  query: ChainIndex['transfers'],
+  { min = '', max = '' }: { readonly min?: string | undefined; readonly max?: string | undefined },
+  decimalsOf: (asset: string) => Promise<number>,
+): ChainIndex['transfers'] {
+  const isWithin = async ({ asset, amount, isAmountHidden }: IndexedTransfer): Promise<boolean> => {
+    if (asset === undefined || isAmountHidden === true) return true
+    const [units, decimals] = [BigInt(amount), await decimalsOf(asset)]
+    const [low = 0n, high = units] = [
+      parseAmount(min.trim(), decimals, 'up'),
+      parseAmount(max.trim(), decimals, 'down'),
+    ]
+    return units >= low && units <= high
+  }
+  return async (filter = {}) => {
+    if (filter.limits === undefined) return query(filter)
+    const limits = filter.limits.map((one) =>
+      one.token === `0x${HIDDEN_ASSET_ADDRESS}` ? { token: one.token } : one,
+    )
+    const page = await query({ ...filter, limits })
+    const wanted = await Promise.all(page.items.map(isWithin))
+    return { ...page, items: page.items.filter((_, at) => wanted[at]) }
+  }
 }

@@ -89,6 +89,8 @@ export interface ProvenEvidence extends EvidenceContents {
   readonly movedValue?: string | undefined
   /** Whether the rules exclude a refused CREATE. Otherwise the maker of the file can have concealed one. */
   readonly isAtomic?: boolean
+  /** That field of the transaction as `0x` text, unless it is empty. */
+  readonly extraData?: string
 }
 
 /** How an anchor confirms the block. */
@@ -141,7 +143,15 @@ export function verifyEvidence(evidence: unknown, anchor: EvidenceAnchor): Prove
   const undone = all.undoneOf(hasEthereum)
   if (undone !== undefined) throw new InconclusiveEvidenceError('undone', undone)
   const isAtomic = !canHaveUndoneWrites(summary, hasEthereum)
-  return { ...contents, ...trust, undone, isAtomic, movedValue: movedValueOf(summary, hasEthereum) }
+  const { extraData } = all.block.transaction
+  return {
+    ...contents,
+    ...trust,
+    undone,
+    isAtomic,
+    movedValue: movedValueOf(summary, hasEthereum),
+    ...(extraData.length > 0 && { extraData: to0x(extraData) }),
+  }
 }
 
 /** The value of a transaction of 2.x moves only with the extension `ethereum`. Some native contracts ignore it then too. */

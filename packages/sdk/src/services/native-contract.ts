@@ -38,6 +38,8 @@ export interface NativeCall {
 interface LoggedTransaction extends Pick<TransactionReceipt, 'logs'> {
   readonly to: string
   readonly input: Uint8Array
+  readonly from?: string
+  readonly extraData?: Uint8Array | undefined
   readonly result: NativeResult
 }
 
@@ -131,6 +133,8 @@ export class NativeContract {
         found.push({
           to,
           input: receipt.input,
+          from: receipt.from,
+          extraData: (await client.getTransactionByHash(transactionHash))?.extraData,
           logs,
           result: { receipt, code: 0, message: resultCodeMessage(0) },
         })

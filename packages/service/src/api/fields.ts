@@ -62,3 +62,29 @@ export const NEW_NAME: string = String.raw`[a-z\u4e00-\u9fff][a-z0-9\u4e00-\u9ff
 export const NEW_NAME_RULE =
   'must be 1 to 20 lower-case letters, digits, hyphens or Chinese characters, and begin with a letter'
 export const newName: z.ZodString = z.string().regex(new RegExp(`^${NEW_NAME}$`), NEW_NAME_RULE)
+export const GAPS: { readonly gaps: z.ZodOptional<z.ZodReadonly<z.ZodArray<z.ZodString>>> } = {
+  gaps: list(z.string())
+    .describe('What the answer may lack, for example because the node is behind or cut off.')
+    .optional(),
+}
+export const PAYMENT_KINDS = [
+  'issue',
+  'payment',
+  'sale',
+  'repayment',
+  'redemption',
+  'succession',
+] as const
+export const REFERENCE: {
+  readonly reference: z.ZodOptional<z.ZodString>
+  readonly referenceProblem: z.ZodOptional<z.ZodType<'invalid' | 'missingKey'>>
+} = {
+  reference: z
+    .string()
+    .describe('The text of the payer, for payer, receiver and regulator.')
+    .optional(),
+  referenceProblem: z
+    .enum(['invalid', 'missingKey'])
+    .describe('Why an attached reference is not shown.')
+    .optional(),
+}

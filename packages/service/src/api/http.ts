@@ -29,6 +29,7 @@ export const STATUSES: Readonly<Record<ServiceErrorCode, number>> = {
   SERVICE_REFUSED: 422,
   SERVICE_FAILED: 422,
   SERVICE_NOT_READY: 422,
+  SERVICE_UNBALANCED: 422,
   SERVICE_BUSY: 429,
   SERVICE_UNAVAILABLE: 503,
   SERVICE_DAMAGED: 503,
@@ -125,7 +126,7 @@ export class HttpApi {
     if (isWrite ?? isLogged) await caller.note(name, { key, ...input, artifact: undefined })
     if (name === 'payMany') await this.#noteBatch(caller, input)
     const call = { name, input, key, actor: caller.actor }
-    if (answer === 'content') return sendContent(exchange, await gateway.openDocument(call))
+    if (answer === 'content') return sendContent(exchange, await gateway.openContent(call))
     if (body === 'content') exchange.allowSlowBody?.()
     const result = await gateway.send({
       ...call,
@@ -228,7 +229,7 @@ export function checked(form: Route['parameters'][string], value: unknown, name:
 /** The sender has chosen name and content, so a browser only saves it. */
 async function sendContent(
   { response }: Exchange,
-  document: Awaited<ReturnType<ServiceGateway['openDocument']>>,
+  document: Awaited<ReturnType<ServiceGateway['openContent']>>,
 ): Promise<void> {
   const name = encodeURIComponent(document.name).replaceAll(
     /['()*]/g,

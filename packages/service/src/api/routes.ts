@@ -6,6 +6,7 @@ import type { z } from 'zod'
 import { flag, hash, text, whole } from './fields.ts'
 import * as Schema from './schemas.ts'
 import { BODIES, BY_ACCOUNT, pageOf } from './schemas.ts'
+import { FORMAT_PARAMETERS, Statement, STATEMENT_PARAMETERS } from './statement-schemas.ts'
 import type { Kind, Right, RouteName } from './types.ts'
 
 /** All paths begin with it. */
@@ -170,6 +171,15 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
       transaction: hash('Only those of this transaction, between any members.').optional(),
     },
   ),
+  getStatement: read('/statement', 'Get the statement of an account for a period', Statement, {
+    ...STATEMENT_PARAMETERS,
+    cursor: paged.cursor,
+    limit: whole('Ends this part with the block that has so many payments.', 1, 10_000).optional(),
+  }),
+  getStatementFile: read('/statement/file', 'Get a statement as CSV or camt.053', 'content', {
+    ...STATEMENT_PARAMETERS,
+    ...FORMAT_PARAMETERS,
+  }),
   listDocuments: read(
     '/documents',
     'List the documents of this member, the newest first',

@@ -13,6 +13,7 @@ import {
   AUDITED,
   block,
   flag,
+  GAPS,
   hash,
   list,
   named,
@@ -20,7 +21,9 @@ import {
   NEW_NAME_RULE,
   newName,
   party,
+  PAYMENT_KINDS,
   receivable,
+  REFERENCE,
   shownAmount,
   text,
   time,
@@ -32,7 +35,7 @@ import type * as Api from './types.ts'
 export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
   account: text('The account of the service that signs. By default: main.').optional(),
   reference: text(
-    'Your own note, such as the number of an order. Other members cannot read it.',
+    'Such as the number of an order. Receiver and regulator read that of a payment, issue, repayment or redemption. Any other is your own note.',
   ).optional(),
 }
 
@@ -116,6 +119,7 @@ export const Asset: z.ZodType<Api.Asset> = named(
     isHidden: z.boolean().describe('Whether only the parties and the auditor read its amounts.'),
     token: z.string().describe('The address of a public asset.').optional(),
     ...AUDITED,
+    ...GAPS,
     issuer: Party.optional(),
   }),
 )
@@ -136,6 +140,8 @@ export const Payment: z.ZodType<Api.Payment> = named(
   'Payment',
   'Money that has moved. Without from it was issued, and without to it was withdrawn.',
   z.object({
+    kind: z.enum(PAYMENT_KINDS).optional(),
+    ...REFERENCE,
     from: Party.optional(),
     to: Party.optional(),
     asset: z.string(),
@@ -173,6 +179,7 @@ export const Document: z.ZodType<Api.Document> = named(
       ),
     ),
     isErased: z.boolean(),
+    ...GAPS,
     time,
   }),
 )
@@ -182,6 +189,7 @@ export const Receivable: z.ZodType<Api.Receivable> = named(
   'A claim to the payment of an invoice.',
   z.object({
     number: z.int32(),
+    ...GAPS,
     creditor: Party,
     debtor: Party,
     owner: Party,
@@ -245,6 +253,7 @@ export const Terms: z.ZodType<Api.Terms> = named(
     .object({
       account: z.string(),
       reference: z.string(),
+      isReferenceShared: z.boolean().describe('Receiver and regulator shall read the reference.'),
       to: z.string(),
       amount: z.string(),
       asset: z.string(),
@@ -283,6 +292,8 @@ export const Result: z.ZodType<Api.Result> = named(
       receivable: z.int32(),
       offer: z.string(),
       values,
+      isReferencePrivate: z.boolean().describe('The receiver has no key for the reference.'),
+      ...GAPS,
     })
     .partial(),
 )
@@ -487,7 +498,7 @@ export function pageOf<T>(name: string, item: z.ZodType<T>): z.ZodType<Api.Page<
         .string()
         .describe('The cursor of the next page. The list is complete without it.')
         .optional(),
-      gaps: list(z.string()).describe('What the list may lack.').optional(),
+      ...GAPS,
     }),
   )
 }

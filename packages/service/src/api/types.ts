@@ -3,6 +3,7 @@
  * @module
  */
 import type { ServiceErrorCode } from '../error-guide.ts'
+import type { Statement, StatementFormat, StatementRequest } from './statement-types.ts'
 
 type Optional<T> = { readonly [TName in keyof T]?: T[TName] | undefined }
 
@@ -56,6 +57,10 @@ export interface Balance extends Optional<{ amount: string; locked: string; prob
 
 /** Money that has moved. Without `from` it was issued, and without `to` it was withdrawn. */
 export interface Payment extends Optional<{
+  /** A `succession` moves the money of a replaced key to its successor. */
+  kind: 'issue' | 'payment' | 'sale' | 'repayment' | 'redemption' | 'succession'
+  reference: string
+  referenceProblem: 'invalid' | 'missingKey'
   from: Party
   to: Party
   amount: string
@@ -161,6 +166,7 @@ export type Kind = keyof Requests
 export type Terms = Optional<{
   account: string
   reference: string
+  isReferenceShared: boolean
   to: string
   amount: string
   asset: string
@@ -196,6 +202,7 @@ export type Result = Optional<{
   receivable: number
   offer: string
   values: readonly unknown[]
+  isReferencePrivate: boolean
 }>
 
 /** Where an operation stands. */
@@ -264,6 +271,8 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly getAsset: [InGroup<{ readonly asset: string }>, Asset]
   readonly listBalances: [InGroup<Optional<{ asset: string }>>, Page<Balance>]
   readonly listPayments: [Paged<Optional<{ transaction: string; all: boolean }>>, Page<Payment>]
+  readonly getStatement: [Paged<StatementRequest>, Statement]
+  readonly getStatementFile: [Paged<StatementRequest & StatementFormat>, Statement]
   readonly listDocuments: [Paged, Page<Document>]
   readonly getDocument: [InGroup<{ readonly document: string }>, Document]
   readonly readDocument: [InGroup<{ readonly document: string }>, Document]

@@ -32,7 +32,7 @@ export interface Step extends Scope {
 
 /** The one transaction that has the effect of an operation. */
 export interface Plan extends Unsigned {
-  /** The published name and ABI of a new contract. */
+  /** JSON for the `extraData`: the published name and ABI of a new contract, or an encrypted reference. */
   readonly description?: Uint8Array | undefined
   /** The key that reads the amount, if that is hidden. */
   readonly viewingKey?: Uint8Array | undefined

@@ -4,12 +4,13 @@
  */
 import { messageOf } from '@bcos-ts/common'
 import { checkAuditor } from '@bcos-ts/privacy/internal'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { SigningAccount } from '@bcos-ts/sdk'
 import type { Asset, Balance, Page } from '../api/types.ts'
 import { unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
 import { amountText } from './amounts.ts'
-import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
+import { assetIdOf, claimOfEntry, hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
@@ -17,7 +18,7 @@ import { createdAssets } from './new-assets.ts'
 /** Any member can create assets, and send tokens to any account. */
 const TOKENS_MAX = 200
 
-const shownAsset = ({ id, ...asset }: KnownAsset): Asset => ({
+export const shownAsset = ({ id, ...asset }: KnownAsset): Asset => ({
   ...asset,
   assetId: assetIdOf({ id, isHidden: asset.isHidden }),
 })
@@ -75,11 +76,23 @@ async function assetsOf(
     gaps.push(`an account has more than ${TOKENS_MAX} tokens; ask for the others by name`)
   const assets: (KnownAsset | undefined)[] = []
   for (const name of await hiddenAssetsOf(group, address))
-    assets.push(await names.hiddenAsset(name).catch(unlessOutage))
+    if (!(await isEmptyEntry(group, name)))
+      assets.push(await names.hiddenAsset(name).catch(unlessOutage))
   for (const { token, standard } of items)
     if (standard === 'erc20') assets.push(await names.token(token).catch(unlessOutage))
   if (assets.includes(undefined)) gaps.push('an asset does not answer as ERC-20 requires')
   return assets.filter((one) => one !== undefined)
+}
+
+/** The entry of a public asset has no units. An account is opened there only to publish its viewing key. */
+async function isEmptyEntry(group: Group, name: string): Promise<boolean> {
+  const call = {
+    signature: HiddenSignature.assetOf,
+    values: [name],
+    outputs: ['address', 'bytes', 'uint256'],
+  }
+  const [, , supply] = (await group.hidden.read(call).catch(unlessOutage)) ?? []
+  return supply === 0n && (await claimOfEntry(group, name))?.isHidden === false
 }
 
 async function amountsOf(

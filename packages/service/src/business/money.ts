@@ -17,6 +17,7 @@ import { freeEntryOf, issuerOf } from './asset-claims.ts'
 import type { Group, Unsigned } from './group.ts'
 import { type KnownAsset, shortNameIn } from './names.ts'
 import { partyText } from './parties.ts'
+import { referenceTerms, sharedReferenceOf, withReference } from './references.ts'
 import { abiOf, creationOf } from './shipped.ts'
 
 const ACCOUNTS_MAX = 100
@@ -76,9 +77,10 @@ async function planPayment(step: Step): Promise<Plan> {
   const { group, terms, account, round } = step
   const { asset, units } = await moneyOf(step, terms)
   const to = await group.parties.address(terms.to ?? '', asset.isHidden ? asset.id : undefined)
+  const reference = { asset, to, text: sharedReferenceOf(terms) }
   if (asset.isHidden) {
     const { wallet, viewingKey } = await fundedWallet(step, asset, units)
-    return { ...(await wallet.pay(to, units)), viewingKey }
+    return withReference(step, { ...(await wallet.pay(to, units)), viewingKey }, reference)
   }
   // The token checks the balance itself. Only a failure is worth the request that explains it.
   const balance =
@@ -86,7 +88,8 @@ async function planPayment(step: Step): Promise<Plan> {
       ? units
       : BigInt(await group.read(asset.id, 'balanceOf(address)', 'uint256', account.address))
   if (balance < units) refuseAmount(balance, asset)
-  return group.unsigned(asset.id, { signature: 'transfer(address,uint256)', values: [to, units] })
+  const call = { signature: 'transfer(address,uint256)', values: [to, units] }
+  return withReference(step, group.unsigned(asset.id, call), reference)
 }
 
 /** `given` is `NAME`, or `MEMBER/NAME` with the name of this member. */
@@ -144,7 +147,7 @@ async function planIssue(step: Step): Promise<Plan> {
     return group.wallet(asset.id, account, viewingKey).deposit(backing.token, units)
   }
   const to =
-    terms.to === undefined ? account.address : await group.parties.address(terms.to, hidden)
+    terms.to === undefined ? `0x${account.address}` : await group.parties.address(terms.to, hidden)
   const issuer = hidden === undefined ? asset.id : ((await issuerOf(group, hidden)) ?? '')
   const isContract = await group.hidden.at(issuer).hasCode()
   const owner = isContract
@@ -162,7 +165,7 @@ async function planIssue(step: Step): Promise<Plan> {
         signature: HiddenSignature.issue,
         values: [asset.id, to, units],
       })
-  return { ...unsigned, signer }
+  return withReference(step, { ...unsigned, signer }, { asset, to, text: sharedReferenceOf(terms) })
 }
 
 /** The account itself, or its signer for a retired account that it has succeeded. Throws `SERVICE_REFUSED`. */
@@ -210,6 +213,7 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
     approval: 'byAmount',
     check: async (request, scope) => ({
       ...(await checkMoney(scope, request)),
+      ...referenceTerms(request),
       to: request.to && (await scope.group.parties.checked(request.to)),
     }),
     plan: planIssue,
@@ -222,6 +226,7 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
       to: await scope.group.parties.checked(request.to),
       ...(await checkMoney(scope, request)),
       ...(await auditorOf(scope, request)),
+      ...referenceTerms(request),
     }),
     plan: planPayment,
     resultOf: ({ output, logs }) => {

@@ -7,7 +7,13 @@ import { readAccount } from '@bcos-ts/privacy/internal'
 import { everyItem } from '@bcos-ts/sdk'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
-import { type AssetRef, claimedName, claimOfEntry, hiddenAssetsOf } from './asset-claims.ts'
+import {
+  type AssetRef,
+  claimedName,
+  claimOfEntry,
+  hiddenAssetsOf,
+  issuerOf,
+} from './asset-claims.ts'
 import type { Group } from './group.ts'
 import { memberOf } from './parties.ts'
 import { firstSharedBlock } from './shipped.ts'
@@ -20,6 +26,8 @@ const [PAUSE_MS_MIN, PAUSE_MS_MAX] = [2000, 600_000]
 
 interface Seen {
   nextBlock: number
+  /** The entry that the first public asset has among the hidden ones. */
+  publicEntry?: string | undefined
   /** By their ids. */
   readonly assets: Map<string, AssetRef>
   readonly counts: Map<string, number>
@@ -32,7 +40,7 @@ interface Seen {
 const SEEN = new WeakMap<Group, Seen>()
 
 function seenIn(group: Group): Seen {
-  const seen = SEEN.get(group) ?? {
+  const seen: Seen = SEEN.get(group) ?? {
     nextBlock: 0,
     assets: new Map(),
     counts: new Map(),
@@ -71,6 +79,7 @@ export async function createdAssets(group: Group): Promise<readonly AssetRef[]> 
     if (by.address !== sender || seen.assets.has(id) || count >= SHARES[kind]) continue
     seen.counts.set(share, count + 1)
     seen.assets.set(id, { id, isHidden })
+    if (!isHidden) seen.publicEntry ??= entry
   }
   seen.nextBlock = Math.max(seen.nextBlock, toBlock + 1)
   return [...seen.assets.values()]
@@ -113,6 +122,23 @@ export async function prepareMember(
   }
   if (refusals.size > 0)
     fail('SERVICE_NOT_READY', Array.from(refusals.values(), ({ text }) => text).join('; '))
+}
+
+/** An HSM only signs, so its account needs a viewing key to read references. Without hidden assets, the entry of a public one takes it. */
+export async function publishViewingKeys(group: Group, done: Set<string>): Promise<void> {
+  const { publicEntry } = seenIn(group)
+  if (publicEntry === undefined) return
+  for (const name of group.accountNames().filter((one) => !done.has(`key of ${one}`))) {
+    const account = await group.present(name).catch(unlessOutage)
+    const address = `0x${account?.address}`
+    if (account === undefined || !(await group.parties.hasLabel(address))) continue
+    const isNeeded =
+      (await group.keys.isInHardware(address, group.suite)) &&
+      (await issuerOf(group, publicEntry)) !== undefined &&
+      (await hiddenAssetsOf(group, address)).size === 0
+    if (isNeeded) await group.open(publicEntry, account).catch(unlessOutage)
+    done.add(`key of ${name}`)
+  }
 }
 
 async function keepsKeysElsewhere(group: Group): Promise<boolean> {

@@ -158,6 +158,14 @@ export class Parties {
     return fail('SERVICE_NOT_FOUND', `"${text}" is no member; there are ${names.join(', ')}`)
   }
 
+  /** The same for a member that may have left. */
+  async presentOrFormer(text: string): Promise<NamedMember> {
+    const named = (await this.#directory.members()).filter(
+      ({ name }) => foldedName(name) === foldedName(text),
+    )
+    return named.find(({ isFormer }) => !isFormer) ?? named.at(-1) ?? this.member(text)
+  }
+
   /** The usual form of `MEMBER`, `MEMBER/ACCOUNT` or an address. A mistyped address would lose money, so an unknown one is refused. */
   checked(text: string): Promise<string> {
     return this.#usual.get(text, () =>

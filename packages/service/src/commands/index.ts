@@ -16,6 +16,7 @@ export {
 export { approveOperation, declineOperation, printOperations, resetRule } from './operations.ts'
 export { payList } from './pay-list.ts'
 export { warnOfEarlierRuns } from './perform.ts'
+export { printStatement } from './statement.ts'
 export {
   acceptOffer,
   confirmInvoice,

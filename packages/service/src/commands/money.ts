@@ -7,6 +7,7 @@ import type { Asset, Operation, Party } from '../api/types.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/parties.ts'
 import { fail } from '../errors.ts'
+import { noteOf } from '../statements/notes.ts'
 import { MAIN } from '../store/keys.ts'
 import {
   type Desk,
@@ -99,6 +100,8 @@ export async function pay(
   }
   return perform(desk, ['pay', request], async (step) => {
     const done = await step('pay', request)
+    if (done.result?.isReferencePrivate === true)
+      desk.terminal.say('warning: the receiver has no known key, so it has not got the reference')
     return `Paid ${moneyIn(done)} to ${done.terms.to}.`
   })
 }
@@ -166,15 +169,18 @@ export async function printPayments(desk: Desk, all: boolean, limit: number): Pr
     client.call('listPayments', { group, all, ...paging }),
   )
   showList(desk, page, {
-    head: ['time', 'from', 'to', 'amount', 'kind'],
+    head: ['time', 'from', 'to', 'amount', 'kind', 'reference'],
     empty: all
       ? 'The group has no payment yet.'
       : 'This member has no payment yet. --all lists those of all members.',
-    cellsOf: ({ time, from, to, amount, asset, offer }) => {
-      const between = offer === undefined ? 'payment' : 'sale'
-      const kind = from === undefined ? 'issue' : to === undefined ? 'withdrawal' : between
-      return [timeText(time), cellOf(from), cellOf(to), moneyText(amount, asset), kind]
-    },
+    cellsOf: (one) => [
+      timeText(one.time),
+      cellOf(one.from),
+      cellOf(one.to),
+      moneyText(one.amount, one.asset),
+      [one.kind, noteOf(one)].filter(Boolean).join('; '),
+      one.reference ?? '',
+    ],
   })
   sayIssuers(desk, page.items)
 }

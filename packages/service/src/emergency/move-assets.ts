@@ -6,35 +6,19 @@ import { isBcosError, messageOf } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
 import { HIDDEN_ASSET_ADDRESS, hiddenAssetDecimals } from '@bcos-ts/privacy'
 import { takeOverHidden } from '@bcos-ts/privacy/internal'
-import {
-  acceptOwner,
-  accountOfSuccessor,
-  ownershipOf,
-  type SigningAccount,
-  tokenDetails,
-} from '@bcos-ts/sdk'
+import { acceptOwner, accountOfSuccessor, type SigningAccount, tokenDetails } from '@bcos-ts/sdk'
 import { endAllowances, type Move, takeOverTokens } from '@bcos-ts/sdk/internal'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
 import { creationOf, findShared, inputOf } from '../business/shipped.ts'
+import { lineOf } from '../business/successors.ts'
 import { safe } from '../commands/desk.ts'
 import { ServiceError, unlessOutage } from '../errors.ts'
 import type { Emergency } from './emergency.ts'
 
-const SUCCESSORS_MAX = 256
 const INDEX_MS = 120_000
-
-/** An account and its successors. The last one is active, unless it was retired without a successor. */
-export async function lineOf({ client }: Group, first: string): Promise<readonly string[]> {
-  const line = [first]
-  for (const address of line) {
-    const { successor } = (await ownershipOf(client, address)) ?? {}
-    if (successor !== undefined && line.length < SUCCESSORS_MAX) line.push(successor)
-  }
-  return line
-}
 
 /** An asset that cannot move does not stop the others. It can be repeated. */
 export async function moveAssets(

@@ -6,9 +6,10 @@ import { bareHex, isHex } from '@bcos-ts/common'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { presentLabel } from '@bcos-ts/sdk/internal'
 import type { Group } from '../business/group.ts'
+import { lineOf } from '../business/successors.ts'
 import { fail } from '../errors.ts'
 import { Emergency, type EmergencyParts } from './emergency.ts'
-import { lineOf, moveAssets } from './move-assets.ts'
+import { moveAssets } from './move-assets.ts'
 
 /** Every member runs the group of the alliance's log. */
 const FIRST_GROUP = 1

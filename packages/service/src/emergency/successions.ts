@@ -11,10 +11,10 @@ import { ownershipOf } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
+import { lineOf } from '../business/successors.ts'
 import { fail, unlessRefused } from '../errors.ts'
 import { addressOfKey, MAIN } from '../store/keys.ts'
 import type { Emergency, FormerBackup } from './emergency.ts'
-import { lineOf } from './move-assets.ts'
 import { successorFor } from './replace-account.ts'
 
 const ACCOUNT_NAME = /^[\p{L}\p{N}_-]{1,64}$/u

@@ -14,7 +14,7 @@ import { moneyText } from '../business/amounts.ts'
 import { documentsFrom, isOwnDocument, shownDocument } from '../business/documents.ts'
 import { shownOffer } from '../business/offers.ts'
 import { partyText } from '../business/parties.ts'
-import { shownPayment } from '../business/payments.ts'
+import { PaymentReader } from '../business/payment-reader.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
 import type { OperationStore } from './operation-store.ts'
@@ -78,6 +78,7 @@ async function* receipts(
 async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
   const { client, parties, number } = scope.group
   const to = await parties.ownAddresses()
+  const reader = new PaymentReader(scope)
   let [hash, count] = ['', 0]
   for await (const transfer of to.length === 0
     ? []
@@ -86,12 +87,17 @@ async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
     ;[hash, count] = [transactionHash, transactionHash === hash ? count + 1 : 0]
     const id = `payment-${number}-${block}-${index}-${count}`
     const load = async (): Promise<Message | undefined> => {
-      const payment = await shownPayment(scope, transfer)
+      const payment = await reader.show(transfer)
+      if (payment?.kind === 'succession') return undefined
+      const reference =
+        payment?.reference === undefined
+          ? ''
+          : `, with the reference ${JSON.stringify(payment.reference)}`
       return (
         payment && {
           id,
           kind: 'payment',
-          text: `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from === undefined ? 'the issuer' : partyText(payment.from)}${issuedBy(payment.issuer)}`,
+          text: `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from === undefined ? 'the issuer' : partyText(payment.from)}${issuedBy(payment.issuer)}${reference}`,
           payment,
         }
       )

@@ -112,6 +112,15 @@ export class Keys {
     )
   }
 
+  /** For references to an account that had no viewing key. `undefined` if the key is missing, or in an HSM. */
+  async secretKeyAt(address: string, suite: CryptoSuite): Promise<Uint8Array | undefined> {
+    const found = await this.accountAt(address, suite)
+    const [file] =
+      [...this.#signers].find(([, { text, account }]) => account === found && !isPkcs11Uri(text)) ??
+      []
+    return file === undefined ? undefined : secretKeyIn(file, suite)
+  }
+
   /** It still reads the payments from before a new root key, and opens no account. */
   keepFormerViewingKey(text: string): Promise<void> {
     const name = `former-${hash('sha256', text).slice(0, 16)}.pem`

@@ -1,13 +1,12 @@
 import type { AllianceDirectory } from '@bcos-ts/alliance'
-import { isBcosError } from '@bcos-ts/common'
-import { auditedAmounts, earlierAuditorKeys, HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
+import { isBcosError, systemTimers } from '@bcos-ts/common'
 import {
   connectAgent,
   groupNumber,
   isOrganisation,
   urlOfNode,
 } from '@bcos-ts/provision/organisation'
-import { generateAccount, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
+import { Client, httpTransport } from '@bcos-ts/sdk'
 import {
   assertComplete,
   Audit,
@@ -22,8 +21,8 @@ import {
   type ReportRow,
   reportRows,
   transactionFilter,
-  withHiddenAmounts,
 } from '@bcos-ts/sdk/audit'
+import { whyOutdated, withHiddenLimits } from '@bcos-ts/sdk/internal'
 import {
   existingPassword,
   fieldsOf,
@@ -44,6 +43,7 @@ import { type Command, Option } from 'commander'
 import { openNodeFiles } from '../../node-data/node-folder.ts'
 import type { CommandContext } from '../context.ts'
 import { append, CA_FILE, TOKEN_FILE } from '../options.ts'
+import { decimalsReader, transfersFor } from './hidden.ts'
 import { type OutputOptions, writeReport } from './output.ts'
 
 interface PlaceOptions extends AccessFiles {
@@ -117,7 +117,8 @@ const OPTIONS = {
   key: () => new Option('--key <value>', 'a value of its key field'),
   name: () => new Option('--name <text>', 'part of the name'),
   fees: () => new Option('--fees', 'also list the fees for gas'),
-  viewingKey: () => new Option('--viewing-key <file>', "the auditor's key, for hidden amounts"),
+  viewingKey: () =>
+    new Option('--viewing-key <file>', 'key of the auditor or of a party, for hidden amounts'),
   password: () => new Option('--password-file <file>', 'password of that key'),
 } satisfies Readonly<Record<string, () => Option>>
 
@@ -217,7 +218,8 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
           if (name === 'rows' && status.rowsFrom === null)
             throw new ProbeFailedError(rowsText(null))
           const owners = ownersIn(organisations, client.groupId)
-          const audit = new Audit(client, (address) => owners.get(address))
+          const decimalsOf = decimalsReader(client, (text) => terminal.say(visible(text)))
+          const audit = new Audit(client, (address) => owners.get(address), decimalsOf)
           const question = {
             ...options,
             accounts: accountsFor(options, organisations, client.groupId),
@@ -225,11 +227,12 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
           const page = {
             order: options.csv === undefined && options.json !== true ? 'newest' : 'oldest',
           } as const
-          const [index, gaps] = [await withKey(client, terminal, options), new GapList()]
+          const index = await withKey(client, terminal, options)
+          const gaps = await gapsOfNode(client, options, status.latestBlock + 1)
           const rows = await query.rows({
             client,
             organisations,
-            index,
+            index: { ...index, transfers: withHiddenLimits(index.transfers, question, decimalsOf) },
             audit,
             question,
             page,
@@ -267,24 +270,15 @@ async function withKey(client: Client, terminal: Terminal, options: QueryOptions
   if (file === undefined) return index
   const opened = await openAccountFile(file, { curve: 'secp256k1' })
   const key = await keyOfFile(opened, () => existingPassword(terminal, file, passwordFile))
-  const transfers = withHiddenAmounts(index.transfers, async (all) => {
-    const assets = all.map(({ asset }) => asset)
-    return auditedAmounts(all, key.secretKey, await earlierKeys(client, assets, key.secretKey))
-  })
-  return { ...index, transfers }
+  return { ...index, transfers: transfersFor(client, key.secretKey) }
 }
 
-/** "index serve" answers no calls. Amounts for earlier keys then stay hidden, and a gap says so. */
-async function earlierKeys(client: Client, assets: readonly string[], viewingKey: Uint8Array) {
-  try {
-    // Nobody can have frozen a new account.
-    const account = generateAccount(await client.suite())
-    const contract = new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
-    return await earlierAuditorKeys(contract, assets, viewingKey)
-  } catch (error) {
-    if (isBcosError(error, 'SDK_RPC_ERROR')) return []
-    throw error
-  }
+/** An address can be that of a query server or of "index serve", which has no peers to compare with. */
+async function gapsOfNode(client: Client, { url }: PlaceOptions, block: number): Promise<GapList> {
+  const gaps = new GapList()
+  const reason = url === undefined ? await whyOutdated(client, systemTimers) : undefined
+  if (reason !== undefined) gaps.add([{ kind: 'behind', fromBlock: block, toBlock: block, reason }])
+  return gaps
 }
 
 const rowsText = (from: number | null): string =>

@@ -18,6 +18,7 @@ export interface Reads {
   readonly parties: Api['listParties'][1]
   readonly payments: Api['listPayments'][1]
   readonly receivables: Api['listReceivables'][1]
+  readonly statement: Api['getStatement'][1]
   readonly [path: `documents/${string}`]: Api['getDocument'][1]
   readonly [path: `operations/${string}`]: Api['getOperation'][1]
 }

@@ -1,4 +1,5 @@
 import { accountsOf, eventFilter, type Question, transactionFilter } from '@bcos-ts/sdk/audit'
+import { withHiddenLimits } from '@bcos-ts/sdk/internal'
 import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
 import { AuditorKey } from '../parts/auditor-key.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
@@ -7,10 +8,11 @@ import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
-import { useDecimalsReader, withHiddenLimits } from '../state/hidden-assets.ts'
+import { useDecimalsReader } from '../state/hidden-assets.ts'
 import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
+import { useHasRight } from '../state/service.ts'
 import { useTransfers } from '../state/unlock.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 
@@ -32,7 +34,7 @@ export function auditLink(groupId: number, fields: AuditFields): string {
 export function AuditPage({ args: [text = ''] }: PageProps) {
   const t = useText()
   const { groupId, names } = useChain()
-  const hasDocuments = useHasDocuments()
+  const [hasDocuments, hasService] = [useHasDocuments(), useHasRight('read')]
   const fields: AuditFields = Object.fromEntries(new URLSearchParams(text))
   const kind = KINDS.find((one) => one === fields['kind']) ?? 'payments'
   const shared = Object.fromEntries(SHARED.map((name) => [name, fields[name]]))
@@ -55,6 +57,7 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
             </a>
           ))}
           {hasDocuments && <a href={linkTo(groupId, 'documents')}>{t('documentsPage')}</a>}
+          {hasService && <a href={linkTo(groupId, 'statement')}>{t('statement')}</a>}
         </nav>
         <AuditForm
           {...{ kind, fields }}

@@ -17,6 +17,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
+import { useDecimalsReader } from '../state/hidden-assets.ts'
 import { type IndexPages, type Query, useIndexPages } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
@@ -147,6 +148,7 @@ function ExportButton<TFilter extends PageFilter, T>(
   const t = useText()
   const chain = useChain()
   const task = useTask()
+  const decimalsOf = useDecimalsReader()
   const [lines, setLines] = useState(0)
   const isShown = useRef(true)
   useEffect(() => () => void (isShown.current = false), [])
@@ -158,7 +160,7 @@ function ExportButton<TFilter extends PageFilter, T>(
   const save = async () => {
     assertComplete(await chain.client.index.status())
     const owners = ownersOf(chain)
-    const audit = new Audit(chain.client, (address) => owners.get(address))
+    const audit = new Audit(chain.client, (address) => owners.get(address), decimalsOf)
     const parts = []
     const gaps = new GapList()
     let count = 0

@@ -57,6 +57,7 @@ const PasswordPage = onDemand(async () => (await import('../pages/password.tsx')
 const ReviewPage = onDemand(async () => (await import('../pages/review.tsx')).ReviewPage)
 const RulesPage = onDemand(async () => (await import('../pages/rules.tsx')).RulesPage)
 const SettingsPage = onDemand(async () => (await import('../pages/settings.tsx')).SettingsPage)
+const StatementPage = onDemand(async () => (await import('../pages/statement.tsx')).StatementPage)
 const UpkeepPage = onDemand(async () => (await import('../pages/upkeep.tsx')).UpkeepPage)
 
 /** All pages by the word in their address. A new page needs only a line here. */
@@ -91,6 +92,7 @@ const PAGES: Readonly<Record<string, Page>> = {
     needs: 'administrator',
   },
   password: { view: PasswordPage, parent: 'settings' },
+  statement: { view: StatementPage, parent: 'tokens', needs: 'read' },
   hidden: { view: HiddenPage, parent: 'tokens' },
   block: { view: BlockPage, parent: 'blocks' },
   transaction: { view: TransactionPage, parent: 'transactions' },

@@ -3,8 +3,7 @@
  * @module
  */
 import { systemClock } from '@bcos-ts/common'
-import type { ChainIndex, IndexedTransfer } from '@bcos-ts/protocol/ports'
-import { NativeContract, parseAmount } from '@bcos-ts/sdk'
+import { NativeContract } from '@bcos-ts/sdk'
 import { useMemo } from 'preact/hooks'
 import { HIDDEN_ADDRESS } from '../hidden/read-hidden.ts'
 import { useChain } from './chain.ts'
@@ -44,35 +43,6 @@ export function useHiddenDecimals(asset: string | undefined): number | undefined
     [asset],
   )
   return value?.asset === asset ? value?.decimals : undefined
-}
-
-/**
- * Applies the limits of an audit to hidden assets in the unit that the pages show. The node cannot do that, because
- * all hidden assets have one address.
- */
-export function withHiddenLimits(
-  query: ChainIndex['transfers'],
-  { min = '', max = '' }: { readonly min?: string | undefined; readonly max?: string | undefined },
-  decimalsOf: (asset: string) => Promise<number>,
-): ChainIndex['transfers'] {
-  const isWithin = async ({ asset, amount, isAmountHidden }: IndexedTransfer): Promise<boolean> => {
-    if (asset === undefined || isAmountHidden === true) return true
-    const [units, decimals] = [BigInt(amount), await decimalsOf(asset)]
-    const [low = 0n, high = units] = [
-      parseAmount(min.trim(), decimals, 'up'),
-      parseAmount(max.trim(), decimals, 'down'),
-    ]
-    return units >= low && units <= high
-  }
-  return async (filter = {}) => {
-    if (filter.limits === undefined) return query(filter)
-    const limits = filter.limits.map((one) =>
-      one.token === HIDDEN_ADDRESS ? { token: one.token } : one,
-    )
-    const page = await query({ ...filter, limits })
-    const wanted = await Promise.all(page.items.map(isWithin))
-    return { ...page, items: page.items.filter((_, at) => wanted[at]) }
-  }
 }
 
 /** The number of open offers to any account of this organisation, wherever its key is. */

@@ -5,6 +5,7 @@ import { useText } from '../../state/language.ts'
 import type { Answer } from '../../state/use-answer.ts'
 import { Loading, Panel } from '../layout.tsx'
 import { Pager } from '../table.tsx'
+import { useWords } from './words.ts'
 
 interface Paging {
   readonly query: { readonly limit: number; readonly cursor: string | undefined }
@@ -17,10 +18,31 @@ export function usePaging(limit: number): Paging {
   return { query: { limit, cursor: cursors.at(-1) }, cursors, setCursors }
 }
 
+/** What an answer of the service may lack. */
+export function Gaps({ gaps = [] }: { readonly gaps: readonly string[] | undefined }) {
+  const { b } = useWords()
+  return (
+    <>
+      {gaps.map((gap) =>
+        gap.startsWith('this answer may be out of date') ? (
+          <p key={gap} class="notice warning" title={gap}>
+            {b('outdated')}
+          </p>
+        ) : (
+          <p key={gap} class="notice warning" lang="en">
+            {gap}
+          </p>
+        ),
+      )}
+    </>
+  )
+}
+
 /** A list of the service in a panel. Without `empty`, an empty list is left out. */
 export function ListPanel<T>(props: {
   readonly title: string
   readonly answer: Pick<Answer<Page<T>>, 'value' | 'error' | 'isLoading'>
+  readonly actions?: ComponentChildren
   readonly paging?: Paging
   readonly empty?: string
   readonly class?: string
@@ -37,13 +59,9 @@ export function ListPanel<T>(props: {
     else if (next !== undefined && !cursors.includes(next)) setCursors?.([...cursors, next])
   }
   return (
-    <Panel title={title}>
+    <Panel title={title} actions={props.actions}>
       <Loading error={answer.error} isQuiet={answer.value !== undefined} />
-      {gaps.map((gap) => (
-        <p key={gap} class="notice warning" lang="en">
-          {gap}
-        </p>
-      ))}
+      <Gaps gaps={gaps} />
       {items.length > 0 && <ul class={props.class ?? 'items'}>{items.map(row)}</ul>}
       {answer.value !== undefined && isEmpty && <p class="empty">{empty}</p>}
       <Pager

@@ -4,7 +4,9 @@
  */
 import type { Payment } from '@bcos-ts/service/internal'
 import { groupedAmount } from '../../state/amounts.ts'
+import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
+import { linkTo } from '../../state/route.ts'
 import { useService } from '../../state/service.ts'
 import { filled } from '../filled.ts'
 import { Ago, TransactionLink } from '../references.tsx'
@@ -17,6 +19,7 @@ export function BalancesPanel() {
   return (
     <ListPanel
       title={t('tokenBalances')}
+      actions={<a href={linkTo(useChain().groupId, 'statement')}>{t('statement')}</a>}
       answer={useService('balances')}
       empty={b('noBalances')}
       class="balances"
@@ -57,6 +60,18 @@ function nameOfPayment({ from, to, offer }: Payment): BusinessText {
   return offer === undefined ? 'paymentMade' : 'paymentForOffer'
 }
 
+/** The text of the payer, or why it is not shown. */
+export function Reference({
+  payment: { reference, referenceProblem },
+}: {
+  readonly payment: Pick<Payment, 'reference' | 'referenceProblem'>
+}) {
+  const { b } = useWords()
+  if (referenceProblem !== undefined)
+    return <span class="problem">{b(`reference_${referenceProblem}`)}</span>
+  return reference === undefined ? null : <bdi class="long">{reference}</bdi>
+}
+
 export function PaymentsPanel({ size }: { readonly size: number }) {
   const [t, { b, party, money }, paging] = [useText(), useWords(), usePaging(size)]
   const answer = useService('payments', paging.query)
@@ -67,7 +82,12 @@ export function PaymentsPanel({ size }: { readonly size: number }) {
         to: <bdi>{party(one.to?.name)}</bdi>,
         money: one.amount === undefined ? money(one) : <strong>{money(one)}</strong>,
       })}
-      details={one.issuer && b('issuedBy', { issuer: party(one.issuer.name) })}
+      details={
+        <>
+          <Reference payment={one} />
+          {one.issuer && <span>{b('issuedBy', { issuer: party(one.issuer.name) })}</span>}
+        </>
+      }
     >
       <TransactionLink hash={one.transaction}>
         <Ago ms={Date.parse(one.time)} />

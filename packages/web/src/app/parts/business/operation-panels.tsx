@@ -44,6 +44,7 @@ function Details({ operation }: { readonly operation: Operation }) {
         <span>{b('inAccount', { account: terms.account ?? '' })}</span>
       )}
       {terms.reference !== undefined && <bdi>{terms.reference}</bdi>}
+      {operation.result?.isReferencePrivate === true && <span>{b('referenceNotSent')}</span>}
     </>
   )
 }

@@ -1,0 +1,56 @@
+/**
+ * Marks the answers of a node that is behind or cut off.
+ * @module
+ */
+import { isBcosError, recordOf, type Timers } from '@bcos-ts/common'
+import { heightSoon, whyOutdated } from '@bcos-ts/sdk/internal'
+import { Cache } from '../cache.ts'
+import { fail } from '../errors.ts'
+import type { Group } from './group.ts'
+
+const VALID_MS = 1000
+
+export class Freshness {
+  readonly #group: Group
+  readonly #timers: Timers
+  readonly #warning: Cache<string | undefined>
+
+  constructor(group: Group, timers: Timers) {
+    this.#group = group
+    this.#timers = timers
+    this.#warning = new Cache(group.clock, VALID_MS)
+  }
+
+  /** Adds the warning, if there is one, to the gaps of an answer, or to the error that something is unknown. */
+  async answer(read: () => Promise<unknown>): Promise<unknown> {
+    const warning = await this.#warning
+      .get('', () => whyOutdated(this.#group.client, this.#timers))
+      .catch(
+        () => 'this answer may be out of date: the node of this member does not report its state',
+      )
+    if (warning === undefined) return read()
+    const answer = recordOf(
+      await read().catch((error: unknown) => {
+        if (isBcosError(error, 'SERVICE_NOT_FOUND'))
+          fail('SERVICE_NOT_FOUND', `${error.message}; ${warning}`)
+        throw error
+      }),
+    )
+    return { ...answer, gaps: [answer['gaps'] ?? [], warning].flat() }
+  }
+
+  /** Throws `SERVICE_UNAVAILABLE` unless the index reaches this block in a moment. */
+  async assertIndexed(block: number): Promise<void> {
+    const { index } = this.#group.client
+    const indexed = await heightSoon(
+      block,
+      async () => (await index.status()).indexedBlock,
+      this.#timers,
+    )
+    if (indexed < block)
+      fail(
+        'SERVICE_UNAVAILABLE',
+        `the index is behind: it has block ${indexed}, and the answer needs block ${block}`,
+      )
+  }
+}

@@ -1,0 +1,183 @@
+/**
+ * Turns the transfers of the index into payments, with the amounts and references that the keys of this member read.
+ * @module
+ */
+import { Buffer } from 'node:buffer'
+import { fromHex } from '@bcos-ts/common'
+import {
+  isLogOf,
+  type LoggedPayment,
+  paymentsIn,
+  readAmount,
+  type StoredRecord,
+} from '@bcos-ts/privacy/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { pointsOf } from '@bcos-ts/protocol/internal/hidden'
+import type { IndexedTransfer, IndexPage } from '@bcos-ts/protocol/ports'
+import type { TransactionReceipt } from '@bcos-ts/sdk'
+import type { Payment } from '../api/types.ts'
+import { fail, unlessOutage } from '../errors.ts'
+import type { Scope } from './action.ts'
+import { amountText } from './amounts.ts'
+import { assetIdOf } from './asset-claims.ts'
+import type { Group } from './group.ts'
+import { type KeyPlace, ReaderKeys } from './reader-keys.ts'
+import { isRedemption, NO_PARTY, ReferenceReader } from './references.ts'
+import { lineOf } from './successors.ts'
+
+/** In the order of their keys in the log of a payment. */
+const READERS = ['sender', 'receiver', 'auditor'] as const
+/** These gaps of the index do not concern a list of payments with amounts. */
+const OTHER_GAPS: ReadonlySet<string> = new Set(['hidden-amounts', 'fees'])
+const AT_ONCE = 16
+
+interface Reader {
+  readonly reader: (typeof READERS)[number]
+  /** Its viewing key at the time of the payment. */
+  readonly secret: Uint8Array
+}
+
+type Encrypted = Pick<LoggedPayment, 'keys' | 'amounts'> & {
+  readonly payment: Readonly<Record<'asset' | 'from' | 'to', string>>
+}
+
+export const gapsOf = ({ gaps = [] }: IndexPage<unknown>): readonly string[] =>
+  gaps.filter(({ kind }) => !OTHER_GAPS.has(kind)).map(({ reason }) => reason)
+
+export async function receiptOf({ client }: Group, hash: string): Promise<TransactionReceipt> {
+  return (
+    (await client.getTransactionReceipt(hash)) ??
+    fail('SERVICE_NOT_FOUND', `no block of this group has the transaction ${hash}`)
+  )
+}
+
+/** `undefined` for what is no money, such as an NFT. */
+export function assetIdIn({ standard, token, asset = '' }: IndexedTransfer): string | undefined {
+  if (standard !== 'hidden') return standard === 'erc20' ? token : undefined
+  // The index gives an unusual name of a hidden asset as its bytes.
+  const id = asset.startsWith('0x') ? Buffer.from(asset.slice(2), 'hex').toString() : asset
+  return assetIdOf({ id, isHidden: true })
+}
+
+/** It reads each key once, so an instance serves one request. */
+export class PaymentReader {
+  readonly keys: ReaderKeys
+  readonly references: ReferenceReader
+  readonly #scope: Scope
+
+  constructor(scope: Scope) {
+    this.#scope = scope
+    this.keys = new ReaderKeys(scope.group)
+    this.references = new ReferenceReader(scope.group, this.keys)
+  }
+
+  async showAll(transfers: readonly IndexedTransfer[]): Promise<readonly (Payment | undefined)[]> {
+    const shown: (Payment | undefined)[] = []
+    for (let at = 0; at < transfers.length; at += AT_ONCE)
+      shown.push(
+        ...(await Promise.all(transfers.slice(at, at + AT_ONCE).map((one) => this.show(one)))),
+      )
+    return shown
+  }
+
+  /** `undefined` for what is no money. */
+  async show(transfer: IndexedTransfer): Promise<Payment | undefined> {
+    const { group, names } = this.#scope
+    const assetId = assetIdIn(transfer)
+    if (assetId === undefined) return undefined
+    const asset = await names.asset(assetId).catch(unlessOutage)
+    const [from, to] = await Promise.all(
+      [transfer.from, transfer.to].map(async (one) =>
+        one === NO_PARTY ? undefined : group.parties.ofAddress(one, () => transfer.time),
+      ),
+    )
+    if (asset !== undefined && to?.isOwn === true) names.pinReceived(asset)
+    const { name = assetId, decimals = 0, issuer } = asset ?? {}
+    const { units, offer } = await this.#amountOf(transfer)
+    const { opened, problem } =
+      (asset && (await this.references.read(transfer, asset).catch(unlessOutage))) ?? {}
+    return {
+      kind: await this.#kindOf(transfer, offer),
+      from,
+      to,
+      asset: name,
+      assetId,
+      issuer,
+      ...(units !== undefined && {
+        amount: amountText(units, { decimals }),
+        smallestUnits: String(units),
+      }),
+      reference: opened?.text,
+      referenceProblem: problem,
+      offer,
+      transaction: transfer.transactionHash,
+      block: transfer.blockNumber,
+      time: new Date(transfer.time).toISOString(),
+    }
+  }
+
+  /** The role and the key with which this member reads a hidden payment. */
+  async readerOf({ payment: { asset, from, to }, keys }: Encrypted): Promise<Reader | undefined> {
+    const { accounts } = await this.#scope.group.parties.self()
+    for (const [at, reader] of READERS.entries()) {
+      const owner = [from, to][at] ?? ZERO_ADDRESS
+      if (reader !== 'auditor' && !accounts.some(({ address }) => address === owner)) continue
+      const secret = await this.#secretOf({ asset, owner }, keys && pointsOf(keys, at))
+      if (secret !== undefined) return { reader, secret }
+    }
+    return undefined
+  }
+
+  async unitsOf(encrypted: Encrypted): Promise<bigint | undefined> {
+    const found = await this.readerOf(encrypted).catch(unlessOutage)
+    return found && readAmount(encrypted.amounts, found.secret, found.reader)
+  }
+
+  /** The amount of a record of this account, for its owner or the auditor. */
+  async unitsOfRecord(
+    { record, amounts, ownerKey, auditorKey }: StoredRecord,
+    owner: string,
+  ): Promise<bigint | undefined> {
+    const { asset, amount, from } = record
+    if (amount !== undefined) return amount
+    const own = await this.#secretOf({ asset, owner }, ownerKey)
+    if (own !== undefined) return readAmount(amounts, own, from === owner ? 'sender' : 'receiver')
+    const secret = await this.#secretOf({ asset, owner: ZERO_ADDRESS }, auditorKey)
+    return secret && readAmount(amounts, secret, 'auditor')
+  }
+
+  /** An older payment does not name its keys, so the present one is tried. */
+  async #secretOf(place: KeyPlace, named: Uint8Array | undefined): Promise<Uint8Array | undefined> {
+    return this.keys.secretOf(
+      place,
+      named ?? fromHex((await this.keys.present(place))?.slice(2) ?? ''),
+    )
+  }
+
+  async #amountOf({
+    isAmountHidden,
+    amount,
+    transactionHash,
+    from,
+    to,
+    encryptedAmount = '',
+  }: IndexedTransfer) {
+    if (isAmountHidden !== true) return { units: amount, offer: undefined }
+    const logged = paymentsIn(await receiptOf(this.#scope.group, transactionHash)).find((one) =>
+      isLogOf(one, { from, to, encryptedAmount }),
+    )
+    return { units: logged && (await this.unitsOf(logged)), offer: logged?.payment.offer }
+  }
+
+  async #kindOf(
+    { from, to, token, sender }: IndexedTransfer,
+    offer: string | undefined,
+  ): Promise<Payment['kind']> {
+    if (from === NO_PARTY) return 'issue'
+    if (isRedemption(to, token)) return 'redemption'
+    if (offer !== undefined) return 'sale'
+    const isInherited =
+      sender === to && from !== to && (await lineOf(this.#scope.group, from)).includes(to)
+    return isInherited ? 'succession' : 'payment'
+  }
+}

@@ -1,0 +1,170 @@
+/**
+ * Attaches a reference to a payment, and reads it as payer, receiver or regulator (protocol/service §5).
+ * @module
+ */
+import { fromHex } from '@bcos-ts/common'
+import {
+  type OpenedReference,
+  type ReferenceParties,
+  referenceKeyOf,
+  SealedReference,
+  sealReference,
+} from '@bcos-ts/privacy/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { Payment, Terms } from '../api/types.ts'
+import { Cache } from '../cache.ts'
+import type { Plan, Step } from './action.ts'
+import type { Group } from './group.ts'
+import type { KnownAsset } from './names.ts'
+import { createdAssets } from './new-assets.ts'
+import { ReaderKeys } from './reader-keys.ts'
+
+/** The payer of an issue, and the receiver of a redemption. */
+export const NO_PARTY: string = `0x${ZERO_ADDRESS}`
+
+/** A stream of public payments reads the keys once in this time. */
+const KEYS_VALID_MS = 1000
+const RECENT_KEYS = new WeakMap<Group, Cache<ReaderKeys>>()
+
+/** A request that 0.2.0 has stored lacks this term. Its author was promised a private note, so that stays one. */
+export const referenceTerms = ({ reference }: Pick<Terms, 'reference'>): Terms =>
+  reference === undefined ? {} : { isReferenceShared: true }
+
+export const sharedReferenceOf = (terms: Terms): string | undefined =>
+  terms.isReferenceShared === true ? terms.reference : undefined
+
+/** A public asset of 0.2.0 cannot burn, so its holders redeem it with a transfer to its own address. */
+export const isRedemption = (to: string, token: string): boolean => to === NO_PARTY || to === token
+
+/** Who reads as the receiver, and the hidden asset that has its key. The issuer reads the reference of a redemption. */
+function receiverOf(
+  asset: KnownAsset,
+  to: string,
+): readonly [address: string, hiddenAsset: string | undefined] {
+  return isRedemption(to, asset.token ?? '')
+    ? [asset.issuer.address, undefined]
+    : [to, hiddenIdOf(asset)]
+}
+
+const hiddenIdOf = ({ id, isHidden }: KnownAsset): string | undefined => (isHidden ? id : undefined)
+
+function recentKeysOf(group: Group): Promise<ReaderKeys> {
+  const cache = RECENT_KEYS.get(group) ?? new Cache(group.clock, KEYS_VALID_MS)
+  RECENT_KEYS.set(group, cache)
+  return cache.get('', async () => new ReaderKeys(group))
+}
+
+/** The plan with a reference for the payment that its transaction makes from the account of the step to the address `to`. */
+export async function withReference(
+  { group, account }: Step,
+  plan: Plan,
+  {
+    asset,
+    to,
+    text,
+  }: { readonly asset: KnownAsset; readonly to: string; readonly text: string | undefined },
+): Promise<Plan> {
+  if (text === undefined) return plan
+  const keys = asset.isHidden ? new ReaderKeys(group) : await recentKeysOf(group)
+  const from = `0x${account.address}`
+  const own = referenceKeyOf(account.publicKey, group.suite.name !== 'standard')
+  const [reader, hiddenAsset] = receiverOf(asset, to)
+  const [payer = own, receiver, auditor] = await Promise.all([
+    keys.ofAccount(from, hiddenIdOf(asset)),
+    // The receiver may have signed its first transaction a moment ago.
+    keys
+      .ofAccount(reader, hiddenAsset)
+      .then((key) => key ?? new ReaderKeys(group).ofAccount(reader, hiddenAsset)),
+    keys.ofAuditor(hiddenIdOf(asset)),
+  ])
+  if (receiver === undefined)
+    return { ...plan, result: { ...plan.result, isReferencePrivate: true } }
+  const readers = auditor === undefined ? [payer, receiver] : [payer, receiver, auditor]
+  return { ...plan, description: sealReference(text, { from, to }, readers) }
+}
+
+type Transfer = Pick<IndexedTransfer, 'from' | 'to' | 'sender' | 'transactionHash' | 'blockNumber'>
+
+interface Found {
+  readonly opened?: OpenedReference
+  readonly problem?: Payment['referenceProblem']
+}
+
+/** Reads the references of one request. */
+export class ReferenceReader {
+  readonly #group: Group
+  readonly #keys: ReaderKeys
+  readonly #secrets: Cache<Uint8Array | undefined>
+
+  constructor(group: Group, keys: ReaderKeys) {
+    this.#group = group
+    this.#keys = keys
+    this.#secrets = new Cache(group.clock, Infinity)
+  }
+
+  /** It finds nothing for a member that is no reader. Only the payer or the issuer can give a payment its reference. */
+  async read(transfer: Transfer, asset: KnownAsset): Promise<Found> {
+    const { from, to, sender, blockNumber: block } = transfer
+    if (from !== sender && from !== NO_PARTY) return {}
+    const receiver = receiverOf(asset, to)
+    const roles = await this.#rolesAmong([sender, receiver[0]], asset)
+    if (roles.length === 0 && this.#keys.owned.size === 0) return {}
+    const transaction = await this.#group.client.getTransactionByHash(transfer.transactionHash)
+    const sealed = transaction && SealedReference.of(transaction.extraData)
+    if (sealed === undefined) return {}
+    const found = await this.#open(sealed, { from: sender, to }, roles, asset)
+    if (found.problem === 'missingKey' && roles.length === 0) return {}
+    const [, ofReceiver = '', ofAuditor] = sealed.readers
+    const isForAll =
+      (await this.#keys.isOfAccount(ofReceiver, block, ...receiver)) &&
+      (await this.#keys.isOfAuditor(ofAuditor, block, hiddenIdOf(asset)))
+    return isForAll ? found : { problem: 'invalid' }
+  }
+
+  /** The own ones of these addresses, and the zero address if this member is the present auditor. */
+  async #rolesAmong(addresses: readonly string[], asset: KnownAsset): Promise<readonly string[]> {
+    const { accounts } = await this.#group.parties.self()
+    const auditor = await this.#keys.ofAuditor(hiddenIdOf(asset))
+    const own = addresses.filter((one) => accounts.some(({ address }) => address === one))
+    return this.#keys.owned.has(auditor?.slice(2) ?? '') ? [...own, ZERO_ADDRESS] : own
+  }
+
+  async #open(
+    sealed: SealedReference,
+    parties: ReferenceParties,
+    roles: readonly string[],
+    asset: KnownAsset,
+  ): Promise<Found> {
+    for (const [at, key] of sealed.readers.entries()) {
+      let secret = this.#keys.owned.get(key.slice(2))
+      for (const owner of roles)
+        secret ??= await this.#secrets.get(`${key} ${owner} ${asset.id}`, () =>
+          this.#secretOf(key, owner, asset),
+        )
+      // A viewing key is never used on the national curve.
+      if (secret === undefined || (this.#keys.owned.has(key.slice(2)) && !key.startsWith('00')))
+        continue
+      const opened = sealed.open(at, secret, parties)
+      return opened === undefined ? { problem: 'invalid' } : { opened }
+    }
+    return { problem: 'missingKey' }
+  }
+
+  /** A viewing key that the owner has replaced, or its signing key. */
+  async #secretOf(key: string, owner: string, paid: KnownAsset): Promise<Uint8Array | undefined> {
+    const [group, keys] = [this.#group, this.#keys]
+    const isAuditor = owner === ZERO_ADDRESS
+    if (!isAuditor && key === (await keys.signingKeyOf(owner)))
+      return group.keys.secretKeyAt(owner, group.suite)
+    if (!key.startsWith('00')) return undefined
+    const others = isAuditor
+      ? (await createdAssets(group)).filter(({ isHidden }) => isHidden).map(({ id }) => id)
+      : [await keys.firstAssetOf(owner)]
+    for (const asset of new Set([hiddenIdOf(paid), ...others])) {
+      const secret = asset && (await keys.secretOf({ asset, owner }, fromHex(key.slice(2))))
+      if (secret) return secret
+    }
+    return undefined
+  }
+}

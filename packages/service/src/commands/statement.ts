@@ -1,0 +1,104 @@
+/**
+ * The command that prints a statement, or writes it into a file.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { replaceFileAsync } from '@bcos-ts/common/internal/files'
+import { OutputExistsError, systemReasonOf, tableOf, UnwritableFileError } from '@bcos-ts/shell'
+import { checked } from '../api/http.ts'
+import { FORMAT_PARAMETERS } from '../api/statement-schemas.ts'
+import type { Holding, Statement, StatementRequest } from '../api/statement-types.ts'
+import { moneyText } from '../business/amounts.ts'
+import { partyText } from '../business/parties.ts'
+import { statementFile, wholeStatement } from '../statements/files.ts'
+import { noteOf } from '../statements/notes.ts'
+import { OWNER_ONLY } from '../store/files.ts'
+import { counted, type Desk, safe, sayIssuers, show } from './desk.ts'
+
+interface Given extends StatementRequest {
+  readonly csv?: string | undefined
+  readonly camt?: string | undefined
+  readonly currency?: string | undefined
+}
+
+const grouped = (amount: string): string => moneyText(amount, '').trim()
+const isZero = (amount: string): boolean => !/[1-9]/.test(amount)
+const clockTime = (time: string): string => time.slice(0, 19).replace('T', ' ')
+
+export async function printStatement(desk: Desk, given: Given): Promise<void> {
+  const { client, group, account, terminal } = desk
+  // The service can run in another process, whose zone need not be that of the user.
+  const {
+    asset,
+    member,
+    since,
+    until,
+    csv,
+    camt,
+    timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone,
+  } = given
+  const [path, currency] = [csv ?? camt, given.currency?.toUpperCase()]
+  checked(FORMAT_PARAMETERS.currency, currency, '--currency')
+  if (path !== undefined && existsSync(path)) throw new OutputExistsError(path)
+  const request = { group, account, member, since, until, timeZone, asset: asset.normalize('NFKC') }
+  const statement = await wholeStatement((part) =>
+    client.call('getStatement', { ...request, ...part }),
+  )
+  const title = `Statement of ${statement.account} in ${statement.asset.name}, ${statement.start.slice(0, 10)} to ${statement.end.slice(0, 10)} (${statement.timeZone})`
+  if (path === undefined) {
+    show(desk, title, statement)
+    if (!desk.isJson) printTable(desk, statement)
+  } else {
+    const { text } = statementFile(statement, {
+      format: csv === undefined ? 'camt053' : 'csv',
+      currency,
+    })
+    await replaceFileAsync(path, text, OWNER_ONLY).catch((error: unknown) => {
+      throw new UnwritableFileError(path, systemReasonOf(error), error)
+    })
+    const { movements, opening, closing } = statement
+    show(
+      desk,
+      `${title}: ${counted(movements.length, 'movement')} from ${grouped(opening.balance)} to ${grouped(closing.balance)}, written to ${path}.`,
+      statement,
+    )
+  }
+  for (const gap of statement.gaps ?? []) terminal.say(`warning: ${safe(gap)}`)
+  sayIssuers(desk, [{ asset: statement.asset.name, issuer: statement.asset.issuer }])
+}
+
+function printTable(
+  { terminal }: Desk,
+  { start, end, opening, movements, closing }: Statement,
+): void {
+  const balanceRow = (time: string, kind: string, { balance, locked }: Holding) => [
+    clockTime(time),
+    kind,
+    '',
+    '',
+    isZero(locked) ? '' : `(${grouped(locked)} locked)`,
+    grouped(balance),
+  ]
+  const rows = [
+    balanceRow(start, 'opening balance', opening),
+    ...movements.map((one) => [
+      clockTime(one.time),
+      [one.kind, noteOf(one)].filter(Boolean).join('; '),
+      one.party === undefined ? '' : partyText(one.party),
+      one.reference ?? '',
+      isZero(one.change)
+        ? `(${grouped(one.amount)})`
+        : `${one.change.startsWith('-') ? '-' : '+'}${grouped(one.amount)}`,
+      grouped(one.balance),
+    ]),
+    balanceRow(end, 'closing balance', closing),
+  ]
+  const head = ['time', 'kind', 'other party', 'reference', 'amount', 'balance']
+  terminal.print(
+    tableOf(
+      terminal,
+      head,
+      rows.map((row) => row.map(safe)),
+    ),
+  )
+}

@@ -1,0 +1,51 @@
+/**
+ * The keys that an account has had. A statement covers them all, so it continues when a key is replaced.
+ * @module
+ */
+import { foldedName } from '@bcos-ts/sdk/audit'
+import type { StatementRequest } from '../api/statement-types.ts'
+import type { Group } from '../business/group.ts'
+import { isAddress } from '../business/parties.ts'
+import { lineOf } from '../business/successors.ts'
+import { fail } from '../errors.ts'
+import { MAIN } from '../store/keys.ts'
+
+export interface StatedAccount {
+  readonly name: string
+  readonly addresses: readonly string[]
+}
+
+/** An address stands only for itself. Throws `SERVICE_NOT_FOUND`. */
+export async function findAccount(
+  group: Group,
+  { member: named, account = MAIN }: StatementRequest,
+): Promise<StatedAccount> {
+  const { parties } = group
+  const label = foldedName(account)
+  if (isAddress(label)) return { name: await parties.checked(label), addresses: [label] }
+  const member = await (named === undefined ? parties.self() : parties.presentOrFormer(named))
+  const name = label === MAIN ? member.name : `${member.name}/${label}`
+  const all = member.accounts.filter((one) => one.group === group.number)
+  const labelled = all
+    .filter((one) => foldedName(one.label ?? '') === label)
+    .map((one) => one.address)
+  const isOfOther = (address: string): boolean =>
+    !labelled.includes(address) &&
+    all.some((one) => one.address === address && one.label !== undefined)
+  const addresses = new Set<string>()
+  for (const one of all.filter(
+    (it) => foldedName(it.label ?? it.removedLabel?.label ?? '') === label,
+  )) {
+    const line = await lineOf(group, one.address)
+    // A key that has lost its label to an unrelated key has taken its money along.
+    if (labelled.length > 0 && !line.some((address) => labelled.includes(address))) continue
+    const end = line.findIndex(isOfOther)
+    for (const address of end < 0 ? line : line.slice(0, end)) addresses.add(address)
+  }
+  if (addresses.size > 0) return { name, addresses: [...addresses] }
+  const names = [...new Set(all.flatMap((one) => one.label ?? []))].join(', ')
+  return fail(
+    'SERVICE_NOT_FOUND',
+    `${member.name} has no account "${label}"; it has ${names || 'none with a name. Name an address, or another member'}`,
+  )
+}

@@ -1,0 +1,134 @@
+/**
+ * A statement as ISO 20022 camt.053.001.02, the version that most accounting programs import.
+ * @module
+ */
+import { hash } from 'node:crypto'
+import { parseAmount } from '@bcos-ts/sdk'
+import type { Movement, Statement } from '../api/statement-types.ts'
+import { amountText } from '../business/amounts.ts'
+import { partyText } from '../business/parties.ts'
+import { fail } from '../errors.ts'
+import { noteOf } from './notes.ts'
+
+const NAMESPACE = 'urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'
+const NO_CURRENCY = 'XXX'
+const [DIGITS_MAX, DECIMALS_MAX] = [18, 5]
+/** XML cannot have these characters, or changes them. */
+const FORBIDDEN = /[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu
+
+/** Nested elements, such as `Tp/Cd`, around their content. */
+const element = (path: string, ...content: readonly string[]): string =>
+  path.split('/').reduceRight((inner, name) => `<${name}>${inner}</${name}>`, content.join(''))
+
+const escaped = (text: string): string =>
+  text.replaceAll(FORBIDDEN, ' ').replaceAll(/[&<>]/g, (one) => `&#${one.charCodeAt(0)};`)
+
+const piecesOf = (text: string, length: number): readonly string[] =>
+  (text.match(new RegExp(`.{1,${length}}`, 'gsu')) ?? []).map(escaped)
+
+/** An element with the start of a text. The schema allows no empty one. */
+function textElement(path: string, text: string, length: number): string {
+  const [first] = piecesOf(text, length)
+  return first === undefined ? '' : element(path, first)
+}
+
+function money(signed: string, currency: string): string {
+  const amount = signed.replace('-', '')
+  const [whole = '', fraction = ''] = amount.split('.')
+  const decimals = fraction.replace(/0+$/, '').length
+  if (decimals > DECIMALS_MAX || whole.length + decimals > DIGITS_MAX)
+    fail(
+      'SERVICE_REFUSED',
+      `camt.053 holds ${DIGITS_MAX} digits with at most ${DECIMALS_MAX} decimals, and ${amount} is not rounded; use CSV or JSON`,
+    )
+  return `<Amt Ccy="${currency}">${amount}</Amt>${element('CdtDbtInd', amount === signed ? 'CRDT' : 'DBIT')}`
+}
+
+function entryOf(movement: Movement, { account }: Statement, currency: string): string {
+  const { id, kind, time, change, party, reference = '', transaction = '' } = movement
+  const isDebit = change.startsWith('-')
+  const other = party === undefined ? '' : partyText(party)
+  const family = element(
+    'Fmly',
+    element('Cd', isDebit ? 'ICDT' : 'RCDT'),
+    element('SubFmlyCd', 'BOOK'),
+  )
+  return element(
+    'Ntry',
+    element('NtryRef', id),
+    money(change, currency),
+    element('Sts', 'BOOK'),
+    element('BookgDt/Dt', time.slice(0, 10)),
+    element('ValDt/Dt', time.slice(0, 10)),
+    element('AcctSvcrRef', id),
+    element('BkTxCd', element('Domn', element('Cd', 'PMNT'), family), element('Prtry/Cd', kind)),
+    element(
+      'NtryDtls/TxDtls',
+      element('Refs/AcctSvcrRef', id),
+      element(
+        'RltdPties',
+        textElement('Dbtr/Nm', isDebit ? account : other, 140),
+        textElement('Cdtr/Nm', isDebit ? other : account, 140),
+      ),
+      reference &&
+        element('RmtInf', ...piecesOf(reference, 140).map((one) => element('Ustrd', one))),
+      textElement('AddtlTxInf', transaction, 500),
+    ),
+    textElement('AddtlNtryInf', noteOf(movement), 500),
+  )
+}
+
+/** Only movements that change the balance are entries. Throws `SERVICE_REFUSED` and `SERVICE_UNAVAILABLE`. */
+export function camtOf(statement: Statement, givenCurrency: string | undefined): string {
+  const {
+    account,
+    accountId,
+    asset,
+    start,
+    end,
+    opening,
+    closing,
+    createdAt,
+    gaps = [],
+  } = statement
+  // An importing program shows no warning.
+  if (gaps.length > 0 && !statement.isFinal)
+    fail('SERVICE_UNAVAILABLE', `a camt.053 file must be complete, and ${gaps.join('; ')}`)
+  const code = asset.name.toUpperCase()
+  const currency =
+    givenCurrency ?? (Intl.supportedValuesOf('currency').includes(code) ? code : NO_CURRENCY)
+  const booked = statement.movements.filter(({ change }) => /[1-9]/.test(change))
+  const id = hash('sha256', `${accountId} ${start} ${end} ${booked.length}`).slice(0, 32)
+  const balance = (type: string, amount: string, time: string): string =>
+    element(
+      'Bal',
+      element('Tp/CdOrPrtry/Cd', type),
+      money(amount, currency),
+      element('Dt/Dt', time.slice(0, 10)),
+    )
+  const unitsOf = (amount: string): bigint => parseAmount(amount, asset.decimals) ?? 0n
+  const issuer = asset.issuer === undefined ? '' : partyText(asset.issuer)
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<Document xmlns="${NAMESPACE}"><BkToCstmrStmt>`,
+    element('GrpHdr', element('MsgId', id), element('CreDtTm', createdAt)),
+    '<Stmt>',
+    element('Id', id),
+    element('CreDtTm', createdAt),
+    element('FrToDt', element('FrDtTm', start), element('ToDtTm', end)),
+    element(
+      'Acct',
+      element('Id/Othr/Id', accountId),
+      element('Ccy', currency),
+      textElement('Nm', `${account} ${asset.name}`, 70),
+      textElement('Ownr/Nm', account, 140),
+      textElement('Svcr/FinInstnId/Nm', issuer, 140),
+    ),
+    balance('OPBD', opening.balance, start),
+    balance('CLBD', closing.balance, end),
+    balance('CLAV', amountText(unitsOf(closing.balance) - unitsOf(closing.locked), asset), end),
+    ...booked.map((one) => entryOf(one, statement, currency)),
+    `${textElement('AddtlStmtInf', gaps.join('; '), 500)}</Stmt>`,
+    '</BkToCstmrStmt></Document>\n',
+  ].join('\n')
+}

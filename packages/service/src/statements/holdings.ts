@@ -1,0 +1,196 @@
+/**
+ * What an address has owned after a block, by the state of the contract. The movements of a statement come from the index and
+ * from receipts, so the two sources check each other.
+ * @module
+ */
+import { bareHex, bytesToBigInt, isBcosError, toHex } from '@bcos-ts/common'
+import { hiddenAssetVersion, HiddenWallet } from '@bcos-ts/privacy'
+import { countRecords, readAccount, readRecord, type StoredRecord } from '@bcos-ts/privacy/internal'
+import { everyItem } from '@bcos-ts/sdk'
+import type { Freshness } from '../business/freshness.ts'
+import type { Group } from '../business/group.ts'
+import type { KnownAsset } from '../business/names.ts'
+import type { PaymentReader } from '../business/payment-reader.ts'
+import { fail, unlessRefused } from '../errors.ts'
+import { type Journal, padded } from '../store/journal.ts'
+import { PastContract, unlessForgotten } from './past-state.ts'
+
+/** What the parts of one statement share. */
+export interface Books {
+  readonly group: Group
+  readonly journal: Journal
+  readonly freshness: Freshness
+  readonly reader: PaymentReader
+  readonly asset: KnownAsset
+}
+
+/** The sum of the first `count` records of an account. `last` identifies the last of them. */
+interface Checkpoint {
+  readonly count: number
+  readonly sum: string
+  readonly last: string
+}
+
+const balanceCall = (owner: string) => ({
+  signature: 'balanceOf(address)',
+  values: [owner],
+  outputs: ['uint256'],
+})
+
+export function refuseUnreadable({ name }: KnownAsset, block: number): never {
+  return fail(
+    'SERVICE_REFUSED',
+    `no viewing key of this member reads an amount of ${name} in block ${block}. A statement needs the key that the account or the auditor had then, as a file in the folder keys`,
+  )
+}
+
+/** With pending income and locked money. */
+export async function balanceAt(
+  books: Books,
+  owner: string,
+  block: number,
+  side: 'opening' | 'closing',
+): Promise<bigint> {
+  if (block === 0) return 0n
+  const { isHidden } = books.asset
+  const stored = await (isHidden ? hiddenBalance : tokenBalance)(books, owner, block).catch(
+    unlessForgotten,
+  )
+  if (stored !== undefined) return stored
+  if (isHidden) return sumOfRecords(books, owner, block)
+  // One side counts from the start and the other from the present balance, so that a missing transfer still shows.
+  return side === 'opening'
+    ? sumOfTransfers(books, owner, { toBlock: block })
+    : fromPresentBalance(books, owner, block)
+}
+
+/** `undefined` if the token has refused the call, as a frozen one does. */
+async function tokenBalance(
+  { group, asset }: Books,
+  owner: string,
+  block: number,
+): Promise<bigint | undefined> {
+  const token = new PastContract(group, block, bareHex(asset.id))
+  const output = await token.readOutput(balanceCall(owner)).catch(unlessRefused)
+  // Before its creation, a token answers with no bytes.
+  return output && bytesToBigInt(output.subarray(0, 32))
+}
+
+async function sumOfTransfers(
+  { group, asset }: Books,
+  party: string,
+  blocks: { readonly fromBlock?: number; readonly toBlock: number },
+): Promise<bigint> {
+  let sum = 0n
+  for await (const one of everyItem(group.client.index.transfers, {
+    ...blocks,
+    party,
+    token: asset.id,
+  }))
+    sum += BigInt(one.amount) * signOf(one, party)
+  return sum
+}
+
+const signOf = ({ from, to }: Readonly<Record<'from' | 'to', string>>, owner: string): bigint =>
+  BigInt(to === owner) - BigInt(from === owner)
+
+async function fromPresentBalance(books: Books, owner: string, block: number): Promise<bigint> {
+  const { group, asset, freshness } = books
+  const { client, hidden } = group
+  const { data } = group.unsigned(asset.id, balanceCall(owner))
+  const {
+    status,
+    output,
+    blockNumber: toBlock,
+  } = await client.call(hidden.account.address, bareHex(asset.id), data)
+  if (status !== 0) fail('SERVICE_REFUSED', `${asset.name} does not report its balances`)
+  await freshness.assertIndexed(toBlock)
+  const later = await sumOfTransfers(books, owner, { fromBlock: block + 1, toBlock })
+  return bytesToBigInt(output.subarray(0, 32)) - later
+}
+
+/** `undefined` without the viewing key of the account. The chain encrypts no balance for the auditor. */
+async function hiddenBalance(
+  { group, asset: { id: asset }, reader }: Books,
+  owner: string,
+  block: number,
+): Promise<bigint | undefined> {
+  const past = new PastContract(group, block)
+  const account = await readAccount(past, asset, owner).catch(unlessRefused)
+  if (account === undefined) return 0n
+  const viewingKey = await reader.keys.secretOf({ asset, owner }, account.viewingKey)
+  if (viewingKey === undefined) return undefined
+  const contract = {
+    account: { address: bareHex(owner) },
+    read: past.read.bind(past),
+    write: () => fail('SERVICE_REFUSED', 'a statement only reads'),
+  }
+  try {
+    const {
+      available,
+      pending,
+      locked = 0n,
+    } = await new HiddenWallet({ contract, asset, viewingKey }).balance()
+    return available + pending + locked
+  } catch (error) {
+    // Another program has left no note with the balance.
+    if (isBcosError(error, 'PRIVACY_UNKNOWN_BALANCE') || isBcosError(error, 'SDK_CALL_FAILED'))
+      return undefined
+    throw error
+  }
+}
+
+const identityOf = ({ record, amounts }: StoredRecord): string =>
+  `${record.blockNumber} ${record.amount ?? toHex(amounts.subarray(0, 12))}`
+
+/** The contract keeps a record of each payment. The journal keeps their sum after each block, so each record is read once. */
+async function sumOfRecords(books: Books, owner: string, block: number): Promise<bigint> {
+  const { group, journal, asset, reader } = books
+  const place = { asset: asset.id, owner }
+  if ((await reader.keys.present(place)) === undefined) return 0n
+  await assertRecorded(books, owner)
+  const prefix = `sums/${group.number}/${owner}/${encodeURIComponent(asset.id)}/`
+  const { count } = await countRecords(group.hidden, asset.id, owner)
+  let [index, sum] = [0, 0n]
+  for await (const [, text] of journal.entries({
+    gt: prefix,
+    lt: prefix + padded(block + 1),
+    reverse: true,
+    limit: 1,
+  })) {
+    const known: Checkpoint = JSON.parse(text)
+    // The group may have been restored from a backup since.
+    if (
+      known.count <= count &&
+      known.last === identityOf(await readRecord(group.hidden, place, known.count - 1))
+    )
+      [index, sum] = [known.count, BigInt(known.sum)]
+  }
+  for (; index < count; index++) {
+    const stored = await readRecord(group.hidden, place, index)
+    const { blockNumber } = stored.record
+    if (blockNumber > block) break
+    const units =
+      (await reader.unitsOfRecord(stored, owner)) ?? refuseUnreadable(asset, blockNumber)
+    sum += units * signOf(stored.record, owner)
+    const checkpoint: Checkpoint = { count: index + 1, sum: String(sum), last: identityOf(stored) }
+    void journal.write([[prefix + padded(blockNumber), JSON.stringify(checkpoint)]])
+  }
+  return sum
+}
+
+/** An asset has kept no records before version 2. */
+async function assertRecorded(
+  { group: { client, hidden }, asset }: Books,
+  party: string,
+): Promise<void> {
+  const { version, since } = await hiddenAssetVersion(hidden, asset.id)
+  if (version === 2 && since === 0) return
+  const filter = { party, token: `0x${hidden.address}`, toBlock: version === 2 ? since : undefined }
+  for await (const one of everyItem(client.index.transfers, filter))
+    if (one.asset === asset.id)
+      fail(
+        'SERVICE_REFUSED',
+        `the account has payments from version 1 of ${asset.name}, so only its owner gets a statement, from a node with storage.history=all`,
+      )
+}

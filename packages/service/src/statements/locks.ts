@@ -1,0 +1,57 @@
+/**
+ * The offers that have kept money of an address during a period. The index does not list them, so they come from the contract.
+ * @module
+ */
+import { findSettlementAccount, readOffer, type StoredOffer } from '@bcos-ts/privacy/internal'
+import { unlessRefused } from '../errors.ts'
+import { type Books, refuseUnreadable } from './holdings.ts'
+import { PastContract, unlessForgotten } from './past-state.ts'
+
+export type Lock = StoredOffer['offer'] & { readonly units: bigint }
+
+/** A period has the blocks after `opening`, up to `closing`. */
+export type Blocks = Readonly<Record<'opening' | 'closing', number>>
+
+export async function locksOf(
+  books: Books,
+  owner: string,
+  { opening, closing }: Blocks,
+): Promise<readonly Lock[]> {
+  const { group, asset, reader } = books
+  if (!asset.isHidden) return []
+  const stateAt = (block: number) =>
+    findSettlementAccount(new PastContract(group, block), asset.id, owner)
+      .catch(unlessRefused)
+      .catch(unlessForgotten)
+  // Without the earlier state, all offers of the account are read.
+  const first = await stateAt(opening)
+  const last =
+    (await stateAt(closing)) ?? (await findSettlementAccount(group.hidden, asset.id, owner))
+  const { offers: start = 0, openOffers = [] } = first ?? {}
+  const ids = [...openOffers]
+  for (let index = start; index < (last?.offers ?? 0); index++)
+    ids.push(
+      await group.read(
+        group.hidden.address,
+        'offerAt(string,address,uint256)',
+        'bytes32',
+        asset.id,
+        owner,
+        index,
+      ),
+    )
+  const locks: Lock[] = []
+  for (const id of ids.filter((one) => one.startsWith(owner))) {
+    const stored = await readOffer(group.hidden, id)
+    const { blockNumber, endBlock } = stored.offer
+    if (blockNumber > closing) break
+    if (endBlock !== 0 && endBlock <= opening) continue
+    const units = await reader.unitsOf({
+      payment: { ...stored.offer, asset: asset.id },
+      keys: stored.statement,
+      amounts: stored.amounts,
+    })
+    locks.push({ ...stored.offer, units: units ?? refuseUnreadable(asset, blockNumber) })
+  }
+  return locks
+}

@@ -1,0 +1,51 @@
+/**
+ * Reads contracts as they were after an earlier block.
+ * @module
+ */
+import { fromHex, isBcosError, recordOf, to0x } from '@bcos-ts/common'
+import { CallFailedError, type NativeCall, NativeContract } from '@bcos-ts/sdk'
+import type { Group } from '../business/group.ts'
+import { ServiceError } from '../errors.ts'
+
+const UNKNOWN_METHOD = -32_601
+
+class NoHistoryError extends ServiceError {}
+
+/** For `catch`: ignores that the node no longer has the state of the block. */
+export function unlessForgotten(error: unknown): undefined {
+  const isOlderNode =
+    isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === UNKNOWN_METHOD
+  if (isOlderNode || error instanceof NoHistoryError) return undefined
+  throw error
+}
+
+export class PastContract extends NativeContract {
+  readonly #group: Group
+  readonly #block: number
+
+  /** `address` has no `0x`. */
+  constructor(group: Group, block: number, address: string = group.hidden.address) {
+    super(group.hidden, address)
+    this.#group = group
+    this.#block = block
+  }
+
+  override async readOutput(call: NativeCall): Promise<Uint8Array> {
+    const [from, to] = [`0x${this.account.address}`, `0x${this.address}`]
+    const data = to0x(this.#group.unsigned(to, call).data)
+    const answer = await this.client.request('callAtBlock', { from, to, data }, this.#block)
+    const { status, output } = recordOf(answer)
+    if (typeof output !== 'string')
+      throw new NoHistoryError(
+        'SERVICE_UNAVAILABLE',
+        `the node lacks the state of block ${this.#block}`,
+      )
+    if (Number(status) !== 0)
+      throw new CallFailedError(
+        to,
+        Number(status),
+        `${call.signature} fails in block ${this.#block}`,
+      )
+    return fromHex(output)
+  }
+}

@@ -1,0 +1,84 @@
+/**
+ * The days of a time zone, and the blocks that belong to them.
+ * @module
+ */
+import type { Client } from '@bcos-ts/sdk'
+import type { StatementRequest } from '../api/statement-types.ts'
+import { fail } from '../errors.ts'
+
+const DAY_MS = 86_400_000
+/** Every zone differs from UTC by a multiple of this. */
+const STEP_MS = 900_000
+const FIRST_DAY = '1970-01-01'
+
+export class Period {
+  readonly timeZone: string
+  /** The first and the last millisecond. */
+  readonly startMs: number
+  readonly endMs: number
+  readonly #offsets: Intl.DateTimeFormat
+
+  /** Throws `SERVICE_INVALID_REQUEST`. */
+  constructor(request: Omit<StatementRequest, 'asset'>, nowMs: number) {
+    this.#offsets = offsetsOf(request.timeZone)
+    this.timeZone = request.timeZone ?? this.#offsets.resolvedOptions().timeZone ?? 'UTC'
+    const today = this.localTime(nowMs).slice(0, 10)
+    const { until = today, since = `${until.slice(0, 8)}01` } = request
+    if (since < FIRST_DAY || since > today)
+      fail(
+        'SERVICE_INVALID_REQUEST',
+        `since: it must be from ${FIRST_DAY} to today, which is ${today} in ${this.timeZone}`,
+      )
+    if (until < since) fail('SERVICE_INVALID_REQUEST', `until: it is before ${since}`)
+    this.startMs = this.#startOf(Date.parse(since))
+    this.endMs = this.#startOf(Date.parse(until) + DAY_MS) - 1
+  }
+
+  /** Such as `2027-01-31T14:00:00+08:00`. */
+  localTime(ms: number): string {
+    const offset = this.#offsetAt(ms)
+    return `${new Date(ms + offsetMs(offset)).toISOString().slice(0, 19)}${offset}`
+  }
+
+  #offsetAt(ms: number): string {
+    return /[+-]\d\d:\d\d/.exec(this.#offsets.format(ms))?.[0] ?? '+00:00'
+  }
+
+  /** Summer time can skip or repeat midnight, so the start is searched for. */
+  #startOf(utcMidnightMs: number): number {
+    let ms = utcMidnightMs - DAY_MS
+    while (ms + offsetMs(this.#offsetAt(ms)) < utcMidnightMs) ms += STEP_MS
+    return ms
+  }
+}
+
+const offsetMs = (offset: string): number => -Date.parse(`${FIRST_DAY}T00:00${offset}`)
+
+function offsetsOf(timeZone: string | undefined): Intl.DateTimeFormat {
+  try {
+    // An abbreviation such as CST means China to some, and Chicago to this library.
+    if (!/^(?!UTC|GMT)[A-Z]{3}$/i.test(timeZone ?? ''))
+      return new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
+  } catch {
+    // The zone is unknown.
+  }
+  return fail(
+    'SERVICE_INVALID_REQUEST',
+    `timeZone: "${timeZone}" is no name such as Asia/Shanghai or UTC`,
+  )
+}
+
+export const timeOfBlock = async (client: Client, block: number): Promise<number> =>
+  Number((await client.getBlockHeaderByNumber(block)).timestamp)
+
+/** The last block up to `highest` that is not later than this time, or 0. */
+export async function lastBlockAt(client: Client, ms: number, highest: number): Promise<number> {
+  let [low, high] = [0, highest]
+  // Most periods are recent, so the steps begin at the end and grow.
+  for (let step = 1; low < high; step *= 4) {
+    const probe = Math.max(high + 1 - step, Math.ceil((low + high) / 2))
+    if ((await timeOfBlock(client, probe)) <= ms) low = probe
+    else high = probe - 1
+  }
+  return low
+}

@@ -1,0 +1,201 @@
+import { systemClock } from '@bcos-ts/common'
+import type { Holding, Movement, Statement } from '@bcos-ts/service/internal'
+import { useContext, useState } from 'preact/hooks'
+import { fetchService, type Query, readService, serviceUrl } from '../net/service.ts'
+import { assetChoices, Choice, CHOICES_MS, partyChoices } from '../parts/business/fields.tsx'
+import { Gaps } from '../parts/business/list.tsx'
+import { Reference } from '../parts/business/money-panels.tsx'
+import { assetText, useWords } from '../parts/business/words.ts'
+import { Form, type FormValues } from '../parts/form.tsx'
+import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { TransactionLink } from '../parts/references.tsx'
+import { Pager, Table } from '../parts/table.tsx'
+import { groupedAmount } from '../state/amounts.ts'
+import { useChain } from '../state/chain.ts'
+import { download } from '../state/download.ts'
+import { translatorOf, useText, WordingContext } from '../state/language.ts'
+import { useService } from '../state/service.ts'
+import { useSession } from '../state/session.ts'
+import { useAnswer } from '../state/use-answer.ts'
+import { en, zh } from '../texts/statement.ts'
+
+const ROWS = 100
+const TRANSLATORS = { en: translatorOf(en, 'en'), zh: translatorOf(zh, 'zh') }
+
+const useStatementText = () => TRANSLATORS[useContext(WordingContext).language]
+const isZero = (amount: string): boolean => !/[1-9]/.test(amount)
+const clockTime = (time: string): string => time.slice(0, 19).replace('T', ' ')
+
+function queryOf({ text }: FormValues): Query {
+  const [member, ...label] = text('account').split('/')
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()
+  return {
+    member,
+    account: label.join('/') || undefined,
+    asset: text('asset'),
+    since: text('since'),
+    until: text('until'),
+    timeZone,
+  }
+}
+
+/** The balances and movements of one account in a period. */
+export function StatementPage() {
+  const [t, s, words, { role }] = [useText(), useStatementText(), useWords(), useSession()]
+  const [parties, assets] = [
+    useService('parties', {}, CHOICES_MS),
+    useService('assets', {}, CHOICES_MS),
+  ]
+  const [query, setQuery] = useState<Query>()
+  const accounts = parties.value?.items
+    .filter(({ isOwn }) => isOwn || role !== 'clerk')
+    .toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn))
+  const now = new Date(systemClock.nowMs())
+  const today = new Date(now.getTime() - 60_000 * now.getTimezoneOffset())
+    .toISOString()
+    .slice(0, 10)
+  return (
+    <>
+      <PageTitle title={t('statement')} />
+      <Panel>
+        <Form class="row" onSend={(values) => setQuery(queryOf(values))}>
+          <Choice label={s('account')} name="account" choices={partyChoices(words, accounts)} />
+          <Choice
+            label={words.b('asset')}
+            name="asset"
+            choices={assetChoices(words, assets.value?.items)}
+          />
+          <Field label={s('since')}>
+            <input
+              name="since"
+              type="date"
+              required
+              max={today}
+              defaultValue={`${today.slice(0, 8)}01`}
+            />
+          </Field>
+          <Field label={s('until')}>
+            <input name="until" type="date" required defaultValue={today} />
+          </Field>
+          <button type="submit" class="main">
+            {s('show')}
+          </button>
+        </Form>
+        <Loading error={parties.error ?? assets.error} isQuiet />
+      </Panel>
+      {query !== undefined && <Answer key={query} query={query} />}
+    </>
+  )
+}
+
+function Answer({ query }: { readonly query: Query }) {
+  const [s, { exactParty }, { groupId }] = [useStatementText(), useWords(), useChain()]
+  const { value, error } = useAnswer(() => readService(groupId, 'statement', query), [])
+  const [saving, setSaving] = useState<{ isBusy?: boolean; error?: unknown }>({})
+  const save = async (format: string): Promise<void> => {
+    setSaving({ isBusy: true })
+    const response = await fetchService(serviceUrl(groupId, 'statement/file', { ...query, format }))
+    const name = response.headers.get('Content-Disposition')?.split("''")[1] ?? 'statement'
+    download(await response.blob(), decodeURIComponent(name))
+    setSaving({})
+  }
+  const button = (format: string, text: string) => (
+    <button
+      type="button"
+      disabled={saving.isBusy === true}
+      onClick={() => void save(format).catch((cause: unknown) => setSaving({ error: cause }))}
+    >
+      {text}
+    </button>
+  )
+  const title = s('heading', {
+    account: exactParty([query['member'], query['account']].filter(Boolean).join('/')),
+    asset: assetText(String(query['asset'])),
+    since: String(query['since']),
+    until: value?.end.slice(0, 10) ?? String(query['until']),
+  })
+  return (
+    <Panel
+      title={title}
+      actions={
+        <span class="list">
+          {button('csv', s('csv'))}
+          {button('camt053', s('camt'))}
+        </span>
+      }
+    >
+      <Loading error={saving.error ?? error} isQuiet={value !== undefined} />
+      <Gaps gaps={value?.gaps} />
+      {value !== undefined && <Movements statement={value} />}
+    </Panel>
+  )
+}
+
+function Movements({ statement }: { readonly statement: Statement }) {
+  const [t, s, { b, exactParty }] = [useText(), useStatementText(), useWords()]
+  const [first, setFirst] = useState(0)
+  const { start, end, opening, movements, closing, timeZone } = statement
+  const balanceRow = (key: 'opening' | 'closing', time: string, { balance, locked }: Holding) => ({
+    key,
+    cells: [
+      clockTime(time),
+      <strong key="kind">{s(key)}</strong>,
+      '',
+      '',
+      isZero(locked) ? '' : s('locked', { amount: groupedAmount(locked) }),
+      <strong key="balance">{groupedAmount(balance)}</strong>,
+    ],
+  })
+  const rowOf = (one: Movement) => ({
+    key: one.id,
+    cells: [
+      one.transaction === undefined ? (
+        clockTime(one.time)
+      ) : (
+        <TransactionLink key="time" hash={one.transaction}>
+          {clockTime(one.time)}
+        </TransactionLink>
+      ),
+      `${s(`kind_${one.kind}`)} ${one.movedBy === undefined ? '' : s('movedBy', { party: exactParty(one.movedBy.name) })}`,
+      <bdi key="party">{exactParty(one.party?.name)}</bdi>,
+      <Reference key="reference" payment={one} />,
+      isZero(one.change)
+        ? `(${groupedAmount(one.amount)})`
+        : `${one.change.startsWith('-') ? '−' : '+'}${groupedAmount(one.amount)}`,
+      groupedAmount(one.balance),
+    ],
+  })
+  const hasNext = first + ROWS < movements.length
+  return (
+    <>
+      <Table
+        label={t('statement')}
+        columns={[
+          { title: s('time') },
+          { title: s('kind') },
+          { title: s('party') },
+          { title: b('reference') },
+          { title: b('amount'), kind: 'number' },
+          { title: s('balance'), kind: 'number' },
+        ]}
+        rows={[
+          balanceRow('opening', start, opening),
+          ...movements.slice(first, first + ROWS).map(rowOf),
+          balanceRow('closing', end, closing),
+        ]}
+      />
+      <Pager
+        label={t('statement')}
+        hasPrevious={first > 0}
+        hasNext={hasNext}
+        onMove={(step) => setFirst(first + step * ROWS)}
+        text={t('range', {
+          from: first + 1,
+          to: Math.min(first + ROWS, movements.length),
+          all: movements.length,
+        })}
+      />
+      <p class="note">{s('notes', { zone: timeZone })}</p>
+    </>
+  )
+}
