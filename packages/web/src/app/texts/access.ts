@@ -313,6 +313,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
     '确定更换 {name} 的 API 令牌吗？旧令牌将立即失效，复核规则也不再认可该名称。',
   receiptAlert: '本机构的操作有了结果',
   paymentAlert: '收到款项',
+  redemptionAlert: '持有方赎回了本机构的资产',
   offerAlert: '收到报价，或本机构的报价已解除',
   documentAlert: '收到文档',
   oidcExpired: '登录已超时，或是在其他窗口发起的，请重试。',
