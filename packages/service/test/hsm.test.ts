@@ -48,7 +48,8 @@ it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
     // The agent publishes a viewing key, with which the account reads references.
     const agent = new Connection(members.initOf('bank'), 'http')
     await createdAssets(await agent.group(1))
-    await publishViewingKeys(await agent.group(1), new Set()).finally(() => agent.close())
+    await publishViewingKeys(await agent.group(1), new Set())
+    await agent.close()
     await write(shop, 'pay', { asset: 'usd', amount: '2', to: 'bank/vault', reference: 'change' })
     const { movements } = await bank.call('getStatement', {
       group,

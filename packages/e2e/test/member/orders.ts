@@ -20,11 +20,14 @@ export const listedName = (name: Name): string => (name === 'erp' ? 'token:erp' 
 const groupOf = ({ payment }: Order): string => payment?.asset.group ?? 'business'
 const accountOf = ({ from }: Payment): string | undefined => from?.split('/')[1]
 
+/** Two of three payments have one. */
+export const referenceOf = ({ amount }: Payment): string | undefined => amount % 3 === 0 ? undefined : `订单<${amount}>`
+
 function requestOf({ payment, rule, invoice }: Order): readonly [route: string, body: object] {
   if (payment !== undefined) {
     const { from, to, amount, asset } = payment
     const money = { amount: String(amount), asset: asset.name }
-    return from ? ['payments', { ...money, to, account: accountOf(payment) }] : ['issues', money]
+    return from ? ['payments', { ...money, to, account: accountOf(payment), reference: referenceOf(payment) }] : ['issues', money]
   }
   if (rule === undefined) return ['confirmations', { receivable: invoice?.number }]
   const people = rule.people.map(listedName)
@@ -34,7 +37,8 @@ function requestOf({ payment, rule, invoice }: Order): readonly [route: string, 
 export function payCommand(order: Order): string {
   const { to, amount, asset } = order.payment!
   const account = accountOf(order.payment!)
-  return `pay ${to} ${amount} ${asset.name} -g ${asset.group} --key ${order.key} ${account ? `--account ${account}` : ''}`
+  const reference = referenceOf(order.payment!)
+  return `pay ${to} ${amount} ${asset.name} -g ${asset.group} --key ${order.key} ${reference ? `--reference ${reference}` : ''} ${account ? `--account ${account}` : ''}`
 }
 
 async function send(world: World, order: Order, by: Actor, sending: Sending): Promise<string> {
@@ -60,6 +64,7 @@ function note({ model, report }: World, order: Order, text: string): Operation {
   order.isReported = true
   if (order.rule !== undefined && order.effects++ === 0) {
     if (!order.isAgreed) report('consent', 'the rule has changed without two of its people', text)
+    if (model.rule === undefined) model.isLoansOlder = model.groups.includes('loans')
     model.rule = order.rule
   }
   return operation

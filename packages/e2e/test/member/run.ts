@@ -12,6 +12,7 @@ import { demand } from './orders.ts'
 import { MOVES, type Plan, type Step } from './plan.ts'
 import { stopServers } from './programs.ts'
 import { Promises } from './promises.ts'
+import { compareStatements } from './statements.ts'
 import { decideHonestly } from './steps/staff.ts'
 import { Skipped, World } from './world.ts'
 
@@ -63,6 +64,7 @@ export async function runPlan(plan: Plan, trace: Trace = () => {}): Promise<Outc
     await world.office.close()
     await world.office.open()
     await new Promises(world).check()
+    await compareStatements(world)
   } catch (error) {
     if (error instanceof Violation)
       world.report(error.rule, `${error.fault}, at ${last}`, error.details)

@@ -53,7 +53,7 @@ export function withHiddenLimits(
   { min = '', max = '' }: { readonly min?: string | undefined; readonly max?: string | undefined },
   decimalsOf: (asset: string) => Promise<number>,
 ): ChainIndex['transfers'] {
-  const isWithin = async ({ asset, amount, isAmountHidden }: IndexedTransfer): Promise<boolean> => {
+  const isWanted = async ({ asset, amount, isAmountHidden }: IndexedTransfer): Promise<boolean> => {
     if (asset === undefined || isAmountHidden === true) return true
     const [units, decimals] = [BigInt(amount), await decimalsOf(asset)]
     const [low = 0n, high = units] = [
@@ -68,7 +68,7 @@ export function withHiddenLimits(
       one.token === `0x${HIDDEN_ASSET_ADDRESS}` ? { token: one.token } : one,
     )
     const page = await query({ ...filter, limits })
-    const wanted = await Promise.all(page.items.map(isWithin))
+    const wanted = await Promise.all(page.items.map(isWanted))
     return { ...page, items: page.items.filter((_, at) => wanted[at]) }
   }
 }

@@ -67,10 +67,6 @@ export async function printStatement(desk: Desk, given: Given): Promise<void> {
   sayIssuers(desk, [{ asset: statement.asset.name, issuer: statement.asset.issuer }])
 }
 
-function printTable(
-  { terminal }: Desk,
-  { start, end, opening, movements, closing }: Statement,
-): void {
   const balanceRow = (time: string, kind: string, { balance, locked }: Holding) => [
     clockTime(time),
     kind,
@@ -79,6 +75,11 @@ function printTable(
     isZero(locked) ? '' : `(${grouped(locked)} locked)`,
     grouped(balance),
   ]
+
+function printTable(
+  { terminal }: Desk,
+  { start, end, opening, movements, closing }: Statement,
+): void {
   const rows = [
     balanceRow(start, 'opening balance', opening),
     ...movements.map((one) => [

@@ -44,7 +44,7 @@ export class PastContract extends NativeContract {
       throw new CallFailedError(
         to,
         Number(status),
-        `${call.signature} fails in block ${this.#block}`,
+        { reason: `${call.signature} fails in block ${this.#block}`, nativeCode: null },
       )
     return fromHex(output)
   }
