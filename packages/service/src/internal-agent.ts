@@ -6,7 +6,7 @@ import { every, type Logger, messageOf, type Startable, systemTimers } from '@bc
 import { localTransport } from '@bcos-ts/sdk/internal'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'
-import { prepareMember } from './business/new-assets.ts'
+import { prepareMember, publishViewingKeys } from './business/new-assets.ts'
 import { Tidying } from './business/tidying.ts'
 import type { ServiceInit } from './host.ts'
 
@@ -41,6 +41,7 @@ export function accountOpener(init: ServiceInit, logger: Logger): Startable {
       if ((await group.client.getBlockNumber()) === state.height) return
       const { indexedBlock } = await group.client.index.status()
       await prepareMember(group, state.done, mayWrite(number))
+      await publishViewingKeys(group, state.done)
       state.height = indexedBlock
     } catch (error) {
       const problem = `group ${number}: accounts in new assets are not opened yet: ${messageOf(error)}`

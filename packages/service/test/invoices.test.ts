@@ -238,6 +238,8 @@ describe('an invoice with terms', () => {
     await expect(repay(100)).rejects.toThrow('has not received')
     await write(buyer.service, 'repayReceivable', { receivable })
     await expectBalance(seller.service, 'eur', '100')
+    const [last] = (await seller.service.call('listPayments', { group })).items
+    expect(last).toMatchObject({ kind: 'repayment', reference: '发票 7' })
   })
 
   it('keeps its stored form, and is unreadable if its commitment has another amount', () => {

@@ -78,13 +78,16 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
   addDecisions(invoice, { action, ...parts })
 }
 
+const repaying = (command: Command): Command =>
+  paying(command).option('--reference <text>', "for the owner (default: the creditor's number)")
+
 function addDecisions(
   invoice: Command,
   { action, ...parts }: Omit<CommandContext, 'program'>,
 ): void {
   for (const [name, withOptions, description] of [
     ['confirm', withAmount, 'confirm that this member owes an invoice'],
-    ['repay', paying, 'pay the present owner of an invoice, and end it'],
+    ['repay', repaying, 'pay the present owner of an invoice, and end it'],
   ] as const)
     withOptions(invoice.command(name))
       .description(description)

@@ -21,7 +21,7 @@ export async function runAllianceDemo(init: AllianceInit): Promise<void> {
   const show = async (): Promise<readonly Visit[]> => {
     print('1. Starting three banks and their regulator')
     await alliance.start(say)
-    print('\n2. Financing an invoice')
+    print('\n2. Financing and repaying an invoice')
     await trade.finance(say)
     return init.once ? [] : visitsOf(await trade.leaveWork())
   }
@@ -49,7 +49,7 @@ function visitsOf([offered, open]: readonly [number, number]): readonly Visit[] 
   return [
     ['bank-a', 'clerk', `buy receivable ${open}`],
     ['bank-b', 'clerk', `accept the offer for receivable ${offered}, and pay bank-c`],
-    ['bank-c', 'clerk', 'read the invoices, whose prices stay hidden'],
+    ['bank-c', 'clerk', `repay receivable ${open}, and make a statement`],
     ['authority', 'auditor', 'read all amounts and invoices'],
     ['bank-a', 'operator', 'see the node, the backups and the inbox'],
   ]

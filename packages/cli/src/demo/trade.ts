@@ -1,10 +1,10 @@
 /**
- * Finances an invoice through the services of the members, and leaves two more for the visitor.
+ * Finances and repays an invoice through the services of the members, and leaves two more for the visitor.
  * @module
  */
 import { Readable } from 'node:stream'
 import { text as textOf } from 'node:stream/consumers'
-import { systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { systemClock, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import {
   type Kind,
@@ -21,16 +21,20 @@ import { GROUP as group, type LocalAlliance, type MemberName } from './local-all
 const asset = 'cny'
 const ISSUED = '90000000.00'
 const OFFER_MINUTES = 28 * 24 * 60
+const DEPOSITED = '70000000.00'
+const REDEEMED = '40000000.00'
+const TERM_MS = 90 * 86_400_000
+const FIRST_NUMBER = 7731
 const INVOICES = {
-  financed: { number: 7731, goods: '1,200 battery packs for 48,300,000.00', price: '47318642.57' },
-  offered: { number: 7732, goods: '300 inverters for 12,600,000.00', price: '12348000.00' },
-  open: { number: 7733, goods: '80 km of cable for 2,150,000.00' },
+  financed: { goods: '1,200 battery packs', amount: '48300000.00', price: '47318642.57' },
+  offered: { goods: '300 inverters', amount: '12600000.00', price: '12348000.00' },
+  open: { goods: '80 km of cable', amount: '2150000.00' },
 } as const
 
 export class Trade {
   readonly #alliance: LocalAlliance
   readonly #clients = new Map<MemberName, ServiceClient>()
-  /** Keys with it belong to this run. The other operations happen only in the first run of a folder. */
+  /** Keys with it belong to this run. Only the first run of a folder creates the asset. */
   readonly #run = toHex(systemRandom.bytes(16))
   #isClosed = false
 
@@ -45,8 +49,8 @@ export class Trade {
 
   async finance(say: (line: string) => void): Promise<void> {
     const [run, invoice] = [this.#run, INVOICES.financed]
+    await this.#write('bank-a', 'createAsset', { name: asset, decimals: 2 }, 'asset')
     const issuing = async (): Promise<void> => {
-      await this.#write('bank-a', 'createAsset', { name: asset, decimals: 2 }, 'asset')
       await this.#write('bank-a', 'issue', { asset, amount: ISSUED }, `issue-${run}`)
       say(`bank-a has issued ${moneyText(ISSUED, asset)}, whose payments are hidden.`)
     }
@@ -68,39 +72,88 @@ export class Trade {
       say(`${name} sees that bank-a has paid bank-b ${moneyText(amount, asset)}.`)
     }
     say(`authority reads the invoice: ${await this.#read('authority', receivable)}`)
+    await this.#closeBooks(receivable, say)
+  }
+
+  async #closeBooks(receivable: number, say: (line: string) => void): Promise<void> {
+    const [run, owed] = [this.#run, moneyText(INVOICES.financed.amount, asset)]
+    await this.#write(
+      'bank-a',
+      'issue',
+      { asset, amount: DEPOSITED, to: 'bank-c' },
+      `deposit-${run}`,
+    )
+    say(`bank-a has issued ${moneyText(DEPOSITED, asset)} to bank-c.`)
+    await this.#write('bank-c', 'repayReceivable', { receivable }, `repayment-${run}`)
+    say(`bank-c has repaid ${owed}. One transaction has paid bank-a and ended the claim.`)
+    await this.#write('bank-b', 'redeem', { asset, amount: REDEEMED }, `redemption-${run}`)
+    say(`bank-b has redeemed ${moneyText(REDEEMED, asset)} at bank-a, which lowers the supply.`)
+    const { opening, movements, closing } = await this.#alliance.retry(
+      'bank-c has its statement',
+      () => this.#client('bank-c').call('getStatement', { group, asset }),
+    )
+    const line = (name: string, amount: string): void =>
+      say(`  ${name.padEnd(32)}${moneyText(amount, asset).padStart(20)}`)
+    say('The statement of bank-c for this month:')
+    line('opening balance', opening.balance)
+    for (const { kind, party, amount, change } of movements.filter(
+      (one) => Number(one.change) !== 0,
+    ))
+      line(party ? `${kind} ${change.startsWith('-') ? 'to' : 'from'} ${party.name}` : kind, amount)
+    line('closing balance', closing.balance)
   }
 
   /** Resolves with the numbers of a receivable that has an offer, and of one that has none. */
   async leaveWork(): Promise<readonly [offered: number, open: number]> {
     const { offered, open } = INVOICES
-    const receivable = await this.#invoice(offered, 'offered', () => {})
+    const receivable = await this.#invoice(offered, `offered-${this.#run}`, () => {})
     const terms = { receivable, amount: offered.price, asset }
     const [other] = await Promise.all([
-      this.#invoice(open, 'open', () => {}),
-      this.#offer(terms, 'offered'),
+      this.#invoice(open, `open-${this.#run}`, () => {}),
+      this.#offer(terms, `offered-${this.#run}`),
     ])
     return [receivable, other]
   }
 
   /** Resolves with the number of the confirmed receivable. */
   async #invoice(
-    { number, goods }: { readonly number: number; readonly goods: string },
+    { goods, amount }: { readonly goods: string; readonly amount: string },
     id: string,
     say: (line: string) => void,
   ): Promise<number> {
+    // A debtor confirms each number once, so a further run in this folder goes on counting.
+    const { items } = await this.#alliance.retry('bank-b lists its invoices', () =>
+      this.#client('bank-b').call('listReceivables', { group, limit: 1 }),
+    )
+    const number = String(FIRST_NUMBER + (items[0]?.number ?? 0))
+    const dueDate = new Date(systemClock.nowMs() + TERM_MS).toISOString().slice(0, 10)
     const name = `invoice-${number}.txt`
-    const content = utf8(`Invoice ${number}: ${goods} yuan, due in 90 days\n`)
+    const content = utf8(
+      `Invoice ${number}: ${goods} for ${moneyText(amount, 'yuan')}, due in 90 days\n`,
+    )
     const sent = await this.#write(
       'bank-b',
       'sendDocument',
-      { name, to: 'bank-c', content },
+      { name, to: 'bank-a,bank-c', content },
       `document-${id}`,
     )
-    const claim = { document: sent.result?.document ?? '', debtor: 'bank-c' }
+    const claim = {
+      document: sent.result?.document ?? '',
+      debtor: 'bank-c',
+      invoiceNumber: number,
+      amount,
+      asset,
+      dueDate,
+    }
     const { result } = await this.#write('bank-b', 'createReceivable', claim, `claim-${id}`)
     const receivable = result?.receivable ?? 0
     say(`bank-b has sent ${name} to bank-c. Receivable ${receivable} is the claim to its payment.`)
-    await this.#write('bank-c', 'confirmReceivable', { receivable }, `confirmation-${id}`)
+    await this.#write(
+      'bank-c',
+      'confirmReceivable',
+      { receivable, amount, asset },
+      `confirmation-${id}`,
+    )
     say('bank-c has confirmed the debt.')
     return receivable
   }

@@ -91,7 +91,7 @@ describe('supply-chain finance', () => {
 
   it('works as the guide says, from an empty folder', async () => {
     const commands = blocks.filter(({ marks }) => !marks.has('file:')).flatMap(commandsOf)
-    expect(commands).toHaveLength(8)
+    expect(commands).toHaveLength(13)
     await reader.follow(blocks, async (block) => {
       if (block.code.startsWith('bcos-ts'))
         await until('all nodes are up to date', () => haveAllArrived().catch(() => false))

@@ -79,6 +79,32 @@ export const dueDate: z.ZodString = z
 export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
   account: text('The account of the service that signs. By default: main.').optional(),
   reference: text(
-    'Your own note, such as the number of an order. Other members cannot read it.',
+    'Such as the number of an order. Receiver and regulator read that of a payment, issue, repayment or redemption. Any other is your own note.',
   ).optional(),
+}
+export const GAPS: { readonly gaps: z.ZodOptional<z.ZodReadonly<z.ZodArray<z.ZodString>>> } = {
+  gaps: list(z.string())
+    .describe('What the answer may lack, for example because the node is behind or cut off.')
+    .optional(),
+}
+export const PAYMENT_KINDS = [
+  'issue',
+  'payment',
+  'sale',
+  'repayment',
+  'redemption',
+  'succession',
+] as const
+export const REFERENCE: {
+  readonly reference: z.ZodOptional<z.ZodString>
+  readonly referenceProblem: z.ZodOptional<z.ZodType<'invalid' | 'missingKey'>>
+} = {
+  reference: z
+    .string()
+    .describe('The text of the payer, for payer, receiver and regulator.')
+    .optional(),
+  referenceProblem: z
+    .enum(['invalid', 'missingKey'])
+    .describe('Why an attached reference is not shown.')
+    .optional(),
 }

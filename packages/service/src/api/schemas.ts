@@ -14,6 +14,7 @@ import {
   block,
   BY_ACCOUNT,
   flag,
+  GAPS,
   hash,
   list,
   named,
@@ -21,7 +22,9 @@ import {
   NEW_NAME_RULE,
   newName,
   party,
+  PAYMENT_KINDS,
   receivable,
+  REFERENCE,
   shownAmount,
   text,
   time,
@@ -112,6 +115,7 @@ export const Asset: z.ZodType<Api.Asset> = named(
     token: z.string().describe('The address of a public asset.').optional(),
     supply: shownAmount.describe('What has been issued and not redeemed.').optional(),
     ...AUDITED,
+    ...GAPS,
     issuer: Party.optional(),
   }),
 )
@@ -132,6 +136,8 @@ export const Payment: z.ZodType<Api.Payment> = named(
   'Payment',
   'Money that has moved. Without from it was issued, and without to it was withdrawn.',
   z.object({
+    kind: z.enum(PAYMENT_KINDS).optional(),
+    ...REFERENCE,
     from: Party.optional(),
     to: Party.optional(),
     asset: z.string(),
@@ -169,6 +175,7 @@ export const Document: z.ZodType<Api.Document> = named(
       ),
     ),
     isErased: z.boolean(),
+    ...GAPS,
     time,
   }),
 )
@@ -178,6 +185,7 @@ export const Receivable: z.ZodType<Api.Receivable> = named(
   'A claim to the payment of an invoice.',
   z.object({
     number: z.int32(),
+    ...GAPS,
     creditor: Party,
     debtor: Party,
     owner: Party,
@@ -250,6 +258,7 @@ export const Terms: z.ZodType<Api.Terms> = named(
     .object({
       account: z.string(),
       reference: z.string(),
+      isReferenceShared: z.boolean().describe('Receiver and regulator shall read the reference.'),
       to: z.string(),
       amount: z.string(),
       asset: z.string(),
@@ -294,6 +303,8 @@ export const Result: z.ZodType<Api.Result> = named(
       offer: z.string(),
       values,
       digest: z.string().describe('The SHA-256 hash of a confirmed invoice.'),
+      isReferencePrivate: z.boolean().describe('The receiver has no key for the reference.'),
+      ...GAPS,
     })
     .partial(),
 )
@@ -495,7 +506,7 @@ export function pageOf<T>(name: string, item: z.ZodType<T>): z.ZodType<Api.Page<
         .string()
         .describe('The cursor of the next page. The list is complete without it.')
         .optional(),
-      gaps: list(z.string()).describe('What the list may lack.').optional(),
+      ...GAPS,
     }),
   )
 }

@@ -21,7 +21,7 @@ const TERMS = ['number', 'amount', 'asset', 'due'] as const
 /** What the user has typed about an invoice. */
 export type InvoiceFlags = Pick<TypedMoney, 'decimalMark'> & {
   readonly [TName in (typeof TERMS)[number]]?: string | undefined
-} & { readonly also?: readonly string[]; readonly yes?: boolean }
+} & { readonly also?: readonly string[]; readonly yes?: boolean; readonly reference?: string }
 
 export const receivableOf = ({ client, group }: Desk, receivable: number): Promise<Receivable> =>
   client.call('getReceivable', { group, receivable })
@@ -168,11 +168,18 @@ export async function repayInvoice(
   flags: InvoiceFlags,
 ): Promise<number> {
   const [money, invoice] = [await typedMoney(desk, flags), await receivableOf(desk, receivable)]
+  if (invoice.hasTerms !== true && flags.reference !== undefined)
+    throw new UsageError('--reference', 'the repayment of an invoice without terms carries none')
   if (invoice.hasTerms !== true) return offerRepayment(desk, receivable, money)
   const question = `Repay invoice ${receivable}${termsText(invoice)}, which ${invoice.owner.name} owns?`
   if (asks(desk, flags, invoice) && (await declines(desk, invoice, question, 'paid')))
     return EXIT_FAILURE
-  const request = { receivable, ...(money ?? owedIn(invoice)), ...signerOf(desk) }
+  const request = {
+    receivable,
+    ...(money ?? owedIn(invoice)),
+    reference: flags.reference,
+    ...signerOf(desk),
+  }
   return perform(desk, ['repayReceivable', request], async (step) => {
     const done = await step('repayReceivable', request)
     // The repayment has happened, so the name of its receiver is not worth a failure.

@@ -8,6 +8,7 @@ import type { Actions, Plan, Step } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { actingFor, auditorOf, fundedWallet, moneyOf } from '../business/money.ts'
 import { madeOffers } from '../business/open-offers.ts'
+import { withReference } from '../business/references.ts'
 import { ensureShared } from '../business/shipped.ts'
 import { fail, problemOf } from '../errors.ts'
 import { checkTerms, readTerms } from './agreed-terms.ts'
@@ -38,17 +39,20 @@ async function planRepayment(step: Step): Promise<Plan> {
   // This refuses an owner that could not use the money.
   await group.parties.address(claim.owner, asset.isHidden ? asset.id : undefined)
   const blinding = blindingOf(await readTerms(group, claim))
+  const reference = { asset, to: claim.owner, text: terms.reference ?? terms.invoiceNumber }
   if (asset.isHidden) {
     const viewingKey = await group.open(asset.id, account)
     const offer = await offerToOwner(step, claim, blinding)
     const call = { signature: 'repay(bytes32,uint256)', values: [offer, number] }
-    return { ...group.unsigned(contract, call), viewingKey, result: { offer } }
+    const plan = { ...group.unsigned(contract, call), viewingKey, result: { offer } }
+    return withReference(step, plan, reference)
   }
   await allowToken(step, contract)
-  return group.unsigned(contract, {
+  const plan = group.unsigned(contract, {
     signature: 'repayInToken(uint256,address,uint256,bytes32)',
     values: [number, asset.id, units, blinding],
   })
+  return withReference(step, plan, reference)
 }
 
 /** The book takes tokens only from the account that calls it. */

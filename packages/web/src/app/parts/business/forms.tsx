@@ -157,6 +157,9 @@ export function RepaymentForm({ onDone, receivable }: ReceivableProps) {
     <DraftForm {...{ draftOf, onDone, error }}>
       <p>{b('termsLine', { number: invoiceNumber, money: money(receivable), date: dueDate })}</p>
       <AccountField balances={value?.items} />
+      <Field label={b('reference')} hint={b('referenceHint')}>
+        <input name="reference" defaultValue={invoiceNumber} maxLength={100} autoComplete="off" />
+      </Field>
     </DraftForm>
   )
 }

@@ -5,7 +5,7 @@
 import type { Receivable, ReceivableFilter } from '@bcos-ts/service/internal'
 import { useState } from 'preact/hooks'
 import { useService } from '../../state/service.ts'
-import { Badge, Field } from '../layout.tsx'
+import { Badge } from '../layout.tsx'
 import { DocumentButton } from './document.tsx'
 import { FormButton } from './fields.tsx'
 import { OfferForm, RepaymentForm, ShareForm } from './forms.tsx'
@@ -50,21 +50,22 @@ export function ReceivablesPanel({
     paging.setCursors([])
     setView(VIEWS[index] ?? view)
   }
-  const filter = mayAct && (
-    <Field label={b('whichInvoices')}>
-      <select onChange={({ currentTarget }) => choose(currentTarget.selectedIndex)}>
-        {VIEWS.map((one) => (
-          <option key={one}>{b(one)}</option>
-        ))}
-      </select>
-    </Field>
+  const actions = mayAct && (
+    <select
+      aria-label={b('whichInvoices')}
+      onChange={({ currentTarget }) => choose(currentTarget.selectedIndex)}
+    >
+      {VIEWS.map((one) => (
+        <option key={one}>{b(one)}</option>
+      ))}
+    </select>
   )
   return (
     <ListPanel
       title={b('receivables')}
       empty={b(view === 'allInvoices' ? 'noReceivables' : 'noSuchInvoice')}
       row={(one) => <ReceivableItem key={one.number} receivable={one} mayAct={mayAct} />}
-      {...{ answer, paging, filter }}
+      {...{ answer, paging, actions }}
     />
   )
 }
