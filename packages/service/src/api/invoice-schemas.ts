@@ -1,25 +1,31 @@
 /**
- * The forms of the requests about invoices.
+ * The forms of the requests about invoices and offers.
  * @module
  */
+import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import { z } from 'zod'
 import {
   amount,
   asset,
   BY_ACCOUNT,
   dueDate,
+  flag,
+  hash,
   invoiceNumber,
   named,
   party,
   receivable,
   text,
+  whole,
 } from './fields.ts'
 import type { Kind, Requests } from './types.ts'
 
 const MONEY = { amount: amount.optional(), asset: asset.optional() }
 
 export const INVOICE_BODIES: {
-  readonly [TKind in Extract<Kind, `${string}Receivable`>]: z.ZodType<Requests[TKind]>
+  readonly [TKind in Extract<Kind, `${string}Receivable` | `${string}Offer`>]: z.ZodType<
+    Requests[TKind]
+  >
 } = {
   createReceivable: named(
     'ReceivableRequest',
@@ -57,5 +63,38 @@ export const INVOICE_BODIES: {
     'NewCancellation',
     'Ends a claim without a payment.',
     z.strictObject({ receivable, ...BY_ACCOUNT }),
+  ),
+  makeOffer: named(
+    'OfferRequest',
+    'A price for a confirmed receivable. It is locked until the offer ends.',
+    z.strictObject({
+      receivable,
+      amount,
+      asset,
+      minutes: whole('How long the offer lasts. By default: 60.', 1, OFFER_MINUTES_MAX).optional(),
+      ...BY_ACCOUNT,
+      isRepayment: flag(
+        'For the debtor of an invoice without terms: its acceptance ends the claim.',
+      ),
+    }),
+  ),
+  acceptOffer: named(
+    'NewAcceptance',
+    'The sale of a receivable. It happens only for exactly this price.',
+    z.strictObject({
+      receivable,
+      amount,
+      asset,
+      buyer: party('Needed if several members offer this price').optional(),
+      ...BY_ACCOUNT,
+    }),
+  ),
+  releaseOffer: named(
+    'NewRelease',
+    'Declines an offer, or frees the money of an expired one.',
+    z.strictObject({
+      offer: hash('The id of the offer.'),
+      ...BY_ACCOUNT,
+    }),
   ),
 }

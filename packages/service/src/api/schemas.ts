@@ -2,7 +2,6 @@
  * The forms of all values of the API. They check requests, and become the schemas of the OpenAPI document.
  * @module
  */
-import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import { z } from 'zod'
 import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
 import {
@@ -15,7 +14,6 @@ import {
   BY_ACCOUNT,
   flag,
   GAPS,
-  hash,
   list,
   named,
   NEW_NAME,
@@ -23,7 +21,6 @@ import {
   newName,
   party,
   PAYMENT_KINDS,
-  receivable,
   REFERENCE,
   shownAmount,
   text,
@@ -366,39 +363,6 @@ export const BODIES: {
   ),
   pay: named('PaymentRequest', 'A payment.', z.strictObject(PAYMENT)),
   ...INVOICE_BODIES,
-  makeOffer: named(
-    'OfferRequest',
-    'A price for a confirmed receivable. It is locked until the offer ends.',
-    z.strictObject({
-      receivable,
-      amount,
-      asset,
-      minutes: whole('How long the offer lasts. By default: 60.', 1, OFFER_MINUTES_MAX).optional(),
-      ...BY_ACCOUNT,
-      isRepayment: flag(
-        'For the debtor of an invoice without terms: its acceptance ends the claim.',
-      ),
-    }),
-  ),
-  acceptOffer: named(
-    'NewAcceptance',
-    'The sale of a receivable. It happens only for exactly this price.',
-    z.strictObject({
-      receivable,
-      amount,
-      asset,
-      buyer: party('Needed if several members offer this price').optional(),
-      ...BY_ACCOUNT,
-    }),
-  ),
-  releaseOffer: named(
-    'NewRelease',
-    'Declines an offer, or frees the money of an expired one.',
-    z.strictObject({
-      offer: hash('The id of the offer.'),
-      ...BY_ACCOUNT,
-    }),
-  ),
   deploy: named(
     'NewDeployment',
     'A contract, whose name and ABI are published.',

@@ -3,6 +3,7 @@
  * @module
  */
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
+import { readAccount } from '@bcos-ts/privacy/internal'
 import type { Receivable } from '../api/types.ts'
 import type { Actions, Plan, Step } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
@@ -92,6 +93,8 @@ async function offerToOwner(step: Step, claim: Claim, blinding: Uint8Array): Pro
       `${message}, because the invoice was sold during its repayment. Nothing was paid. Repeat the repayment after ${new Date(lockedUntil).toISOString()}, when the money is free again`,
     )
   })
+  const changes = async () => (await readAccount(group.hidden, asset.id, account.address)).counter
+  const before = await changes()
   const { id, result } = await wallet.offer({
     to: claim.owner,
     amount,
@@ -99,7 +102,14 @@ async function offerToOwner(step: Step, claim: Claim, blinding: Uint8Array): Pro
     expiresAt: await expiryAfter(group, OFFER_MINUTES),
     delivery: await deliveryOf(group, 'repay', claim),
   })
-  await group.client.send(account, { to: HIDDEN_ASSET_ADDRESS, data: result.data })
+  await group.client
+    .send(account, { to: HIDDEN_ASSET_ADDRESS, data: result.data })
+    .catch(async (error: unknown) => {
+      // The agent can collect income between the proof and its block. The next preparation has the new balance.
+      if ((await changes()) !== before)
+        fail('SERVICE_NOT_READY', 'the balance has changed meanwhile')
+      throw error
+    })
   return id
 }
 

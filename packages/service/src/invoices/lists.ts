@@ -2,6 +2,7 @@
  * Shows and lists receivables. A list of open ones reads none that has ended.
  * @module
  */
+import { LruMap } from '@bcos-ts/common'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Page, Receivable, ReceivableFilter } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
@@ -10,10 +11,13 @@ import { findDocument, shownDocument } from '../business/documents.ts'
 import type { Group } from '../business/group.ts'
 import { unlessOutage } from '../errors.ts'
 import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
-import { findTerms } from './sealed-terms.ts'
+import { findTerms, type OpenedTerms } from './sealed-terms.ts'
 
 /** A page ends after this many claims or searches, even if it is not full. */
 const READS_MAX = 500
+const OPENED_MAX = 20_000
+/** Terms never change, and opening them takes milliseconds. */
+const OPENED = new WeakMap<Group, LruMap<string, OpenedTerms>>()
 
 /** Throws `SERVICE_NOT_FOUND`. */
 export async function getReceivable(scope: Scope, number: number): Promise<Receivable> {
@@ -41,8 +45,11 @@ export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable
 }
 
 async function shownTerms({ group, names }: Scope, claim: Claim) {
-  const terms = await findTerms(group, claim)
+  const opened = OPENED.get(group) ?? new LruMap<string, OpenedTerms>(OPENED_MAX)
+  OPENED.set(group, opened)
+  const terms = opened.get(String(claim.number)) ?? (await findTerms(group, claim))
   if (terms === undefined) return undefined
+  opened.set(String(claim.number), terms)
   const { invoiceNumber, dueDate, assetId, units } = terms
   const asset = await names.asset(assetId)
   const money = { amount: amountText(units, asset), asset: asset.name, issuer: asset.issuer }

@@ -89,6 +89,9 @@ const NOTES: Partial<Record<Draft['kind'], BusinessText>> = {
   cancelReceivable: 'noteCancellation',
 }
 
+const noteOf = ({ kind, terms }: Draft) =>
+  terms.isRepayment ? 'noteOfferedRepayment' : NOTES[kind]
+
 /** All that a person must know to confirm or approve an operation. */
 export function TermsList(draft: Draft) {
   const words = useWords()
@@ -106,7 +109,7 @@ export function TermsList(draft: Draft) {
     ['callArguments', values && JSON.stringify(values)],
     ['requestedBy', draft.decision?.requestedBy],
   ]
-  const note = draft.terms.isRepayment ? 'noteOfferedRepayment' : NOTES[draft.kind]
+  const note = noteOf(draft)
   const { notice = known?.notice } = draft.terms
   return (
     <>
