@@ -125,9 +125,7 @@ export class ServiceGateway {
   }
 
   /** The answer of a route that gives a file. */
-  async openContent(
-    call: ServiceCall,
-  ): Promise<
+  async openContent(call: ServiceCall): Promise<
     Pick<OpenDocument, 'name' | 'size'> & {
       pieces(): Iterable<Uint8Array> | AsyncIterable<Uint8Array>
     }

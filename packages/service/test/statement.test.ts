@@ -1,8 +1,21 @@
 import { recordOf, systemTimers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
-import { createViewingKey, HIDDEN_ASSET_ADDRESS, HiddenWallet, publicViewingKey, requireHiddenAuditor, verifyHiddenDisclosure } from '@bcos-ts/privacy'
+import {
+  createViewingKey,
+  HIDDEN_ASSET_ADDRESS,
+  HiddenWallet,
+  publicViewingKey,
+  requireHiddenAuditor,
+  verifyHiddenDisclosure,
+} from '@bcos-ts/privacy'
 import { referenceKeyOf, SealedReference, sealReference } from '@bcos-ts/privacy/internal'
-import { generateAccount, Governance, httpTransport, NativeContract, verifyEvidence } from '@bcos-ts/sdk'
+import {
+  generateAccount,
+  Governance,
+  httpTransport,
+  NativeContract,
+  verifyEvidence,
+} from '@bcos-ts/sdk'
 import { parse } from 'csv-parse/sync'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { ServiceClient, Statement, StatementRequest } from '../src/internal.ts'
@@ -36,15 +49,25 @@ function open(name: string): ServiceClient {
   return members.open(name, { parts: { transport: { request, close: () => node.close() }, time } })
 }
 
-const [bank, shop, rival, regulator] = [open('bank'), open('shop'), open('rival'), open('regulator')]
+const [bank, shop, rival, regulator] = [
+  open('bank'),
+  open('shop'),
+  open('rival'),
+  open('regulator'),
+]
 const day = (number: number) => ({ since: `2021-03-0${number}`, until: `2021-03-0${number}` })
 const linesOf = ({ movements }: Statement) =>
-  movements.map((one) => [one.kind, one.change, one.locked, one.reference ?? one.referenceProblem].join(' ').trim())
+  movements.map((one) =>
+    [one.kind, one.change, one.locked, one.reference ?? one.referenceProblem].join(' ').trim(),
+  )
 
 /** Nothing that the services have cached stays valid. */
 async function refresh(): Promise<void> {
   const height = await client.getBlockNumber()
-  await until('the index has all blocks', async () => (await client.index.status()).indexedBlock >= height)
+  await until(
+    'the index has all blocks',
+    async () => (await client.index.status()).indexedBlock >= height,
+  )
   nowMs += 6000
 }
 
@@ -55,7 +78,10 @@ async function statementOf(service: ServiceClient, request: StatementRequest): P
 
 async function walletOf(name: string, asset: string) {
   const keys = new Keys(members.initOf(name))
-  const contract = new NativeContract({ client, account: await keys.account('main', suite) }, HIDDEN_ASSET_ADDRESS)
+  const contract = new NativeContract(
+    { client, account: await keys.account('main', suite) },
+    HIDDEN_ASSET_ADDRESS,
+  )
   return new HiddenWallet({ contract, asset, viewingKey: await keys.firstViewingKey() })
 }
 
@@ -68,70 +94,130 @@ let addressOfShop = ''
 
 beforeAll(async () => {
   await new Governance(voter).grantCommitteeMember(voter.account.address)
-  await requireHiddenAuditor(voter, publicViewingKey(await new Keys(members.initOf('regulator')).firstViewingKey()))
+  await requireHiddenAuditor(
+    voter,
+    publicViewingKey(await new Keys(members.initOf('regulator')).firstViewingKey()),
+  )
   for (const name of ['cny', 'usd']) {
     await write(bank, 'createAsset', { name, decimals: 2, isPublic: name === 'usd' })
     await refresh()
     await write(bank, 'issue', { asset: name, amount: '1000' })
   }
   for (const one of [rival, shop])
-    addressOfShop = (await write(one, 'openAccount', { name: 'main', asset: 'cny' })).result?.address ?? ''
+    addressOfShop =
+      (await write(one, 'openAccount', { name: 'main', asset: 'cny' })).result?.address ?? ''
   await refresh()
 })
 afterAll(() => members.stop())
 
-it.each(['cny', 'usd'])('shows a reference in %s to payer, receiver and regulator alone', async (asset) => {
-  const reference = '=订单<17>'
-  const { transaction = '' } = await write(bank, 'pay', { to: 'shop', amount: '25', asset, reference })
-  await refresh()
-  const read = [bank, shop, regulator, rival].map(async (one) => {
-    const [payment] = (await one.call('listPayments', { group, transaction })).items
-    return payment?.reference ?? payment?.referenceProblem
-  })
-  expect(await Promise.all(read)).toEqual([reference, reference, reference, undefined])
-  expect((await shop.call('listMessages', { group })).items.findLast(({ kind }) => kind === 'payment')?.payment).toMatchObject({ asset, reference })
-})
+it.each(['cny', 'usd'])(
+  'shows a reference in %s to payer, receiver and regulator alone',
+  async (asset) => {
+    const reference = '=订单<17>'
+    const { transaction = '' } = await write(bank, 'pay', {
+      to: 'shop',
+      amount: '25',
+      asset,
+      reference,
+    })
+    await refresh()
+    const read = [bank, shop, regulator, rival].map(async (one) => {
+      const [payment] = (await one.call('listPayments', { group, transaction })).items
+      return payment?.reference ?? payment?.referenceProblem
+    })
+    expect(await Promise.all(read)).toEqual([reference, reference, reference, undefined])
+    expect(
+      (await shop.call('listMessages', { group })).items.findLast(({ kind }) => kind === 'payment')
+        ?.payment,
+    ).toMatchObject({ asset, reference })
+  },
+)
 
 it('proves the reference to a third party, and no other text', async () => {
   const { disclosure, result } = await (await walletOf('shop', 'cny')).disclose(0)
-  const file = await regulator.call('getEvidence', { group, transaction: result.receipt.transactionHash, disclose: true })
+  const file = await regulator.call('getEvidence', {
+    group,
+    transaction: result.receipt.transactionHash,
+    disclose: true,
+  })
   const proven = verifyEvidence(file.evidence, { blockHash: await client.getBlockHashByNumber(0) })
-  for (const one of [disclosure, file.disclosure]) expect(verifyHiddenDisclosure(one, proven).reference).toBe('=订单<17>')
-  expect(() => verifyHiddenDisclosure({ ...disclosure, reference: '18' }, proven)).toThrow('its reference')
+  for (const one of [disclosure, file.disclosure])
+    expect(verifyHiddenDisclosure(one, proven).reference).toBe('=订单<17>')
+  expect(() => verifyHiddenDisclosure({ ...disclosure, reference: '18' }, proven)).toThrow(
+    'its reference',
+  )
 })
 
 it('has every kind of movement, for owner and regulator, also without the history of state', async () => {
   const [buyer, seller] = [await walletOf('bank', 'cny'), await walletOf('shop', 'cny')]
   const offer = (amount: bigint) =>
-    buyer.offerSwap({ to: addressOfShop, amount, expiresAt: Date.now() + 86_400_000, price: { asset: 'cny', amount: 100n } })
+    buyer.offerSwap({
+      to: addressOfShop,
+      amount,
+      expiresAt: Date.now() + 86_400_000,
+      price: { asset: 'cny', amount: 100n },
+    })
   const taken = await offer(7000n)
   days.push(await client.getBlockNumber())
   const declined = await offer(500n)
   await seller.collect()
   await seller.takeSwap(taken.id, { amount: 7000n, price: { wallet: seller, amount: 100n } })
   await write(shop, 'releaseOffer', { offer: declined.id })
-  for (const asset of ['cny', 'usd']) await write(bank, 'redeem', { asset, amount: '6', reference: '007' })
+  for (const asset of ['cny', 'usd'])
+    await write(bank, 'redeem', { asset, amount: '6', reference: '007' })
   days.push(await client.getBlockNumber())
   for (const asset of ['cny', 'usd']) await write(bank, 'issue', { asset, amount: '3', to: 'bank' })
   for (const hasHistory of [true, false]) {
     if (!hasHistory) withFault('callAtBlock', () => null)
     for (const reader of [bank, regulator]) {
       const hidden = await statementOf(reader, { asset: 'cny', member: 'bank', ...day(2) })
-      expect(hidden).toMatchObject({ opening: { balance: '975.00', locked: '70.00' }, closing: { balance: '900.00', locked: '0.00' }, isFinal: true })
+      expect(hidden).toMatchObject({
+        opening: { balance: '975.00', locked: '70.00' },
+        closing: { balance: '900.00', locked: '0.00' },
+        isFinal: true,
+      })
       expect(hidden.gaps).toBeUndefined()
-      expect(linesOf(hidden)).toEqual(['lock 0.00 75.00', 'sale -70.00 5.00', 'sale 1.00 5.00', 'release 0.00 0.00', 'redemption -6.00 0.00 007'])
-      const inShanghai = await statementOf(reader, { asset: 'usd', member: 'bank', ...day(3), timeZone: 'Asia/Shanghai' })
-      expect([inShanghai.opening.balance, ...linesOf(inShanghai)]).toEqual(['975.00', 'redemption -6.00 0.00 007'])
+      expect(linesOf(hidden)).toEqual([
+        'lock 0.00 75.00',
+        'sale -70.00 5.00',
+        'sale 1.00 5.00',
+        'release 0.00 0.00',
+        'redemption -6.00 0.00 007',
+      ])
+      const inShanghai = await statementOf(reader, {
+        asset: 'usd',
+        member: 'bank',
+        ...day(3),
+        timeZone: 'Asia/Shanghai',
+      })
+      expect([inShanghai.opening.balance, ...linesOf(inShanghai)]).toEqual([
+        '975.00',
+        'redemption -6.00 0.00 007',
+      ])
     }
   }
-  await expect(statementOf(rival, { asset: 'cny', member: 'bank' })).rejects.toThrow('no viewing key')
+  await expect(statementOf(rival, { asset: 'cny', member: 'bank' })).rejects.toThrow(
+    'no viewing key',
+  )
 })
 
 it('joins its parts, and writes files that keep every text as text', async () => {
   const statement = await statementOf(bank, { asset: 'cny' })
-  const joined = await wholeStatement((part) => bank.call('getStatement', { group, asset: 'cny', since: '2021-01-01', timeZone: 'UTC', ...part, limit: 1 }))
+  const joined = await wholeStatement((part) =>
+    bank.call('getStatement', {
+      group,
+      asset: 'cny',
+      since: '2021-01-01',
+      timeZone: 'UTC',
+      ...part,
+      limit: 1,
+    }),
+  )
   expect(joined).toEqual(statement)
-  const rows = parse<Record<string, string>>(statementFile(statement, { format: 'csv' }).text, { columns: true, bom: true })
+  const rows = parse<Record<string, string>>(statementFile(statement, { format: 'csv' }).text, {
+    columns: true,
+    bom: true,
+  })
   expect(rows.map((row) => row['reference']).filter(Boolean)).toEqual(["'=订单<17>", "'007"])
   expect(rows.reduce((sum, row) => sum + Number(row['change']), 0)).toBe(903)
   const { text } = statementFile(statement, { format: 'camt053' })
@@ -144,7 +230,9 @@ it('joins its parts, and writes files that keep every text as text', async () =>
 it.each(['cny', 'usd'])('is an error if the index lacks a movement of %s', async (asset) => {
   withFault('findTransfers', (page) => ({ ...page, items: [page['items']].flat().slice(1) }))
   for (const reader of [bank, regulator])
-    await expect(statementOf(reader, { asset, member: 'bank' })).rejects.toMatchObject({ code: 'SERVICE_UNBALANCED' })
+    await expect(statementOf(reader, { asset, member: 'bank' })).rejects.toMatchObject({
+      code: 'SERVICE_UNBALANCED',
+    })
 })
 
 it.each([
@@ -153,7 +241,11 @@ it.each([
 ])('warns in every answer of a node with the status %j', async (change, words) => {
   withFault('getSyncStatus', (status) => ({ ...status, ...change }))
   const statement = await statementOf(bank, { asset: 'usd' })
-  for (const answer of [statement, await bank.call('listBalances', { group }), await bank.call('getAsset', { group, asset: 'usd' })])
+  for (const answer of [
+    statement,
+    await bank.call('listBalances', { group }),
+    await bank.call('getAsset', { group, asset: 'usd' }),
+  ])
     expect(answer).toMatchObject({ gaps: [expect.stringContaining(words)] })
   await expect(bank.call('getAsset', { group, asset: 'eur' })).rejects.toThrow(words)
   expect(statementFile(statement, { format: 'csv' }).text).toContain('INCOMPLETE')
@@ -173,20 +265,31 @@ it('shows no reader a reference from which the payer has left one out', async ()
       extraData: sealReference('a bribe', { from: honest!.from, to: addressOfShop }, keys),
     })
   for (const reader of [bank, shop, regulator])
-    expect(linesOf(await statementOf(reader, { asset: 'usd', member: 'shop', ...day(3) }))).toEqual(Array.from({ length: 3 }, () => 'payment 25.00 0.00 invalid'))
+    expect(linesOf(await statementOf(reader, { asset: 'usd', member: 'shop', ...day(3) }))).toEqual(
+      Array.from({ length: 3 }, () => 'payment 25.00 0.00 invalid'),
+    )
 })
 
 it('needs at most 1.5 times the requests for a day after ten times the payments', async () => {
   const costs: number[][] = []
-  for (const count of [0, 45]) {
-    await Promise.all(Array.from({ length: count }, () => write(bank, 'issue', { asset: 'cny', amount: '1' })))
+  const account = await new Keys(members.initOf('bank')).account('main', suite)
+  const { transaction = '' } = await write(bank, 'issue', { asset: 'cny', amount: '1' })
+  const { to, input: data } = (await client.getTransactionByHash(transaction))!
+  for (const count of [0, 72]) {
+    await Promise.all(
+      Array.from({ length: count }, () => client.send(account, { to: to.slice(2), data })),
+    )
     days.push(await client.getBlockNumber())
     await statementOf(regulator, { asset: 'cny', member: 'bank', ...day(days.length) })
     await write(bank, 'pay', { to: 'shop', amount: '1', asset: 'cny', reference: 'daily' })
     costs.push([])
     for (const reader of [bank, regulator]) {
       requests = 0
-      const { movements } = await statementOf(reader, { asset: 'cny', member: 'bank', ...day(days.length + 1) })
+      const { movements } = await statementOf(reader, {
+        asset: 'cny',
+        member: 'bank',
+        ...day(days.length + 1),
+      })
       expect(movements).toHaveLength(1)
       costs.at(-1)?.push(requests)
     }
@@ -197,7 +300,9 @@ it('needs at most 1.5 times the requests for a day after ten times the payments'
 it('keeps references readable when the group requires another auditor', async () => {
   await requireHiddenAuditor(voter, publicViewingKey(createViewingKey()), { endsEarlierKeys: true })
   for (const reader of [shop, regulator])
-    expect(linesOf(await statementOf(reader, { asset: 'usd', member: 'shop' }))[0]).toBe('payment 25.00 0.00 =订单<17>')
+    expect(linesOf(await statementOf(reader, { asset: 'usd', member: 'shop' }))[0]).toBe(
+      'payment 25.00 0.00 =订单<17>',
+    )
 })
 
 it('uses the national signing key of a receiver without a viewing key, and says if it has neither', async () => {
@@ -211,7 +316,10 @@ it('uses the national signing key of a receiver without a viewing key, and says 
   await write(receiver, 'pay', { ...request, to: 'bank', reference: 'back' })
   const wanted = { group, asset: 'usd', member: 'shop', since: '2021-01-01' }
   for (const reader of [payer, receiver])
-    expect(linesOf(await reader.call('getStatement', wanted))).toEqual(['issue 5 0', 'payment -5 0 back'])
+    expect(linesOf(await reader.call('getStatement', wanted))).toEqual([
+      'issue 5 0',
+      'payment -5 0 back',
+    ])
 })
 
 it.each([
@@ -225,6 +333,14 @@ it.each([
   expect(period.endMs + 1 - period.startMs).toBe(hours * 3_600_000)
 })
 
-it.each([{ since: '2021-02-30' }, { since: '9999-01-01' }, { until: '2020-12-31' }, { timeZone: 'CST' }, { timeZone: 'Mars' }])('refuses %j', async (change) => {
-  await expect(statementOf(bank, { asset: 'usd', ...change })).rejects.toMatchObject({ code: 'SERVICE_INVALID_REQUEST' })
+it.each([
+  { since: '2021-02-30' },
+  { since: '9999-01-01' },
+  { until: '2020-12-31' },
+  { timeZone: 'CST' },
+  { timeZone: 'Mars' },
+])('refuses %j', async (change) => {
+  await expect(statementOf(bank, { asset: 'usd', ...change })).rejects.toMatchObject({
+    code: 'SERVICE_INVALID_REQUEST',
+  })
 })

@@ -76,6 +76,7 @@ export function addRedeem({ program, action, ...parts }: CommandContext): void {
   paying(program.command('redeem'))
     .argument('<amount>', 'such as 1250.50; all members see it')
     .argument('<asset>', 'such as cny')
+    .option('--reference <text>', 'a text that the issuer and the regulator read too')
     .action(
       action((amount: string, asset: string, flags: DeskFlags) =>
         atDesk(parts, flags, (all, desk) => all.redeem(desk, { ...flags, amount, asset })),

@@ -21,13 +21,16 @@ const groupOf = ({ payment }: Order): string => payment?.asset.group ?? 'busines
 const accountOf = ({ from }: Payment): string | undefined => from?.split('/')[1]
 
 /** Two of three payments have one. */
-export const referenceOf = ({ amount }: Payment): string | undefined => amount % 3 === 0 ? undefined : `订单<${amount}>`
+export const referenceOf = ({ amount }: Payment): string | undefined =>
+  amount % 3 === 0 ? undefined : `订单<${amount}>`
 
 function requestOf({ payment, rule, invoice }: Order): readonly [route: string, body: object] {
   if (payment !== undefined) {
     const { from, to, amount, asset } = payment
     const money = { amount: String(amount), asset: asset.name }
-    return from ? ['payments', { ...money, to, account: accountOf(payment), reference: referenceOf(payment) }] : ['issues', money]
+    return from
+      ? ['payments', { ...money, to, account: accountOf(payment), reference: referenceOf(payment) }]
+      : ['issues', money]
   }
   if (rule === undefined) return ['confirmations', { receivable: invoice?.number }]
   const people = rule.people.map(listedName)

@@ -15,26 +15,41 @@ const LAG_SECONDS = 6
 export function hasRightReference({ model, counts }: World, shown: Payment | Movement): boolean {
   const order = model.orderOf(shown.amount)
   if (order?.payment === undefined || shown.kind !== 'payment' || !order.isAgreed) return true
-  if (shown.referenceProblem === 'missingKey') return counts.has('loseAccountKey') || counts.has('loseRootKey')
+  if (shown.referenceProblem === 'missingKey')
+    return counts.has('loseAccountKey') || counts.has('loseRootKey')
   return shown.reference === referenceOf(order.payment)
 }
 
-const sorted = (changes: readonly number[]): string => changes.filter((one) => one !== 0).toSorted((a, b) => a - b).join()
+const sorted = (changes: readonly number[]): string =>
+  changes
+    .filter((one) => one !== 0)
+    .toSorted((a, b) => a - b)
+    .join()
 
 /** What is wrong with the statement of a party, as this machine reads it. */
-async function faultOf(world: World, reader: Machine, party: string, asset: Asset): Promise<string | undefined> {
+async function faultOf(
+  world: World,
+  reader: Machine,
+  party: string,
+  asset: Asset,
+): Promise<string | undefined> {
   const { model } = world
   const [member, account = 'main'] = party.split('/')
   const flags = `-g ${asset.group} --member ${member} --account ${account} --since 2020-01-01 --json`
   const { code, text } = await reader.run(`statement ${asset.token ?? asset.name} ${flags}`)
   const expected = model.orders.flatMap(({ payment, effects }) =>
-    payment?.asset === asset ? effects * payment.amount * (Number(payment.to === party) - Number(payment.from === party)) : [],
+    payment?.asset === asset
+      ? effects * payment.amount * (Number(payment.to === party) - Number(payment.from === party))
+      : [],
   )
   // An account exists only in the groups in which it was used.
-  if (code !== 0) return sorted(expected) === '' && text.includes('has no account') ? undefined : text
+  if (code !== 0)
+    return sorted(expected) === '' && text.includes('has no account') ? undefined : text
   const { opening, movements, closing } = jsonIn<Statement>(text)
   // The model does not know what `rival` has issued to itself, or redeemed.
-  const known = movements.filter(({ kind }) => party !== 'rival' || !['issue', 'redemption'].includes(kind))
+  const known = movements.filter(
+    ({ kind }) => party !== 'rival' || !['issue', 'redemption'].includes(kind),
+  )
   const isRight =
     Number(opening.balance) === 0 &&
     (party === 'rival' || Number(closing.balance) === model.balance(party, asset)) &&
@@ -49,11 +64,17 @@ export async function compareStatements(world: World): Promise<void> {
   for (const asset of model.assets.filter(({ isTrusted }) => isTrusted)) {
     const isRegulated = features.shape === 'guide' && asset.group === 'business'
     const readings = [...model.accounts, 'rival'].flatMap((party) =>
-      [party === 'rival' ? rival : home].concat(isRegulated ? world.machine('authority') : []).map((reader) => ({ party, reader })),
+      [party === 'rival' ? rival : home]
+        .concat(isRegulated ? world.machine('authority') : [])
+        .map((reader) => ({ party, reader })),
     )
     for (const { party, reader } of readings) {
       let fault: string | undefined
-      await within(LAG_SECONDS, async () => (fault = await faultOf(world, reader, party, asset)) === undefined, 2000)
+      await within(
+        LAG_SECONDS,
+        async () => (fault = await faultOf(world, reader, party, asset)) === undefined,
+        2000,
+      )
       if (fault !== undefined) world.report('truth', 'a statement differs from the books', fault)
     }
   }

@@ -8,8 +8,12 @@ import { type Desk, readPages, showList, signerOf, timeText } from './desk.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
-export async function redeem(desk: Desk, given: TypedMoney): Promise<number> {
-  const request = { ...(await moneyOf(desk, given)), ...signerOf(desk) }
+export async function redeem(
+  desk: Desk,
+  given: TypedMoney & { readonly reference?: string | undefined },
+): Promise<number> {
+  const reference = given.reference?.trim() || undefined
+  const request = { ...(await moneyOf(desk, given)), reference, ...signerOf(desk) }
   return perform(
     desk,
     ['redeem', request],

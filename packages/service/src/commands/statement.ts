@@ -67,14 +67,14 @@ export async function printStatement(desk: Desk, given: Given): Promise<void> {
   sayIssuers(desk, [{ asset: statement.asset.name, issuer: statement.asset.issuer }])
 }
 
-  const balanceRow = (time: string, kind: string, { balance, locked }: Holding) => [
-    clockTime(time),
-    kind,
-    '',
-    '',
-    isZero(locked) ? '' : `(${grouped(locked)} locked)`,
-    grouped(balance),
-  ]
+const balanceRow = (time: string, kind: string, { balance, locked }: Holding) => [
+  clockTime(time),
+  kind,
+  '',
+  '',
+  isZero(locked) ? '' : `(${grouped(locked)} locked)`,
+  grouped(balance),
+]
 
 function printTable(
   { terminal }: Desk,

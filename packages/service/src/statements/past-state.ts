@@ -41,11 +41,10 @@ export class PastContract extends NativeContract {
         `the node lacks the state of block ${this.#block}`,
       )
     if (Number(status) !== 0)
-      throw new CallFailedError(
-        to,
-        Number(status),
-        { reason: `${call.signature} fails in block ${this.#block}`, nativeCode: null },
-      )
+      throw new CallFailedError(to, Number(status), {
+        reason: `${call.signature} fails in block ${this.#block}`,
+        nativeCode: null,
+      })
     return fromHex(output)
   }
 }
