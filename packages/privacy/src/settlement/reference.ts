@@ -11,18 +11,18 @@ import {
   equalBytes,
   fromHex,
   fromUtf8,
-  LruMap,
   systemRandom,
   toHex,
   utf8,
 } from '@bcos-ts/common'
-import { keccak256 } from '@bcos-ts/crypto/keccak256'
 import { Sm2Point } from '@bcos-ts/crypto/sm2'
 import { AT, pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
-import { type CurvePoint, POINT_BYTES } from '../curve/points.ts'
+import { fastKeccak256, ownPointSums } from '../curve/engine.ts'
+import { BASE, POINT_BYTES, pointBytes } from '../curve/points.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import { exactText } from '../hidden/audit.ts'
+import { SLOT, sumOf } from '../hidden/generators.ts'
 import { masked } from './key-ring.ts'
 import type { LoggedPayment } from './logged-payments.ts'
 
@@ -38,9 +38,6 @@ const PADDING_BYTES = 64
 const FILLER = 0xff
 const HEAD_BYTES_MAX = 2048
 const MEMBER = /^\{"reference":"((?:[\da-f]{2})+)"[,}]/
-/** A key that is used so often gets a table, which makes its multiplications several times quicker. */
-const USES_FOR_TABLE = 8
-const TABLE_BITS = 4
 
 /** The addresses to which a reference is bound, so that it cannot be copied to a payment between others. */
 export interface ReferenceParties {
@@ -54,10 +51,9 @@ export interface OpenedReference {
   readonly seed: Uint8Array
 }
 
-const usedKeys = /* @__PURE__ */ new LruMap<string, { point: CurvePoint; uses: number }>(64)
 const curveOf = (key: Uint8Array) => (key[0] === 1 ? Sm2Point : secp256k1.Point)
 const hashOf = (purpose: string, ...parts: readonly Uint8Array[]): Uint8Array =>
-  keccak256(concatBytes(utf8(`bcos-ts reference ${purpose} v1`), ...parts))
+  fastKeccak256(concatBytes(utf8(`bcos-ts reference ${purpose} v1`), ...parts))
 
 /** How a reference names a reader, in hexadecimal digits. It takes a public viewing key, or the 64 bytes of a signing key. */
 export function referenceKeyOf(publicKey: Uint8Array, isSm2 = false): string {
@@ -153,21 +149,27 @@ function encrypt(
   padded.fill(FILLER).set(bytes)
   const slots = readers.map((reader) => {
     const key = fromHex(reader)
-    const { BASE, Fn } = curveOf(key)
+    const { Fn } = curveOf(key)
     const hash = hashOf('scalar', seed, fromHex(from), fromHex(to), key, padded)
     const scalar = 1n + (bytesToBigInt(hash) % (Fn.ORDER - 1n))
-    const mask = hashOf('mask', pointOf(reader).multiply(scalar).toBytes())
-    return concatBytes(key, BASE.multiply(scalar).toBytes(), masked(seed, mask))
+    const [ephemeral, shared] = multiplesOf(key, scalar)
+    return concatBytes(key, ephemeral, masked(seed, hashOf('mask', shared)))
   })
   return concatBytes(Uint8Array.of(slots.length), ...slots, withKeyStream(padded, seed))
 }
 
-function pointOf(reader: string): CurvePoint {
-  const key = fromHex(reader)
-  const used = usedKeys.get(reader) ?? { point: curveOf(key).fromBytes(key.subarray(1)), uses: 0 }
-  usedKeys.set(reader, used)
-  if (++used.uses === USES_FOR_TABLE) used.point.precompute(TABLE_BITS)
-  return used.point
+/** The scalar times the base point, and times the key. It belongs to one reference, so it may use the quick engine. */
+function multiplesOf(key: Uint8Array, scalar: bigint): readonly [Uint8Array, Uint8Array] {
+  const point = key.subarray(1)
+  if (curveOf(key) === Sm2Point)
+    return [
+      Sm2Point.BASE.multiply(scalar).toBytes(),
+      Sm2Point.fromBytes(point).multiply(scalar).toBytes(),
+    ]
+  const sums = ownPointSums()
+  if (key.length !== KEY_BYTES || !sums.read(SLOT.free, concatBytes(pointBytes(BASE), point)))
+    throw new InvalidPrivacyInputError('key of a reader', 'it is no point')
+  return [sumOf(sums, SLOT.free, [scalar]), sumOf(sums, SLOT.free + 1, [scalar])]
 }
 
 function withKeyStream(bytes: Uint8Array, seed: Uint8Array): Uint8Array {

@@ -27,13 +27,14 @@ export async function printRedemptions(desk: Desk, limit: number): Promise<void>
     client.call('listRedemptions', { group, ...paging }),
   )
   showList(desk, page, {
-    head: ['time', 'holder', 'amount', 'block'],
+    head: ['time', 'holder', 'amount', 'block', 'reference'],
     empty: 'No holder has redeemed an asset of this member.',
-    cellsOf: ({ time, from, amount, asset, block }) => [
+    cellsOf: ({ time, from, amount, asset, block, reference = '' }) => [
       timeText(time),
       from === undefined ? '' : partyText(from),
       moneyText(amount, asset),
       String(block),
+      reference,
     ],
   })
 }
