@@ -50,7 +50,11 @@ const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
 ])
 
 /** The answers of these reads are also true while the node is behind. */
-const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set(['getOperation', 'getApprovalRule'])
+const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set([
+  'getOperation',
+  'getApprovalRule',
+  'getEvidence',
+])
 
 /** What the routes of one group use. */
 interface GroupContext extends Scope {

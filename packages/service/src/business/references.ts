@@ -19,6 +19,7 @@ import type { Group } from './group.ts'
 import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
 import { ReaderKeys } from './reader-keys.ts'
+import { lineOf } from './successors.ts'
 
 /** The payer of an issue, and the receiver of a redemption. */
 export const NO_PARTY: string = `0x${ZERO_ADDRESS}`
@@ -37,14 +38,15 @@ export const sharedReferenceOf = (terms: Terms): string | undefined =>
 /** A public asset of 0.2.0 cannot burn, so its holders redeem it with a transfer to its own address. */
 export const isRedemption = (to: string, token: string): boolean => to === NO_PARTY || to === token
 
-/** Who reads as the receiver, and the hidden asset that has its key. The issuer reads the reference of a redemption. */
-function receiverOf(
+/** Who reads as the receiver, and the hidden asset that has its key. For a redemption these are the issuer and its successors. */
+async function receiversOf(
+  group: Group,
   asset: KnownAsset,
   to: string,
-): readonly [address: string, hiddenAsset: string | undefined] {
+): Promise<readonly [addresses: readonly string[], hiddenAsset: string | undefined]> {
   return isRedemption(to, asset.token ?? '')
-    ? [asset.issuer.address, undefined]
-    : [to, hiddenIdOf(asset)]
+    ? [await lineOf(group, asset.issuer.address), undefined]
+    : [[to], hiddenIdOf(asset)]
 }
 
 const hiddenIdOf = ({ id, isHidden }: KnownAsset): string | undefined => (isHidden ? id : undefined)
@@ -69,7 +71,8 @@ export async function withReference(
   const keys = asset.isHidden ? new ReaderKeys(group) : await recentKeysOf(group)
   const from = `0x${account.address}`
   const own = referenceKeyOf(account.publicKey, group.suite.name !== 'standard')
-  const [reader, hiddenAsset] = receiverOf(asset, to)
+  const [receivers, hiddenAsset] = await receiversOf(group, asset, to)
+  const reader = receivers.at(-1) ?? to
   const [payer = own, receiver, auditor] = await Promise.all([
     keys.ofAccount(from, hiddenIdOf(asset)),
     // The receiver may have signed its first transaction a moment ago.
@@ -107,8 +110,8 @@ export class ReferenceReader {
   async read(transfer: Transfer, asset: KnownAsset): Promise<Found> {
     const { from, to, sender, blockNumber: block } = transfer
     if (from !== sender && from !== NO_PARTY) return {}
-    const receiver = receiverOf(asset, to)
-    const roles = await this.#rolesAmong([sender, receiver[0]], asset)
+    const [receivers, hiddenAsset] = await receiversOf(this.#group, asset, to)
+    const roles = await this.#rolesAmong([sender, ...receivers], asset)
     if (roles.length === 0 && this.#keys.owned.size === 0) return {}
     const transaction = await this.#group.client.getTransactionByHash(transfer.transactionHash)
     const sealed = transaction && SealedReference.of(transaction.extraData)
@@ -116,9 +119,11 @@ export class ReferenceReader {
     const found = await this.#open(sealed, { from: sender, to }, roles, asset)
     if (found.problem === 'missingKey' && roles.length === 0) return {}
     const [, ofReceiver = '', ofAuditor] = sealed.readers
+    const fits = await Promise.all(
+      receivers.map((one) => this.#keys.isOfAccount(ofReceiver, block, one, hiddenAsset)),
+    )
     const isForAll =
-      (await this.#keys.isOfAccount(ofReceiver, block, ...receiver)) &&
-      (await this.#keys.isOfAuditor(ofAuditor, block, hiddenIdOf(asset)))
+      fits.includes(true) && (await this.#keys.isOfAuditor(ofAuditor, block, hiddenIdOf(asset)))
     return isForAll ? found : { problem: 'invalid' }
   }
 
