@@ -86,6 +86,33 @@ export const EMERGENCIES: Moves = {
     },
   }),
 
+  /** A declined payment is requested and approved after all. While it is on its way, the journal that knows of this is lost. */
+  loseRetry: move({
+    weights: { orders: 1, losses: 1 },
+    shapes: ['supplier'],
+    isHeavy: true,
+    draw: () => ({}),
+    async take(world) {
+      const { model, rival } = world
+      const [[asset], amount] = [model.money, model.unique(5 * LIMIT)]
+      if (asset === undefined || model.rule === undefined) skip()
+      const order = model.order('ann', { payment: { asset, from: 'home', to: 'rival', amount } })
+      await loseJournal(world)
+      await request(world, order, 'ann')
+      await decline(world, order, 'bo')
+      await rival.stop()
+      world.waitSeconds = 1
+      await request(world, order, 'ann', { isRetry: true })
+      await approve(world, order, 'bo')
+      await loseJournal(world)
+      await request(world, order, 'ann')
+      world.waitSeconds = WAIT_SECONDS
+      await rival.start()
+      await world.rivalOffice.open()
+      await request(world, order, 'ann')
+    },
+  }),
+
   /** The first site fails until its standby seals, and then returns. */
   secondSite: move({
     weights: { losses: 1, votes: 1 },
