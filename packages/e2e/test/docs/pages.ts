@@ -23,6 +23,9 @@ export const ETHEREUM = guide('ethereum')
 /** Run in `supply-chain.test.ts`. */
 export const [SUPPLY_CHAIN, PAY] = [guide('supply-chain-finance'), guide('pay')]
 
+/** Runs there too. */
+export const STATEMENTS = guide('statements')
+
 /** Start many processes, and show no TypeScript. */
 export const SLOW_GUIDES = [
   'console',
@@ -34,5 +37,8 @@ export const SLOW_GUIDES = [
 
 /** All other guides run in `snippets.test.ts`. */
 export const QUICK_GUIDES = GUIDES.filter(
-  (page) => ![ALLIANCE, SQL_STORAGE, ETHEREUM, SUPPLY_CHAIN, PAY, ...SLOW_GUIDES].includes(page),
+  (page) =>
+    ![ALLIANCE, SQL_STORAGE, ETHEREUM, SUPPLY_CHAIN, PAY, STATEMENTS, ...SLOW_GUIDES].includes(
+      page,
+    ),
 )

@@ -72,7 +72,7 @@ const balanceRow = (time: string, kind: string, { balance, locked }: Holding) =>
   kind,
   '',
   '',
-  isZero(locked) ? '' : `(${grouped(locked)} locked)`,
+  isZero(locked) ? '' : `${grouped(locked)} locked`,
   grouped(balance),
 ]
 
@@ -84,12 +84,12 @@ function printTable(
     balanceRow(start, 'opening balance', opening),
     ...movements.map((one) => [
       clockTime(one.time),
-      [one.kind, noteOf(one)].filter(Boolean).join('; '),
+      [isZero(one.change) ? `${one.kind} of ${grouped(one.amount)}` : one.kind, noteOf(one)]
+        .filter(Boolean)
+        .join('; '),
       one.party === undefined ? '' : partyText(one.party),
       one.reference ?? '',
-      isZero(one.change)
-        ? `(${grouped(one.amount)})`
-        : `${one.change.startsWith('-') ? '-' : '+'}${grouped(one.amount)}`,
+      isZero(one.change) ? '' : `${one.change.startsWith('-') ? '-' : '+'}${grouped(one.amount)}`,
       grouped(one.balance),
     ]),
     balanceRow(end, 'closing balance', closing),

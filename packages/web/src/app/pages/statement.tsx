@@ -156,11 +156,17 @@ function Movements({ statement }: { readonly statement: Statement }) {
           {clockTime(one.time)}
         </TransactionLink>
       ),
-      `${s(`kind_${one.kind}`)} ${one.movedBy === undefined ? '' : s('movedBy', { party: exactParty(one.movedBy.name) })}`,
+      [
+        s(`kind_${one.kind}`),
+        isZero(one.change) && groupedAmount(one.amount),
+        one.movedBy && s('movedBy', { party: exactParty(one.movedBy.name) }),
+      ]
+        .filter(Boolean)
+        .join(' · '),
       <bdi key="party">{exactParty(one.party?.name)}</bdi>,
       <Reference key="reference" payment={one} />,
       isZero(one.change)
-        ? `(${groupedAmount(one.amount)})`
+        ? ''
         : `${one.change.startsWith('-') ? '−' : '+'}${groupedAmount(one.amount)}`,
       groupedAmount(one.balance),
     ],

@@ -2,7 +2,7 @@
  * A list of the index with its pages, its export, and what keeps it from being complete.
  * @module
  */
-import { isBcosError } from '@bcos-ts/common'
+import { isBcosError, systemTimers } from '@bcos-ts/common'
 import type { PageFilter } from '@bcos-ts/protocol/ports'
 import {
   assertComplete,
@@ -12,6 +12,7 @@ import {
   type ReportRow,
   reportRows,
 } from '@bcos-ts/sdk/audit'
+import { whyOutdated } from '@bcos-ts/sdk/internal'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useTask } from '../state/action.tsx'
@@ -21,7 +22,7 @@ import { useDecimalsReader } from '../state/hidden-assets.ts'
 import { type IndexPages, type Query, useIndexPages } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useAnswer, usePeriodic, useRepeatedAnswer } from '../state/use-answer.ts'
 import { GapNotices } from './gap-notices.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { type Column, Pager, Table } from './table.tsx'
@@ -195,9 +196,15 @@ export const isWithoutIndex = (error: unknown): boolean =>
 /** Says when lists are missing or not complete. Every page with lists of the index has it once. */
 export function IndexNotice({ isAboutRows = false }: { readonly isAboutRows?: boolean }) {
   const t = useText()
-  const { client } = useChain()
+  const { client, hasAlliance } = useChain()
   const { value: status, error, reload } = useAnswer(() => client.index.status(), [client])
   usePeriodic(async () => reload(), STATUS_MS, [])
+  // Outside an alliance, the node can be a query server, which has no peers to compare with.
+  const outdated = useRepeatedAnswer(
+    async () => (hasAlliance ? whyOutdated(client, systemTimers) : undefined),
+    [client],
+    STATUS_MS,
+  ).value
   if (isWithoutIndex(error)) return <p class="notice warning">{t('noIndex')}</p>
   if (status === undefined) return null
   const { indexedBlock: n, latestBlock: all, problem, rowsFrom } = status
@@ -210,6 +217,12 @@ export function IndexNotice({ isAboutRows = false }: { readonly isAboutRows?: bo
       </p>
     )
   }
+  if (outdated !== undefined)
+    return (
+      <p class="notice warning" title={outdated}>
+        {t('outdated')}
+      </p>
+    )
   if (!isAboutRows || rowsFrom === 1) return null
   return (
     <p class="notice warning">

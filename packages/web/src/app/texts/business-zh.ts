@@ -158,7 +158,6 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   reference_invalid: '付款方附带的备注无效。',
   reference_missingKey: '本机构缺少读取备注的密钥。',
   referenceNotSent: '收款方没有已知的密钥，因此未收到备注。',
-  outdated: '节点落后或已断开连接，以下内容可能已过时。',
   requestedBy: '经办人',
   ruleAccounts: '无需复核的账户',
   ruleRenewed: '；{people} 的密码或令牌已更换',

@@ -168,7 +168,6 @@ export const en = {
   reference_invalid: 'The payer has attached an invalid reference.',
   reference_missingKey: 'This organisation lacks the key of the reference.',
   referenceNotSent: 'The receiver has no known key, so it has not got the reference.',
-  outdated: 'The node is behind or cut off, so this may be out of date.',
   requestedBy: 'Requested by',
   ruleAccounts: 'Accounts that need no second person',
   ruleRenewed: '; the password or token of {people} is new',

@@ -5,7 +5,6 @@ import { useText } from '../../state/language.ts'
 import type { Answer } from '../../state/use-answer.ts'
 import { Loading, Panel } from '../layout.tsx'
 import { Pager } from '../table.tsx'
-import { useWords } from './words.ts'
 
 interface Paging {
   readonly query: { readonly limit: number; readonly cursor: string | undefined }
@@ -20,13 +19,13 @@ export function usePaging(limit: number): Paging {
 
 /** What an answer of the service may lack. */
 export function Gaps({ gaps = [] }: { readonly gaps: readonly string[] | undefined }) {
-  const { b } = useWords()
+  const t = useText()
   return (
     <>
       {gaps.map((gap) =>
         gap.startsWith('this answer may be out of date') ? (
           <p key={gap} class="notice warning" title={gap}>
-            {b('outdated')}
+            {t('outdated')}
           </p>
         ) : (
           <p key={gap} class="notice warning" lang="en">

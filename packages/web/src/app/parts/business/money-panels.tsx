@@ -84,8 +84,12 @@ export function PaymentsPanel({ size }: { readonly size: number }) {
       })}
       details={
         <>
-          <Reference payment={one} />
           {one.issuer && <span>{b('issuedBy', { issuer: party(one.issuer.name) })}</span>}
+          {(one.reference ?? one.referenceProblem) !== undefined && (
+            <span class="cause">
+              {b('reference')}: <Reference payment={one} />
+            </span>
+          )}
         </>
       }
     >
