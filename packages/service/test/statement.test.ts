@@ -272,9 +272,12 @@ it('shows no reader a reference from which the payer has left one out', async ()
 
 it('needs at most 1.5 times the requests for a day after ten times the payments', async () => {
   const costs: number[][] = []
-  for (const count of [0, 45]) {
+  const account = await new Keys(members.initOf('bank')).account('main', suite)
+  const { transaction = '' } = await write(bank, 'issue', { asset: 'cny', amount: '1' })
+  const { to, input: data } = (await client.getTransactionByHash(transaction))!
+  for (const count of [0, 72]) {
     await Promise.all(
-      Array.from({ length: count }, () => write(bank, 'issue', { asset: 'cny', amount: '1' })),
+      Array.from({ length: count }, () => client.send(account, { to: to.slice(2), data })),
     )
     days.push(await client.getBlockNumber())
     await statementOf(regulator, { asset: 'cny', member: 'bank', ...day(days.length) })

@@ -178,8 +178,11 @@ export class PaymentReader {
     if (isRedemption(to, token)) return 'redemption'
     if (await this.#repayments.includes(transfer, offer)) return 'repayment'
     if (offer !== undefined) return 'sale'
+    if (sender !== to || from === to) return 'payment'
+    // A new root key gives all former accounts one successor, so the line of the payer may no longer have the receiver.
+    const line = await lineOf(this.#scope.group, from)
     const isInherited =
-      sender === to && from !== to && (await lineOf(this.#scope.group, from)).includes(to)
+      line.length > 1 && line.at(-1) === (await lineOf(this.#scope.group, to)).at(-1)
     return isInherited ? 'succession' : 'payment'
   }
 }

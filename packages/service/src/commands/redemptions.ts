@@ -8,8 +8,12 @@ import { type Desk, readPages, showList, signerOf, timeText } from './desk.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
-export async function redeem(desk: Desk, given: TypedMoney): Promise<number> {
-  const request = { ...(await moneyOf(desk, given)), ...signerOf(desk) }
+export async function redeem(
+  desk: Desk,
+  given: TypedMoney & { readonly reference?: string | undefined },
+): Promise<number> {
+  const reference = given.reference?.trim() || undefined
+  const request = { ...(await moneyOf(desk, given)), reference, ...signerOf(desk) }
   return perform(
     desk,
     ['redeem', request],
@@ -23,13 +27,14 @@ export async function printRedemptions(desk: Desk, limit: number): Promise<void>
     client.call('listRedemptions', { group, ...paging }),
   )
   showList(desk, page, {
-    head: ['time', 'holder', 'amount', 'block'],
+    head: ['time', 'holder', 'amount', 'block', 'reference'],
     empty: 'No holder has redeemed an asset of this member.',
-    cellsOf: ({ time, from, amount, asset, block }) => [
+    cellsOf: ({ time, from, amount, asset, block, reference = '' }) => [
       timeText(time),
       from === undefined ? '' : partyText(from),
       moneyText(amount, asset),
       String(block),
+      reference,
     ],
   })
 }
