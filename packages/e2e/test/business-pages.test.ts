@@ -347,7 +347,7 @@ describe.skipIf(reason !== undefined)(
       const saving = page.waitForEvent('download')
       await press(page, 'Export as CSV')
       expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(
-        /,4731864257,cny,.*,4731864257,/,
+        /,47318642.57,cny,.*,4731864257,/,
       )
 
       await page.locator('header .menu summary').click()

@@ -209,7 +209,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   stateWaiting: '等待复核',
   takeBack: '收回资金',
   termsHidden: '持有人可向本机构出示条款。',
-  termsHint: '填写条款后，一笔还款即可结清。条款仅阅读方可见。',
+  termsHint: '（可选，与以下三项一并填写）',
   termsIncomplete: '发票号码、金额和到期日须同时填写，或都不填。',
   termsLine: '发票 {number}：{money}，{date} 到期',
   tryAgain: '重试',
