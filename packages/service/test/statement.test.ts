@@ -299,7 +299,8 @@ it('needs at most 1.5 times the requests for a day after ten times the payments'
 
 it('keeps references readable when the group requires another auditor', async () => {
   await requireHiddenAuditor(voter, publicViewingKey(createViewingKey()), { endsEarlierKeys: true })
-  for (const reader of [shop, regulator])
+  await Promise.all([shop, regulator].map((one) => one.gateway.close()))
+  for (const reader of [open('shop'), open('regulator')])
     expect(linesOf(await statementOf(reader, { asset: 'usd', member: 'shop' }))[0]).toBe(
       'payment 25.00 0.00 =订单<17>',
     )

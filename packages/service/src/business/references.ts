@@ -2,7 +2,7 @@
  * Attaches a reference to a payment, and reads it as payer, receiver or regulator (protocol/service §5).
  * @module
  */
-import { fromHex } from '@bcos-ts/common'
+import { fromHex, LruMap } from '@bcos-ts/common'
 import {
   type OpenedReference,
   type ReferenceParties,
@@ -15,6 +15,7 @@ import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import type { Plan, Step } from './action.ts'
+import { assetIdOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
@@ -26,6 +27,9 @@ export const NO_PARTY: string = `0x${ZERO_ADDRESS}`
 
 /** A stream of public payments reads the keys once in this time. */
 const KEYS_VALID_MS = 1000
+/** Pages ask for the same payments every few seconds, so opened references stay in memory. */
+const OPENED = new WeakMap<Group, LruMap<string, Found>>()
+const OPENED_MAX = 2000
 const RECENT_KEYS = new WeakMap<Group, Cache<ReaderKeys>>()
 
 /** A request that 0.2.0 has stored lacks this term. Its author was promised a private note, so that stays one. */
@@ -108,8 +112,18 @@ export class ReferenceReader {
 
   /** It finds nothing for a member that is no reader. Only the payer or the issuer can give a payment its reference. */
   async read(transfer: Transfer, asset: KnownAsset): Promise<Found> {
-    const { from, to, sender, blockNumber: block } = transfer
+    const { from, to, sender, transactionHash } = transfer
     if (from !== sender && from !== NO_PARTY) return {}
+    const known = OPENED.get(this.#group) ?? new LruMap<string, Found>(OPENED_MAX)
+    OPENED.set(this.#group, known)
+    const key = `${transactionHash} ${to} ${assetIdOf(asset)}`
+    const found = known.get(key) ?? (await this.#find(transfer, asset))
+    if (found.opened !== undefined) known.set(key, found)
+    return found
+  }
+
+  async #find(transfer: Transfer, asset: KnownAsset): Promise<Found> {
+    const { to, sender, blockNumber: block } = transfer
     const [receivers, hiddenAsset] = await receiversOf(this.#group, asset, to)
     const roles = await this.#rolesAmong([sender, ...receivers], asset)
     if (roles.length === 0 && this.#keys.owned.size === 0) return {}
