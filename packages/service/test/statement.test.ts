@@ -1,4 +1,5 @@
-import { recordOf, systemTimers } from '@bcos-ts/common'
+// @module-tag system
+import { recordOf, systemClock, systemTimers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import {
   createViewingKey,
@@ -33,7 +34,7 @@ const voter = new NativeContract({ client, account: generateAccount(suite) }, HI
 const days: number[] = []
 /** Changes what the node answers to a method. */
 const faults = new Map<string, (answer: Record<string, unknown>) => unknown>()
-let [requests, nowMs] = [0, Date.now()]
+let [requests, nowMs] = [0, systemClock.nowMs()]
 
 function open(name: string): ServiceClient {
   const node = httpTransport({ url: members.nodeUrl })
@@ -154,7 +155,7 @@ it('has every kind of movement, for owner and regulator, also without the histor
     buyer.offerSwap({
       to: addressOfShop,
       amount,
-      expiresAt: Date.now() + 86_400_000,
+      expiresAt: Math.floor(nowMs) + 86_400_000,
       price: { asset: 'cny', amount: 100n },
     })
   const taken = await offer(7000n)

@@ -124,7 +124,7 @@ it('passes these methods to the node, and no others', async () => {
   }
   expect(found).toEqual({
     [USERS]: wordsOf(`
-      call findBalances findContracts findEvents findRowChanges findTokens findTransactions
+      call callAtBlock findBalances findContracts findEvents findRowChanges findTokens findTransactions
       findTransfers getAddressInfo getBatchReceiptsByBlockHashAndRange
       getBatchReceiptsByBlockNumberAndRange getBlockByHash getBlockByNumber getBlockHashByNumber
       getBlockHeaderByHash getBlockHeaderByNumber getBlockLanes getBlockNumber getClientVersion

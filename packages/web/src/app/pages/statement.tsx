@@ -26,6 +26,9 @@ const useStatementText = () => TRANSLATORS[useContext(WordingContext).language]
 const isZero = (amount: string): boolean => !/[1-9]/.test(amount)
 const clockTime = (time: string): string => time.slice(0, 19).replace('T', ' ')
 
+const changeText = ({ change, amount }: Movement): string =>
+  isZero(change) ? '' : `${change.startsWith('-') ? '−' : '+'}${groupedAmount(amount)}`
+
 function queryOf({ text }: FormValues): Query {
   const [member, ...label] = text('account').split('/')
   const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()
@@ -126,15 +129,14 @@ function Answer({ query }: { readonly query: Query }) {
     >
       <Loading error={saving.error ?? error} isQuiet={value !== undefined} />
       <Gaps gaps={value?.gaps} />
-      {value !== undefined && <Movements statement={value} />}
+      {value !== undefined && <Movements {...value} />}
     </Panel>
   )
 }
 
-function Movements({ statement }: { readonly statement: Statement }) {
+function Movements({ start, end, opening, movements, closing, timeZone }: Statement) {
   const [t, s, { b, exactParty }] = [useText(), useStatementText(), useWords()]
   const [first, setFirst] = useState(0)
-  const { start, end, opening, movements, closing, timeZone } = statement
   const balanceRow = (key: 'opening' | 'closing', time: string, { balance, locked }: Holding) => ({
     key,
     cells: [
@@ -165,13 +167,10 @@ function Movements({ statement }: { readonly statement: Statement }) {
         .join(' · '),
       <bdi key="party">{exactParty(one.party?.name)}</bdi>,
       <Reference key="reference" payment={one} />,
-      isZero(one.change)
-        ? ''
-        : `${one.change.startsWith('-') ? '−' : '+'}${groupedAmount(one.amount)}`,
+      changeText(one),
       groupedAmount(one.balance),
     ],
   })
-  const hasNext = first + ROWS < movements.length
   return (
     <>
       <Table
@@ -193,7 +192,7 @@ function Movements({ statement }: { readonly statement: Statement }) {
       <Pager
         label={t('statement')}
         hasPrevious={first > 0}
-        hasNext={hasNext}
+        hasNext={first + ROWS < movements.length}
         onMove={(step) => setFirst(first + step * ROWS)}
         text={t('range', {
           from: first + 1,
