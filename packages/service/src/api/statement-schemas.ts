@@ -15,7 +15,7 @@ import {
   text,
 } from './fields.ts'
 import { Asset, Party } from './schemas.ts'
-import type * as Api from './statement-types.ts'
+import type * as Api from './types.ts'
 
 const day = (description: string) =>
   z.iso.date('must be a day such as 2027-01-31').describe(description).optional()

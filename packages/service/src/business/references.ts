@@ -14,11 +14,13 @@ import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
+import { unlessOutage } from '../errors.ts'
 import type { Plan, Step } from './action.ts'
 import { assetIdOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
+import { memberOf } from './parties.ts'
 import { ReaderKeys } from './reader-keys.ts'
 import { lineOf } from './successors.ts'
 
@@ -48,9 +50,17 @@ async function receiversOf(
   asset: KnownAsset,
   to: string,
 ): Promise<readonly [addresses: readonly string[], hiddenAsset: string | undefined]> {
-  return isRedemption(to, asset.token ?? '')
-    ? [await lineOf(group, asset.issuer.address), undefined]
-    : [[to], hiddenIdOf(asset)]
+  if (!isRedemption(to, asset.token ?? '')) return [[to], hiddenIdOf(asset)]
+  const line = await lineOf(group, asset.issuer.address)
+  // A take-over points all retired keys to the newest one, so the line can lack a former successor.
+  const member =
+    line.length > 1
+      ? await group.parties.presentOrFormer(memberOf(asset.issuer)).catch(unlessOutage)
+      : undefined
+  const former: string[] = []
+  for (const one of member?.accounts.filter((it) => it.group === group.number) ?? [])
+    if ((await lineOf(group, one.address)).at(-1) === line.at(-1)) former.push(one.address)
+  return [[...former, ...line], undefined]
 }
 
 const hiddenIdOf = ({ id, isHidden }: KnownAsset): string | undefined => (isHidden ? id : undefined)

@@ -3,7 +3,7 @@
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
-import type { StatementRequest } from '../api/statement-types.ts'
+import type { StatementRequest } from '../api/types.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
 import { lineOf } from '../business/successors.ts'

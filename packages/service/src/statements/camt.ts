@@ -4,7 +4,7 @@
  */
 import { hash } from 'node:crypto'
 import { parseAmount } from '@bcos-ts/sdk'
-import type { Movement, Statement } from '../api/statement-types.ts'
+import type { Movement, Statement } from '../api/types.ts'
 import { amountText } from '../business/amounts.ts'
 import { partyText } from '../business/parties.ts'
 import { fail } from '../errors.ts'

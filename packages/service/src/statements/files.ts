@@ -3,7 +3,7 @@
  * @module
  */
 import { csvHead, csvLine } from '@bcos-ts/common'
-import type { Holding, Statement, StatementFormat } from '../api/statement-types.ts'
+import type { Holding, Statement, StatementFormat } from '../api/types.ts'
 import { partyText } from '../business/parties.ts'
 import { fail } from '../errors.ts'
 import { camtOf } from './camt.ts'

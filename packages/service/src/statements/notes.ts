@@ -1,4 +1,4 @@
-import type { Movement } from '../api/statement-types.ts'
+import type { Movement } from '../api/types.ts'
 import { partyText } from '../business/parties.ts'
 
 const PROBLEMS = {

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Client } from '@bcos-ts/sdk'
-import type { StatementRequest } from '../api/statement-types.ts'
+import type { StatementRequest } from '../api/types.ts'
 import { fail } from '../errors.ts'
 
 const DAY_MS = 86_400_000

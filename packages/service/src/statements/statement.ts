@@ -4,8 +4,7 @@
  */
 import { hash } from 'node:crypto'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
-import type { Holding, Movement, Statement } from '../api/statement-types.ts'
-import type { Api } from '../api/types.ts'
+import type { Api, Holding, Movement, Statement } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
