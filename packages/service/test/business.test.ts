@@ -149,6 +149,20 @@ describe.each([false, true])('business by name, with national cryptography: %s',
       )
     })
 
+    it('calls its own latest deployment of a name', async () => {
+      const artifact = {
+        abi: [{ type: 'function', name: 'add', inputs: [], outputs: [] }],
+        bytecode: '0x60016000f3',
+      }
+      for (const contracts of [['Orders'], ['Orders', 'bank/Orders']]) {
+        const { result } = await write(bank, 'deploy', { name: 'Orders', artifact })
+        for (const contract of contracts)
+          expect((await write(bank, 'call', { contract, function: 'add' })).terms.address).toBe(
+            result?.address,
+          )
+      }
+    })
+
     it('calls a contract by its name, which keeps its meaning when a stranger takes it too', async () => {
       const address = await deploy(shop, 'Odd')
       await write(bank, 'pay', { to: 'shop', amount: '1', asset: 'odd' })

@@ -74,7 +74,10 @@ export const CONTRACTS: Actions<'deploy' | 'call'> = {
       return { name: request.name, contract: `0x${toHex(group.suite.hash(data))}` }
     },
     plan: async ({ group, terms, payload }) => planDeployment(group, terms.name ?? '', payload),
-    resultOf: ({ contractAddress: address }) => ({ address }),
+    resultOf: async (receipt, { name = '' }, { names }) => {
+      await names.noteDeployment(name, receipt)
+      return { address: receipt.contractAddress }
+    },
     text: ({ name }) => `Deploy the contract ${name}`,
   },
   call: {

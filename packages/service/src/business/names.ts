@@ -6,11 +6,12 @@
  * @module
  */
 import { hiddenAssetDecimals } from '@bcos-ts/privacy'
-import { tokenDetails } from '@bcos-ts/sdk'
+import { tokenDetails, type TransactionReceipt } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Asset, Party } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import { fail, unlessOutage } from '../errors.ts'
+import { padded } from '../store/journal.ts'
 import type { Pin, Settings } from '../store/settings.ts'
 import {
   assetIdOf,
@@ -102,6 +103,23 @@ export class Names {
     const { id: address } = (claims.length === 1 && claims[0]) || refuse('contract', name, all)
     if (isPinned) this.#pin('contract', name, { address })
     return address
+  }
+
+  /** A deployment by this service moves the name to the new contract. A scan reports old deployments again, in any order. */
+  async noteDeployment(name: string, receipt: TransactionReceipt): Promise<void> {
+    const { from, contractAddress: address, blockNumber, transactionIndex } = receipt
+    // A thief can have signed with the accounts of a former root key.
+    if (name.includes('/') || this.#settings.content.former?.senders.includes(from)) return
+    const member = memberOf(await this.#group.parties.ofAddress(from))
+    const short = this.#keyOf('contract', foldedName(name))
+    const full = this.#keyOf('contract', foldedName(`${member}/${name}`))
+    const { pins } = this.#settings.content
+    const pin = { address, deployedAt: padded(blockNumber) + padded(transactionIndex) }
+    const known = [short, full].flatMap((key) => pins[key] ?? [])
+    if (known.some(({ deployedAt = '' }) => deployedAt >= pin.deployedAt)) return
+    this.#settings.change({
+      pins: { ...pins, [full]: pin, ...(known.length > 0 && { [short]: pin }) },
+    })
   }
 
   async #allClaims(text: string): Promise<readonly Claim[]> {

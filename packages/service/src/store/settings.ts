@@ -28,6 +28,8 @@ export interface Pin {
   readonly id?: string | undefined
   readonly address?: string | undefined
   readonly decimals?: number | undefined
+  /** The position in the chain of a contract that this service has deployed. */
+  readonly deployedAt?: string | undefined
 }
 
 /** The services that the member has had with earlier root keys. */
@@ -68,6 +70,7 @@ const FORM: z.ZodType<SettingsContent> = z.object({
       id: z.string().optional(),
       address: z.string().optional(),
       decimals: z.int().optional(),
+      deployedAt: z.string().optional(),
     }),
   ),
   approvalRules: z.record(
