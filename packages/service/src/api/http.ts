@@ -9,6 +9,7 @@ import type { ServiceErrorCode } from '../error-guide.ts'
 import { fail, operationOf, operationsOf, problemOf } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'
 import type { Actor } from '../host.ts'
+import { assertExactNumbers } from './exact-numbers.ts'
 import { API_PATH, isRouteName, type Route, ROUTES } from './routes.ts'
 import { KEY_PATTERN } from './schemas.ts'
 import type { Right, RouteName } from './types.ts'
@@ -205,7 +206,9 @@ async function readInput(
   const body =
     (await readBody(exchange.request, bodyBytesMax)) ??
     fail('SERVICE_TOO_LARGE', `the body can have ${bodyBytesMax} bytes`)
-  return Object.assign({}, checked(route.body, parseJsonText(body), 'body'), input)
+  const json = parseJsonText(body)
+  assertExactNumbers(body)
+  return Object.assign({}, checked(route.body, json, 'body'), input)
 }
 
 function decoded(text: string): string {
