@@ -1,3 +1,4 @@
+import type { ListPlace } from './api/list-place.ts'
 import type { RouteName } from './api/types.ts'
 import type { Actor } from './host.ts'
 import type { FormerService, SettingsContent } from './store/settings.ts'
@@ -17,6 +18,16 @@ export interface ServiceCall {
   readonly isReset?: true | undefined
   /** The auditor that the payer has accepted. A payment is refused if another one has a notice. */
   readonly auditor?: string | undefined
+  /** Only the command `pay --list` has it. */
+  readonly list?: ListPlace | undefined
+}
+
+/** Asks for payments of lists: by their keys, by hints, or a page of one list. */
+export interface ListQuery {
+  readonly keys?: readonly string[]
+  readonly hints?: readonly string[]
+  readonly list?: string
+  readonly cursor?: string | undefined
 }
 
 /** A vote that a user of the web console wants to cast for the member. */
@@ -46,6 +57,7 @@ export interface FormerGuards {
 /** A call of a route, or one that only the programs of the member can make. */
 export type AnyCall =
   | ServiceCall
+  | { readonly name: 'findListed'; readonly group: number; readonly query: ListQuery }
   | { readonly name: 'requestVote'; readonly vote: Vote; readonly actor: Actor }
   /** Without `guards`, the service starts without earlier idempotency keys and rules. */
   | { readonly name: 'takeOverGuards'; readonly guards: FormerGuards | undefined }

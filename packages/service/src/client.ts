@@ -4,7 +4,7 @@ import { checked } from './api/http.ts'
 import { ROUTES } from './api/routes.ts'
 import { KEY_PATTERN } from './api/schemas.ts'
 import type { Api, RouteName } from './api/types.ts'
-import type { ServiceCall } from './call.ts'
+import type { ListQuery, ServiceCall } from './call.ts'
 import { fail } from './errors.ts'
 import type { ServiceGateway } from './gateway.ts'
 import type { Actor } from './host.ts'
@@ -23,13 +23,21 @@ export class ServiceClient {
   async call<TName extends RouteName>(
     name: TName,
     input: Api[TName][0],
-    options: Pick<ServiceCall, 'key' | 'upload' | 'knownActors' | 'isReset' | 'auditor'> = {},
+    options: Pick<
+      ServiceCall,
+      'key' | 'upload' | 'knownActors' | 'isReset' | 'auditor' | 'list'
+    > = {},
   ): Promise<Api[TName][1]> {
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the service answers with the type of the route
     return (await this.gateway.send({
       ...this.#callOf(name, input, options.key),
       ...options,
     })) as Api[TName][1]
+  }
+
+  /** `group` is the number of the group. */
+  async findListed(group: string, query: ListQuery): Promise<Api['listOperations'][1]> {
+    return Object(await this.gateway.send({ name: 'findListed', group: Number(group), query }))
   }
 
   readDocument(input: Api['readDocument'][0]): Promise<OpenDocument> {

@@ -18,7 +18,7 @@ import { listOffers } from './business/offers.ts'
 import { getEvidence, listPayments } from './business/payments.ts'
 import { getReceivable, listReceivables } from './business/receivables.ts'
 import { Cache } from './cache.ts'
-import type { AnyCall, ServiceCall, Vote } from './call.ts'
+import type { AnyCall, ListQuery, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
 import { fail, ServiceError } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
@@ -194,9 +194,17 @@ export class Service {
 
   answer(call: AnyCall): Promise<unknown> {
     if (call.name === 'requestVote') return this.#requestVote(call.vote, call.actor)
+    if (call.name === 'findListed') return this.#findListed(call.group, call.query)
     return call.name === 'takeOverGuards'
       ? this.#guards.takeOver(call.guards)
       : this.#answerRoute(call)
+  }
+
+  async #findListed(number: number, wanted: ListQuery): Promise<unknown> {
+    const { group, operations, store } = await this.#contextOf(number)
+    if (this.#guards.areUnchecked) await this.#guards.check(group)
+    await operations.scanner.height()
+    return store.lists.find(wanted, (key) => operations.idOf(key))
   }
 
   /** A vote concerns the whole member, so each rule must allow it. Groups whose rules have the same people ask them once. */
@@ -249,6 +257,7 @@ export class Service {
       knownActors: call.knownActors,
       isReset: call.isReset,
       auditor: call.auditor,
+      list: call.list,
       key: call.key ?? '',
       request: Object(request),
       isRetry: retry === true,

@@ -27,6 +27,7 @@ import {
   values,
   whole,
 } from './fields.ts'
+import { ListPlace } from './list-place.ts'
 import type * as Api from './types.ts'
 
 export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
@@ -263,6 +264,7 @@ export const Terms: z.ZodType<Api.Terms> = named(
       address: z.string(),
       function: z.string(),
       arguments: values,
+      list: ListPlace,
       rule: ApprovalRule,
       renewed: list(z.string()).describe('The people of a rule whose password or token is new.'),
       isReset: z

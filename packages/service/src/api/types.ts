@@ -3,6 +3,7 @@
  * @module
  */
 import type { ServiceErrorCode } from '../error-guide.ts'
+import type { ListPlace } from './list-place.ts'
 
 type Optional<T> = { readonly [TName in keyof T]?: T[TName] | undefined }
 
@@ -180,6 +181,7 @@ export type Terms = Optional<{
   address: string
   function: string
   arguments: readonly unknown[]
+  list: ListPlace
   rule: ApprovalRule
   /** The people of the present rule who have another password or token in the new one. */
   renewed: readonly string[]

@@ -9,6 +9,7 @@ import { rmSync } from 'node:fs'
 import type { Clock } from '@bcos-ts/common'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
 import { IdFilter } from './id-filter.ts'
+import { ListIndex } from './list-index.ts'
 import { isFinished, type OperationRecord } from './record.ts'
 
 /** The block limit of a transaction is at most this far above the scanned height. */
@@ -25,6 +26,7 @@ export interface Position {
 type Listener = (finished: OperationRecord | undefined) => void
 
 export class OperationStore {
+  readonly lists: ListIndex
   readonly #journal: Journal
   readonly #group: number
   readonly #clock: Clock
@@ -40,6 +42,7 @@ export class OperationStore {
     this.#journal = journal
     this.#group = group
     this.#clock = clock
+    this.lists = new ListIndex(journal, group, (id) => this.get(id))
   }
 
   static async open(journal: Journal, group: number, clock: Clock): Promise<OperationStore> {
@@ -90,6 +93,7 @@ export class OperationStore {
     const stored = isOver ? { ...record, rule: undefined, payload: kept } : record
     const changes: Change[] = [
       ...this.#listed(record, before),
+      ...this.lists.changesOf(record),
       [`list/${this.#place(record)}`, JSON.stringify(stored)],
     ]
     this.#count(before, -1n)

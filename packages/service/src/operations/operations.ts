@@ -40,6 +40,7 @@ export interface Submission {
   readonly isRetry: boolean
   readonly isReset?: true | undefined
   readonly auditor?: string | undefined
+  readonly list?: Operation['terms']['list']
   readonly upload?: { readonly file: string; readonly digest: string } | undefined
   readonly knownActors?: readonly Actor[] | undefined
 }
@@ -316,6 +317,7 @@ export class Operations {
     knownActors = [],
     isReset,
     auditor,
+    list,
   }: Submission): Promise<Resolved> {
     const { scope } = this.#parts
     const { account, reference, arguments: values, artifact } = recordOf(request)
@@ -330,6 +332,7 @@ export class Operations {
       ...checked,
       ...(rule && { rule: shownRule(rule), renewed: renewedPeople(this.rule, rule), isReset }),
       ...(typeof reference === 'string' && { reference }),
+      ...(list && { list }),
     }
     const payload: Payload = {
       arguments: Array.isArray(values) ? values : undefined,

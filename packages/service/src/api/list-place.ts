@@ -1,0 +1,29 @@
+import { z } from 'zod'
+import { flag, named } from './fields.ts'
+
+/** Where a payment of `pay --list` comes from. The mark of its transaction has it too, so it outlasts the journal. */
+export interface ListPlace {
+  readonly id: string
+  readonly batch: string
+  readonly file: string
+  readonly edition: string
+  readonly rows: number
+  readonly serial: string
+  readonly period: string
+  readonly isChosen?: boolean | undefined
+}
+
+export const ListPlace: z.ZodType<ListPlace> = named(
+  'ListPlace',
+  'Where a payment of the command "pay --list" comes from. Other members cannot read it.',
+  z.object({
+    id: z.string().describe('The identity of the list.'),
+    batch: z.string().describe('The name from --batch, or an empty text.'),
+    file: z.string().describe('The name of the file, without folder and extension.'),
+    edition: z.string().describe('A digest of all rows that the file had.'),
+    rows: z.int().describe('How many rows the file had.'),
+    serial: z.string().describe('The serial number of the row, or an empty text.'),
+    period: z.string().describe('A digest of the titles and of the dates in the row.'),
+    isChosen: flag('The user has chosen the list with --continue.'),
+  }),
+)

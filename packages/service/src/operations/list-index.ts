@@ -1,0 +1,102 @@
+/**
+ * Finds the payments of `pay --list` in the journal. The index comes only from the operations, so a scan of the chain restores it.
+ *
+ * A *hint* is a digest of something that two files can have in common. It leads to the latest payment that has it.
+ * @module
+ */
+import { hash } from 'node:crypto'
+import type { Operation, Page, Terms } from '../api/types.ts'
+import type { ListQuery } from '../call.ts'
+import { below, type Change, type Journal, padded } from '../store/journal.ts'
+import { MAIN } from '../store/keys.ts'
+import { type OperationRecord, shownOperation } from './record.ts'
+
+/** Stands for the list of all rows that 0.2.0 has paid, which name none. */
+export const FORMER_LIST = 'former'
+export const LISTED_AT_ONCE = 500
+const MONTH = /(?:jan|feb|ma[riy]|mrz|apr|ju[nl]|aug|sep|o[ck]t|nov|de[cz])[a-z]{0,6}/g
+
+/** A spreadsheet drops the zeros before a number, an encoding drops accents, and people change the case and the width of letters. */
+export const comparable = (reference = ''): string =>
+  reference
+    .normalize('NFKD')
+    .toLowerCase()
+    .replaceAll(/ |[\u0300-\u036F]/g, '')
+    .replace(/^0+(?=\d+$)/, '')
+
+/** The form of a date or a number, such as `M-99` for `Mar-27`. A spreadsheet can save such a reference in another form. */
+export function formOf(reference: string | undefined): string | undefined {
+  const form = comparable(reference).replaceAll(MONTH, 'M').replaceAll(/\d/g, '9')
+  return form.includes('9') && /^[9M年月日.,/:%+-]+$/.test(form) ? form : undefined
+}
+
+/** A short number may only count the rows of its file, and change when they are sorted. */
+export const isLasting = (serial: string): boolean => !/^\d{0,5}$/.test(serial)
+
+export function hintsOf({ account = MAIN, to, amount, reference, list }: Terms): readonly string[] {
+  const facts = [['row', to, amount, comparable(reference)]]
+  if (formOf(reference) !== undefined) facts.push(['date', to, amount])
+  if (list !== undefined) facts.push(['file', list.file], ['edition', list.edition])
+  if (isLasting(list?.serial ?? '')) facts.push(['serial', list?.serial])
+  return facts.map((one) => hash('sha256', JSON.stringify([account, one])).slice(0, 24))
+}
+
+export class ListIndex {
+  readonly #journal: Journal
+  readonly #group: number
+  readonly #prefix: string
+  readonly #get: (id: string) => OperationRecord | undefined
+
+  constructor(journal: Journal, group: number, get: (id: string) => OperationRecord | undefined) {
+    this.#journal = journal
+    this.#group = group
+    this.#prefix = `listed/${group}/`
+    this.#get = get
+  }
+
+  /** They must be written together with the operation. */
+  changesOf({ id, kind, key, terms, timeMs }: OperationRecord): readonly Change[] {
+    if (kind !== 'pay' || !/^list-[\da-f]{40}-/.test(key)) return []
+    const latest = `${padded(timeMs)} ${id}`
+    return [
+      [`${this.#prefix}row/${terms.list?.id ?? FORMER_LIST}/${id}`, id],
+      ...hintsOf(terms)
+        .map((hint): Change => [`${this.#prefix}hint/${hint}`, latest])
+        .filter(([place]) => (this.#journal.get(place) ?? '') < latest),
+    ]
+  }
+
+  async find(query: ListQuery, idOf: (key: string) => string): Promise<Page<Operation>> {
+    await this.#addFormerRows()
+    const { keys = [], hints = [], list, cursor = '' } = query
+    const ids = hints.flatMap(
+      (hint) => this.#journal.get(`${this.#prefix}hint/${hint}`)?.split(' ')[1] ?? [],
+    )
+    const { gt, lt } = below(`${this.#prefix}row/${list}/`)
+    if (list !== undefined)
+      for await (const [, id] of this.#journal.entries({
+        gt: gt + cursor,
+        lt,
+        limit: LISTED_AT_ONCE,
+      }))
+        ids.push(id)
+    const records = ids.flatMap((id) => this.#get(id) ?? [])
+    for (const key of keys) {
+      const record = this.#get(idOf(key))
+      // An operation whose viewing key is missing does not know its own key.
+      if (record !== undefined) records.push({ ...record, key })
+    }
+    await this.#journal.write([])
+    const hasMore = list !== undefined && ids.length === LISTED_AT_ONCE
+    return { items: records.map(shownOperation), next: hasMore ? ids.at(-1) : undefined }
+  }
+
+  /** A journal of 0.2.0 has no index, so it is read once. */
+  async #addFormerRows(): Promise<void> {
+    const complete = `${this.#prefix}complete`
+    if (this.#journal.get(complete) !== undefined) return
+    for await (const [, text] of this.#journal.entries(below(`list/${this.#group}/`)))
+      void this.#journal.write(this.changesOf(JSON.parse(text)))
+    await this.#journal.write([[complete, '1']])
+  }
+}
