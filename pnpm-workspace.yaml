@@ -58,6 +58,7 @@ catalog:
   cli-table3: 0.6.5
   commander: 14.0.3
   csv-parse: 7.0.3
+  fflate: 0.8.4
   hyparquet: 1.31.5
   hyparquet-writer: 0.17.0
   jose: 6.3.1
@@ -70,6 +71,7 @@ catalog:
   picocolors: 1.1.1
   preact: 11.2.0
   prom-client: 15.1.3
+  read-excel-file: 9.3.20
   secp256k1: 5.0.2
   semver: 7.7.3
   sm-crypto: 0.5.8

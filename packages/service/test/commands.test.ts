@@ -2,15 +2,13 @@
 import { Buffer } from 'node:buffer'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { PassThrough, Writable } from 'node:stream'
-import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
-import { exitCodeOf, Terminal } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/list-payments.ts'
 import { digestOf, pendingKey } from '../src/commands/pending-key.ts'
 import { commands, type Desk, ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
+import { runCommand } from './run-command.ts'
 import { expectBalance, write } from './support.ts'
 
 let members: Members
@@ -18,37 +16,10 @@ let client: ServiceClient
 let receiver: ServiceClient
 let folder = ''
 
-/** Runs a command of bank-a. With `isLost`, nobody reads what it prints. */
-async function run(
-  command: (desk: Desk) => Promise<number | void>,
-  { isLost = false, ...options }: Partial<Desk> & { isLost?: boolean } = {},
-): Promise<{ exitCode: number; text: string }> {
-  let text = ''
-  const output = new Writable({
-    write: (piece, _, done) => {
-      text += String(piece)
-      done(isLost ? new Error('the terminal is gone') : null)
-    },
-  }).on('error', () => {})
-  const desk = await commands.openDesk({
-    client,
-    folder,
-    terminal: new Terminal({ input: new PassThrough(), output, errors: output, hasColors: false }),
-    clock: systemClock,
-    timers: systemTimers,
-    group: undefined,
-    account: undefined,
-    key: undefined,
-    waitSeconds: 120,
-    isJson: false,
-    ...options,
-  })
-  const exitCode = await command(desk).catch((error: unknown) => {
-    text += messageOf(error)
-    return exitCodeOf(error)
-  })
-  return { exitCode: exitCode ?? 0, text }
-}
+const run = (
+  command: Parameters<typeof runCommand>[0],
+  options?: Partial<Desk> & { isLost?: boolean },
+) => runCommand(command, { client, folder, ...options })
 
 const pay = (amount: string, options?: Parameters<typeof run>[1], to = 'bank-b') =>
   run((desk) => commands.pay(desk, { to, amount, asset: 'usd' }), options)
@@ -127,14 +98,7 @@ describe('a command', { concurrent: false }, () => {
 
 describe('a list', { concurrent: false }, () => {
   it('pays nothing while a row is wrong, and names each', async () => {
-    const rows = [
-      'bank-b,1',
-      'bank-b,"1,234"',
-      'bank-x,1',
-      'bank-b,1,eur',
-      'bank-b,1,,??',
-      '合计,9',
-    ]
+    const rows = ['bank-b,1', 'bank-b,"1,234"', 'bank-x,1', 'bank-b,1,eur', 'bank-b,1,,??', ',9']
     const { exitCode, text } = await payList(rows.join('\n'))
     expect(text).toMatch(
       /^line 2: .*ambiguous.*\nline 3: .*no member.*\nline 4: .*no asset.*\nline 5: .*lost character.*\nline 6: .*total/,

@@ -82,7 +82,7 @@ describe('the file of a list', () => {
     ['UTF-16', Buffer.from('\uFEFFbank-b\t"1,250.50"\tcny\t房租\r\n', 'utf16le'), 1],
     ['GBK', Buffer.from('bank-b,"1,250.50",cny,\u00B7\u00BF\u00D7\u00E2\r\n', 'latin1'), 1],
   ])('can have %s', (_, content, line) => {
-    expect(read(content).rows).toEqual([{ ...ROW, line }])
+    expect(read(content).rows).toMatchObject([{ ...ROW, line }])
   })
 
   it.each([
@@ -96,8 +96,10 @@ describe('the file of a list', () => {
     expect(read(content).rows[0]?.damage).toContain(damage)
   })
 
-  it('takes a number after an amount as its reference', () => {
-    const [row] = read('to,amount,memo\nbank-b,100,001').rows
+  it('takes a number after an amount as its reference, once the columns are named', () => {
+    const content = Buffer.from('to,amount,memo\nbank-b,100,001')
+    expect(read(content).rows[0]?.damage).toContain('comma has split it')
+    const [row] = readList('list.csv', content, { columns: 'receiver=A,amount=B' }).rows
     expect(row).toMatchObject({ amount: '100', reference: '001', damage: undefined })
   })
 

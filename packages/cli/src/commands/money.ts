@@ -12,6 +12,8 @@ import { addOwnerCommands, loadStaff } from './business/owner-commands.ts'
 import type { CommandContext } from './context.ts'
 
 const DECIMALS_MAX = 18
+/** The name travels in the mark of each payment. */
+const BATCH_NAME_MAX = 1000
 
 interface CreateFlags extends DeskFlags {
   readonly decimals: string
@@ -24,6 +26,10 @@ interface PayFlags extends DeskFlags {
   readonly list?: string
   readonly asset?: string
   readonly batch?: string
+  readonly continue?: string
+  readonly columns?: string
+  readonly skipLines?: string
+  readonly sheet?: string
   readonly yes?: boolean
 }
 
@@ -83,15 +89,21 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .argument('[amount]', 'such as 1250.50')
     .argument('[asset]', 'such as cny')
     .option('--reference <text>', 'your own note, which other members cannot read')
-    .option('--list <file>', 'CSV with receiver, amount, asset, reference; up to 20,000 rows')
+    .option('--list <file>', 'CSV or .xlsx with receivers and amounts; up to 20,000 rows')
     .option('--asset <name>', 'with --list: the asset of rows that name none')
-    .option('--batch <name>', 'with --list: under a new name, rows that were paid are paid anew')
+    .option('--batch <name>', 'with --list: the name of the list; a new name pays every row')
+    .option('--continue <id>', 'with --list: the earlier list that this file continues')
+    .option('--columns <roles>', 'with --list: such as "receiver=Name,amount=D,ignore=Fee"')
+    .option('--skip-lines <lines>', 'with --list: lines to leave out, such as 2,40-42')
+    .option('--sheet <name>', 'with --list: the sheet of a workbook')
     .option('-y, --yes', 'with --list: pay without a question')
     .action(
       action((to: Given, amount: Given, asset: Given, flags: PayFlags) => {
         if (flags.list !== undefined) return payList(parts, flags.list, to, flags)
         if ((flags.asset ?? flags.batch) !== undefined)
           throw new UsageError('--list', '--asset and --batch need it')
+        if ((flags.continue ?? flags.columns ?? flags.skipLines ?? flags.sheet) !== undefined)
+          throw new UsageError('--list', '--continue, --columns, --skip-lines and --sheet need it')
         if (to === undefined || amount === undefined || asset === undefined)
           throw new UsageError(
             'pay',
@@ -114,8 +126,12 @@ function payList(
   if (flags.key !== undefined)
     throw new UsageError('--key', 'each row of a list has its own key; --batch pays a list anew')
   if (batch?.trim() === '') throw new UsageError('--batch', 'its name is empty')
+  if ((batch?.length ?? 0) > BATCH_NAME_MAX)
+    throw new UsageError('--batch', `its name can have ${BATCH_NAME_MAX} characters`)
+  const { columns, sheet, skipLines: skippedLines, continue: continued } = flags
+  const reader = { columns, sheet, skippedLines, decimalMark }
   return atDesk(parts, flags, (all, desk) =>
-    all.payList(desk, { file, asset, batch, decimalMark, isAgreed }),
+    all.payList(desk, { file, asset, batch, continued, isAgreed, ...reader }),
   )
 }
 

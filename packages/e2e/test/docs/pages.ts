@@ -22,6 +22,7 @@ export const ETHEREUM = guide('ethereum')
 
 /** Run in `supply-chain.test.ts`. */
 export const [SUPPLY_CHAIN, PAY] = [guide('supply-chain-finance'), guide('pay')]
+export const PAY_A_LIST = guide('pay-a-list')
 
 /** Start many processes, and show no TypeScript. */
 export const SLOW_GUIDES = [
@@ -34,5 +35,8 @@ export const SLOW_GUIDES = [
 
 /** All other guides run in `snippets.test.ts`. */
 export const QUICK_GUIDES = GUIDES.filter(
-  (page) => ![ALLIANCE, SQL_STORAGE, ETHEREUM, SUPPLY_CHAIN, PAY, ...SLOW_GUIDES].includes(page),
+  (page) =>
+    ![ALLIANCE, SQL_STORAGE, ETHEREUM, SUPPLY_CHAIN, PAY, PAY_A_LIST, ...SLOW_GUIDES].includes(
+      page,
+    ),
 )

@@ -9,7 +9,7 @@ import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { blocksOf, commandsOf, ROOT } from './blocks.ts'
 import { filesIn, packetsOf, placesWith } from './leaks.ts'
-import { PAY, SUPPLY_CHAIN } from './pages.ts'
+import { PAY, PAY_A_LIST, SUPPLY_CHAIN } from './pages.ts'
 import { Reader } from './reader.ts'
 
 const EXAMPLE = join(ROOT, 'examples/13-supply-chain-finance')
@@ -109,6 +109,7 @@ describe('supply-chain finance', () => {
   it('pays as the guide on payments says', async () => {
     await reader.type('ln -s bank-a alliance')
     await reader.follow(blocksOf(PAY))
+    await reader.follow(blocksOf(PAY_A_LIST))
     await reader.type('rm alliance')
   })
 

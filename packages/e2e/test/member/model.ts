@@ -76,6 +76,8 @@ export interface Order extends Content {
   isAgreed: boolean
   /** How often it has taken effect. */
   effects: number
+  /** For a row of lists: in how many of them it is owed. */
+  timesListed?: number
   /** Whether somebody was told that it has succeeded. */
   isReported?: boolean
   /** The staff knows that the service has started anew without this key. */

@@ -8,6 +8,7 @@ import { BUSINESS } from './steps/business.ts'
 import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
+import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
@@ -15,6 +16,7 @@ import { type Moves, type Topic, TOPICS } from './world.ts'
 
 export const MOVES: Moves = {
   ...BUSINESS,
+  ...LISTS,
   ...STAFF,
   ...COMPANY_LOGIN,
   ...CHEATS,

@@ -110,12 +110,13 @@ export class Promises {
   #checkOrder(order: Order, moved: readonly number[]): void {
     const { report } = this.#world
     order.effects = moved.filter((amount) => amount === order.payment?.amount).length
-    if (order.effects > 1) report('once', 'a key has paid twice', textOf(order))
+    if (order.effects > (order.timesListed ?? 1))
+      report('once', 'a key has paid twice', textOf(order))
     if (order.effects > 0 && !order.isAgreed) {
       const who = order.by === 'thief' ? 'a stranger has' : 'too few people have'
       report('consent', `${who} moved the money of the member`, textOf(order))
     }
-    if (order.effects === 0 && order.isReported === true)
+    if (order.effects < (order.timesListed ?? 1) && order.isReported === true)
       this.#doubt('truth', 'a payment is reported, and has not happened', textOf(order))
   }
 

@@ -1,218 +1,308 @@
 /**
- * Finds the rows and columns in a list of payments, as spreadsheets save it.
+ * Finds the payments, the titles and the totals in the file of a list.
  * @module
  */
-import { messageOf, textOfFile } from '@bcos-ts/common'
-import { UsageError } from '@bcos-ts/shell'
-import { parse } from 'csv-parse/sync'
+import { readBytes, UsageError } from '@bcos-ts/shell'
 import { counted, safe } from './desk.ts'
+import {
+  type Column,
+  COLUMNS,
+  indexesOf,
+  isHeader,
+  type Layout,
+  layoutOf,
+  NAME_THEM,
+  type NamedColumns,
+  namedColumns,
+  type Refuse,
+  TITLES_MAX,
+} from './list-columns.ts'
+import { type Line, type Sheet, textSheet } from './list-lines.ts'
+import {
+  isCheck,
+  isTotalLabel,
+  type Remark,
+  remarkOf,
+  shownCells,
+  skipAdvice,
+  titleCells,
+} from './list-totals.ts'
+import { isAmount, plain, unitsIn } from './list-words.ts'
+import type { DecimalMark } from './typed-amount.ts'
 
 const ROWS_MAX = 20_000
-/** A header is among this many rows at the top. */
-const TITLES_MAX = 10
-const DELIMITERS = ['\t', ';', ',', '，', '|']
+const REMARKS_MAX = 1000
+const SIGNATURE =
+  /^(?:制[表单]|[审复]核|审批|批准|经办|出纳|会计|签[字名章]|(?:prepared|approved|checked|authori[sz]ed) by|signature|unterschrift)/
 
-/** In the order of a list without a header. */
-const COLUMNS = ['to', 'amount', 'asset', 'reference'] as const
-type Column = (typeof COLUMNS)[number]
-
-/** Headers in lower case, without spaces and punctuation. */
-const HEADERS: Readonly<Record<Column, RegExp>> = {
-  to: /^(?:(?:receiver|recipient|payee|beneficiary|member)(?:name)?|(?:pay)?to|(?:收款|接收)(?:人|方|单位|机构|成员|行)(?:名称)?|成员)$/,
-  amount: /^(?:(?:payment)?amount|sum|value|(?:付款|支付|转账|交易)?金额|数额)$/,
-  asset: /^(?:asset|currency|ccy|token|资产(?:名称)?|币种|币别|货币)$/,
-  reference:
-    /^(?:(?:payment)?ref(?:erence)?|memo|notes?|remarks?|purpose|description|comment|备注|附言|用途|摘要|说明|参考号?)$/,
-}
-
-interface Line {
-  readonly line: number
-  readonly cells: readonly string[]
+export interface ReadingOptions {
+  readonly columns?: string | undefined
+  readonly skippedLines?: string | undefined
+  readonly sheet?: string | undefined
+  readonly decimalMark?: DecimalMark | undefined
+  /** A line that names a receiver is never taken for a total or a remark. */
+  readonly isReceiver?: (text: string) => boolean
 }
 
 /** The texts of one payment. `damage` says why they cannot be trusted. */
-export interface ListRow extends Readonly<Record<Column, string>> {
+export interface ListRow extends Readonly<Record<Exclude<Column, 'receiver'> | 'to', string>> {
   readonly line: number
   readonly damage: string | undefined
+  /** What 0.2.0 has read as the reference. */
+  readonly formerReference: string
+  readonly dates: readonly string[]
+  /** The number format of the amount, if it is a number in a workbook. */
+  readonly format: string | undefined
+  /** The cells that are not read, and must not name another receiver or currency. */
+  readonly others: readonly (readonly [column: string, cell: string])[]
 }
 
 export interface ListFile {
   readonly rows: readonly ListRow[]
-  /** The unit in the header of the amounts. */
-  readonly unit: string | undefined
-  /** What was left out. */
+  /** The units in the header, and in the name of the sheet. */
+  readonly units: readonly string[]
+  readonly remarks: readonly Remark[]
+  /** The words above the header, which often name the month. */
+  readonly title: string
+  /** How the file was read. */
   readonly notes: readonly string[]
 }
 
-/** Throws `CLI_USAGE`. */
-export function readList(file: string, bytes: Uint8Array): ListFile {
-  const refuse = (reason: string): never => {
+interface Table extends Layout {
+  readonly header: readonly string[] | undefined
+  readonly delimiter: string | undefined
+  readonly at: ReadonlyMap<Column, number>
+  readonly hasDecimalPoint: boolean
+}
+
+const refusalOf =
+  (file: string): Refuse =>
+  (reason) => {
     throw new UsageError(file, safe(reason))
   }
-  const { text, delimiter } = textOf(bytes, refuse)
-  const lines = linesOf(text, delimiter, refuse)
-  const at = lines.slice(0, TITLES_MAX).findIndex(({ cells }) => isHeader(cells))
-  const header = lines[at]?.cells
-  const columns = header === undefined ? COLUMNS : columnsOf(header)
-  const twice = COLUMNS.find((one) => columns.indexOf(one) !== columns.lastIndexOf(one))
-  if (twice !== undefined)
-    refuse(
-      `the columns ${header?.filter((_, index) => columns[index] === twice).join(' and ')} mean the same; rename or remove one`,
+
+/** Reads a workbook or a text. Throws `CLI_USAGE`. */
+export async function openList(file: string, options: ReadingOptions): Promise<ListFile> {
+  const [bytes, refuse] = [await readBytes(file), refusalOf(file)]
+  if (![0x50, 0x4b, 3, 4].every((byte, at) => bytes[at] === byte))
+    return readList(file, bytes, options)
+  const { workbookSheet } = await import('./list-workbook.ts')
+  return listOf(await workbookSheet(bytes, options.sheet, refuse), options, refuse)
+}
+
+/** Reads a text. Throws `CLI_USAGE`. */
+export function readList(file: string, bytes: Uint8Array, options: ReadingOptions = {}): ListFile {
+  const refuse = refusalOf(file)
+  if (options.sheet !== undefined) refuse('it is no .xlsx workbook, so remove --sheet')
+  return listOf(textSheet(bytes, namedColumns(options.columns), refuse), options, refuse)
+}
+
+function withoutSkipped(lines: readonly Line[], option: string | undefined): readonly Line[] {
+  const ranges = (option?.split(',') ?? []).map((part) => {
+    const [, first, last = first] = /^ *(\d+)(?:-(\d+))? *$/.exec(part) ?? []
+    if (first === undefined || Number(last) < Number(first))
+      throw new UsageError('--skip-lines', 'write numbers of lines, such as 2,40-42')
+    return [Number(first), Number(last)] as const
+  })
+  return lines.filter(({ line }) => !ranges.some(([first, last]) => line >= first && line <= last))
+}
+
+/** The place of the header among the lines, or -1 for a list without one. */
+function findHeader(
+  lines: readonly Line[],
+  named: NamedColumns,
+  { isReceiver }: ReadingOptions,
+  refuse: Refuse,
+): number {
+  const top = lines.slice(0, TITLES_MAX).map(({ cells }) => cells)
+  const known = top.findIndex((cells) => isHeader(cells, named))
+  if (known >= 0 || top.length === 0) return known
+  const hasReceiver = (cells: readonly string[]): boolean => cells.some((one) => isReceiver?.(one))
+  if (named.length > 0) {
+    const [amount = -1] = indexesOf(named.find(([role]) => role === 'amount')?.[1] ?? '', [])
+    const first = top.findIndex(
+      (cells) => hasReceiver(cells) || (isAmount(cells[amount] ?? '') && !cells.some(isTotalLabel)),
     )
-  const titles = lines.slice(0, Math.max(at, 0))
-  const payment = titles.find(({ cells }) =>
-    cells.slice(1).some((one) => /\d/.test(one) && !/\p{L}|\d[-/:]\d/u.test(one)),
-  )
-  if (payment !== undefined)
-    refuse(`line ${payment.line} may be a payment, and is above the header; move or remove it`)
-  const body = lines.slice(at + 1)
-  if (body.length === 0) refuse('it has no payment')
-  if (body.length > ROWS_MAX)
-    refuse(`it has ${counted(body.length, 'row')}; a list can have ${counted(ROWS_MAX, 'row')}`)
-  const unread = header?.filter((name, index) => name !== '' && columns[index] === undefined) ?? []
-  const indexes = COLUMNS.map((one) => columns.indexOf(one))
-  return {
-    rows: body.map((line) => rowOf(line, { columns, indexes, header, delimiter })),
-    unit: splitUnit(header?.[columns.indexOf('amount')] ?? '').unit,
-    notes: [
-      ...titles.map(({ line }) => `Line ${line} is above the header, and is not read.`),
-      ...unread.map((name) => `The column "${name}" is not read.`),
-    ],
+    if (first >= 0) return first - 1
   }
+  const [[to = '', amount = ''] = []] = top
+  if (/\p{Nd}/u.test(amount) || hasReceiver([to])) return -1
+  return refuse(`no header with a receiver and an amount was found; ${NAME_THEM}`)
 }
 
-function textOf(
-  bytes: Uint8Array,
-  refuse: (reason: string) => never,
-): { readonly text: string; readonly delimiter: string } {
-  const begins = (...start: readonly number[]) => start.every((byte, at) => bytes[at] === byte)
-  if (begins(0x50, 0x4b, 3, 4) || begins(0xd0, 0xcf, 0x11, 0xe0))
-    refuse('this is a workbook, such as .xlsx or .xls; save it as "CSV UTF-8", and name that file')
-  const all = textOfFile(bytes, { marksDoubt: true })
-    .replaceAll(/\r\n?/g, '\n')
-    .replace(/\n\cZ\s*$/, '')
-  if (all.includes('\0')) refuse('this is not text; save the list as "CSV UTF-8"')
-  const [declaration = '', declared] =
-    /^"?sep=(.)"?[\t,;]*$/im.exec(all.split('\n', 1)[0] ?? '') ?? []
-  const text = all.slice(declaration.length)
-  const top = text
-    .split('\n')
-    .filter((line) => /[\p{L}\p{N}]/u.test(line))
-    .slice(0, TITLES_MAX)
-  const ofHeader = DELIMITERS.find((one) =>
-    top.some((line) => isHeader(line.replaceAll('"', '').split(one))),
+function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile {
+  const [lines, named] = [
+    withoutSkipped(sheet.lines, options.skippedLines),
+    namedColumns(options.columns),
+  ]
+  const start = findHeader(lines, named, options, refuse)
+  const [titles, header, body] = [
+    lines.slice(0, Math.max(start, 0)),
+    lines[start]?.cells,
+    lines.slice(start + 1),
+  ]
+  const below = body.filter(
+    ({ cells }) => cells.length !== header?.length || cells.some((one, at) => one !== header[at]),
   )
-  // No receiver has a delimiter in its name, so the first one ends the first cell.
-  const first = /[\t;,，|]/.exec(top.join(''))?.[0]
-  return { text, delimiter: declared ?? ofHeader ?? first ?? ',' }
-}
-
-/** The rows that are not empty, with the number of their first line. */
-function linesOf(
-  text: string,
-  delimiter: string,
-  refuse: (reason: string) => never,
-): readonly Line[] {
-  const lines: Line[] = []
-  let line = 1
-  const keep = (record: string[]): null => {
-    const cells = record.map((cell) => unwrapped(cell))
-    if (cells.some((cell) => cell !== '')) lines.push({ line, cells })
-    line += record.join('').split('\n').length
-    return null
-  }
-  try {
-    const leniency = { relax_column_count: true, relax_quotes: true, ltrim: true }
-    parse(text, { delimiter, record_delimiter: '\n', on_record: keep, ...leniency })
-  } catch (error) {
-    refuse(`line ${line} has damaged quotes: ${messageOf(error)}`)
-  }
-  return lines
-}
-
-/** An apostrophe or a formula keeps a spreadsheet from changing a text. */
-function unwrapped(cell: string): string {
-  return cell
-    .replaceAll(/[\u200B\uFEFF]/g, '')
-    .trim()
-    .replace(/^'|^="(.*)"$/, '$1')
-    .trim()
-}
-
-function columnOf(header: string): Column | undefined {
-  const name = splitUnit(header)
-    .name.toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}]/gu, '')
-  return COLUMNS.find((one) => HEADERS[one].test(name))
-}
-
-const isNamed = (name: string): boolean => columnOf(name) === 'reference' && /ref|参考/i.test(name)
-
-/** Beside a column that is named as the reference, one with remarks is not read. */
-function columnsOf(header: readonly string[]): readonly (Column | undefined)[] {
-  const hasNamed = header.some(isNamed)
-  return header.map((name) =>
-    columnOf(name) === 'reference' && !isNamed(name) && hasNamed ? undefined : columnOf(name),
+  const layout = layoutOf(
+    header,
+    below.map(({ cells }) => cells),
+    named,
+    refuse,
   )
+  const at = new Map(COLUMNS.map((one) => [one, layout.roles.indexOf(one)]))
+  const hasDecimalPoint =
+    options.decimalMark === '.' ||
+    below.some(({ cells }) => /\.\d\d?$/.test(cells[at.get('amount') ?? -1] ?? ''))
+  const table = { ...layout, header, delimiter: sheet.delimiter, at, hasDecimalPoint }
+  for (const { line, to, amount } of titles.map((one) => rowOf(one, table)))
+    if (options.isReceiver?.(to) && isAmount(amount))
+      refuse(`line ${line} may be a payment, and is above the header; ${skipAdvice(line)}`)
+  const remarks = titles.map(({ line }, index) => remarkOf(line, titleCells(titles, index), refuse))
+  const title = remarks.map(({ words }) => words).join('')
+  const rows: ListRow[] = []
+  for (const line of below) {
+    const row = rowOf(line, table)
+    const cells = options.isReceiver?.(row.to) ? undefined : remarkCells(line, row, table)
+    if (cells === undefined) rows.push(row)
+    else if (cells.length > 0) remarks.push(remarkOf(line.line, cells, refuse))
+    if (rows.length > ROWS_MAX || remarks.length > REMARKS_MAX)
+      refuse(
+        `it is too long; a list can have ${counted(ROWS_MAX, 'row')}, and ${counted(REMARKS_MAX, 'other line')}`,
+      )
+  }
+  if (rows.length === 0) refuse('it has no payment')
+  const units = [...layout.units, ...unitsIn(sheet.name ?? '')]
+  return { rows, remarks, title, units, notes: notesOf(table, remarks) }
 }
 
-/** Splits a header such as `Amount (CNY)`, `金额（万元）` or `金额/元`. A single pattern would take quadratic time for a long cell. */
-function splitUnit(header: string): { readonly name: string; readonly unit?: string | undefined } {
-  const text = header.normalize('NFKC').trim()
-  const beforeClosing = /[)\]]$/.test(text) ? text.split(/[)\]]/).at(-2) : undefined
-  const inBrackets = /[([](.*)/s.exec(beforeClosing ?? '')?.[1]
-  const bracket = inBrackets === undefined ? text.length : text.length - inBrackets.length - 2
-  const slash = text.slice(0, bracket).indexOf('/', text.lastIndexOf('\n'))
-  const name = text.slice(0, slash < 0 ? bracket : slash).trimEnd()
-  if (name.includes('\n')) return { name: text }
-  return { name, unit: slash < 0 ? inBrackets : text.slice(slash + 1) }
+function notesOf({ header = [], roles, at }: Table, remarks: readonly Remark[]): readonly string[] {
+  const read = [...at].flatMap(([role, index]) =>
+    header[index] && plain(header[index]) !== role ? [`"${header[index]}" as ${role}`] : [],
+  )
+  const unread = [
+    ...header
+      .filter((name, index) => name !== '' && ![...at.values()].includes(index))
+      .map((name) => `"${name}"`),
+    ...remarks.filter((one) => !isCheck(one)).map(({ line }) => `line ${line}`),
+  ]
+  return [
+    read.length > 0 && `Read ${read.join(', ')}.`,
+    unread.length > 0 && `Not part of a payment: ${unread.join(', ')}.`,
+    roles.includes('date') && 'All rows are paid now, whatever their dates are.',
+    ...remarks.filter(isCheck).map(({ line }) => `The rows agree with line ${line}.`),
+  ].filter((note) => note !== false)
 }
 
-function isHeader(cells: readonly string[]): boolean {
-  const columns = new Set(cells.map(columnOf))
-  return columns.has('to') && columns.has('amount')
+/** The cells to read of a total, a signature or a note. An unused row of a template has none, and a payment gives `undefined`. */
+function remarkCells(line: Line, row: ListRow, table: Table): readonly string[] | undefined {
+  if (line.damage !== undefined || faultOf(line, table) !== undefined) return undefined
+  const cells = shownCells(line)
+  if (isTotalLabel(row.to) || (/^[\d\s/—-]*$/.test(row.to) && cells.some(isTotalLabel)))
+    return totalCells(cells, row, table)
+  const first = cells.find((cell) => cell !== '') ?? ''
+  if (isUnused(first, row)) return []
+  return isNote(plain(first), row) ? cells : undefined
 }
 
-interface Layout {
-  readonly columns: readonly (Column | undefined)[]
-  /** Where each of {@link COLUMNS} is in a row. */
-  readonly indexes: readonly number[]
-  readonly header: readonly string[] | undefined
-  readonly delimiter: string
+/** Only the total of the amounts is checked, not that of other columns. A number in the place of the receiver is a count. */
+function totalCells(
+  cells: readonly string[],
+  row: ListRow,
+  { at }: Table,
+): readonly string[] | undefined {
+  const { to, amount, asset, damage } = row
+  if (!isAmount(amount)) return cells
+  if (damage !== undefined) return undefined
+  return [
+    ...cells.filter(isTotalLabel),
+    cells[at.get('amount') ?? -1] ?? '',
+    /^\d+$/.test(to) ? `count: ${to}` : '',
+    asset === '' || isTotalLabel(asset) ? '' : `asset: ${asset}`,
+  ]
 }
 
-function rowOf({ line, cells }: Line, layout: Layout): ListRow {
-  const [to = '', amount = '', asset = '', reference = ''] = layout.indexes.map(
+const isUnused = (first: string, { to, amount, asset, reference, serial }: ListRow): boolean =>
+  to + reference === '' &&
+  /^[0.,-]*$/.test(amount) &&
+  /^[\w.-]*$/.test(serial) &&
+  [serial, asset, amount].includes(first)
+
+const isNote = (first: string, { to, amount }: ListRow): boolean =>
+  (to + amount === '' || SIGNATURE.test(first) || /\p{L} ?:|^[#*(]/u.test(first)) &&
+  !isAmount(amount)
+
+function rowOf(line: Line, table: Table): ListRow {
+  const [{ cells, facts }, { at, roles, header }] = [line, table]
+  const [to = '', amount = '', asset = '', reference = '', serial = ''] = Array.from(
+    at.values(),
     (index) => cells[index],
   )
-  return { line, to, amount, asset, reference, damage: damageOf(cells, layout) }
+  return {
+    line: line.line,
+    to,
+    amount,
+    asset,
+    reference,
+    serial,
+    formerReference: cells[table.formerReference] ?? '',
+    dates: cells.filter((_, index) => roles[index] === 'date'),
+    format: facts?.[at.get('amount') ?? -1]?.format,
+    others: cells.flatMap((cell, index) =>
+      cell !== '' && (roles[index] === 'unknown' || roles[index] === 'account')
+        ? [[header?.[index] || String(index + 1), cell] as const]
+        : [],
+    ),
+    damage:
+      line.damage ?? faultOf(line, table) ?? splitAmountOf(line, table) ?? strayCellOf(line, table),
+  }
 }
 
-function damageOf(
-  cells: readonly string[],
-  { columns, indexes, header, delimiter }: Layout,
+function faultOf({ facts }: Line, { at }: Table): string | undefined {
+  const [role, index = -1] = [...at].find(([, one]) => facts?.[one]?.fault !== undefined) ?? []
+  return role && `the cell of its ${role} ${facts?.[index]?.fault}`
+}
+
+/** The forms of two neighbouring cells that could be one amount. */
+function splitForm(cells: readonly string[], next: number, table: Table): RegExp {
+  const { header, roles, isNamed, hasDecimalPoint } = table
+  const isShifted = isNamed
+    ? cells.length !== roles.length
+    : cells.length !== header?.length || header[next] === ''
+  if (isShifted) return /\d[,，]\d{1,3}(?:\.\d+)?$/
+  if (isNamed) return /^\D*\d{1,3}[,，]\d{3}\.\d\d?$/
+  return hasDecimalPoint || roles[next] === 'serial'
+    ? /^\D*\d{1,3}[,，]\d{3}(?:\.\d+)?$/
+    : /^\D*\d{1,3}[,，]\d{3}(?:\.\d+)?$|\d[,，]\d\d?$/
+}
+
+function splitAmountOf({ cells, source = '' }: Line, table: Table): string | undefined {
+  const [at = -1, delimiter = ''] = [table.at.get('amount'), table.delimiter]
+  const [amount = '.', next] = cells.slice(at)
+  if (!/[,，]/.test(delimiter) || /[.,]/.test(amount) || next === undefined) return undefined
+  const pair = amount + delimiter + next
+  const bare = pair.normalize('NFKC').replace(/ ?(?:元|\p{Sc}|[A-Z]{3})$/u, '')
+  if (source.includes(`${amount}"${delimiter}`) || !splitForm(cells, at + 1, table).test(bare))
+    return undefined
+  return `"${pair}" may be one amount whose comma has split it; write the amount as 1250.00, or, if these are two cells, ${NAME_THEM}`
+}
+
+function strayCellOf(
+  { cells }: Line,
+  { roles, header, delimiter, isNamed, at }: Table,
 ): string | undefined {
-  const at = indexes[COLUMNS.indexOf('amount')] ?? -1
-  const pair = cells.slice(at, at + 2).join(delimiter)
-  const isShifted = cells.length !== header?.length || header[at + 1] === ''
-  const split = isShifted ? /\d[,，]\d{1,3}(?:\.\d+)?$/ : /^\D*\d{1,3}[,，]\d{3}\.\d\d?$/
-  if (
-    /[,，]/.test(delimiter) &&
-    !/[.,]/.test(cells[at] ?? '.') &&
-    cells.length > at + 1 &&
-    split.test(pair)
+  if (cells.slice(roles.length).some((cell) => cell !== ''))
+    return `it has more than ${roles.length} cells; give each column a header${delimiter === undefined ? '' : `, or put a text with "${delimiter}" in quotes`}`
+  // Programs export the numbers of their rows in a first column without a header.
+  const stray = cells.find(
+    (cell, index) =>
+      index > 0 &&
+      header?.[index] === '' &&
+      index !== at.get('amount') &&
+      roles[index] === 'unknown' &&
+      isAmount(cell),
   )
-    return `"${pair}" may be one amount whose comma has split it; put it in quotes, or write it without a comma`
-  if (cells.slice(columns.length).some((cell) => cell !== ''))
-    return `it has more than ${columns.length} cells; put a text with "${delimiter}" in quotes`
-  if (
-    cells.some((cell) =>
-      cell
-        .split('\n')
-        .slice(1)
-        .some((part) => part.includes(delimiter) && /\d/.test(part)),
-    )
-  )
-    return 'a quote that is not closed may hide the following lines; remove it, or the line break in its cell'
-  return undefined
+  return stray === undefined || isNamed
+    ? undefined
+    : `"${stray}" is in a column without a header; ${NAME_THEM}`
 }

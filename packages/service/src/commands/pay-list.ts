@@ -2,35 +2,43 @@
  * Pays a list: says what it will do, asks, pays the rows that are not paid yet, and reports each of the others.
  * @module
  */
-import { askYesNo, EXIT_FAILURE, EXIT_OK, isTty, readBytes, UsageError } from '@bcos-ts/shell'
+import { askYesNo, EXIT_FAILURE, EXIT_OK, isTty, tableOf, UsageError } from '@bcos-ts/shell'
 import type { Asset, Operation, Problem } from '../api/types.ts'
 import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
 import { fail, problemOf } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
 import { acceptedAuditor } from './auditor.ts'
 import { counted, type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
-import { readList } from './list-file.ts'
-import { type ListedPayment, type ListOptions, paymentsOf } from './list-payments.ts'
-import { EXIT_UNFINISHED, findOperation, isWaiting, submit } from './perform.ts'
+import { type IdentifiedPayment, identify } from './list-identity.ts'
+import { type ListOptions, paymentsOf } from './list-payments.ts'
+import { paymentText, rangesOf, SHOWN_MAX } from './list-texts.ts'
+import { EXIT_UNFINISHED, isWaiting, submit } from './perform.ts'
 
 /** An account makes hidden payments one by one, so more of them would only wait. An interruption leaves this many unfinished. */
 const IN_FLIGHT = { public: 200, hidden: 8 }
-const LOOKUPS_AT_ONCE = 16
-const SHOWN_MAX = 20
+const TABLE_ROWS_MAX = 100
 const PROGRESS_MS = { terminal: 200, log: 10_000 }
 
-type Status = 'paid' | 'paidBefore' | 'awaitingApproval' | 'unknown' | 'noEffect' | 'notStarted'
+type Status =
+  | 'paid'
+  | 'paidBefore'
+  | 'changed'
+  | 'awaitingApproval'
+  | 'unknown'
+  | 'noEffect'
+  | 'notStarted'
 
 const STATUS_TEXTS: Readonly<Record<Status, string>> = {
   paid: 'paid',
   paidBefore: 'paid before',
+  changed: 'changed after its payment was ordered',
   awaitingApproval: 'awaiting a second person',
   unknown: 'with an unknown outcome',
   noEffect: 'without effect',
   notStarted: 'not started',
 }
 
-interface Row extends ListedPayment {
+interface Row extends IdentifiedPayment {
   operation: Operation | undefined
   status: Status
   problem: Problem | undefined
@@ -43,11 +51,12 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
     terminal.clearStatus()
     terminal[isJson ? 'say' : 'print'](safe(line))
   }
-  const list = readList(options.file, await readBytes(options.file))
-  for (const note of list.notes) terminal.say(safe(note))
-  const rows = await lookUp(desk, await paymentsOf(desk, list, options))
+  const { payments, notes } = await paymentsOf(desk, options)
+  const rows = (await identify(desk, payments, options)).map(rowOf)
   for (const line of paidBeforeLines(rows)) tell(line)
-  const open = rows.filter(({ status }) => status !== 'paidBefore')
+  for (const note of notes) terminal.say(safe(note))
+  const open = rows.filter(isOpen)
+  showRows(desk, open)
   const lacks: string[] = []
   for (const same of groupsOf(rows, ({ request }) => request.asset)) {
     const { line, isShort } = await summaryOf(desk, same)
@@ -128,21 +137,29 @@ function statusOf({ state, outcome }: Operation): Status {
   return outcome === 'unknown' ? 'unknown' : 'noEffect'
 }
 
-async function lookUp(desk: Desk, payments: readonly ListedPayment[]): Promise<readonly Row[]> {
-  const rows = payments.map((payment): Row => ({
-    ...payment,
-    operation: undefined,
-    status: 'notStarted',
-    problem: undefined,
-  }))
-  const meter = meterOf(desk)
-  await inTurns(rows, LOOKUPS_AT_ONCE, async (row) => {
-    row.operation = await findOperation(desk, row.key)
-    const status = row.operation && statusOf(row.operation)
-    if (status !== undefined) row.status = status === 'paid' ? 'paidBefore' : status
-    meter(() => `Looking for earlier payments: line ${row.line} …`)
-  })
-  return rows
+function rowOf(payment: IdentifiedPayment): Row {
+  const found = payment.operation === undefined ? 'notStarted' : statusOf(payment.operation)
+  const status = found === 'paid' ? 'paidBefore' : found
+  return { ...payment, status: payment.isDifferent ? 'changed' : status, problem: undefined }
+}
+
+const isOpen = ({ status }: Row): boolean => status !== 'paidBefore' && status !== 'changed'
+
+/** Shows the rows as they were read. A table of thousands of rows would take minutes, so a long list gets plain lines. */
+function showRows({ terminal, isJson }: Desk, rows: readonly Row[]): void {
+  if (rows.length === 0) return
+  const head = ['line', 'receiver', 'amount', 'reference']
+  if (rows.some(({ serial }) => serial !== '')) head.push('serial number')
+  const cells = rows.map(({ line, request, units, asset, serial }) =>
+    [String(line), request.to, moneyOf(units, asset), request.reference ?? '', serial.toUpperCase()]
+      .slice(0, head.length)
+      .map(safe),
+  )
+  terminal[isJson ? 'say' : 'print'](
+    rows.length > TABLE_ROWS_MAX
+      ? [head, ...cells].map((one) => one.join('  ')).join('\n')
+      : tableOf(terminal, head, cells),
+  )
 }
 
 const moneyOf = (units: bigint, asset: Asset): string =>
@@ -153,18 +170,6 @@ const sumOf = (rows: readonly Row[]): bigint => rows.reduce((sum, { units }) => 
 const rowText = ({ line, units, asset, request }: Row): string =>
   `Line ${line}, ${moneyOf(units, asset)} to ${request.to}`
 
-/** Such as `2-40, 43`. */
-function rangesOf(rows: readonly Row[]): string {
-  const ranges: [first: number, last: number][] = []
-  for (const { line } of rows) {
-    const range = ranges.at(-1)
-    if (range?.[1] === line - 1) range[1] = line
-    else ranges.push([line, line])
-  }
-  const shown = ranges.slice(0, SHOWN_MAX).map(([a, b]) => (a === b ? a : `${a}-${b}`))
-  return shown.join(', ') + (ranges.length > SHOWN_MAX ? ' and more, which --json lists' : '')
-}
-
 function paidBeforeLines(rows: readonly Row[]): readonly string[] {
   const paid = rows.filter(({ status }) => status === 'paidBefore')
   const timeOf = ({ operation }: Row): string => timeText(operation?.time ?? '')
@@ -173,12 +178,14 @@ function paidBeforeLines(rows: readonly Row[]): readonly string[] {
     paid.length <= SHOWN_MAX
       ? paid.map((row) => `${rowText(row)}, was paid on ${timeOf(row)}.`)
       : groupsOf(paid, dayOf).map((same) => `Paid on ${dayOf(same[0])}: lines ${rangesOf(same)}.`)
-  return paid.length === 0
-    ? []
-    : [
-        ...lines,
-        'These rows are not paid again. If they are new payments, add --batch with a new name.',
-      ]
+  const changed = rows.flatMap((row) =>
+    row.status === 'changed' && row.operation !== undefined
+      ? `${rowText(row)}, is left out: it was ordered as ${paymentText(row.operation)}. Restore the row, and settle the difference separately.`
+      : [],
+  )
+  const advice =
+    'These rows are not paid again. If some are new debts, put only those into another file, and pay it with --batch and a new name.'
+  return [...lines, ...(paid.length > 0 ? [advice] : []), ...changed]
 }
 
 /** Count, sum and balance for the rows of one asset. */
@@ -187,8 +194,8 @@ async function summaryOf(
   rows: readonly [Row, ...Row[]],
 ): Promise<{ readonly line: string; readonly isShort: boolean }> {
   const [{ asset, request }] = rows
-  const open = rows.filter(({ status }) => status !== 'paidBefore')
-  const all = `${counted(rows.length, 'payment')} of ${moneyOf(sumOf(rows), asset)} in all, ${(rows.length - open.length).toLocaleString('en')} paid before`
+  const open = rows.filter(isOpen)
+  const all = `${counted(rows.length, 'payment')} of ${moneyOf(sumOf(rows), asset)} in all, ${rows.filter(({ status }) => status === 'paidBefore').length.toLocaleString('en')} paid before`
   if (open.length === 0) return { line: `${all}.`, isShort: false }
   const { items } = await client.call('listBalances', { group, asset: request.asset })
   const found = items.find((one) => one.account === account)
@@ -220,13 +227,20 @@ async function payRows(
   const count = rows.some(({ asset }) => asset.isHidden) ? IN_FLIGHT.hidden : IN_FLIGHT.public
   await inTurns(rows, count, async (row) => {
     if (run.isStopped) return
-    const { key, operation: known } = row
+    const { key, list, operation: known } = row
     // Equal keys can have references in different spellings, and a key takes only its first request.
     const request =
       known === undefined ? row.request : { ...row.request, reference: known.terms.reference }
     try {
       const auditor = auditors.get(request.asset)
-      const write = { kind: 'pay', key, request, auditor, isRetry: known !== undefined } as const
+      const write = {
+        kind: 'pay',
+        key,
+        list,
+        request,
+        auditor,
+        isRetry: known !== undefined,
+      } as const
       const operation = await submit(desk, write, ({ problem }) => showProgress(problem))
       Object.assign(row, { operation, status: statusOf(operation), problem: operation.problem })
       if (isWaiting(operation)) run.isStopped = true
@@ -254,11 +268,14 @@ function report(desk: Desk, rows: readonly Row[]): number {
     const count = rows.filter(({ status }) => status === name).length
     return count === 0 && name !== 'paid' ? [] : [`${count.toLocaleString('en')} ${text}`]
   })
-  const advice =
-    left.length === 0 ? '' : ' Run the same command again to continue; no row is paid twice.'
+  const advice = left.some(isOpen)
+    ? ' Run the same command again to continue; no row is paid twice.'
+    : ''
   show(desk, `${counted(rows.length, 'row')}: ${counts.join(', ')}.${advice}`, {
-    items: rows.map(({ line, status, key, request, asset, operation, problem }) => ({
+    list: rows[0]?.list.id,
+    items: rows.map(({ line, serial, status, key, request, asset, operation, problem }) => ({
       line,
+      serial: serial || undefined,
       status,
       ...request,
       asset: asset.name,
@@ -269,5 +286,7 @@ function report(desk: Desk, rows: readonly Row[]): number {
     })),
   })
   if (left.length === 0) return EXIT_OK
-  return left.every(({ status }) => status === 'noEffect') ? EXIT_FAILURE : EXIT_UNFINISHED
+  return left.every(({ status }) => status === 'noEffect' || status === 'changed')
+    ? EXIT_FAILURE
+    : EXIT_UNFINISHED
 }

@@ -39,7 +39,7 @@ function unlessFailed(error: unknown): Operation {
   return operation
 }
 
-export async function findOperation(desk: Desk, key: string): Promise<Operation | undefined> {
+async function findOperation(desk: Desk, key: string): Promise<Operation | undefined> {
   return (await desk.client.call('listOperations', { group: desk.group, key })).items[0]
 }
 
@@ -72,7 +72,7 @@ export async function follow(
 /** Sends a write with its key, and follows it. */
 export function submit<TKind extends Kind>(
   desk: Desk,
-  write: Pick<ServiceCall, 'key' | 'upload' | 'auditor'> & {
+  write: Pick<ServiceCall, 'key' | 'upload' | 'auditor' | 'list'> & {
     readonly kind: TKind
     readonly request: Requests[TKind]
     readonly isRetry: boolean

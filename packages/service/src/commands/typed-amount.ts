@@ -13,13 +13,13 @@ export type DecimalMark = '.' | ','
 
 /** Signs of a currency, and the names of the assets that they can stand for. */
 const CURRENCIES: readonly (readonly [sign: RegExp, asset: RegExp])[] = [
-  [/^(?:cn¥|元|圆|cny|rmb|yuan|人民币元?)$/, /cn[yh]|rmb|yuan|人民币|^元$/],
+  [/^(?:cn¥|元|圆|cny|rmb|yuan|renminbi|人民币元?)$/, /cn[yh]|rmb|yuan|人民币|^元$/],
   [/^¥$/, /cn[yh]|rmb|yuan|人民币|^元$|jpy|yen|日元/],
-  [/^(?:us\$|usd|美元)$/, /usd|美元/],
+  [/^(?:us\$|usd|us dollars?|美元|美金)$/, /usd|美元/],
   [/^(?:hk\$|hkd|港元|港币)$/, /hkd|港元|港币/],
-  [/^\$$/, /usd|hkd|sgd|aud|cad|dollar|美元|港元|港币/],
-  [/^(?:€|eur|欧元)$/, /eur|欧元/],
-  [/^(?:£|gbp|英镑)$/, /gbp|英镑/],
+  [/^(?:\$|dollars?)$/, /usd|hkd|sgd|aud|cad|dollar|美元|港元|港币/],
+  [/^(?:€|eur|euros?|欧元)$/, /eur|欧元/],
+  [/^(?:£|gbp|pounds|sterling|英镑)$/, /gbp|英镑/],
 ]
 
 const NUMBER_FORMS: Readonly<Record<DecimalMark, RegExp>> = {
@@ -39,11 +39,27 @@ const narrow = (text: string): string =>
     .trim()
 
 /** Whether a currency sign or a unit, such as `¥` or `元`, can mean this asset. */
-export function isSignOf(text: string, { name }: Unit): boolean {
+export function isSignOf(text: string, { name }: Pick<Unit, 'name'>): boolean {
   const [sign, asset] = [narrow(text).toLowerCase(), name.toLowerCase().replace(/^.*\//, '')]
   return (
     sign === asset || CURRENCIES.some(([signs, assets]) => signs.test(sign) && assets.test(asset))
   )
+}
+
+/** The usual names of assets for a word that means one currency, such as `人民币`. */
+export const codesOf = (word: string): readonly string[] =>
+  /^(?:[$¥]|dollars?)$/i.test(word)
+    ? []
+    : ['cny', 'rmb', 'usd', 'hkd', 'eur', 'gbp'].filter((name) => isSignOf(word, { name }))
+
+/** What a number means with either decimal mark, without needless zeros. */
+export function readingsOf(number: string): readonly string[] {
+  return Object.values(NUMBER_FORMS).flatMap((form) => {
+    const [, whole, , decimals = ''] = form.exec(narrow(number)) ?? []
+    return whole === undefined
+      ? []
+      : `${BigInt(whole.replaceAll(/\D/g, ''))}.${decimals}`.replace(/\.?0*$/, '')
+  })
 }
 
 /** The amount in the smallest unit of its asset. `place` is the argument or the line. Throws `CLI_USAGE`. */

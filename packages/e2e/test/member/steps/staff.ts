@@ -79,7 +79,7 @@ export const STAFF: Moves = {
     }),
     async take(world, { by, count, ...sending }) {
       const own = world.model.orders.filter(
-        (one) => one.payment?.from && isHonest(one.by) && !one.isForgotten,
+        (one) => one.payment?.from && isHonest(one.by) && !one.isForgotten && !one.timesListed,
       )
       if (own.length === 0) skip()
       for (const order of own.slice(-count)) await request(world, order, by, sending)

@@ -1,0 +1,294 @@
+/**
+ * Finds the header of a list, and what each column means.
+ * @module
+ */
+import { UsageError } from '@bcos-ts/shell'
+import { safe } from './desk.ts'
+import { anyOf, isAmount, isDate, plain, unitsIn, withoutUnits } from './list-words.ts'
+
+/** A header is among this many rows at the top. */
+export const TITLES_MAX = 30
+/** The first four are in the order of a list without a header. */
+export const COLUMNS = ['receiver', 'amount', 'asset', 'reference', 'serial'] as const
+export type Column = (typeof COLUMNS)[number]
+/** The cells of an `account` and of an `unknown` column must not name another receiver or currency. */
+type Role = Column | 'date' | 'ignore' | 'account' | 'unknown'
+export type Refuse = (reason: string) => never
+export type NamedColumns = readonly (readonly [role: Column | 'ignore', column: string])[]
+
+export const NAME_THEM =
+  'name the columns by header or letter, as in --columns "receiver=B,amount=D"'
+
+const whole = (...patterns: readonly RegExp[]): RegExp => new RegExp(`^${anyOf(...patterns)}$`)
+
+/** The keys of 0.2.0 have the reference from these columns only, so the two patterns must not change. */
+const FORMER_REFERENCES = [
+  /^(?:(?:payment)?ref(?:erence)?|参考号?)$/,
+  /^(?:memo|notes?|remarks?|purpose|description|comment|备注|附言|用途|摘要|说明)$/,
+] as const
+
+/** Headers without spaces and punctuation. Of several columns for one role, the one with the earliest pattern is read. */
+const HEADERS: readonly (readonly [Role, RegExp])[] = [
+  [
+    'receiver',
+    whole(
+      /(?:receiver|recipient|payee|beneficiary|member)s?(?:name)?|(?:pay)?to/,
+      /(?:收款|接收)(?:人|方|单位|机构|成员)(?:名称)?|成员/,
+    ),
+  ],
+  [
+    'receiver',
+    whole(
+      /(?:收款|对方)(?:人|方|单位)?(?:户名|姓名|全称|[账帐][户号]名称?|名称)|nameof(?:beneficiary|payee|recipient)/,
+      /(?:beneficiary|payee|recipient)(?:account|full)name|creditor(?:name)?/,
+      /(?:name(?:des)?)?(?:(?:zahlungs)?empfae?ngers?|begue?nstigte[rn])(?:name)?/,
+      /(?:nom(?:du)?)?beneficiaire|beneficiario|(?:naam)?begunstigde/,
+    ),
+  ],
+  [
+    'receiver',
+    /^(?:(?:full|account|employee)?name|(?:vendor|supplier|accountholder)(?:name)?|户名|姓名|账户名称|供应商(?:名称)?|nom|naam)$/,
+  ],
+  ['receiver', /^(?:收款|接收)行(?:名称)?$/],
+  [
+    'amount',
+    whole(
+      /(?:payment|transfer|transaction|instructed)?(?:amount|amt)(?:topay)?|sum/,
+      /(?:本次)?(?:付款|支付|转账|交易|汇款|收款|实付|实发|代发)?金额|数额|(?:zahl|uberweisungs)?betrag|montant|import[eo]|bedrag/,
+    ),
+  ],
+  ['amount', /^value$/],
+  ['asset', /^(?:asset|currency|ccy|token|资产(?:名称)?|币种|币别|货币)$/],
+  [
+    'asset',
+    /^(?:(?:payment|transfer|amount)?(?:currency|ccy)(?:code)?|(?:付款|交易)币种|(?:币种|货币)代码|wae?hrung|devise|moneda|divisa)$/,
+  ],
+  ['reference', FORMER_REFERENCES[0]],
+  ['reference', /^(?:purpose|附言|用途)$/],
+  ['reference', FORMER_REFERENCES[1]],
+  [
+    'reference',
+    whole(
+      /(?:转账|付款|汇款|交易|资金)(?:备注|附言|用途|摘要|说明)|remittanceinfo(?:rmation)?|(?:payment)?details|narrative/,
+      /(?:beneficiary|payee|their)ref(?:erence)?|verwendungszweck|referenz|libelle|motif|communication|concepto|causale|omschrijving/,
+    ),
+  ],
+  [
+    'serial',
+    whole(
+      /(?:业务|企业|客户|交易|商户|付款)(?:参考号|流水号)|流水号|业务编号|付款单号/,
+      /(?:payment|transaction|instruction)(?:id|no|number)|endtoend(?:id|ref|reference|referenz)/,
+    ),
+  ],
+  [
+    'serial',
+    /^(?:serial(?:no|number)?|seq(?:uence)?(?:no|number)?|s[lr]?no?|no?|(?:lfd)?nr|pos|(?:line|row|item)(?:no|number)|(?:明细|顺)?序号|#)$/,
+  ],
+  [
+    'date',
+    /date$|^date|datum$|termin$|^fecha|^data|^(?:month|period|week|year|monat)$|日期$|时间$|(?:期望|付款|到期|起息)日$|月份|期间/,
+  ],
+  [
+    'ignore',
+    whole(
+      /(?:payer|debit|debtor|sender|ordering|from|source)(?:account)?(?:name|no|number|iban)?|auftraggeber(?:konto|iban)?/,
+      /付[款方][人方]?(?:[账帐][号户])?(?:名称|户名)?|.*(?:开户[行地]|银行|[分支]行|行[号名别]|收款行)(?:名称|代码|地址)?/,
+      /.*(?:bank|branch|bic|swift)(?:name|code|address)?/,
+    ),
+  ],
+  [
+    'account',
+    whole(
+      /.*(?:iban|account|acct|konto|compte|routing|sortcode|blz|bsb|aba|phone|mobile|zip|postcode|postalcode|plz)(?:no|nr|number|nummer|code)?/,
+      /.*(?:address(?:line)?\d?|email|country(?:code)?|city|type|method|department|costcent(?:er|re)|kostenstelle|nummer)|iban.*|chargebearer/,
+      /(?:invoice|order|po|contract|customer|vendor|supplier|employee|payee|beneficiary|recipient|tax|batch|document|your|our|rechnungs)(?:id|no|nr|number|code|ref|reference)|id|invoice|order/,
+      /.*(?:号|号码|代码|编码|[账帐]户|地址|手机|电话|邮箱|邮件|[省市]|省份|类型|方式|部门|标志|标识)/,
+    ),
+  ],
+]
+
+/** Words of a column that can decide what is paid. */
+const DECISIVE = new RegExp(
+  anyOf(
+    /amount|paid|^pay$|topay|discount|deduct|^units?$|scale|status|^hold|cancel|payee|beneficiary|recipient|receiver|assignee/,
+    /betrag|skonto|einheit|bezahlt|montant|金额|[已实应]付|扣|状态|是否[支付]|收款[人方]|代收/,
+  ),
+)
+/** What templates say in a header about filling in its column. */
+const INSTRUCTIONS =
+  /必[填输]项?|选填|小写|单位|(?:保留|精确到)?(?:小数点后[两二2]位|[两二2]位小数)|\b(?:required|mandatory|optional|pflichtfeld|units?|in|en)\b|[,;:*()[\]【】]/g
+
+const lettersOf = (text: string): string => plain(text).replaceAll(/[^\p{L}\p{N}]/gu, '') || text
+
+/** Splits a header such as `Amount (CNY)`, `金额（万元）` or `金额/元`. */
+function splitHeader(header: string): readonly [name: string, remark: string] {
+  const text = plain(header).replace(/^[([【](?:必填|选填)[)\]】]/, '')
+  const at = text.search(/(?<!^s)\/|(?<=.)[([【]/s)
+  return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)]
+}
+
+/** The place of a header in {@link HEADERS}, or -1. A header in two languages counts by its Chinese half. */
+function rankOf(header: string): number {
+  const [name] = splitHeader(header)
+  const rank = (text: string): number => HEADERS.findIndex(([, form]) => form.test(lettersOf(text)))
+  const asAmount = rank(withoutUnits(name).replaceAll(INSTRUCTIONS, ''))
+  if (HEADERS[asAmount]?.[0] === 'amount') return asAmount
+  const [chinese, latin] = [
+    rank(name.replaceAll(/[a-z]/g, '')),
+    rank(name.replaceAll(/[^a-z]/g, '')),
+  ]
+  return chinese >= 0 && HEADERS[chinese]?.[0] === HEADERS[latin]?.[0] ? chinese : rank(name)
+}
+
+export const roleOf = (header: string): Role => HEADERS[rankOf(header)]?.[0] ?? 'unknown'
+
+/** Reads the value of `--columns`. Throws `CLI_USAGE`. */
+export function namedColumns(option: string | undefined): NamedColumns {
+  const roles = [...COLUMNS, 'ignore'] as const
+  return (option?.split(/[,，](?=\s*\w+\s*=)/) ?? []).map((part) => {
+    const [, name, column = ''] = /^\s*(\w+)\s*=(.+)$/s.exec(part) ?? []
+    const role = roles.find((one) => one === name?.toLowerCase())
+    if (role === undefined)
+      throw new UsageError(
+        '--columns',
+        safe(`"${part}" must be ROLE=COLUMN, with one of the roles ${roles.join(', ')}`),
+      )
+    return [role, column.trim()]
+  })
+}
+
+/** 0 for `A`, and 26 for `AA`. */
+export const indexOfLetters = (letters: string): number =>
+  letters.split('').reduce((sum, one) => 26 * sum + one.charCodeAt(0) - 64, 0) - 1
+
+/** The columns that a header, a letter or a number means. */
+export function indexesOf(column: string, header: readonly string[]): readonly number[] {
+  const found = header.flatMap((one, at) => (lettersOf(one) === lettersOf(column) ? [at] : []))
+  if (found.length > 0) return found
+  if (/^[A-Z]{1,2}$/.test(column)) return [indexOfLetters(column)]
+  return /^[1-9]\d?$/.test(column) ? [Number(column) - 1] : []
+}
+
+export function isHeader(cells: readonly string[], named: NamedColumns): boolean {
+  const texts = [...new Set(cells)]
+  const roles = new Set(texts.map(roleOf))
+  for (const [role, column] of named)
+    if (!/^\d+$/.test(column) && texts.some((one) => lettersOf(one) === lettersOf(column)))
+      roles.add(role)
+  return roles.has('receiver') && roles.has('amount')
+}
+
+export interface Layout {
+  readonly roles: readonly Role[]
+  /** The column that 0.2.0 has read as the reference, or -1. */
+  readonly formerReference: number
+  /** What the header says about the unit of the amounts. */
+  readonly units: readonly string[]
+  /** The user has named the columns of receiver and amount. */
+  readonly isNamed: boolean
+}
+
+function chosenRoles(
+  header: readonly string[],
+  named: NamedColumns,
+  refuse: Refuse,
+): Map<number, Role> {
+  const chosen = new Map<number, Role>()
+  for (const [role, column] of named) {
+    const [at, second] = indexesOf(column, header)
+    if (at === undefined || at >= header.length)
+      return refuse(`it has no column "${column}"; ${NAME_THEM}`)
+    if (second !== undefined) refuse(`it has two columns "${column}"; name one by its letter`)
+    if (chosen.has(at) || (role !== 'ignore' && [...chosen.values()].includes(role)))
+      refuse(`--columns has "${column}" or ${role} twice`)
+    chosen.set(at, role)
+  }
+  return chosen
+}
+
+function rolesOf(header: readonly string[], named: NamedColumns, refuse: Refuse): readonly Role[] {
+  const chosen = chosenRoles(header, named, refuse)
+  const known = new Map(Array.from(new Set(header), (name) => [name, rankOf(name)]))
+  const ranks = header.map((name) => known.get(name) ?? -1)
+  for (const [rank, [role]] of HEADERS.entries()) {
+    const found = ranks.flatMap((one, at) => (one === rank && !chosen.has(at) ? [at] : []))
+    const isSingle = COLUMNS.some((one) => one === role)
+    const isFree = isSingle && ![...chosen.values()].includes(role)
+    if (isFree && found.length > 1 && (role === 'receiver' || role === 'amount'))
+      refuse(
+        `the columns ${found.map((at) => header[at]).join(' and ')} mean the same; ${NAME_THEM}`,
+      )
+    for (const at of found) chosen.set(at, isSingle ? spareRole(role, header[at]) : role)
+    if (isFree && found[0] !== undefined) chosen.set(found[0], role)
+  }
+  return header.map((_, at) => chosen.get(at) ?? 'unknown')
+}
+
+/** For a column whose role another one has. The bank of a payee is no second receiver. */
+const spareRole = (role: Role, header = ''): Role =>
+  role === 'reference' || role === 'serial' || /[款收]行/.test(header) ? 'ignore' : 'unknown'
+
+/** Refuses a list whose other columns could change what is paid. `rows` are the cells below the header. */
+export function layoutOf(
+  header: readonly string[] | undefined,
+  rows: readonly (readonly string[])[],
+  named: NamedColumns,
+  refuse: Refuse,
+): Layout {
+  const hasName = (role: Role): boolean => named.some(([one]) => one === role)
+  const isNamed = hasName('receiver') && hasName('amount')
+  const names = header ?? (isNamed ? (rows[0] ?? []).map(() => '') : COLUMNS.slice(0, 4))
+  const roles = rolesOf(names, named, refuse)
+  if (!roles.includes('receiver') || !roles.includes('amount'))
+    refuse(`its header lacks the receiver or the amount; ${NAME_THEM}`)
+  const amountAt = roles.indexOf('amount')
+  const amount = names[amountAt] ?? ''
+  if (
+    !hasName('amount') &&
+    /^value/i.test(amount) &&
+    rows.some((row) => isDate(row[amountAt] ?? ''))
+  )
+    refuse(`the column "${amount}" may hold dates; ${NAME_THEM}`)
+  const doubtful = names.filter(
+    (name, at) => roles[at] === 'unknown' && name !== '' && isDecisive(name, rows, at, roles),
+  )
+  if (!isNamed && doubtful.length > 0)
+    refuse(
+      `the column "${doubtful.join('" or "')}" is not understood, and could change what is paid; name the columns to pay by, as in --columns "receiver=${names[roles.indexOf('receiver')]},amount=COLUMN"`,
+    )
+  // A header without cells below it can be a note on the unit.
+  const notes = names.filter((_, at) => roles[at] === 'unknown' && rows.every((row) => !row[at]))
+  const formerReference = FORMER_REFERENCES.map((form) =>
+    (header ?? COLUMNS).findIndex((name) => form.test(lettersOf(splitHeader(name)[0]))),
+  ).find((at) => at >= 0)
+  return {
+    roles,
+    isNamed,
+    formerReference: formerReference ?? -1,
+    units: [...unitsOfHeader(amount, hasName('amount')), ...notes.flatMap(unitsIn)],
+  }
+}
+
+function isDecisive(
+  name: string,
+  rows: readonly (readonly string[])[],
+  at: number,
+  roles: readonly Role[],
+): boolean {
+  const read = [roles.indexOf('receiver'), roles.indexOf('amount')]
+  const hasWord = DECISIVE.test(lettersOf(name)) && !/大写|in words/i.test(name)
+  return rows.some((row) => {
+    const cell = row[at] ?? ''
+    if (/^[0.,-]*$/.test(cell) || read.some((one) => row[one] === cell)) return false
+    return hasWord || isAmount(cell)
+  })
+}
+
+/** Unknown words in brackets count as a unit, unless the user has named the column. */
+function unitsOfHeader(header: string, isNamed: boolean): readonly string[] {
+  const rest = withoutUnits(splitHeader(header)[1]).replaceAll(INSTRUCTIONS, '').trim()
+  return [
+    ...unitsIn(header),
+    ...(isNamed || rest === '' || roleOf(rest) === 'amount' ? [] : [rest]),
+  ]
+}

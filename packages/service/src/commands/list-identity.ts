@@ -1,0 +1,274 @@
+/**
+ * Decides whether a file is a new list or continues an earlier one. Where it could be either, the user must choose.
+ * @module
+ */
+import { parse } from 'node:path'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import { UsageError } from '@bcos-ts/shell'
+import type { ListPlace } from '../api/list-place.ts'
+import type { Operation } from '../api/types.ts'
+import { comparable } from '../operations/list-index.ts'
+import { type Desk, safe, signerOf, timeText } from './desk.ts'
+import {
+  type Comparison,
+  isFormer,
+  ListHistory,
+  type ListName,
+  mayPay,
+  paymentsOfList,
+  SAME_DAY_MS,
+} from './list-history.ts'
+import { contentOf, isDifferent, keysOf } from './list-pairs.ts'
+import type { ListedPayment, ListOptions } from './list-payments.ts'
+import { linesText, paymentText, SHOWN_MAX } from './list-texts.ts'
+import { digestOf } from './pending-key.ts'
+
+const COMPARED_MAX = 4
+/** An interrupted list can wait for a long weekend. After that, its file could be the list of the next week. */
+const RESUME_MS = 4 * 86_400_000
+const FILE_NAME_MAX = 80
+
+export interface IdentifiedPayment extends ListedPayment {
+  readonly key: string
+  readonly list: ListPlace
+  readonly operation: Operation | undefined
+  /** The operation of this row pays another receiver, amount or asset. */
+  readonly isDifferent: boolean
+}
+
+interface Run extends Pick<ListPlace, 'file' | 'edition'> {
+  readonly desk: Desk
+  readonly options: ListOptions
+  readonly rows: readonly ListedPayment[]
+  readonly history: ListHistory
+  /** The list of `--batch`, or the one that this file would begin. */
+  readonly own: ListName
+}
+
+const shortDigest = (value: unknown): string => digestOf(value).slice(0, 12)
+const idOf = (desk: Desk, name: unknown): string => shortDigest([name, signerOf(desk).account])
+
+/** Throws `CLI_USAGE` with the choices, if the file could be an earlier list or a new one. */
+export async function identify(
+  desk: Desk,
+  rows: readonly ListedPayment[],
+  options: ListOptions,
+): Promise<readonly IdentifiedPayment[]> {
+  const name = [parse(options.file).name, options.sheet ?? []].flat().join(', ')
+  const file = name.length > FILE_NAME_MAX ? shortDigest(name) : name
+  const edition = shortDigest(
+    rows.map((row) => `${contentOf('', row)} ${row.serial} ${row.period}`).toSorted(),
+  )
+  const named = foldedName(options.batch ?? '')
+  const own = { id: idOf(desk, named || [file, edition]), batch: named }
+  const shared = { file, edition, rows: rows.length, ...(options.continued && { isChosen: true }) }
+  const placeOf = (
+    { serial, period }: ListedPayment,
+    { id, batch }: ListName = own,
+  ): ListPlace => ({ id, batch, ...shared, serial, period })
+  const history = await ListHistory.open(desk, rows, placeOf)
+  const list = await chooseList({ desk, options, rows, history, own, file, edition })
+  const keys = keysOf(list.batch, rows, list.pairs)
+  return rows.map((row, at) => {
+    const [key = '', pair] = [keys[at], list.pairs.get(row)]
+    return {
+      ...row,
+      key,
+      list: placeOf(row, list),
+      operation: list.byKey.get(key),
+      isDifferent: pair !== undefined && isDifferent(row, pair),
+    }
+  })
+}
+
+async function chooseList(run: Run): Promise<Comparison> {
+  const { history, own, options } = run
+  if (options.continued === undefined && own.batch === '') return recognise(run)
+  const list = await history.compare(await nameOf(run, options.continued ?? own.id))
+  await assertNoOtherChoice(run, list)
+  return options.continued !== undefined || isIntact(run, list) ? list : askToChoose(run, list, [])
+}
+
+async function nameOf({ desk, own }: Run, id: string): Promise<ListName> {
+  if (id === own.id) return own
+  const [first] = await paymentsOfList(desk, id)
+  const { list, account } = first?.terms ?? {}
+  if (list === undefined)
+    throw new UsageError(
+      '--continue',
+      'there is no such list; without this option, the command names the choices',
+    )
+  if (signerOf({ ...desk, account }).account !== signerOf(desk).account)
+    throw new UsageError('--continue', safe(`that list needs --account ${account}`))
+  if (own.batch !== '' && own.batch !== list.batch)
+    throw new UsageError(
+      '--continue',
+      'that list is not the one of --batch; remove one of the two options',
+    )
+  return list
+}
+
+/** For a file without `--batch` and `--continue`. */
+async function recognise(run: Run): Promise<Comparison> {
+  const { history, own, file } = run
+  const related: Comparison[] = []
+  for (const name of await history.candidates(file)) {
+    const list = await history.compare(name)
+    if (isRelated(run, list) && related.push(list) === COMPARED_MAX) break
+  }
+  const fresh = await history.compare(own)
+  const isOfFile = (list: Comparison): number => Number(lastPlaceOf(list)?.file === file)
+  const [best = fresh, ...others] = related.toSorted(
+    (a, b) => sureCount(b) - sureCount(a) || isOfFile(b) - isOfFile(a) || lastMsOf(b) - lastMsOf(a),
+  )
+  if (best.pairs.size > 0) return isSameList(run, best) ? best : askToChoose(run, best, others)
+  await assertNoFormerBatch(run)
+  return fresh
+}
+
+const lastMsOf = ({ operations }: Comparison): number => Date.parse(operations.at(-1)?.time ?? '')
+const lastPlaceOf = ({ operations, id }: Comparison): ListPlace | undefined =>
+  operations.findLast(({ terms }) => terms.list?.id === id)?.terms.list
+const sureCount = ({ pairs }: Comparison): number =>
+  [...pairs.values()].filter(({ likeness }) => likeness !== 'similar').length
+const isOfToday = ({ desk }: Run, list: Comparison): boolean =>
+  desk.clock.nowMs() - lastMsOf(list) < SAME_DAY_MS
+const isUnfinished = (list: Comparison): boolean =>
+  list.byKey.size < (lastPlaceOf(list)?.rows ?? 0) ||
+  list.operations.some(({ outcome }) => outcome === 'unknown')
+
+/** Similar rows are usual from month to month. They count only while the user may still be correcting the list. */
+function isRelated(run: Run, list: Comparison): boolean {
+  const isInWork =
+    list.operations.length < list.byKey.size ||
+    isUnfinished(list) ||
+    (lastPlaceOf(list)?.file === run.file && isOfToday(run, list))
+  return [...list.pairs.values()].some(
+    ({ operation, likeness }) =>
+      operation.terms.list?.id === list.id && (isInWork || likeness !== 'similar'),
+  )
+}
+
+/** The payments that the file no longer has. One batch can hold several files that have nothing in common. */
+function missingIn({ file }: Run, { operations, pairs }: Comparison): readonly Operation[] {
+  const paired = new Set(Array.from(pairs.values(), ({ operation }) => operation))
+  const files = new Set([file, ...Array.from(paired, ({ terms }) => terms.list?.file)])
+  return operations.filter((one) => !paired.has(one) && files.has(one.terms.list?.file))
+}
+
+/** Whether the file still has each payment of the list unchanged, or the user has already accepted its changes. */
+const isIntact = (run: Run, list: Comparison): boolean =>
+  lastPlaceOf(list)?.edition === run.edition ||
+  (missingIn(run, list).length === 0 &&
+    [...list.pairs.values()].every(({ likeness }) => likeness === 'equal'))
+
+function isSameList(run: Run, list: Comparison): boolean {
+  const last = lastPlaceOf(list)
+  if (!isIntact(run, list) || (last !== undefined && last.file !== run.file)) return false
+  const ageMs = run.desk.clock.nowMs() - lastMsOf(list)
+  if (last?.edition === run.edition) return ageMs < (isUnfinished(list) ? RESUME_MS : SAME_DAY_MS)
+  // 0.2.0 has kept neither serial numbers nor dates, so they may have been different.
+  const isOwn = ([row, { operation }]: [ListedPayment, { operation: Operation }]): boolean =>
+    isFormer(operation)
+      ? last === undefined && row.serial + row.period === ''
+      : operation.terms.list?.id === list.id
+  return isOfToday(run, list) && [...list.pairs].every(isOwn)
+}
+
+/** A user who takes one choice and then the other, or renames an interrupted list, would pay rows twice. */
+async function assertNoOtherChoice(run: Run, list: Comparison): Promise<void> {
+  const { history, file, edition, options, rows } = run
+  const isOfFile = ({ terms }: Operation): boolean =>
+    terms.list?.file === file && terms.list.edition === edition
+  const place = history.hinted.find(isOfFile)?.terms.list
+  if (place === undefined || list.operations.some(isOfFile)) return
+  const other = await history.compare(place)
+  const isDoubtful = place.isChosen === true || other.pairs.size < rows.length
+  if (options.continued === undefined && !(isDoubtful && isOfToday(run, other))) return
+  const paid = rows.filter((row) => {
+    const pair = other.pairs.get(row)
+    return pair !== undefined && isOfFile(pair.operation) && !list.pairs.has(row)
+  })
+  if (paid.length > 0)
+    throw new UsageError(
+      options.file,
+      `nothing was paid, because this file has already paid ${linesText(paid)} in another list. To finish that list, use only --continue ${other.id}. For a new list, remove what is paid; if all rows are new debts, rename the file`,
+    )
+}
+
+/** The name of a batch of 0.2.0 is not stored, so only the user can give it. */
+async function assertNoFormerBatch(run: Run): Promise<void> {
+  const { history, rows, options } = run
+  const paid = new Set(
+    history.hinted
+      .filter((one) => isFormer(one) && mayPay(one))
+      .map(({ terms }) =>
+        [terms.to, terms.amount, terms.asset, comparable(terms.reference)].join(),
+      ),
+  )
+  const equal = rows.filter(({ request, asset, formerReference }) =>
+    paid.has([request.to, request.amount, asset.name, comparable(formerReference)].join()),
+  )
+  if (equal.length > 0)
+    throw new UsageError(
+      options.file,
+      `nothing was paid, because an earlier batch has the same payments as ${linesText(equal)}. If this is a new list, add --batch ${await freeBatch(run)}. If it is the same list, add that option with the name that the list had`,
+    )
+}
+
+async function freeBatch({ desk, edition }: Run): Promise<string> {
+  const day = new Date(desk.clock.nowMs()).toISOString().slice(0, 10)
+  for (let count = 1; ; count++) {
+    const name = `${day}-${edition.slice(0, 4)}-${count}`
+    const { items } = await desk.client.findListed(desk.group, { list: idOf(desk, name) })
+    if (items.length === 0) return name
+  }
+}
+
+function originOf({ terms: { list }, time }: Operation): string {
+  const name = list === undefined ? 'a list' : `the list "${list.batch || list.file}"`
+  return `${name} of ${timeText(time)}`
+}
+
+const LIKENESS_TEXTS = {
+  equal: 'equals',
+  moved: 'differs only in its number, date or title from',
+  rewritten: 'may be a changed form of',
+  similar: 'may be a changed form of',
+}
+
+async function askToChoose(
+  run: Run,
+  list: Comparison,
+  others: readonly Comparison[],
+): Promise<never> {
+  const { desk, rows, options, own } = run
+  const [paired, open] = [
+    rows.filter((row) => list.pairs.has(row)),
+    rows.filter((row) => !list.pairs.has(row)),
+  ]
+  const elsewhere = open.filter((row) =>
+    others.some(({ pairs }) => pairs.get(row)?.likeness === 'equal'),
+  )
+  const lines = [
+    // The least certain pairs are the last ones, and the user must see those.
+    ...[...list.pairs]
+      .slice(-SHOWN_MAX)
+      .map(
+        ([{ line }, { operation, likeness }]) =>
+          `Line ${line} ${LIKENESS_TEXTS[likeness]} ${paymentText(operation)} in ${originOf(operation)}.`,
+      ),
+    ...missingIn(run, list)
+      .slice(0, SHOWN_MAX)
+      .map((one) => `The file lacks ${paymentText(one)}, which is in ${originOf(one)}.`),
+    elsewhere.length > 0
+      ? `If the file joins several earlier lists, run each of them alone: a further list has ${linesText(elsewhere)}.`
+      : `If it is the same list, add --continue ${list.id} to pay ${linesText(open)} and to repeat no earlier payment.`,
+    `If it is a new list, ${own.batch === '' ? 'add' : 'change its name to'} --batch ${await freeBatch(run)} to pay every row as a new debt${paired.length === 0 ? '' : `, also ${linesText(paired)}`}.`,
+  ]
+  for (const line of lines) desk.terminal.say(safe(line))
+  throw new UsageError(
+    options.file,
+    'nothing was paid, because it could be an earlier list or a new one; take one of the two choices above',
+  )
+}

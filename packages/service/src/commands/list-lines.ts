@@ -1,0 +1,92 @@
+/**
+ * Splits the text of a list into cells, as spreadsheets save it.
+ * @module
+ */
+import { messageOf, textOfFile } from '@bcos-ts/common'
+import { parse } from 'csv-parse/sync'
+import { isHeader, type NamedColumns, type Refuse, TITLES_MAX } from './list-columns.ts'
+
+const DELIMITERS = ['\t', ';', ',', '，', '|']
+
+/** What a workbook knows about a cell besides its text. */
+export interface CellFacts {
+  /** The number format, if the cell is a number. */
+  readonly format?: string | undefined
+  /** Why the text is not what a person sees. */
+  readonly fault?: string | undefined
+}
+
+export interface Line {
+  readonly line: number
+  readonly cells: readonly string[]
+  /** Why the whole line cannot be trusted. */
+  readonly damage?: string | undefined
+  /** The line of a text file, with its quotes. */
+  readonly source?: string | undefined
+  readonly facts?: readonly (CellFacts | undefined)[] | undefined
+}
+
+/** The lines that are not empty. A workbook has no delimiter. */
+export interface Sheet {
+  readonly lines: readonly Line[]
+  readonly delimiter?: string
+  readonly name?: string
+}
+
+export function textSheet(bytes: Uint8Array, named: NamedColumns, refuse: Refuse): Sheet {
+  const all = textOfFile(bytes, { marksDoubt: true })
+    .replaceAll(/\r\n?/g, '\n')
+    .replace(/\n\cZ\s*$/, '')
+  if (/^PK\cC\cD|\0/.test(all))
+    refuse('this is not text; save it as "CSV UTF-8", or as .xlsx without a password')
+  const [declaration = '', declared] =
+    /^"?sep=(.)"?[\t,;]*$/im.exec(all.split('\n', 1)[0] ?? '') ?? []
+  const text = all.slice(declaration.length)
+  const top = text
+    .split('\n')
+    .filter((line) => /[\p{L}\p{N}]/u.test(line))
+    .slice(0, TITLES_MAX)
+  const ofHeader = DELIMITERS.find((one) =>
+    top.some((line) => line.includes(one) && isHeader(line.replaceAll('"', '').split(one), named)),
+  )
+  // No receiver has a delimiter in its name, so the first one ends the first cell.
+  const delimiter = declared ?? ofHeader ?? /[\t;,，|]/.exec(top.join(''))?.[0] ?? ','
+  return { lines: linesOf(text, delimiter, refuse), delimiter }
+}
+
+function linesOf(text: string, delimiter: string, refuse: Refuse): readonly Line[] {
+  const sources = text.split('\n')
+  const lines: Line[] = []
+  let line = 1
+  const hidesRow = (cell: string): boolean =>
+    cell
+      .split('\n')
+      .slice(1)
+      .some((part) => part.includes(delimiter) && /\p{Nd}/u.test(part))
+  const keep = (record: string[]): null => {
+    const cells = record.map((cell) => unwrapped(cell))
+    const damage = record.some(hidesRow)
+      ? 'a quote that is not closed may hide the following lines; remove it, or the line break in its cell'
+      : undefined
+    if (cells.some((cell) => cell !== ''))
+      lines.push({ line, cells, damage, source: sources[line - 1] })
+    line += record.join('').split('\n').length
+    return null
+  }
+  try {
+    const leniency = { relax_column_count: true, relax_quotes: true, ltrim: true }
+    parse(text, { delimiter, record_delimiter: '\n', on_record: keep, ...leniency })
+  } catch (error) {
+    refuse(`line ${line} has damaged quotes: ${messageOf(error)}`)
+  }
+  return lines
+}
+
+/** An apostrophe or a formula keeps a spreadsheet from changing a text. */
+export function unwrapped(cell: string): string {
+  return cell
+    .replaceAll(/[\u200B\uFEFF]/g, '')
+    .trim()
+    .replace(/^'|^="(.*)"$/, '$1')
+    .trim()
+}

@@ -1,0 +1,248 @@
+/**
+ * Reads one sheet of an `.xlsx` file. The library gives the values. It does not tell what a person cannot see or sees in
+ * another way, such as hidden rows, errors and number formats, so this module looks for those in the tags.
+ * @module
+ */
+import { posix } from 'node:path'
+import { isBcosError, messageOf } from '@bcos-ts/common'
+import { strFromU8, unzipSync, zipSync } from 'fflate'
+import { readSheet } from 'read-excel-file/universal'
+import { indexOfLetters, type Refuse } from './list-columns.ts'
+import { type CellFacts, type Line, type Sheet, unwrapped } from './list-lines.ts'
+
+const UNPACKED_MIB_MAX = 48
+const [LINES_MAX, COLUMNS_MAX, SHEETS_MAX, EXCEL_LINES] = [21_000, 100, 100, 1_048_576]
+const TOO_LARGE = `a sheet can use ${LINES_MAX.toLocaleString('en')} lines and ${COLUMNS_MAX} columns`
+const ENTITIES: Readonly<Record<string, string>> = {
+  quot: '"',
+  amp: '&',
+  lt: '<',
+  gt: '>',
+  apos: "'",
+}
+
+type Parts = Record<string, Uint8Array>
+type Attributes = Readonly<Record<string, string | undefined>>
+
+const decoded = (text: string): string =>
+  text.replaceAll(/&(#?)(\w+);/g, (all, isCode: string, name: string) =>
+    isCode ? String.fromCodePoint(Number(`0${name}`)) : (ENTITIES[name] ?? all),
+  )
+
+/** The elements of one name, which must not be nested. */
+function* elementsOf(xml: string, name: string): Generator<readonly [Attributes, content: string]> {
+  const opening = new RegExp(
+    String.raw`<((?:\w+:)?${name})(?=[\s/>])((?:"[^"<]*"|'[^'<]*'|[^<>"'])*)>`,
+    'g',
+  )
+  for (let found; (found = opening.exec(xml)) !== null;) {
+    const [[, tag, text = ''], start] = [found, opening.lastIndex]
+    const end = text.endsWith('/') ? start : xml.indexOf(`</${tag}`, start)
+    if (end < 0) throw new SyntaxError(`<${name}> does not end`)
+    const attributes: Record<string, string> = {}
+    for (const [, key = '', , value = ''] of text.matchAll(
+      /\s(?:\w+:)?(\w+)\s*=\s*(["'])(.*?)\2/gs,
+    ))
+      attributes[key] = decoded(value)
+    yield [attributes, xml.slice(start, end)]
+    opening.lastIndex = end
+  }
+}
+
+const childrenOf = (xml: string, parent: string, name: string) => [
+  ...elementsOf([...elementsOf(xml, parent)][0]?.[1] ?? '', name),
+]
+const textOf = (parts: Parts, path: string): string => strFromU8(parts[path] ?? new Uint8Array())
+const isOn = (value: string | undefined): boolean => value === '1' || value === 'true'
+const hasValue = (xml: string): boolean => /<(?:\w+:)?(?:v(?: [^<>/]*)?>[^<]|is[ >])/.test(xml)
+
+/** No part grows beyond the size that the archive states for it. */
+function unpack(bytes: Uint8Array, refuse: Refuse): Parts {
+  let [packed, unpacked] = [0, 0]
+  return unzipSync(bytes, {
+    filter: ({ name, size, originalSize }) => {
+      if (!/^xl\/.*\.(?:xml|rels)$/.test(name)) return false
+      packed += size
+      unpacked += originalSize
+      if (packed > bytes.length || unpacked > UNPACKED_MIB_MAX * 2 ** 20)
+        refuse(
+          `a workbook can have ${UNPACKED_MIB_MAX} MiB when it is unpacked; save the sheet as "CSV UTF-8"`,
+        )
+      return true
+    },
+  })
+}
+
+function chooseSheet(parts: Parts, wanted: string | undefined, refuse: Refuse) {
+  const links = [...elementsOf(textOf(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship')]
+  const all = [...elementsOf(textOf(parts, 'xl/workbook.xml'), 'sheet')]
+  if (all.length === 0) refuse('this is no .xlsx workbook; save it as "CSV UTF-8" or as .xlsx')
+  if (all.length > SHEETS_MAX) refuse(`a workbook can have ${SHEETS_MAX} sheets`)
+  const sheets = all.flatMap(([{ name = '', id, state = 'visible' }]) => {
+    const target = links.find(([link]) => link['Id'] === id)?.[0]['Target'] ?? ''
+    const path = posix.resolve('/xl', target).slice(1)
+    return state === 'visible' && hasValue(textOf(parts, path)) ? [{ name, path }] : []
+  })
+  if (sheets.length === 0) refuse('it has no payment')
+  const [only, second] = sheets.filter(({ name }) => name === (wanted ?? name))
+  if (only !== undefined && second === undefined) return only
+  return refuse(
+    `name one of its sheets with --sheet: ${sheets.map(({ name }) => `"${name}"`).join(', ')}`,
+  )
+}
+
+function stylesOf(xml: string): readonly CellFacts[] {
+  const formats = new Map<unknown, string | undefined>([
+    ['9', '0%'],
+    ['10', '0.00%'],
+  ])
+  for (const [{ numFmtId, formatCode }] of childrenOf(xml, 'numFmts', 'numFmt'))
+    formats.set(numFmtId, formatCode)
+  const struck = childrenOf(xml, 'fonts', 'font').map(([, font]) =>
+    [...elementsOf(font, 'strike')].some(([{ val = '1' }]) => isOn(val)),
+  )
+  return childrenOf(xml, 'cellXfs', 'xf').map(([{ numFmtId, fontId }]) => ({
+    format: formats.get(numFmtId),
+    fault: struck[Number(fontId)] ? 'is struck through; remove the row, or that format' : undefined,
+  }))
+}
+
+function placeOf(address = ''): readonly [line: number, column: number] {
+  const [, letters, line] = /^([A-Z]{1,3})(\d{1,7})$/.exec(address) ?? []
+  if (letters === undefined) throw new SyntaxError('a cell has no address')
+  return [Number(line), indexOfLetters(letters)]
+}
+
+function factsOf(
+  { t: type = 'n' }: Attributes,
+  content: string,
+  style: CellFacts = {},
+): CellFacts | undefined {
+  if (type === 'e') return { fault: 'shows an error; correct its formula' }
+  if (hasValue(content))
+    return { fault: style.fault, format: type === 'n' ? (style.format ?? '') : undefined }
+  const isEmptyText = type === 'str' && /<(?:\w+:)?v\b/.test(content)
+  if (isEmptyText || !/<(?:\w+:)?f\b/.test(content)) return undefined
+  return {
+    fault: 'has a formula without a stored result; open the file in a spreadsheet, and save it',
+  }
+}
+
+type Looks = Map<number, { readonly isHidden: boolean; readonly facts: (CellFacts | undefined)[] }>
+
+/** It also keeps the library from filling the memory with the empty cells before a distant one. */
+function looksOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): Looks {
+  const looks: Looks = new Map()
+  for (const [{ r, hidden, ht }, row] of elementsOf(xml, 'row')) {
+    if (Number(r) > EXCEL_LINES) refuse(TOO_LARGE)
+    for (const [cell, content] of elementsOf(row, 'c')) {
+      const [line, column] = placeOf(cell['r'])
+      const facts = factsOf(cell, content, styles[Number(cell['s'] ?? 0)])
+      if (line !== Number(r ?? line)) throw new SyntaxError('a cell is outside its row')
+      if (line > EXCEL_LINES) refuse(TOO_LARGE)
+      if (facts === undefined) continue
+      if (line > LINES_MAX || column >= COLUMNS_MAX) refuse(TOO_LARGE)
+      const look = looks.get(line) ?? { isHidden: isOn(hidden) || Number(ht) === 0, facts: [] }
+      look.facts[column] = facts
+      looks.set(line, look)
+    }
+  }
+  return looks
+}
+
+function markHiddenColumns(xml: string, looks: Looks): void {
+  const isHidden = Array.from({ length: COLUMNS_MAX }, () => false)
+  for (const [{ min, max, hidden, width }] of elementsOf(xml, 'col'))
+    if (isOn(hidden) || Number(width) === 0) isHidden.fill(true, Number(min) - 1, Number(max))
+  for (const { facts } of looks.values())
+    for (const [at, cell] of facts.entries())
+      if (cell && isHidden[at])
+        facts[at] = { fault: 'is in a hidden column; show or remove that column' }
+}
+
+/** A person reads the value of a merged cell in each of its rows, but only the first row has it. */
+function markMergedRows(xml: string, looks: Looks, refuse: Refuse): void {
+  let count = 0
+  for (const [{ ref = '' }] of elementsOf(xml, 'mergeCell')) {
+    const [from, to = from] = ref.split(':')
+    const [[first, column], [last]] = [placeOf(from), placeOf(to)]
+    if (looks.get(first)?.facts[column] === undefined) continue
+    for (let line = first + 1; line <= last; line++) {
+      if (++count > LINES_MAX * COLUMNS_MAX) refuse(TOO_LARGE)
+      const { facts = [] } = looks.get(line) ?? {}
+      facts[column] = { fault: 'is merged with the one above; give each row its own value' }
+    }
+  }
+}
+
+/**
+ * Excel stores the typed 0.1 as 0.10000000000000001. Both are the same binary number, and its shortest text is what was typed.
+ * A number of more than 15 whole digits has lost some, so it gets an exponent, which no column accepts.
+ */
+function numberText(stored: string): string {
+  const number = Number(stored)
+  if (Math.abs(number) >= 1e15) return number.toExponential().toUpperCase()
+  const digits = stored.replace(/e.*/i, '').replaceAll(/\D/g, '').replace(/^0+/, '')
+  const [mantissa = '', exponent] = String(number).split('e-')
+  if (
+    digits.length > 15 &&
+    !number
+      .toExponential(Math.min(digits.length, 100) - 1)
+      .replaceAll(/\D/g, '')
+      .startsWith(digits)
+  )
+    return stored
+  if (exponent === undefined || number < 0) return String(number)
+  return `0.${'0'.repeat(Number(exponent) - 1)}${mantissa.replace('.', '')}`
+}
+
+function cellText(value: unknown): string {
+  if (value instanceof Date) return value.toJSON()?.replace(/(?:T00:00:00)?\.\d+Z$/, '') ?? '####'
+  return typeof value === 'string' || typeof value === 'boolean' ? unwrapped(String(value)) : ''
+}
+
+async function sheetOf(
+  bytes: Uint8Array,
+  wanted: string | undefined,
+  refuse: Refuse,
+): Promise<Sheet> {
+  const parts = unpack(bytes, refuse)
+  const { name, path } = chooseSheet(parts, wanted, refuse)
+  const xml = textOf(parts, path)
+  const looks = looksOf(xml, stylesOf(textOf(parts, 'xl/styles.xml')), refuse)
+  markHiddenColumns(xml, looks)
+  markMergedRows(xml, looks, refuse)
+  // The library gets only the parts that were checked above.
+  const values = await readSheet(new Blob([zipSync(parts, { level: 0 })]), name, {
+    parseNumber: numberText,
+  })
+  const lines: Line[] = []
+  for (let line = 1; line <= LINES_MAX; line++) {
+    const [cells = [], { isHidden = false, facts = [] } = {}] = [
+      values[line - 1]?.map(cellText),
+      looks.get(line),
+    ]
+    const damage = isHidden
+      ? `it is hidden or filtered out; show it to pay it, or add --skip-lines ${line}`
+      : undefined
+    if (cells.some((cell) => cell !== '') || facts.some((one) => one?.fault))
+      lines.push({ line, cells, facts, damage })
+  }
+  return { name, lines }
+}
+
+/** Throws `CLI_USAGE`. */
+export async function workbookSheet(
+  bytes: Uint8Array,
+  name: string | undefined,
+  refuse: Refuse,
+): Promise<Sheet> {
+  try {
+    return await sheetOf(bytes, name, refuse)
+  } catch (error) {
+    if (isBcosError(error)) throw error
+    return refuse(
+      `the workbook is damaged (${messageOf(error)}); open it, and save it as "CSV UTF-8"`,
+    )
+  }
+}

@@ -1,0 +1,267 @@
+// @module-tag system
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { systemClock } from '@bcos-ts/common'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { ClassicLevel } from 'classic-level'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { ListOptions } from '../src/commands/list-payments.ts'
+import { digestOf } from '../src/commands/pending-key.ts'
+import { commands, type Desk, type ServiceClient } from '../src/internal.ts'
+import { GROUP as group, type Members, startMembers } from './members.ts'
+import { runCommand } from './run-command.ts'
+import { write } from './support.ts'
+
+type Options = Partial<ListOptions>
+const afterDays = (days: number) => ({
+  clock: { nowMs: () => systemClock.nowMs() + days * 86_400_000 },
+})
+const NEXT_MONTH = afterDays(30)
+let members: Members
+let client: ServiceClient
+let folder = ''
+
+function run(name: string, content: string | Uint8Array, options?: Options, desk?: Partial<Desk>) {
+  const file = join(folder, name)
+  writeFileSync(file, content)
+  const all = { file, asset: 'cny', batch: undefined, isAgreed: true, ...options }
+  return runCommand((opened) => commands.payList(opened, all), { client, folder, ...desk })
+}
+
+const balance = async (): Promise<number> =>
+  Number((await client.call('listBalances', { group, asset: 'cny' })).items[0]?.amount)
+
+async function pays(amount: number, ...given: Parameters<typeof run>): Promise<void> {
+  const before = await balance()
+  const result = await run(...given)
+  expect(result).toEqual({ exitCode: 0, text: expect.stringMatching(/rows?: \d+ paid/) })
+  expect(before - (await balance())).toBe(amount)
+}
+
+/** Resolves with the options of the two printed choices. */
+async function stops(...given: Parameters<typeof run>): Promise<{ same: Options; anew: Options }> {
+  const before = await balance()
+  const { exitCode, text } = await run(...given)
+  expect(text).toContain('nothing was paid')
+  expect([exitCode, await balance()]).toEqual([2, before])
+  return {
+    same: { continued: /--continue (\w+)/.exec(text)?.[1] },
+    anew: { batch: /--batch ([\w-]+)/.exec(text)?.[1] },
+  }
+}
+
+/** The rows that the command shows before its question, or its refusal. */
+async function shown(content: string | Uint8Array, options?: Options): Promise<string> {
+  const { text } = await run('shown', content, { ...options, isAgreed: false })
+  const rows = Array.from(text.matchAll(/^│ \d+ +│(.*)/gm), ([, row = '']) =>
+    row.replaceAll(/[│ ]+/g, ' ').trim(),
+  )
+  return rows.join('; ') || text
+}
+
+beforeAll(async () => {
+  members = await startMembers(['bank', 'shop', 'total'])
+  client = members.open('bank')
+  ;({ folder } = members.initOf('bank'))
+  await write(members.open('shop'), 'openAccount', { name: 'main' })
+  await write(client, 'createAsset', { name: 'cny', decimals: 2, isPublic: true })
+  await write(client, 'issue', { asset: 'cny', amount: '1000000' })
+})
+afterAll(() => members.stop())
+
+describe('reading a list', { concurrent: false }, () => {
+  it.each<[string, Options?]>([
+    ['Name,Recipient type,IBAN,Currency,Amount,Payment reference\nshop,Company,DE02,RMB,1250.50,x'],
+    [
+      'Beneficiary Name,Sort Code,Account Number,Amount CNY,Value Date,Narrative\nshop,200000,5577,1250.5,20270105,x',
+    ],
+    [
+      'Zahlungen;05.01.2027\nEmpfänger;BIC;Betrag;Währung;Verwendungszweck\nshop;;1.250,50;CNY;x\nSumme;;1.250,50',
+    ],
+    ['Bénéficiaire;Montant;Libellé\nshop;1 250,50;x\nTotal général;1 250,50'],
+    [
+      '付款明细表\n编制单位：万达公司,单位：元\n收款户名,收款行,金额（必填，单位：元）,备注,用途\nshop,bank,1250.50,y,x\n合 计,,1250.50\n制表：王,,审核：李',
+    ],
+    [
+      '总笔数：1,总金额：1250.50元\n收款人 Payee,*金额 Amount,币种,附言\nshop,1250.50,人民币,x\n,,人民币',
+    ],
+    ['日期,总金额,总笔数\n20270105,1250.50,1\n收款人姓名,转账金额（元）,转账备注\nshop,1250.50,x'],
+    [
+      '序号,收款人,金额,用途\n,shop,1250.50,x\n2,,,\n3,,0.00,\n合计,1笔,1250.50\n合计（大写）：壹仟贰佰伍拾元伍角',
+    ],
+    [
+      'January 2027 payments\nNumber of payments,1\nto,amount,memo\nshop,1250.50,x\nSubtotal,1250.50\nGrand total,"1,250.50"',
+    ],
+    [
+      'Payee,Amount,Paid,Open,Memo\nshop,2000.50,750,1250.50,x',
+      { columns: 'receiver=Payee,amount=Open' },
+    ],
+    ['Kwota;Odbiorca;Tytuł\n1250,50;shop;x', { columns: 'receiver=B,amount=A,reference=C' }],
+    ['x;shop;1250,50', { columns: 'receiver=2,amount=3,reference=1' }],
+    ['Euro Trading\nto,amount,memo\nshop,1250.50,x', { skippedLines: '1' }],
+  ])('reads %j', async (content, options) => {
+    expect(await shown(content, options)).toBe('shop 1,250.50 cny x')
+  })
+
+  it.each<[string, string, Options?]>([
+    ['to,amount,memo\nshop,12,000', 'comma has split it'],
+    ['to,amount,memo\nshop,12,50', 'comma has split it'],
+    ['to,amount,memo\nshop,20,"\nshop,30,"', 'quote that is not closed'],
+    ['单位：万元\n收款人,金额\nshop,1', 'counts in "万元"'],
+    ['收款人,金额\nshop,1\n注：金额以万元计', 'counts in "'],
+    ['收款人,金额,单位：万元\nshop,1', 'counts in "万元"'],
+    ['bank,5\nto,amount\nshop,1', 'above the header'],
+    ['Beträge in TEUR\nto;amount\nshop;1', 'counts in "teur"'],
+    ['Currency: gold\nto,amount\nshop,1', 'counts in "gold"'],
+    ["to,Amount CNY '000\nshop,1", 'counts in', { columns: 'receiver=A,amount=B' }],
+    ['to,amount,Whg\nshop,1,USD', 'may name another', { columns: 'receiver=A,amount=B' }],
+    ['to,amount,Forward\nshop,1,bank', 'may name another'],
+    ['to;Value\nshop;20270105', 'may hold dates'],
+    ['to;amount;Open\nshop;1000;300', '"Open" is not understood'],
+    ['to;amount;Status\nshop;1000;on hold', '"Status" is not understood'],
+    ['Odbiorca;a;b;c;Kwota\nshop;;;;1', 'no header'],
+    ['共3笔\n收款人,金额\nshop,1', 'counts 3 payments, but the list has 1'],
+    ['to,amount\nshop,1\nshop,2\nSum,4', 'its total is 4, but the rows add up to 3'],
+    ['to;amount\nshop;1\nSum for March;4', 'is no member'],
+    ['Total for March: 600\nto;amount\nshop;1', 'is not understood'],
+    ['to,amount\nshop,1\nTotal,1', 'a total or a payment'],
+    ['Payment ID,to,amount\nA1,shop,1\nA1,shop,2', 'the same serial number'],
+  ])('refuses %j', async (content, reason, options) => {
+    expect(await shown(content, options)).toContain(reason)
+  })
+})
+
+describe('a workbook of LibreOffice', { concurrent: false }, () => {
+  const workbook = readFileSync(new URL('fixtures/payments.xlsx', import.meta.url))
+  const changed = (from: string | RegExp, to: string): Uint8Array => {
+    const [parts, path] = [unzipSync(workbook), 'xl/worksheets/sheet1.xml']
+    return zipSync({ ...parts, [path]: strToU8(strFromU8(parts[path]!).replace(from, to)) })
+  }
+
+  it('has numbers, dates, formulas and a total', async () => {
+    const rows = 'shop 1,250.10 cny 2027-03-01 1; shop 37.50 cny 货款 2'
+    expect(await shown(workbook, { sheet: '付款' })).toBe(rows)
+    expect(await shown(changed('>1250.1<', '>1250.0999999999999<'), { sheet: '付款' })).toBe(rows)
+  })
+
+  it('names each cell that a person sees in another way', async () => {
+    expect(await shown(workbook)).toContain('--sheet: "付款", "traps"')
+    expect((await shown(workbook, { sheet: 'traps' })).split('\n')).toEqual(
+      [
+        'is hidden',
+        'too many decimals',
+        'not a number',
+        'shows an error',
+        'another unit',
+        'another unit',
+        'another unit',
+        'struck through',
+        'lost its digits',
+        'merged',
+        'nothing was paid',
+      ].map((one) => expect.stringContaining(one)),
+    )
+  })
+
+  it.each([
+    ['<v>37.5</v>', '', 'formula without a stored result'],
+    ['>1250.1<', '>1250.10000000000000001<', 'too many decimals'],
+    ['<cols>', '<cols><col min="3" max="3" hidden="1"/>', 'hidden column'],
+    ['</sheetData>', '<row r="999999"><c r="XFD999999"><v>1</v></c></row>$&', 'a sheet can use'],
+    [/<\/row>/g, '', 'damaged'],
+  ])('is refused with %s as %j', async (from, to, reason) => {
+    expect(await shown(changed(from, to), { sheet: '付款' })).toContain(reason)
+  })
+
+  it('is not unpacked beyond the limit', async () => {
+    const bomb = zipSync({ 'xl/workbook.xml': new Uint8Array(49 * 2 ** 20) }, { level: 1 })
+    expect(await shown(bomb)).toContain('48 MiB')
+  })
+})
+
+describe('the identity of a list', { concurrent: false }, () => {
+  const [january, february] = ['shop,500,,rent\nshop,83,,a', 'shop,500,,rent\nshop,94,,b']
+
+  it('pays the rent of each month once, also after the loss of the journal', async () => {
+    await pays(583, 'january', january)
+    const { same, anew } = await stops('february', february)
+    await pays(594, 'february', february, anew)
+    await client.gateway.close()
+    rmSync(memberPath(folder, 'journal'), { recursive: true })
+    client = members.open('bank')
+    await stops('february', february, same)
+    for (const options of [anew, {}]) await pays(0, 'february', february, options)
+    await pays(0, 'january', january)
+    await stops('february', february, {}, NEXT_MONTH)
+    await pays(594, 'march', february, (await stops('march', february)).anew)
+    await pays(0, 'february', february)
+  })
+
+  it('continues an interrupted list, also after a weekend, and not under a new name', async () => {
+    const [list, before] = ['shop,1,,fee\n'.repeat(201), await balance()]
+    expect(await run('fees', list, {}, { waitSeconds: 0 })).toMatchObject({ exitCode: 3 })
+    expect(await run('fees', list, { batch: 'again' })).toMatchObject({ exitCode: 2 })
+    expect(await run('fees', list, {}, NEXT_MONTH)).toMatchObject({ exitCode: 2 })
+    expect(await run('fees', list, {}, afterDays(3))).toMatchObject({ exitCode: 0 })
+    expect(before - (await balance())).toBe(201)
+  })
+
+  it('does not repeat a row that a spreadsheet has rewritten, with one choice or both', async () => {
+    await pays(51, 'saved', 'shop,51,,2027-03')
+    const saved = 'shop,51,,Mar-27\nshop,6,,c'
+    const { same, anew } = await stops('copy', saved)
+    await pays(6, 'copy', saved, same)
+    await stops('copy', saved, anew)
+    await pays(51, 'saved', 'shop,51,,2027-04', {}, NEXT_MONTH)
+  })
+
+  it('knows a row by its serial number', async () => {
+    const header = '业务参考号,收款人,金额\n'
+    await pays(20, 'week', `${header}A1,shop,20`)
+    await pays(20, 'week', `${header}A2,shop,20`)
+    const { same } = await stops('week', `${header}A2,shop,25`)
+    expect(await run('week', `${header}A2,shop,25`, same)).toEqual({
+      exitCode: 1,
+      text: expect.stringContaining('it was ordered as 20.00 cny'),
+    })
+    const joined = `${header}A1,shop,20\nA2,shop,20\nA3,shop,20`
+    await pays(20, 'joined', joined, (await stops('joined', joined)).same)
+  })
+
+  it('lets rows be numbered again, but asks about another date', async () => {
+    const header = 'No.,to,amount,Date\n'
+    await pays(31, 'counted', `${header}1,shop,31,2027-01-05`)
+    await pays(32, 'counted', `${header}1,shop,32,2027-01-05\n2,shop,31,2027-01-05`)
+    await stops('counted', `${header}1,shop,32,2027-01-12\n2,shop,31,2027-01-12`)
+  })
+
+  it('takes several files in one batch, and asks when one lacks a paid row', async () => {
+    await pays(41, 'wages', 'shop,41', { batch: 'may' })
+    await pays(42, 'goods', 'shop,42', { batch: 'may' })
+    await pays(0, 'wages', 'shop,41', { batch: 'may' }, NEXT_MONTH)
+    await stops('goods', 'shop,43', { batch: 'may' })
+  })
+
+  it('does not repeat what 0.2.0 has paid, which read fewer columns and kept no index', async () => {
+    const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
+    for (const [batch, amount] of [
+      ['', '61'],
+      ['old', '62'],
+    ] as const) {
+      const key = `list-${digestOf([batch, 'shop', `${amount}00`, asset, '', undefined])}-1`
+      await write(client, 'pay', { to: 'shop', amount, asset }, key)
+    }
+    await client.gateway.close()
+    const journal = new ClassicLevel(memberPath(folder, 'journal'))
+    await journal.clear({ gt: 'listed/', lt: 'listed/~' })
+    await journal.close()
+    client = members.open('bank')
+    const begun = '流水号,收款人,金额,转账备注\nB1,shop,61,货款\nB2,shop,61,运费'
+    const { same } = await stops('begun', begun)
+    await pays(61, 'begun', begun, same)
+    await pays(0, 'begun', begun, same)
+    await stops('named', 'shop,62\nshop,63')
+    await pays(63, 'named', 'shop,62\nshop,63', { batch: 'old' })
+  })
+})

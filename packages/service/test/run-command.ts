@@ -1,0 +1,37 @@
+import { PassThrough, Writable } from 'node:stream'
+import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
+import { exitCodeOf, Terminal } from '@bcos-ts/shell'
+import { commands, type Desk } from '../src/internal.ts'
+
+/** Runs a command of a member. With `isLost`, its terminal is gone. */
+export async function runCommand(
+  command: (desk: Desk) => Promise<number | void>,
+  {
+    isLost = false,
+    ...options
+  }: Partial<Desk> & Pick<Desk, 'client' | 'folder'> & { isLost?: boolean },
+): Promise<{ exitCode: number; text: string }> {
+  let text = ''
+  const output = new Writable({
+    write: (piece, _, done) => {
+      text += String(piece)
+      done(isLost ? new Error('the terminal is gone') : null)
+    },
+  }).on('error', () => {})
+  const desk = await commands.openDesk({
+    terminal: new Terminal({ input: new PassThrough(), output, errors: output, hasColors: false }),
+    clock: systemClock,
+    timers: systemTimers,
+    group: undefined,
+    account: undefined,
+    key: undefined,
+    waitSeconds: 120,
+    isJson: false,
+    ...options,
+  })
+  const exitCode = await command(desk).catch((error: unknown) => {
+    text += messageOf(error)
+    return exitCodeOf(error)
+  })
+  return { exitCode: exitCode ?? 0, text }
+}
