@@ -112,6 +112,9 @@ describe('reading a list', { concurrent: false }, () => {
     ['收款人,金额\nshop,1\n注：金额以万元计', 'counts in "'],
     ['收款人,金额,单位：万元\nshop,1', 'counts in "万元"'],
     ['bank,5\nto,amount\nshop,1', 'above the header'],
+    ['to,amount,Dr/Cr\nshop,1,DR', 'is not understood'],
+    ['to,amount,reference,Remarks\nshop,1,a,sek', 'may name another'],
+    ['In Swedish kronor\nto,amount\nshop,1', 'counts in "kronor"'],
     ['Beträge in TEUR\nto;amount\nshop;1', 'counts in "teur"'],
     ['Currency: gold\nto,amount\nshop,1', 'counts in "gold"'],
     ["to,Amount CNY '000\nshop,1", 'counts in', { columns: 'receiver=A,amount=B' }],
@@ -226,6 +229,7 @@ describe('the identity of a list', { concurrent: false }, () => {
       text: expect.stringContaining('it was ordered as 20.00 cny'),
     })
     const joined = `${header}A1,shop,20\nA2,shop,20\nA3,shop,20`
+    await stops('joined', joined, { batch: 'joined' })
     await pays(20, 'joined', joined, (await stops('joined', joined)).same)
   })
 

@@ -11,8 +11,8 @@ export const TITLES_MAX = 30
 /** The first four are in the order of a list without a header. */
 export const COLUMNS = ['receiver', 'amount', 'asset', 'reference', 'serial'] as const
 export type Column = (typeof COLUMNS)[number]
-/** The cells of an `account` and of an `unknown` column must not name another receiver or currency. */
-type Role = Column | 'date' | 'ignore' | 'account' | 'unknown'
+/** The cells of a `detail` and of an `unknown` column must not name another receiver or currency. */
+type Role = Column | 'date' | 'ignore' | 'detail' | 'unknown'
 export type Refuse = (reason: string) => never
 export type NamedColumns = readonly (readonly [role: Column | 'ignore', column: string])[]
 
@@ -61,7 +61,7 @@ const HEADERS: readonly (readonly [Role, RegExp])[] = [
   ['asset', /^(?:asset|currency|ccy|token|资产(?:名称)?|币种|币别|货币)$/],
   [
     'asset',
-    /^(?:(?:payment|transfer|amount)?(?:currency|ccy)(?:code)?|(?:付款|交易)币种|(?:币种|货币)代码|wae?hrung|devise|moneda|divisa)$/,
+    /^(?:(?:payment|transfer)?(?:currency|ccy|curr?)(?:code|type)?|(?:付款|交易)币种|(?:币种|货币)代码|wae?hrung|devise|moneda|divisa)$/,
   ],
   ['reference', FORMER_REFERENCES[0]],
   ['reference', /^(?:purpose|附言|用途)$/],
@@ -97,12 +97,12 @@ const HEADERS: readonly (readonly [Role, RegExp])[] = [
     ),
   ],
   [
-    'account',
+    'detail',
     whole(
       /.*(?:iban|account|acct|konto|compte|routing|sortcode|blz|bsb|aba|phone|mobile|zip|postcode|postalcode|plz)(?:no|nr|number|nummer|code)?/,
       /.*(?:address(?:line)?\d?|email|country(?:code)?|city|type|method|department|costcent(?:er|re)|kostenstelle|nummer)|iban.*|chargebearer/,
       /(?:invoice|order|po|contract|customer|vendor|supplier|employee|payee|beneficiary|recipient|tax|batch|document|your|our|rechnungs)(?:id|no|nr|number|code|ref|reference)|id|invoice|order/,
-      /.*(?:号|号码|代码|编码|[账帐]户|地址|手机|电话|邮箱|邮件|[省市]|省份|类型|方式|部门|标志|标识)/,
+      /.*(?:号|码|种类|[账帐]户|地址|手机|电话|邮箱|邮件|[省市]|省份|类型|方式|部门|标志|标识)/,
     ),
   ],
 ]
@@ -110,7 +110,8 @@ const HEADERS: readonly (readonly [Role, RegExp])[] = [
 /** Words of a column that can decide what is paid. */
 const DECISIVE = new RegExp(
   anyOf(
-    /amount|paid|^pay$|topay|discount|deduct|^units?$|scale|status|^hold|cancel|payee|beneficiary|recipient|receiver|assignee/,
+    /amount(?!currency)|paid|^pay$|topay|discount|deduct|^units?$|scale|status|^hold|cancel|payee|beneficiary|recipient|receiver|assignee/,
+    /^(?:dr?cr?|cr?dr?|debitcredit|creditdebit)(?:indicator)?$|借贷|收支|factor|multipl/,
     /betrag|skonto|einheit|bezahlt|montant|金额|[已实应]付|扣|状态|是否[支付]|收款[人方]|代收/,
   ),
 )
@@ -226,7 +227,11 @@ function rolesOf(header: readonly string[], named: NamedColumns, refuse: Refuse)
 
 /** For a column whose role another one has. The bank of a payee is no second receiver. */
 const spareRole = (role: Role, header = ''): Role =>
-  role === 'reference' || role === 'serial' || /[款收]行/.test(header) ? 'ignore' : 'unknown'
+  role === 'serial' || /[款收]行/.test(header)
+    ? 'ignore'
+    : role === 'reference'
+      ? 'detail'
+      : 'unknown'
 
 /** Refuses a list whose other columns could change what is paid. `rows` are the cells below the header. */
 export function layoutOf(

@@ -32,6 +32,7 @@ import type { DecimalMark } from './typed-amount.ts'
 
 const ROWS_MAX = 20_000
 const REMARKS_MAX = 1000
+const DEBT = /invoice|^order\b|rechnung|facture|发票|订单|合同/i
 const SIGNATURE =
   /^(?:制[表单]|[审复]核|审批|批准|经办|出纳|会计|签[字名章]|(?:prepared|approved|checked|authori[sz]ed) by|signature|unterschrift)/
 
@@ -50,7 +51,8 @@ export interface ListRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly damage: string | undefined
   /** What 0.2.0 has read as the reference. */
   readonly formerReference: string
-  readonly dates: readonly string[]
+  /** The dates and numbers of invoices, which tell a debt from an equal one. */
+  readonly occasion: readonly string[]
   /** The number format of the amount, if it is a number in a workbook. */
   readonly format: string | undefined
   /** The cells that are not read, and must not name another receiver or currency. */
@@ -246,10 +248,12 @@ function rowOf(line: Line, table: Table): ListRow {
     reference,
     serial,
     formerReference: cells[table.formerReference] ?? '',
-    dates: cells.filter((_, index) => roles[index] === 'date'),
+    occasion: cells.filter(
+      (_, index) => roles[index] === 'date' || DEBT.test(header?.[index] ?? ''),
+    ),
     format: facts?.[at.get('amount') ?? -1]?.format,
     others: cells.flatMap((cell, index) =>
-      cell !== '' && (roles[index] === 'unknown' || roles[index] === 'account')
+      cell !== '' && (roles[index] === 'unknown' || roles[index] === 'detail')
         ? [[header?.[index] || String(index + 1), cell] as const]
         : [],
     ),

@@ -7,7 +7,7 @@ import { foldedName } from '@bcos-ts/sdk/audit'
 import { UsageError } from '@bcos-ts/shell'
 import type { ListPlace } from '../api/list-place.ts'
 import type { Operation } from '../api/types.ts'
-import { comparable } from '../operations/list-index.ts'
+import { comparable, isLasting } from '../operations/list-index.ts'
 import { type Desk, safe, signerOf, timeText } from './desk.ts'
 import {
   type Comparison,
@@ -67,7 +67,11 @@ export async function identify(
     { id, batch }: ListName = own,
   ): ListPlace => ({ id, batch, ...shared, serial, period })
   const history = await ListHistory.open(desk, rows, placeOf)
-  const list = await chooseList({ desk, options, rows, history, own, file, edition })
+  const run = { desk, options, rows, history, own, file, edition }
+  const list = await chooseList(run)
+  const repeated = withPaidSerial(run).filter((row) => !list.pairs.has(row))
+  if (repeated.length > 0)
+    throw new UsageError(options.file, `nothing was paid. ${serialAdvice(repeated)}`)
   const keys = keysOf(list.batch, rows, list.pairs)
   return rows.map((row, at) => {
     const [key = '', pair] = [keys[at], list.pairs.get(row)]
@@ -80,6 +84,22 @@ export async function identify(
     }
   })
 }
+
+/** A payment keeps its serial number in every list, so not even a new name pays it again. */
+function withPaidSerial({ history, rows }: Run): readonly ListedPayment[] {
+  const paid = new Set(
+    history.hinted
+      .filter(mayPay)
+      .map(({ terms }) => [terms.list?.serial, terms.to, terms.amount].join()),
+  )
+  return rows.filter(
+    ({ serial, request }) =>
+      isLasting(serial) && paid.has([serial, request.to, request.amount].join()),
+  )
+}
+
+const serialAdvice = (rows: readonly ListedPayment[]): string =>
+  `A new list cannot repeat the serial number, receiver and amount of an earlier payment: remove ${linesText(rows)}, or give each new debt a new number. If your numbers repeat in every list, add --columns ignore=COLUMN`
 
 async function chooseList(run: Run): Promise<Comparison> {
   const { history, own, options } = run
@@ -232,7 +252,7 @@ function originOf({ terms: { list }, time }: Operation): string {
 
 const LIKENESS_TEXTS = {
   equal: 'equals',
-  moved: 'differs only in its number, date or title from',
+  moved: 'differs only in a number, date or title from',
   rewritten: 'may be a changed form of',
   similar: 'may be a changed form of',
 }
@@ -266,6 +286,8 @@ async function askToChoose(
       : `If it is the same list, add --continue ${list.id} to pay ${linesText(open)} and to repeat no earlier payment.`,
     `If it is a new list, ${own.batch === '' ? 'add' : 'change its name to'} --batch ${await freeBatch(run)} to pay every row as a new debt${paired.length === 0 ? '' : `, also ${linesText(paired)}`}.`,
   ]
+  const repeated = withPaidSerial(run)
+  if (repeated.length > 0) lines.push(`${serialAdvice(repeated)}.`)
   for (const line of lines) desk.terminal.say(safe(line))
   throw new UsageError(
     options.file,

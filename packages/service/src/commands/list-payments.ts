@@ -35,7 +35,7 @@ export interface ListedPayment extends Pick<ListRow, 'line' | 'serial' | 'former
   readonly request: Requests['pay']
   readonly asset: Asset
   readonly units: bigint
-  /** A digest of the titles and of the dates in the row, or an empty text. */
+  /** A digest of the titles and of the row's dates and invoice number, or an empty text. */
   readonly period: string
 }
 
@@ -74,7 +74,7 @@ export async function paymentsOf(
     }
     try {
       const { to, asset, units, reference } = checkRow(row, known, options.decimalMark, refuse)
-      const period = plain(row.dates.join('') + list.title).replaceAll(/[^\p{L}\p{N}]/gu, '')
+      const period = plain(row.occasion.join('') + list.title).replaceAll(/[^\p{L}\p{N}]/gu, '')
       payments.push({
         line: row.line,
         request: { to, ...requestMoney(units, asset), reference, ...signerOf(desk) },
@@ -194,9 +194,10 @@ function contradicts(
   if (named !== undefined || /^0x[\da-f]{40}$/i.test(cell)) return named !== to
   if (assetNames.has(plain(cell)))
     return plain(cell) !== plain(asset.name) && !isSignOf(cell, asset)
+  const text = cell.length === 3 ? cell.toUpperCase() : cell
   return (
-    !/\p{L}{3}|\p{Script=Han}/u.test(withoutUnits(cell)) &&
-    unitsIn(cell).some((unit) => !isSignOf(unit, asset))
+    !/\p{L}{3}|\p{Script=Han}/u.test(withoutUnits(text)) &&
+    unitsIn(text).some((unit) => !isSignOf(unit, asset))
   )
 }
 

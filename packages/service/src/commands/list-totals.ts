@@ -91,7 +91,7 @@ export function remarkOf(line: number, cells: readonly string[], refuse: Refuse)
       at > 0 &&
       one.length < 100 &&
       isAmount(one) &&
-      !/date|ignore|account|serial|reference/.test(roleOf(left[at - 1] ?? '')),
+      !/date|ignore|detail|serial|reference/.test(roleOf(left[at - 1] ?? '')),
   )
   if (
     hasAmount ||

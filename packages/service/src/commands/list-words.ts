@@ -21,8 +21,9 @@ const UNITS = new RegExp(
     /\b(?:tausend|tsd|mio|mn|mln|millionen|milliers|centimes|en miles|millones|migliaia|duizenden)\b/,
     /\b[tkm](?:eur|usd|cny|rmb|chf|gbp)\b|\b[tkm] ?[€$£¥]|(?:[€$£¥]|\b(?:eur|usd|cny|rmb|chf|gbp)) ?(?:[km]|000s?)\b/,
     /(?<![\d.,])['’(]000s?\b|\b000s\b|(?:\bin|\bx|×) ?10?[,.' ]?000?\b|\(k\)/,
-    /人民币|[美港欧日澳加韩]元|美金|[港台]币|英镑|法郎|卢布|新加坡元|(?<!\p{L})元(?!\p{L})|(?:us|hk)\$|\p{Sc}/u,
+    /人民币|[美港欧日澳加韩]元|美金|新?[港台]币|泰铢|卢比|克朗|澳门元|英镑|法郎|卢布|新加坡元|(?<!\p{L})元(?!\p{L})|(?:us|hk)\$|\p{Sc}/u,
     /\b(?:rmb|cn[yh]|usd|eur|gbp|hkd|jpy|chf|yuan|renminbi|euros?|(?:us )?dollars?|pounds|sterling|yen|francs)\b/,
+    /\b(?:kron[eo][rn]|franken|zlotys?|rupees|rupiah|pesos|ro?ubles|baht|ringgit|dirhams|riyals|forints?)\b/,
   ),
   'gu',
 )
