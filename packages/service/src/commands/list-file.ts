@@ -157,10 +157,7 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
     options.decimalMark === '.' ||
     below.some(({ cells }) => /\.\d\d?$/.test(cells[at.get('amount') ?? -1] ?? ''))
   const table = { ...layout, header, delimiter: sheet.delimiter, at, hasDecimalPoint }
-  for (const { line, to, amount } of titles.map((one) => rowOf(one, table)))
-    if (options.isReceiver?.(to) && isAmount(amount))
-      refuse(`line ${line} may be a payment, and is above the header; ${skipAdvice(line)}`)
-  const remarks = titles.map(({ line }, index) => remarkOf(line, titleCells(titles, index), refuse))
+  const remarks = titleRemarks(titles, table, options, refuse)
   const title = remarks.map(({ words }) => words).join('')
   const rows: ListRow[] = []
   for (const line of below) {
@@ -176,6 +173,18 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   if (rows.length === 0) refuse('it has no payment')
   const units = [...layout.units, ...unitsIn(sheet.name ?? '')]
   return { rows, remarks, title, units, notes: notesOf(table, remarks) }
+}
+
+function titleRemarks(
+  titles: readonly Line[],
+  table: Table,
+  options: ReadingOptions,
+  refuse: Refuse,
+): Remark[] {
+  for (const { line, to, amount } of titles.map((one) => rowOf(one, table)))
+    if (options.isReceiver?.(to) && isAmount(amount))
+      refuse(`line ${line} may be a payment, and is above the header; ${skipAdvice(line)}`)
+  return titles.map(({ line }, index) => remarkOf(line, titleCells(titles, index), refuse))
 }
 
 function notesOf({ header = [], roles, at }: Table, remarks: readonly Remark[]): readonly string[] {

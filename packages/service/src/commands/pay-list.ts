@@ -2,6 +2,7 @@
  * Pays a list: says what it will do, asks, pays the rows that are not paid yet, and reports each of the others.
  * @module
  */
+import { recordOf } from '@bcos-ts/common'
 import { askYesNo, EXIT_FAILURE, EXIT_OK, isTty, tableOf, UsageError } from '@bcos-ts/shell'
 import type { Asset, Operation, Problem } from '../api/types.ts'
 import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
@@ -11,7 +12,7 @@ import { acceptedAuditor } from './auditor.ts'
 import { counted, type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
 import { type IdentifiedPayment, identify } from './list-identity.ts'
 import { type ListOptions, paymentsOf } from './list-payments.ts'
-import { paymentText, rangesOf, SHOWN_MAX } from './list-texts.ts'
+import { linesText, paymentText, rangesOf, SHOWN_MAX } from './list-texts.ts'
 import { EXIT_UNFINISHED, isWaiting, submit } from './perform.ts'
 
 /** An account makes hidden payments one by one, so more of them would only wait. An interruption leaves this many unfinished. */
@@ -264,6 +265,11 @@ function report(desk: Desk, rows: readonly Row[]): number {
     const place = same.length === 1 ? rowText(same[0]) : `Lines ${rangesOf(same)}`
     terminal.say(safe(`${place}: ${reasonOf(same[0])}.`))
   }
+  const unread = rows.filter(({ operation }) => recordOf(operation?.result)['isReferencePrivate'])
+  if (unread.length > 0)
+    terminal.say(
+      `The reference has not reached the receiver of ${linesText(unread)}, for which no key is known.`,
+    )
   const counts = Object.entries(STATUS_TEXTS).flatMap(([name, text]) => {
     const count = rows.filter(({ status }) => status === name).length
     return count === 0 && name !== 'paid' ? [] : [`${count.toLocaleString('en')} ${text}`]
