@@ -213,7 +213,13 @@ export class Service {
     const { group, operations, store } = await this.#contextOf(number)
     if (this.#guards.areUnchecked) await this.#guards.check(group)
     await operations.scanner.height()
-    return store.lists.find(wanted, (key) => operations.idOf(key))
+    const find = () => store.lists.find(wanted, (key) => operations.idOf(key))
+    const page = await find()
+    // A corrected row gets a new key, so the failure of its earlier form must be final.
+    const ended = page.items.flatMap(({ id, outcome }) => (outcome === 'unknown' ? [] : id))
+    const reopened = await operations.checkEndings(ended, 'all')
+    await Promise.all(Array.from(reopened, (id) => operations.outcome(id, WAIT_SECONDS)))
+    return reopened.size === 0 ? page : find()
   }
 
   /** A vote concerns the whole member, so each rule must allow it. Groups whose rules have the same people ask them once. */
