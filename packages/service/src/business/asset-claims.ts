@@ -73,7 +73,7 @@ export const issuerOf = (group: Group, entry: string): Promise<string | undefine
 /** A contract can name anybody as its issuer, so the signer of its creation counts. */
 export async function creatorOf(group: Group, address: string): Promise<Party> {
   const { creation } = await group.client.index.address({ address })
-  return group.parties.ofAddress(creation?.sender ?? address)
+  return group.parties.ofAddress(creation?.sender ?? address, () => creation?.time ?? Infinity)
 }
 
 /** An NFT has `balanceOf` too, but no `allowance`. */

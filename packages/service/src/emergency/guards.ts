@@ -82,22 +82,26 @@ function merged(own: SettingsContent, guards: FormerGuards): SettingsContent {
     heights: { ...heights, ...knownHeights(known) },
   }
   const senders = union(own.senders, former.senders)
-  const groupsWithoutRule = old.groupsWithoutRule ?? own.groupsWithoutRule
+  // Even a thief's rule is safer than none, but not than an inherited one.
+  const { from = 0, except = [] } = old.inheritance ?? {}
+  const kept = Object.entries(own.approvalRules).filter(
+    ([group]) => !(from in old.approvalRules) || except.includes(Number(group)),
+  )
   if (isEarlier)
     return {
       ...own,
       senders,
       former,
-      groupsWithoutRule,
+      inheritance: old.inheritance,
       pins: old.pins,
-      approvalRules: { ...own.approvalRules, ...old.approvalRules },
+      approvalRules: { ...Object.fromEntries(kept), ...old.approvalRules },
     }
   if (known.rootKeys.includes(rootKey)) return { ...own, senders, former }
   return {
     ...own,
     senders,
     former,
-    groupsWithoutRule,
+    inheritance: own.inheritance ?? old.inheritance,
     // Until now, a new folder has only read names. The former one has paid with them.
     pins: own.isNew ? { ...own.pins, ...old.pins } : { ...old.pins, ...own.pins },
     approvalRules: { ...old.approvalRules, ...own.approvalRules },

@@ -26,6 +26,13 @@ it('gives a later group the people of the rule, until that group ends it', () =>
   expect(rules()).toEqual([undefined, undefined, undefined])
 })
 
+it('keeps an inherited rule when one administrator gives an older group its first', () => {
+  const other = { ...rule, exemptAccounts: ['treasury'] }
+  settings.setRule(3, rule, [2, 3])
+  settings.setRule(2, other, [2, 3])
+  expect(rules()).toEqual([other, rule, inherited])
+})
+
 it('leaves the groups of 0.2.0 as they are', async () => {
   settings.change({ approvalRules: { 2: rule } })
   await settings.noteGroups(async () => [2, 3])

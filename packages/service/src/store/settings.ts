@@ -51,8 +51,8 @@ export interface SettingsContent {
   readonly pins: Readonly<Record<string, Pin>>
   /** By the number of the group. */
   readonly approvalRules: Readonly<Record<string, StoredRule>>
-  /** The groups that the member has chosen to leave without a rule. Absent until it has a rule. */
-  readonly groupsWithoutRule?: readonly number[] | undefined
+  /** Groups without a rule of their own inherit that of the group `from`, unless they are in `except`. */
+  readonly inheritance?: { readonly from: number; readonly except: readonly number[] } | undefined
   /** The fingerprints of secrets that are lost for good. */
   readonly lostSecrets: readonly string[]
   /** Set until it is certain that no earlier folder of the member has idempotency keys or rules that this one lacks. */
@@ -87,7 +87,7 @@ const FORM: z.ZodType<SettingsContent> = z.object({
       exemptAccounts: z.array(z.string()),
     }),
   ),
-  groupsWithoutRule: z.array(z.int()).optional(),
+  inheritance: z.object({ from: z.int(), except: z.array(z.int()) }).optional(),
   lostSecrets: z.array(z.string()),
   isNew: z.literal(true).optional(),
   former: z
@@ -142,35 +142,36 @@ export class Settings {
 
   /** A new group has the people of the first rule until it gets its own. Limits belong to the assets of one group, so it has none. */
   ruleOf(group: number): StoredRule | undefined {
-    const { approvalRules, groupsWithoutRule } = this.#content
+    const { approvalRules, inheritance } = this.#content
     const own = approvalRules[group]
-    if (own !== undefined || groupsWithoutRule?.includes(group) !== false) return own
-    const [first] = Object.values(approvalRules)
+    if (own !== undefined || inheritance?.except.includes(group) !== false) return own
+    const first = approvalRules[inheritance.from]
     return first && { ...first, limits: [] }
   }
 
   /** A rule without people ends the rule of the group. No other `hosted` group gains or loses a rule. */
   setRule(group: number, rule: StoredRule | undefined, hosted: readonly number[]): void {
-    const { [group]: _, ...others }: Record<string, StoredRule> = this.#content.approvalRules
-    const free = new Set([...(this.#content.groupsWithoutRule ?? []), group])
+    const { from: before = group, except = [] } = this.#content.inheritance ?? {}
+    const { [group]: _, ...approvalRules }: Record<string, StoredRule> = this.#content.approvalRules
+    if (rule?.people.length) approvalRules[group] = rule
+    const free = new Set([...except, group])
     for (const number of hosted.filter((one) => one !== group)) {
       const present = this.ruleOf(number)
       if (present === undefined) free.add(number)
-      else if (!rule?.people.length) others[number] = present
+      else if (!(before in approvalRules)) approvalRules[number] = present
     }
-    const approvalRules = rule?.people.length ? { ...others, [group]: rule } : others
-    const groupsWithoutRule = [...free].filter((one) => !(one in approvalRules))
-    this.change({ approvalRules, groupsWithoutRule })
+    // One administrator sets the first rule of a group, so that must not become the rule of other groups.
+    const from = before in approvalRules ? before : Number(Object.keys(approvalRules)[0] ?? group)
+    const inheritance = { from, except: [...free].filter((one) => !(one in approvalRules)) }
+    this.change({ approvalRules, inheritance })
   }
 
   /** Settings of 0.2.0 do not say which groups the member has had when it set its rules. */
   async noteGroups(hosted: () => Promise<readonly number[]>): Promise<void> {
-    const isNeeded = (): boolean =>
-      this.#content.groupsWithoutRule === undefined &&
-      Object.keys(this.#content.approvalRules).length > 0
-    const groups = isNeeded() ? await hosted() : []
-    if (isNeeded())
-      this.change({ groupsWithoutRule: groups.filter((one) => this.ruleOf(one) === undefined) })
+    const [first] = Object.keys(this.#content.approvalRules)
+    if (first === undefined || this.#content.inheritance !== undefined) return
+    const except = (await hosted()).filter((one) => this.ruleOf(one) === undefined)
+    this.change({ inheritance: this.#content.inheritance ?? { from: Number(first), except } })
   }
 
   change(changes: Partial<SettingsContent>): void {

@@ -27,11 +27,11 @@ export class NewLogins {
     return renewed.text
   }
 
-  /** Takes the text of a token's file. A name that has a token already keeps it. */
+  /** Takes the text of a token's file. A name that has a token of that role already keeps it. */
   async renewToken(text: string): Promise<void> {
     const { name, role } = recordOf(JSON.parse(text))
     const tokens = new Tokens(memberPath(this.#folder, 'webConsole'), systemRandom)
-    if ((await tokens.list()).some((one) => one.name === name)) return
+    if ((await tokens.list()).some((one) => one.name === name && one.role === role)) return
     const token = await tokens.add(String(name), String(role))
     this.#write(this.#read().set(`token:${String(name)}`, token))
   }
