@@ -22,6 +22,7 @@ export const ETHEREUM = guide('ethereum')
 
 /** Run in `supply-chain.test.ts`. */
 export const [SUPPLY_CHAIN, PAY] = [guide('supply-chain-finance'), guide('pay')]
+export const PAY_A_LIST = guide('pay-a-list')
 
 /** Runs there too. */
 export const STATEMENTS = guide('statements')
@@ -38,7 +39,14 @@ export const SLOW_GUIDES = [
 /** All other guides run in `snippets.test.ts`. */
 export const QUICK_GUIDES = GUIDES.filter(
   (page) =>
-    ![ALLIANCE, SQL_STORAGE, ETHEREUM, SUPPLY_CHAIN, PAY, STATEMENTS, ...SLOW_GUIDES].includes(
-      page,
-    ),
+    ![
+      ALLIANCE,
+      SQL_STORAGE,
+      ETHEREUM,
+      SUPPLY_CHAIN,
+      PAY,
+      PAY_A_LIST,
+      STATEMENTS,
+      ...SLOW_GUIDES,
+    ].includes(page),
 )

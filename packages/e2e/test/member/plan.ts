@@ -9,6 +9,7 @@ import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
 import { INVOICES } from './steps/invoices.ts'
+import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
@@ -17,6 +18,7 @@ import { type Moves, type Topic, TOPICS } from './world.ts'
 export const MOVES: Moves = {
   ...BUSINESS,
   ...INVOICES,
+  ...LISTS,
   ...STAFF,
   ...COMPANY_LOGIN,
   ...CHEATS,

@@ -29,6 +29,7 @@ import {
   whole,
 } from './fields.ts'
 import { INVOICE_BODIES } from './invoice-schemas.ts'
+import { ListPlace } from './list-place.ts'
 import type * as Api from './types.ts'
 
 const PAYMENT = { to: party('The receiver'), amount, asset, ...BY_ACCOUNT }
@@ -279,6 +280,7 @@ export const Terms: z.ZodType<Api.Terms> = named(
       address: z.string(),
       function: z.string(),
       arguments: values,
+      list: ListPlace,
       rule: ApprovalRule,
       renewed: list(z.string()).describe('The people of a rule whose password or token is new.'),
       isReset: z
