@@ -20,7 +20,7 @@ import { getEvidence, listPayments } from './business/payments.ts'
 import { getReceivable, listReceivables } from './business/receivables.ts'
 import { listRedemptions } from './business/redemptions.ts'
 import { Cache } from './cache.ts'
-import type { AnyCall, ServiceCall, Vote } from './call.ts'
+import type { AnyCall, ListQuery, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
 import { fail, ServiceError } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
@@ -225,9 +225,23 @@ export class Service {
 
   answer(call: AnyCall): Promise<unknown> {
     if (call.name === 'requestVote') return this.#requestVote(call.vote, call.actor)
+    if (call.name === 'findListed') return this.#findListed(call.group, call.query)
     return call.name === 'takeOverGuards'
       ? this.#guards.takeOver(call.guards)
       : this.#answerRoute(call)
+  }
+
+  async #findListed(number: number, wanted: ListQuery): Promise<unknown> {
+    const { group, operations, store } = await this.#contextOf(number)
+    if (this.#guards.areUnchecked) await this.#guards.check(group)
+    await operations.scanner.height()
+    const find = () => store.lists.find(wanted, (key) => operations.idOf(key))
+    const page = await find()
+    // A corrected row gets a new key, so the failure of its earlier form must be final.
+    const ended = page.items.flatMap(({ id, outcome }) => (outcome === 'unknown' ? [] : id))
+    const reopened = await operations.checkEndings(ended, 'all')
+    await Promise.all(Array.from(reopened, (id) => operations.outcome(id, WAIT_SECONDS)))
+    return reopened.size === 0 ? page : find()
   }
 
   /** A vote concerns the whole member, so each rule must allow it. Groups whose rules have the same people ask them once. */
@@ -279,6 +293,7 @@ export class Service {
       knownActors: call.knownActors,
       isReset: call.isReset,
       auditor: call.auditor,
+      list: call.list,
       key: call.key ?? '',
       request: Object(request),
       isRetry: retry === true,

@@ -22,8 +22,7 @@ export const ETHEREUM = guide('ethereum')
 
 /** Run in `supply-chain.test.ts`. */
 export const [SUPPLY_CHAIN, PAY] = [guide('supply-chain-finance'), guide('pay')]
-
-/** Runs there too. */
+export const PAY_A_LIST = guide('pay-a-list')
 export const STATEMENTS = guide('statements')
 
 /** Start many processes, and show no TypeScript. */
@@ -38,7 +37,14 @@ export const SLOW_GUIDES = [
 /** All other guides run in `snippets.test.ts`. */
 export const QUICK_GUIDES = GUIDES.filter(
   (page) =>
-    ![ALLIANCE, SQL_STORAGE, ETHEREUM, SUPPLY_CHAIN, PAY, STATEMENTS, ...SLOW_GUIDES].includes(
-      page,
-    ),
+    ![
+      ALLIANCE,
+      SQL_STORAGE,
+      ETHEREUM,
+      SUPPLY_CHAIN,
+      PAY,
+      PAY_A_LIST,
+      STATEMENTS,
+      ...SLOW_GUIDES,
+    ].includes(page),
 )

@@ -21,8 +21,8 @@ const groupOf = ({ payment }: Order): string => payment?.asset.group ?? 'busines
 const accountOf = ({ from }: Payment): string | undefined => from?.split('/')[1]
 
 /** Two of three payments have one. */
-export const referenceOf = ({ amount }: Payment): string | undefined =>
-  amount % 3 === 0 ? undefined : `订单<${amount}>`
+export const referenceOf = ({ amount, reference }: Payment): string | undefined =>
+  reference ?? (amount % 3 === 0 ? undefined : `订单<${amount}>`)
 
 function requestOf({ payment, rule, invoice }: Order): readonly [route: string, body: object] {
   if (payment !== undefined) {

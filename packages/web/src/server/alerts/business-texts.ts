@@ -46,8 +46,12 @@ export function businessText(language: Language, message: Message, isFull: boole
     (document && documentText(document, isFull))
   return pair === undefined
     ? message.kind
-    : pick(language, pair) + pick(language, issuerText(message))
+    : pick(language, pair) + pick(language, issuerText(message)) + referenceText(message, isFull)
 }
+
+/** Only a Chinese sentence gets here with `isFull`. */
+const referenceText = ({ payment }: Message, isFull: boolean): string =>
+  isFull && payment?.reference !== undefined ? `，备注：${JSON.stringify(payment.reference)}` : ''
 
 function issuerText({ operation, payment, offer }: Message): Pair {
   const issuer = operation?.terms.issuer ?? (payment ?? offer)?.issuer?.name
