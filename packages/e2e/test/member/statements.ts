@@ -37,11 +37,11 @@ async function faultOf(
   const [member, account = 'main'] = party.split('/')
   const flags = `-g ${asset.group} --member ${member} --account ${account} --since 2020-01-01 --json`
   const { code, text } = await reader.run(`statement ${asset.token ?? asset.name} ${flags}`)
-  const expected = model.orders.flatMap(({ payment, effects }) =>
-    payment?.asset === asset
-      ? effects * payment.amount * (Number(payment.to === party) - Number(payment.from === party))
-      : [],
-  )
+  const expected = model.orders.flatMap(({ payment, effects }) => {
+    if (payment?.asset !== asset) return []
+    const sign = Number(payment.to === party) - Number(payment.from === party)
+    return Array.from({ length: effects }, () => sign * payment.amount)
+  })
   // An account exists only in the groups in which it was used.
   if (code !== 0)
     return sorted(expected) === '' && text.includes('has no account') ? undefined : text

@@ -20,7 +20,7 @@ const latest = new WeakMap<World, List>()
 function newRow({ model }: World, reference = `invoice ${model.unique()}`): [Order, string] {
   const [asset] = model.money
   if (asset === undefined || (model.rule?.limit ?? LIMIT) < LIMIT) skip()
-  const payment = { asset, from: 'home', to: 'rival', amount: model.unique() }
+  const payment = { asset, from: 'home', to: 'rival', amount: model.unique(), reference }
   const order = Object.assign(model.order('owner', { payment }), { timesListed: 1 })
   model.support(order, 'owner')
   return [order, reference]
