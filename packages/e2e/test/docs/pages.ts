@@ -23,8 +23,6 @@ export const ETHEREUM = guide('ethereum')
 /** Run in `supply-chain.test.ts`. */
 export const [SUPPLY_CHAIN, PAY] = [guide('supply-chain-finance'), guide('pay')]
 export const PAY_A_LIST = guide('pay-a-list')
-
-/** Runs there too. */
 export const STATEMENTS = guide('statements')
 
 /** Start many processes, and show no TypeScript. */

@@ -50,6 +50,8 @@ export interface Payment {
   readonly from: string | undefined
   readonly to: string
   readonly amount: number
+  /** Of a row of a list. */
+  readonly reference?: string
 }
 
 export interface Invoice {
