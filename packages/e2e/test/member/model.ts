@@ -48,7 +48,8 @@ export interface Payment {
   readonly asset: Asset
   /** `undefined` for new money. */
   readonly from: string | undefined
-  readonly to: string
+  /** `undefined` for redeemed money. */
+  readonly to: string | undefined
   readonly amount: number
   /** Of a row of a list. */
   readonly reference?: string

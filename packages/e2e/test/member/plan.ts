@@ -11,6 +11,7 @@ import { EMERGENCIES } from './steps/emergencies.ts'
 import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
+import { REDEMPTIONS } from './steps/redemptions.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
 import { type Moves, type Topic, TOPICS } from './world.ts'
@@ -19,6 +20,7 @@ export const MOVES: Moves = {
   ...BUSINESS,
   ...INVOICES,
   ...LISTS,
+  ...REDEMPTIONS,
   ...STAFF,
   ...COMPANY_LOGIN,
   ...CHEATS,

@@ -14,6 +14,7 @@ import { stopServers } from './programs.ts'
 import { Promises } from './promises.ts'
 import { compareStatements } from './statements.ts'
 import { endInvoices } from './steps/invoices.ts'
+import { redeemAllMoney } from './steps/redemptions.ts'
 import { decideHonestly } from './steps/staff.ts'
 import { Skipped, World } from './world.ts'
 
@@ -66,6 +67,7 @@ export async function runPlan(plan: Plan, trace: Trace = () => {}): Promise<Outc
     await world.office.close()
     await world.office.open()
     await new Promises(world).check()
+    await redeemAllMoney(world)
     await compareStatements(world)
   } catch (error) {
     if (error instanceof Violation)

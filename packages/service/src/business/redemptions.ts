@@ -79,8 +79,10 @@ export async function redemptionAddresses({ group, names }: Scope): Promise<read
 }
 
 /** Whether this member owes the value of a payment to one of those addresses. The vault of a backed asset has paid it already. */
-async function isOwed({ group, names }: Scope, { from, to, issuer, assetId = '' }: Payment) {
-  if (issuer?.isOwn !== true || from === undefined) return false
+async function isOwed({ group, names }: Scope, payment: Payment) {
+  const { from, to, issuer, smallestUnits, assetId = '' } = payment
+  // Any account can move zero tokens in the name of another.
+  if (issuer?.isOwn !== true || from === undefined || smallestUnits === '0') return false
   const asset = await names.asset(assetId).catch(unlessOutage)
   if (asset === undefined) return false
   if (asset.isHidden)
