@@ -193,6 +193,15 @@ export class OperationStore {
     void this.#journal.write([[`counter/${this.#group}/${name}`, String(value)]])
   }
 
+  /** A text that the service can work out again from the chain. */
+  note(name: string): string | undefined {
+    return this.#journal.get(`note/${this.#group}/${name}`)
+  }
+
+  setNote(name: string, text: string): void {
+    void this.#journal.write([[`note/${this.#group}/${name}`, text]])
+  }
+
   /** The place of the latest operation in the list `ended`. */
   get lastEnded(): number {
     return this.#endedMs
