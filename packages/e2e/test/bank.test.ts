@@ -4,6 +4,7 @@ import { compileContract, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidi
 import { whyNoDatabaseServer } from '@bcos-ts/testing/servers'
 import { afterAll, describe, expect, it } from 'vitest'
 import { recoverEachSignatureOnce } from '../../sdk/test/known-signers.ts'
+import { SHIPPED } from '../../service/src/business/shipped-data.ts'
 import { runPlan } from './bank/bank.ts'
 import {
   type AbiItem,
@@ -42,13 +43,17 @@ async function shippedContracts(): Promise<readonly (readonly [string, readonly 
     .filter((name) => !/^Messenger./.test(name))
   const sources = [
     ['HiddenVault', join(packages, 'privacy', 'contracts')],
-    ...['HiddenNftSale', 'HiddenRowSale', 'Receivables'].map((name) => [name, INCLUDED_FOLDER]),
+    ['HiddenRowSale', INCLUDED_FOLDER],
   ]
   const compiled = sources.map(async ([name = '', folder = '']) => {
     const source = await sourcesOfFile(join(folder, `${name}.sol`), folder)
     return [name, compileContract({ ...source, suite: 'standard' }).abi] as const
   })
+  const ofService = Object.entries(SHIPPED)
+    .filter(([key]) => key.endsWith(' abi'))
+    .map(([key, abi]): [string, AbiItem[]] => [key.replace(' abi', ''), JSON.parse(abi)])
   return [
+    ...ofService,
     ...ofRelay.map((name) => [name, relayAbiOf(name)] as const),
     ...(await Promise.all(compiled)),
   ]

@@ -26,20 +26,21 @@ contract InvoiceBook is ERC721("InvoiceBook", "INV"), HiddenDelivery {
         bytes32 debt;
     }
 
-    uint256 private constant SEARCH_STEPS = 200;
-
     Register public immutable register;
     mapping(uint256 => Claim) private claims;
     mapping(uint256 => bytes) private sealedTerms;
     /// The key of the terms, encrypted for a reader: as the reader has stored it, and as an owner has given it.
     mapping(uint256 => mapping(address => bytes[2])) private keys;
-    /// Sets of numbers with 256 in a word, so that a search skips the ended invoices and those of others.
-    mapping(uint256 => uint256) private ended;
-    mapping(uint256 => uint256) private withTerms;
-    mapping(address => mapping(uint256 => uint256)) private concerning;
 
     event Confirmed(uint256 indexed id, address indexed debtor);
     event Ended(uint256 indexed id, Ending indexed ending);
+
+    /// On 2.x, where CHAINID is 0, a calling contract can keep only the first writes of a function.
+    /// The transfers of ERC-721 stay open for a sale. They write the owner last, and nothing here reads `balanceOf`.
+    modifier direct() {
+        require(block.chainid != 0 || msg.sender == tx.origin, "contracts cannot call this function in this group");
+        _;
+    }
 
     constructor(Register ofGroup) {
         register = ofGroup;
@@ -47,36 +48,34 @@ contract InvoiceBook is ERC721("InvoiceBook", "INV"), HiddenDelivery {
     }
 
     /// The entry in the register only reserves the number. No account can confirm or move that entry.
-    function issue(address debtor, bytes32 document, bytes32 debt, bytes memory terms, bytes memory key) external returns (uint256 id) {
+    function issue(address debtor, bytes32 document, bytes32 debt, bytes memory terms, bytes memory key) external direct returns (uint256 id) {
         require(debt != 0 && terms.length <= 1024 && key.length <= 128, "the terms are damaged");
         id = register.issue(address(this), document);
         claims[id] = Claim(msg.sender, debtor, document, false, address(0), Ending.None, debt);
         sealedTerms[id] = terms;
         keys[id][msg.sender][0] = key;
-        add(withTerms, id);
-        add(concerning[debtor], id);
         _mint(msg.sender, id);
     }
 
-    function confirm(uint256 id, bytes calldata key) external {
+    function confirm(uint256 id, bytes calldata key) external direct {
         require(undecided(id).debt != 0, "the register confirms an invoice without terms");
         share(id, msg.sender, key);
         claims[id].isConfirmed = true;
         emit Confirmed(id, msg.sender);
     }
 
-    function share(uint256 id, address reader, bytes calldata key) public {
+    function share(uint256 id, address reader, bytes calldata key) public direct {
         require(key.length <= 128, "the key is damaged");
         require(reader == msg.sender || ownerOf(id) == msg.sender, "only the owner shares the terms");
         keys[id][reader][reader == msg.sender ? 0 : 1] = key;
     }
 
-    function reject(uint256 id) external {
+    function reject(uint256 id) external direct {
         end(id, undecided(id), Ending.Rejected);
     }
 
     /// For a claim of the register, the owner must have approved this contract.
-    function cancel(uint256 id) external {
+    function cancel(uint256 id) external direct {
         end(id, owned(id), Ending.Cancelled);
     }
 
@@ -104,7 +103,7 @@ contract InvoiceBook is ERC721("InvoiceBook", "INV"), HiddenDelivery {
         end(id, owned(id), Ending.Repaid);
     }
 
-    /// Reverts for an unknown number.
+    /// The owner is zero for an unknown number, and for one whose `issue` in the register was cut short.
     function claimOf(uint256 id) public view returns (Claim memory claim) {
         claim = claims[id];
         if (claim.debt != 0) {
@@ -115,7 +114,10 @@ contract InvoiceBook is ERC721("InvoiceBook", "INV"), HiddenDelivery {
         // The register lets a debtor confirm what it has rejected, and a buyer may rely on that.
         if (claim.ending == Ending.Rejected && claim.isConfirmed) claim.ending = Ending.None;
         if (claim.ending != Ending.None) return claim;
-        claim.owner = register.ownerOf(id);
+        // The register has answered above, so it refuses only a token that does not exist.
+        try register.ownerOf(id) returns (address owner) {
+            claim.owner = owner;
+        } catch {}
         if (claim.owner == address(this)) claim.ending = Ending.Cancelled;
     }
 
@@ -126,44 +128,24 @@ contract InvoiceBook is ERC721("InvoiceBook", "INV"), HiddenDelivery {
         for (uint256 at = 0; at < found.length; at++) found[at] = keys[id][readers[at / 2]][at % 2];
     }
 
-    /// The open claims that these accounts owe or own, from the number `last` down. The search goes on at `next`, unless that is 0.
-    function search(address[] memory accounts, uint256 last, bool onlyUnconfirmed) external view returns (uint256[] memory ids, uint256 next) {
-        ids = new uint256[](SEARCH_STEPS);
-        uint256 count;
-        next = last;
-        for (uint256 step = 0; next > 0 && step < SEARCH_STEPS; step++) {
-            uint256 bits = candidates(accounts, next >> 8) << (255 - (next & 255));
-            if (bits == 0) {
-                next = next < 256 ? 0 : next - (next & 255) - 1;
-                continue;
-            }
-            for (; bits >> 255 == 0; bits <<= 1) next--;
-            if (isListed(claimOf(next), accounts, onlyUnconfirmed)) ids[count++] = next;
-            next--;
+    /// Which of these claims are open and have one of the accounts as debtor or owner, and which open ones are confirmed.
+    function statesOf(uint256[] memory ids, address[] memory accounts) external view returns (bool[] memory isOpen, bool[] memory isConfirmed) {
+        isOpen = new bool[](ids.length);
+        isConfirmed = new bool[](ids.length);
+        for (uint256 at = 0; at < ids.length; at++) {
+            // Most claims are repaid, and this saves their other reads.
+            if (claims[ids[at]].ending == Ending.Repaid) continue;
+            Claim memory claim = claimOf(ids[at]);
+            if (claim.ending != Ending.None || claim.owner == address(0)) continue;
+            isConfirmed[at] = claim.isConfirmed;
+            for (uint256 one = 0; one < accounts.length; one++)
+                if (accounts[one] == claim.debtor || accounts[one] == claim.owner) isOpen[at] = true;
         }
-        assembly {
-            mstore(ids, count)
-        }
-    }
-
-    function candidates(address[] memory accounts, uint256 word) private view returns (uint256) {
-        // No claim has the number 0.
-        uint256 unended = ~(ended[word] | (word == 0 ? 1 : 0));
-        if (unended == 0) return 0;
-        uint256 bits = ~withTerms[word];
-        for (uint256 at = 0; at < accounts.length; at++) bits |= concerning[accounts[at]][word];
-        return bits & unended;
-    }
-
-    function isListed(Claim memory claim, address[] memory accounts, bool onlyUnconfirmed) private pure returns (bool) {
-        if (claim.ending != Ending.None || (onlyUnconfirmed && claim.isConfirmed)) return false;
-        for (uint256 at = 0; at < accounts.length; at++)
-            if (accounts[at] == claim.debtor || accounts[at] == claim.owner) return true;
-        return false;
     }
 
     function open(uint256 id) private view returns (Claim memory claim) {
         claim = claimOf(id);
+        require(claim.owner != address(0), "the invoice does not exist");
         require(claim.ending == Ending.None, "the invoice has ended");
     }
 
@@ -190,16 +172,6 @@ contract InvoiceBook is ERC721("InvoiceBook", "INV"), HiddenDelivery {
         else if (ending != Ending.Rejected) register.transferFrom(claim.owner, address(this), id);
         claims[id].owner = claim.owner;
         claims[id].ending = ending;
-        add(ended, id);
         emit Ended(id, ending);
-    }
-
-    function _update(address to, uint256 id, address auth) internal override returns (address from) {
-        from = super._update(to, id, auth);
-        if (to != address(0)) add(concerning[to], id);
-    }
-
-    function add(mapping(uint256 => uint256) storage set, uint256 id) private {
-        set[id >> 8] |= 1 << (id & 255);
     }
 }

@@ -4,6 +4,7 @@ import { HIDDEN_ASSET_ADDRESS, HiddenWallet } from '@bcos-ts/privacy'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { httpTransport, type NativeCall } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { deployer } from '../../node/test/memory-chain.ts'
 import { Connection } from '../src/business/connection.ts'
 import { ensureShared } from '../src/business/shipped.ts'
 import type { ReceivableFilter } from '../src/internal.ts'
@@ -45,7 +46,7 @@ async function join(name: string) {
 }
 
 beforeAll(async () => {
-  members = await startMembers(['bank', 'buyer', 'seller'])
+  members = await startMembers(['bank', 'buyer', 'seller'], { refusesUndoneWrites: false })
   ;[bank, buyer, seller] = [await join('bank'), await join('buyer'), await join('seller')]
   for (const asset of ['cny', 'usd', 'eur']) {
     const request = { name: asset, decimals: 0, isPublic: asset === 'eur' }
@@ -67,6 +68,11 @@ const shown = ({ service }: Member, receivable: number) =>
   service.call('getReceivable', { group, receivable })
 const listed = async ({ service }: Member, filter: ReceivableFilter) =>
   (await service.call('listReceivables', { group, ...filter })).items.map(({ number }) => number)
+
+const move = (from: Member, to: string, receivable: number, contract = book) =>
+  from.send(contract, 'transferFrom(address,address,uint256)', from.account.address, to, receivable)
+const moneyOfBuyer = async (asset: string) =>
+  (await buyer.service.call('listBalances', { group, asset })).items[0]!
 
 async function withoutTerms(): Promise<number> {
   await seller.send(register, 'issue(address,bytes32)', buyer.account.address, DOCUMENT)
@@ -117,6 +123,7 @@ async function offered() {
 
 describe('an invoice in the register of 0.2.0', () => {
   it('ends when its owner accepts the repayment, and cannot be moved after that', async () => {
+    expect(await listed(buyer, { open: true })).toEqual([])
     const receivable = await withoutTerms()
     expect(await listed(buyer, { awaiting: true })).toEqual([receivable])
     await buyer.send(register, 'confirm(uint256)', receivable)
@@ -147,6 +154,26 @@ describe('an invoice in the register of 0.2.0', () => {
       expect((await shown(bank, receivable)).state).toBe(state)
     }
     expect(await listed(buyer, { open: true })).toEqual([])
+  })
+
+  it('is open again if its debtor confirms it after a rejection', async () => {
+    const receivable = await withoutTerms()
+    await buyer.send(book, 'reject(uint256)', receivable)
+    for (const one of [buyer, seller]) expect(await listed(one, { open: true })).toEqual([])
+    await buyer.send(register, 'confirm(uint256)', receivable)
+    for (const one of [buyer, seller])
+      expect(await listed(one, { open: true })).toEqual([receivable])
+    await write(seller.service, 'cancelReceivable', { receivable })
+  })
+
+  it('tells no member of the sale of a debt that it has not confirmed', async () => {
+    const receivable = await withoutTerms()
+    expect(await listed(bank, { open: true })).toEqual([])
+    const { next: cursor } = await buyer.service.call('listMessages', { group, cursor: 'now' })
+    await move(seller, bank.account.address, receivable, register)
+    expect(await listed(bank, { open: true })).toEqual([receivable])
+    expect((await buyer.service.call('listMessages', { group, cursor })).items).toEqual([])
+    await buyer.send(book, 'reject(uint256)', receivable)
   })
 })
 
@@ -251,11 +278,61 @@ describe('an invoice with terms', () => {
 
   it('has one number in all spellings', () => {
     expect(['INV-7', 'inv 7', 'ＩＮＶ/７.'].map(foldedNumber)).toEqual(['INV7', 'INV7', 'INV7'])
-    expect(foldedNumber('1-11')).not.toBe(foldedNumber('11-1'))
+    for (const same of [
+      ['A-77', '\u0410-77', '\u0430 077', '\u039177', 'Á-77'],
+      ['7', '007', 'OO7', '0\u200b7'],
+      ['2027-01-10', '2027/1/1O'],
+    ])
+      expect(new Set(same.map(foldedNumber)).size).toBe(1)
+    const others = '1-11 11-1 17 107 170 0 S1 51 SO1 I1 L1 Б1 Д1 甲1 乙1'.split(' ')
+    expect(new Set(others.map(foldedNumber)).size).toBe(others.length)
   })
 })
 
-it('lists the open invoices without reading the ended ones', async () => {
+describe('an owner that moves its invoice', () => {
+  const REPAY = 'repay(bytes32,uint256)'
+  const repay = (receivable: number) => write(buyer.service, 'repayReceivable', { receivable })
+
+  it('gets nothing at an address without an account, and the debtor learns why', async () => {
+    const [{ receivable }, before] = [await confirmed(), await moneyOfBuyer('cny')]
+    await move(seller, '77'.repeat(20), receivable)
+    await expect(repay(receivable)).rejects.toThrow(
+      /owner of receivable \d+ cannot be paid: .*has no account in cny.*Nothing was paid or locked/,
+    )
+    expect(await moneyOfBuyer('cny')).toEqual(before)
+  })
+
+  it('locks the amount at most twice', async () => {
+    const [{ receivable }, before] = [await confirmed(), await moneyOfBuyer('cny')]
+    await write(seller.service, 'openAccount', { name: 'other', asset: 'cny' })
+    const other = [...members.accounts.get('seller')!.keys()].at(-1)!
+    overtake(REPAY, async () => {
+      await move(seller, bank.account.address, receivable)
+      overtake(REPAY, () => move(bank, other, receivable))
+    })
+    for (const _ of ['first', 'second'])
+      await expect(repay(receivable)).rejects.toThrow('keeps changing its owner')
+    expect(Number((await moneyOfBuyer('cny')).locked) - Number(before.locked)).toBe(200)
+  })
+
+  it('delays a debtor with too little other money only until the first offer ends', async () => {
+    const { receivable } = await confirmed('hidden:usd')
+    await write(buyer.service, 'pay', { to: 'seller', amount: '750', asset: 'usd' })
+    await write(bank.service, 'openAccount', { name: 'main', asset: 'usd' })
+    overtake(REPAY, () => move(seller, bank.account.address, receivable))
+    await expect(repay(receivable)).rejects.toThrow(
+      /only 50 usd, because the invoice was sold .* Repeat the repayment after \d{4}-/,
+    )
+    const { items } = await buyer.service.call('listOffers', { group })
+    const { id: offer } = items.find((one) => one.receivable?.number === receivable)!
+    await write(seller.service, 'releaseOffer', { offer })
+    await repay(receivable)
+    await expectBalance(bank.service, 'usd', '100')
+    await expectBalance(seller.service, 'usd', '750')
+  })
+})
+
+it('lists the open invoices without reading the ended ones, or those of others', async () => {
   const [before, first] = [await listed(buyer, { open: true }), (await count()) + 1]
   const numbers = Array.from({ length: 260 }, (_, at) => first + at)
   await Promise.all(numbers.map(withoutTerms))
@@ -271,4 +348,56 @@ it('lists the open invoices without reading the ended ones', async () => {
   expect(requests).toBeLessThan(50)
   expect(await listed(buyer, { awaiting: true })).toEqual(kept)
   expect(await listed(bank, { open: true })).toEqual([])
+
+  const issue = () => bank.send(register, 'issue(address,bytes32)', bank.account.address, DOCUMENT)
+  await Promise.all(numbers.slice(0, 40).map(issue))
+  expect(await listed(buyer, { awaiting: true })).toEqual(kept)
+  const sent: string[] = []
+  onRequest = async (_, params) => void sent.push(JSON.stringify(params))
+  expect(await listed(buyer, { awaiting: true })).toEqual(kept)
+  expect(sent.length).toBeLessThan(30)
+  expect(sent.join()).not.toContain(
+    toHex(selectorOf('statesOf(uint256[],address[])', bank.own.suite)),
+  )
+})
+
+/** The code of a contract that passes its input on, and keeps only the first writes of that call (contracts-on-2x §1). */
+function cuttingShort(target: string, writes: number): string {
+  const call = (to: string) => `36 6000 6000 37 6000 6000 36 6000 6000 ${to} 5a f1 50`
+  const inner = `6000 6000 6000 f0 50 ${call(`73${target.slice(2)}`)} 6000 6000 fd`
+  const outer = toHex(Uint8Array.of(7 + inner.replaceAll(' ', '').length / 2))
+  const stores = Array.from({ length: writes }, (_, at) => `43 600${at} 55`).join(' ')
+  return `33 30 14 15 60${outer} 57 ${inner} 5b ${stores} ${call('30')}`
+}
+
+// It restricts deployments, so it comes last.
+it('keeps all lists when a contract cuts its call short', async () => {
+  const deploy = async (target: string, writes: number) =>
+    (await members.client.send(seller.account, { data: deployer(cuttingShort(target, writes)) }))
+      .contractAddress
+  const [ofRegister, ofBook] = [await deploy(register, 1), await deploy(book, 3)]
+  const { receivable } = await confirmed()
+  await move(seller, ofBook, receivable)
+  await bank.send(
+    '1005'.padStart(40, '0'),
+    'insert(string,string)',
+    '_sys_tables_',
+    `0x${bank.account.address}`,
+  )
+  await seller.send(ofBook, 'cancel(uint256)', receivable)
+  await seller.send(
+    ofBook,
+    'issue(address,bytes32,bytes32,bytes,bytes)',
+    ofBook,
+    DOCUMENT,
+    fromHex(SALT),
+    DOCUMENT,
+    DOCUMENT,
+  )
+  expect(await count()).toBe(receivable)
+  await seller.send(ofRegister, 'issue(address,bytes32)', buyer.account.address, DOCUMENT)
+  expect(await count()).toBe(receivable + 1)
+  await expect(shown(buyer, receivable + 1)).rejects.toThrow('has no receivable')
+  for (const filter of [{}, { open: true }])
+    expect((await listed(buyer, filter))[0]).toBe(receivable)
 })

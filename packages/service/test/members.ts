@@ -33,9 +33,9 @@ export interface Members {
 
 export async function startMembers(
   names: readonly string[],
-  { isGuomi = false } = {},
+  { isGuomi = false, refusesUndoneWrites = true } = {},
 ): Promise<Members> {
-  const node = await startDevNode({ hasHiddenSettlement: true, isGuomi })
+  const node = await startDevNode({ hasHiddenSettlement: true, isGuomi, refusesUndoneWrites })
   const client = new Client({ transport: httpTransport({ url: node.url }) })
   const parent = mkdtempSync(join(tmpdir(), 'service-'))
   const accounts = new Map(

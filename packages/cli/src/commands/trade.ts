@@ -78,6 +78,12 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
   addDecisions(invoice, { action, ...parts })
 }
 
+const confirming = (command: Command): Command =>
+  withAmount(command).option(
+    '--lost-up-to <invoice>',
+    'stop waiting for earlier documents that are lost',
+  )
+
 const repaying = (command: Command): Command =>
   paying(command).option('--reference <text>', "for the owner (default: the creditor's number)")
 
@@ -86,7 +92,7 @@ function addDecisions(
   { action, ...parts }: Omit<CommandContext, 'program'>,
 ): void {
   for (const [name, withOptions, description] of [
-    ['confirm', withAmount, 'confirm that this member owes an invoice'],
+    ['confirm', confirming, 'confirm that this member owes an invoice'],
     ['repay', repaying, 'pay the present owner of an invoice, and end it'],
   ] as const)
     withOptions(invoice.command(name))

@@ -98,6 +98,17 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
   'No step sells a receivable. These functions are those of OpenZeppelin.': {
     Receivables: 'approve setApprovalForAll transferFrom safeTransferFrom',
   },
+  'The service deploys this contract. The member test and the tests of the service call it.': {
+    HiddenIssuer: 'issue',
+    InvoiceBook: 'issue confirm share reject cancel repay repayInToken acceptRepayment',
+    PublicAsset: 'issue transfer',
+    RedeemableAsset: 'issue transfer redeem',
+  },
+  'No plan deploys this token. These functions are those of OpenZeppelin.': {
+    InvoiceBook: 'approve setApprovalForAll transferFrom safeTransferFrom',
+    PublicAsset: 'approve transferFrom',
+    RedeemableAsset: 'approve transferFrom',
+  },
   'No plan deploys this contract.': {
     HiddenRowSale: 'sell',
     JointWrite: 'add begin cancel complete onAnswer onMessage repeat resend',

@@ -44,7 +44,8 @@ export async function claimInvoices(
 ): Promise<readonly string[]> {
   const { books, report } = parts
   const group = String(books.group.id)
-  const [creditor, debtor] = [serviceOf(parts, CREDITOR), serviceOf(parts, DEBTOR)]
+  const lost = new Set<unknown>()
+  const [creditor, debtor] = [serviceOf(parts, CREDITOR, lost), serviceOf(parts, DEBTOR, lost)]
   const confirmed = new Set<string>()
   const happened: string[] = []
   try {
@@ -74,19 +75,67 @@ export async function claimInvoices(
       confirmed.add(text)
       happened.push(isConfirmed ? 'invoice confirmed' : 'invoice refused')
     }
+    if (happened.length > 0) await loseInvoice(parts, documents, { creditor, debtor, lost })
   } finally {
     await Promise.all([creditor.stop(), debtor.stop()])
   }
   return happened
 }
 
+/** The debtor confirms an invoice without its service, and then no node supplies that document. */
+async function loseInvoice(
+  parts: ServiceParts,
+  documents: DocumentSteps,
+  {
+    creditor,
+    debtor,
+    lost,
+  }: { creditor: MemberService; debtor: MemberService; lost: Set<unknown> },
+): Promise<void> {
+  const { books, report } = parts
+  const common = { group: String(books.group.id), wait: 1 }
+  const claim = async (key: string) => {
+    await sendInvoice(documents, key)
+    const request = { ...common, document: documents.latestId!, debtor: 'debtor' }
+    const { result } = await outcomeOf(parts, CREDITOR, () =>
+      creditor.client().call('createReceivable', request, { key }),
+    )
+    return result!.receivable!
+  }
+  const confirm = (key: string, receivable: number, lostUpTo?: number) =>
+    outcomeOf(parts, DEBTOR, () =>
+      debtor.client().call('confirmReceivable', { ...common, receivable, lostUpTo }, { key }),
+    )
+  const first = await claim('lost')
+  lost.add(documents.latestId)
+  await (
+    await registerFor(parts, MEMBERS[DEBTOR])
+  ).write({ signature: 'confirm(uint256)', values: [first] })
+  const next = await claim('next')
+  const { problem } = await confirm('unaware', next)
+  if (problem?.message.includes(`--lost-up-to ${first}`) !== true)
+    report('once', 'a debtor is not warned of a lost invoice', problem?.message)
+  for (const one of [
+    await confirm('aware', next, first),
+    await confirm('later', await claim('later')),
+  ])
+    if (one.state !== 'succeeded')
+      report('access', 'a lost invoice blocks a debtor', one.problem?.message)
+}
+
 /** Each member signs with its root key, and uses its own node, which has its documents. */
-function serviceOf({ folder, books, network, time }: ServiceParts, node: 1 | 2): MemberService {
+function serviceOf(
+  { folder, books, network, time }: ServiceParts,
+  node: 1 | 2,
+  lost: ReadonlySet<unknown>,
+): MemberService {
   const accountsOf = (position: 1 | 2) => {
     const { address } = network.account(MEMBERS[position])
     return { root: address, main: address }
   }
   const self = node === DEBTOR ? 'debtor' : 'creditor'
+  // The node is asked for a document that it does not have.
+  const unlessLost = (value: unknown) => (lost.has(value) ? `0x${'00'.repeat(32)}` : value)
   return new MemberService({
     folder: join(folder, self),
     group: books.group.id,
@@ -94,7 +143,14 @@ function serviceOf({ folder, books, network, time }: ServiceParts, node: 1 | 2):
     members: { debtor: accountsOf(DEBTOR), creditor: accountsOf(CREDITOR) },
     keys: { main: network.keysOf(network.keyOf(MEMBERS[node])).secretKey },
     time,
-    connect: () => network.transport(node),
+    connect: () => {
+      const link = network.transport(node)
+      return {
+        request: (method, params) =>
+          link.request(method, method === 'getDocumentPiece' ? params.map(unlessLost) : params),
+        close: () => link.close(),
+      }
+    },
   })
 }
 
@@ -124,14 +180,19 @@ async function outcomeOf(
   return operation!
 }
 
-async function isConfirmedOnChain(
+async function registerFor(
   { books: { group }, network }: ServiceParts,
-  receivable: number,
-): Promise<boolean> {
+  name: Parameters<ServiceParts['network']['account']>[0],
+): Promise<NativeContract> {
   await network.agree(group.id)
-  const user = { client: group.client, account: network.account('bank') }
+  const user = { client: group.client, account: network.account(name) }
   const [register] = await new Cns(user).selectByName('Receivables')
-  const [, , , isConfirmed] = await new NativeContract(user, register!.address).read({
+  return new NativeContract(user, register!.address)
+}
+
+async function isConfirmedOnChain(parts: ServiceParts, receivable: number): Promise<boolean> {
+  const register = await registerFor(parts, 'bank')
+  const [, , , isConfirmed] = await register.read({
     signature: 'claims(uint256)',
     values: [receivable],
     outputs: ['address', 'address', 'bytes32', 'bool'],

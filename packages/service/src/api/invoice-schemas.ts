@@ -42,7 +42,15 @@ export const INVOICE_BODIES: {
   confirmReceivable: named(
     'NewConfirmation',
     'The acknowledgement of a debt. For an invoice with terms, it must name their amount and asset.',
-    z.strictObject({ receivable, ...BY_ACCOUNT, ...MONEY }),
+    z.strictObject({
+      receivable,
+      ...BY_ACCOUNT,
+      ...MONEY,
+      lostUpTo: whole(
+        'Stops waiting for the lost documents of this creditor, up to this receivable. The service cannot recognise their copies.',
+        1,
+      ).optional(),
+    }),
   ),
   shareReceivable: named(
     'NewReader',

@@ -272,6 +272,7 @@ export const Terms: z.ZodType<Api.Terms> = named(
       dueDate: z.string(),
       owedAmount: z.string().describe('The amount of an invoice that is traded or cancelled.'),
       owedAsset: z.string(),
+      lostUpTo: z.int32(),
       isRepayment: z.boolean(),
       minutes: z.int32(),
       buyer: z.string(),

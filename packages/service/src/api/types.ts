@@ -219,7 +219,7 @@ export interface Requests {
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
   readonly createReceivable: ByAccount &
     InvoiceTerms & { readonly document: string; readonly debtor: string }
-  readonly confirmReceivable: OfReceivable & Optional<Money>
+  readonly confirmReceivable: OfReceivable & Optional<Money & { lostUpTo: number }>
   readonly shareReceivable: OfReceivable & { readonly to: string }
   readonly repayReceivable: OfReceivable & Optional<Money>
   readonly rejectReceivable: OfReceivable
@@ -265,6 +265,7 @@ export type Terms = Optional<{
   /** The amount of an invoice that is traded or cancelled. */
   owedAmount: string
   owedAsset: string
+  lostUpTo: number
   isRepayment: boolean
   minutes: number
   buyer: string

@@ -19,6 +19,7 @@ import { approveClaim, claimOf, openClaim } from '../invoices/claims.ts'
 import { deliveryOf, expiryAfter, subjectOf } from '../invoices/deliveries.ts'
 import { assertRepayable } from '../invoices/endings.ts'
 import { getReceivable, shownClaim } from '../invoices/lists.ts'
+import { checkOwner } from '../invoices/moving-owner.ts'
 import { owedTerms, owedText } from '../invoices/terms-text.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText } from './amounts.ts'
@@ -128,6 +129,7 @@ async function planOffer(step: Step): Promise<Plan> {
     )
   if (owner.name !== terms.to || owner.address === `0x${account.address}`)
     fail('SERVICE_REFUSED', `receivable ${receivable} now belongs to ${owner.name}`)
+  if (isRepayment) await checkOwner(step, claim, asset)
   const to = await group.parties.address(owner.address, asset.id)
   const { wallet, viewingKey } = await fundedWallet(step, asset, units)
   await ensureShared(group, isRepayment ? 'InvoiceBook' : 'HiddenNftSale', account)

@@ -166,11 +166,12 @@ export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable' | 'sh
       const claim = await claimOf(scope.group, request.receivable)
       const terms = await checkConfirmedTerms(scope, claim, request)
       const { number, document, documentName: name, creditor } = await shownClaim(scope, claim)
-      return { receivable: number, document, name, to: creditor.name, ...terms }
+      const { lostUpTo } = request
+      return { receivable: number, document, name, to: creditor.name, lostUpTo, ...terms }
     },
     plan: planConfirmation,
     text: ({ receivable, to, name, ...terms }) =>
-      `Confirm the debt to ${to} in receivable ${receivable}${name === undefined ? '' : `, for ${JSON.stringify(name)}`}${termsText(terms)}`,
+      `Confirm the debt to ${to} in receivable ${receivable}${name === undefined ? '' : `, for ${JSON.stringify(name)}`}${termsText(terms)}${terms.lostUpTo === undefined ? '' : `, and stop waiting for its lost invoices up to receivable ${terms.lostUpTo}`}`,
   },
   shareReceivable: {
     approval: 'never',

@@ -21,7 +21,12 @@ const TERMS = ['number', 'amount', 'asset', 'due'] as const
 /** What the user has typed about an invoice. */
 export type InvoiceFlags = Pick<TypedMoney, 'decimalMark'> & {
   readonly [TName in (typeof TERMS)[number]]?: string | undefined
-} & { readonly also?: readonly string[]; readonly yes?: boolean; readonly reference?: string }
+} & {
+  readonly also?: readonly string[]
+  readonly yes?: boolean
+  readonly reference?: string
+  readonly lostUpTo?: string
+}
 
 export const receivableOf = ({ client, group }: Desk, receivable: number): Promise<Receivable> =>
   client.call('getReceivable', { group, receivable })
@@ -141,6 +146,12 @@ async function declines(
 const owedIn = ({ amount, assetId: asset }: Receivable) =>
   amount === undefined || asset === undefined ? undefined : { amount, asset }
 
+function typedLoss({ lostUpTo }: InvoiceFlags) {
+  if (lostUpTo === undefined) return undefined
+  if (/^[1-9]\d{0,8}$/.test(lostUpTo)) return { lostUpTo: Number(lostUpTo) }
+  throw new UsageError('--lost-up-to', 'must be the number of an invoice')
+}
+
 /** It confirms only an amount that the user has typed, or has read in the question. */
 export async function confirmInvoice(
   desk: Desk,
@@ -155,7 +166,7 @@ export async function confirmInvoice(
   const question = `Confirm ${debt(documentName)}${termsText(invoice)}?`
   if (isAsked && (await declines(desk, invoice, question, 'confirmed'))) return EXIT_FAILURE
   const seen = isAsked || isConfirmed ? owedIn(invoice) : undefined
-  const request = { receivable, ...(money ?? seen), ...signerOf(desk) }
+  const request = { receivable, ...(money ?? seen), ...typedLoss(flags), ...signerOf(desk) }
   return perform(desk, ['confirmReceivable', request], async (step) => {
     const { terms } = await step('confirmReceivable', request)
     return `Confirmed ${debt(terms.name ?? documentName)}${termsText(terms)}.`

@@ -36,25 +36,41 @@ export async function invoiceContracts(group: Group, block?: number): Promise<re
   return found.filter((one) => one !== undefined)
 }
 
+/** The highest number so far. */
+export async function claimCount(group: Group): Promise<number> {
+  const register = await findShared(group, 'Receivables')
+  return register === undefined ? 0 : Number(await group.read(register, 'count()', 'uint256'))
+}
+
+export const isOpenFor = ({ ending, debtor, owner }: Claim, accounts: readonly string[]): boolean =>
+  ending === undefined && (accounts.includes(debtor) || accounts.includes(owner))
+
 /** Throws `SERVICE_NOT_FOUND`. */
 export async function claimOf(group: Group, number: number): Promise<Claim> {
-  const [register = '', book = ''] = await invoiceContracts(group)
-  const read = async (at: string, signature: string, outputs: readonly string[]) => {
-    const call = { signature, values: [number], outputs }
-    const values = at === '' ? undefined : await group.hidden.at(at).read(call).catch(unlessRefused)
-    return values?.map(String) ?? fail('SERVICE_NOT_FOUND', `the group has no receivable ${number}`)
-  }
+  return (
+    (await findClaim(group, number)) ??
+    fail('SERVICE_NOT_FOUND', `the group has no receivable ${number}`)
+  )
+}
+
+/** A number below the highest one has no claim if its `issue` in the register was cut short. */
+export async function findClaim(group: Group, number: number): Promise<Claim | undefined> {
+  const [register, book] = await invoiceContracts(group)
+  if (register === undefined) return undefined
+  const read = async (at: string, signature: string, outputs: readonly string[]) =>
+    (await group.hidden.at(at).read({ signature, values: [number], outputs })).map(String)
   const [creditor = '', debtor = '', document = '', confirmed, owner = '', ending, debt] =
-    book === ''
+    book === undefined
       ? [
           ...(await read(register, 'claims(uint256)', FIELDS)),
-          ...(await read(register, 'ownerOf(uint256)', ['address'])),
+          await group.read(register, 'ownerOf(uint256)', 'address', number).catch(unlessRefused),
         ]
       : await read(book, 'claimOf(uint256)', [...FIELDS, 'address', 'uint8', 'bytes32'])
+  if (Number(owner) === 0) return undefined
   const hasTerms = Number(debt) > 0
   return {
     number,
-    contract: hasTerms ? book : register,
+    contract: hasTerms && book !== undefined ? book : register,
     creditor,
     debtor,
     owner,

@@ -24,12 +24,24 @@ type Identity = Pick<Terms, 'document' | 'to' | 'invoiceNumber'> & {
 /** The confirmations that have passed the check and may not be signed yet, by their receivables. */
 const PLANNED = new WeakMap<Group, { plans: Map<number, Identity>; turns: KeyedQueue }>()
 
-/** Case, width and punctuation make no other number. Only between two digits does a separator count, as in 1-11 and 11-1. */
+/** Pairs: a Cyrillic, Greek or other character, and the one for which a reader can take it. */
+const PAIRS = 'АAВBЕEЗ3КKМMНHОOРPСCТTУYХXЅSІIЈJԚQԜWҺHҮYӀIԀDѴVΑAΒBΕEΖZΗHΙIΚKΜMΝNΟOΡPΤTΥYΧXͿJϜFØO〇0'
+const LOOKS_LIKE = new Map(Array.from(PAIRS.matchAll(/(.)(.)/g), ([, a = '', b = '']) => [a, b]))
+
+/**
+ * Case, width, accents, lookalikes, leading zeros and punctuation make no other number. Only between two digits does a separator
+ * count, as in 1-11 and 11-1. The rule for the names of members does not fit: it drops Cyrillic letters, and takes S1 for 51.
+ */
 export const foldedNumber = (text: string): string =>
   text
-    .normalize('NFKC')
+    .normalize('NFKD')
     .toUpperCase()
-    .replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '')
+    .replaceAll(/[\p{Default_Ignorable_Code_Point}\p{M}]/gu, '')
+    .replaceAll(/./gu, (one) => LOOKS_LIKE.get(one) ?? one)
+    .replaceAll(/(?<!\p{Lu})O+(?=\d)|(?<=\d)O+(?!\p{Lu})/gu, (letters) =>
+      '0'.repeat(letters.length),
+    )
+    .replaceAll(/(?<!\d)0+(?=\d)/g, '')
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
     .replaceAll(/(?<!\d)-|-(?!\d)/g, '')
 
@@ -160,15 +172,24 @@ async function addFromDocument(step: Step, claim: Claim): Promise<string | undef
   return digest === undefined && isAwaited ? to : undefined
 }
 
+/** Only a person can say that a document will not come back. If it does, its content counts again. */
 async function readMissing(step: Step, creditor: string): Promise<void> {
-  const [{ group, store }, list] = [step, `confirmed/missing/${creditor}`]
-  for (let count = store.counter(list); count > 0n; count--) {
-    const claim = await claimOf(group, Number(store.counter(`${list}/${count}`)))
-    if ((await addFromDocument(step, claim)) !== undefined)
-      fail(
-        'SERVICE_NOT_READY',
-        `this may be a copy of receivable ${claim.number}, whose invoice the node has to fetch again; if all parties have lost that document, ${creditor} erases it`,
-      )
-    store.setCounter(list, count - 1n)
+  const { group, store, terms } = step
+  const [list, lost] = [`confirmed/missing/${creditor}`, `confirmed/lost/${creditor}`]
+  const missing = new Set<number>()
+  for (let at = store.counter(list); at > 0n; at--) {
+    const claim = await claimOf(group, Number(store.counter(`${list}/${at}`)))
+    if ((await addFromDocument(step, claim)) !== undefined) missing.add(claim.number)
   }
+  const numbers = [...missing].toSorted((a, b) => a - b)
+  for (const [at, number] of numbers.entries()) store.setCounter(`${list}/${at + 1}`, number)
+  store.setCounter(list, numbers.length)
+  const awaited = numbers.filter((one) => store.counter(`${lost}/${one}`) === 0n)
+  const last = awaited.at(-1) ?? 0
+  if (last > (terms.lostUpTo ?? 0))
+    fail(
+      'SERVICE_NOT_READY',
+      `this may be a copy of receivable ${awaited.join(' or ')}, whose invoice the node has to fetch again. If no party has that any more, compare this and later invoices of ${creditor} with your own records, and confirm with "--lost-up-to ${last}" (lostUpTo in the API)`,
+    )
+  for (const one of awaited) store.setCounter(`${lost}/${one}`, 1)
 }

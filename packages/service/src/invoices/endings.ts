@@ -8,14 +8,14 @@ import type { Receivable } from '../api/types.ts'
 import type { Actions, Plan, Step } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { actingFor, auditorOf, fundedWallet, moneyOf } from '../business/money.ts'
-import { madeOffers } from '../business/open-offers.ts'
 import { withReference } from '../business/references.ts'
 import { ensureShared } from '../business/shipped.ts'
 import { fail, problemOf } from '../errors.ts'
 import { checkTerms, readTerms } from './agreed-terms.ts'
 import { approveClaim, type Claim, claimOf, openClaim } from './claims.ts'
-import { deliveryOf, expiryAfter, subjectOf } from './deliveries.ts'
+import { deliveryOf, expiryAfter } from './deliveries.ts'
 import { getReceivable, shownClaim } from './lists.ts'
+import { checkOwner, type EarlierOffer, lockedText } from './moving-owner.ts'
 import { blindingOf } from './sealed-terms.ts'
 import { owedTerms, owedText, termsText } from './terms-text.ts'
 
@@ -37,13 +37,12 @@ async function planRepayment(step: Step): Promise<Plan> {
   assertRepayable(await shownClaim(step, claim))
   await checkTerms(step, claim, terms)
   const { asset, units } = await moneyOf(step, terms)
-  // This refuses an owner that could not use the money.
-  await group.parties.address(claim.owner, asset.isHidden ? asset.id : undefined)
+  const earlier = await checkOwner(step, claim, asset)
   const blinding = blindingOf(await readTerms(group, claim))
   const reference = { asset, to: claim.owner, text: terms.reference ?? terms.invoiceNumber }
   if (asset.isHidden) {
     const viewingKey = await group.open(asset.id, account)
-    const offer = await offerToOwner(step, claim, blinding)
+    const offer = await offerToOwner(step, claim, blinding, earlier)
     const call = { signature: 'repay(bytes32,uint256)', values: [offer, number] }
     const plan = { ...group.unsigned(contract, call), viewingKey, result: { offer } }
     return withReference(step, plan, reference)
@@ -74,23 +73,22 @@ async function allowToken(step: Step, book: string): Promise<void> {
 }
 
 /** Locks the amount for the owner, unless an earlier attempt has done so. Only this account can settle that offer. */
-async function offerToOwner(step: Step, claim: Claim, blinding: Uint8Array): Promise<string> {
+async function offerToOwner(
+  step: Step,
+  claim: Claim,
+  blinding: Uint8Array,
+  earlier: readonly EarlierOffer[],
+): Promise<string> {
   const { group, terms, account } = step
   const { asset, units: amount } = await moneyOf(step, terms)
-  let lockedUntil = 0
-  for (const stored of await madeOffers(group, asset.id, account.address)) {
-    const { id, to, state, expiresAt } = stored.offer
-    const subject = state === 'open' ? await subjectOf(group, stored) : undefined
-    if (subject?.purpose !== 'repay' || subject.claim.number !== claim.number) continue
-    if (to === claim.owner && expiresAt > group.nowMs()) return id
-    lockedUntil = expiresAt
-  }
+  const made = earlier.find(({ to }) => to === claim.owner)
+  if (made !== undefined) return made.id
   const { wallet } = await fundedWallet(step, asset, amount).catch((error: unknown) => {
     const { code, message } = problemOf(error)
-    if (lockedUntil === 0 || code !== 'SERVICE_REFUSED') throw error
+    if (earlier.length === 0 || code !== 'SERVICE_REFUSED') throw error
     return fail(
       code,
-      `${message}, because the invoice was sold during its repayment. Nothing was paid. Repeat the repayment after ${new Date(lockedUntil).toISOString()}, when the money is free again`,
+      `${message}, because the invoice was sold during its repayment. ${lockedText(earlier)}`,
     )
   })
   const changes = async () => (await readAccount(group.hidden, asset.id, account.address)).counter

@@ -1,5 +1,5 @@
 /**
- * Shows and lists receivables. A list of open ones reads none that has ended.
+ * Shows and lists receivables. A list of open ones reads only those of this member.
  * @module
  */
 import { LruMap } from '@bcos-ts/common'
@@ -10,10 +10,11 @@ import { amountText } from '../business/amounts.ts'
 import { findDocument, shownDocument } from '../business/documents.ts'
 import type { Group } from '../business/group.ts'
 import { unlessOutage } from '../errors.ts'
-import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
+import { type Claim, claimCount, claimOf, CONFIRMED, findClaim, isOpenFor } from './claims.ts'
+import { ownOpenClaims, type ScopeWithNotes } from './open-claims.ts'
 import { findTerms, type OpenedTerms } from './sealed-terms.ts'
 
-/** A page ends after this many claims or searches, even if it is not full. */
+/** A page ends after this many claims, even if it is not full. */
 const READS_MAX = 500
 const OPENED_MAX = 20_000
 /** Terms never change, and opening them takes milliseconds. */
@@ -72,32 +73,24 @@ const isFiltered = ({ open, awaiting, dueBy }: ReceivableFilter): boolean =>
 
 /** Each step has the number below which the search goes on, and the claim that it has found, if any. */
 async function* search(
-  group: Group,
+  scope: ScopeWithNotes,
   before: number,
   filter: ReceivableFilter,
 ): AsyncGenerator<readonly [before: number, claim: Claim | undefined]> {
-  const [register, book] = await invoiceContracts(group)
-  if (register === undefined) return
-  const own = isFiltered(filter) ? await group.parties.namedAddresses() : undefined
-  let last = Math.min(before - 1, Number(await group.read(register, 'count()', 'uint256')))
-  if (book === undefined || own === undefined) {
-    // In a group without the book, no claim has ended.
-    for (; last > 0; last--) {
-      const claim = await claimOf(group, last)
-      const isListed = own?.some((one) => one === claim.debtor || one === claim.owner) ?? true
-      yield [last, isListed ? claim : undefined]
-    }
+  const { group } = scope
+  if (!isFiltered(filter)) {
+    for (let last = Math.min(before - 1, await claimCount(group)); last > 0; last--)
+      yield [last, await findClaim(group, last)]
     return
   }
-  while (last > 0) {
-    const [numbers, next] = await group.hidden.at(book).read({
-      signature: 'search(address[],uint256,bool)',
-      values: [own, last, filter.awaiting === true],
-      outputs: ['uint256[]', 'uint256'],
-    })
-    for (const number of [numbers].flat().map(Number)) yield [number, await claimOf(group, number)]
-    last = Number(next)
-    yield [last + 1, undefined]
+  const own = await group.parties.namedAddresses()
+  for (const [number, isConfirmed] of [...(await ownOpenClaims(scope))].toSorted(
+    ([a], [b]) => b - a,
+  )) {
+    const isExcluded = isConfirmed ? filter.awaiting === true : filter.dueBy !== undefined
+    if (number >= before || isExcluded) continue
+    const claim = await claimOf(group, number)
+    yield [number, isOpenFor(claim, own) ? claim : undefined]
   }
 }
 
@@ -107,13 +100,13 @@ function isWanted(one: Receivable, { awaiting, dueBy }: ReceivableFilter): boole
 }
 
 export async function listReceivables(
-  scope: Scope,
+  scope: ScopeWithNotes,
   filter: ReceivableFilter & { readonly before: number; readonly limit: number },
 ): Promise<Page<Receivable>> {
   const items: Receivable[] = []
   const undated: number[] = []
   let [reads, next] = [0, 0]
-  for await (const [before, claim] of search(scope.group, filter.before, filter)) {
+  for await (const [before, claim] of search(scope, filter.before, filter)) {
     const one = claim && (await shownClaim(scope, claim))
     if (one !== undefined && isWanted(one, filter)) {
       if (filter.dueBy !== undefined && one.dueDate === undefined) undated.push(one.number)

@@ -1,5 +1,5 @@
 /**
- * Tells a debtor of each sale of its debt, and the parties of an invoice of its end.
+ * Tells a debtor of each sale of a debt that it has confirmed, and the parties of an invoice of its end.
  * @module
  */
 import type { IndexedEvent } from '@bcos-ts/protocol/ports'
@@ -32,6 +32,8 @@ async function saleIn(
   const buyer = await group.parties.ofAddress(to, () => time)
   if (memberOf(seller) === memberOf(buyer)) return undefined
   const receivable = await shownClaim(scope, claim)
+  // Any writer can name this member as the debtor of a claim, and move that claim.
+  if (!receivable.isConfirmed) return undefined
   const text = `${partyText(seller)} has sold receivable ${claim.number}${termsText(receivable)} to ${partyText(buyer)}. Only a repayment of the invoice ends this debt, and no other payment`
   return { text, receivable, buyer }
 }

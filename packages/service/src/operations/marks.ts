@@ -21,6 +21,8 @@ const HEAD_BYTES = FINGERPRINT_BYTES + ID_BYTES + ROUND_BYTES
 const CIPHER = 'aes-256-gcm'
 /** A hidden amount has up to 20 digits, a leading zero and a point. */
 const AMOUNT_LENGTH = 24
+/** As in the encrypted reference itself. */
+const TEXT_STEP_BYTES = 64
 const MARK = /"operation":"([\w-]{70,})"\}$/
 const MARK_LENGTH_MAX = 32_768
 
@@ -105,7 +107,11 @@ export class Marks {
         ? ''
         : amounts.map(({ length }) => ' '.repeat(Math.max(0, AMOUNT_LENGTH - length))).join('')
     const facts = [key, digest, kind, terms, requestedBy, approvedBy, timeMs, result]
-    const text = JSON.stringify(record.ending ? [...facts, record.ending.as] : facts) + padding
+    const text =
+      JSON.stringify(record.ending ? [...facts, record.ending.as] : facts) +
+      padding +
+      paddingOf(terms.reference) +
+      paddingOf(terms.invoiceNumber)
     const head = Buffer.from(
       this.fingerprint + record.id + record.round.toString(16).padStart(2 * ROUND_BYTES, '0'),
       'hex',
@@ -154,6 +160,14 @@ export class Marks {
   #derive(text: string): Buffer {
     return createHmac('sha256', this.#secret).update(text).digest()
   }
+}
+
+/** Texts of one step get the same room, which is doubled for the escapes of JSON. Only many control characters need more. */
+function paddingOf(text = ''): string {
+  if (text === '') return ''
+  const room = 2 * TEXT_STEP_BYTES * Math.ceil(Buffer.byteLength(text) / TEXT_STEP_BYTES)
+  const used = Buffer.byteLength(JSON.stringify(text).slice(1, -1))
+  return ' '.repeat(room * Math.ceil(used / room) - used)
 }
 
 function opened(bytes: Buffer, cipherKey: Buffer): Pick<Mark, 'request' | 'endsAs'> | undefined {

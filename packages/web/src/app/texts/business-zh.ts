@@ -131,6 +131,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   noSuchInvoice: '本机构没有此类发票。',
   noteAsset: '名称和小数位数此后不能更改。只有本机构可以发行该资产。',
   noteCancellation: '此操作不可撤销。此后债务人无需再支付该发票。',
+  lostUpTo: '不再与已丢失的发票查重，截至应收账款编号',
   noteDebt: '请先阅读发票。确认后不能撤回，债权人可以转让这笔应收账款。',
   noteIssue: '所有成员都能看到发行金额。',
   noteOffer: '资金将被锁定，直至卖方答复或要约到期。款项与应收账款同时交割，否则都不变动。',

@@ -137,6 +137,7 @@ export const en = {
   noSuchInvoice: 'This organisation has no such invoice.',
   noteAsset: 'Name and decimals never change. Only this organisation can issue the asset.',
   noteCancellation: 'You cannot take this back. The debtor then owes nothing for this invoice.',
+  lostUpTo: 'No check for copies of lost invoices, up to receivable',
   noteDebt:
     'Read the invoice first. You cannot take this back, and the creditor can sell the receivable.',
   noteIssue: 'All members see this amount.',

@@ -22,6 +22,7 @@ function invoiceFacts({ money }: Words, terms: Terms): readonly Fact[] {
     ['invoiceNumber', invoiceNumber],
     ['invoiceAmount', amount && money({ amount, asset })],
     ['dueDate', dueDate],
+    ['lostUpTo', terms.lostUpTo?.toString()],
   ]
 }
 

@@ -1,0 +1,61 @@
+/**
+ * Protects a debtor from an owner that moves its invoice. An offer to a former owner locks its money until it expires.
+ * @module
+ */
+import { isBcosError, messageOf } from '@bcos-ts/common'
+import type { HiddenOffer } from '@bcos-ts/privacy'
+import type { Step } from '../business/action.ts'
+import type { KnownAsset } from '../business/names.ts'
+import { madeOffers } from '../business/open-offers.ts'
+import { fail } from '../errors.ts'
+import type { Claim } from './claims.ts'
+import { subjectOf } from './deliveries.ts'
+
+/** The second offer lets a repayment follow one sale at once. */
+const OFFERS_MAX = 2
+
+export type EarlierOffer = Pick<HiddenOffer, 'id' | 'to' | 'expiresAt'>
+
+/** The end of a refusal. */
+export function lockedText(offers: readonly EarlierOffer[]): string {
+  if (offers.length === 0) return 'Nothing was paid or locked'
+  const end = new Date(Math.max(...offers.map(({ expiresAt }) => expiresAt)))
+  return `Nothing was paid. Repeat the repayment after ${end.toISOString()}, when the money is free again`
+}
+
+/** Resolves with the open offers of earlier attempts. Throws if the owner cannot be paid, or if a further offer would be too many. */
+export async function checkOwner(
+  step: Step,
+  claim: Claim,
+  asset: KnownAsset,
+): Promise<readonly EarlierOffer[]> {
+  const { number, owner } = claim
+  const offers = asset.isHidden ? await earlierOffers(step, claim, asset.id) : []
+  await step.group.parties
+    .address(owner, asset.isHidden ? asset.id : undefined)
+    .catch((error: unknown) => {
+      if (!isBcosError(error, 'SERVICE_NOT_READY')) throw error
+      fail(
+        'SERVICE_NOT_READY',
+        `the owner of receivable ${number} cannot be paid: ${messageOf(error)}. The debt stays open until the owner does that, or moves the invoice. ${lockedText(offers)}`,
+      )
+    })
+  if (offers.length >= OFFERS_MAX && offers.every(({ to }) => to !== owner))
+    fail(
+      'SERVICE_REFUSED',
+      `receivable ${number} keeps changing its owner during its repayment. ${lockedText(offers)}`,
+    )
+  return offers
+}
+
+async function earlierOffers({ group, account }: Step, claim: Claim, asset: string) {
+  const purpose = claim.debt === undefined ? 'acceptRepayment' : 'repay'
+  const offers: EarlierOffer[] = []
+  for (const stored of await madeOffers(group, asset, account.address)) {
+    const { offer } = stored
+    if (offer.state !== 'open' || offer.expiresAt <= group.nowMs()) continue
+    const subject = await subjectOf(group, stored)
+    if (subject?.purpose === purpose && subject.claim.number === claim.number) offers.push(offer)
+  }
+  return offers
+}
