@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 import { describe, expect, it } from 'vitest'
-import { readList } from '../src/commands/list-file.ts'
+import { readList } from '../src/commands/lists/file.ts'
 import { typedUnits } from '../src/commands/typed-amount.ts'
 
 const CNY = { name: 'cny', decimals: 2, isHidden: true }

@@ -14,7 +14,7 @@ export {
   printPayments,
 } from './money.ts'
 export { approveOperation, declineOperation, printOperations, resetRule } from './operations.ts'
-export { payList } from './pay-list.ts'
+export { payList } from './lists/pay.ts'
 export { printRedemptions, redeem } from './redemptions.ts'
 export { warnOfEarlierRuns } from './perform.ts'
 export {

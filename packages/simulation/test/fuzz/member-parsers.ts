@@ -9,7 +9,7 @@ import { guomiSuite, sha256, standardSuite } from '@bcos-ts/crypto'
 import { decodeInvitation, encodeInvitation } from '../../../alliance/src/invitation.ts'
 import { unseal } from '../../../recovery/src/algorithms.ts'
 import { parseRecoveryFile, recoveryText } from '../../../recovery/src/recovery-file.ts'
-import { readList } from '../../../service/src/commands/list-file.ts'
+import { readList } from '../../../service/src/commands/lists/file.ts'
 import { typedUnits } from '../../../service/src/commands/typed-amount.ts'
 import type { Parser } from './parsers.ts'
 

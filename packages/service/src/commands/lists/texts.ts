@@ -2,8 +2,8 @@
  * How messages name the rows of a list.
  * @module
  */
-import type { Operation } from '../api/types.ts'
-import { moneyText } from '../business/amounts.ts'
+import type { Operation } from '../../api/types.ts'
+import { moneyText } from '../../business/amounts.ts'
 
 export const SHOWN_MAX = 20
 

@@ -3,12 +3,12 @@
  * @module
  */
 import { parseAmount } from '@bcos-ts/sdk'
-import type { ListPlace } from '../api/list-place.ts'
-import type { Operation } from '../api/types.ts'
-import { FORMER_LIST, hintsOf, LISTED_AT_ONCE } from '../operations/list-index.ts'
-import { type Desk, partyName, readPages } from './desk.ts'
-import { contentIn, contentOf, type Pairs, pairsOf, possibleKeys } from './list-pairs.ts'
-import type { ListedPayment } from './list-payments.ts'
+import type { ListPlace } from '../../api/list-place.ts'
+import type { Operation } from '../../api/types.ts'
+import { FORMER_LIST, hintsOf, LISTED_AT_ONCE } from '../../operations/list-index.ts'
+import { type Desk, partyName, readPages } from '../desk.ts'
+import { contentIn, contentOf, type Pairs, pairsOf, possibleKeys } from './pairs.ts'
+import type { ListedPayment } from './payments.ts'
 
 /** Runs within this time belong to one working day. It is shorter than the time between two daily lists. */
 export const SAME_DAY_MS: number = 12 * 3_600_000

@@ -4,7 +4,7 @@
  */
 import { messageOf, textOfFile } from '@bcos-ts/common'
 import { parse } from 'csv-parse/sync'
-import { isHeader, type NamedColumns, type Refuse, TITLES_MAX } from './list-columns.ts'
+import { isHeader, type NamedColumns, type Refuse, TITLES_MAX } from './columns.ts'
 
 const DELIMITERS = ['\t', ';', ',', '，', '|']
 

@@ -7,8 +7,8 @@ import { posix } from 'node:path'
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { strFromU8, unzipSync, zipSync } from 'fflate'
 import { readSheet } from 'read-excel-file/universal'
-import { indexOfLetters, type Refuse } from './list-columns.ts'
-import { type CellFacts, type Line, type Sheet, unwrapped } from './list-lines.ts'
+import { indexOfLetters, type Refuse } from './columns.ts'
+import { type CellFacts, type Line, type Sheet, unwrapped } from './lines.ts'
 
 const UNPACKED_MIB_MAX = 48
 const [LINES_MAX, COLUMNS_MAX, SHEETS_MAX, EXCEL_LINES] = [21_000, 100, 100, 1_048_576]

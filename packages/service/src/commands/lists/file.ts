@@ -3,7 +3,7 @@
  * @module
  */
 import { readBytes, UsageError } from '@bcos-ts/shell'
-import { counted, safe } from './desk.ts'
+import { counted, safe } from '../desk.ts'
 import {
   type Column,
   COLUMNS,
@@ -16,8 +16,8 @@ import {
   namedColumns,
   type Refuse,
   TITLES_MAX,
-} from './list-columns.ts'
-import { type Line, type Sheet, textSheet } from './list-lines.ts'
+} from './columns.ts'
+import { type Line, type Sheet, textSheet } from './lines.ts'
 import {
   isCheck,
   isTotalLabel,
@@ -26,9 +26,9 @@ import {
   shownCells,
   skipAdvice,
   titleCells,
-} from './list-totals.ts'
-import { isAmount, plain, unitsIn } from './list-words.ts'
-import type { DecimalMark } from './typed-amount.ts'
+} from './totals.ts'
+import { isAmount, plain, unitsIn } from './words.ts'
+import type { DecimalMark } from '../typed-amount.ts'
 
 const ROWS_MAX = 20_000
 const REMARKS_MAX = 1000
@@ -88,7 +88,7 @@ export async function openList(file: string, options: ReadingOptions): Promise<L
   const [bytes, refuse] = [await readBytes(file), refusalOf(file)]
   if (![0x50, 0x4b, 3, 4].every((byte, at) => bytes[at] === byte))
     return readList(file, bytes, options)
-  const { workbookSheet } = await import('./list-workbook.ts')
+  const { workbookSheet } = await import('./workbook.ts')
   return listOf(await workbookSheet(bytes, options.sheet, refuse), options, refuse)
 }
 

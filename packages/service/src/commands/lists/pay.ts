@@ -4,16 +4,16 @@
  */
 import { recordOf } from '@bcos-ts/common'
 import { askYesNo, EXIT_FAILURE, EXIT_OK, isTty, tableOf, UsageError } from '@bcos-ts/shell'
-import type { Asset, Operation, Problem } from '../api/types.ts'
-import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
-import { fail, problemOf } from '../errors.ts'
-import { MAIN } from '../store/keys.ts'
-import { acceptedAuditor } from './auditor.ts'
-import { counted, type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
-import { type IdentifiedPayment, identify } from './list-identity.ts'
-import { type ListOptions, paymentsOf } from './list-payments.ts'
-import { linesText, paymentText, rangesOf, SHOWN_MAX } from './list-texts.ts'
-import { EXIT_UNFINISHED, isWaiting, submit } from './perform.ts'
+import type { Asset, Operation, Problem } from '../../api/types.ts'
+import { amountText, moneyText, unitsOf } from '../../business/amounts.ts'
+import { fail, problemOf } from '../../errors.ts'
+import { MAIN } from '../../store/keys.ts'
+import { acceptedAuditor } from '../auditor.ts'
+import { counted, type Desk, safe, sayIssuers, show, timeText } from '../desk.ts'
+import { type IdentifiedPayment, identify } from './identity.ts'
+import { type ListOptions, paymentsOf } from './payments.ts'
+import { linesText, paymentText, rangesOf, SHOWN_MAX } from './texts.ts'
+import { EXIT_UNFINISHED, isWaiting, submit } from '../perform.ts'
 
 /** An account makes hidden payments one by one, so more of them would only wait. An interruption leaves this many unfinished. */
 const IN_FLIGHT = { public: 200, hidden: 8 }

@@ -5,13 +5,13 @@
  * exclude each other even if neither knows of the other. Any change to `contentOf` or `comparable` would pay existing lists twice.
  * @module
  */
-import type { Operation, Terms } from '../api/types.ts'
-import { shortNameIn } from '../business/names.ts'
-import { comparable, formOf, isLasting } from '../operations/list-index.ts'
-import { bareAsset } from '../operations/request-identity.ts'
-import { partyName } from './desk.ts'
-import type { ListedPayment } from './list-payments.ts'
-import { digestOf } from './pending-key.ts'
+import type { Operation, Terms } from '../../api/types.ts'
+import { shortNameIn } from '../../business/names.ts'
+import { comparable, formOf, isLasting } from '../../operations/list-index.ts'
+import { bareAsset } from '../../operations/request-identity.ts'
+import { partyName } from '../desk.ts'
+import type { ListedPayment } from './payments.ts'
+import { digestOf } from '../pending-key.ts'
 
 /**
  * How a row relates to its earlier payment. A `moved` row has another number, date or title. A `rewritten` row has the same

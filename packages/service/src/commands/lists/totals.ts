@@ -2,13 +2,13 @@
  * Reads the lines of a list that are no payments, and checks the totals and counts that they state.
  * @module
  */
-import type { Asset } from '../api/types.ts'
-import { amountText } from '../business/amounts.ts'
-import { counted } from './desk.ts'
-import { type Refuse, roleOf } from './list-columns.ts'
-import type { Line } from './list-lines.ts'
-import { COUNT, isAmount, plain, TOTAL, unitsIn, withoutUnits } from './list-words.ts'
-import { isSignOf, readingsOf } from './typed-amount.ts'
+import type { Asset } from '../../api/types.ts'
+import { amountText } from '../../business/amounts.ts'
+import { counted } from '../desk.ts'
+import { type Refuse, roleOf } from './columns.ts'
+import type { Line } from './lines.ts'
+import { COUNT, isAmount, plain, TOTAL, unitsIn, withoutUnits } from './words.ts'
+import { isSignOf, readingsOf } from '../typed-amount.ts'
 
 /** Sums over assets with different decimals are compared with this many. */
 const DECIMALS = 36

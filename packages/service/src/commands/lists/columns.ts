@@ -3,8 +3,8 @@
  * @module
  */
 import { UsageError } from '@bcos-ts/shell'
-import { safe } from './desk.ts'
-import { anyOf, isAmount, isDate, plain, unitsIn, withoutUnits } from './list-words.ts'
+import { safe } from '../desk.ts'
+import { anyOf, isAmount, isDate, plain, unitsIn, withoutUnits } from './words.ts'
 
 /** A header is among this many rows at the top. */
 export const TITLES_MAX = 30

@@ -5,10 +5,10 @@
 import { parse } from 'node:path'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { UsageError } from '@bcos-ts/shell'
-import type { ListPlace } from '../api/list-place.ts'
-import type { Operation } from '../api/types.ts'
-import { comparable, isLasting } from '../operations/list-index.ts'
-import { type Desk, safe, signerOf, timeText } from './desk.ts'
+import type { ListPlace } from '../../api/list-place.ts'
+import type { Operation } from '../../api/types.ts'
+import { comparable, isLasting } from '../../operations/list-index.ts'
+import { type Desk, safe, signerOf, timeText } from '../desk.ts'
 import {
   type Comparison,
   isFormer,
@@ -17,11 +17,11 @@ import {
   mayPay,
   paymentsOfList,
   SAME_DAY_MS,
-} from './list-history.ts'
-import { contentOf, isDifferent, keysOf } from './list-pairs.ts'
-import type { ListedPayment, ListOptions } from './list-payments.ts'
-import { linesText, paymentText, SHOWN_MAX } from './list-texts.ts'
-import { digestOf } from './pending-key.ts'
+} from './history.ts'
+import { contentOf, isDifferent, keysOf } from './pairs.ts'
+import type { ListedPayment, ListOptions } from './payments.ts'
+import { linesText, paymentText, SHOWN_MAX } from './texts.ts'
+import { digestOf } from '../pending-key.ts'
 
 const COMPARED_MAX = 4
 /** An interrupted list can wait for a long weekend. After that, its file could be the list of the next week. */

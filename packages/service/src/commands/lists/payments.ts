@@ -4,17 +4,17 @@
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { UsageError } from '@bcos-ts/shell'
-import type { Asset, Party, Requests } from '../api/types.ts'
-import { comparable, isLasting } from '../operations/list-index.ts'
-import { counted, type Desk, partyName, safe, signerOf } from './desk.ts'
-import type { Refuse } from './list-columns.ts'
-import { type ListFile, type ListRow, openList, type ReadingOptions } from './list-file.ts'
-import { SHOWN_MAX } from './list-texts.ts'
-import { isCheck, isTotalLabel, skipAdvice, wrongTotals } from './list-totals.ts'
-import { plain, unitsIn, withoutUnits } from './list-words.ts'
-import { requestMoney } from './money.ts'
-import { digestOf } from './pending-key.ts'
-import { codesOf, type DecimalMark, isSignOf, typedUnits } from './typed-amount.ts'
+import type { Asset, Party, Requests } from '../../api/types.ts'
+import { comparable, isLasting } from '../../operations/list-index.ts'
+import { counted, type Desk, partyName, safe, signerOf } from '../desk.ts'
+import type { Refuse } from './columns.ts'
+import { type ListFile, type ListRow, openList, type ReadingOptions } from './file.ts'
+import { SHOWN_MAX } from './texts.ts'
+import { isCheck, isTotalLabel, skipAdvice, wrongTotals } from './totals.ts'
+import { plain, unitsIn, withoutUnits } from './words.ts'
+import { requestMoney } from '../money.ts'
+import { digestOf } from '../pending-key.ts'
+import { codesOf, type DecimalMark, isSignOf, typedUnits } from '../typed-amount.ts'
 
 const REFERENCE_MAX = 200
 const ASSETS_MAX = 100
