@@ -100,6 +100,15 @@ describe('reading a list', { concurrent: false }, () => {
     ['Kwota;Odbiorca;Tytuł\n1250,50;shop;x', { columns: 'receiver=B,amount=A,reference=C' }],
     ['x;shop;1250,50', { columns: 'receiver=2,amount=3,reference=1' }],
     ['Euro Trading\nto,amount,memo\nshop,1250.50,x', { skippedLines: '1' }],
+    [
+      'Company code,1000\nto,amount,memo\nshop,1250.50,x\nshop Total,1250.50\nGrand Total,1250.50\nPage 1 of 1',
+    ],
+    ['收款人,金额,用途,是否加急,行内外标志\nshop,1250.50,x,否,1\nshop 汇总,1250.50\n第1页 共1页'],
+    [
+      'to,amount,memo,Document Type,Paid Date,Project,Approved by\nshop,1250.50,x,Invoice,,Roof,Ann',
+    ],
+    ['to,amount,memo,Approved\nshop,1250.50,x,Yes', { columns: 'ignore=Approved' }],
+    ['to,Value,memo\nshop,1250.50,x'],
   ])('reads %j', async (content, options) => {
     expect(await shown(content, options)).toBe('shop 1,250.50 cny x')
   })
@@ -130,8 +139,32 @@ describe('reading a list', { concurrent: false }, () => {
     ['Total for March: 600\nto;amount\nshop;1', 'is not understood'],
     ['to,amount\nshop,1\nTotal,1', 'a total or a payment'],
     ['Payment ID,to,amount\nA1,shop,1\nA1,shop,2', 'the same serial number'],
+    ['to;Value\nshop;05012027', 'may hold dates'],
+    ['to;Value\nshop;46392', 'may hold dates'],
+    ['to,amount\nshop,1\nshop Total,2', 'its total is 2'],
+    ['to,amount,Art\nshop,1,Gutschrift', 'not owed', { columns: 'receiver=A,amount=B' }],
   ])('refuses %j', async (content, reason, options) => {
     expect(await shown(content, options)).toContain(reason)
+  })
+
+  it.each([
+    ['Amount paid to date', '300.00'],
+    ['Paid on account', '500.00'],
+    ['Received to date', '300.00'],
+    ['Paid Date', '2027-01-02'],
+    ['借贷标志', '贷'],
+    ['Document Type', 'Credit Memo'],
+    ['Belegart', 'KG'],
+    ['S/H', 'S'],
+    ['On Hold', 'Yes'],
+    ['Payment Block', 'A'],
+    ['Approved', 'No'],
+    ['Checked', 'No'],
+    ['发票类型', '红字发票'],
+  ])('stops at the column %s with %s', async (name, cell) => {
+    expect(await shown(`to,amount,${name}\nshop,500.00,${cell}`)).toContain(
+      `"${name}" is not understood`,
+    )
   })
 })
 
@@ -205,6 +238,14 @@ describe('the identity of a list', { concurrent: false }, () => {
     const [list, before] = ['shop,1,,fee\n'.repeat(201), await balance()]
     expect(await run('fees', list, {}, { waitSeconds: 0 })).toMatchObject({ exitCode: 3 })
     expect(await run('fees', list, { batch: 'again' })).toMatchObject({ exitCode: 2 })
+    for (const given of [
+      ['fees', list, { batch: 'again' }, afterDays(0.7)],
+      ['fees', list, { batch: 'again' }, NEXT_MONTH],
+      ['fees', list.replace(/1,,fee\n$/, '2,,fee'), { batch: 'again' }],
+      ['fees (1)', list.replaceAll('fee', 'fee Feb')],
+      ['charges', list.replaceAll('fee', 'fee Feb')],
+    ] satisfies Parameters<typeof run>[])
+      expect((await run(given[0], given[1], given[2], given[3])).text).toMatch(/--continue \w+/)
     expect(await run('fees', list, {}, NEXT_MONTH)).toMatchObject({ exitCode: 2 })
     expect(await run('fees', list, {}, afterDays(3))).toMatchObject({ exitCode: 0 })
     expect(before - (await balance())).toBe(201)
@@ -228,6 +269,7 @@ describe('the identity of a list', { concurrent: false }, () => {
       exitCode: 1,
       text: expect.stringContaining('it was ordered as 20.00 cny'),
     })
+    await stops('other', `${header}A2,shop,25`, { batch: 'other' })
     const joined = `${header}A1,shop,20\nA2,shop,20\nA3,shop,20`
     await stops('joined', joined, { batch: 'joined' })
     await pays(20, 'joined', joined, (await stops('joined', joined)).same)
@@ -245,6 +287,29 @@ describe('the identity of a list', { concurrent: false }, () => {
     await pays(42, 'goods', 'shop,42', { batch: 'may' })
     await pays(0, 'wages', 'shop,41', { batch: 'may' }, NEXT_MONTH)
     await stops('goods', 'shop,43', { batch: 'may' })
+  })
+
+  it('asks about an added row that another list has paid', async () => {
+    await pays(71, 'first', 'shop,71,,INV1', { batch: 'w1' })
+    await pays(72, 'second', 'shop,72,,INV2')
+    const longer = 'shop,72,,INV2\nshop,71,,INV1'
+    await pays(71, 'second', longer, (await stops('second', longer)).same)
+  })
+
+  it.each(['PO Number', 'Document No', 'ID', 'Belegnummer', '单据编号', '备注'])(
+    'does not skip a row with another %s',
+    async (name) => {
+      const list = (number: number) => `${name},to,amount,用途\n${number},shop,73.00,${name}`
+      await pays(73, name, list(4_500_001))
+      await stops(name, list(4_500_002))
+    },
+  )
+
+  it('asks about an equal row in another file of a batch, but not in the next batch', async () => {
+    await pays(74, 'north', 'shop,74,,rent', { batch: 'feb' })
+    const south = 'shop,74,,rent\nshop,75'
+    await pays(149, 'south', south, (await stops('south', south, { batch: 'feb' })).anew)
+    await pays(149, 'south', south, { batch: 'mar' }, NEXT_MONTH)
   })
 
   it('does not repeat what 0.2.0 has paid, which read fewer columns and kept no index', async () => {
@@ -265,6 +330,11 @@ describe('the identity of a list', { concurrent: false }, () => {
     const { same } = await stops('begun', begun)
     await pays(61, 'begun', begun, same)
     await pays(0, 'begun', begun, same)
+    await stops('misread', 'Payee;Value;Amount CNY\nshop;62;64', {
+      batch: 'old',
+      columns: 'receiver=A,amount=C',
+    })
+    await stops('misread', '收款户名,收款行,金额\nbank,shop,62', { batch: 'old' })
     await stops('named', 'shop,62\nshop,63')
     await pays(63, 'named', 'shop,62\nshop,63', { batch: 'old' })
   })

@@ -25,7 +25,7 @@ export const ListPlace: z.ZodType<ListPlace> = named(
     serial: z.string().describe('The serial number of the row, or an empty text.'),
     period: z
       .string()
-      .describe('A digest of the titles and of the dates and the invoice number in the row.'),
+      .describe('A digest of the titles and of the unread cells in the row.'),
     isChosen: flag('The user has chosen the list with --continue.'),
   }),
 )

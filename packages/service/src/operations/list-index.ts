@@ -35,7 +35,8 @@ export const isLasting = (serial: string): boolean => !/^\d{0,5}$/.test(serial)
 
 export function hintsOf({ account = MAIN, to, amount, reference, list }: Terms): readonly string[] {
   const facts = [['row', to, amount, comparable(reference)]]
-  if (formOf(reference) !== undefined) facts.push(['date', to, amount])
+  // This hint finds a row whose reference has changed, as a date does in a spreadsheet.
+  facts.push(['date', to, amount])
   if (list !== undefined) facts.push(['file', list.file], ['edition', list.edition])
   if (isLasting(list?.serial ?? '')) facts.push(['serial', list?.serial])
   return facts.map((one) => hash('sha256', JSON.stringify([account, one])).slice(0, 24))

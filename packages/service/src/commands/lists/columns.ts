@@ -4,7 +4,8 @@
  */
 import { UsageError } from '@bcos-ts/shell'
 import { safe } from '../desk.ts'
-import { anyOf, isAmount, isDate, plain, unitsIn, withoutUnits } from './words.ts'
+import { deniesDebt, isDecisive } from './doubts.ts'
+import { anyOf, isDate, plain, unitsIn, withoutUnits } from './words.ts'
 
 /** A header is among this many rows at the top. */
 export const TITLES_MAX = 30
@@ -25,6 +26,13 @@ const whole = (...patterns: readonly RegExp[]): RegExp => new RegExp(`^${anyOf(.
 const FORMER_REFERENCES = [
   /^(?:(?:payment)?ref(?:erence)?|参考号?)$/,
   /^(?:memo|notes?|remarks?|purpose|description|comment|备注|附言|用途|摘要|说明)$/,
+] as const
+
+/** The headers from which 0.2.0 has read the receiver, the amount and the asset. */
+const FORMER_MONEY = [
+  /^(?:(?:receiver|recipient|payee|beneficiary|member)(?:name)?|(?:pay)?to|(?:收款|接收)(?:人|方|单位|机构|成员|行)(?:名称)?|成员)$/,
+  /^(?:(?:payment)?amount|sum|value|(?:付款|支付|转账|交易)?金额|数额)$/,
+  /^(?:asset|currency|ccy|token|资产(?:名称)?|币种|币别|货币)$/,
 ] as const
 
 /** Headers without spaces and punctuation. Of several columns for one role, the one with the earliest pattern is read. */
@@ -107,14 +115,6 @@ const HEADERS: readonly (readonly [Role, RegExp])[] = [
   ],
 ]
 
-/** Words of a column that can decide what is paid. */
-const DECISIVE = new RegExp(
-  anyOf(
-    /amount(?!currency)|paid|^pay$|topay|discount|deduct|^units?$|scale|status|^hold|cancel|payee|beneficiary|recipient|receiver|assignee/,
-    /^(?:dr?cr?|cr?dr?|debitcredit|creditdebit)(?:indicator)?$|借贷|收支|factor|multipl/,
-    /betrag|skonto|einheit|bezahlt|montant|金额|[已实应]付|扣|状态|是否[支付]|收款[人方]|代收/,
-  ),
-)
 /** What templates say in a header about filling in its column. */
 const INSTRUCTIONS =
   /必[填输]项?|选填|小写|单位|(?:保留|精确到)?(?:小数点后[两二2]位|[两二2]位小数)|\b(?:required|mandatory|optional|pflichtfeld|units?|in|en)\b|[,;:*()[\]【】]/g
@@ -183,6 +183,10 @@ export interface Layout {
   readonly roles: readonly Role[]
   /** The column that 0.2.0 has read as the reference, or -1. */
   readonly formerReference: number
+  /** The columns of receiver, amount and asset in 0.2.0. It is empty if today's are the same. */
+  readonly formerMoney: readonly number[]
+  /** The columns that are not read, except for those that number the rows. */
+  readonly unread: readonly number[]
   /** What the header says about the unit of the amounts. */
   readonly units: readonly string[]
   /** The user has named the columns of receiver and amount. */
@@ -248,45 +252,62 @@ export function layoutOf(
     refuse(`its header lacks the receiver or the amount; ${NAME_THEM}`)
   const amountAt = roles.indexOf('amount')
   const amount = names[amountAt] ?? ''
-  if (
-    !hasName('amount') &&
-    /^value/i.test(amount) &&
-    rows.some((row) => isDate(row[amountAt] ?? ''))
-  )
+  if (!hasName('amount') && rows.some((row) => mayBeValueDate(amount, row[amountAt])))
     refuse(`the column "${amount}" may hold dates; ${NAME_THEM}`)
+  const chosen = chosenRoles(names, named, refuse)
   const doubtful = names.filter(
-    (name, at) => roles[at] === 'unknown' && name !== '' && isDecisive(name, rows, at, roles),
+    (name, at) =>
+      header !== undefined && !chosen.has(at) && isDoubtful(name, rows, at, { roles, isNamed }),
   )
-  if (!isNamed && doubtful.length > 0)
+  if (doubtful.length > 0)
     refuse(
-      `the column "${doubtful.join('" or "')}" is not understood, and could change what is paid; name the columns to pay by, as in --columns "receiver=${names[roles.indexOf('receiver')]},amount=COLUMN"`,
+      `the column "${doubtful.join('" or "')}" is not understood, and could change what is paid; remove the rows that are not owed, and then name the columns, as in --columns "receiver=${names[roles.indexOf('receiver')]},amount=COLUMN". For a column that changes nothing, add ignore=COLUMN`,
     )
   // A header without cells below it can be a note on the unit.
   const notes = names.filter((_, at) => roles[at] === 'unknown' && rows.every((row) => !row[at]))
-  const formerReference = FORMER_REFERENCES.map((form) =>
-    (header ?? COLUMNS).findIndex((name) => form.test(lettersOf(splitHeader(name)[0]))),
-  ).find((at) => at >= 0)
+  const formerAt = (form: RegExp): number =>
+    (header ?? COLUMNS).findIndex((name) => form.test(lettersOf(splitHeader(name)[0])))
+  const formerReference = FORMER_REFERENCES.map(formerAt).find((at) => at >= 0)
+  const formerMoney = FORMER_MONEY.map(formerAt)
+  const read = COLUMNS.map((one) => roles.indexOf(one))
+  const isCounter = (name: string, at: number): boolean =>
+    name === '' ? at === 0 : roles[at] === 'ignore' && roleOf(name) === 'serial'
   return {
     roles,
     isNamed,
     formerReference: formerReference ?? -1,
+    formerMoney: formerMoney.every((at, index) => at === read[index]) ? [] : formerMoney,
+    unread: names.flatMap((name, at) => (read.includes(at) || isCounter(name, at) ? [] : at)),
     units: [...unitsOfHeader(amount, hasName('amount')), ...notes.flatMap(unitsIn)],
   }
 }
 
-function isDecisive(
+/** Banks call a date "Value". Five or more bare digits can be a date in some order, or a spreadsheet's count of days. */
+const mayBeValueDate = (header: string, cell = ''): boolean =>
+  /^\W*value/i.test(header) &&
+  (isDate(cell) ||
+    (/^(?:\d{5,}|4[5-9][,. ]?\d{3}(?:[.,]0+)?)$/.test(cell) && unitsIn(header).length === 0))
+
+function isDoubtful(
   name: string,
   rows: readonly (readonly string[])[],
   at: number,
-  roles: readonly Role[],
+  { roles, isNamed }: Pick<Layout, 'roles' | 'isNamed'>,
 ): boolean {
-  const read = [roles.indexOf('receiver'), roles.indexOf('amount')]
-  const hasWord = DECISIVE.test(lettersOf(name)) && !/大写|in words/i.test(name)
-  return rows.some((row) => {
+  const role = roles[at] ?? 'unknown'
+  if (role === 'reference') return !isNamed && rows.some((row) => deniesDebt(row[at] ?? ''))
+  if (COLUMNS.some((one) => one === role)) return false
+  // A copy of the amount changes nothing, unless it says how much is settled.
+  const isSettled = /paid|settled|cleared|credit|zahlt|已|扣/i.test(name)
+  const copied = [roles.indexOf('receiver'), isSettled ? -1 : roles.indexOf('amount')]
+  const filled = rows.flatMap((row) => {
     const cell = row[at] ?? ''
-    if (/^[0.,-]*$/.test(cell) || read.some((one) => row[one] === cell)) return false
-    return hasWord || isAmount(cell)
+    return /^[0.,/—-]*$/.test(cell) || copied.some((one) => row[one] === cell) ? [] : cell
   })
+  const cells = [...new Set(filled)]
+  return (
+    cells.some(deniesDebt) || (!isNamed && name !== '' && isDecisive(lettersOf(name), role, cells))
+  )
 }
 
 /** Unknown words in brackets count as a unit, unless the user has named the column. */

@@ -4,6 +4,7 @@
  */
 import { readBytes, UsageError } from '@bcos-ts/shell'
 import { counted, safe } from '../desk.ts'
+import type { DecimalMark } from '../typed-amount.ts'
 import {
   type Column,
   COLUMNS,
@@ -27,12 +28,13 @@ import {
   skipAdvice,
   titleCells,
 } from './totals.ts'
-import { isAmount, plain, unitsIn } from './words.ts'
-import type { DecimalMark } from '../typed-amount.ts'
+import { isAmount, plain, TOTAL, unitsIn } from './words.ts'
 
 const ROWS_MAX = 20_000
 const REMARKS_MAX = 1000
-const DEBT = /invoice|^order\b|rechnung|facture|发票|订单|合同/i
+const PAGE =
+  /^(?:(?:page|seite|pagina):? ?\d+(?: ?(?:of|von|sur|d[ei]|van|\/) ?\d+)?|(?:[第共] ?\d+(?:\/\d+)? ?页[ ,/]*)+)$/
+const TOTAL_WORD = new RegExp(`^${TOTAL}:?$`)
 const SIGNATURE =
   /^(?:制[表单]|[审复]核|审批|批准|经办|出纳|会计|签[字名章]|(?:prepared|approved|checked|authori[sz]ed) by|signature|unterschrift)/
 
@@ -51,7 +53,9 @@ export interface ListRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly damage: string | undefined
   /** What 0.2.0 has read as the reference. */
   readonly formerReference: string
-  /** The dates and numbers of invoices, which tell a debt from an equal one. */
+  /** What 0.2.0 has read as receiver, amount and asset, if it took other columns. */
+  readonly formerMoney: readonly string[]
+  /** The cells that are not read. Any of them can tell a debt from an equal one. */
   readonly occasion: readonly string[]
   /** The number format of the amount, if it is a number in a workbook. */
   readonly format: string | undefined
@@ -134,7 +138,9 @@ function findHeader(
 
 function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile {
   const [lines, named] = [
-    withoutSkipped(sheet.lines, options.skippedLines),
+    withoutSkipped(sheet.lines, options.skippedLines).filter(
+      (line) => !isPageNumber(line, options),
+    ),
     namedColumns(options.columns),
   ]
   const start = findHeader(lines, named, options, refuse)
@@ -143,9 +149,11 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
     lines[start]?.cells,
     lines.slice(start + 1),
   ]
-  const below = body.filter(
-    ({ cells }) => cells.length !== header?.length || cells.some((one, at) => one !== header[at]),
-  )
+  const below = body
+    .filter(
+      ({ cells }) => cells.length !== header?.length || cells.some((one, at) => one !== header[at]),
+    )
+    .map((line, index, all) => withPlainSubtotal(line, all[index - 1], options))
   const layout = layoutOf(
     header,
     below.map(({ cells }) => cells),
@@ -173,6 +181,23 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   if (rows.length === 0) refuse('it has no payment')
   const units = [...layout.units, ...unitsIn(sheet.name ?? '')]
   return { rows, remarks, title, units, notes: notesOf(table, remarks) }
+}
+
+const isPageNumber = ({ cells }: Line, { isReceiver }: ReadingOptions): boolean =>
+  cells.some((cell) => PAGE.test(plain(cell))) &&
+  cells.every((cell) => cell === '' || (PAGE.test(plain(cell)) && !isReceiver?.(cell)))
+
+/** A spreadsheet labels a subtotal with the cell above it, as in "acme Total". */
+function withPlainSubtotal(
+  line: Line,
+  above: Line | undefined,
+  { isReceiver }: ReadingOptions,
+): Line {
+  const at = line.cells.findIndex((cell) => cell !== '')
+  const [cell = '', group] = [line.cells[at], above?.cells[at]]
+  if (!group || !cell.includes(group) || line.cells.some((one) => isReceiver?.(one))) return line
+  const label = cell.replace(group, '').replace(/ for /i, '').trim()
+  return TOTAL_WORD.test(plain(label)) ? { ...line, cells: line.cells.with(at, 'Subtotal') } : line
 }
 
 function titleRemarks(
@@ -257,9 +282,8 @@ function rowOf(line: Line, table: Table): ListRow {
     reference,
     serial,
     formerReference: cells[table.formerReference] ?? '',
-    occasion: cells.filter(
-      (_, index) => roles[index] === 'date' || DEBT.test(header?.[index] ?? ''),
-    ),
+    formerMoney: table.formerMoney.map((index) => cells[index] ?? ''),
+    occasion: table.unread.flatMap((index) => cells[index] || []),
     format: facts?.[at.get('amount') ?? -1]?.format,
     others: cells.flatMap((cell, index) =>
       cell !== '' && (roles[index] === 'unknown' || roles[index] === 'detail')

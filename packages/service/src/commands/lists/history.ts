@@ -47,7 +47,7 @@ export async function paymentsOfList(desk: Desk, list: string): Promise<readonly
 }
 
 export class ListHistory {
-  /** The latest payments that share a row, a serial number or the name with the file. */
+  /** The latest payments that share a receiver with its amount, a serial number or the name with the file. */
   readonly hinted: readonly Operation[]
   readonly #desk: Desk
   readonly #rows: readonly ListedPayment[]
@@ -69,6 +69,7 @@ export class ListHistory {
     const hints = rows.flatMap((row) =>
       hintsOf({ ...row.request, list: placeOf(row) }).concat(
         hintsOf({ ...row.request, reference: row.formerReference }),
+        ...row.formerReadings.map((one) => hintsOf({ ...row.request, ...one })),
       ),
     )
     return new ListHistory(desk, rows, await findAll(desk, 'hints', hints))

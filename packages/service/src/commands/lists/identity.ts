@@ -6,9 +6,10 @@ import { parse } from 'node:path'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { UsageError } from '@bcos-ts/shell'
 import type { ListPlace } from '../../api/list-place.ts'
-import type { Operation } from '../../api/types.ts'
+import type { Operation, Terms } from '../../api/types.ts'
 import { comparable, isLasting } from '../../operations/list-index.ts'
 import { type Desk, safe, signerOf, timeText } from '../desk.ts'
+import { digestOf } from '../pending-key.ts'
 import {
   type Comparison,
   isFormer,
@@ -21,7 +22,6 @@ import {
 import { contentOf, isDifferent, keysOf } from './pairs.ts'
 import type { ListedPayment, ListOptions } from './payments.ts'
 import { linesText, paymentText, SHOWN_MAX } from './texts.ts'
-import { digestOf } from '../pending-key.ts'
 
 const COMPARED_MAX = 4
 /** An interrupted list can wait for a long weekend. After that, its file could be the list of the next week. */
@@ -72,6 +72,7 @@ export async function identify(
   const repeated = withPaidSerial(run).filter((row) => !list.pairs.has(row))
   if (repeated.length > 0)
     throw new UsageError(options.file, `nothing was paid. ${serialAdvice(repeated)}`)
+  await assertNotMisread(run, list)
   const keys = keysOf(list.batch, rows, list.pairs)
   return rows.map((row, at) => {
     const [key = '', pair] = [keys[at], list.pairs.get(row)]
@@ -87,26 +88,24 @@ export async function identify(
 
 /** A payment keeps its serial number in every list, so not even a new name pays it again. */
 function withPaidSerial({ history, rows }: Run): readonly ListedPayment[] {
-  const paid = new Set(
-    history.hinted
-      .filter(mayPay)
-      .map(({ terms }) => [terms.list?.serial, terms.to, terms.amount].join()),
-  )
-  return rows.filter(
-    ({ serial, request }) =>
-      isLasting(serial) && paid.has([serial, request.to, request.amount].join()),
-  )
+  const paid = new Set(history.hinted.filter(mayPay).map(({ terms }) => terms.list?.serial))
+  return rows.filter(({ serial }) => isLasting(serial) && paid.has(serial))
 }
 
 const serialAdvice = (rows: readonly ListedPayment[]): string =>
-  `A new list cannot repeat the serial number, receiver and amount of an earlier payment: remove ${linesText(rows)}, or give each new debt a new number. If your numbers repeat in every list, add --columns ignore=COLUMN`
+  `A new list cannot repeat the serial number of an earlier payment: remove ${linesText(rows)}, or give each new debt a new number. If your numbers repeat in every list, add --columns ignore=COLUMN`
 
 async function chooseList(run: Run): Promise<Comparison> {
   const { history, own, options } = run
   if (options.continued === undefined && own.batch === '') return recognise(run)
   const list = await history.compare(await nameOf(run, options.continued ?? own.id))
   await assertNoOtherChoice(run, list)
-  return options.continued !== undefined || isIntact(run, list) ? list : askToChoose(run, list, [])
+  if (options.continued !== undefined) return list
+  if (!isIntact(run, list) || sharesRows(run, list)) return askToChoose(run, list, [])
+  await assertNoneInterrupted(run, list)
+  if (list.pairs.size > 0 && run.rows.length > (lastPlaceOf(list)?.rows ?? Infinity))
+    assertNoneCopied(run, list)
+  return list
 }
 
 async function nameOf({ desk, own }: Run, id: string): Promise<ListName> {
@@ -141,7 +140,11 @@ async function recognise(run: Run): Promise<Comparison> {
   const [best = fresh, ...others] = related.toSorted(
     (a, b) => sureCount(b) - sureCount(a) || isOfFile(b) - isOfFile(a) || lastMsOf(b) - lastMsOf(a),
   )
-  if (best.pairs.size > 0) return isSameList(run, best) ? best : askToChoose(run, best, others)
+  if (best.pairs.size > 0) {
+    if (!isSameList(run, best) || sharesRows(run, best)) return askToChoose(run, best, others)
+    assertNoneCopied(run, best)
+    return best
+  }
   await assertNoFormerBatch(run)
   return fresh
 }
@@ -157,12 +160,112 @@ const isUnfinished = (list: Comparison): boolean =>
   list.byKey.size < (lastPlaceOf(list)?.rows ?? 0) ||
   list.operations.some(({ outcome }) => outcome === 'unknown')
 
+const isRecent = ({ desk }: Run, list: Comparison): boolean =>
+  desk.clock.nowMs() - lastMsOf(list) < RESUME_MS
+const wordsOf = (name: string): string => ` ${name} `.replaceAll(/[^\p{L}\p{N}]+/gu, ' ')
+/** The same name, or one with further words, such as "a (1)" and "Copy of a". */
+const isCopyOf = (file: string, original: string | undefined): boolean =>
+  original !== undefined && wordsOf(file).includes(wordsOf(original))
+/** The list has a payment from exactly this file, so the user has already answered all questions about it. */
+const isAccepted = ({ file, edition }: Run, { operations, id }: Comparison): boolean =>
+  operations.some(
+    ({ terms: { list } }) => list?.id === id && list.file === file && list.edition === edition,
+  )
+/** The user has taken the name that {@link freeBatch} has offered for these rows. */
+const isDeclaredNew = ({ own, edition }: Run): boolean =>
+  new RegExp(String.raw`^\d{4}-\d\d-\d\d-${edition.slice(0, 4)}-\d+$`).test(own.batch)
+
+/** Equal rows in two files of one list can be two debts, unless they have one serial number. */
+const sharesRows = (run: Run, list: Comparison): boolean =>
+  !isAccepted(run, list) &&
+  [...list.pairs].some(
+    ([{ serial }, { operation }]) =>
+      !isLasting(serial) && (operation.terms.list?.file ?? run.file) !== run.file,
+  )
+
+const rowIn = ({ to, amount, reference }: Terms): string =>
+  [to, amount, comparable(reference)].join()
+
+/** The terms of the latest payments outside the list, by {@link rowIn}. */
+const paidElsewhere = ({ history }: Run, { byKey }: Comparison): ReadonlyMap<string, Terms> =>
+  new Map(
+    history.hinted
+      .filter((one) => mayPay(one) && !byKey.has(one.key))
+      .map(({ terms }) => [rowIn(terms), terms]),
+  )
+
+/** A row that was added to a list may come from another list, which has paid it. */
+function assertNoneCopied(run: Run, list: Comparison): void {
+  if (isAccepted(run, list)) return
+  const paid = paidElsewhere(run, list)
+  const copied = run.rows.filter((row) => {
+    const terms = paid.get(rowIn(row.request))
+    return (
+      terms !== undefined &&
+      !list.pairs.has(row) &&
+      !(isLasting(row.serial) && isLasting(terms.list?.serial ?? ''))
+    )
+  })
+  if (copied.length > 0)
+    throw new UsageError(
+      run.options.file,
+      `nothing was paid, because another list has the same payments as ${linesText(copied)}. Remove the rows that are paid. If they are new debts, add --continue ${list.id} to pay them in this list`,
+    )
+}
+
+/** A new name for an interrupted list would pay its first rows again. */
+async function assertNoneInterrupted(run: Run, list: Comparison): Promise<void> {
+  if (isAccepted(run, list) || isDeclaredNew(run)) return
+  const { desk, history, file, edition, rows } = run
+  const unnamed = { id: idOf(desk, [file, edition]), batch: '' }
+  const names = new Map(
+    history.hinted.map(({ terms }) => terms.list ?? unnamed).map((one) => [one.id, one]),
+  )
+  names.delete(list.id)
+  for (const name of names.values()) {
+    const other = await history.compare(name)
+    const paid = rows.filter((row) => other.pairs.has(row) && !list.pairs.has(row))
+    if (paid.length > 0 && mayResume(run, other))
+      throw new UsageError(
+        run.options.file,
+        `nothing was paid, because an unfinished list may have paid ${linesText(paid)}. To finish that list, use only --continue ${other.id}. If all rows are new debts, use --batch ${await freeBatch(run)}`,
+      )
+  }
+}
+
+function mayResume(run: Run, list: Comparison): boolean {
+  const [last, hasAll] = [lastPlaceOf(list), missingIn(run, list).length === 0]
+  // 0.2.0 has not stored how many rows a list had.
+  if (last === undefined) return isRecent(run, list) && hasAll && list.pairs.size < run.rows.length
+  if (!isUnfinished(list) && list.operations.length >= last.rows) return false
+  return isRecent(run, list) ? hasAll || sureCount(list) > 0 : hasAll && sureCount(list) > 0
+}
+
+/** No key leads to a payment that 0.2.0 has made from other columns of a row. */
+async function assertNotMisread(run: Run, list: Comparison): Promise<void> {
+  if (isAccepted(run, list) || isDeclaredNew(run)) return
+  const paid = run.history.hinted.filter(mayPay)
+  const former = new Set(paid.filter(isFormer).map(({ terms }) => rowIn(terms)))
+  const right = new Set(paid.map(({ terms }) => `${rowIn(terms)} ${terms.asset}`))
+  const misread = run.rows.filter(
+    (row) =>
+      !list.pairs.has(row) &&
+      row.formerReadings.some((one) => former.has(rowIn(one))) &&
+      !right.has(`${rowIn(row.request)} ${row.asset.name}`),
+  )
+  if (misread.length > 0)
+    throw new UsageError(
+      run.options.file,
+      `nothing was paid, because release 0.2.0 may have paid ${linesText(misread)} with the receiver, amount or asset of another column. Check those payments, remove their rows, and settle the difference separately. If all rows are new debts, use --batch ${await freeBatch(run)}`,
+    )
+}
+
 /** Similar rows are usual from month to month. They count only while the user may still be correcting the list. */
 function isRelated(run: Run, list: Comparison): boolean {
   const isInWork =
     list.operations.length < list.byKey.size ||
     isUnfinished(list) ||
-    (lastPlaceOf(list)?.file === run.file && isOfToday(run, list))
+    (isCopyOf(run.file, lastPlaceOf(list)?.file) && isOfToday(run, list))
   return [...list.pairs.values()].some(
     ({ operation, likeness }) =>
       operation.terms.list?.id === list.id && (isInWork || likeness !== 'similar'),
@@ -252,7 +355,7 @@ function originOf({ terms: { list }, time }: Operation): string {
 
 const LIKENESS_TEXTS = {
   equal: 'equals',
-  moved: 'differs only in a number, date or title from',
+  moved: 'differs only in a title or a further column from',
   rewritten: 'may be a changed form of',
   similar: 'may be a changed form of',
 }
@@ -268,7 +371,7 @@ async function askToChoose(
     rows.filter((row) => !list.pairs.has(row)),
   ]
   const elsewhere = open.filter((row) =>
-    others.some(({ pairs }) => pairs.get(row)?.likeness === 'equal'),
+    others.some(({ pairs }) => /equal|moved/.test(pairs.get(row)?.likeness ?? '')),
   )
   const lines = [
     // The least certain pairs are the last ones, and the user must see those.

@@ -10,8 +10,8 @@ import { shortNameIn } from '../../business/names.ts'
 import { comparable, formOf, isLasting } from '../../operations/list-index.ts'
 import { bareAsset } from '../../operations/request-identity.ts'
 import { partyName } from '../desk.ts'
-import type { ListedPayment } from './payments.ts'
 import { digestOf } from '../pending-key.ts'
+import type { ListedPayment } from './payments.ts'
 
 /**
  * How a row relates to its earlier payment. A `moved` row has another number, date or title. A `rewritten` row has the same

@@ -10,10 +10,10 @@ import { fail, problemOf } from '../../errors.ts'
 import { MAIN } from '../../store/keys.ts'
 import { acceptedAuditor } from '../auditor.ts'
 import { counted, type Desk, safe, sayIssuers, show, timeText } from '../desk.ts'
+import { EXIT_UNFINISHED, isWaiting, submit } from '../perform.ts'
 import { type IdentifiedPayment, identify } from './identity.ts'
 import { type ListOptions, paymentsOf } from './payments.ts'
 import { linesText, paymentText, rangesOf, SHOWN_MAX } from './texts.ts'
-import { EXIT_UNFINISHED, isWaiting, submit } from '../perform.ts'
 
 /** An account makes hidden payments one by one, so more of them would only wait. An interruption leaves this many unfinished. */
 const IN_FLIGHT = { public: 200, hidden: 8 }

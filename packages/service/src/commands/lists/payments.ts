@@ -7,14 +7,14 @@ import { UsageError } from '@bcos-ts/shell'
 import type { Asset, Party, Requests } from '../../api/types.ts'
 import { comparable, isLasting } from '../../operations/list-index.ts'
 import { counted, type Desk, partyName, safe, signerOf } from '../desk.ts'
+import { requestMoney } from '../money.ts'
+import { digestOf } from '../pending-key.ts'
+import { codesOf, type DecimalMark, isSignOf, readingsOf, typedUnits } from '../typed-amount.ts'
 import type { Refuse } from './columns.ts'
 import { type ListFile, type ListRow, openList, type ReadingOptions } from './file.ts'
 import { SHOWN_MAX } from './texts.ts'
 import { isCheck, isTotalLabel, skipAdvice, wrongTotals } from './totals.ts'
 import { plain, unitsIn, withoutUnits } from './words.ts'
-import { requestMoney } from '../money.ts'
-import { digestOf } from '../pending-key.ts'
-import { codesOf, type DecimalMark, isSignOf, typedUnits } from '../typed-amount.ts'
 
 const REFERENCE_MAX = 200
 const ASSETS_MAX = 100
@@ -35,8 +35,10 @@ export interface ListedPayment extends Pick<ListRow, 'line' | 'serial' | 'former
   readonly request: Requests['pay']
   readonly asset: Asset
   readonly units: bigint
-  /** A digest of the titles and of the row's dates and invoice number, or an empty text. */
+  /** A digest of the titles and of the row's unread cells, or an empty text. */
   readonly period: string
+  /** What 0.2.0 may have paid for this row, if it took other columns. */
+  readonly formerReadings: readonly Pick<Requests['pay'], 'to' | 'amount' | 'reference'>[]
 }
 
 interface Known {
@@ -74,7 +76,12 @@ export async function paymentsOf(
     }
     try {
       const { to, asset, units, reference } = checkRow(row, known, options.decimalMark, refuse)
-      const period = plain(row.occasion.join('') + list.title).replaceAll(/[^\p{L}\p{N}]/gu, '')
+      const period = [...row.occasion, list.title]
+        .map((text) => comparable(text).replaceAll(/[^\p{L}\p{N}]/gu, ''))
+        .filter((text) => text !== '')
+        .toSorted()
+        .join()
+      const formerReference = row.formerReference.replaceAll(/\s+/g, ' ')
       payments.push({
         line: row.line,
         request: { to, ...requestMoney(units, asset), reference, ...signerOf(desk) },
@@ -82,7 +89,8 @@ export async function paymentsOf(
         units,
         serial: serialOf(row, serials, refuse),
         period: period && digestOf(period).slice(0, 8),
-        formerReference: row.formerReference.replaceAll(/\s+/g, ' '),
+        formerReference,
+        formerReadings: formerReadingsOf(row.formerMoney, formerReference, known),
       })
     } catch (error) {
       if (!isBcosError(error, 'CLI_USAGE')) throw error
@@ -98,6 +106,17 @@ export async function paymentsOf(
     options.file,
     `nothing was paid; correct ${counted(problems.length, 'row')}${shown}`,
   )
+}
+
+function formerReadingsOf(
+  [name = '', typed = '']: readonly string[],
+  reference: string,
+  { receivers }: Known,
+): ListedPayment['formerReadings'] {
+  const to = receivers.get(partyName(name))
+  return to === undefined
+    ? []
+    : readingsOf(withoutUnits(typed).trim()).map((amount) => ({ to, amount, reference }))
 }
 
 async function assetsOf(

@@ -5,10 +5,10 @@
 import type { Asset } from '../../api/types.ts'
 import { amountText } from '../../business/amounts.ts'
 import { counted } from '../desk.ts'
+import { isSignOf, readingsOf } from '../typed-amount.ts'
 import { type Refuse, roleOf } from './columns.ts'
 import type { Line } from './lines.ts'
 import { COUNT, isAmount, plain, TOTAL, unitsIn, withoutUnits } from './words.ts'
-import { isSignOf, readingsOf } from '../typed-amount.ts'
 
 /** Sums over assets with different decimals are compared with this many. */
 const DECIMALS = 36
@@ -25,6 +25,9 @@ const HAS_LABEL = new RegExp(`${LABELS.source}|${COUNTS.source}`)
 const UNREAD_NUMBER = new RegExp(
   String.raw`(?<![\d.])\d+[.,]\d\d(?![\d.])|(?:${COUNT}|${TOTAL})(?!表)[^\t\d]*\d`,
 )
+/** The label of a number that names something, such as "Company code". */
+const NUMBER_LABEL =
+  /(?:\b(?:code|id|no|nr|number|run|batch|year|period|version|company|client|entity)|kreis|mandant|jahr|年度|批次)[.: ]*$/
 const STATED_UNIT =
   /(?:币种|币别|货币单位|金额单位|\b(?:currency|asset|wahrung|devise|einheit|scale)|(?:^|\t)units?)\s*[:\t]\s*([^\t,;()]+)|\bamounts (?:are )?in ([^\t,;().]+)/g
 
@@ -91,6 +94,7 @@ export function remarkOf(line: number, cells: readonly string[], refuse: Refuse)
       at > 0 &&
       one.length < 100 &&
       isAmount(one) &&
+      !(/^\d+$/.test(one) && NUMBER_LABEL.test(left[at - 1] ?? '')) &&
       !/date|ignore|detail|serial|reference/.test(roleOf(left[at - 1] ?? '')),
   )
   if (

@@ -66,5 +66,5 @@ export const COUNT: string = anyOf(
 export const TOTAL: string = anyOf(
   /(?:金额|本页)?(?:合 *计|总 *计|小 *计|共计|汇总)(?:金额)?|(?:付款)?总金?额/,
   /\b(?:(?:grand|sub|sous|batch|control|montant|importe)[ -]?)?(?:totals?|sum|totale|totaal)(?: (?:amount|value|general|due|to pay))?\b/,
-  /\b(?:(?:gesamt|zwischen|kontroll|end)?summe|(?:ins)?gesamt(?:betrag)?|somme)\b/,
+  /\b(?:(?:gesamt|zwischen|kontroll|end)?summe|(?:ins)?gesamt(?:betrag)?|(?:gesamt)?ergebnis|somme)\b/,
 )
