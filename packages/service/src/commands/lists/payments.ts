@@ -3,6 +3,7 @@
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
+import { parseAmount } from '@bcos-ts/sdk'
 import { UsageError } from '@bcos-ts/shell'
 import type { Asset, Party, Requests } from '../../api/types.ts'
 import { comparable, isLasting } from '../../operations/list-index.ts'
@@ -90,7 +91,7 @@ export async function paymentsOf(
         serial: serialOf(row, serials, refuse),
         period: period && digestOf(period).slice(0, 8),
         formerReference,
-        formerReadings: formerReadingsOf(row.formerMoney, formerReference, known),
+        formerReadings: formerReadingsOf(row.formerMoney, formerReference, asset, known),
       })
     } catch (error) {
       if (!isBcosError(error, 'CLI_USAGE')) throw error
@@ -111,12 +112,15 @@ export async function paymentsOf(
 function formerReadingsOf(
   [name = '', typed = '']: readonly string[],
   reference: string,
+  asset: Asset,
   { receivers }: Known,
 ): ListedPayment['formerReadings'] {
   const to = receivers.get(partyName(name))
-  return to === undefined
-    ? []
-    : readingsOf(withoutUnits(typed).trim()).map((amount) => ({ to, amount, reference }))
+  if (to === undefined) return []
+  return readingsOf(withoutUnits(typed).trim()).map((number) => {
+    const { amount } = requestMoney(parseAmount(number, asset.decimals) ?? 0n, asset)
+    return { to, amount, reference }
+  })
 }
 
 async function assetsOf(
