@@ -251,6 +251,10 @@ describe.skipIf(reason !== undefined)(
       await dialog(supplier).getByLabel('File of the invoice').setInputFiles(file)
       await dialog(supplier).getByLabel('Debtor').selectOption({ label: 'River Motors (buyer)' })
       await dialog(supplier).getByRole('checkbox', { name: 'Harbour Bank' }).check()
+      await dialog(supplier).getByLabel('Invoice number').fill('2026-0417')
+      await chooseCny(dialog(supplier))
+      await dialog(supplier).getByLabel('Amount').fill('48,300,000')
+      await dialog(supplier).getByLabel('Due date').fill('2026-07-16')
       await check(supplier, 'web-invoice')
       await press(dialog(supplier), 'Continue')
       await confirm(supplier)
@@ -263,7 +267,10 @@ describe.skipIf(reason !== undefined)(
       expect((await saving).suggestedFilename()).toBe(name)
       expect(readFileSync(await (await saving).path(), 'utf8')).toBe(INVOICE)
       await press(dialog(buyer), 'Close')
+      await panel(buyer, 'Receivables').getByLabel('Show').selectOption('Awaiting our confirmation')
       await press(buyer, 'Confirm the debt')
+      await sees(dialog(buyer), /48,300,000.00\scny.*2026-07-16/)
+      await check(buyer, 'web-debt')
       await confirm(buyer)
       await buyer.close()
     })
@@ -340,7 +347,7 @@ describe.skipIf(reason !== undefined)(
       const saving = page.waitForEvent('download')
       await press(page, 'Export as CSV')
       expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(
-        /,4731864257,cny,.*,4731864257,/,
+        /,47318642.57,cny,.*,4731864257,/,
       )
 
       await page.locator('header .menu summary').click()
@@ -382,6 +389,23 @@ describe.skipIf(reason !== undefined)(
       await sees(page, 'Nothing waits for a decision')
       // The test has caused these refusals and losses itself.
       expect(errors.flat().filter((one) => !/\b(?:401|422)\b|ERR_FAILED/.test(one))).toEqual([])
+    })
+
+    it('lets the debtor repay the bank', async () => {
+      await machines.get('supplier')?.do('pay', 'buyer', '47,318,642.57', 'cny')
+      await machines.get('bank')?.do('pay', 'buyer', '900000', 'cny')
+      const page = await logIn('buyer', 'zhao')
+      await sees(panel(page, 'Balances'), '48,351,643.07 cny')
+      await sees(panel(page, 'Receivables'), 'River Motors owes Harbour Bank')
+      await check(page, 'web-owed')
+      await press(page, 'Repay')
+      await press(dialog(page), 'Continue')
+      await sees(dialog(page), /You pay48,300,000.00\scny/)
+      await check(page, 'web-repay')
+      await confirm(page)
+      await sees(panel(page, 'Receivables'), 'Repaid')
+      await follow(page, 'Overview')
+      await sees(page, /repaid receivable 1.* to Harbour Bank/)
     })
   },
 )

@@ -30,6 +30,9 @@ describe('the demonstration of an alliance', { concurrent: false, timeout: 300_0
     await demo.printed(/Ctrl-C stops/)
     expect(demo.output()).toContain('authority sees that bank-a has paid bank-b 47,318,642.57 cny')
     expect(demo.output()).toContain('bank-c sees that bank-a has paid bank-b a hidden amount')
+    expect(demo.output()).toMatch(
+      /repayment to bank-a +48,300,000.00 cny\s+closing balance +21,700,000.00 cny/,
+    )
     const roles: unknown[] = []
     for (const [, url, token] of demo.output().matchAll(/(http:\S+)#login=(\S+)/g)) {
       const headers = { 'content-type': 'application/json' }

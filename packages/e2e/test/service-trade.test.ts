@@ -105,6 +105,27 @@ describe('the services of an alliance', () => {
     await write(buyer, 'confirmations', { receivable: 4 })
   })
 
+  it('confirm only one of two copies that two accounts confirm at once', async () => {
+    await write(buyer, 'accounts', { name: 'plant' })
+    await until('the supplier knows the account', async () =>
+      JSON.stringify((await supplier.ask('parties')).json).includes('buyer/plant'),
+    )
+    const { document } = (await upload('5,000 yuan', 'twice')).json.result
+    const requests: object[] = []
+    for (const account of ['main', 'plant']) {
+      const { result } = await write(supplier, 'receivables', {
+        document,
+        debtor: `buyer/${account}`,
+      })
+      requests.push({ ...result, account })
+    }
+    await until('the buyer has both', async () => (await buyer.ask('receivables/6')).status === 200)
+    const outcomes = await Promise.allSettled(
+      requests.map((one) => write(buyer, 'confirmations', one)),
+    )
+    expect(outcomes.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected'])
+  })
+
   it('keep the money of an offer until its receiver declines it', async () => {
     const { offer } = (await write(bank, 'offers', { ...PRICE, amount: '1' })).result
     await expectBalances(bank, [{ amount: '4999.00', locked: '1.00' }])
@@ -126,7 +147,9 @@ describe('the services of an alliance', () => {
         .map(({ kind }: { kind: string }) => kind)
         .filter((kind: string) => kind !== 'receipt')
     await expect.poll(() => kindsOf(supplier)).toEqual(['offer', 'offer', 'offer', 'payment'])
-    expect(await kindsOf(buyer)).toEqual(['document', 'document', 'document'])
+    await expect
+      .poll(() => kindsOf(buyer))
+      .toEqual(['document', 'document', 'document', 'document', 'receivable'])
   })
 
   it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(

@@ -6,23 +6,24 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { memberPath } from '@bcos-ts/shell/internal'
-import { WAIT_SECONDS } from './api/routes.ts'
+import { ROUTES, WAIT_SECONDS } from './api/routes.ts'
 import type { Api, Kind, Operation, RouteName } from './api/types.ts'
 import type { Scope } from './business/action.ts'
 import { auditedAsset, listAssets, listBalances } from './business/balances.ts'
 import { Connection } from './business/connection.ts'
 import { query } from './business/contracts.ts'
 import { findDocument, listDocuments, shownDocument } from './business/documents.ts'
+import { Freshness } from './business/freshness.ts'
 import { Names } from './business/names.ts'
 import { listOffers } from './business/offers.ts'
 import { getEvidence, listPayments } from './business/payments.ts'
-import { getReceivable, listReceivables } from './business/receivables.ts'
 import { listRedemptions } from './business/redemptions.ts'
 import { Cache } from './cache.ts'
 import type { AnyCall, ListQuery, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
 import { fail, ServiceError } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
+import { getReceivable, listReceivables } from './invoices/lists.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
 import { Marks } from './operations/marks.ts'
@@ -30,6 +31,7 @@ import { listMessages } from './operations/messages.ts'
 import { OperationStore } from './operations/operation-store.ts'
 import { type CheckedSubmission, Operations } from './operations/operations.ts'
 import { isKind } from './operations/record.ts'
+import { getStatement } from './statements/statement.ts'
 import { makePrivateFolder } from './store/files.ts'
 import { below, Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
@@ -47,10 +49,19 @@ const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
   'getApprovalRule',
 ])
 
+/** The answers of these reads are also true while the node is behind. */
+const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set([
+  'getOperation',
+  'getApprovalRule',
+  'getEvidence',
+])
+
 /** What the routes of one group use. */
 interface GroupContext extends Scope {
   readonly store: OperationStore
   readonly operations: Operations
+  readonly journal: Journal
+  readonly freshness: Freshness
 }
 
 /** The routes that are not exactly one operation. */
@@ -94,13 +105,15 @@ const HANDLERS: Handlers = {
   listBalances: (context, { asset }) => listBalances(context, asset),
   listPayments: (context, { cursor, limit = LIMIT_DEFAULT, all, transaction }) =>
     listPayments(context, { cursor, limit, all, transaction: transaction?.toLowerCase() }),
+  getStatement,
+  getStatementFile: getStatement,
   listDocuments: ({ group }, { cursor, limit = LIMIT_DEFAULT }) =>
     listDocuments(group, before(cursor), limit),
   getDocument,
   readDocument: getDocument,
-  listReceivables: ({ group }, { cursor, limit = LIMIT_DEFAULT }) =>
-    listReceivables(group, before(cursor), limit),
-  getReceivable: ({ group }, { receivable }) => getReceivable(group, receivable),
+  listReceivables: (context, { cursor, limit = LIMIT_DEFAULT, ...filter }) =>
+    listReceivables(context, { ...filter, before: before(cursor), limit }),
+  getReceivable: (context, { receivable }) => getReceivable(context, receivable),
   listOffers,
   query,
   getEvidence: (context, { transaction, disclose = false }) =>
@@ -143,6 +156,15 @@ const HANDLERS: Handlers = {
     const reopened = await operations.checkEndings(ids, 'rebuilt')
     return { ...page, items: page.items.filter((one) => !reopened.has(one.operation?.id ?? '')) }
   },
+}
+
+function handle(name: keyof Handlers, context: GroupContext, call: ServiceCall): Promise<unknown> {
+  // The gateway has checked the input with the schemas of this route.
+  const run = async (): Promise<unknown> =>
+    Reflect.apply(HANDLERS[name], undefined, [context, call.input, call])
+  return ROUTES[name].right === 'read' && !ALWAYS_CURRENT.has(name)
+    ? context.freshness.answer(run)
+    : run()
 }
 
 export class Service {
@@ -263,8 +285,7 @@ export class Service {
     const context = await this.#contextOf((await this.#connection.groupNamed(String(group))).number)
     if (this.#guards.areUnchecked && (isKind(name) || NEEDS_GUARDS.has(name)))
       await this.#guards.check(context.group)
-    // The gateway has checked the input with the schemas of this route.
-    if (!isKind(name)) return Reflect.apply(HANDLERS[name], undefined, [context, input, call])
+    if (!isKind(name)) return handle(name, context, call)
     const submission = {
       kind: name,
       actor,
@@ -322,6 +343,8 @@ export class Service {
       const context = {
         ...scope,
         store,
+        journal: this.#journal,
+        freshness: new Freshness(group, this.#connection.timers),
         operations: new Operations({
           scope,
           store,

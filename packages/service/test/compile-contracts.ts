@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer'
 import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { compileContract, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
 
 const OWN = join(import.meta.dirname, '../contracts/Assets.sol')
@@ -15,13 +15,18 @@ const FILES = {
   SharedContractMaker: OWN,
   Receivables: join(INCLUDED_FOLDER, 'Receivables.sol'),
   HiddenNftSale: join(INCLUDED_FOLDER, 'HiddenNftSale.sol'),
+  InvoiceBook: join(import.meta.dirname, '../contracts/InvoiceBook.sol'),
 }
 
 /** The ABI as JSON and the code for each suite in Base64, by the name of the contract and `abi` or the suite. */
 export async function compileShipped(): Promise<Record<string, string>> {
   const data: Record<string, string> = {}
   for (const [contract, file] of Object.entries(FILES)) {
-    const sources = await sourcesOfFile(file, INCLUDED_FOLDER)
+    // The OpenZeppelin beside the included contracts has an ERC-721 that only runs with the extension ethereum.
+    const sources = await sourcesOfFile(
+      file,
+      contract === 'InvoiceBook' ? dirname(file) : INCLUDED_FOLDER,
+    )
     for (const suite of ['standard', 'guomi'] as const) {
       const { abi, errors = [], code } = compileContract({ ...sources, contract, suite })
       data[`${contract} abi`] = JSON.stringify([...abi, ...errors])

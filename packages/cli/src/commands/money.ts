@@ -82,6 +82,7 @@ export function addRedeem({ program, action, ...parts }: CommandContext): void {
   paying(program.command('redeem'))
     .argument('<amount>', 'such as 1250.50; all members see it')
     .argument('<asset>', 'such as cny')
+    .option('--reference <text>', 'a text that the issuer and the regulator read too')
     .action(
       action((amount: string, asset: string, flags: DeskFlags) =>
         atDesk(parts, flags, (all, desk) => all.redeem(desk, { ...flags, amount, asset })),
@@ -106,7 +107,7 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .argument('[receiver]', 'a member, or MEMBER/ACCOUNT')
     .argument('[amount]', 'such as 1250.50')
     .argument('[asset]', 'such as cny')
-    .option('--reference <text>', 'your own note, which other members cannot read')
+    .option('--reference <text>', 'a text that the receiver and the regulator read too')
     .option('--list <file>', 'CSV or .xlsx with receivers and amounts; up to 20,000 rows')
     .option('--asset <name>', 'with --list: the asset of rows that name none')
     .option('--batch <name>', 'with --list: the name of the list; a new name pays every row')

@@ -9,7 +9,7 @@ import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { blocksOf, commandsOf, ROOT } from './blocks.ts'
 import { filesIn, packetsOf, placesWith } from './leaks.ts'
-import { PAY, PAY_A_LIST, SUPPLY_CHAIN } from './pages.ts'
+import { PAY, PAY_A_LIST, STATEMENTS, SUPPLY_CHAIN } from './pages.ts'
 import { Reader } from './reader.ts'
 
 const EXAMPLE = join(ROOT, 'examples/13-supply-chain-finance')
@@ -91,7 +91,7 @@ describe('supply-chain finance', () => {
 
   it('works as the guide says, from an empty folder', async () => {
     const commands = blocks.filter(({ marks }) => !marks.has('file:')).flatMap(commandsOf)
-    expect(commands).toHaveLength(8)
+    expect(commands).toHaveLength(13)
     await reader.follow(blocks, async (block) => {
       if (block.code.startsWith('bcos-ts'))
         await until('all nodes are up to date', () => haveAllArrived().catch(() => false))
@@ -109,6 +109,7 @@ describe('supply-chain finance', () => {
   it('pays as the guide on payments says', async () => {
     await reader.type('ln -s bank-a alliance')
     await reader.follow(blocksOf(PAY))
+    await reader.follow(blocksOf(STATEMENTS))
     await reader.follow(blocksOf(PAY_A_LIST))
     await reader.type('rm alliance')
   })

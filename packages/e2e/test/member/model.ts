@@ -50,6 +50,8 @@ export interface Payment {
   readonly from: string | undefined
   readonly to: string
   readonly amount: number
+  /** Of a row of a list. */
+  readonly reference?: string
 }
 
 export interface Invoice {
@@ -62,6 +64,8 @@ export interface Invoice {
 
 export interface Content {
   readonly payment?: Payment
+  /** What makes the payment, if that is no plain one. */
+  readonly request?: readonly [route: string, body: object]
   readonly rule?: Rule
   /** The invoice to confirm. */
   readonly invoice?: Invoice
@@ -98,6 +102,9 @@ export class Model {
   readonly assets: Asset[] = []
   readonly orders: Order[] = []
   readonly invoices: Invoice[] = []
+  /** The confirmed invoices with terms, by their numbers. */
+  readonly debts: Map<number, Pick<Payment, 'asset' | 'amount'>> = new Map()
+  readonly endedInvoices: Set<number> = new Set()
   rule: Rule | undefined
   /** Whether the member has had the group `loans` before its rule, which then does not hold there. */
   isLoansOlder = false

@@ -6,7 +6,7 @@ import type { Operation, Page } from '@bcos-ts/service/internal'
 import { Violation } from '../bank/findings.ts'
 import { jsonIn } from './machine.ts'
 import { type Actor, type Content, isHonest, type Name, type Order, type Payment } from './model.ts'
-import type { World } from './world.ts'
+import { skip, type World } from './world.ts'
 
 /** The ways in which a key reaches the service. The draft of the IETF puts it in quotes. */
 export const WAYS = ['header', 'quoted', 'batch'] as const
@@ -20,11 +20,17 @@ export const listedName = (name: Name): string => (name === 'erp' ? 'token:erp' 
 const groupOf = ({ payment }: Order): string => payment?.asset.group ?? 'business'
 const accountOf = ({ from }: Payment): string | undefined => from?.split('/')[1]
 
+/** Two of three payments have one. */
+export const referenceOf = ({ amount, reference }: Payment): string | undefined =>
+  reference ?? (amount % 3 === 0 ? undefined : `订单<${amount}>`)
+
 function requestOf({ payment, rule, invoice }: Order): readonly [route: string, body: object] {
   if (payment !== undefined) {
     const { from, to, amount, asset } = payment
     const money = { amount: String(amount), asset: asset.name }
-    return from ? ['payments', { ...money, to, account: accountOf(payment) }] : ['issues', money]
+    return from
+      ? ['payments', { ...money, to, account: accountOf(payment), reference: referenceOf(payment) }]
+      : ['issues', money]
   }
   if (rule === undefined) return ['confirmations', { receivable: invoice?.number }]
   const people = rule.people.map(listedName)
@@ -34,12 +40,14 @@ function requestOf({ payment, rule, invoice }: Order): readonly [route: string, 
 export function payCommand(order: Order): string {
   const { to, amount, asset } = order.payment!
   const account = accountOf(order.payment!)
-  return `pay ${to} ${amount} ${asset.name} -g ${asset.group} --key ${order.key} ${account ? `--account ${account}` : ''}`
+  const reference = referenceOf(order.payment!)
+  return `pay ${to} ${amount} ${asset.name} -g ${asset.group} --key ${order.key} ${reference ? `--reference ${reference}` : ''} ${account ? `--account ${account}` : ''}`
 }
 
 async function send(world: World, order: Order, by: Actor, sending: Sending): Promise<string> {
+  if (by === 'owner' && order.request !== undefined) skip()
   if (by === 'owner') return (await world.home.run(`${payCommand(order)} --json`)).text
-  const [{ key }, [route, body]] = [order, requestOf(order)]
+  const [{ key }, [route, body]] = [order, order.request ?? requestOf(order)]
   const pathOf = (name: string) =>
     `${groupOf(order)}/${name}?wait=${world.waitSeconds}&retry=${sending.isRetry === true}`
   const answer =

@@ -8,6 +8,7 @@ import { BUSINESS } from './steps/business.ts'
 import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
+import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
 import { STAFF } from './steps/staff.ts'
@@ -16,6 +17,7 @@ import { type Moves, type Topic, TOPICS } from './world.ts'
 
 export const MOVES: Moves = {
   ...BUSINESS,
+  ...INVOICES,
   ...LISTS,
   ...STAFF,
   ...COMPANY_LOGIN,

@@ -9,6 +9,7 @@ import type * as Api from '@bcos-ts/service/internal'
 import type { Report } from '../bank/findings.ts'
 import { type Asset, type GroupName, isOfHome, LIMIT, type Order } from './model.ts'
 import { demand, listOf } from './orders.ts'
+import { hasRightReference } from './statements.ts'
 import { time } from './system.ts'
 import type { World } from './world.ts'
 
@@ -129,6 +130,8 @@ export class Promises {
       return report('truth', 'a payment is shown that nobody has ordered', details)
     if (shown.from?.name !== payment.from || shown.to?.name !== payment.to)
       report('truth', 'a payment is shown with another party', details)
+    if (!hasRightReference(this.#world, shown))
+      report('truth', 'a payment is shown with another reference', details)
     this.#checkMeaning(shown.asset, payment.asset)
   }
 

@@ -12,6 +12,8 @@ import { demand } from './orders.ts'
 import { MOVES, type Plan, type Step } from './plan.ts'
 import { stopServers } from './programs.ts'
 import { Promises } from './promises.ts'
+import { compareStatements } from './statements.ts'
+import { endInvoices } from './steps/invoices.ts'
 import { decideHonestly } from './steps/staff.ts'
 import { Skipped, World } from './world.ts'
 
@@ -28,6 +30,7 @@ async function closeBooks(world: World): Promise<void> {
   const { model } = world
   await take(world, { kind: 'strike' })
   for (const order of model.orders.filter(({ shown }) => shown)) await decideHonestly(world, order)
+  await endInvoices(world)
   for (const asset of model.money) {
     for (const from of model.accounts.filter((one) => model.balance(one, asset) > 0)) {
       const payment = { asset, from, to: 'rival', amount: model.unique() }
@@ -63,6 +66,7 @@ export async function runPlan(plan: Plan, trace: Trace = () => {}): Promise<Outc
     await world.office.close()
     await world.office.open()
     await new Promises(world).check()
+    await compareStatements(world)
   } catch (error) {
     if (error instanceof Violation)
       world.report(error.rule, `${error.fault}, at ${last}`, error.details)

@@ -2,7 +2,6 @@
  * The forms of all values of the API. They check requests, and become the schemas of the OpenAPI document.
  * @module
  */
-import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import { z } from 'zod'
 import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
 import {
@@ -12,30 +11,26 @@ import {
   assetId,
   AUDITED,
   block,
+  BY_ACCOUNT,
   flag,
-  hash,
+  GAPS,
   list,
   named,
   NEW_NAME,
   NEW_NAME_RULE,
   newName,
   party,
-  receivable,
+  PAYMENT_KINDS,
+  REFERENCE,
   shownAmount,
   text,
   time,
   values,
   whole,
 } from './fields.ts'
+import { INVOICE_BODIES } from './invoice-schemas.ts'
 import { ListPlace } from './list-place.ts'
 import type * as Api from './types.ts'
-
-export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
-  account: text('The account of the service that signs. By default: main.').optional(),
-  reference: text(
-    'Your own note, such as the number of an order. Other members cannot read it.',
-  ).optional(),
-}
 
 const PAYMENT = { to: party('The receiver'), amount, asset, ...BY_ACCOUNT }
 
@@ -118,6 +113,7 @@ export const Asset: z.ZodType<Api.Asset> = named(
     token: z.string().describe('The address of a public asset.').optional(),
     supply: shownAmount.describe('What has been issued and not redeemed.').optional(),
     ...AUDITED,
+    ...GAPS,
     issuer: Party.optional(),
   }),
 )
@@ -138,6 +134,8 @@ export const Payment: z.ZodType<Api.Payment> = named(
   'Payment',
   'Money that has moved. Without from it was issued, and without to it was withdrawn.',
   z.object({
+    kind: z.enum(PAYMENT_KINDS).optional(),
+    ...REFERENCE,
     from: Party.optional(),
     to: Party.optional(),
     asset: z.string(),
@@ -175,6 +173,7 @@ export const Document: z.ZodType<Api.Document> = named(
       ),
     ),
     isErased: z.boolean(),
+    ...GAPS,
     time,
   }),
 )
@@ -184,12 +183,21 @@ export const Receivable: z.ZodType<Api.Receivable> = named(
   'A claim to the payment of an invoice.',
   z.object({
     number: z.int32(),
+    ...GAPS,
     creditor: Party,
     debtor: Party,
     owner: Party,
     document: z.string().describe('The id of the invoice.'),
     documentName: z.string().optional(),
     isConfirmed: z.boolean().describe('Whether the debtor has confirmed the debt.'),
+    state: z.enum(['unconfirmed', 'confirmed', 'repaid', 'rejected', 'cancelled']).optional(),
+    hasTerms: flag('Whether it has a number, an amount and a due date. Only its readers get them.'),
+    invoiceNumber: z.string().optional(),
+    amount: shownAmount.optional(),
+    asset: z.string().optional(),
+    assetId,
+    issuer: Party.optional(),
+    dueDate: z.string().optional(),
   }),
 )
 
@@ -206,6 +214,7 @@ export const Offer: z.ZodType<Api.Offer> = named(
     issuer: Party.optional(),
     amount: shownAmount.optional(),
     receivable: Receivable.optional(),
+    isRepayment: flag('Whether it ends the receivable, and does not buy it.'),
     delivery: z
       .string()
       .describe('The call for which it pays. Without receivable, only the console takes it.'),
@@ -247,6 +256,7 @@ export const Terms: z.ZodType<Api.Terms> = named(
     .object({
       account: z.string(),
       reference: z.string(),
+      isReferenceShared: z.boolean().describe('Receiver and regulator shall read the reference.'),
       to: z.string(),
       amount: z.string(),
       asset: z.string(),
@@ -258,6 +268,11 @@ export const Terms: z.ZodType<Api.Terms> = named(
       document: z.string(),
       debtor: z.string(),
       receivable: z.int32(),
+      invoiceNumber: z.string(),
+      dueDate: z.string(),
+      owedAmount: z.string().describe('The amount of an invoice that is traded or cancelled.'),
+      owedAsset: z.string(),
+      isRepayment: z.boolean(),
       minutes: z.int32(),
       buyer: z.string(),
       offer: z.string(),
@@ -286,6 +301,9 @@ export const Result: z.ZodType<Api.Result> = named(
       receivable: z.int32(),
       offer: z.string(),
       values,
+      digest: z.string().describe('The SHA-256 hash of a confirmed invoice.'),
+      isReferencePrivate: z.boolean().describe('The receiver has no key for the reference.'),
+      ...GAPS,
     })
     .partial(),
 )
@@ -346,50 +364,7 @@ export const BODIES: {
     }),
   ),
   pay: named('PaymentRequest', 'A payment.', z.strictObject(PAYMENT)),
-  createReceivable: named(
-    'ReceivableRequest',
-    'A claim for an invoice that the debtor has been sent.',
-    z.strictObject({
-      document: text('The id or the number of the invoice.'),
-      debtor: party('Who owes the money'),
-      ...BY_ACCOUNT,
-    }),
-  ),
-  confirmReceivable: named(
-    'NewConfirmation',
-    'The acknowledgement of a debt.',
-    z.strictObject({ receivable, ...BY_ACCOUNT }),
-  ),
-  makeOffer: named(
-    'OfferRequest',
-    'A price for a confirmed receivable. It is locked until the offer ends.',
-    z.strictObject({
-      receivable,
-      amount,
-      asset,
-      minutes: whole('How long the offer lasts. By default: 60.', 1, OFFER_MINUTES_MAX).optional(),
-      ...BY_ACCOUNT,
-    }),
-  ),
-  acceptOffer: named(
-    'NewAcceptance',
-    'The sale of a receivable. It happens only for exactly this price.',
-    z.strictObject({
-      receivable,
-      amount,
-      asset,
-      buyer: party('Needed if several members offer this price').optional(),
-      ...BY_ACCOUNT,
-    }),
-  ),
-  releaseOffer: named(
-    'NewRelease',
-    'Declines an offer, or frees the money of an expired one.',
-    z.strictObject({
-      offer: hash('The id of the offer.'),
-      ...BY_ACCOUNT,
-    }),
-  ),
+  ...INVOICE_BODIES,
   deploy: named(
     'NewDeployment',
     'A contract, whose name and ABI are published.',
@@ -467,12 +442,14 @@ export const Message: z.ZodType<Api.Message> = named(
   'News for the member. It has the one member that belongs to its kind.',
   z.object({
     id: z.string().describe('The same in each delivery.'),
-    kind: z.enum(['receipt', 'payment', 'redemption', 'offer', 'document']),
+    kind: z.enum(['receipt', 'payment', 'redemption', 'offer', 'document', 'receivable']),
     text: z.string(),
     operation: Operation.optional(),
     payment: Payment.optional(),
     offer: Offer.optional(),
     document: Document.optional(),
+    receivable: Receivable.optional(),
+    buyer: Party.optional().describe('The new owner, if the news is the sale of a receivable.'),
   }),
 )
 
@@ -495,7 +472,7 @@ export function pageOf<T>(name: string, item: z.ZodType<T>): z.ZodType<Api.Page<
         .string()
         .describe('The cursor of the next page. The list is complete without it.')
         .optional(),
-      gaps: list(z.string()).describe('What the list may lack.').optional(),
+      ...GAPS,
     }),
   )
 }

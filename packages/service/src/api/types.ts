@@ -58,6 +58,10 @@ export interface Balance extends Optional<{ amount: string; locked: string; prob
 
 /** Money that has moved. Without `from` it was issued, and without `to` it was withdrawn. */
 export interface Payment extends Optional<{
+  /** A `succession` moves the money of a replaced key to its successor. */
+  kind: 'issue' | 'payment' | 'sale' | 'repayment' | 'redemption' | 'succession'
+  reference: string
+  referenceProblem: 'invalid' | 'missingKey'
   from: Party
   to: Party
   amount: string
@@ -72,6 +76,59 @@ export interface Payment extends Optional<{
   readonly time: string
 }
 
+/** What an account owns at one moment. `balance` includes `locked`. */
+export interface Holding {
+  readonly balance: string
+  readonly locked: string
+}
+
+/** One line of a statement, with the holding after it. */
+export interface Movement
+  extends Holding, Pick<Payment, 'reference' | 'referenceProblem' | 'offer'> {
+  readonly id: string
+  readonly kind: NonNullable<Payment['kind']> | 'lock' | 'release'
+  readonly time: string
+  readonly block: number
+  readonly amount: string
+  readonly change: string
+  readonly party?: Party | undefined
+  readonly movedBy?: Party | undefined
+  readonly transaction?: string | undefined
+}
+
+/** All that has happened to one asset of one account in a period. */
+export interface Statement {
+  readonly account: string
+  readonly accountId: string
+  readonly asset: Asset
+  readonly timeZone: string
+  readonly start: string
+  readonly end: string
+  readonly createdAt: string
+  readonly isFinal: boolean
+  readonly opening: Holding
+  readonly movements: readonly Movement[]
+  readonly closing: Holding
+  readonly next?: string | undefined
+  readonly gaps?: readonly string[] | undefined
+}
+
+/** Which statement is wanted. */
+export interface StatementRequest {
+  readonly asset: string
+  readonly account?: string | undefined
+  readonly member?: string | undefined
+  readonly since?: string | undefined
+  readonly until?: string | undefined
+  readonly timeZone?: string | undefined
+}
+
+/** How a statement is written as a file. */
+export interface StatementFormat {
+  readonly format: 'csv' | 'camt053'
+  readonly currency?: string | undefined
+}
+
 /** A document. Only its parties learn its name. */
 export interface Document extends Optional<{ name: string; size: number; number: number }> {
   readonly id: string
@@ -83,8 +140,27 @@ export interface Document extends Optional<{ name: string; size: number; number:
   readonly time: string
 }
 
+type InvoiceTerms = Optional<{
+  invoiceNumber: string
+  amount: string
+  asset: string
+  dueDate: string
+}>
+
+/** Each of these selects among the open receivables that this member owes or owns. */
+export type ReceivableFilter = Optional<{ open: boolean; awaiting: boolean; dueBy: string }>
+
 /** A claim to the payment of an invoice. */
-export interface Receivable extends Optional<{ documentName: string }> {
+export interface Receivable
+  extends
+    InvoiceTerms,
+    Optional<{
+      documentName: string
+      state: 'unconfirmed' | 'confirmed' | 'repaid' | 'rejected' | 'cancelled'
+      hasTerms: boolean
+      assetId: string
+      issuer: Party
+    }> {
   readonly number: number
   readonly creditor: Party
   readonly debtor: Party
@@ -97,6 +173,7 @@ export interface Receivable extends Optional<{ documentName: string }> {
 export interface Offer extends Optional<{
   amount: string
   receivable: Receivable
+  isRepayment: boolean
   assetId: string
   issuer: Party
 }> {
@@ -122,6 +199,7 @@ interface Money {
   readonly amount: string
   readonly asset: string
 }
+type OfReceivable = ByAccount & { readonly receivable: number }
 type Arguments = Optional<{ arguments: readonly unknown[] }>
 
 /** A call of a function of a published contract. */
@@ -139,10 +217,15 @@ export interface Requests {
   readonly issue: ByAccount & Money & Optional<{ to: string }>
   readonly pay: ByAccount & Money & { readonly to: string }
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
-  readonly createReceivable: ByAccount & { readonly document: string; readonly debtor: string }
-  readonly confirmReceivable: ByAccount & { readonly receivable: number }
+  readonly createReceivable: ByAccount &
+    InvoiceTerms & { readonly document: string; readonly debtor: string }
+  readonly confirmReceivable: OfReceivable & Optional<Money>
+  readonly shareReceivable: OfReceivable & { readonly to: string }
+  readonly repayReceivable: OfReceivable & Optional<Money>
+  readonly rejectReceivable: OfReceivable
+  readonly cancelReceivable: OfReceivable
   readonly makeOffer: ByAccount &
-    Money & { readonly receivable: number } & Optional<{ minutes: number }>
+    Money & { readonly receivable: number } & Optional<{ minutes: number; isRepayment: boolean }>
   readonly acceptOffer: ByAccount &
     Money & { readonly receivable: number } & Optional<{ buyer: string }>
   readonly releaseOffer: ByAccount & { readonly offer: string }
@@ -164,6 +247,7 @@ export type Kind = keyof Requests
 export type Terms = Optional<{
   account: string
   reference: string
+  isReferenceShared: boolean
   to: string
   amount: string
   asset: string
@@ -176,6 +260,12 @@ export type Terms = Optional<{
   document: string
   debtor: string
   receivable: number
+  invoiceNumber: string
+  dueDate: string
+  /** The amount of an invoice that is traded or cancelled. */
+  owedAmount: string
+  owedAsset: string
+  isRepayment: boolean
   minutes: number
   buyer: string
   offer: string
@@ -200,6 +290,8 @@ export type Result = Optional<{
   receivable: number
   offer: string
   values: readonly unknown[]
+  digest: string
+  isReferencePrivate: boolean
 }>
 
 /** Where an operation stands. */
@@ -238,9 +330,11 @@ export interface Message extends Optional<{
   payment: Payment
   offer: Offer
   document: Document
+  receivable: Receivable
+  buyer: Party
 }> {
   readonly id: string
-  readonly kind: 'receipt' | 'payment' | 'redemption' | 'offer' | 'document'
+  readonly kind: 'receipt' | 'payment' | 'redemption' | 'offer' | 'document' | 'receivable'
   readonly text: string
 }
 
@@ -269,10 +363,12 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly getAsset: [InGroup<{ readonly asset: string }>, Asset]
   readonly listBalances: [InGroup<Optional<{ asset: string }>>, Page<Balance>]
   readonly listPayments: [Paged<Optional<{ transaction: string; all: boolean }>>, Page<Payment>]
+  readonly getStatement: [Paged<StatementRequest>, Statement]
+  readonly getStatementFile: [Paged<StatementRequest & StatementFormat>, Statement]
   readonly listDocuments: [Paged, Page<Document>]
   readonly getDocument: [InGroup<{ readonly document: string }>, Document]
   readonly readDocument: [InGroup<{ readonly document: string }>, Document]
-  readonly listReceivables: [Paged, Page<Receivable>]
+  readonly listReceivables: [Paged<ReceivableFilter>, Page<Receivable>]
   readonly getReceivable: [InGroup<{ readonly receivable: number }>, Receivable]
   readonly listOffers: [InGroup, Page<Offer>]
   readonly query: [InGroup<ContractCall>, Result]

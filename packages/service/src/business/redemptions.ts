@@ -5,7 +5,6 @@
 import { findVault } from '@bcos-ts/privacy/internal'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { Page, Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
@@ -14,14 +13,19 @@ import type { AssetRef } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import { assertTokens, checkMoney, fundedWallet, moneyOf } from './money.ts'
 import { createdAssets } from './new-assets.ts'
-import { listPayments, shownPayment } from './payments.ts'
+import { listPayments } from './payments.ts'
+import { NO_PARTY, withReference } from './references.ts'
 import { shippedAssetAt } from './shipped-assets.ts'
 
 /** Tokens of 0.2.0 cannot be burnt. They are redeemed by a payment to the token itself, from where no account can move them. */
 async function planRedemption(step: Step): Promise<Plan> {
   const { group, terms } = step
   const { asset, units } = await moneyOf(step, terms)
-  if (asset.isHidden) return (await fundedWallet(step, asset, units)).wallet.withdraw(units)
+  const reference = { asset, to: NO_PARTY, text: terms.reference }
+  if (asset.isHidden) {
+    const { wallet } = await fundedWallet(step, asset, units)
+    return withReference(step, await wallet.withdraw(units), reference)
+  }
   const contract =
     (await shippedAssetAt(group, asset.id)) ??
     fail(
@@ -29,12 +33,14 @@ async function planRedemption(step: Step): Promise<Plan> {
       `"asset create" has not made ${asset.name}; ask its issuer how that token is redeemed`,
     )
   await assertTokens(step, asset, units)
-  return group.unsigned(
+  const burns = contract === 'RedeemableAsset'
+  const plan = group.unsigned(
     asset.id,
-    contract === 'RedeemableAsset'
+    burns
       ? { signature: 'redeem(uint256)', values: [units] }
       : { signature: 'transfer(address,uint256)', values: [asset.id, units] },
   )
+  return withReference(step, plan, burns ? reference : { ...reference, to: asset.id })
 }
 
 export const REDEMPTIONS: Actions<'redeem'> = {
@@ -84,12 +90,11 @@ async function isOwed({ group, names }: Scope, { from, to, issuer, assetId = '' 
   )
 }
 
-/** `undefined` unless the transfer redeems an asset of this member. */
+/** `undefined` unless the payment redeems an asset of this member. */
 export async function shownRedemption(
   scope: Scope,
-  transfer: IndexedTransfer,
+  payment: Payment | undefined,
 ): Promise<Payment | undefined> {
-  const payment = await shownPayment(scope, transfer)
   return payment && (await isOwed(scope, payment)) ? { ...payment, to: undefined } : undefined
 }
 
@@ -99,5 +104,7 @@ export async function listRedemptions(
   paging: { readonly cursor: string | undefined; readonly limit: number },
 ): Promise<Page<Payment>> {
   const to = await redemptionAddresses(scope)
-  return listPayments(scope, { ...paging, to, all: true }, shownRedemption)
+  const page = await listPayments(scope, { ...paging, to, all: true })
+  const items = await Promise.all(page.items.map((one) => shownRedemption(scope, one)))
+  return { ...page, items: items.filter((one) => one !== undefined) }
 }

@@ -5,6 +5,15 @@
 export { openDesk } from './desk.ts'
 export { printDocuments, saveDocument, sendDocument } from './documents.ts'
 export {
+  confirmInvoice,
+  endInvoice,
+  printInvoices,
+  repayInvoice,
+  saveInvoice,
+  sendInvoice,
+  shareInvoice,
+} from './invoices.ts'
+export {
   createAsset,
   issueAsset,
   openAccount,
@@ -17,14 +26,5 @@ export { approveOperation, declineOperation, printOperations, resetRule } from '
 export { payList } from './lists/pay.ts'
 export { printRedemptions, redeem } from './redemptions.ts'
 export { warnOfEarlierRuns } from './perform.ts'
-export {
-  acceptOffer,
-  confirmInvoice,
-  declineOffer,
-  makeOffer,
-  printInvoices,
-  printOffers,
-  releaseOffers,
-  saveInvoice,
-  sendInvoice,
-} from './trade.ts'
+export { printStatement } from './statement.ts'
+export { acceptOffer, declineOffer, makeOffer, printOffers, releaseOffers } from './trade.ts'

@@ -12,11 +12,12 @@ import type { Message, Page, Party } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
 import { documentsFrom, isOwnDocument, shownDocument } from '../business/documents.ts'
-import { shownOffer } from '../business/offers.ts'
+import { isSettledByPayer, shownOffer } from '../business/offers.ts'
 import { partyText } from '../business/parties.ts'
-import { shownPayment } from '../business/payments.ts'
+import { PaymentReader } from '../business/payment-reader.ts'
 import { redemptionAddresses, shownRedemption } from '../business/redemptions.ts'
 import { fail, unlessOutage } from '../errors.ts'
+import { invoiceNews } from '../invoices/news.ts'
 import { padded } from '../store/journal.ts'
 import type { OperationStore } from './operation-store.ts'
 import { isFinished, type OperationRecord, shownOperation } from './record.ts'
@@ -79,6 +80,7 @@ async function* receipts(
 async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
   const { client, parties, number } = scope.group
   const to = await parties.ownAddresses()
+  const reader = new PaymentReader(scope)
   let [hash, count] = ['', 0]
   for await (const transfer of to.length === 0
     ? []
@@ -87,12 +89,17 @@ async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
     ;[hash, count] = [transactionHash, transactionHash === hash ? count + 1 : 0]
     const id = `payment-${number}-${block}-${index}-${count}`
     const load = async (): Promise<Message | undefined> => {
-      const payment = await shownPayment(scope, transfer)
+      const payment = await reader.show(transfer)
+      if (payment?.kind === 'succession') return undefined
+      const reference =
+        payment?.reference === undefined
+          ? ''
+          : `, with the reference ${JSON.stringify(payment.reference)}`
       return (
         payment && {
           id,
           kind: 'payment',
-          text: `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from === undefined ? 'the issuer' : partyText(payment.from)}${issuedBy(payment.issuer)}`,
+          text: `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from === undefined ? 'the issuer' : partyText(payment.from)}${issuedBy(payment.issuer)}${reference}`,
           payment,
         }
       )
@@ -104,6 +111,7 @@ async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
 async function* redemptions(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
   const { client, number } = scope.group
   const to = await redemptionAddresses(scope)
+  const reader = new PaymentReader(scope)
   let [hash, count] = ['', 0]
   for await (const transfer of everyItem(client.index.transfers, {
     ...blocks,
@@ -114,7 +122,7 @@ async function* redemptions(scope: Scope, blocks: Blocks): AsyncGenerator<Entry>
     ;[hash, count] = [transactionHash, transactionHash === hash ? count + 1 : 0]
     const id = `redemption-${number}-${block}-${index}-${count}`
     const load = async (): Promise<Message | undefined> => {
-      const payment = await shownRedemption(scope, transfer)
+      const payment = await shownRedemption(scope, await reader.show(transfer))
       if (payment?.from === undefined) return undefined
       const text = `${partyText(payment.from)} has redeemed ${moneyText(payment.amount, payment.asset)}${issuedBy(payment.issuer)}`
       return { id, kind: 'redemption', text, payment }
@@ -148,7 +156,8 @@ async function* offers(
       const concerned = method === 'offer' ? stored.offer.to : stored.offer.from
       if (!(await scope.group.parties.ownAddresses()).includes(concerned)) return undefined
       const offer = await shownOffer(scope, stored)
-      const price = `${moneyText(offer.amount, offer.asset)} for ${offer.receivable === undefined ? offer.delivery : `receivable ${offer.receivable.number}`}`
+      if (method === 'offer' && isSettledByPayer(offer)) return undefined
+      const price = `${moneyText(offer.amount, offer.asset)} for ${offer.receivable === undefined ? offer.delivery : `${offer.isRepayment ? 'the repayment of ' : ''}receivable ${offer.receivable.number}`}`
       return {
         id: `${method}-${bareHex(offer.id)}`,
         kind: 'offer',
@@ -219,6 +228,8 @@ export async function listMessages(
     () => offers(scope, blocks, 'offer'),
     () => offers(scope, blocks, 'release'),
     () => documents(scope, blocks),
+    () => invoiceNews(scope, blocks, 'sale'),
+    () => invoiceNews(scope, blocks, 'end'),
   ]
   for (const source of blocks.fromBlock > height ? [] : sources) {
     let count = 0

@@ -13,6 +13,7 @@ import { OFFERS } from '../business/offers.ts'
 import { RECEIVABLES } from '../business/receivables.ts'
 import { REDEMPTIONS } from '../business/redemptions.ts'
 import type { Actor } from '../host.ts'
+import { ENDINGS } from '../invoices/endings.ts'
 import type { StoredRule } from '../store/settings.ts'
 
 const ARGUMENTS_SHOWN = 2000
@@ -118,6 +119,7 @@ export const ACTIONS: Readonly<Record<Kind, Action>> = {
   ...REDEMPTIONS,
   ...DOCUMENTS,
   ...RECEIVABLES,
+  ...ENDINGS,
   ...OFFERS,
   ...CONTRACTS,
   setApprovalRule: SET_RULE,

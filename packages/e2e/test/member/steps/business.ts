@@ -176,7 +176,9 @@ export const BUSINESS: Moves = {
     async take(world, { by, which }) {
       const { model, office } = world
       const open = model.invoices.filter(
-        (one) => !model.orders.some(({ invoice }) => invoice === one),
+        (one) =>
+          !model.endedInvoices.has(one.number) &&
+          !model.orders.some(({ invoice }) => invoice === one),
       )
       const invoice = recent(open, which)
       if (invoice === undefined) skip()

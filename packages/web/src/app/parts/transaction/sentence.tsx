@@ -27,8 +27,11 @@ import { AddressLink, shortText } from '../references.tsx'
 
 const TRANSFERS_MAX = 25
 const INDEX_MS = 1000
-/** The name under which the service publishes the register of receivables. */
-export const REGISTER = 'Receivables'
+/** The names under which the service publishes the contracts of receivables, each with its function that reads a claim. */
+export const REGISTERS: ReadonlyMap<unknown, string> = new Map([
+  ['Receivables', 'claims(uint256)'],
+  ['InvoiceBook', 'claimOf(uint256)'],
+])
 export const DOCUMENTS = `0x${DOCUMENTS_ADDRESS}`
 
 /** The calls of native contracts that have a sentence of their own. */
@@ -84,11 +87,21 @@ export function TransactionSentence(props: {
   readonly transfers: readonly IndexedTransfer[]
 }) {
   const t = useText()
-  const { receipt, transfers } = props
+  const { receipt } = props
+  const isBook = useContract(receipt.to)?.name === 'InvoiceBook'
+  // The book takes a token of the register only to reserve its number.
+  const transfers = props.transfers.filter(
+    ({ from, to, tokenId }) =>
+      !isBook || tokenId === null || from !== NO_ADDRESS || to !== receipt.to,
+  )
   const hasMoved = transfers.length > 0 && receipt.contractAddress === NO_ADDRESS
   return (
     <span class="summed-up">
-      {hasMoved ? ofTransfers(transfers, receipt.from, t) : <CallSentence receipt={receipt} />}
+      {hasMoved ? (
+        ofTransfers(transfers, receipt.from, t, isBook)
+      ) : (
+        <CallSentence receipt={receipt} />
+      )}
     </span>
   )
 }
@@ -97,16 +110,16 @@ function ofTransfers(
   transfers: readonly IndexedTransfer[],
   signer: string,
   t: Translate,
+  isBook: boolean,
 ): ComponentChildren {
   // A settlement of hidden money has the price as one transfer, and the goods as the other.
   const [first, second] = transfers.toSorted(
     (a, b) => Number(b.tokenId !== null) - Number(a.tokenId !== null),
   )
   if (first === undefined) return null
-  const isTrade = second?.from === first.to && second.to === first.from && first.from !== first.to
-  const isSale = isTrade && ![first.from, first.to].includes(NO_ADDRESS)
-  const more = transfers.length - (isSale ? 2 : 1)
-  const sentence = filled(t, isSale ? 'txSold' : nameOfTransfer(first, signer), {
+  const pair = second && nameOfPair(first, second, isBook && second.from === signer)
+  const more = transfers.length - (pair === undefined ? 1 : 2)
+  const sentence = filled(t, pair ?? nameOfTransfer(first, signer), {
     who: <PartyLink address={signer} />,
     from: <PartyLink address={first.from} />,
     to: <PartyLink address={first.to} />,
@@ -116,7 +129,7 @@ function ofTransfers(
   const n = transfers.length < TRANSFERS_MAX ? String(more) : `${more}+`
   return [
     sentence,
-    <Signer key="signer" {...{ signer, first }} />,
+    pair !== 'txRepaid' && <Signer key="signer" {...{ signer, first }} />,
     more > 0 && ` ${t('txMore', { n })}`,
   ]
 }
@@ -126,6 +139,17 @@ function Signer({ signer, first }: { readonly signer: string; readonly first: In
   const t = useText()
   if ([signer, NO_ADDRESS].includes(first.from)) return null
   return <> {filled(t, 'txSignedBy', { who: <PartyLink address={signer} /> })}</>
+}
+
+/** `undefined` unless the second transfer pays for the first. */
+function nameOfPair(
+  goods: IndexedTransfer,
+  price: IndexedTransfer,
+  mayRepay: boolean,
+): TextName | undefined {
+  if (price.to !== goods.from || [goods.to, NO_ADDRESS].includes(goods.from)) return undefined
+  if (goods.to === NO_ADDRESS) return mayRepay ? 'txRepaid' : undefined
+  return price.from === goods.to ? 'txSold' : undefined
 }
 
 function nameOfTransfer({ from, to, tokenId }: IndexedTransfer, signer: string): TextName {
@@ -150,7 +174,7 @@ function PartyLink({ address }: { readonly address: string }) {
 function Moved({ transfer }: { readonly transfer: IndexedTransfer }) {
   const t = useText()
   const { token, tokenId, asset, amount, standard, isAmountHidden } = transfer
-  const isReceivable = useContract(token)?.name === REGISTER
+  const isReceivable = REGISTERS.has(useContract(token)?.name)
   if (isReceivable && tokenId !== null) return <ReceivableLink register={token} id={tokenId} />
   const link = <TokenLink address={token} id={tokenId} asset={asset} />
   if (isAmountHidden === true) return <>{filled(t, 'txHiddenAmount', { asset: link })}</>
@@ -190,7 +214,7 @@ function CallSentence({ receipt }: { readonly receipt: TransactionReceipt }) {
     if (to === NO_ADDRESS) return isGood ? 'txDeployed' : 'txNotDeployed'
     if (!isGood) return 'txFailed'
     if (isHeartbeat(chain, from, to)) return 'txHeartbeat'
-    if (contract?.name === REGISTER && method === 'confirm') return 'txConfirmed'
+    if (REGISTERS.has(contract?.name) && method === 'confirm') return 'txConfirmed'
     return NATIVE_CALLS.get(`${to} ${method}`) ?? (input.length === 0 ? 'txSent' : 'txCalled')
   }
   // The calls of hidden assets name the asset first, and an offer names its receiver third.
