@@ -140,6 +140,7 @@ describe('reading a list', { concurrent: false }, () => {
     ['to,amount\nshop,1\nTotal,1', 'a total or a payment'],
     ['Payment ID,to,amount\nA1,shop,1\nA1,shop,2', 'the same serial number'],
     ['to;Value\nshop;05012027', 'may hold dates'],
+    ['to,amount\nshop,1\nbank: 600', 'is no member'],
     ['to;Value\nshop;46392', 'may hold dates'],
     ['to,amount\nshop,1\nshop Total,2', 'its total is 2'],
     ['to,amount,Art\nshop,1,Gutschrift', 'not owed', { columns: 'receiver=A,amount=B' }],

@@ -170,7 +170,7 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   const rows: ListRow[] = []
   for (const line of below) {
     const row = rowOf(line, table)
-    const cells = options.isReceiver?.(row.to) ? undefined : remarkCells(line, row, table)
+    const cells = namesReceiver(row.to, options) ? undefined : remarkCells(line, row, table)
     if (cells === undefined) rows.push(row)
     else if (cells.length > 0) remarks.push(remarkOf(line.line, cells, refuse))
     if (rows.length > ROWS_MAX || remarks.length > REMARKS_MAX)
@@ -181,6 +181,12 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   if (rows.length === 0) refuse('it has no payment')
   const units = [...layout.units, ...unitsIn(sheet.name ?? '')]
   return { rows, remarks, title, units, notes: notesOf(table, remarks) }
+}
+
+/** "acme: 600" looks like a note, but is a mistyped payment. */
+function namesReceiver(cell: string, { isReceiver }: ReadingOptions): boolean {
+  const [name = '', rest = ''] = cell.split(/[:：]/)
+  return isReceiver?.(isAmount(rest) && !isTotalLabel(name) ? name.trim() : cell) === true
 }
 
 const isPageNumber = ({ cells }: Line, { isReceiver }: ReadingOptions): boolean =>
