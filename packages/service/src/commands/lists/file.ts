@@ -3,7 +3,8 @@
  * @module
  */
 import { readBytes, UsageError } from '@bcos-ts/shell'
-import { counted, safe } from './desk.ts'
+import { counted, safe } from '../desk.ts'
+import type { DecimalMark } from '../typed-amount.ts'
 import {
   type Column,
   COLUMNS,
@@ -16,8 +17,8 @@ import {
   namedColumns,
   type Refuse,
   TITLES_MAX,
-} from './list-columns.ts'
-import { type Line, type Sheet, textSheet } from './list-lines.ts'
+} from './columns.ts'
+import { type Line, type Sheet, textSheet } from './lines.ts'
 import {
   isCheck,
   isTotalLabel,
@@ -26,13 +27,14 @@ import {
   shownCells,
   skipAdvice,
   titleCells,
-} from './list-totals.ts'
-import { isAmount, plain, unitsIn } from './list-words.ts'
-import type { DecimalMark } from './typed-amount.ts'
+} from './totals.ts'
+import { isAmount, plain, TOTAL, unitsIn } from './words.ts'
 
 const ROWS_MAX = 20_000
 const REMARKS_MAX = 1000
-const DEBT = /invoice|^order\b|rechnung|facture|发票|订单|合同/i
+const PAGE =
+  /^(?:(?:page|seite|pagina):? ?\d+(?: ?(?:of|von|sur|d[ei]|van|\/) ?\d+)?|(?:[第共] ?\d+(?:\/\d+)? ?页[ ,/]*)+)$/
+const TOTAL_WORD = new RegExp(`^${TOTAL}:?$`)
 const SIGNATURE =
   /^(?:制[表单]|[审复]核|审批|批准|经办|出纳|会计|签[字名章]|(?:prepared|approved|checked|authori[sz]ed) by|signature|unterschrift)/
 
@@ -51,7 +53,9 @@ export interface ListRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly damage: string | undefined
   /** What 0.2.0 has read as the reference. */
   readonly formerReference: string
-  /** The dates and numbers of invoices, which tell a debt from an equal one. */
+  /** What 0.2.0 has read as receiver, amount and asset, if it took other columns. */
+  readonly formerMoney: readonly string[]
+  /** The cells that are not read. Any of them can tell a debt from an equal one. */
   readonly occasion: readonly string[]
   /** The number format of the amount, if it is a number in a workbook. */
   readonly format: string | undefined
@@ -88,7 +92,7 @@ export async function openList(file: string, options: ReadingOptions): Promise<L
   const [bytes, refuse] = [await readBytes(file), refusalOf(file)]
   if (![0x50, 0x4b, 3, 4].every((byte, at) => bytes[at] === byte))
     return readList(file, bytes, options)
-  const { workbookSheet } = await import('./list-workbook.ts')
+  const { workbookSheet } = await import('./workbook.ts')
   return listOf(await workbookSheet(bytes, options.sheet, refuse), options, refuse)
 }
 
@@ -134,7 +138,9 @@ function findHeader(
 
 function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile {
   const [lines, named] = [
-    withoutSkipped(sheet.lines, options.skippedLines),
+    withoutSkipped(sheet.lines, options.skippedLines).filter(
+      (line) => !isPageNumber(line, options),
+    ),
     namedColumns(options.columns),
   ]
   const start = findHeader(lines, named, options, refuse)
@@ -143,9 +149,11 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
     lines[start]?.cells,
     lines.slice(start + 1),
   ]
-  const below = body.filter(
-    ({ cells }) => cells.length !== header?.length || cells.some((one, at) => one !== header[at]),
-  )
+  const below = body
+    .filter(
+      ({ cells }) => cells.length !== header?.length || cells.some((one, at) => one !== header[at]),
+    )
+    .map((line, index, all) => withPlainSubtotal(line, all[index - 1], options))
   const layout = layoutOf(
     header,
     below.map(({ cells }) => cells),
@@ -162,7 +170,7 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   const rows: ListRow[] = []
   for (const line of below) {
     const row = rowOf(line, table)
-    const cells = options.isReceiver?.(row.to) ? undefined : remarkCells(line, row, table)
+    const cells = namesReceiver(row.to, options) ? undefined : remarkCells(line, row, table)
     if (cells === undefined) rows.push(row)
     else if (cells.length > 0) remarks.push(remarkOf(line.line, cells, refuse))
     if (rows.length > ROWS_MAX || remarks.length > REMARKS_MAX)
@@ -173,6 +181,29 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   if (rows.length === 0) refuse('it has no payment')
   const units = [...layout.units, ...unitsIn(sheet.name ?? '')]
   return { rows, remarks, title, units, notes: notesOf(table, remarks) }
+}
+
+/** "acme: 600" looks like a note, but is a mistyped payment. */
+function namesReceiver(cell: string, { isReceiver }: ReadingOptions): boolean {
+  const [name = '', rest = ''] = cell.split(/[:：]/)
+  return isReceiver?.(isAmount(rest) && !isTotalLabel(name) ? name.trim() : cell) === true
+}
+
+const isPageNumber = ({ cells }: Line, { isReceiver }: ReadingOptions): boolean =>
+  cells.some((cell) => PAGE.test(plain(cell))) &&
+  cells.every((cell) => cell === '' || (PAGE.test(plain(cell)) && !isReceiver?.(cell)))
+
+/** A spreadsheet labels a subtotal with the cell above it, as in "acme Total". */
+function withPlainSubtotal(
+  line: Line,
+  above: Line | undefined,
+  { isReceiver }: ReadingOptions,
+): Line {
+  const at = line.cells.findIndex((cell) => cell !== '')
+  const [cell = '', group] = [line.cells[at], above?.cells[at]]
+  if (!group || !cell.includes(group) || line.cells.some((one) => isReceiver?.(one))) return line
+  const label = cell.replace(group, '').replace(/ for /i, '').trim()
+  return TOTAL_WORD.test(plain(label)) ? { ...line, cells: line.cells.with(at, 'Subtotal') } : line
 }
 
 function titleRemarks(
@@ -257,9 +288,8 @@ function rowOf(line: Line, table: Table): ListRow {
     reference,
     serial,
     formerReference: cells[table.formerReference] ?? '',
-    occasion: cells.filter(
-      (_, index) => roles[index] === 'date' || DEBT.test(header?.[index] ?? ''),
-    ),
+    formerMoney: table.formerMoney.map((index) => cells[index] ?? ''),
+    occasion: table.unread.flatMap((index) => cells[index] || []),
     format: facts?.[at.get('amount') ?? -1]?.format,
     others: cells.flatMap((cell, index) =>
       cell !== '' && (roles[index] === 'unknown' || roles[index] === 'detail')

@@ -3,12 +3,12 @@
  * @module
  */
 import { parseAmount } from '@bcos-ts/sdk'
-import type { ListPlace } from '../api/list-place.ts'
-import type { Operation } from '../api/types.ts'
-import { FORMER_LIST, hintsOf, LISTED_AT_ONCE } from '../operations/list-index.ts'
-import { type Desk, partyName, readPages } from './desk.ts'
-import { contentIn, contentOf, type Pairs, pairsOf, possibleKeys } from './list-pairs.ts'
-import type { ListedPayment } from './list-payments.ts'
+import type { ListPlace } from '../../api/list-place.ts'
+import type { Operation } from '../../api/types.ts'
+import { FORMER_LIST, hintsOf, LISTED_AT_ONCE } from '../../operations/list-index.ts'
+import { type Desk, partyName, readPages } from '../desk.ts'
+import { contentIn, contentOf, type Pairs, pairsOf, possibleKeys } from './pairs.ts'
+import type { ListedPayment } from './payments.ts'
 
 /** Runs within this time belong to one working day. It is shorter than the time between two daily lists. */
 export const SAME_DAY_MS: number = 12 * 3_600_000
@@ -47,7 +47,7 @@ export async function paymentsOfList(desk: Desk, list: string): Promise<readonly
 }
 
 export class ListHistory {
-  /** The latest payments that share a row, a serial number or the name with the file. */
+  /** The latest payments that share a receiver with its amount, a serial number or the name with the file. */
   readonly hinted: readonly Operation[]
   readonly #desk: Desk
   readonly #rows: readonly ListedPayment[]
@@ -69,6 +69,7 @@ export class ListHistory {
     const hints = rows.flatMap((row) =>
       hintsOf({ ...row.request, list: placeOf(row) }).concat(
         hintsOf({ ...row.request, reference: row.formerReference }),
+        ...row.formerReadings.map((one) => hintsOf({ ...row.request, ...one })),
       ),
     )
     return new ListHistory(desk, rows, await findAll(desk, 'hints', hints))
