@@ -41,6 +41,7 @@ export function assertInvoice({ id, amount, secret }: HiddenInvoice): void {
   throw new InvalidPrivacyInputError('invoice', 'its amount and secret do not give its id')
 }
 
+/** The commitment to an amount, by which a contract recognises its payment. */
 export function idOf(amount: bigint, secret: Uint8Array): Uint8Array {
   assertAmount(amount)
   return pointBytes(times(BASE, scalarAt(secret, 0)).add(times(VALUE, amount))).slice(1)

@@ -4,7 +4,7 @@
  */
 
 /** No header or title needs more characters, and the limit bounds the time of each pattern. */
-export const WORDS_MAX = 1000
+const WORDS_MAX = 1000
 
 /** One pattern of several alternatives, which keeps the lines short. */
 export const anyOf = (...patterns: readonly RegExp[]): string =>

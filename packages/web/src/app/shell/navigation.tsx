@@ -46,19 +46,20 @@ interface Page {
   readonly needs?: 'alliance' | 'administrator' | 'operator' | 'read' | 'pay' | 'manage'
 }
 
+const businessPages = () => import('../pages/business-pages.ts')
 const AlliancePage = onDemand(async () => (await import('../pages/alliance.tsx')).AlliancePage)
-const DeskPage = onDemand(async () => (await import('../pages/desk.tsx')).DeskPage)
+const DeskPage = onDemand(async () => (await businessPages()).DeskPage)
 const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
 const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')).ProblemsPage)
 const PerformancePage = onDemand(
   async () => (await import('../pages/performance.tsx')).PerformancePage,
 )
 const PasswordPage = onDemand(async () => (await import('../pages/password.tsx')).PasswordPage)
-const ReviewPage = onDemand(async () => (await import('../pages/review.tsx')).ReviewPage)
-const RulesPage = onDemand(async () => (await import('../pages/rules.tsx')).RulesPage)
+const ReviewPage = onDemand(async () => (await businessPages()).ReviewPage)
+const RulesPage = onDemand(async () => (await businessPages()).RulesPage)
 const SettingsPage = onDemand(async () => (await import('../pages/settings.tsx')).SettingsPage)
-const StatementPage = onDemand(async () => (await import('../pages/statement.tsx')).StatementPage)
-const UpkeepPage = onDemand(async () => (await import('../pages/upkeep.tsx')).UpkeepPage)
+const StatementPage = onDemand(async () => (await businessPages()).StatementPage)
+const UpkeepPage = onDemand(async () => (await businessPages()).UpkeepPage)
 
 /** All pages by the word in their address. A new page needs only a line here. */
 const PAGES: Readonly<Record<string, Page>> = {
