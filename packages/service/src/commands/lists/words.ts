@@ -4,7 +4,7 @@
  */
 
 /** No header or title needs more characters, and the limit bounds the time of each pattern. */
-export const WORDS_MAX = 1000
+const WORDS_MAX = 1000
 
 /** One pattern of several alternatives, which keeps the lines short. */
 export const anyOf = (...patterns: readonly RegExp[]): string =>
@@ -66,5 +66,5 @@ export const COUNT: string = anyOf(
 export const TOTAL: string = anyOf(
   /(?:金额|本页)?(?:合 *计|总 *计|小 *计|共计|汇总)(?:金额)?|(?:付款)?总金?额/,
   /\b(?:(?:grand|sub|sous|batch|control|montant|importe)[ -]?)?(?:totals?|sum|totale|totaal)(?: (?:amount|value|general|due|to pay))?\b/,
-  /\b(?:(?:gesamt|zwischen|kontroll|end)?summe|(?:ins)?gesamt(?:betrag)?|somme)\b/,
+  /\b(?:(?:gesamt|zwischen|kontroll|end)?summe|(?:ins)?gesamt(?:betrag)?|(?:gesamt)?ergebnis|somme)\b/,
 )
