@@ -332,15 +332,20 @@ describe('an owner that moves its invoice', () => {
   })
 })
 
+/** A burst of all transactions would exceed the time for a request on a busy machine. */
+async function inBatches(numbers: readonly number[], send: (number: number) => Promise<unknown>) {
+  for (let at = 0; at < numbers.length; at += 20)
+    await Promise.all(numbers.slice(at, at + 20).map(send))
+}
+
 it('lists the open invoices without reading the ended ones, or those of others', async () => {
   const [before, first] = [await listed(buyer, { open: true }), (await count()) + 1]
   const numbers = Array.from({ length: 260 }, (_, at) => first + at)
-  await Promise.all(numbers.map(withoutTerms))
+  await inBatches(numbers, withoutTerms)
   const kept = [256, 255]
-  await Promise.all(
-    numbers
-      .filter((one) => !kept.includes(one))
-      .map((one) => buyer.send(book, 'reject(uint256)', one)),
+  await inBatches(
+    numbers.filter((one) => !kept.includes(one)),
+    (one) => buyer.send(book, 'reject(uint256)', one),
   )
   let requests = 0
   onRequest = async () => void requests++
@@ -350,7 +355,7 @@ it('lists the open invoices without reading the ended ones, or those of others',
   expect(await listed(bank, { open: true })).toEqual([])
 
   const issue = () => bank.send(register, 'issue(address,bytes32)', bank.account.address, DOCUMENT)
-  await Promise.all(numbers.slice(0, 40).map(issue))
+  await inBatches(numbers.slice(0, 40), issue)
   expect(await listed(buyer, { awaiting: true })).toEqual(kept)
   const sent: string[] = []
   onRequest = async (_, params) => void sent.push(JSON.stringify(params))
