@@ -113,7 +113,7 @@ export const EMERGENCIES: Moves = {
     },
   }),
 
-  /** The first site fails until its standby seals, and then returns. */
+  /** The first site fails until its standby seals, and then gets its seat back. */
   secondSite: move({
     weights: { losses: 1, votes: 1 },
     shapes: ['guide'],
@@ -131,6 +131,7 @@ export const EMERGENCIES: Moves = {
       await home.stop()
       await shows('')
       await home.start()
+      await shows('; observer')
       await office.open()
     },
   }),

@@ -32,9 +32,6 @@ async function expectListed(
     world.report('truth', `the list "${filter}" lacks an invoice that is ${state}`, String(number))
 }
 
-/** While a standby seals, documents go to that node, and not to the one of the service. */
-const getsDocuments = ({ counts }: World): boolean => !counts.has('secondSite')
-
 async function hiddenMoney(world: World): Promise<Asset> {
   const known = world.model.money.find(({ name }) => name === 'hkd')
   if (known !== undefined) return known
@@ -108,7 +105,7 @@ export const INVOICES: Moves = {
     draw: (random) => ({ isOwed: random.chance(0.6), isHidden: random.chance(0.4) }),
     async take(world, { isOwed, isHidden }) {
       const { model, home, rival } = world
-      if (model.money[0] === undefined || !getsDocuments(world)) skip()
+      if (model.money[0] === undefined) skip()
       const asset = isHidden ? await hiddenMoney(world) : model.money[0]
       const amount = model.unique(2 * LIMIT)
       const terms = `--number A-${amount} --amount ${amount} --asset ${asset.name}`
@@ -130,7 +127,6 @@ export const INVOICES: Moves = {
     draw: (random) => ({ which: drawRecent(random), isSameFile: random.chance(0.5) }),
     async take(world, { which, isSameFile }) {
       const { model, rival } = world
-      if (!getsDocuments(world)) skip()
       const owed = (await invoices(world)).filter(
         (one) => one.debtor.isOwn && model.debts.has(one.number),
       )
