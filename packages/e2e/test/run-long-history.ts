@@ -93,11 +93,11 @@ for (let done = 0; done < trades; done++) await trade()
 await measureNextDay()
 const short = await measureNextDay()
 for (let done = trades; done < 10 * trades; done++) await trade()
-console.log(`\nProcessor time after ${trades} and after ${10 * trades} trades:`)
+process.stdout.write(`\nProcessor time after ${trades} and after ${10 * trades} trades:\n`)
 for (const [name, ms] of Object.entries(await measureNextDay())) {
   const before = short[name] ?? Number.NaN
-  console.log(
-    `${name}: ${before.toFixed(0)} ms, ${ms.toFixed(0)} ms, ratio ${(ms / before).toFixed(2)}`,
+  process.stdout.write(
+    `${name}: ${before.toFixed(0)} ms, ${ms.toFixed(0)} ms, ratio ${(ms / before).toFixed(2)}\n`,
   )
 }
 process.exit()

@@ -406,3 +406,11 @@ it('keeps all lists when a contract cuts its call short', async () => {
   for (const filter of [{}, { open: true }])
     expect((await listed(buyer, filter))[0]).toBe(receivable)
 })
+
+it('fills a page of payments behind newer invoices', async () => {
+  await write(bank.service, 'pay', { to: 'seller', amount: '7', asset: 'cny' })
+  for (const _ of [1, 2]) await withoutTerms()
+  expect(await listed(seller, { open: true })).toContain(await count())
+  const { items } = await seller.service.call('listPayments', { group, limit: 1 })
+  expect(items).toMatchObject([{ amount: '7' }])
+})

@@ -322,6 +322,8 @@ it('uses the national signing key of a receiver without a viewing key, and says 
       'issue 5 0',
       'payment -5 0 back',
     ])
+  const { items } = await payer.call('listPayments', { group })
+  expect(items.map(({ reference }) => reference)).toEqual(['back', 'deposit'])
 })
 
 it.each([

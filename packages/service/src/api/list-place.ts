@@ -23,9 +23,7 @@ export const ListPlace: z.ZodType<ListPlace> = named(
     edition: z.string().describe('A digest of all rows that the file had.'),
     rows: z.int().describe('How many rows the file had.'),
     serial: z.string().describe('The serial number of the row, or an empty text.'),
-    period: z
-      .string()
-      .describe('A digest of the titles and of the unread cells in the row.'),
+    period: z.string().describe('A digest of the titles and of the unread cells in the row.'),
     isChosen: flag('The user has chosen the list with --continue.'),
   }),
 )

@@ -18,10 +18,11 @@ import type { TransactionReceipt } from '@bcos-ts/sdk'
 import type { Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { Repayments } from '../invoices/repayments.ts'
-import type { Scope } from './action.ts'
+import type { Scope, StoredOperation } from './action.ts'
 import { amountText } from './amounts.ts'
 import { assetIdOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
+import type { KnownAsset } from './names.ts'
 import { type KeyPlace, ReaderKeys } from './reader-keys.ts'
 import { isRedemption, NO_PARTY, ReferenceReader } from './references.ts'
 import { lineOf } from './successors.ts'
@@ -60,14 +61,27 @@ export function assetIdIn({ standard, token, asset = '' }: IndexedTransfer): str
   return assetIdOf({ id, isHidden: true })
 }
 
+export interface ScopeWithOperations extends Scope {
+  readonly store: {
+    committedAt(position: {
+      hash: string
+      block: number
+      index: number
+    }): StoredOperation | undefined
+  }
+}
+
 /** It reads each key once, so an instance serves one request. */
 export class PaymentReader {
   readonly keys: ReaderKeys
   readonly references: ReferenceReader
   readonly #scope: Scope
   readonly #repayments: Repayments
+  readonly #store: ScopeWithOperations['store'] | undefined
 
-  constructor(scope: Scope) {
+  /** With the `store`, a payer also reads the references that have not left the member. */
+  constructor(scope: Scope, store?: ScopeWithOperations['store']) {
+    this.#store = store
     this.#scope = scope
     this.#repayments = new Repayments(scope.group)
     this.keys = new ReaderKeys(scope.group)
@@ -97,8 +111,6 @@ export class PaymentReader {
     if (asset !== undefined && to?.isOwn === true) names.pinReceived(asset)
     const { name = assetId, decimals = 0, issuer } = asset ?? {}
     const { units, offer } = await this.#amountOf(transfer)
-    const { opened, problem } =
-      (asset && (await this.references.read(transfer, asset).catch(unlessOutage))) ?? {}
     return {
       kind: await this.#kindOf(transfer, offer),
       from,
@@ -110,8 +122,7 @@ export class PaymentReader {
         amount: amountText(units, { decimals }),
         smallestUnits: String(units),
       }),
-      reference: opened?.text,
-      referenceProblem: problem,
+      ...(asset && (await this.#referenceOf(transfer, asset))),
       offer,
       transaction: transfer.transactionHash,
       block: transfer.blockNumber,
@@ -147,6 +158,15 @@ export class PaymentReader {
     if (own !== undefined) return readAmount(amounts, own, from === owner ? 'sender' : 'receiver')
     const secret = await this.#secretOf({ asset, owner: ZERO_ADDRESS }, auditorKey)
     return secret && readAmount(amounts, secret, 'auditor')
+  }
+
+  async #referenceOf(transfer: IndexedTransfer, asset: KnownAsset) {
+    const { opened, problem } =
+      (await this.references.read(transfer, asset).catch(unlessOutage)) ?? {}
+    if (opened ?? problem) return { reference: opened?.text, referenceProblem: problem }
+    const { transactionHash: hash, blockNumber: block, transactionIndex: index } = transfer
+    const own = this.#store?.committedAt({ hash, block, index })
+    return { reference: own?.terms.reference }
   }
 
   /** An older payment does not name its keys, so the present one is tried. */

@@ -9,14 +9,21 @@ import { createEvidence, type TransactionReceipt } from '@bcos-ts/sdk'
 import type { EvidenceFile, Page, Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
-import { gapsOf, PaymentReader, receiptOf } from './payment-reader.ts'
+import { gapsOf, PaymentReader, receiptOf, type ScopeWithOperations } from './payment-reader.ts'
 
 /** Evidence is final with a later block, which a busy group makes in this time. */
 const SUCCESSOR_WAIT_MS = 2000
+const READS_MAX = 20
 
 export async function listPayments(
-  scope: Scope,
-  { all = false, ...filter }: TransferFilter & { readonly all?: boolean | undefined },
+  scope: ScopeWithOperations,
+  {
+    all,
+    limit,
+    ...filter
+  }: TransferFilter & { readonly all?: boolean | undefined; readonly limit: number },
+  isWanted = async ({ kind }: Payment): Promise<boolean> =>
+    all === true || filter.transaction !== undefined || kind !== 'succession',
 ): Promise<Page<Payment>> {
   const { group } = scope
   const { transaction } = filter
@@ -24,22 +31,34 @@ export async function listPayments(
   if (party?.length === 0) return { items: [] }
   const block =
     transaction === undefined ? undefined : (await receiptOf(group, transaction)).blockNumber
-  const page = await group.client.index
-    .transfers({ ...filter, party, fromBlock: block, toBlock: block })
-    .catch((error: unknown) => {
-      if (hasReason(error, 'invalidCursor'))
-        fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
-      throw error
-    })
-  const items = (await new PaymentReader(scope).showAll(page.items)).filter(
-    (one) => one !== undefined,
-  )
-  const gaps = gapsOf(page)
-  return {
-    items: items.filter(({ kind }) => party === undefined || kind !== 'succession'),
-    next: page.next ?? undefined,
-    ...(gaps.length > 0 && { gaps }),
+  const [reader, gaps] = [new PaymentReader(scope, scope.store), new Set<string>()]
+  const items: Payment[] = []
+  let next = filter.cursor
+  // The index also lists invoices and other NFTs, so one of its pages may not fill this one.
+  for (let reads = 0; reads < READS_MAX && items.length < limit; reads++) {
+    const page = await group.client.index
+      .transfers({
+        ...filter,
+        party,
+        fromBlock: block,
+        toBlock: block,
+        cursor: next,
+        limit: limit - items.length,
+      })
+      .catch(explainCursor)
+    for (const gap of gapsOf(page)) gaps.add(gap)
+    for (const one of (await reader.showAll(page.items)).filter((shown) => shown !== undefined))
+      if (await isWanted(one)) items.push(one)
+    next = page.next ?? undefined
+    if (next === undefined) break
   }
+  return { items, next, ...(gaps.size > 0 && { gaps: [...gaps] }) }
+}
+
+function explainCursor(error: unknown): never {
+  if (hasReason(error, 'invalidCursor'))
+    fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
+  throw error
 }
 
 export async function getEvidence(

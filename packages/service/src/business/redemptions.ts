@@ -13,6 +13,7 @@ import type { AssetRef } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import { assertTokens, checkMoney, fundedWallet, moneyOf } from './money.ts'
 import { createdAssets } from './new-assets.ts'
+import type { ScopeWithOperations } from './payment-reader.ts'
 import { listPayments } from './payments.ts'
 import { NO_PARTY, withReference } from './references.ts'
 import { shippedAssetAt } from './shipped-assets.ts'
@@ -92,21 +93,22 @@ async function isOwed({ group, names }: Scope, payment: Payment) {
   )
 }
 
+const withoutReceiver = (payment: Payment): Payment => ({ ...payment, to: undefined })
+
 /** `undefined` unless the payment redeems an asset of this member. */
 export async function shownRedemption(
   scope: Scope,
   payment: Payment | undefined,
 ): Promise<Payment | undefined> {
-  return payment && (await isOwed(scope, payment)) ? { ...payment, to: undefined } : undefined
+  return payment && (await isOwed(scope, payment)) ? withoutReceiver(payment) : undefined
 }
 
 /** The redemptions of the assets of this member, the newest first. */
 export async function listRedemptions(
-  scope: Scope,
+  scope: ScopeWithOperations,
   paging: { readonly cursor: string | undefined; readonly limit: number },
 ): Promise<Page<Payment>> {
   const to = await redemptionAddresses(scope)
-  const page = await listPayments(scope, { ...paging, to, all: true })
-  const items = await Promise.all(page.items.map((one) => shownRedemption(scope, one)))
-  return { ...page, items: items.filter((one) => one !== undefined) }
+  const page = await listPayments(scope, { ...paging, to, all: true }, (one) => isOwed(scope, one))
+  return { ...page, items: page.items.map(withoutReceiver) }
 }

@@ -84,6 +84,12 @@ export class OperationStore {
     return this.#journal.get(`transaction/${this.#inChain(position)}`) === position.hash
   }
 
+  /** The operation that has ended with this transaction. */
+  committedAt(position: Position): OperationRecord | undefined {
+    const id = this.knows(position) && this.#journal.get(`committed/${this.#inChain(position)}`)
+    return id ? this.get(id) : undefined
+  }
+
   /** Stores an operation, and the transaction that has just got its outcome. Resolves when that is durable. */
   save(record: OperationRecord, position?: Position): Promise<void> {
     const { id, payload } = record

@@ -5,12 +5,16 @@
 import { hash } from 'node:crypto'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { Api, Holding, Movement, Statement } from '../api/types.ts'
-import type { Scope } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
 import { shownAsset } from '../business/balances.ts'
 import type { KnownAsset } from '../business/names.ts'
-import { assetIdIn, gapsOf, PaymentReader } from '../business/payment-reader.ts'
+import {
+  assetIdIn,
+  gapsOf,
+  PaymentReader,
+  type ScopeWithOperations,
+} from '../business/payment-reader.ts'
 import { fail } from '../errors.ts'
 import { findAccount } from './account.ts'
 import { balanceAt, type Books, refuseUnreadable } from './holdings.ts'
@@ -40,7 +44,7 @@ const signedText = (units: bigint, asset: KnownAsset): string =>
 
 /** Throws `SERVICE_UNBALANCED` unless the movements lead from the opening balance to the closing one. */
 export async function getStatement(
-  context: Scope & Pick<Books, 'journal' | 'freshness'>,
+  context: ScopeWithOperations & Pick<Books, 'journal' | 'freshness'>,
   request: Api['getStatement'][0],
 ): Promise<Statement> {
   const { group, names } = context
@@ -49,11 +53,12 @@ export async function getStatement(
   group.parties.refresh()
   const asset = await names.asset(request.asset)
   const { name, addresses } = await findAccount(group, request)
+  const { isOwn } = await group.parties.ofAddress(addresses.at(-1) ?? '')
   const subject = {
     ...context,
     asset,
     addresses,
-    reader: new PaymentReader(context),
+    reader: new PaymentReader(context, isOwn ? context.store : undefined),
     gaps: new Set<string>(),
   }
   const { isFinal, ...whole } = await blocksOf(subject, period, request.cursor)

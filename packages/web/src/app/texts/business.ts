@@ -70,7 +70,7 @@ export const en = {
   do_acceptOffer: 'Sell receivable {n} for {money}',
   do_acceptRepayment: 'Accept {money} as the repayment of receivable {n}',
   do_call: 'Call {method} of {contract}',
-  do_cancelReceivable: 'Cancel receivable {n}, which {debtor} owes',
+  do_cancelReceivable: 'Give up receivable {n}, which {debtor} owes',
   do_confirmReceivable: 'Confirm the debt to {to} in receivable {n}',
   do_createAsset: 'Create the hidden asset {name} with {decimals} decimals',
   do_createPublicAsset: 'Create the public asset {name} with {decimals} decimals',
@@ -152,7 +152,7 @@ export const en = {
   noteRepayment:
     'One transaction pays the member that owns the receivable at that moment, and ends the debt.',
   noteRule:
-    'One person alone pays up to the limits. In an asset without a limit, every payment needs two people. So do a sale, a confirmed debt and a change of this rule. Choose nobody to remove the rule.',
+    'One person alone pays up to the limits. In an asset without a limit, every payment needs two people. So do a sale, a cancelled claim, a confirmed debt and a change of this rule. Choose no person to remove the rule.',
   noteSale: 'Money and receivable change hands together, or not at all.',
   nothing: 'nothing',
   nothingNow: 'nothing now',
@@ -183,7 +183,7 @@ export const en = {
   paymentForOffer: '{from} paid {to} {money} for a purchase.',
   paymentIssued: '{money} was issued to {to}.',
   paymentMade: '{from} paid {to} {money}.',
-  paymentWithdrawn: '{from} withdrew {money}.',
+  paymentForDebt: '{from} repaid {to} {money}.',
   price: 'Price',
   publicAmounts: 'visible to all members',
   readers: 'Sent to',

@@ -54,10 +54,13 @@ export function BalancesPanel() {
   )
 }
 
-function nameOfPayment({ from, to, offer }: Payment): BusinessText {
-  if (from === undefined) return 'paymentIssued'
-  if (to === undefined) return 'paymentWithdrawn'
-  return offer === undefined ? 'paymentMade' : 'paymentForOffer'
+const PAYMENT_TEXTS: Readonly<Record<NonNullable<Payment['kind']>, BusinessText>> = {
+  issue: 'paymentIssued',
+  payment: 'paymentMade',
+  redemption: 'redeemedBy',
+  repayment: 'paymentForDebt',
+  sale: 'paymentForOffer',
+  succession: 'paymentMade',
 }
 
 /** The text of the payer, or why it is not shown. */
@@ -77,7 +80,7 @@ export function PaymentsPanel({ size }: { readonly size: number }) {
   const answer = useService('payments', paging.query)
   const row = (one: Payment) => (
     <Item
-      text={filled(b, nameOfPayment(one), {
+      text={filled(b, PAYMENT_TEXTS[one.kind ?? 'payment'], {
         from: <bdi>{party(one.from?.name)}</bdi>,
         to: <bdi>{party(one.to?.name)}</bdi>,
         money: one.amount === undefined ? money(one) : <strong>{money(one)}</strong>,
@@ -119,7 +122,7 @@ export function DocumentsPanel({ size }: { readonly size: number }) {
           }
           details={b('fromTo', {
             from: party(sender.name),
-            to: list(recipients.map((one) => party(one.party.name))),
+            to: list([...new Set(recipients.map((one) => party(one.party.name)))]),
           })}
         >
           <span class="note">
