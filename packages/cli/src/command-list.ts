@@ -118,6 +118,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
       load: async () => (await import('./commands/trade.ts')).addDocument,
     },
     redeem: {
+      operands: '<amount> <asset>',
       description: 'give money back to its issuer, which then owes you its value',
       load: async () => (await import('./commands/money.ts')).addRedeem,
     },
