@@ -307,6 +307,29 @@ it('keeps references readable when the group requires another auditor', async ()
     )
 })
 
+it('waits for the first transaction of a new receiver, which shows its key', async () => {
+  const young = await startMembers(['bank', 'shop'])
+  onTestFinished(() => young.stop())
+  let searches = 0
+  const request = async (method: string, params: readonly unknown[]): Promise<unknown> => {
+    const isSearch = method === 'findTransactions' && JSON.stringify(params).includes(address)
+    if (isSearch && ++searches === 3)
+      await write(receiver, 'createAsset', { name: 'usd', decimals: 0, isPublic: true })
+    return young.client.transport.request(method, params)
+  }
+  const receiver = young.open('shop')
+  const address = (await write(receiver, 'openAccount', { name: 'main' })).result!.address!.slice(2)
+  const payer = young.open('bank', { parts: { transport: { request, close: async () => {} } } })
+  await write(payer, 'createAsset', { name: 'eur', decimals: 0, isPublic: true })
+  const { result } = await write(payer, 'issue', {
+    asset: 'eur',
+    amount: '5',
+    to: 'shop',
+    reference: 'deposit',
+  })
+  expect([searches > 2, result?.isReferencePrivate]).toEqual([true, undefined])
+})
+
 it('uses the national signing key of a receiver without a viewing key, and says if it has neither', async () => {
   const national = await startMembers(['bank', 'shop'], { isGuomi: true })
   onTestFinished(() => national.stop())

@@ -127,7 +127,7 @@ export class ReaderKeys {
     )
   }
 
-  /** From a transaction of the account. In an alliance, each account has signed one before it gets its name. */
+  /** From a transaction of the account. An account of a service signs one when it joins a group. */
   signingKeyOf(sender: string): Promise<string | undefined> {
     const { client, suite } = this.#group
     return this.#texts.get(`signing ${sender}`, async () => {

@@ -33,6 +33,9 @@ const KEYS_VALID_MS = 1000
 const OPENED = new WeakMap<Group, LruMap<string, Found>>()
 const OPENED_MAX = 2000
 const RECENT_KEYS = new WeakMap<Group, Cache<ReaderKeys>>()
+/** A service waits only once for the key of a receiver, because some accounts never sign. */
+const WAITS = new WeakMap<Group, Cache<void>>()
+const [KEY_TRIES, KEY_PAUSE_MS] = [20, 250]
 
 /** A request that 0.2.0 has stored lacks this term. Its author was promised a private note, so that stays one. */
 export const referenceTerms = ({ reference }: Pick<Terms, 'reference'>): Terms =>
@@ -71,6 +74,19 @@ function recentKeysOf(group: Group): Promise<ReaderKeys> {
   return cache.get('', async () => new ReaderKeys(group))
 }
 
+/** In a new group, an account has its name a moment before its first transaction shows its key. */
+async function latestKeyOf(group: Group, address: string, hiddenAsset: string | undefined) {
+  const find = () => new ReaderKeys(group).ofAccount(address, hiddenAsset)
+  const waits = WAITS.get(group) ?? new Cache(group.clock, Infinity)
+  WAITS.set(group, waits)
+  await waits.get(address, async () => {
+    if (!(await group.parties.hasLabel(address))) return
+    for (let tries = 0; tries < KEY_TRIES && (await find()) === undefined; tries++)
+      await sleep(group.client.timers, KEY_PAUSE_MS)
+  })
+  return find()
+}
+
 /** The plan with a reference for the payment that its transaction makes from the account of the step to the address `to`. */
 export async function withReference(
   { group, account }: Step,
@@ -89,10 +105,9 @@ export async function withReference(
   const reader = receivers.at(-1) ?? to
   const [payer = own, receiver, auditor] = await Promise.all([
     keys.ofAccount(from, hiddenIdOf(asset)),
-    // The receiver may have signed its first transaction a moment ago.
     keys
       .ofAccount(reader, hiddenAsset)
-      .then((key) => key ?? new ReaderKeys(group).ofAccount(reader, hiddenAsset)),
+      .then((key) => key ?? latestKeyOf(group, reader, hiddenAsset)),
     keys.ofAuditor(hiddenIdOf(asset)),
   ])
   if (receiver === undefined)

@@ -33,7 +33,7 @@ async function expectListed(
 }
 
 async function hiddenMoney(world: World): Promise<Asset> {
-  const known = world.model.money.find(({ name }) => name === 'hkd')
+  const known = world.model.assets.find(({ name, isTrusted }) => name === 'hkd' && isTrusted)
   if (known !== undefined) return known
   const hkd = { group: 'business', name: 'hkd', isHidden: true, isTrusted: true } as const
   const asset = (await createRivalAsset(world, hkd))!
