@@ -2,7 +2,7 @@
  * Whether the answers of a node can be out of date. An idle group makes no blocks, so the age of a block tells nothing.
  * @module
  */
-import { sleep, type Timers } from '@bcos-ts/common'
+import { messageOf, sleep, type Timers } from '@bcos-ts/common'
 import type { Client } from '../client/client.ts'
 
 /** A healthy node hears of a block shortly before it has it. */
@@ -23,7 +23,15 @@ export async function heightSoon(
 }
 
 /** A warning if the node is behind its group, or hears too few sealers to know that. */
-export async function whyOutdated(client: Client, timers: Timers): Promise<string | undefined> {
+export function whyOutdated(client: Client, timers: Timers): Promise<string | undefined> {
+  // A node that has left the group refuses these requests, and still answers queries about its past.
+  return compareWithGroup(client, timers).catch(
+    (error: unknown) =>
+      `this answer may be out of date: the node does not report its state (${messageOf(error)})`,
+  )
+}
+
+async function compareWithGroup(client: Client, timers: Timers): Promise<string | undefined> {
   const [status, sealers] = await Promise.all([client.getSyncStatus(), client.getSealerList()])
   const { nodeId, peers, blockNumber, knownHighestNumber: known } = status
   const height =

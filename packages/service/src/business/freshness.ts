@@ -23,11 +23,7 @@ export class Freshness {
 
   /** Adds the warning, if there is one, to the gaps of an answer, or to the error that something is unknown. */
   async answer(read: () => Promise<unknown>): Promise<unknown> {
-    const warning = await this.#warning
-      .get('', () => whyOutdated(this.#group.client, this.#timers))
-      .catch(
-        () => 'this answer may be out of date: the node of this member does not report its state',
-      )
+    const warning = await this.#warning.get('', () => whyOutdated(this.#group.client, this.#timers))
     if (warning === undefined) return read()
     const answer = recordOf(
       await read().catch((error: unknown) => {

@@ -2,7 +2,7 @@
  * Attaches a reference to a payment, and reads it as payer, receiver or regulator (protocol/service §5).
  * @module
  */
-import { fromHex, LruMap } from '@bcos-ts/common'
+import { fromHex, LruMap, sleep } from '@bcos-ts/common'
 import {
   type OpenedReference,
   type ReferenceParties,
