@@ -36,7 +36,9 @@ async function faultOf(
   const { model } = world
   const [member, account = 'main'] = party.split('/')
   const flags = `-g ${asset.group} --member ${member} --account ${account} --since 2020-01-01 --json`
-  const { code, text } = await reader.run(`statement ${asset.token ?? asset.name} ${flags}`)
+  // The short name can be ambiguous for `rival`, which may have imitated it.
+  const id = asset.token ?? `${asset.issuer}/${asset.name.split('/').at(-1)}`
+  const { code, text } = await reader.run(`statement ${id} ${flags}`)
   const expected = model.orders.flatMap(({ payment, effects }) => {
     if (payment?.asset !== asset) return []
     const sign = Number(payment.to === party) - Number(payment.from === party)
