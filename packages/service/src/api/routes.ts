@@ -202,7 +202,11 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   getStatement: read('/statement', 'Get the statement of an account for a period', Statement, {
     ...STATEMENT_PARAMETERS,
     cursor: paged.cursor,
-    limit: whole('Ends this part with the block that has so many payments.', 1, 10_000).optional(),
+    limit: whole(
+      'The number of payments in one page. A page always includes all payments of its last block.',
+      1,
+      10_000,
+    ).optional(),
   }),
   getStatementFile: read('/statement/file', 'Get a statement as CSV or camt.053', 'content', {
     ...STATEMENT_PARAMETERS,

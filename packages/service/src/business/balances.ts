@@ -4,7 +4,6 @@
  */
 import { messageOf } from '@bcos-ts/common'
 import { checkAuditor } from '@bcos-ts/privacy/internal'
-import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { SigningAccount } from '@bcos-ts/sdk'
 import type { Asset, Balance, Page } from '../api/types.ts'
 import { unlessOutage } from '../errors.ts'
@@ -89,12 +88,7 @@ async function assetsOf(
 
 /** The entry of a public asset has no units. An account is opened there only to publish its viewing key. */
 async function isEmptyEntry(group: Group, name: string): Promise<boolean> {
-  const call = {
-    signature: HiddenSignature.assetOf,
-    values: [name],
-    outputs: ['address', 'bytes', 'uint256'],
-  }
-  const [, , supply] = (await group.hidden.read(call).catch(unlessOutage)) ?? []
+  const supply = await supplyOf(group, { id: name, isHidden: true }).catch(unlessOutage)
   return supply === 0n && (await claimOfEntry(group, name))?.isHidden === false
 }
 

@@ -6,8 +6,7 @@ import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import type { Receivable } from '../api/types.ts'
 import type { Actions, Plan, Step } from '../business/action.ts'
-import { amountText, moneyText } from '../business/amounts.ts'
-import { actingFor, auditorOf, fundedWallet, moneyOf } from '../business/money.ts'
+import { actingFor, assertTokens, auditorOf, fundedWallet, moneyOf } from '../business/money.ts'
 import { withReference } from '../business/references.ts'
 import { ensureShared } from '../business/shipped.ts'
 import { fail, problemOf } from '../errors.ts'
@@ -59,15 +58,15 @@ async function planRepayment(step: Step): Promise<Plan> {
 async function allowToken(step: Step, book: string): Promise<void> {
   const { group, terms, account } = step
   const { asset, units } = await moneyOf(step, terms)
-  const read = async (signature: string, ...more: string[]) =>
-    BigInt(await group.read(asset.id, signature, 'uint256', account.address, ...more))
-  const balance = await read('balanceOf(address)')
-  if (balance < units)
-    fail(
-      'SERVICE_REFUSED',
-      `the account has only ${moneyText(amountText(balance, asset), asset.name)}`,
-    )
-  if ((await read('allowance(address,address)', book)) >= units) return
+  await assertTokens(step, asset, units)
+  const allowed = await group.read(
+    asset.id,
+    'allowance(address,address)',
+    'uint256',
+    account.address,
+    book,
+  )
+  if (BigInt(allowed) >= units) return
   const call = { signature: 'approve(address,uint256)', values: [book, units] }
   await group.contract(account, asset.id).write(call)
 }

@@ -8,7 +8,7 @@ import { readOffer } from '@bcos-ts/privacy/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { everyItem } from '@bcos-ts/sdk'
-import type { Message, Page, Party } from '../api/types.ts'
+import type { Message, Page, Party, Payment } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
 import { documentsFrom, isOwnDocument, shownDocument } from '../business/documents.ts'
@@ -77,58 +77,53 @@ async function* receipts(
   }
 }
 
-async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
-  const { client, parties, number } = scope.group
-  const to = await parties.ownAddresses()
+type Content = Omit<Message, 'id' | 'kind'> | undefined
+
+/** An entry for each transfer to one of the addresses. */
+async function* transfers(
+  scope: Scope,
+  filter: Blocks & { readonly to: readonly string[] },
+  kind: 'payment' | 'redemption',
+  contentOf: (payment: Payment) => Promise<Content> | Content,
+): AsyncGenerator<Entry> {
+  if (filter.to.length === 0) return
+  const { client, number } = scope.group
   const reader = new PaymentReader(scope)
   let [hash, count] = ['', 0]
-  for await (const transfer of to.length === 0
-    ? []
-    : everyItem(client.index.transfers, { ...blocks, to, order: 'oldest' })) {
+  for await (const transfer of everyItem(client.index.transfers, { ...filter, order: 'oldest' })) {
     const { blockNumber: block, transactionIndex: index, transactionHash } = transfer
     ;[hash, count] = [transactionHash, transactionHash === hash ? count + 1 : 0]
-    const id = `payment-${number}-${block}-${index}-${count}`
+    const id = `${kind}-${number}-${block}-${index}-${count}`
     const load = async (): Promise<Message | undefined> => {
       const payment = await reader.show(transfer)
-      if (payment?.kind === 'succession') return undefined
-      const reference =
-        payment?.reference === undefined
-          ? ''
-          : `, with the reference ${JSON.stringify(payment.reference)}`
-      return (
-        payment && {
-          id,
-          kind: 'payment',
-          text: `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from === undefined ? 'the issuer' : partyText(payment.from)}${issuedBy(payment.issuer)}${reference}`,
-          payment,
-        }
-      )
+      const content = payment && (await contentOf(payment))
+      return content && { id, kind, ...content }
     }
     yield { block, index, load }
   }
 }
 
+async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
+  const to = await scope.group.parties.ownAddresses()
+  yield* transfers(scope, { ...blocks, to }, 'payment', (payment) => {
+    if (payment.kind === 'succession') return undefined
+    const reference =
+      payment.reference === undefined
+        ? ''
+        : `, with the reference ${JSON.stringify(payment.reference)}`
+    const text = `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from === undefined ? 'the issuer' : partyText(payment.from)}${issuedBy(payment.issuer)}${reference}`
+    return { text, payment }
+  })
+}
+
 async function* redemptions(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
-  const { client, number } = scope.group
   const to = await redemptionAddresses(scope)
-  const reader = new PaymentReader(scope)
-  let [hash, count] = ['', 0]
-  for await (const transfer of everyItem(client.index.transfers, {
-    ...blocks,
-    to,
-    order: 'oldest',
-  })) {
-    const { blockNumber: block, transactionIndex: index, transactionHash } = transfer
-    ;[hash, count] = [transactionHash, transactionHash === hash ? count + 1 : 0]
-    const id = `redemption-${number}-${block}-${index}-${count}`
-    const load = async (): Promise<Message | undefined> => {
-      const payment = await shownRedemption(scope, await reader.show(transfer))
-      if (payment?.from === undefined) return undefined
-      const text = `${partyText(payment.from)} has redeemed ${moneyText(payment.amount, payment.asset)}${issuedBy(payment.issuer)}`
-      return { id, kind: 'redemption', text, payment }
-    }
-    yield { block, index, load }
-  }
+  yield* transfers(scope, { ...blocks, to }, 'redemption', async (found) => {
+    const payment = await shownRedemption(scope, found)
+    if (payment?.from === undefined) return undefined
+    const text = `${partyText(payment.from)} has redeemed ${moneyText(payment.amount, payment.asset)}${issuedBy(payment.issuer)}`
+    return { text, payment }
+  })
 }
 
 /** New offers to the member, and its own offers that were released. A taken offer is a payment. */

@@ -21,7 +21,7 @@ import { balanceAt, type Books, refuseUnreadable } from './holdings.ts'
 import { type Blocks, type Lock, locksOf } from './locks.ts'
 import { lastBlockAt, Period, timeOfBlock } from './period.ts'
 
-/** One answer without a limit has at most so many payments. */
+/** The maximum number of payments in an answer that is not paged. */
 const PAYMENTS_MAX = 20_000
 const INDEX_PAGE = 1000
 

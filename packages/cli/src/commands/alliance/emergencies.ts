@@ -108,7 +108,7 @@ export async function takeOverFrom(
   )
   if (existsSync(logins.file))
     parts.onReport(
-      `The thief may know their old passwords and tokens, so all have new ones. Hand them out from ${visible(relative('.', logins.file))}, and then delete that file.`,
+      `The thief may know their old passwords and tokens, so all have new ones. Distribute them from ${visible(relative('.', logins.file))}, and then delete that file.`,
     )
   return reportLeft(terminal, left)
 }
