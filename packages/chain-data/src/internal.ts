@@ -2,6 +2,8 @@
  * For the other packages of bcos-ts. It can change in any release.
  * @module
  */
+export { openPlace } from './archive/open-place.ts'
+export { refusalOf, type Removal } from './archive/place.ts'
 export { S3Bucket } from './archive/s3-bucket.ts'
 export { tableBytesOf } from '@bcos-ts/storage-crud/internal/maintenance'
 export { Archiver } from './archive/archiver.ts'

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { archiveTarget } from './archive/archive-target.ts'
+import { createTarget } from './archive/archive-group.ts'
 import { TableExport } from './export/table-export.ts'
 
 const disk = mkdtempSync(join(tmpdir(), 'bcos-ts-target-'))
@@ -47,6 +47,6 @@ describe.runIf(canMount)(`a target${note}`, () => {
   it('that is read-only is named so, also when its folder does not exist', () =>
     onDisk('ro', () => {
       const folder = join(disk, 'new', 'node0')
-      expect(() => archiveTarget(folder, disk)).toThrow(`${folder}: the disk is read-only`)
+      expect(() => createTarget(folder)).toThrow(`${folder}: the disk is read-only`)
     }))
 })

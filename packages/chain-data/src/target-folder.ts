@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs'
 import { makeFolder as makeDurableFolder } from '@bcos-ts/common/internal/files'
 import { TargetUnwritableError } from './errors.ts'
 
-const REASONS: ReadonlyMap<unknown, string> = new Map([
+export const WRITE_REASONS: ReadonlyMap<unknown, string> = new Map([
   ['EDQUOT', 'the quota of this user is used up'],
   ['EFBIG', 'the file is larger than the system allows'],
   ['ENOSPC', 'the disk is full'],
@@ -20,6 +20,7 @@ export function makeFolder(folder: string): void {
 
 /** Throws `NODE_TARGET_UNWRITABLE` with the path for an error of a full or read-only disk, and any other error as it is. */
 export function failedWrite(path: string, error: unknown): never {
-  const reason = error instanceof Error && 'code' in error ? REASONS.get(error.code) : undefined
+  const reason =
+    error instanceof Error && 'code' in error ? WRITE_REASONS.get(error.code) : undefined
   throw reason === undefined ? error : new TargetUnwritableError(path, reason, error)
 }

@@ -36,10 +36,16 @@ export function checkBackups(folder: string, clock: Clock): readonly Finding[] {
       ...checkPlace(folder, settings),
       ...checkKeys(folder, status),
       ...checkGroups(status),
+      ...checkErasures(status),
     ]
   } catch (error) {
     return [failed(CHECK, error)]
   }
+}
+
+function checkErasures({ unerased = [] }: BackupStatus): readonly Finding[] {
+  if (unerased.length === 0) return []
+  return [warning(say('backupPlaceCheck'), say('backupsUnerased'), say('backupsUnerasedRemedy'))]
 }
 
 function checkAge(

@@ -234,6 +234,9 @@ const TEXTS = {
   backupsCheck: 'backups',
   backupPlaceCheck: 'place of backups',
   backupKeysCheck: 'keys in backups',
+  backupsUnerased: 'the destination keeps erased documents, because it is locked or has versions',
+  backupsUnerasedRemedy:
+    'Wait for the end of its retention, or grant s3:DeleteObject, s3:ListBucketVersions and s3:DeleteObjectVersion.',
   backupGroupsCheck: 'groups in backups',
   backupsElsewhere:
     'a further node executes these groups, and after its loss the other members supply their blocks and documents: {groups}',

@@ -1,8 +1,9 @@
 // @module-tag system
 /** Archiving, later backups and snapshots of running groups, on both embedded engines. */
-import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { systemRandom, toHex } from '@bcos-ts/common'
+import { archiveProblemOf } from '@bcos-ts/chain-data/internal'
+import { systemRandom, toHex, whenLoaded } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { decodeBackup } from '@bcos-ts/storage-crud/backup'
@@ -38,8 +39,12 @@ const group = () => node.running.service.group(1)!
 const archive = (): string => join(node.folder, 'old')
 const archived = (): readonly string[] =>
   existsSync(archive()) ? readdirSync(archive()).filter((name) => name.endsWith('.archive')) : []
-const blocks = (count: number): readonly string[] =>
-  Array.from({ length: count }, (_, at) => toHex(group().chain.encodedBlock(at + 1)!))
+const blocks = (count: number): Promise<readonly string[]> =>
+  whenLoaded(() =>
+    Array.from({ length: count }, (_, at) => toHex(group().chain.encodedBlock(at + 1)!)),
+  )
+const hasProblem = (text: string): boolean =>
+  archiveProblemOf(join(node.folder, 'data/group1'))?.includes(text) === true
 
 async function backupSince(since: number): Promise<readonly RowsOfKey[]> {
   const rows: RowsOfKey[] = []
@@ -66,7 +71,7 @@ describe.each([
     async () => {
       await start(...keys)
       await mineUpTo(5)
-      const before = blocks(5)
+      const before = await blocks(5)
       expect(archived()).toEqual([])
       await mineUpTo(10)
       await until('block 6 has left the database', () => hasLeft(6))
@@ -76,7 +81,7 @@ describe.each([
       ])
       await node.stop()
       await node.start()
-      expect(blocks(5)).toEqual(before)
+      expect(await blocks(5)).toEqual(before)
       const full = await backupSince(-1)
       const after = (since: number) =>
         full.filter(({ rows }) => rows.some(({ blockNumber }) => blockNumber > since))
@@ -89,9 +94,19 @@ describe.each([
 
 it('removes no block while another node archives there, or while the archive is away', async () => {
   await start('archive=../old', 'keep_blocks=2')
-  mkdirSync(archive())
+  await until('it has set up the folder', () =>
+    existsSync(join(node.folder, 'data/group1/.archive-place')),
+  )
   writeFileSync(join(archive(), 'group1-claimed-by-another'), '')
+  await node.stop()
+  renameSync(archive(), `${archive()}.away`)
+  mkdirSync(archive())
+  await node.start()
   await mineUpTo(8)
+  await until('it refuses the empty mount point', () => hasProblem('mounted'))
+  rmdirSync(archive())
+  renameSync(`${archive()}.away`, archive())
+  await until('it has seen the claim', () => hasProblem('another node'))
   expect([archived(), await hasLeft(1)]).toEqual([[], false])
   renameSync(join(archive(), 'group1-claimed-by-another'), join(node.folder, 'claim'))
   await until('it has tried again', () => hasLeft(6))
@@ -99,7 +114,8 @@ it('removes no block while another node archives there, or while the archive is 
   renameSync(archive(), `${archive()}.away`)
   await node.start()
   await mineUpTo(10)
-  await until('it has looked for the archive', () => existsSync(archive()))
+  await until('it has looked for the archive', () => hasProblem('not mounted'))
+  expect(existsSync(archive())).toBe(false)
   await node.stop()
   await node.start()
   expect([archived(), await hasLeft(7)]).toEqual([[], false])

@@ -110,7 +110,10 @@ export function backUpAll(task: BackupTask, open: () => Promise<NodeData>): Prom
       const index = await withIndexLock(task, async () => {
         const latest = (await repository.latest()) ?? before
         const newest = await commitIfNew(repository, latest, data)
-        await prune(repository, newest, task.clock.nowMs())
+        const { unerased } = readBackupStatus(task.folder)
+        updateStatus(task.folder, {
+          unerased: await prune(repository, newest, task.clock.nowMs(), unerased),
+        })
         return newest
       })
       if (failures.length > 0) throw failures[0]
@@ -205,12 +208,15 @@ async function recheck(
 /** Puts the recovery file beside the backups if its passphrase is strong, and repairs that copy. */
 export async function keepCopy(
   { file, hasCopy }: BackupSettings,
-  { destination }: Repository,
+  repository: Repository,
 ): Promise<void> {
   if (!hasCopy) return
   const bytes = utf8(recoveryText(file))
-  if (!equalBytes((await destination.read(COPY_NAME)) ?? EMPTY_BYTES, bytes))
-    await destination.write(COPY_NAME, bytes)
+  if (equalBytes((await repository.readFile(COPY_NAME)) ?? EMPTY_BYTES, bytes)) return
+  await repository.destination.write(COPY_NAME, bytes).catch((error: unknown) => {
+    // A copy in cold storage may be locked against change too.
+    if (!repository.unreadable.has(COPY_NAME)) throw error
+  })
 }
 
 async function groupsElsewhere({ node, source }: NodeData): Promise<readonly number[]> {

@@ -43,6 +43,8 @@ export interface BackupStatus {
   readonly leftOut?: readonly string[]
   /** The groups that a further node executes. The backups lack their later blocks and documents. */
   readonly elsewhere?: readonly number[]
+  /** The parts of erased documents that the destination keeps, because it is locked or has versions. */
+  readonly unerased?: readonly string[]
   /** The last part that was checked again. The next backup continues after it. */
   readonly checkedUpTo?: string | undefined
 }

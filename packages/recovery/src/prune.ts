@@ -9,6 +9,8 @@ const DAY_MS = 86_400_000
 const NEWEST_KEPT = 10
 /** Of the older backups, the last one of this many days is kept. Days without a backup do not count. */
 const DAYS_KEPT = 7
+/** A place that has refused to remove so many of the oldest parts keeps the younger ones too. */
+const REFUSALS_MAX = 10
 
 /** The parts of a backup, each with a name for people. The `erased` documents are left out. */
 export async function contentOf(
@@ -43,38 +45,132 @@ export async function erasuresOf(repository: Repository, index: BackupIndex): Pr
   return groups
 }
 
-/** Call it only with the newest backup, after it was read back. Erased documents leave the older backups too. */
+/** What the indexes say about the parts. */
+interface Survey {
+  readonly repository: Repository
+  readonly erased: Erasures
+  readonly needed: Set<string>
+  readonly listed: Set<string>
+  /** The parts of erased documents. */
+  readonly unwanted: Set<string>
+}
+
+/**
+ * Call it only with the newest backup, after it was read back. Erased documents leave the older backups too. Resolves with
+ * those of their parts that the destination keeps nevertheless. The next call gets them as `unerased`, and tries again.
+ */
 export async function prune(
   repository: Repository,
   newest: BackupIndex,
   nowMs: number,
-): Promise<void> {
-  const { destination } = repository
+  unerased: readonly string[] = [],
+): Promise<readonly string[]> {
+  const { destination, unreadable } = repository
   const erased = await erasuresOf(repository, newest)
-  const [needed, listed, days] = [new Set<string>(), new Set<string>(), new Set<number>()]
+  const [needed, listed, unwanted] = [new Set<string>(), new Set<string>(), new Set(unerased)]
+  const survey = { repository, erased, needed, listed, unwanted }
+  const unread = await pruneIndexes(survey, newest)
+  const beforeMs = await pruneLocked(survey, newest, unread)
+  const names = [...(await destination.names('files')), ...(await destination.names('data'))]
+  const knowsAll = !newest.pinned.some((number) => unreadable.has(indexName(number)))
+  // A young part that no index lists may belong to a backup that is being written.
+  const isSpare = (name: string): boolean =>
+    listed.has(name) || (knowsAll && nowMs - timeOfPart(name) > DAY_MS)
+  const spare = names
+    .filter(
+      (name) =>
+        !needed.has(name) && !unwanted.has(name) && isSpare(name) && timeOfPart(name) < beforeMs,
+    )
+    .toSorted((a, b) => timeOfPart(a) - timeOfPart(b))
+  let refusals = 0
+  for (const name of spare)
+    if ((await destination.remove(name)) === 'locked' && ++refusals === REFUSALS_MAX) break
+  return erase(survey, new Set(names), new Set(unerased))
+}
+
+/** Ends at the first index that is locked against change. Resolves with its number and those of the older ones. */
+async function pruneIndexes(survey: Survey, newest: BackupIndex): Promise<readonly number[]> {
+  const { pinned } = newest
+  const { repository } = survey
+  const [numbers, days] = [await repository.numbers(), new Set<number>()]
   let count = 0
-  for (const number of await repository.numbers()) {
+  for (const [at, number] of numbers.entries()) {
     const index = await repository.readIndex(number)
-    const day = Math.floor((index?.timeMs ?? 0) / DAY_MS)
+    if (index === undefined) {
+      const mayReturn =
+        repository.unreadable.has(indexName(number)) &&
+        (number > newest.number || pinned.includes(number))
+      if (!mayReturn) await repository.destination.remove(indexName(number))
+      continue
+    }
+    const day = Math.floor(index.timeMs / DAY_MS)
     const isKept =
-      index !== undefined &&
-      (count++ < NEWEST_KEPT ||
-        newest.pinned.includes(number) ||
-        (days.size < DAYS_KEPT && !days.has(day)))
-    if (index !== undefined) await addNames(listed, contentOf(repository, index))
-    if (isKept) {
-      days.add(day)
-      await addNames(needed, contentOf(repository, index, erased))
-    } else await destination.remove(indexName(number))
+      count++ < NEWEST_KEPT || pinned.includes(number) || (days.size < DAYS_KEPT && !days.has(day))
+    await note(survey, index, isKept)
+    if (isKept) days.add(day)
+    else if ((await repository.destination.remove(indexName(number))) === 'locked')
+      return numbers.slice(at)
   }
-  for (const name of [
-    ...(await destination.names('files')),
-    ...(await destination.names('data')),
-  ]) {
-    // A young part that no index lists may belong to a backup that is being written.
-    if (!needed.has(name) && (listed.has(name) || nowMs - timeOfPart(name) > DAY_MS))
-      await destination.remove(name)
+  return []
+}
+
+/**
+ * A locked place can have thousands of indexes, and releases the oldest first. So only those are read. Resolves with a time:
+ * a part from before it is in the oldest index that stays, or in no later one.
+ */
+async function pruneLocked(
+  survey: Survey,
+  { pinned, timeMs }: BackupIndex,
+  numbers: readonly number[],
+): Promise<number> {
+  const { repository } = survey
+  for (const number of numbers.filter((one) => pinned.includes(one)))
+    await note(survey, await repository.readIndex(number), true)
+  for (const number of numbers.filter((one) => !pinned.includes(one)).toReversed()) {
+    const index = await repository.readIndex(number)
+    const writtenMs = index?.timeMs ?? 0
+    const isKept =
+      timeMs - writtenMs < DAYS_KEPT * DAY_MS ||
+      (await repository.destination.remove(indexName(number))) === 'locked'
+    await note(survey, index, isKept)
+    if (isKept) return writtenMs - DAY_MS
   }
+  return Infinity
+}
+
+async function note(
+  survey: Survey,
+  index: BackupIndex | undefined,
+  isKept: boolean,
+): Promise<void> {
+  if (index === undefined) return
+  const [all, wanted] = [new Set<string>(), new Set<string>()]
+  await addNames(all, contentOf(survey.repository, index))
+  await addNames(wanted, contentOf(survey.repository, index, survey.erased))
+  for (const name of all) {
+    survey.listed.add(name)
+    if (!wanted.has(name)) survey.unwanted.add(name)
+    else if (isKept) survey.needed.add(name)
+  }
+}
+
+/** Only erased documents lose their versions, because those protect all else against a wrong removal. */
+async function erase(
+  { repository: { destination }, unwanted, needed }: Survey,
+  present: ReadonlySet<string>,
+  unerased: ReadonlySet<string>,
+): Promise<readonly string[]> {
+  const left: string[] = []
+  const isErased = async (name: string): Promise<boolean> => {
+    const removal = present.has(name) ? await destination.remove(name) : 'hidden'
+    return (removal === 'hidden' ? await destination.removeVersions(name) : removal) === 'removed'
+  }
+  for (const name of [...unwanted].toSorted()) {
+    if (needed.has(name) || !(present.has(name) || unerased.has(name))) continue
+    const isPostponed = left.length >= REFUSALS_MAX && unerased.has(name)
+    if (isPostponed || !(await isErased(name))) left.push(name)
+  }
+  return left
 }
 
 async function addNames(names: Set<string>, content: ReturnType<typeof contentOf>): Promise<void> {

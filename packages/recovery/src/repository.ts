@@ -2,6 +2,7 @@
  * The backups of one organisation in a destination: encrypted parts, and the indexes that list them (protocol/recovery §3).
  * @module
  */
+import { refusalOf } from '@bcos-ts/chain-data/internal'
 import {
   concatBytes,
   equalBytes,
@@ -16,7 +17,7 @@ import { sharedSecretOf } from '@bcos-ts/crypto/pkcs11'
 import { derive, hashOf, seal, unseal } from './algorithms.ts'
 import type { BackupIndex, DocumentPage, GroupEntry, Part } from './backup-index.ts'
 import type { Destination } from './destination.ts'
-import { DamagedBackupError } from './errors.ts'
+import { DamagedBackupError, DestinationError } from './errors.ts'
 import type { RecoveryFile, WriterKeys } from './recovery-file.ts'
 
 const POINT_BYTES = 64
@@ -41,6 +42,8 @@ export class Repository {
   readonly destination: Destination
   /** The parts that this object has written, and that no index lists yet. */
   readonly uncommitted: Set<string> = new Set()
+  /** The files that exist, but that the destination does not give out. They count as damaged. */
+  readonly unreadable: Set<string> = new Set()
   readonly #file: RecoveryFile
   readonly #indexKey: Uint8Array
   readonly #keys: EcKeyPair | undefined
@@ -152,9 +155,12 @@ export class Repository {
   /** Makes a new backup visible. `index` has the number of the backup that it continues. */
   async commit(index: BackupIndex): Promise<BackupIndex> {
     const taken = new Set(await this.numbers())
-    let number = index.number + 1
+    // A later index in cold storage may have keys that this one lacks. It stays, but must never count as the newest again.
+    const cold = [...taken].find((one) => one > index.number && this.unreadable.has(indexName(one)))
+    const pinned = cold === undefined ? index.pinned : [...index.pinned, cold]
+    let number = (cold ?? index.number) + 1
     while (taken.has(number)) number += 1
-    const next = { ...index, number, timeMs: this.#nowMs() }
+    const next = { ...index, number, pinned, timeMs: this.#nowMs() }
     // An index that reports a failure may still have arrived, so its parts must stay.
     this.uncommitted.clear()
     await this.#write(indexName(number), this.#sealed(indexName(number), next))
@@ -169,12 +175,38 @@ export class Repository {
 
   /** Leaves the new destination for a recovery file that still names this one. */
   async markMoved(destination: string | undefined): Promise<void> {
-    if (destination === undefined) await this.destination.remove(MOVED)
-    else await this.#write(MOVED, this.#sealed(MOVED, destination))
+    if (destination !== undefined) await this.#write(MOVED, this.#sealed(MOVED, destination))
+    else if ((await this.destination.remove(MOVED)) === 'locked' && (await this.movedTo()))
+      throw new DestinationError(
+        this.destination.place,
+        'they have moved away before, and the place is locked against change; choose a new folder',
+      )
   }
 
   movedTo(): Promise<string | undefined> {
     return this.#open(MOVED)
+  }
+
+  /** Resolves with `undefined` for a file that is missing or stays unreadable. A failure of the whole destination is thrown. */
+  async readFile(name: string, isRepeated = false): Promise<Uint8Array | undefined> {
+    try {
+      return await this.destination.read(name)
+    } catch (error) {
+      const refusal = refusalOf(error)
+      // Without the mark of a move, a recovery would take outdated backups.
+      if (refusal === undefined || name === MOVED) throw error
+      if (refusal !== 'cold') {
+        if (!(await this.#failsAlone(name))) throw error
+        if (!isRepeated) return this.readFile(name, true)
+      }
+      this.unreadable.add(name)
+      return undefined
+    }
+  }
+
+  async #failsAlone(name: string): Promise<boolean> {
+    const newest = indexName((await this.numbers())[0] ?? 0)
+    return name !== newest && (await this.destination.read(newest)) !== undefined
   }
 
   #newName(folder: PartFolder): string {
@@ -195,7 +227,7 @@ export class Repository {
   }
 
   async #checked({ name, hash }: Part): Promise<Uint8Array | undefined> {
-    const bytes = await this.destination.read(name)
+    const bytes = await this.readFile(name)
     return bytes !== undefined && hashOf(this.#file.suite, bytes) === hash ? bytes : undefined
   }
 
@@ -210,7 +242,7 @@ export class Repository {
 
   async #open<T>(name: string): Promise<T | undefined> {
     const { suite } = this.#file
-    const bytes = await this.destination.read(name)
+    const bytes = await this.readFile(name)
     if (bytes === undefined) return undefined
     const key = derive(suite, this.#indexKey, name, bytes.subarray(0, SALT_BYTES))
     const plain = unseal(suite, key, bytes.subarray(SALT_BYTES))
@@ -219,6 +251,9 @@ export class Repository {
   }
 
   #damaged(name: string): DamagedBackupError {
-    return new DamagedBackupError(this.destination.place, `${name} is missing or was changed`)
+    const fault = this.unreadable.has(name)
+      ? 'is in cold storage, or cannot be read'
+      : 'is missing or was changed'
+    return new DamagedBackupError(this.destination.place, `${name} ${fault}`)
   }
 }

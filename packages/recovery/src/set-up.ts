@@ -153,7 +153,7 @@ async function copyKeys(from: Repository, to: Repository): Promise<void> {
     ...index.formerKeys,
     ...(index.dataKey ? [index.dataKey] : []),
   ].flatMap(({ parts }) => parts)) {
-    const bytes = await from.destination.read(name)
+    const bytes = await from.readFile(name)
     if (bytes !== undefined) await to.destination.write(name, bytes)
   }
   const { files, formerKeys, dataKey } = index

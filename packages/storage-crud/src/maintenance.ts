@@ -2,6 +2,7 @@
  * What the other packages of bcos-ts need for work on a whole database. It can change in any release.
  * @module
  */
+export { archivePieces } from './archive/archive-file.ts'
 export { blockHashOf } from './archive/archived-storage.ts'
 export { copyDatabase } from './drivers/copy-database.ts'
 export { isArchiveFailure } from './errors.ts'

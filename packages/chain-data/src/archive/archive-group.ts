@@ -10,7 +10,7 @@ import type { StorageEngine } from '@bcos-ts/protocol/ports'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import { assertStopped, openData } from '../group-data.ts'
-import { archiveTarget } from './archive-target.ts'
+import { failedWrite, makeFolder } from '../target-folder.ts'
 import {
   assertContinued,
   copyBlocks,
@@ -19,6 +19,9 @@ import {
   removalsOf,
 } from './copy-blocks.ts'
 import { openArchive } from './open-archive.ts'
+import { openPlace } from './open-place.ts'
+import type { Place } from './place.ts'
+import { isBucketAddress } from './s3-address.ts'
 
 /** A stopped group, and which of its blocks go where. */
 export interface ArchiveGroupInit {
@@ -39,6 +42,16 @@ export interface ArchiveGroupInit {
   readonly uploadProgress?: (sent: number, size: number) => void
 }
 
+/** A person has just named this place, so a missing folder is created. */
+export function createTarget(to: string): Place {
+  try {
+    if (!isBucketAddress(to)) makeFolder(to)
+  } catch (error) {
+    failedWrite(to, error)
+  }
+  return openPlace(to)
+}
+
 /**
  * Returns the number of blocks in the archive. A block leaves the database only after it has been read from the archive
  * and compared, so an interrupted call can be repeated. Throws `STORAGE_OPEN_FAILED` when the node runs,
@@ -49,16 +62,16 @@ export async function archiveGroup(init: ArchiveGroupInit): Promise<number> {
   const { groupId, rules } = genesis
   const cipher = encryption?.entries
   await assertStopped(dataFolder)
-  const target = archiveTarget(to, dataFolder)
+  const target = createTarget(to)
   // A place that cannot be listed is reported before the database is opened.
   await target.names()
-  const archive = openArchive(to, { groupId, cipher, suite, rules })
+  const archive = openArchive(to, { groupId, cipher, suite, rules, neverBlocks: true })
   const open = await openData(init)
   const { storage } = open
   try {
     const chain = openBlockStore({ storage: archivedStorage(storage, archive), suite, rules })
     const end = Math.min(before, chain.height()) - 1
-    const copy = { ...init, groupId, database: storage, place: to, target, archive, cipher }
+    const copy = { ...init, groupId, database: storage, target, archive, cipher }
     // This throws the error that says which blocks are still downloaded.
     if (end > 0 && !hasFirstBlock(storage)) chain.encodedBlock(1)
     let last = lastArchived(storage, chain.height())

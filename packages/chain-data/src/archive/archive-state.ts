@@ -10,19 +10,18 @@ import {
   type ArchivedRange,
   archivedStorage,
   archivesAmong,
-  archivesIn,
   type BlockArchive,
 } from '@bcos-ts/storage-crud/archive'
 import { type GroupData, readData } from '../group-data.ts'
 import { rowsOfBlock } from './copy-blocks.ts'
-import { isBucketAddress } from './s3-address.ts'
-import { S3Bucket } from './s3-bucket.ts'
+import { openPlace } from './open-place.ts'
+import { onRefusal } from './place.ts'
 
 const FILES_TRIED = 16
 
 async function filesIn(place: string, groupId: number): Promise<readonly ArchivedRange[]> {
-  if (!isBucketAddress(place)) return archivesIn(place, groupId)
-  return archivesAmong(await new S3Bucket(place).names(`group${groupId}-0`), groupId)
+  const names = await openPlace(place).names(`group${groupId}-0`).catch(onRefusal('absent', []))
+  return archivesAmong(names, groupId)
 }
 
 /** The last block that has a file in the archive; 0 for none. It creates no folder. */

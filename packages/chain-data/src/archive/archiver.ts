@@ -3,8 +3,10 @@ import { Thread } from '@bcos-ts/common/threads'
 import type { BlockStore, TableStorage } from '@bcos-ts/protocol/ports'
 import type { LevelStorage } from '@bcos-ts/storage-crud/level'
 import type { ThreadProgram } from '../thread-program.ts'
+import { markNewFolder } from './archive-mark.ts'
 import { noteArchiveProblem } from './archive-state.ts'
 import { FILE_BLOCKS, hasFirstBlock, lastArchived } from './copy-blocks.ts'
+import { openPlace } from './open-place.ts'
 import type { ArchiveJob, ArchiveThread } from './serve-archive.ts'
 
 const RETRY_MS = 60_000
@@ -39,6 +41,8 @@ export class Archiver implements Startable {
   /** The last block that has left the database; `undefined` until it has been looked up. */
   #last: number | undefined
   #thread: Thread<ArchiveThread> | undefined
+  /** A stop does not wait for the mark, because the folder may hang. */
+  #isMarked = false
   #work: Promise<void> | undefined
   #cancelRetry: (() => void) | undefined
   #unsubscribe: (() => void) | undefined
@@ -51,7 +55,7 @@ export class Archiver implements Startable {
   start(): void {
     noteArchiveProblem(this.#init.dataFolder, undefined)
     this.#unsubscribe = this.#components.chain.onCommit(() => this.#begin())
-    this.#begin()
+    void this.#mark({ mayCreate: true })
   }
 
   async stop(): Promise<void> {
@@ -62,6 +66,22 @@ export class Archiver implements Startable {
     await this.#work
   }
 
+  /** Only the start can create a folder, and only one that is new in the settings. */
+  async #mark(rights: { readonly mayCreate: boolean }): Promise<void> {
+    const { chain, database } = this.#components
+    try {
+      if (lastArchived(database, chain.height()) === 0)
+        await markNewFolder(openPlace(this.#init.place), this.#init, rights)
+    } catch (error) {
+      this.#retry(messageOf(error))
+      return
+    }
+    if (this.#unsubscribe === undefined) return
+    noteArchiveProblem(this.#init.dataFolder, undefined)
+    this.#isMarked = true
+    this.#begin()
+  }
+
   #isDue(last: number): boolean {
     const { keptBlocks } = this.#init
     const due = last + archiveStepOf(keptBlocks) + keptBlocks
@@ -70,7 +90,7 @@ export class Archiver implements Startable {
 
   #begin(): void {
     if (this.#work !== undefined || this.#cancelRetry !== undefined) return
-    if (!this.#isDue(this.#last ?? 0)) return
+    if (!this.#isMarked || !this.#isDue(this.#last ?? 0)) return
     this.#work = this.#run()
   }
 
@@ -120,7 +140,8 @@ export class Archiver implements Startable {
     })
     this.#cancelRetry = timers.after(RETRY_MS, () => {
       this.#cancelRetry = undefined
-      this.#begin()
+      if (this.#isMarked) this.#begin()
+      else void this.#mark({ mayCreate: false })
     })
   }
 }

@@ -2,8 +2,6 @@
  * Copies blocks from a database into its archive, and compares the copy. Nothing here changes the database.
  * @module
  */
-import { rmSync } from 'node:fs'
-import { join } from 'node:path'
 import { assert, isBcosError, textToBytes, whenLoaded } from '@bcos-ts/common'
 import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoreCipher, TableStorage } from '@bcos-ts/protocol/ports'
@@ -12,14 +10,13 @@ import {
   type ArchivedRange,
   archivedRows,
   archiveFileName,
+  archivesAmong,
   type BlockArchive,
-  writeArchive,
 } from '@bcos-ts/storage-crud/archive'
-import { blockHashOf } from '@bcos-ts/storage-crud/internal/maintenance'
-import { ArchiveCopyError } from '../errors.ts'
-import { failedWrite } from '../target-folder.ts'
-import type { ArchiveTarget } from './archive-target.ts'
-import type { UploadProgress } from './s3-bucket.ts'
+import { archivePieces, blockHashOf } from '@bcos-ts/storage-crud/internal/maintenance'
+import { ArchiveCopyError, TargetUnwritableError } from '../errors.ts'
+import { WRITE_REASONS } from '../target-folder.ts'
+import { type Place, refusalOf, type UploadProgress } from './place.ts'
 import { blockComparer } from './same-block.ts'
 
 /** The most blocks in one file. */
@@ -36,9 +33,8 @@ export type BlockRange = Omit<ArchivedRange, 'path'>
 export interface BlockCopy {
   readonly groupId: number
   readonly database: Database
-  /** Folder or bucket. */
-  readonly place: string
-  readonly target: ArchiveTarget
+  readonly dataFolder: string
+  readonly target: Place
   readonly archive: BlockArchive
   readonly cipher: StoreCipher | undefined
   readonly suite: CryptoSuite | undefined
@@ -75,19 +71,20 @@ export function lastArchived(database: Database, height: number): number {
   return low
 }
 
-/** The node reads all archived blocks from one place. Throws `STORAGE_ARCHIVE` unless that is `place`. */
+/** The node reads all archived blocks from one place. Throws `STORAGE_ARCHIVE` unless that is the target. */
 export async function assertContinued(copy: BlockCopy, last: number): Promise<void> {
-  const { database, archive, place } = copy
+  const { database, archive, target } = copy
   if (last === 0) return
   const refuse = (reason: string, cause?: unknown): never => {
     const remedy = `Blocks 1 to ${last} were archived before: name their place, or move their files here first`
-    throw new ArchiveError(place, `${reason}. ${remedy}`, cause)
+    throw new ArchiveError(target.place, `${reason}. ${remedy}`, cause)
   }
   const block = await whenLoaded(() => archive.block(last)).catch((error: unknown) => {
     if (!isBcosError<ArchiveError>(error, 'STORAGE_ARCHIVE')) throw error
-    return refuse(error.details.reason, error)
+    // A file in cold storage shows the right place too.
+    return refusalOf(error) === 'cold' ? undefined : refuse(error.details.reason, error)
   })
-  if (blockHashOf(block) !== rowsOfBlock(database, last).key)
+  if (block !== undefined && blockHashOf(block) !== rowsOfBlock(database, last).key)
     refuse('the archive belongs to another chain')
 }
 
@@ -96,7 +93,8 @@ export async function assertContinued(copy: BlockCopy, last: number): Promise<vo
  * `NODE_ARCHIVE_COPY`, `NODE_TARGET_UNWRITABLE` and `STORAGE_ARCHIVE`.
  */
 export async function copyBlocks(copy: BlockCopy, { first, last }: BlockRange): Promise<number> {
-  const next = (await copy.target.files(copy.groupId)).find((file) => file.last >= first)
+  const names = await copy.target.names(`group${copy.groupId}-0`)
+  const next = archivesAmong(names, copy.groupId).find((file) => file.last >= first)
   const lastMax = Math.min(first + FILE_BLOCKS - 1, last, (next?.first ?? Infinity) - 1)
   // An interrupted call, a restore or a new download leaves blocks in the database that have a file.
   const file =
@@ -109,15 +107,19 @@ export async function copyBlocks(copy: BlockCopy, { first, last }: BlockRange): 
 async function addFile(copy: BlockCopy, range: BlockRange): Promise<ArchivedRange> {
   const { groupId, database, cipher, target } = copy
   const name = archiveFileName(groupId, range.first, range.last)
-  const path = join(target.drafts, `${name}.partial`)
-  rmSync(path, { force: true })
+  const pieces = archivePieces({
+    groupId,
+    ...range,
+    blockOf: (one) => blockOf(database, one),
+    cipher,
+  })
   try {
-    writeArchive({ path, groupId, ...range, blockOf: (one) => blockOf(database, one), cipher })
-    await target.add(path, name, copy.uploadProgress)
+    await target.add(name, pieces, { drafts: copy.dataFolder, progress: copy.uploadProgress })
   } catch (error) {
-    failedWrite(target.drafts, error)
-  } finally {
-    rmSync(path, { force: true })
+    if (!(error instanceof ArchiveError)) throw error
+    const { place, reason } = error.details
+    const isUnwritable = [...WRITE_REASONS.values()].includes(reason)
+    throw isUnwritable ? new TargetUnwritableError(place, reason, error) : error
   }
   return { ...range, path: name }
 }

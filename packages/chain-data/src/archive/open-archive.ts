@@ -3,10 +3,13 @@ import { type CryptoSuite, DEFAULT_RULES, type VersionRules } from '@bcos-ts/pro
 import { BlockArchive } from '@bcos-ts/storage-crud/archive'
 import type { BackupCipher } from '@bcos-ts/storage-crud/backup'
 import { blockCheckOf } from './block-check.ts'
+import { openPlace } from './open-place.ts'
 import { isBucketAddress } from './s3-address.ts'
-import { S3Bucket } from './s3-bucket.ts'
 
-/** The archived blocks of a group in a folder, or at the address of a bucket. With `suite`, each block is checked against its header. */
+/**
+ * The archived blocks of a group in a folder, or at the address of a bucket. With `suite`, each block is checked against its
+ * header. The blocks of a bucket are loaded in the background: see `whenLoaded` of `@bcos-ts/common`.
+ */
 export function openArchive(
   place: string | undefined,
   {
@@ -14,20 +17,23 @@ export function openArchive(
     cipher,
     suite,
     rules = DEFAULT_RULES,
+    neverBlocks = false,
   }: {
     readonly groupId: number
     readonly cipher: BackupCipher | undefined
     readonly suite?: CryptoSuite | undefined
     readonly rules?: VersionRules | undefined
+    /** Loads the blocks of a folder in the background too, as a node does. */
+    readonly neverBlocks?: boolean | undefined
   },
   metrics?: Metrics,
 ): BlockArchive {
-  const isBucket = place !== undefined && isBucketAddress(place)
+  const isLoaded = place !== undefined && (neverBlocks || isBucketAddress(place))
   return new BlockArchive({
     groupId,
     cipher,
     faultOf: suite && blockCheckOf(suite, rules),
     folder: place,
-    ...(isBucket && { bucket: new S3Bucket(place, { metrics }) }),
+    ...(isLoaded && { bucket: openPlace(place, { metrics }) }),
   })
 }

@@ -1,9 +1,10 @@
 /**
- * Files of an archive in an S3-compatible object storage.
+ * A folder in an S3-compatible object storage as a place.
  * @module
  */
 import { createReadStream, statSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
+import { readFile, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import {
   equalBytes,
@@ -17,9 +18,17 @@ import {
   utf8,
 } from '@bcos-ts/common'
 import { ArchiveError } from '@bcos-ts/storage-crud'
-import type { ArchiveBucket } from '@bcos-ts/storage-crud/archive'
+import { failedWrite } from '../target-folder.ts'
+import {
+  onRefusal,
+  type Place,
+  type Removal,
+  unlessStored,
+  type Upload,
+  type UploadProgress,
+} from './place.ts'
 import { readS3Address, type S3Address } from './s3-address.ts'
-import { S3Client, type S3Request } from './s3-client.ts'
+import { S3Client, type S3Request, TOO_LARGE } from './s3-client.ts'
 import { escaped, textsOf } from './s3-xml.ts'
 
 const PART_BYTES = 33_554_432
@@ -41,16 +50,13 @@ export interface S3BucketOptions {
   readonly partBytes?: number
 }
 
-/** Called with the bytes that were sent, and those of the whole file. */
-export type UploadProgress = (sent: number, size: number) => void
-
 interface FilePart {
   readonly bytes: Uint8Array
   readonly size: number
 }
 
 /** All methods throw `STORAGE_ARCHIVE`. */
-export class S3Bucket implements ArchiveBucket {
+export class S3Bucket implements Place {
   readonly place: string
   readonly #address: S3Address
   readonly #client: S3Client
@@ -95,15 +101,14 @@ export class S3Bucket implements ArchiveBucket {
     return this.#read({ name, role: 'reader' }, start, length)
   }
 
-  /** Reads a small file. Resolves with `undefined` if the bucket has none of this name. */
   async get(name: string, bytesMax: number): Promise<Uint8Array | undefined> {
     const { bytes, code } = await this.#client.send({
       method: 'GET',
       role: 'reader',
       name,
-      headers: { range: `bytes=0-${bytesMax}` },
+      bytesMax,
       extraMs: bytesMax / BYTES_PER_MS_MIN / 100,
-      acceptedCodes: ['NoSuchKey', 'InvalidRange'],
+      acceptedCodes: ['NoSuchKey', TOO_LARGE],
     })
     return code === 'NoSuchKey' ? undefined : bytes
   }
@@ -111,16 +116,58 @@ export class S3Bucket implements ArchiveBucket {
   /** Writes a small file. It gives up as early as a reader does, because its caller waits. */
   async put(name: string, body: Uint8Array): Promise<void> {
     const [headers, extraMs] = [this.#address.encryption, body.length / BYTES_PER_MS_MIN]
-    await this.#client.send({ method: 'PUT', role: 'reader', name, headers, body, extraMs })
+    await this.#client
+      .send({ method: 'PUT', role: 'reader', name, headers, body, extraMs })
+      .catch(unlessStored(this, name, body))
   }
 
-  async remove(name: string): Promise<void> {
-    await this.#client.send({
+  remove(name: string): Promise<Removal> {
+    return this.#delete(name).then(
+      ({ headers }) => (headers.get('x-amz-delete-marker') === 'true' ? 'hidden' : 'removed'),
+      onRefusal('denied', 'locked'),
+    )
+  }
+
+  async removeVersions(name: string): Promise<Removal> {
+    const key = this.#address.prefix + name
+    try {
+      const query = { versions: '', prefix: key }
+      const { bytes } = await this.#client.send({ method: 'GET', role: 'reader', query })
+      const versions = fromUtf8(bytes).match(/<Version>.*?<\/Version>/gs) ?? []
+      for (const version of versions.filter((one) => textsOf(one, 'Key')[0] === key))
+        await this.#delete(name, { versionId: this.#required(version, 'VersionId') })
+      return 'removed'
+    } catch (error) {
+      // Servers refuse a locked version with different codes, and the caller tries again in any case.
+      if (!isBcosError(error, 'STORAGE_ARCHIVE')) throw error
+      return 'hidden'
+    }
+  }
+
+  #delete(name: string, query: Readonly<Record<string, string>> = {}) {
+    return this.#client.send({
       method: 'DELETE',
       role: 'reader',
       name,
+      query,
       acceptedCodes: ['NoSuchKey'],
     })
+  }
+
+  async add(
+    name: string,
+    pieces: Iterable<Uint8Array>,
+    { drafts, progress }: Upload,
+  ): Promise<void> {
+    const draft = join(drafts, `${name}.partial`)
+    try {
+      await writeFile(draft, pieces, { mode: 0o600 }).catch((error: unknown) =>
+        failedWrite(drafts, error),
+      )
+      await this.write(name, draft, progress)
+    } finally {
+      await rm(draft, { force: true })
+    }
   }
 
   /** Copies a file into the bucket, and reads it again to make sure that it is complete. */
@@ -153,8 +200,11 @@ export class S3Bucket implements ArchiveBucket {
       ...of,
       method: 'GET',
       headers: { range: `bytes=${start}-${start + length - 1}` },
+      bytesMax: Math.min(start, PART_BYTES) + length,
       extraMs: length / BYTES_PER_MS_MIN,
     })
+    // Alibaba OSS ignores a range that ends after the file, and sends all of it.
+    if (!headers.has('content-range')) return { bytes: bytes.subarray(start), size: bytes.length }
     const size = Number(headers.get('content-range')?.split('/')[1])
     if (Number.isNaN(size)) throw new ArchiveError(this.place, 'the server names no size of files')
     return { bytes, size }

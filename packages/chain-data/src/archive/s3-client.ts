@@ -16,6 +16,7 @@ import {
 import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { AwsV4Signer } from 'aws4fetch'
+import { PlaceError, type Refusal } from './place.ts'
 import type { S3Address } from './s3-address.ts'
 import { textsOf } from './s3-xml.ts'
 
@@ -38,6 +39,16 @@ const TEMPORARY_CODES: ReadonlySet<string> = new Set([
 ])
 /** Of Alibaba OSS and Tencent COS. */
 const NEEDS_HOST_STYLE = /^(?:SecondLevel|PathStyle)DomainForbidden$/
+/** `FileImmutable` is the answer of Alibaba OSS under a retention policy. */
+const REFUSALS: ReadonlyMap<string | undefined, Refusal> = new Map([
+  ['InvalidObjectState', 'cold'],
+  ['AccessDenied', 'denied'],
+  ['FileImmutable', 'denied'],
+  ['KMS.DisabledException', 'denied'],
+  ['InternalError', 'broken'],
+])
+/** The code of an answer that has more than `bytesMax` bytes. */
+export const TOO_LARGE = 'too large'
 
 export interface S3Request {
   readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE'
@@ -47,6 +58,8 @@ export interface S3Request {
   readonly query?: Readonly<Record<string, string>>
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: Uint8Array
+  /** The most bytes of a whole file that are read. A part of a file has no limit. */
+  readonly bytesMax?: number
   /** An element that a successful answer has. S3 sends status 200 before it knows the result of long work. */
   readonly result?: string
   /** A code that is no failure when an earlier attempt may have done the work. */
@@ -111,7 +124,7 @@ export class S3Client {
       if (outcome.isTimeout === true && request.role === 'reader') timeouts++
       if (!isTemporary || timeouts === READER_TIMEOUTS_MAX || attempt === ATTEMPTS[request.role]) {
         const count = attempt === 1 ? '' : `, after ${attempt} attempts`
-        throw new ArchiveError(this.#address.place, `${reason}${count}`, cause)
+        throw new PlaceError(this.#address.place, `${reason}${count}`, REFUSALS.get(code), cause)
       }
       const half = Math.min(PAUSE_FIRST_MS * 2 ** (attempt - 1), PAUSE_MAX_MS) / 2
       const pauseMs = half + randomBelow(systemRandom, half)
@@ -123,7 +136,7 @@ export class S3Client {
     const { method, body, result, extraMs = 0 } = request
     const { url, headers } = await this.#signed(request)
     let response: Response
-    let bytes: Uint8Array
+    let bytes: Uint8Array | undefined
     const deadline = new AbortController()
     const limitMs = TIMEOUT_MS + Math.ceil(extraMs)
     const cancel = this.#parts.deadlines.after(limitMs, () => deadline.abort())
@@ -135,12 +148,7 @@ export class S3Client {
         redirect: 'manual',
         signal: deadline.signal,
       })
-      // The whole file instead of a part could be gigabytes.
-      if (response.ok && headers.has('range') && !response.headers.has('content-range')) {
-        await response.body?.cancel()
-        return { reason: 'the server does not return parts of files', isTemporary: false }
-      }
-      bytes = new Uint8Array(await response.arrayBuffer())
+      bytes = await bodyOf(response, request.bytesMax)
     } catch (error) {
       if (deadline.signal.aborted) {
         const reason = `the server did not answer within ${Math.round(limitMs / 1000)} s`
@@ -152,6 +160,12 @@ export class S3Client {
     } finally {
       cancel()
     }
+    if (bytes === undefined)
+      return {
+        reason: 'the server does not return parts of files',
+        isTemporary: false,
+        code: TOO_LARGE,
+      }
     const isComplete = result === undefined || hasResult(fromUtf8(bytes), result)
     return response.ok && isComplete
       ? { headers: response.headers, bytes }
@@ -184,17 +198,35 @@ export class S3Client {
   }
 }
 
+/** Resolves with `undefined` for a whole file that is too large. */
+async function bodyOf(response: Response, bytesMax = Infinity): Promise<Uint8Array | undefined> {
+  const isWhole = response.ok && !response.headers.has('content-range')
+  const pieces: Uint8Array[] = []
+  let size = 0
+  for await (const piece of response.body ?? []) {
+    size += piece.length
+    if (isWhole && size > bytesMax) return undefined
+    pieces.push(piece)
+  }
+  const bytes = new Uint8Array(size)
+  for (const piece of pieces.toReversed()) bytes.set(piece, (size -= piece.length))
+  return bytes
+}
+
+function hintFor(code: string): string {
+  if (REFUSALS.get(code) === 'cold') return '; restore the file from cold storage'
+  return NEEDS_HOST_STYLE.test(code) ? '; write the address as https://BUCKET.SERVER/FOLDER' : ''
+}
+
 const hasResult = (xml: string, element: string): boolean =>
   xml.includes(`</${element}>`) && !/<Error[ >]/.test(xml)
 
 function failureOf({ ok, status, headers }: Response, text: string): Failure {
   const code = textsOf(text, 'Code').find((one) => /^[\w.]+$/.test(one)) ?? ''
   const isCut = ok && code === ''
-  const hint = NEEDS_HOST_STYLE.test(code)
-    ? '; write the address as https://BUCKET.SERVER/FOLDER'
-    : ''
   return {
-    reason: `the server answered ${status} ${isCut ? 'without a result' : code}`.trim() + hint,
+    reason:
+      `the server answered ${status} ${isCut ? 'without a result' : code}`.trim() + hintFor(code),
     isTemporary: isCut || TEMPORARY_STATUSES.has(status) || TEMPORARY_CODES.has(code),
     code,
     retryAfterMs: Number(headers.get('retry-after')) * 1000 || 0,

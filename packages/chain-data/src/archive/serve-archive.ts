@@ -2,9 +2,12 @@ import { dirname } from 'node:path'
 import type { Served } from '@bcos-ts/common/threads'
 import type { CryptoSuite, VersionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
-import { archiveTarget, withClaim } from './archive-target.ts'
+import { withClaim } from './archive-claim.ts'
+import { assertMounted } from './archive-mark.ts'
 import { assertContinued, type BlockRange, copyBlocks, removalsOf } from './copy-blocks.ts'
+import { closeFolders } from './folder-link.ts'
 import { openArchive } from './open-archive.ts'
+import { openPlace } from './open-place.ts'
 
 export interface ArchiveJob {
   readonly type: 'archive'
@@ -34,20 +37,43 @@ export function serveArchive(
 ): Served<ArchiveThread> {
   return {
     copy: async (range) => {
-      const target = archiveTarget(place, dirname(path))
+      const target = openPlace(place)
       // A new archive has nothing in memory, so the comparison reads the file itself.
-      const archive = openArchive(place, { groupId, cipher, suite: rules && suite, rules })
+      const archive = openArchive(place, {
+        groupId,
+        cipher,
+        suite: rules && suite,
+        rules,
+        neverBlocks: true,
+      })
       const database = reader.latest()
       try {
-        const copy = { groupId, database, place, target, archive, cipher, suite }
-        await assertContinued(copy, range.first - 1)
-        const last = await withClaim(target, { groupId, self }, () => copyBlocks(copy, range))
+        const copy = {
+          groupId,
+          database,
+          dataFolder: dirname(path),
+          target,
+          archive,
+          cipher,
+          suite,
+        }
+        const { first } = range
+        await assertContinued(copy, first - 1)
+        await assertMounted(target, groupId, first - 1)
+        const last = await withClaim(target, { groupId, self, first }, () =>
+          copyBlocks(copy, range),
+        )
+        // The disk may have left in between.
+        await assertMounted(target, groupId, first - 1)
         return [...removalsOf(database, { ...range, last })]
       } finally {
         archive.close()
         await database.close()
       }
     },
-    close: () => reader.stop(),
+    close: async () => {
+      await closeFolders()
+      await reader.stop()
+    },
   }
 }

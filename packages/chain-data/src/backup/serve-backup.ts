@@ -4,6 +4,7 @@ import type { Served } from '@bcos-ts/common/threads'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { StorageReader } from '@bcos-ts/protocol/ports'
 import { archivedSnapshot } from '@bcos-ts/storage-crud/archive'
+import { closeFolders } from '../archive/folder-link.ts'
 import { openArchive } from '../archive/open-archive.ts'
 import type { JobPlace } from '../archive/serve-archive.ts'
 import { backupOf } from './backup-stream.ts'
@@ -29,7 +30,13 @@ export function serveBackup(
   { path, cipher, suite, rules }: JobPlace,
 ): Served<BackupThread> {
   const { groupId, since } = job
-  const archive = openArchive(job.archive, { groupId, cipher, suite: rules && suite, rules })
+  const archive = openArchive(job.archive, {
+    groupId,
+    cipher,
+    suite: rules && suite,
+    rules,
+    neverBlocks: true,
+  })
   const snapshot = archivedSnapshot(reader.latest(), archive, since)
   const hashOf = (number: number): Uint8Array | undefined => {
     const [row] = snapshot.select(SystemTableName.numberToHash, String(number))
@@ -48,6 +55,7 @@ export function serveBackup(
       return moved(bytes, bytes.buffer)
     },
     close: async () => {
+      await closeFolders()
       await parts.return?.()
       archive.close()
       await reader.stop()

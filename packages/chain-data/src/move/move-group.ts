@@ -82,7 +82,7 @@ export async function moveGroup(init: MoveInit): Promise<Moved> {
       throw new MoveFailedError(groupId, 'it has no blocks yet; just change [storage] in its file')
     }
     await assertNotMoved(init, storage)
-    const archive = openArchive(init.archive, { groupId, cipher: undefined })
+    const archive = openArchive(init.archive, { groupId, cipher: undefined, neverBlocks: true })
     const digest = new RowsDigest()
     try {
       const complete = archivedStorage(storage, archive)

@@ -11,6 +11,7 @@ import { EMERGENCIES } from './steps/emergencies.ts'
 import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
+import { PLACES } from './steps/places.ts'
 import { REDEMPTIONS } from './steps/redemptions.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
@@ -20,6 +21,7 @@ export const MOVES: Moves = {
   ...BUSINESS,
   ...INVOICES,
   ...LISTS,
+  ...PLACES,
   ...REDEMPTIONS,
   ...STAFF,
   ...COMPANY_LOGIN,

@@ -11,12 +11,17 @@ export function archiveOf(
   {
     genesis: { groupId, rules },
     suite,
+    neverBlocks,
     ...rest
-  }: Pick<GroupSettings, 'genesis' | 'config' | 'settingsFile'> & { readonly suite?: CryptoSuite },
+  }: Pick<GroupSettings, 'genesis' | 'config' | 'settingsFile'> & {
+    readonly suite?: CryptoSuite
+    /** Loads the blocks of a folder in the background, like those of a bucket. */
+    readonly neverBlocks?: boolean
+  },
   cipher?: BackupCipher,
   metrics?: Metrics,
 ): BlockArchive {
-  return openArchive(archivePlaceOf(rest), { groupId, cipher, suite, rules }, metrics)
+  return openArchive(archivePlaceOf(rest), { groupId, cipher, suite, rules, neverBlocks }, metrics)
 }
 
 /** A folder, or the address of a bucket. */

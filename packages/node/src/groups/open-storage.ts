@@ -92,7 +92,11 @@ export function openStorage(
     engine.can?.includes('rewrite') === true
       ? archivedStorage(
           inner,
-          archiveOf({ ...settings, suite: components.suite }, cipher, components.metrics),
+          archiveOf(
+            { ...settings, neverBlocks: true, suite: components.suite },
+            cipher,
+            components.metrics,
+          ),
         )
       : inner
   const isRemote = isSlow(engine, inner)

@@ -94,7 +94,7 @@ export async function openWorkerGroup(
       entry,
       data: { ...data, own },
       reader: parts.storage.openReader!({ path: data.path, cipher, failsFast: true }),
-      archive: archiveOf({ ...settings, suite }, cipher, components.metrics),
+      archive: archiveOf({ ...settings, neverBlocks: true, suite }, cipher, components.metrics),
       backups: backupsInThreads(settings, components),
       isLimited: [config.flow, settings.config.flow].some(
         (flow) => flow.outgoingBytesPerSecond !== undefined,

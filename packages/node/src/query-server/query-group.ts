@@ -52,7 +52,7 @@ export class QueryGroup implements GroupService, Startable {
     this.id = groupId
     this.#settings = settings
     this.#parts = parts
-    this.#archive = archiveOf({ ...settings, suite: parts.suite })
+    this.#archive = archiveOf({ ...settings, neverBlocks: true, suite: parts.suite })
     this.#view = createServerView(kindOf(database), {
       ...addressOf(database),
       rules,

@@ -40,7 +40,8 @@ export class Keys {
   readonly #init: ServiceInit
   readonly #accounts: string
   readonly #signers = new Map<string, { readonly text: string; readonly account: SigningAccount }>()
-  /** Nothing uses a new key before its backup has ended. */
+  /** The new files whose backup has not ended. Nothing uses or lists them, and no other key waits for them. */
+  readonly #unsaved = new Map<string, Promise<unknown>>()
   #creating: Promise<unknown> = Promise.resolve()
 
   constructor(init: ServiceInit) {
@@ -49,12 +50,13 @@ export class Keys {
   }
 
   accountNames(): readonly string[] {
-    return pemFilesIn(this.#accounts).map((name) => name.slice(0, -'.pem'.length))
+    return this.#savedIn(this.#accounts).map((name) => name.slice(0, -'.pem'.length))
   }
 
   async account(name: string, suite: CryptoSuite): Promise<SigningAccount> {
-    await this.#creating
-    return this.#open(join(this.#accounts, `${name}.pem`), suite)
+    const file = join(this.#accounts, `${name}.pem`)
+    await this.#unsaved.get(resolve(file))
+    return this.#open(file, suite)
   }
 
   /** The keys of the console without a password, by their addresses. */
@@ -66,6 +68,7 @@ export class Keys {
     for (const file of (await Promise.all(folders.map(accountFilesIn))).flatMap(
       (all) => all ?? [],
     )) {
+      if (this.#unsaved.has(resolve(file))) continue
       const { address = '', format } = readAccountFileName(file) ?? {}
       const text = format === 'pem' ? await readText(file).catch(() => '') : ''
       if (text.includes('PRIVATE KEY') && !text.includes('ENCRYPTED')) found.set(address, file)
@@ -139,7 +142,7 @@ export class Keys {
   /** All viewing keys in `keys`, by their public keys as hexadecimal digits. */
   viewingKeys(): ReadonlyMap<string, Uint8Array> {
     const folder = memberPath(this.#init.folder, 'keys')
-    const keys = pemFilesIn(folder).flatMap((name) => viewingKeyIn(join(folder, name)) ?? [])
+    const keys = this.#savedIn(folder).flatMap((name) => viewingKeyIn(join(folder, name)) ?? [])
     return new Map(keys.map((key) => [toHex(publicViewingKey(key)), key]))
   }
 
@@ -172,13 +175,22 @@ export class Keys {
 
   /** It never replaces a file, also when another process writes one at the same time. */
   #create(file: string, content: string | Uint8Array): Promise<void> {
+    const path = resolve(file)
+    if (existsSync(file) && !this.#unsaved.has(path)) return Promise.resolve()
     const created = this.#creating.then(async () => {
       if (existsSync(file)) return undefined
       await this.#assertNotLost(file)
-      return createDurably(file, content) ? this.#init.host.keepKey(file) : undefined
+      if (!createDurably(file, content)) return undefined
+      const kept = this.#init.host.keepKey(file).finally(() => this.#unsaved.delete(path))
+      this.#unsaved.set(path, kept)
+      return kept
     })
     this.#creating = created.catch(() => {})
     return created
+  }
+
+  #savedIn(folder: string): readonly string[] {
+    return pemFilesIn(folder).filter((name) => !this.#unsaved.has(resolve(folder, name)))
   }
 
   async #open(file: string, suite: CryptoSuite): Promise<SigningAccount> {

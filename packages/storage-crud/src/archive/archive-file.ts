@@ -14,7 +14,7 @@ import {
   readFileSync,
   readSync,
   statSync,
-  writeSync,
+  writeFileSync,
 } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { concatBytes, equalBytes, utf8 } from '@bcos-ts/common'
@@ -46,41 +46,53 @@ export interface ArchiveInit {
 }
 
 /** Writes a new file. It is complete and durable when the call returns. */
-export function writeArchive({ path, groupId, first, last, blockOf, cipher }: ArchiveInit): void {
-  const digest = createHash('sha256')
-  const file = openSync(path, 'wx', 0o600)
-  let at = 0
-  const write = (bytes: Uint8Array): void => {
-    digest.update(bytes)
-    for (let done = 0; done < bytes.length;) done += writeSync(file, bytes, done)
-    at += bytes.length
-  }
+export function writeArchive(init: ArchiveInit): void {
+  const file = openSync(init.path, 'wx', 0o600)
   try {
-    write(utf8(cipher === undefined ? TITLE : ENCRYPTED_TITLE))
-    write(utf8(`${JSON.stringify({ groupId, first, last })}\n`))
-    const index: ArchivePiece[] = []
-    for (let number = first; number <= last;) {
-      const blocks: Uint8Array[] = []
-      for (let bytes = 0; number + blocks.length <= last && bytes < PIECE_BYTES;) {
-        const block = blockOf(number + blocks.length)
-        blocks.push(block)
-        bytes += block.length
-      }
-      const value = new Uint8Array(gzipSync(concatBytes(...blocks)))
-      const content = cipher?.seal({ name: PIECE_NAME, value }) ?? value
-      index.push({ first: number, at, length: content.length, sizes: blocks.map(sizeOf) })
-      write(content)
-      number += blocks.length
-    }
-    const position = new Uint8Array(POSITION_BYTES)
-    new DataView(position.buffer).setBigUint64(0, BigInt(at))
-    write(new Uint8Array(gzipSync(utf8(JSON.stringify(index)))))
-    write(position)
-    write(new Uint8Array(digest.copy().digest()))
+    for (const bytes of archivePieces(init)) writeFileSync(file, bytes)
     fsyncSync(file)
   } finally {
     closeSync(file)
   }
+}
+
+/** The bytes of a file, in their order. */
+export function* archivePieces({
+  groupId,
+  first,
+  last,
+  blockOf,
+  cipher,
+}: Omit<ArchiveInit, 'path'>): Iterable<Uint8Array> {
+  const digest = createHash('sha256')
+  let at = 0
+  const counted = (bytes: Uint8Array): Uint8Array => {
+    digest.update(bytes)
+    at += bytes.length
+    return bytes
+  }
+  yield counted(utf8(cipher === undefined ? TITLE : ENCRYPTED_TITLE))
+  yield counted(utf8(`${JSON.stringify({ groupId, first, last })}\n`))
+  const index: ArchivePiece[] = []
+  for (let number = first; number <= last;) {
+    const blocks: Uint8Array[] = []
+    for (let bytes = 0; number + blocks.length <= last && bytes < PIECE_BYTES;) {
+      const block = blockOf(number + blocks.length)
+      blocks.push(block)
+      bytes += block.length
+    }
+    const value = new Uint8Array(gzipSync(concatBytes(...blocks)))
+    const content = cipher?.seal({ name: PIECE_NAME, value }) ?? value
+    index.push({ first: number, at, length: content.length, sizes: blocks.map(sizeOf) })
+    // A cipher can use its memory again before the reader has taken the piece.
+    yield counted(content.slice())
+    number += blocks.length
+  }
+  const position = new Uint8Array(POSITION_BYTES)
+  new DataView(position.buffer).setBigUint64(0, BigInt(at))
+  yield counted(new Uint8Array(gzipSync(utf8(JSON.stringify(index)))))
+  yield counted(position)
+  yield new Uint8Array(digest.digest())
 }
 
 const sizeOf = ({ length }: Uint8Array): number => length

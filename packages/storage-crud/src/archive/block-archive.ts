@@ -50,6 +50,7 @@ export class BlockArchive {
     const block = this.#read(number)
     const fault = faultOf?.(block)
     if (fault === undefined) return block
+    this.#inBucket?.forget(number)
     throw new ArchiveError(
       `${bucket?.place ?? folder}`,
       `in the file with block ${number}, ${fault}`,

@@ -11,7 +11,7 @@ import {
 } from './archive-content.ts'
 import { archivesAmong, type ArchivedRange } from './archive-names.ts'
 
-/** Archive files in an object storage. */
+/** Archive files that are read in the background, such as those in an object storage. */
 export interface ArchiveBucket {
   /** Address, for errors. */
   readonly place: string
@@ -40,7 +40,7 @@ export class BucketArchive {
   readonly #bucket: ArchiveBucket
   readonly #groupId: number
   readonly #cipher: BackupCipher | undefined
-  readonly #pieces = new LruMap<string, Opened>(CACHE_BYTES, ({ blocks }) => blocks.length)
+  readonly #pieces = new LruMap<ArchivePiece, Opened>(CACHE_BYTES, ({ blocks }) => blocks.length)
   readonly #contents = new LruMap<string, ArchiveContent>(FILES_KEPT)
   readonly #loading = new Map<number, Promise<void>>()
   /** Thrown at the next read of the block, and then forgotten. */
@@ -68,6 +68,13 @@ export class BucketArchive {
     throw new ArchiveLoadingError(number, ready)
   }
 
+  /** After a failure, the file of this block may be replaced by one with other pieces or another name. */
+  forget(number: number): void {
+    const name = this.#fileOf(number)
+    if (name !== undefined) this.#contents.delete(name)
+    this.#files = this.#files.filter(({ path }) => path !== name)
+  }
+
   #fileOf(number: number): string | undefined {
     return this.#files.find(({ first, last }) => first <= number && number <= last)?.path
   }
@@ -75,7 +82,7 @@ export class BucketArchive {
   #find(number: number): Opened | undefined {
     const name = this.#fileOf(number)
     const content = name === undefined ? undefined : this.#contents.get(name)
-    return content && this.#pieces.get(`${name} ${content.pieceOf(number).at}`)
+    return content && this.#pieces.get(content.pieceOf(number))
   }
 
   /** Never rejects. */
@@ -90,13 +97,13 @@ export class BucketArchive {
       }
       const content = this.#contents.get(name) ?? (await this.#openFile(name))
       const piece = content.pieceOf(number)
-      const key = `${name} ${piece.at}`
-      if (this.#pieces.get(key) !== undefined) return
+      if (this.#pieces.get(piece) !== undefined) return
       const { bytes } = await this.#bucket.read(name, piece.at, piece.length)
-      this.#pieces.set(key, { piece, blocks: content.open(bytes) })
+      this.#pieces.set(piece, { piece, blocks: content.open(bytes) })
     } catch (error) {
       const known = error instanceof ArchiveError ? error : this.#error(messageOf(error), error)
       this.#failures.set(number, known)
+      this.forget(number)
     } finally {
       this.#loading.delete(number)
     }
@@ -104,6 +111,7 @@ export class BucketArchive {
 
   async #openFile(name: string): Promise<ArchiveContent> {
     const { bytes: title, size } = await this.#bucket.read(name, 0, ENCRYPTED_TITLE.length)
+    if (size < TAIL_BYTES) throw this.#error(`${name} is truncated`)
     const from = Math.max(0, size - END_BYTES)
     const { bytes: end } = await this.#bucket.read(name, from, size - from)
     const at = indexStart(end.subarray(-TAIL_BYTES))
@@ -114,7 +122,7 @@ export class BucketArchive {
         ? end.subarray(at - from, -TAIL_BYTES)
         : (await this.#bucket.read(name, at, length)).bytes
     const place = { path: `${this.#bucket.place}/${name}`, cipher: this.#cipher }
-    const content = new ArchiveContent(place, title, index)
+    const content = this.#contents.get(name) ?? new ArchiveContent(place, title, index)
     this.#contents.set(name, content)
     return content
   }

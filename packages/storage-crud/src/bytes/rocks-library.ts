@@ -57,9 +57,15 @@ export function loadRocksLibrary(path: string): RocksLibrary {
     const library: RocksLibrary = createRequire(import.meta.url)(PACKAGE)
     return library
   } catch (error) {
-    const [cause] = messageOf(error).split('\n')
-    const remedy =
-      'install bcos-ts again with Node.js 22.18 or later, and with optional dependencies'
-    throw new StorageOpenError(path, `RocksDB is not installed (${cause}); ${remedy}`, error)
+    throw new StorageOpenError(path, whyNoRocks(error), error)
   }
+}
+
+/** The reason and the remedy for a library that has not loaded. */
+export function whyNoRocks(error: unknown): string {
+  const text = `${messageOf(error)}\n${error instanceof Error ? messageOf(error.cause) : ''}`
+  const [version] = /\b(?:GLIBC|GLIBCXX|CXXABI)_[\d.]*\d/.exec(text) ?? []
+  return version === undefined
+    ? `RocksDB is not installed (${text.split('\n')[0]}); install bcos-ts again with Node.js 22.18 or later, and with optional dependencies`
+    : `this Linux is too old for RocksDB, because it lacks ${version}; use the Docker image or a system such as Ubuntu 22.04 or Debian 12, or stay with LevelDB`
 }

@@ -72,17 +72,19 @@ export class BlockServer {
     const taken = takeRange(this.#waiting.get(peer) ?? [])
     this.#waiting.delete(peer)
     if (taken === undefined) return
-    const { blocks, rest } = this.#gather(taken.range)
+    const { blocks, rest, isLoading = false } = this.#gather(taken.range)
     const left = rest === undefined ? taken.rest : withRange(taken.rest, rest)
     // Moves the peer to the end of the queue.
     if (left.length > 0) this.#waiting.set(peer, left)
     if (blocks.length > 0) this.#components.send(peer, blocks)
-    if (this.#waiting.size > 0) this.#schedule(blocks.length > 0 ? PAUSE_MS : NO_PERMIT_PAUSE_MS)
+    if (this.#waiting.size > 0)
+      this.#schedule(blocks.length > 0 || isLoading ? PAUSE_MS : NO_PERMIT_PAUSE_MS)
   }
 
   #gather({ from, count }: BlockRange): {
     readonly blocks: readonly Uint8Array[]
     readonly rest: BlockRange | undefined
+    readonly isLoading?: boolean
   } {
     const { mayServe } = this.#components
     const blocks: Uint8Array[] = []
@@ -90,7 +92,8 @@ export class BlockServer {
     const end = from + count
     for (let number = from; number < end; number++) {
       const block = this.#read(number)
-      if (block === 'later') return { blocks, rest: { from: number, count: end - number } }
+      if (block === 'later')
+        return { blocks, isLoading: true, rest: { from: number, count: end - number } }
       if (block === undefined) return { blocks, rest: undefined }
       const isFull = blocks.length > 0 && bytes + block.length > PACKET_BYTES
       if (isFull || blocks.length >= PACKET_BLOCKS || !mayServe(block.length / COMPRESSION)) {

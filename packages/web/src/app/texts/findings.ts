@@ -213,6 +213,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   backupsCheck: '备份',
   backupPlaceCheck: '备份位置',
   backupKeysCheck: '备份中的密钥',
+  backupsUnerased: '备份位置已锁定或保留版本，因此仍存有已擦除的文档',
+  backupsUnerasedRemedy: '请等待保留期结束，或授予删除对象以及列出和删除版本的权限。',
   backupGroupsCheck: '备份中的群组',
   backupsElsewhere: '这些群组由附加节点执行，该节点丢失后由其他成员提供区块和文档：{groups}',
   backupsNone: '尚未设置备份，这台机器一旦丢失，本机构的密钥也随之丢失',
