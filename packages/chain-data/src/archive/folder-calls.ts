@@ -2,13 +2,12 @@
  * What the process of a folder does with its files. It imports little, so that it starts quickly.
  * @module
  */
-import { type FileHandle, mkdir, open, readdir, readFile, rm, stat } from 'node:fs/promises'
+import { type FileHandle, mkdir, open, readdir, readFile, rm, stat, unlink } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import {
   makeFolderAsync,
   moveFileAsync,
   removeDrafts,
-  removeFileAsync,
   replaceFileAsync,
   syncFolderAsync,
 } from '@bcos-ts/common/internal/files'
@@ -110,8 +109,10 @@ export class FolderCalls {
     if (dirname(name) === '.') removeDrafts(path)
   }
 
-  remove(name: string): Promise<void> {
-    return removeFileAsync(join(this.#root, name))
+  /** `rm` would report a locked file as `ENOTDIR`. */
+  async remove(name: string): Promise<void> {
+    const path = join(this.#root, name)
+    await unlink(path).then(() => syncFolderAsync(dirname(path)), ignore('ENOENT'))
   }
 
   async begin(draft: string, mode: number): Promise<void> {
