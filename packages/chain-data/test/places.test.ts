@@ -1,7 +1,15 @@
 // @module-tag system
 /** The compliance suite of places: what backups, archives and index files may expect of every folder and bucket. */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,6 +21,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { withClaim } from '../src/archive/archive-claim.ts'
 import { assertMounted, markNewFolder } from '../src/archive/archive-mark.ts'
 import { indexFilesIn } from '../src/archive/index-files.ts'
+import { missingMountOf } from '../src/archive/mount-table.ts'
 import { openArchive } from '../src/archive/open-archive.ts'
 import { openPlace } from '../src/archive/open-place.ts'
 import { type Place, refusalOf } from '../src/archive/place.ts'
@@ -231,6 +240,20 @@ describe('the place of an archive', () => {
     // Earlier releases and the command leave files without a mark.
     await place.put(archiveFileName(1, 1, 2), TEXT)
     await assertMounted(place, 1, 2)
+  })
+
+  it('is not set up on a disk that the system expects and lacks', async () => {
+    const tables = { expected: join(top, 'fstab'), mounted: join(top, 'mounts') }
+    writeFileSync(tables.expected, 'a / ext4\n# /old nfs\nb\t/no\\040disk/ nfs\nc /disk xfs\n')
+    writeFileSync(tables.mounted, 'c /disk xfs\n')
+    const folders = ['/no disk', '/no disk/a', '/no disks', '/disk/a', '/old']
+    expect(await Promise.all(folders.map((one) => missingMountOf(one, tables)))).toEqual([
+      '/no disk',
+      '/no disk',
+      undefined,
+      undefined,
+      undefined,
+    ])
   })
 
   it('has one writer at a time, also if claims stay and the key of the node changes', async () => {

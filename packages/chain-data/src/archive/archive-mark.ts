@@ -22,7 +22,7 @@ export async function markNewFolder(
   const note = join(dataFolder, '.archive-place')
   if (!(target instanceof Folder)) return
   if (existsSync(note) && readFileSync(note, 'utf8') === target.place) return
-  if (mayCreate) await target.create()
+  await target.setUp(mayCreate)
   await target.put(markOf(groupId), EMPTY_BYTES)
   replaceFile(note, target.place)
 }

@@ -11,6 +11,7 @@ import {
   replaceFileAsync,
   syncFolderAsync,
 } from '@bcos-ts/common/internal/files'
+import { missingMountOf } from './mount-table.ts'
 
 export interface FolderRequest {
   readonly method: Exclude<keyof FolderCalls, 'answer'>
@@ -54,12 +55,20 @@ export class FolderCalls {
       return { result }
     } catch (error) {
       const isAbsent = codeOf(error) === 'ENOENT' && !(await statOf(this.#root).catch(() => true))
-      return { failure: { code: isAbsent ? NO_ROOT : codeOf(error), message: String(error) } }
+      return {
+        failure: {
+          code: isAbsent ? NO_ROOT : codeOf(error),
+          message: error instanceof Error ? error.message : String(error),
+        },
+      }
     }
   }
 
   /** Creates no root below an empty folder that is not the top of a disk, because a mount point without its disk looks so. */
-  async create(): Promise<void> {
+  async setUp(mayCreate: boolean): Promise<void> {
+    const point = await missingMountOf(this.#root)
+    if (point !== undefined) throw new Error(`${point} is in /etc/fstab, but is not mounted`)
+    if (!mayCreate) return
     let above = this.#root
     while ((await statOf(above)) === undefined && above !== dirname(above)) above = dirname(above)
     if (above === this.#root) return

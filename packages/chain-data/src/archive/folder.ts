@@ -45,9 +45,9 @@ export class Folder implements Place {
     this.#deadlines = deadlines
   }
 
-  /** Only for a set-up. It refuses where a disk seems to be missing. */
-  create(): Promise<void> {
-    return this.#ask('create', [])
+  /** Precedes the first use of a folder. It throws where a disk seems to be missing. */
+  setUp(mayCreate: boolean): Promise<void> {
+    return this.#ask('setUp', [mayCreate])
   }
 
   names(start = ''): Promise<readonly string[]> {

@@ -1,0 +1,37 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { until } from '@bcos-ts/common/internal/testing'
+import { standardSuite } from '@bcos-ts/crypto'
+import { expect, it, onTestFinished } from 'vitest'
+import type { ServiceInit } from '../host.ts'
+import { Keys } from './keys.ts'
+
+it('uses no key before its backup, and lets no other key wait for that', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-keys-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  let endBackup: (() => void) | undefined
+  const host: Partial<ServiceInit['host']> = {
+    backUp: async () => [],
+    keepKey: (file) =>
+      new Promise((done) => (file.endsWith('new.pem') ? (endBackup = done) : done())),
+  }
+  const keys = new Keys({ folder, host } as ServiceInit)
+  await keys.createAccount('old', standardSuite)
+  const viewingKey = await keys.firstViewingKey()
+  const created = keys.createAccount('new', standardSuite)
+  await until('the backup has begun', () => endBackup !== undefined)
+  const waiting = [
+    created,
+    keys.createAccount('new', standardSuite),
+    keys.account('new', standardSuite),
+  ]
+  const old = await keys.account('old', standardSuite)
+  expect(await Promise.race([...waiting, keys.accountAt(`0x${old.address}`, standardSuite)])).toBe(
+    old,
+  )
+  expect([keys.accountNames(), await keys.firstViewingKey()]).toEqual([['old'], viewingKey])
+  endBackup?.()
+  await Promise.all(waiting)
+  expect(keys.accountNames()).toEqual(['new', 'old'])
+})
