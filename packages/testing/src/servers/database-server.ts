@@ -127,6 +127,9 @@ function accountFor(system: DatabaseSystem): Account | undefined {
   return { uid: Number(uid), gid: Number(gid) }
 }
 
+/** At its start, MariaDB deletes all temporary tables in its temporary folder, so servers cannot share that folder. */
+const variablesFor = (folder: string): NodeJS.ProcessEnv => ({ ...process.env, TMPDIR: folder })
+
 async function initialize({ system, programs, folder, account }: Place): Promise<void> {
   const data = join(folder, 'data')
   mkdirSync(data, { mode: 0o700 })
@@ -158,6 +161,7 @@ async function initialize({ system, programs, folder, account }: Place): Promise
   const child = spawn(programs.initialize, options, {
     ...account,
     cwd: folder,
+    env: variablesFor(folder),
     stdio: ['ignore', 'pipe', 'pipe'],
   })
   const [out, errors] = await Promise.all([
@@ -165,7 +169,7 @@ async function initialize({ system, programs, folder, account }: Place): Promise
     text(child.stderr),
     once(child, 'close'),
   ])
-  if (child.exitCode !== 0) throw new Error(`${programs.initialize} failed: ${out}${errors}`)
+  if (child.exitCode !== 0) throw new Error(`${programs.initialize} failed: ${errors}${out}`)
 }
 
 async function copyData(
@@ -232,6 +236,7 @@ async function tryStart(place: Place): Promise<ChildProcess | string> {
   const child = spawn(programs.server, options, {
     ...account,
     cwd: folder,
+    env: variablesFor(folder),
     stdio: ['ignore', 'ignore', 'pipe'],
   })
   let output = ''
