@@ -264,7 +264,7 @@ describe('the identity of a list', { concurrent: false }, () => {
   it('knows a row by its serial number', async () => {
     const header = '业务参考号,收款人,金额\n'
     await pays(20, 'week', `${header}A1,shop,20`)
-    await pays(20, 'week', `${header}A2,shop,20`)
+    await pays(20, 'week', `${header}A2,shop,20`, {}, afterDays(7))
     const { same } = await stops('week', `${header}A2,shop,25`)
     expect(await run('week', `${header}A2,shop,25`, same)).toEqual({
       exitCode: 1,
@@ -274,6 +274,39 @@ describe('the identity of a list', { concurrent: false }, () => {
     const joined = `${header}A1,shop,20\nA2,shop,20\nA3,shop,20`
     await stops('joined', joined, { batch: 'joined' })
     await pays(20, 'joined', joined, (await stops('joined', joined)).same)
+  })
+
+  it('does not repeat the rows of an interrupted list that is exported with new serial numbers', async () => {
+    const exported = (prefix: string, memo = 'wage') =>
+      `Payment ID,to,amount,memo\n${Array.from({ length: 201 }, (_, at) => `${prefix}${at},shop,3,${memo}\n`).join('')}`
+    const before = await balance()
+    expect(await run('export-1', exported('C'), {}, { waitSeconds: 0 })).toMatchObject({
+      exitCode: 3,
+    })
+    const choices = new Set<string | undefined>()
+    for (const given of [
+      ['export-2', exported('D')],
+      ['export-2', exported('D', 'wage D')],
+      ['export-2', exported('D'), {}, NEXT_MONTH],
+      ['export-2', exported('D'), { batch: 'wages' }, NEXT_MONTH],
+    ] satisfies Parameters<typeof run>[]) {
+      const { text } = await run(given[0], given[1], given[2], given[3])
+      expect(text).toMatch(/--continue \w+.*--batch /s)
+      choices.add(/--continue (\w+)/.exec(text)?.[1])
+    }
+    for (const continued of choices)
+      expect(await run('export-2', exported('D'), { continued })).toMatchObject({ exitCode: 0 })
+    expect(before - (await balance())).toBe(603)
+    await pays(0, 'export-2', exported('D'))
+    await stops('export-3', exported('E'))
+  })
+
+  it('pays a new serial number without a question if the file is no repetition', async () => {
+    const header = 'Payment ID,to,amount\n'
+    await pays(43, 'morning', `${header}F1,shop,21\nF2,shop,22`)
+    await pays(21, 'morning', `${header}F1,shop,21\nF2,shop,22\nF3,shop,21`)
+    await pays(44, 'noon', `${header}G1,shop,21\nG2,shop,23`)
+    await pays(44, 'evening', `${header}H1,shop,21\nH2,shop,23`, { batch: 'evening' })
   })
 
   it('lets rows be numbered again, but asks about another date', async () => {
@@ -336,6 +369,9 @@ describe('the identity of a list', { concurrent: false }, () => {
       columns: 'receiver=A,amount=C',
     })
     await stops('misread', '收款户名,收款行,金额\nbank,shop,62', { batch: 'old' })
+    await write(client, 'createAsset', { name: 'jpy', decimals: 0, isPublic: true })
+    await write(client, 'issue', { asset: 'jpy', amount: '100' })
+    await stops('misread', 'Payee,Amount,Währung\nshop,62,jpy', { batch: 'old' })
     await stops('named', 'shop,62\nshop,63')
     await pays(63, 'named', 'shop,62\nshop,63', { batch: 'old' })
   })

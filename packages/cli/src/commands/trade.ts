@@ -81,7 +81,7 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
 const confirming = (command: Command): Command =>
   withAmount(command).option(
     '--lost-up-to <invoice>',
-    'stop waiting for earlier documents that are lost',
+    'stop waiting for earlier documents that are lost or erased',
   )
 
 const repaying = (command: Command): Command =>

@@ -75,7 +75,8 @@ export async function claimInvoices(
       confirmed.add(text)
       happened.push(isConfirmed ? 'invoice confirmed' : 'invoice refused')
     }
-    if (happened.length > 0) await loseInvoice(parts, documents, { creditor, debtor, lost })
+    for (const loss of happened.length > 0 ? (['lost', 'erased'] as const) : [])
+      await loseInvoice(parts, documents, { creditor, debtor, lost, loss })
   } finally {
     await Promise.all([creditor.stop(), debtor.stop()])
   }
@@ -90,11 +91,18 @@ async function loseInvoice(
     creditor,
     debtor,
     lost,
-  }: { creditor: MemberService; debtor: MemberService; lost: Set<unknown> },
+    loss,
+  }: {
+    loss: 'lost' | 'erased'
+    creditor: MemberService
+    debtor: MemberService
+    lost: Set<unknown>
+  },
 ): Promise<void> {
   const { books, report } = parts
   const common = { group: String(books.group.id), wait: 1 }
-  const claim = async (key: string) => {
+  const claim = async (name: string) => {
+    const key = `${loss}-${name}`
     await sendInvoice(documents, key)
     const request = { ...common, document: documents.latestId!, debtor: 'debtor' }
     const { result } = await outcomeOf(parts, CREDITOR, () =>
@@ -104,13 +112,17 @@ async function loseInvoice(
   }
   const confirm = (key: string, receivable: number, lostUpTo?: number) =>
     outcomeOf(parts, DEBTOR, () =>
-      debtor.client().call('confirmReceivable', { ...common, receivable, lostUpTo }, { key }),
+      debtor
+        .client()
+        .call('confirmReceivable', { ...common, receivable, lostUpTo }, { key: `${loss}-${key}` }),
     )
-  const first = await claim('lost')
-  lost.add(documents.latestId)
+  const first = await claim('first')
+  if (loss === 'lost') lost.add(documents.latestId)
   await (
     await registerFor(parts, MEMBERS[DEBTOR])
   ).write({ signature: 'confirm(uint256)', values: [first] })
+  if (loss === 'erased')
+    await documents.take({ kind: 'document', action: 'erase', node: CREDITOR, which: 0 })
   const next = await claim('next')
   const { problem } = await confirm('unaware', next)
   if (problem?.message.includes(`--lost-up-to ${first}`) !== true)

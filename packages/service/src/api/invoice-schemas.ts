@@ -47,7 +47,7 @@ export const INVOICE_BODIES: {
       ...BY_ACCOUNT,
       ...MONEY,
       lostUpTo: whole(
-        'Stops waiting for the lost documents of this creditor, up to this receivable. The service cannot recognise their copies.',
+        'Stops waiting for the lost or erased documents of this creditor, up to this receivable. The service cannot recognise their copies.',
         1,
       ).optional(),
     }),

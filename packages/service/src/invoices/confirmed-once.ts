@@ -159,17 +159,18 @@ async function addConfirmation(step: Step, number: number, block: number): Promi
   return store.setCounter(`confirmed/missing/${creditor}`, count)
 }
 
-/** Resolves with the creditor if the node still has to fetch the document, as after a recovery. */
+/** Resolves with the creditor if the document is erased, or if the node still has to fetch it, as after a recovery. */
 async function addFromDocument(step: Step, claim: Claim): Promise<string | undefined> {
-  const [{ group }, { number, document }] = [step, claim]
+  const [{ group, store }, { number, document }] = [step, claim]
   const record = await findDocument(group, document).catch(unlessOutage)
   if (record === undefined) return undefined
   const to = memberOf(await group.parties.ofAddress(record.sender))
   const digest = await digestOf(group, document)
   const { invoiceNumber } = (await findTerms(group, claim)) ?? {}
   add(step, number, { document, digest, to, invoiceNumber })
-  const isAwaited = record.erasedBlock === undefined && (await isOwnDocument(group, record))
-  return digest === undefined && isAwaited ? to : undefined
+  const isGivenUp =
+    record.erasedBlock !== undefined && store.counter(`confirmed/lost/${to}/${number}`) !== 0n
+  return digest === undefined && !isGivenUp && (await isOwnDocument(group, record)) ? to : undefined
 }
 
 /** Only a person can say that a document will not come back. If it does, its content counts again. */
@@ -189,7 +190,7 @@ async function readMissing(step: Step, creditor: string): Promise<void> {
   if (last > (terms.lostUpTo ?? 0))
     fail(
       'SERVICE_NOT_READY',
-      `this may be a copy of receivable ${awaited.join(' or ')}, whose invoice the node has to fetch again. If no party has that any more, compare this and later invoices of ${creditor} with your own records, and confirm with "--lost-up-to ${last}" (lostUpTo in the API)`,
+      `this may be a copy of receivable ${awaited.join(' or ')}, whose invoice is erased or has not reached this node yet. If no party has that any more, compare this and later invoices of ${creditor} with your own records, and confirm with "--lost-up-to ${last}" (lostUpTo in the API)`,
     )
   for (const one of awaited) store.setCounter(`${lost}/${one}`, 1)
 }

@@ -19,7 +19,7 @@ import {
   paymentsOfList,
   SAME_DAY_MS,
 } from './history.ts'
-import { contentOf, isDifferent, keysOf } from './pairs.ts'
+import { contentOf, isDifferent, keysOf, type Pair } from './pairs.ts'
 import type { ListedPayment, ListOptions } from './payments.ts'
 import { linesText, paymentText, SHOWN_MAX } from './texts.ts'
 
@@ -152,8 +152,10 @@ async function recognise(run: Run): Promise<Comparison> {
 const lastMsOf = ({ operations }: Comparison): number => Date.parse(operations.at(-1)?.time ?? '')
 const lastPlaceOf = ({ operations, id }: Comparison): ListPlace | undefined =>
   operations.findLast(({ terms }) => terms.list?.id === id)?.terms.list
-const sureCount = ({ pairs }: Comparison): number =>
-  [...pairs.values()].filter(({ likeness }) => likeness !== 'similar').length
+const isSure = ({ likeness }: Pair): boolean => likeness !== 'similar' && likeness !== 'renumbered'
+const sureCount = ({ pairs }: Comparison): number => [...pairs.values()].filter(isSure).length
+const isRenumbered = ({ pairs }: Comparison): boolean =>
+  [...pairs.values()].some(({ likeness }) => likeness === 'renumbered')
 const isOfToday = ({ desk }: Run, list: Comparison): boolean =>
   desk.clock.nowMs() - lastMsOf(list) < SAME_DAY_MS
 const isUnfinished = (list: Comparison): boolean =>
@@ -238,7 +240,8 @@ function mayResume(run: Run, list: Comparison): boolean {
   // 0.2.0 has not stored how many rows a list had.
   if (last === undefined) return isRecent(run, list) && hasAll && list.pairs.size < run.rows.length
   if (!isUnfinished(list) && list.operations.length >= last.rows) return false
-  return isRecent(run, list) ? hasAll || sureCount(list) > 0 : hasAll && sureCount(list) > 0
+  const hasSame = sureCount(list) > 0 || isRenumbered(list)
+  return isRecent(run, list) ? hasAll || hasSame : hasAll && hasSame
 }
 
 /** No key leads to a payment that 0.2.0 has made from other columns of a row. */
@@ -265,10 +268,11 @@ function isRelated(run: Run, list: Comparison): boolean {
   const isInWork =
     list.operations.length < list.byKey.size ||
     isUnfinished(list) ||
+    // The service finishes the rows that it has received, even if the user has seen the command end early.
+    (isRenumbered(list) && isRecent(run, list) && missingIn(run, list).length === 0) ||
     (isCopyOf(run.file, lastPlaceOf(list)?.file) && isOfToday(run, list))
   return [...list.pairs.values()].some(
-    ({ operation, likeness }) =>
-      operation.terms.list?.id === list.id && (isInWork || likeness !== 'similar'),
+    (pair) => pair.operation.terms.list?.id === list.id && (isInWork || isSure(pair)),
   )
 }
 
@@ -358,6 +362,7 @@ const LIKENESS_TEXTS = {
   moved: 'differs only in a title or a further column from',
   rewritten: 'may be a changed form of',
   similar: 'may be a changed form of',
+  renumbered: 'has a new serial number, but repeats',
 }
 
 async function askToChoose(

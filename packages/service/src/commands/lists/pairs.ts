@@ -16,8 +16,9 @@ import type { ListedPayment } from './payments.ts'
 /**
  * How a row relates to its earlier payment. A `moved` row has another number, date or title. A `rewritten` row has the same
  * lasting serial number, or its reference in another form. A `similar` row has another reference, serial number or amount.
+ * A `renumbered` row has another lasting serial number, in a file that has none of the paid ones.
  */
-type Likeness = 'equal' | 'moved' | 'rewritten' | 'similar'
+type Likeness = 'equal' | 'moved' | 'rewritten' | 'similar' | 'renumbered'
 
 export interface Pair {
   readonly operation: Operation
@@ -70,7 +71,7 @@ const moneyIn = ({ to = '', amount, asset = '' }: Terms): string =>
 /** Whether an operation pays another receiver, amount or asset than its row. An equal key settles the asset, whose name can change. */
 export function isDifferent(row: ListedPayment, { operation, likeness }: Pair): boolean {
   const { terms, kind } = operation
-  const asset = likeness === 'equal' || likeness === 'moved' ? terms.asset : row.asset.name
+  const asset = ['equal', 'moved', 'renumbered'].includes(likeness) ? terms.asset : row.asset.name
   return kind !== 'unreadable' && moneyIn({ ...row.request, asset }) !== moneyIn(terms)
 }
 
@@ -84,6 +85,8 @@ interface Facts {
   readonly money: string
   readonly reference: string
   readonly form: string | undefined
+  /** The file has kept serial numbers of the file that made this payment. */
+  readonly keepsSerial?: boolean
 }
 
 interface Pass {
@@ -106,6 +109,7 @@ const passesOf = (isCounted: boolean): readonly Pass[] => [
   { likeness: 'equal', by: ({ content, period }) => isCounted && `${content} ${period}` },
   { likeness: 'equal', by: ({ formerContent }) => formerContent },
   { likeness: 'moved', by: (one) => one.content || one.formerContent, fits: maySwap },
+  { likeness: 'renumbered', by: ({ content, keepsSerial }) => !keepsSerial && content },
   {
     likeness: 'rewritten',
     by: ({ form, money }) => form && money,
@@ -116,6 +120,10 @@ const passesOf = (isCounted: boolean): readonly Pass[] => [
     likeness: 'similar',
     by: ({ content, to, reference }) => content && reference && `${to} ${reference}`,
     fits: maySwap,
+  },
+  {
+    likeness: 'similar',
+    by: ({ content, money, keepsSerial }) => !keepsSerial && content && money,
   },
   { likeness: 'similar', by: ({ to, serial }) => serial && `${to} ${serial}` },
   {
@@ -133,13 +141,21 @@ const sharedFacts = (terms: Terms): Pick<Facts, 'to' | 'money' | 'reference' | '
   form: formOf(terms.reference),
 })
 
-function factsOf(operation: Operation): Facts {
+/** An accounting program can give all rows new serial numbers in each export. These editions have not been numbered again. */
+function keptEditions(rows: readonly ListedPayment[], paid: readonly Operation[]): Set<unknown> {
+  const serials = new Set(rows.map(({ serial }) => serial).filter(isLasting))
+  return new Set(
+    paid.flatMap(({ terms: { list } }) => (list && serials.has(list.serial) ? list.edition : [])),
+  )
+}
+
+function factsOf(operation: Operation, kept: ReadonlySet<unknown>): Facts {
   const [{ list }, content] = [operation.terms, contentIn(operation)]
   const own =
     list === undefined
       ? { content: '', formerContent: content, serial: '', period: '' }
       : { content, formerContent: '', serial: list.serial, period: list.period }
-  return { ...sharedFacts(operation.terms), ...own }
+  return { ...sharedFacts(operation.terms), ...own, keepsSerial: kept.has(list?.edition) }
 }
 
 /** Payments of one kind fit the same rows, so a row is compared with only one of each kind. */
@@ -164,7 +180,8 @@ export function pairsOf(
 ): Pairs {
   const pairs = new Map<ListedPayment, Pair>()
   if (operations.length === 0) return pairs
-  const paid = new Map(operations.map((one) => [one, factsOf(one)]))
+  const kept = keptEditions(rows, operations)
+  const paid = new Map(operations.map((one) => [one, factsOf(one, kept)]))
   const open = new Map<ListedPayment, Facts>()
   for (const row of rows)
     open.set(row, {

@@ -50,6 +50,8 @@ interface Known {
   readonly assets: ReadonlyMap<string, Asset | string>
   /** The names of the group's assets, if the list has cells that are not read. */
   readonly assetNames: ReadonlySet<string>
+  /** One asset for each number of decimals in the group, if 0.2.0 has read other columns. */
+  readonly samples: readonly Asset[]
 }
 
 /** Prints the wrong rows, and then throws `CLI_USAGE`. */
@@ -91,7 +93,7 @@ export async function paymentsOf(
         serial: serialOf(row, serials, refuse),
         period: period && digestOf(period).slice(0, 8),
         formerReference,
-        formerReadings: formerReadingsOf(row.formerMoney, formerReference, asset, known),
+        formerReadings: formerReadingsOf(row.formerMoney, formerReference, known),
       })
     } catch (error) {
       if (!isBcosError(error, 'CLI_USAGE')) throw error
@@ -112,22 +114,23 @@ export async function paymentsOf(
 function formerReadingsOf(
   [name = '', typed = '']: readonly string[],
   reference: string,
-  asset: Asset,
-  { receivers }: Known,
+  { receivers, samples }: Known,
 ): ListedPayment['formerReadings'] {
   const to = receivers.get(partyName(name))
   if (to === undefined) return []
-  return readingsOf(withoutUnits(typed).trim()).map((number) => {
-    const { amount } = requestMoney(parseAmount(number, asset.decimals) ?? 0n, asset)
-    return { to, amount, reference }
-  })
+  return readingsOf(withoutUnits(typed).trim()).flatMap((number) =>
+    samples.map((asset) => {
+      const { amount } = requestMoney(parseAmount(number, asset.decimals) ?? 0n, asset)
+      return { to, amount, reference }
+    }),
+  )
 }
 
 async function assetsOf(
   { client, group }: Desk,
   rows: readonly ListRow[],
   usual: string | undefined,
-): Promise<Pick<Known, 'assets' | 'assetNames'>> {
+): Promise<Pick<Known, 'assets' | 'assetNames' | 'samples'>> {
   const find = (asset: string): Promise<Asset | string> =>
     client.call('getAsset', { group, asset }).catch((error: unknown) => {
       if (isBcosError(error, 'SERVICE_NOT_FOUND') || isBcosError(error, 'SERVICE_INVALID_REQUEST'))
@@ -149,9 +152,10 @@ async function assetsOf(
   const names = new Set(rows.filter(({ damage }) => damage === undefined).map(({ asset }) => asset))
   for (const name of [...names].filter((one) => one !== '').slice(0, ASSETS_MAX))
     assets.set(name, await meaningOf(name))
-  const hasOthers = rows.some(({ others }) => others.length > 0)
+  const hasOthers = rows.some(({ others, formerMoney }) => others.length + formerMoney.length > 0)
   const all = hasOthers ? (await client.call('listAssets', { group })).items : []
-  return { assets, assetNames: new Set(all.map(({ name }) => plain(name))) }
+  const samples = [...new Map(all.map((one) => [one.decimals, one])).values()]
+  return { assets, samples, assetNames: new Set(all.map(({ name }) => plain(name))) }
 }
 
 function wrongUnits({ units, remarks }: ListFile, payments: readonly ListedPayment[]): string[] {
