@@ -83,7 +83,7 @@ export async function barriersOf(page: Page): Promise<unknown> {
   if (await page.evaluate("typeof axe === 'undefined'"))
     await page.evaluate(readFileSync(AXE, 'utf8'))
   return page.evaluate(
-    `axe.run({ runOnly: ${JSON.stringify(RULES)} }).then(({ violations }) =>
+    `axe.run({ runOnly: ${JSON.stringify(RULES)}, resultTypes: ['violations'] }).then(({ violations }) =>
       violations.map(({ help, nodes }) => [help, ...nodes.map(({ html }) => html)]))`,
   )
 }

@@ -23,16 +23,22 @@ import { isBundled } from './imports.ts'
 const PACKAGES = join(import.meta.dirname, '..', '..', '..')
 const COMMAND = join(PACKAGES, 'cli/bin/bcos-ts.js')
 const MAIN = join(PACKAGES, 'cli/dist/run-process.js')
-const THREADS = [
+/** These threads start often and need little code, so each has a small bundle of its own. */
+const SMALL_THREADS = [
   'crypto/dist/node/batches/batch-worker.js',
-  'evm-ethereumjs/dist/evm-thread.js',
-  'node/dist/threads/thread.js',
-  'service/dist/service-thread.js',
   'storage-mongodb/dist/mongo-thread.js',
   'storage-crud/dist/sql/database-thread.js',
 ].map((file) => join(PACKAGES, file))
+const LARGE_THREADS = [
+  'evm-ethereumjs/dist/evm-thread.js',
+  'node/dist/threads/thread.js',
+  'service/dist/service-thread.js',
+].map((file) => join(PACKAGES, file))
+const THREADS = [...SMALL_THREADS, ...LARGE_THREADS]
 
-/** Packages that load native code from their own folder, and a driver that few tests need. */
+/** Packages that load native code from their own folder. */
+const NATIVE = /^(?:classic-level|koffi)$/
+/** The large bundle also lacks a driver that few tests need. */
 const UNBUNDLED = /^(?:classic-level|koffi|mongodb(?:\/.*)?)$/
 const FILE_URL = /new URL\("([^"]+)", import\.meta\.url\)/g
 
@@ -45,7 +51,7 @@ const toAscii = (code: string): string =>
   code.replaceAll(/[^\0-~]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
 /** Each module still finds the files beside it. Where it starts a program, it gets the bundled one. */
-function keepPaths(folder: string): Plugin {
+function keepPaths(folder: string, unbundled: RegExp): Plugin {
   const relocate = (file: string): string =>
     readFileSync(file, 'utf8')
       .replaceAll(FILE_URL, (text, path: string) => {
@@ -61,7 +67,7 @@ function keepPaths(folder: string): Plugin {
   return {
     name: 'keep-paths',
     setup(bundler) {
-      bundler.onResolve({ filter: UNBUNDLED }, ({ path, importer }) => ({
+      bundler.onResolve({ filter: unbundled }, ({ path, importer }) => ({
         path: createRequire(importer).resolve(path),
         external: true,
       }))
@@ -72,8 +78,9 @@ function keepPaths(folder: string): Plugin {
   }
 }
 
-/** The name and the file of each entry of the packages. */
-function listEntries(): (readonly [string, string])[] {
+type Entry = readonly [name: string, file: string]
+
+function listEntries(): Entry[] {
   return readdirSync(PACKAGES).flatMap((folder) => {
     const manifest: { name: string; exports?: Record<string, { default?: string }> } = JSON.parse(
       readFileSync(join(PACKAGES, folder, 'package.json'), 'utf8'),
@@ -85,14 +92,10 @@ function listEntries(): (readonly [string, string])[] {
   })
 }
 
-/** Workers find the command in `BCOS_TS_TEST_COMMAND`. A run without a test of this package has no bundle. */
-export async function setup({ vitest }: TestProject): Promise<(() => void) | undefined> {
-  if (!vitest.state.getPaths().some((path) => path.includes('/e2e/test/'))) return undefined
-  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-command-'))
-  const modules = [
-    ...listEntries(),
-    ...[MAIN, ...THREADS].map((file) => [basename(file), file]),
-  ].map(([name, file]) => `'${name}': () => require(${JSON.stringify(file)})`)
+const entryOf = (file: string): Entry => [basename(file), file]
+
+async function writeBundle(target: string, entries: readonly Entry[]): Promise<void> {
+  const modules = entries.map(([name, file]) => `'${name}': () => require(${JSON.stringify(file)})`)
   const { outputFiles } = await build({
     stdin: { contents: `module.exports = {${modules.join(',')}}`, resolveDir: PACKAGES },
     write: false,
@@ -105,9 +108,22 @@ export async function setup({ vitest }: TestProject): Promise<(() => void) | und
     ignoreAnnotations: true,
     banner: { js: "(function (module, require, importFile) { 'use strict'" },
     footer: { js: '})' },
-    plugins: [keepPaths(folder)],
+    plugins: [keepPaths(dirname(target), entries.length === 1 ? NATIVE : UNBUNDLED)],
   })
-  writeFileSync(join(folder, 'code.js'), toAscii(outputFiles[0]?.text ?? ''))
+  writeFileSync(target, toAscii(outputFiles[0]?.text ?? ''))
+}
+
+/** Workers find the command in `BCOS_TS_TEST_COMMAND`. A run without a test of this package has no bundle. */
+export async function setup({ vitest }: TestProject): Promise<(() => void) | undefined> {
+  if (!vitest.state.getPaths().some((path) => path.includes('/e2e/test/'))) return undefined
+  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-command-'))
+  await Promise.all([
+    writeBundle(join(folder, 'code.js'), [
+      ...listEntries(),
+      ...[MAIN, ...LARGE_THREADS].map(entryOf),
+    ]),
+    ...SMALL_THREADS.map((file) => writeBundle(`${starterOf(folder, file)}.js`, [entryOf(file)])),
+  ])
   copyFileSync(join(import.meta.dirname, 'load.cjs'), join(folder, 'load.cjs'))
   const writeStarter = (program: string, call: string): void => {
     const text = `#!/usr/bin/env node\nrequire('./load.cjs')${call}\n`
