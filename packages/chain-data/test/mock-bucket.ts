@@ -1,7 +1,6 @@
 /** A bucket in memory, with the habits and faults that AWS S3 and Alibaba OSS document. */
 import { once } from 'node:events'
 import { createServer, type IncomingMessage } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import { onTestFinished, vi } from 'vitest'
 
@@ -37,7 +36,8 @@ export class MockBucket {
       })
     })
     await once(server.listen(0, '127.0.0.1'), 'listening')
-    bucket.address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/bucket`
+    const bound = server.address()
+    bucket.address = `http://127.0.0.1:${typeof bound === 'object' ? bound?.port : ''}/bucket`
     for (const name of ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY']) vi.stubEnv(name, 'made-up')
     onTestFinished(() => {
       vi.unstubAllEnvs()

@@ -140,7 +140,9 @@ export class FolderCalls {
   }
 
   async discard(draft: string): Promise<void> {
-    await this.#close(draft).finally(() => rm(join(this.#root, draft), { force: true }))
+    // A full mount reports its failure once more when the file is closed.
+    await this.#close(draft).catch(() => {})
+    await rm(join(this.#root, draft), { force: true })
   }
 
   async #close(draft: string): Promise<void> {

@@ -69,8 +69,8 @@ export const onRefusal =
 /** For `catch` after `put`: a place that is locked against change also refuses the bytes that it has already. */
 export const unlessStored =
   (place: Place, name: string, bytes: Uint8Array) =>
-  async (error: unknown): Promise<void> => {
-    if (refusalOf(error) !== 'denied') throw error
+  async (failure: unknown): Promise<void> => {
+    if (refusalOf(failure) !== 'denied') throw failure
     const stored = await place.get(name, bytes.length).catch(() => undefined)
-    if (stored === undefined || !equalBytes(stored, bytes)) throw error
+    if (stored === undefined || !equalBytes(stored, bytes)) throw failure
   }

@@ -2,10 +2,10 @@
  * The mount with the backups hangs or is missing. Only a new key waits for it, and its return needs no command.
  * @module
  */
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { sleep } from '@bcos-ts/common'
-import { readBackupStatus } from '@bcos-ts/recovery'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { SITE } from '../machine.ts'
 import { hangMounts } from '../mounts.ts'
 import { demand } from '../orders.ts'
@@ -37,10 +37,8 @@ async function liveThrough(world: World, begin: () => () => void, lastsMs = 0): 
   }
   if (await within(30, opens)) model.accounts.push(`home/${name}`)
   else report('progress', 'no account opens after the backups are back')
-  const works = (): boolean => {
-    const { keys, data } = readBackupStatus(world.home.folder)
-    return (keys?.problem ?? data?.problem) === undefined
-  }
+  const metric = memberPath(world.home.folder, 'backupMetric')
+  const works = (): boolean => readFileSync(metric, 'utf8').startsWith('ok')
   if (!(await within(90, works))) report('progress', 'the backups do not continue')
 }
 
