@@ -174,11 +174,12 @@ class Bench {
     const toMs = this.#lastMinedMs
     const load = process.cpuUsage(cpu)
     const after = await this.#counters()
+    const failed = after.failed === before.failed ? 0 : await this.#failuresOf(source.senders)
     return {
       fromMs,
       toMs,
       mainCpuUs: cpuUs(before.use, after.use, { transactions: this.#mined, of: 'mainCpuMs' }) ?? 0,
-      measurement: this.#measurement({ fromMs, toMs, before, after }, load),
+      measurement: this.#measurement({ fromMs, toMs, before, after, failed }, load),
     }
   }
 
@@ -226,6 +227,21 @@ class Bench {
     const { client, use } = this.#run.target
     const { failedTxSum } = await client.getTotalTransactionCount()
     return { failed: failedTxSum, use: use() }
+  }
+
+  /** The counter of the chain includes the failures of other users, so only the receipts show those of the benchmark. */
+  async #failuresOf(senders: ReadonlySet<string>): Promise<number> {
+    await this.#watch?.stop()
+    const { client } = this.#run.target
+    const last = await client.getBlockNumber()
+    let failed = 0
+    for (let number = this.#blocks[0]?.number ?? last; number <= last; number++) {
+      const { receipts } = await client.getBatchReceiptsByBlockNumberAndRange(number)
+      failed += receipts.filter(
+        ({ status, from }) => status !== 0 && senders.has(from.slice(2)),
+      ).length
+    }
+    return failed
   }
 
   /** Sends everything at once and waits for it. Used to prepare a measurement. */
@@ -376,6 +392,7 @@ class Bench {
       readonly toMs: number
       readonly before: Counters
       readonly after: Counters
+      readonly failed: number
     },
     load: NodeJS.CpuUsage,
   ): Measurement {
@@ -399,7 +416,7 @@ class Bench {
         plan.stateSize !== undefined && { stateSize: plan.stateSize }),
       accepted: this.#accepted,
       refused: Object.fromEntries(this.#refused),
-      failed: after.failed - before.failed,
+      failed: window.failed,
       seconds: round(seconds, 2),
       perSecond: Math.round(this.#mined / seconds),
       latencyMs: percentilesOf(this.#latencies),

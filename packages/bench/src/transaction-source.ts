@@ -26,6 +26,8 @@ const COUNTER_BITS = 64n
 
 /** Signs each call once, with a unique nonce. */
 export class TransactionSource {
+  /** The addresses of all accounts that have signed. */
+  readonly senders: Set<string> = new Set()
   readonly #init: TransactionSourceInit
   readonly #nonceBase: bigint
   #signed = 0
@@ -41,6 +43,7 @@ export class TransactionSource {
     if (account === undefined) throw new RangeError('a bench has an account')
     const nonce = this.#nonceBase + BigInt(this.#signed)
     this.#signed += 1
+    this.senders.add(account.address)
     const { raw, hash } = account.sign({
       nonce,
       gasPrice: GAS,

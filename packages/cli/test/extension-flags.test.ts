@@ -60,7 +60,8 @@ it.each([
   [['--closed-group', `${ONE},0x${ONE}`], 'named twice'],
   [['--closed-group', `${ONE},bank`], '"bank" is not an account'],
   [['--closed-group', `${ONE},${TWO}`, '-c', 'rpbft'], 'pbft or raft'],
-  [['--hidden-transfers', '--cpp-members'], 'C++ nodes cannot run it'],
+  [['--hidden-transfers', '--cpp-members', '-v', '2.9.1'], 'C++ nodes cannot run it'],
+  [['--cpp-members'], 'add the release of the C++ nodes'],
 ])('build-chain refuses %j', async (flags, reason) => {
   expect((await buildChain('refused', ...flags)).err).toContain(reason)
 })

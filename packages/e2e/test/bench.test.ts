@@ -4,11 +4,14 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BenchResult } from '@bcos-ts/bench'
+import { standardSuite as suite } from '@bcos-ts/crypto'
+import { Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
   type MemoryChainProcess,
   startMemoryChainProcess,
 } from '../../bench/src/memory-chain-process.ts'
+import { runBench as measure } from '../../bench/src/run.ts'
 import { BUILT_COMMAND, COMMAND } from './chain-kit.ts'
 
 interface Ended {
@@ -85,6 +88,29 @@ describe('bcos-ts bench', () => {
       expect(one.cpuUsPerTransaction.node).toBeNull()
       expect(output).toContain(one.workload)
     }
+  })
+
+  it('counts its own failures, and not those of another user', async () => {
+    const client = new Client({ transport: httpTransport({ url: chain.urls[0]! }) })
+    const failing = { to: 'de'.repeat(20), data: new Uint8Array(4) }
+    const other = generateAccount(suite)
+    let foreign: Promise<unknown> | undefined
+    const callAt = () => {
+      foreign ??= client.submit(other, failing)
+      return failing
+    }
+    const plan = { transactions: 5, warmUp: 0, batch: 1, concurrency: 1, window: 1, conflicts: 0 }
+    const { measurement } = await measure({
+      target: { urls: chain.urls, client, suite, groupId: 1, use: () => [] },
+      workload: { name: 'failing', description: '', prepare: async () => callAt },
+      plan: { ...plan, rate: 10 },
+      accounts: [generateAccount(suite)],
+      nonceSeed: new Uint8Array(16).fill(7),
+      label: 'failing',
+      onProgress: () => {},
+    })
+    await foreign
+    expect(measurement).toMatchObject({ accepted: 5, failed: 5 })
   })
 
   it('leaves the block size of a running chain alone', async () => {

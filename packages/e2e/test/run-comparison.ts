@@ -14,7 +14,7 @@
 import process, { argv, exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
 import { Comparison, type ComparisonInit, type ComparisonResult } from './compare/comparison.ts'
-import type { ChainKind } from './compare/reference-node.ts'
+import { type ChainKind, releaseOf } from './compare/reference-node.ts'
 import { SCENES } from './compare/scenes.ts'
 import { type Plan, planned, shrink } from './compare/shrink.ts'
 
@@ -67,7 +67,7 @@ async function showShortest(
 const chain: ChainKind = {
   isGuomi: values.guomi,
   isFreeStorage: values['free-storage'],
-  ...(values.version !== undefined && { supportedVersion: values.version }),
+  supportedVersion: values.version ?? releaseOf(program),
 }
 const wanted = Number(values.transactions)
 const total = { transactions: 0, blocks: 0, differences: 0 }

@@ -15,8 +15,8 @@
  */
 import process, { argv, exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
-import { SUPPORTED_VERSION_DEFAULT } from '@bcos-ts/protocol'
 import { parsePorts } from '@bcos-ts/provision'
+import { releaseOf } from './compare/reference-node.ts'
 import { complaintsOf } from './mixed/logs.ts'
 import { type Kind, MixedNetwork } from './mixed/network.ts'
 import { large, observe, type Outcome, seal } from './mixed/stories.ts'
@@ -44,7 +44,7 @@ const { values, positionals } = parseArgs({
   options: {
     only: { type: 'string', multiple: true },
     rounds: { type: 'string', default: '1' },
-    version: { type: 'string', default: SUPPORTED_VERSION_DEFAULT },
+    version: { type: 'string' },
     skip: { type: 'string' },
     guomi: { type: 'boolean', default: false },
     ports: { type: 'string' },
@@ -69,7 +69,7 @@ async function runPlan({ name, kinds }: Plan, file: string): Promise<readonly Ou
     program: file,
     sealers: SEALERS,
     isHasty: isObserver,
-    supportedVersion: values.version,
+    supportedVersion: values.version ?? releaseOf(file),
     isGuomi: values.guomi,
     ...(values.ports !== undefined && { ports: parsePorts(values.ports, '--ports') }),
   })

@@ -99,7 +99,7 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .option('-S, --statistics', 'write statistics about network and gas')
     .option('-F, --buffered-log', 'do not flush the log after each line')
     .option('-E, --free-storage', 'low gas prices for storage')
-    .option('--cpp-members', 'C++ nodes will seal too')
+    .option('--cpp-members', 'C++ nodes will seal too; name their release with -v')
     .option('--ethereum <chain id>', "Ethereum's transactions and rules; not with C++ nodes")
     .option(
       '--balance <account:amount>',
@@ -148,6 +148,14 @@ function printHints(
   if (storage !== 'rocksdb') terminal.print(storage === 'mongodb' ? MONGODB_HINT : DATABASE_HINT)
 }
 
+function assertReleaseNamed({ cppMembers, supportedVersion }: BuildChainFlags): void {
+  if (cppMembers === true && supportedVersion === undefined)
+    throw new UsageError(
+      '--cpp-members',
+      'add the release of the C++ nodes, such as -v 2.11.0 or -v 2.9.1; with another format, one transaction can stop the group',
+    )
+}
+
 /** Converts flags of `build_chain.sh` to options. Throws `CLI_USAGE`, `CLI_UNSUPPORTED_FLAG` and file errors. */
 async function chainOptions(
   flags: BuildChainFlags,
@@ -156,6 +164,7 @@ async function chainOptions(
   refuseUnsupported(flags)
   const { ports, storage, supportedVersion, consensus, chainId, days, ca, guomiCa, listenIp } =
     flags
+  assertReleaseNamed(flags)
   const ask = (file: string) => existingPassword(terminal, file, flags.passwordFile)
   const chainCa = ca === undefined ? undefined : await readGivenAuthority(ca, 'secp256k1', ask)
   const guomiChainCa =

@@ -1,4 +1,5 @@
 /** A chain of one C++ node, which makes blocks of the transactions that it is given. */
+import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,6 +19,14 @@ const PATIENCE_MS = 60_000
 export type ChainKind = Partial<
   Pick<ChainOptions, 'supportedVersion' | 'isGuomi' | 'isFreeStorage' | 'consensus'>
 >
+
+/** A C++ node applies some rules of its own release to chains of older formats too. */
+export function releaseOf(program: string): string {
+  const output = execFileSync(program, ['--version'], { encoding: 'utf8' })
+  const release = /\b2\.\d+\.\d+/.exec(output)?.[0]
+  if (release === undefined) throw new Error(`${program} names no release; add --version`)
+  return release
+}
 
 /** A block as JSON-RPC tells it, with the hashes of its transactions. */
 export interface ToldBlock {
