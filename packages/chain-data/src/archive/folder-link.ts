@@ -4,8 +4,8 @@
  * @module
  */
 import { type ChildProcess, fork } from 'node:child_process'
+import { resolve as absolute } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { isMainThread } from 'node:worker_threads'
 import { messageOf, sleep, systemTimers, type Timers } from '@bcos-ts/common'
 import type { FolderAnswer, FolderRequest } from './folder-calls.ts'
 
@@ -106,8 +106,7 @@ export function askFolder(root: string, call: Omit<Call, 'resolve'>): Promise<Fo
 }
 
 /** A worker thread calls it before it ends, because only the thread that has started a process collects its exit. */
-export async function closeFolders(): Promise<void> {
-  if (isMainThread) return
-  const exits = Promise.all(Array.from(links.values(), (link) => link.close()))
-  await Promise.race([exits, sleep(systemTimers, EXIT_MS)])
+export async function closeFolder(path: string | undefined): Promise<void> {
+  const link = path === undefined ? undefined : links.get(absolute(path))
+  if (link !== undefined) await Promise.race([link.close(), sleep(systemTimers, EXIT_MS)])
 }

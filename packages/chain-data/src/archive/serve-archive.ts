@@ -5,7 +5,7 @@ import type { RowsOfKey, StoragePlace, StorageReader } from '@bcos-ts/protocol/p
 import { withClaim } from './archive-claim.ts'
 import { assertMounted } from './archive-mark.ts'
 import { assertContinued, type BlockRange, copyBlocks, removalsOf } from './copy-blocks.ts'
-import { closeFolders } from './folder-link.ts'
+import { closeFolder } from './folder-link.ts'
 import { openArchive } from './open-archive.ts'
 import { openPlace } from './open-place.ts'
 
@@ -72,7 +72,7 @@ export function serveArchive(
       }
     },
     close: async () => {
-      await closeFolders()
+      await closeFolder(place)
       await reader.stop()
     },
   }

@@ -4,7 +4,7 @@ import type { Served } from '@bcos-ts/common/threads'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { StorageReader } from '@bcos-ts/protocol/ports'
 import { archivedSnapshot } from '@bcos-ts/storage-crud/archive'
-import { closeFolders } from '../archive/folder-link.ts'
+import { closeFolder } from '../archive/folder-link.ts'
 import { openArchive } from '../archive/open-archive.ts'
 import type { JobPlace } from '../archive/serve-archive.ts'
 import { backupOf } from './backup-stream.ts'
@@ -55,7 +55,7 @@ export function serveBackup(
       return moved(bytes, bytes.buffer)
     },
     close: async () => {
-      await closeFolders()
+      await closeFolder(job.archive)
       await parts.return?.()
       archive.close()
       await reader.stop()
