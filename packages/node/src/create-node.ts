@@ -27,6 +27,7 @@ import type { ChainContracts } from './chain-crypto.ts'
 import { completeConfig, type NodeConfigInit } from './config/complete-config.ts'
 import type { GroupSettings } from './config/group-settings.ts'
 import type { NodeConfig } from './config/node-config.ts'
+import { withBlockingChains } from './groups/blocking-chain.ts'
 import type { GroupComponents } from './groups/group-components.ts'
 import { GroupManager } from './groups/group-manager.ts'
 import type { GroupRegistry } from './groups/group-registry.ts'
@@ -144,9 +145,10 @@ export function createNode(
   const services = { node: service, groups, network, rpc, flow, settingsOf, logger, metrics }
   const servers = init.servers({ ...services, setForwarding })
   const order: readonly Startable[] = [network, groups, forwarder, ...servers]
+  const shown = withBlockingChains(groups)
   return {
-    service,
-    groups,
+    service: serviceOf(init, network, shown),
+    groups: shown,
     network,
     entrance: (groupId) => rpc.entrance(groupId),
     start: () => {

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { archiveProblemOf } from '@bcos-ts/chain-data/internal'
-import { systemRandom, toHex, whenLoaded } from '@bcos-ts/common'
+import { systemRandom, toHex } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { decodeBackup } from '@bcos-ts/storage-crud/backup'
@@ -39,10 +39,8 @@ const group = () => node.running.service.group(1)!
 const archive = (): string => join(node.folder, 'old')
 const archived = (): readonly string[] =>
   existsSync(archive()) ? readdirSync(archive()).filter((name) => name.endsWith('.archive')) : []
-const blocks = (count: number): Promise<readonly string[]> =>
-  whenLoaded(() =>
-    Array.from({ length: count }, (_, at) => toHex(group().chain.encodedBlock(at + 1)!)),
-  )
+const blocks = (count: number): readonly string[] =>
+  Array.from({ length: count }, (_, at) => toHex(group().chain.encodedBlock(at + 1)!))
 const hasProblem = (text: string): boolean =>
   archiveProblemOf(join(node.folder, 'data/group1'))?.includes(text) === true
 
@@ -71,7 +69,7 @@ describe.each([
     async () => {
       await start(...keys)
       await mineUpTo(5)
-      const before = await blocks(5)
+      const before = blocks(5)
       expect(archived()).toEqual([])
       await mineUpTo(10)
       await until('block 6 has left the database', () => hasLeft(6))
@@ -81,7 +79,7 @@ describe.each([
       ])
       await node.stop()
       await node.start()
-      expect(await blocks(5)).toEqual(before)
+      expect(blocks(5)).toEqual(before)
       const full = await backupSince(-1)
       const after = (since: number) =>
         full.filter(({ rows }) => rows.some(({ blockNumber }) => blockNumber > since))

@@ -4,6 +4,7 @@
  */
 export { archivePieces } from './archive/archive-file.ts'
 export { blockHashOf } from './archive/archived-storage.ts'
+export { withBlockingReads } from './archive/block-archive.ts'
 export { copyDatabase } from './drivers/copy-database.ts'
 export { isArchiveFailure } from './errors.ts'
 export { HISTORY_BLOCKS_DEFAULT } from './history/history-files.ts'

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 import type { BackupCipher } from '../backup/backup-file.ts'
 import { ArchiveError } from '../errors.ts'
 import { ArchiveFile } from './archive-file.ts'
@@ -8,6 +8,19 @@ import { type ArchiveBucket, BucketArchive } from './bucket-archive.ts'
 
 /** More files are closed and opened again when they are needed. */
 const OPEN_MAX = 16
+
+let isBlocking = false
+
+/** During this call, archives read their folders at once, although they usually load them in the background. */
+export function withBlockingReads<T>(read: () => T): T {
+  const before = isBlocking
+  isBlocking = true
+  try {
+    return read()
+  } finally {
+    isBlocking = before
+  }
+}
 
 /** The files of a group in a folder, in the order of their blocks. */
 export function archivesIn(folder: string, groupId: number): readonly ArchivedRange[] {
@@ -58,8 +71,9 @@ export class BlockArchive {
   }
 
   #read(number: number): Uint8Array {
-    if (this.#inBucket !== undefined) return this.#inBucket.block(number)
     const { folder, groupId, cipher } = this.#init
+    if (this.#inBucket !== undefined && !(isBlocking && isAbsolute(folder ?? '')))
+      return this.#inBucket.block(number)
     if (folder === undefined) {
       throw new ArchiveError(`block ${number}`, 'storage.archive names no folder')
     }
