@@ -17,6 +17,7 @@ import type { LinkTarget, SecureLink, SecureLinks } from '@bcos-ts/protocol/port
 import { type Credentials, secureLinks } from '@bcos-ts/secure-link'
 import type { GroupStatus } from '../control/chain-view.ts'
 import { RefusedError } from '../errors.ts'
+import { agreedGroups } from '../log/agreed-group.ts'
 import { Fields } from '../log/fields.ts'
 import { furtherNodes, notesOf } from '../log/notes.ts'
 import { ALLIANCE_GROUP, type AllianceState, type Member } from '../log/state.ts'
@@ -44,6 +45,8 @@ export interface JoinEndpoint {
 /** Address, identity and parts of a {@link JoinServer}. */
 export interface JoinServerInit extends LinkTarget {
   readonly desk: JoinEndpoint
+  /** The hash of a block of the node, with which a recovering member checks its backup. */
+  readonly blockHash?: (group: number, number: number) => Promise<string>
   readonly suite: CryptoSuite
   /** Key and certificates of the node. Candidates compare the key with the fingerprint in the invitation. */
   readonly credentials: Credentials
@@ -187,9 +190,19 @@ class CandidateSession {
     if (kind === 'greet') return { genesis: (await desk.genesis()) ?? '' }
     if (kind === 'read') return page(desk.entries, fields.number('from', { min: 0, max: 1e9 }))
     if (kind === 'isOnline') return this.#isOnline()
+    if (kind === 'blockHash') return this.#blockHash(fields)
     if (kind !== 'ask') return undefined
     await desk.publish(await this.#ownRequest(fields))
     return {}
+  }
+
+  /** Only the members of a group learn about its blocks. */
+  async #blockHash(fields: Fields): Promise<string | undefined> {
+    const range = { min: 0, max: Number.MAX_SAFE_INTEGER }
+    const group = fields.number('group', range)
+    const agreed = agreedGroups(this.#init.desk.state).find(({ number }) => number === group)
+    if (!agreed?.members.some(({ member }) => member === this.#recovering?.id)) return undefined
+    return this.#init.blockHash?.(group, fields.number('number', range))
   }
 
   /** Candidates may write nothing else to the log. */

@@ -93,6 +93,11 @@ export class Recovery {
     )
   }
 
+  /** The hash of a block at the other member, if it tells it. Throws `ALLIANCE_UNREACHABLE`, also for a block that it lacks. */
+  blockHash(group: number, number: number): Promise<string | undefined> {
+    return this.#log.blockHash(group, number)
+  }
+
   /** Revokes the present node, and names the next one. */
   async replaceNode(place: Place): Promise<void> {
     const { state, member } = await this.read()

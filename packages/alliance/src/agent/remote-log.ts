@@ -64,6 +64,12 @@ export class RemoteLog implements StatementLog {
     return (await this.#ask({ kind: 'isOnline' })) === true
   }
 
+  /** With a root key: the hash of a block. `undefined` if the member does not tell it, as one with 0.2.0. */
+  async blockHash(group: number, number: number): Promise<string | undefined> {
+    const answer = await this.#ask({ kind: 'blockHash', group, number })
+    return typeof answer === 'string' ? answer.replace(/^0x/, '') : undefined
+  }
+
   close(): void {
     this.#links.close()
     void this.#connection?.then(

@@ -118,6 +118,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     host: listenHost(settings),
     port: settings.ports.reception,
     desk: agent,
+    blockHash: (group, number) => client.group(group).getBlockHashByNumber(number),
     credentials,
   })
   const copy = saveKeyCopy(folder, nodeKeys)
