@@ -63,6 +63,7 @@ it('brings a member back from a backup that is older than its node key', async (
   expect(readdirSync(join(spare.folder, 'old-keys'))).not.toContain('node.key')
   const said = await spare.do('recover', backups, '--passphrase-file', words)
   expect(said).toMatch(/Lost: the whole machine[^]*The node has a new key and its roles/)
+  expect(said).toMatch(/Lost and restored: the data of group 1, up to block [1-9]/)
   expect([backedUp, next]).not.toContain(spare.nodeId())
   expect(readFileSync(join(spare.folder, account), 'utf8')).toBe(key)
   expect(await spare.do('alliance', 'backup')).toContain('is written and read back')

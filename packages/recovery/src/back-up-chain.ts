@@ -29,14 +29,14 @@ interface BackedUpChain extends Pick<GroupEntry, 'chain' | 'isEncrypted'> {
   readonly isOtherHistory: boolean
 }
 
-/** A node that has lost blocks, or still fetches them, leaves the series as it is. */
-export async function backUpChain(task: Task): Promise<BackedUpChain> {
+/** Resolves with `undefined` for a node that has lost blocks, or still fetches them. */
+export async function backUpChain(task: Task): Promise<BackedUpChain | undefined> {
   const { source, groupId, before, has } = task
   const { chain } = before
   const last = chain.at(-1)?.header
   const unchanged = { chain, isEncrypted: before.isEncrypted, isOtherHistory: false }
   const head = await source.head(groupId, last?.height ?? 0)
-  if (head?.hash === undefined) return unchanged
+  if (head?.hash === undefined) return undefined
   const isEncrypted = task.cipher !== undefined
   const isOtherHistory = last !== undefined && head.hash !== last.hash
   const isUsable =

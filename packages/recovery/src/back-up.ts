@@ -12,12 +12,10 @@ import { resolve } from 'node:path'
 import { type Clock, EMPTY_BYTES, equalBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
 import { writeDocumentKey } from '@bcos-ts/documents'
 import { type NodeFolder, openNodeFolder } from '@bcos-ts/node'
-import { documentPlaceOf } from '@bcos-ts/node/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
-import { backUpChain } from './back-up-chain.ts'
-import { backUpDocuments } from './back-up-documents.ts'
 import { backUpDataKey, backUpFiles, type HasParts } from './back-up-files.ts'
-import { type BackupIndex, NO_BACKUP, NO_GROUP } from './backup-index.ts'
+import { backUpGroups } from './back-up-groups.ts'
+import { type BackupIndex, NO_BACKUP } from './backup-index.ts'
 import {
   type BackupSettings,
   includeInBackups,
@@ -105,7 +103,13 @@ export function backUpAll(task: BackupTask, open: () => Promise<NodeData>): Prom
       await keepCopy(task.settings, repository)
       const has = await presenceIn(repository, ['data'], damaged)
       const opened = await open()
-      const { failures, ...data } = await backUpGroups({ repository, before, has }, opened)
+      const { failures, ...data } = await backUpGroups({
+        ...task,
+        ...opened,
+        repository,
+        before,
+        has,
+      })
       updateStatus(task.folder, { elsewhere: await groupsElsewhere(opened) })
       const index = await withIndexLock(task, async () => {
         const latest = (await repository.latest()) ?? before
@@ -219,43 +223,4 @@ async function groupsElsewhere({ node, source }: NodeData): Promise<readonly num
     if (!node.registry.ids().includes(groupId) || (await source.head(groupId, 0)) === undefined)
       found.push(groupId)
   return found
-}
-
-async function backUpGroups(
-  {
-    repository,
-    before: index,
-    has,
-  }: { readonly repository: Repository; readonly before: BackupIndex; readonly has: HasParts },
-  { node, source }: NodeData,
-): Promise<Pick<BackupIndex, 'groups' | 'pinned'> & { readonly failures: readonly unknown[] }> {
-  const [groups, pinned] = [{ ...index.groups }, new Set(index.pinned)]
-  const failures: unknown[] = []
-  const attempt = (work: () => Promise<void>): Promise<void> =>
-    work().catch((error: unknown) => {
-      // A fault of the destination ends the backup. That of one group must not keep the others out of it.
-      if (isBcosError(error) && error.code.startsWith('RECOVERY_')) throw error
-      failures.push(error)
-    })
-  for (const groupId of node.registry.ids()) {
-    const task = { repository, has, before: groups[groupId] ?? NO_GROUP }
-    await attempt(async () => {
-      const { isOtherHistory, ...chain } = await backUpChain({
-        ...task,
-        source,
-        groupId,
-        cipher: node.encryption?.entries,
-      })
-      if (isOtherHistory) pinned.add(index.number)
-      groups[groupId] = { ...task.before, ...chain }
-    })
-    await attempt(async () => {
-      const pages = await backUpDocuments({
-        ...task,
-        place: documentPlaceOf(node.registry.read(groupId), node),
-      })
-      groups[groupId] = { ...(groups[groupId] ?? NO_GROUP), pages }
-    })
-  }
-  return { groups, pinned: [...pinned], failures }
 }

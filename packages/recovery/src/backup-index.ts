@@ -9,6 +9,8 @@ export interface Part {
   readonly name: string
   readonly hash: string
   readonly bytes: number
+  /** In the copy of a folder: the number of plain bytes, and their keyed hash. */
+  readonly content?: { readonly length: number; readonly digest: string }
 }
 
 /** A file of the organisation. */
@@ -44,6 +46,15 @@ export interface GroupEntry {
   readonly pages: Readonly<Record<string, Part>>
 }
 
+export type BlockId = Pick<BackupHeader, 'height' | 'hash'>
+
+/** The files of a history of state, of an index, or of the journal. */
+export interface FolderCopy {
+  readonly pages: Readonly<Record<string, Part>>
+  /** By group, the last block that was backed up together with it. */
+  readonly heads: Readonly<Record<string, BlockId>>
+}
+
 /** What one backup contains. */
 export interface BackupIndex {
   readonly number: number
@@ -54,6 +65,8 @@ export interface BackupIndex {
   /** The data key of an encrypted node. The digest is that of its `cipher_data_key`. */
   readonly dataKey?: Pick<FileEntry, 'digest' | 'parts'> | undefined
   readonly groups: Readonly<Record<string, GroupEntry>>
+  /** By the names `journal`, `GROUP/index` and `GROUP/history`. A recovery works without them, but takes longer. */
+  readonly copies?: Readonly<Record<string, FolderCopy>> | undefined
   /** The backups that are never pruned, because they have blocks that the node has abandoned. */
   readonly pinned: readonly number[]
 }

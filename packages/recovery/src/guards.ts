@@ -2,10 +2,10 @@
  * The users, tokens, approval rules and idempotency keys in a backup. No emergency may lose them, or bring back older ones unnoticed.
  * @module
  */
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { to0x } from '@bcos-ts/common'
-import { createFile, makeFolder, setAside } from '@bcos-ts/common/internal/files'
+import { createFile, makeFolder, removeFile, setAside } from '@bcos-ts/common/internal/files'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import {
@@ -21,6 +21,7 @@ import type { OpenBackup } from './open-backup.ts'
 import { textIn, usualPlaceOfLogin } from './restore-files.ts'
 
 const PUBLIC_KEY_BYTES = 64
+const ON_SERVER = /^[ \t]*type[ \t]*=[ \t]*(?:mysql|maria|postgres|mongo)/im
 
 /** An older backup with the guards of the newest one. `stale` has the paths of those that are damaged there. */
 export async function withNewestGuards(
@@ -97,6 +98,17 @@ export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder
   }
 }
 
+/** The groups that the former node has kept on a database server. A take-over leaves their settings behind. */
+export async function groupsOnServers(backup: OpenBackup): Promise<readonly string[]> {
+  const groups: string[] = []
+  for (const { path } of backup.index.files) {
+    const group = /^node0\/conf\/group\.(\d+)\.ini$/.exec(path)?.[1]
+    if (group !== undefined && ON_SERVER.test((await textIn(backup, path)) ?? ''))
+      groups.push(group)
+  }
+  return groups
+}
+
 /** A thief of the old machine can have written the backup. So it cannot choose a place, except a plain name beside the folder. */
 function placeInNewFolder(folder: string, entry: FileEntry): string | undefined {
   const { path, login } = entry
@@ -118,6 +130,17 @@ interface Renewal {
   renewToken(text: string): Promise<void>
 }
 
+/** A take-over from a later backup may have brought tokens that a thief has added. The file of a token has its name and its role. */
+async function removeOtherTokens(folder: string, backup: OpenBackup): Promise<void> {
+  const tokens = memberPath(folder, 'apiTokens')
+  const kept = new Set<string | undefined>()
+  for (const entry of backup.index.files)
+    if (dirname(placeInNewFolder(folder, entry) ?? '') === tokens)
+      kept.add(await textIn(backup, entry.path))
+  for (const name of existsSync(tokens) ? readdirSync(tokens) : [])
+    if (!kept.has(readFileSync(join(tokens, name), 'utf8'))) removeFile(join(tokens, name))
+}
+
 /** Gives a folder with a new root key the users and tokens of the former one. Only an earlier backup replaces a file. Resolves with the files of users. */
 export async function takeOverLogins(
   folder: string,
@@ -132,6 +155,7 @@ export async function takeOverLogins(
     if (!existsSync(file)) createFile(file, hasUsers ? await renewal.renewUsers(text) : text, 0o600)
     if (hasUsers) userFiles.push(file)
   }
+  if (isEarlier) await removeOtherTokens(folder, backup)
   for (const entry of backup.index.files) {
     const file = placeInNewFolder(folder, entry)
     const text = file && (await textIn(backup, entry.path))

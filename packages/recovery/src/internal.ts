@@ -1,8 +1,8 @@
 /**
- * What other packages of bcos-ts need for a new root key. It can change in any release.
+ * What other packages of bcos-ts need for a recovery and for a new root key. It can change in any release.
  * @module
  */
-export { readFormerFolder, takeOverLogins, withNewestGuards } from './guards.ts'
+export { groupsOnServers, readFormerFolder, takeOverLogins, withNewestGuards } from './guards.ts'
 export { readBackup } from './open-backup.ts'
 export { type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
 export {
@@ -13,3 +13,11 @@ export {
   recoveryKeyOf,
   signConsent,
 } from './recovery-key.ts'
+export {
+  isJournalLost,
+  lastBlockOf,
+  restoreLedger,
+  restoreLostIndex,
+  restoreOperations,
+  type Restoring,
+} from './restore-state.ts'

@@ -9,7 +9,7 @@ import { isBucketAddress } from '@bcos-ts/chain-data'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { systemReasonOf } from '@bcos-ts/shell'
 import { COPY_NAME } from './back-up.ts'
-import type { BackupIndex, Part } from './backup-index.ts'
+import { type BackupIndex, bytesOf, type Part } from './backup-index.ts'
 import { openDestination, placeWithin } from './destination.ts'
 import {
   DamagedBackupError,
@@ -18,6 +18,8 @@ import {
   RecoveryFileError,
 } from './errors.ts'
 import { type FileChecks, loadFileChecks } from './folder-files.ts'
+import { adviceFor } from './passphrase.ts'
+import { progressText } from './progress.ts'
 import { contentOf, type Erasures, erasuresOf } from './prune.ts'
 import { parseRecoveryFile, type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
 import { folderNameOf, Repository } from './repository.ts'
@@ -67,7 +69,7 @@ export async function openBackup(choice: BackupChoice, clock: Clock): Promise<Op
 /** The same with the keys of an opened recovery file. */
 export async function readBackup(
   keys: ReaderKeys,
-  choice: Pick<BackupChoice, 'backups' | 'number' | 'skipsDamaged'>,
+  choice: Pick<BackupChoice, 'backups' | 'number' | 'skipsDamaged' | 'onProgress'>,
   clock: Clock,
 ): Promise<OpenBackup> {
   const { repository, destination } = await locate(keys, choice.backups, clock)
@@ -87,9 +89,16 @@ export async function readBackup(
   const checked = new Map<string, boolean>()
   const isIntact = (parts: readonly Part[]): boolean => parts.every(({ name }) => checked.get(name))
   const damagedIn = async (index: BackupIndex): Promise<readonly string[]> => {
-    const content = await contentOf(repository, index, erased)
-    for (const part of content.flatMap(([, parts]) => parts))
-      if (!checked.has(part.name)) checked.set(part.name, await repository.isIntact(part))
+    // A damaged copy of a folder must not stop a recovery, so it is checked when it is restored.
+    const content = await contentOf(repository, { ...index, copies: undefined }, erased)
+    const unread = content.flatMap(([, parts]) => parts).filter(({ name }) => !checked.has(name))
+    const total = bytesOf(unread)
+    let done = 0
+    for (const part of unread) {
+      checked.set(part.name, await repository.isIntact(part))
+      done += part.bytes
+      choice.onProgress?.(progressText('checking the backup', done, total))
+    }
     return [...new Set(content.filter(([, parts]) => !isIntact(parts)).map(([what]) => what))]
   }
   const index = await repository.readIndex(number)
@@ -104,7 +113,7 @@ export async function readBackup(
   )
   throw new DamagedBackupError(
     place,
-    `in backup ${number}, these are missing or were changed: ${damaged.slice(0, NAMES_SHOWN).join(', ')}${more}. Nothing was restored. ${remedy}`,
+    `in backup ${number}, these are missing, changed or in cold storage: ${damaged.slice(0, NAMES_SHOWN).join(', ')}${more}. Nothing was restored. ${remedy}`,
   )
 }
 
@@ -152,7 +161,7 @@ async function unlock({
     }
   }
   throw new PassphraseError(
-    `it opens no recovery file in ${given}; check the words and their order, or name the recovery file`,
+    `it opens no recovery file in ${given}; ${adviceFor(passphrase)}. Otherwise name the recovery file`,
   )
 }
 

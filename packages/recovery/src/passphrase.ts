@@ -29,3 +29,40 @@ export function assertLongEnough(typed: string): void {
     `it needs at least ${CHARACTERS_MIN} characters; without --passphrase-file, strong words are generated`,
   )
 }
+
+/** The words without label, numbers and punctuation. Numbers give the order, because paper may have two columns. */
+function wordsIn(typed: string): readonly string[] {
+  const text = typed
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(/\p{Cf}/gu, '')
+    .replace(/^[^\d:]*:/, '')
+  const found = Array.from(
+    text.matchAll(/(?:(\d+)[^\p{L}\d]*)?(\p{L}(?:[\p{L}\d]*\p{L})?)/gu),
+    ([, number, word = '']) => ({ number: Number(number), word }),
+  )
+  const isNumbered = found.every(({ number }) => number >= 0)
+  return (isNumbered ? found.toSorted((a, b) => a.number - b.number) : found).map(
+    ({ word }) => word,
+  )
+}
+
+/** What a person may have meant. The passphrase as typed comes first, because one's own can contain digits and full stops. */
+export function spellingsOf(typed: string): readonly string[] {
+  const bare = normalPassphrase(typed).replaceAll(/^['‘`「«]|['’`」»]?[.。;]?$/g, '')
+  const forms = [typed, bare, wordsIn(typed).join('')]
+  const normal = forms.map(normalPassphrase)
+  return forms.filter((form, at) => normal.indexOf(normalPassphrase(form)) === at)
+}
+
+/** What to check in a wrong passphrase. It names only positions, because errors reach logs. */
+export function adviceFor(typed: string): string {
+  const words = wordsIn(typed)
+  const wrong = words.flatMap((word, at) => (wordlist.includes(word) ? [] : `word ${at + 1}`))
+  const isGenerated = words.length - wrong.length > WORDS / 2
+  if (isGenerated && wrong.length > 0)
+    return `check the spelling of ${wrong.join(' and ')}, which no generated passphrase contains`
+  return isGenerated && words.length !== WORDS
+    ? `a generated passphrase has ${WORDS} words, and this one has ${words.length}`
+    : 'check the words and their order'
+}

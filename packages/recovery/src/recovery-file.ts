@@ -8,11 +8,13 @@ import type { SuiteName } from '@bcos-ts/crypto'
 import { curveOf, type EcKeyPair, ecKeyPair, generateAccountKey } from '@bcos-ts/crypto/key-file'
 import { derive, hashOf, seal, unseal } from './algorithms.ts'
 import { PassphraseError, RecoveryFileError } from './errors.ts'
-import { normalPassphrase } from './passphrase.ts'
+import { readingsOf } from './mailed-file.ts'
+import { adviceFor, normalPassphrase, spellingsOf } from './passphrase.ts'
 
 const FORMAT = 'bcos-ts recovery 1'
 const SCRYPT = { N: 2 ** 17, r: 8, p: 1, maxmem: 2 ** 28 }
 const BYTES = 32
+const MAIL_BYTES_MAX = 1_048_576
 
 /** The content of a recovery file. Bytes are hexadecimal digits. */
 export interface RecoveryFile {
@@ -76,20 +78,35 @@ export function recoveryText(file: RecoveryFile): string {
 
 /** `path` is for messages. Throws `RECOVERY_FILE`. */
 export function parseRecoveryFile(bytes: Uint8Array, path: string): RecoveryFile {
-  let fields: Readonly<Record<string, unknown>>
-  try {
-    fields = recordOf(JSON.parse(textOfFile(bytes)))
-  } catch {
-    throw new RecoveryFileError(path, 'it is another kind of file, or it is damaged')
-  }
-  const text = (key: string): string => (typeof fields[key] === 'string' ? fields[key] : '')
-  if (text('format') !== FORMAT) {
-    const isNewer = /^bcos-ts recovery \d+$/.test(text('format'))
+  const readings = [
+    ...exactReadingOf(bytes),
+    ...(bytes.length > MAIL_BYTES_MAX ? [] : readingsOf(textOfFile(bytes))),
+  ]
+  const file = readings.map(checkedFile).find((one) => one !== undefined)
+  if (file !== undefined) return file
+  const formats = readings.map(({ format }) => String(format))
+  if (formats.includes(FORMAT))
     throw new RecoveryFileError(
       path,
-      isNewer ? 'a newer release wrote it' : 'it is another kind of file',
+      'it is damaged or was edited; use another copy, and name another place of the backups with --backups',
     )
+  const isNewer = formats.some((format) => /^bcos-ts recovery \d+$/.test(format))
+  throw new RecoveryFileError(
+    path,
+    isNewer ? 'a newer release wrote it' : 'it is another kind of file, or it is damaged',
+  )
+}
+
+function exactReadingOf(bytes: Uint8Array): readonly Readonly<Record<string, unknown>>[] {
+  try {
+    return [recordOf(JSON.parse(textOfFile(bytes)))]
+  } catch {
+    return []
   }
+}
+
+function checkedFile(fields: Readonly<Record<string, unknown>>): RecoveryFile | undefined {
+  const text = (key: string): string => (typeof fields[key] === 'string' ? fields[key] : '')
   const file: RecoveryFile = {
     name: text('name'),
     suite: text('suite') === 'guomi' ? 'guomi' : 'standard',
@@ -99,12 +116,10 @@ export function parseRecoveryFile(bytes: Uint8Array, path: string): RecoveryFile
     sealedKey: text('sealedKey'),
     tag: text('tag'),
   }
-  if (text('checksum') !== checksumOf(file) || !isHex(file.salt) || !isHex(file.sealedKey))
-    throw new RecoveryFileError(
-      path,
-      'it is damaged or was edited; use another copy, and name another place of the backups with --backups',
-    )
-  return file
+  const isWhole = [file.salt, file.sealedKey, file.tag].every((digits) => isHex(digits))
+  return isWhole && text('format') === FORMAT && text('checksum') === checksumOf(file)
+    ? file
+    : undefined
 }
 
 /** `path` is for messages. Throws `RECOVERY_PASSPHRASE` and `RECOVERY_FILE`. */
@@ -114,13 +129,11 @@ export function unlockRecoveryFile(
   path: string,
 ): ReaderKeys {
   const { suite } = file
-  const secretKey = unseal(
-    suite,
-    stretched(passphrase, fromHex(file.salt)),
-    fromHex(file.sealedKey),
-  )
+  let secretKey: Uint8Array | undefined
+  for (const spelling of spellingsOf(passphrase))
+    secretKey ??= unseal(suite, stretched(spelling, fromHex(file.salt)), fromHex(file.sealedKey))
   if (secretKey === undefined)
-    throw new PassphraseError(`it does not open ${path}; check the words and their order`)
+    throw new PassphraseError(`it does not open ${path}; ${adviceFor(passphrase)}`)
   const writer = { file, indexKey: indexKeyOf(suite, secretKey) }
   if (!isAuthentic(writer)) throw new RecoveryFileError(path, 'somebody has changed it')
   return { ...writer, keys: ecKeyPair(curveOf(suite), secretKey) }

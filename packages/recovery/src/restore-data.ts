@@ -26,12 +26,13 @@ import {
 import { archivePlaceOf, inspectDatabase, type StoredGroup } from '@bcos-ts/node'
 import { documentPlaceOf } from '@bcos-ts/node/internal'
 import { ProbeFailedError } from '@bcos-ts/shell'
-import { type ChainEntry, NO_GROUP, type Part } from './backup-index.ts'
+import { bytesOf, type ChainEntry, NO_GROUP, type Part } from './backup-index.ts'
 import type { ChainHead, ChainSource } from './chain-source.ts'
 import type { OpenBackup } from './open-backup.ts'
+import { progressText } from './progress.ts'
 
 /** The series of a group up to its first damaged file. */
-function seriesIn({ index, isIntact }: OpenBackup, groupId: number): readonly ChainEntry[] {
+export function seriesIn({ index, isIntact }: OpenBackup, groupId: number): readonly ChainEntry[] {
   const { chain } = index.groups[groupId] ?? NO_GROUP
   const end = chain.findIndex(({ parts }) => !isIntact(parts))
   return end < 0 ? chain : chain.slice(0, end)
@@ -102,11 +103,18 @@ async function isEmptyOnServer({ config, storage }: StoredGroup): Promise<boolea
   return (await inspectDatabase(database)).height === undefined
 }
 
+interface RestoreOptions {
+  readonly onProgress?: (text: string) => void
+  /** Other members have the later blocks, even if this node was alone at the time of the backup. */
+  readonly isContinued?: boolean
+}
+
 /** Replaces the data of a stopped group. Resolves with its height, or with `undefined` if the backup has no blocks of it. */
 export async function restoreBlocks(
   backup: OpenBackup,
   group: StoredGroup,
   self: string,
+  { onProgress = () => {}, isContinued = false }: RestoreOptions = {},
 ): Promise<number | undefined> {
   const entries = seriesIn(backup, group.genesis.groupId)
   if (entries.length === 0) return undefined
@@ -115,13 +123,21 @@ export async function restoreBlocks(
   mkdirSync(drafts, { recursive: true, mode: 0o700 })
   try {
     const series: BackupFile[] = []
+    const title = `the blocks of group ${group.genesis.groupId}`
+    const total = bytesOf(entries.flatMap(({ parts }) => parts))
+    let done = 0
     for (const { header, parts } of entries) {
       const path = join(drafts, String(series.length))
-      for (const part of parts) await appendFile(path, await backup.repository.readPart(part))
+      for (const part of parts) {
+        await appendFile(path, await backup.repository.readPart(part))
+        onProgress(progressText(`reading ${title}`, (done += part.bytes), total))
+      }
       series.push({ path, header })
     }
-    const height = await restoreGroup({ ...group, series })
-    await settleLaterBlocks({ ...group, self, isAbandoning: false })
+    const progress = (keys: number): void =>
+      onProgress(`checking and storing ${title}: ${keys} rows`)
+    const height = await restoreGroup({ ...group, series, progress })
+    if (!isContinued) await settleLaterBlocks({ ...group, self, isAbandoning: false })
     return height
   } finally {
     rmSync(drafts, { recursive: true, force: true })

@@ -10,11 +10,13 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { silentLogger } from '@bcos-ts/common'
+import { silentLogger, systemRandom } from '@bcos-ts/common'
 import { noteLoginPlaces } from '@bcos-ts/shell/internal'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { checkBackups } from '../../doctor/src/backups.ts'
 import { ownKeysOf } from '../../provision/src/alliance/keys/own-keys.ts'
+import { NewLogins } from '../../web/src/server/new-logins.ts'
+import { addWebToken, Tokens } from '../../web/src/server/tokens.ts'
 import {
   backUpDocumentKey,
   BackupSchedule,
@@ -26,7 +28,7 @@ import {
   startBackups,
   textIn,
 } from '../src/index.ts'
-import { readBackup, takeOverLogins, withNewestGuards } from '../src/internal.ts'
+import { groupsOnServers, readBackup, takeOverLogins, withNewestGuards } from '../src/internal.ts'
 import { ACCOUNT, idOf, Member, newKey, PASSPHRASE } from './member.ts'
 
 const DAY_MS = 86_400_000
@@ -154,12 +156,16 @@ describe('a backup', () => {
     const [settings, secrets] = ['node0/conf/group.9.ini', join(member.root, 'secrets')]
     mkdirSync(secrets)
     writeFileSync(join(secrets, 'db.password'), 'the password')
-    member.write(settings, `[storage]\n  db_passwd_file=${join(secrets, 'db.password')}\n`)
+    member.write(
+      settings,
+      `[storage]\n  type=MySQL\n  db_passwd_file=${join(secrets, 'db.password')}\n`,
+    )
     await member.backUp()
     for (const lost of [member.machine, secrets]) rmSync(lost, { recursive: true })
     await member.recover()
     const [, path] = /db_passwd_file=(.*)/.exec(member.read(settings)) ?? []
     expect(member.read(`node0/conf/${path}`)).toBe('the password')
+    expect(await groupsOnServers(await newest())).toEqual(['9'])
   })
 
   it('never begins below a folder that is missing, because its disk may not be mounted', async () => {
@@ -363,6 +369,26 @@ describe('the users and tokens of a web console beside the folder', () => {
       user('maker'),
       secret,
     ])
+  })
+
+  it('lose a token that a thief has added, in a take-over from an earlier backup', async () => {
+    member.remove(kept)
+    const add = (name: string) => addWebToken(join(folder, '../console'), { name })
+    await add('erp')
+    const { number } = await member.backUp()
+    await add('thief')
+    await member.backUp()
+    const next = join(member.machine, 'clean', 'alliance')
+    const tokens = new Tokens(join(next, 'web-console'), systemRandom)
+    await takeOverLogins(next, await newest(), new NewLogins(next))
+    const [erp, thief] = await tokens.users()
+    expect(thief?.name).toBe('token:thief')
+    await takeOverLogins(
+      next,
+      await readBackup(member.keys, { number }, clock),
+      new NewLogins(next),
+    )
+    expect(await tokens.users()).toEqual([erp])
   })
 
   it('pass to a folder with a new root key, but to no place that a thief has chosen', async () => {

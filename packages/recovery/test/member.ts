@@ -28,14 +28,17 @@ import { readBackupSettings } from '../src/backup-settings.ts'
 import { chainSourceOf } from '../src/chain-source.ts'
 import { type OpenBackup, readBackup } from '../src/open-backup.ts'
 import { type ReaderKeys, unlockRecoveryFile } from '../src/recovery-file.ts'
-import { lossOfBlocks, restoreBlocks, restoreDocuments } from '../src/restore-data.ts'
+import { lossOfBlocks, restoreDocuments } from '../src/restore-data.ts'
 import { findLostFiles, restoreFiles } from '../src/restore-files.ts'
+import { restoreLedger, restoreOperations } from '../src/restore-state.ts'
 import { planBackups, startBackups } from '../src/set-up.ts'
 
 export const PASSPHRASE = 'correct horse battery staple'
 export const ACCOUNT: string = `../account/ecdsa/0x${'a'.repeat(40)}.pem`
 export const newKey = (): string => privateKeyToPem(generateAccountKey('secp256k1'))
 export const idOf = (digit: number): string => String(digit).repeat(64)
+
+const EXACTLY = { recursive: true, preserveTimestamps: true }
 
 export class Member {
   readonly root: string = mkdtempSync(join(tmpdir(), 'bcos-ts-recovery-'))
@@ -45,6 +48,8 @@ export class Member {
   readonly recoveryFile: string = join(this.root, 'now', 'bank.recovery')
   readonly clock: ManualClock = new ManualClock()
   keys!: ReaderKeys
+  /** What the last recovery has said. */
+  report = ''
 
   /** It has an account, one block and the document 1, all in a first backup. */
   static async create(suite: SuiteName): Promise<Member> {
@@ -76,14 +81,14 @@ export class Member {
     await startBackups(plan, clock)
     member.keys = unlockRecoveryFile(plan.settings.file, PASSPHRASE, recoveryFile)
     await member.backUp()
-    cpSync(join(member.root, 'now'), join(member.root, 'first'), { recursive: true })
+    cpSync(join(member.root, 'now'), join(member.root, 'first'), EXACTLY)
     return member
   }
 
   /** Returns to the state after {@link create}. */
   reset(): void {
     rmSync(join(this.root, 'now'), { recursive: true })
-    cpSync(join(this.root, 'first'), join(this.root, 'now'), { recursive: true })
+    cpSync(join(this.root, 'first'), join(this.root, 'now'), EXACTLY)
   }
 
   dispose(): void {
@@ -177,9 +182,16 @@ export class Member {
     await restoreFiles(this.folder, backup, findLostFiles(this.folder, backup))
     const { node, source } = await this.open()
     const group = node.group(1)
+    this.report = ''
+    const run = {
+      backup,
+      onProgress: () => {},
+      onReport: (line: string) => void (this.report += `${line}\n`),
+    }
     if ((await lossOfBlocks(backup, source, group)) !== undefined)
-      await restoreBlocks(backup, group, '0'.repeat(128))
+      await restoreLedger(run, group, { self: '0'.repeat(128), canFetch: false })
     await restoreDocuments(backup, group)
+    await restoreOperations(run, this.folder, source)
     return backup
   }
 }

@@ -22,3 +22,4 @@ export type { Desk } from './commands/desk.ts'
 /** The commands of a member. */
 export { commands }
 export type { DecimalMark } from './commands/typed-amount.ts'
+export { restoreJournal } from './operations/restore-journal.ts'

@@ -5,8 +5,8 @@ import { fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { decodeTransaction } from '@bcos-ts/protocol'
 import { generateAccount } from '@bcos-ts/sdk'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { ServiceClient } from '../src/internal.ts'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { restoreJournal, type ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { expectBalance, HoldingLink, quickTime, write } from './support.ts'
 
@@ -243,6 +243,59 @@ describe('an idempotency key', () => {
       })
     }
     paid.usd += 1
+  })
+})
+
+describe('a journal from a backup', () => {
+  /** Resolves with a function that loses the journal, and restores this backup. */
+  async function backUp(): Promise<(height?: number) => Promise<number>> {
+    const [from, to] = [fileOf('../backup'), fileOf('service/local/journal')]
+    await until('the index has all blocks', async () => {
+      const { indexedBlock, latestBlock } = await members.client.index.status()
+      return indexedBlock === latestBlock
+    })
+    await bank.call('listMessages', { group })
+    rmSync(from, { recursive: true, force: true })
+    await restart(() => cpSync(to, from, { recursive: true }))
+    return async (height = Infinity) => {
+      await loseJournal()
+      return restoreJournal({ from, to, heights: new Map([[1, height]]), onCount: () => {} })
+    }
+  }
+
+  it('knows earlier keys without the chain, and finds the later ones there', async () => {
+    const earlier = await write(bank, 'pay', payment(1), 'earlier')
+    const restore = await backUp()
+    const later = await write(bank, 'pay', payment(2), 'later')
+    paid.usd += 3
+    expect(await restore(earlier.block! - 1)).toBe(0)
+    await restore()
+    const requests = vi.spyOn(link, 'request')
+    expect(await write(bank, 'pay', payment(2), 'later')).toEqual(later)
+    expect(await write(bank, 'pay', payment(1), 'earlier')).toEqual(earlier)
+    expect(JSON.stringify(requests.mock.calls)).not.toContain(earlier.transaction)
+  })
+
+  it('does not continue an open retry, but knows its nonce, also after a second restore', async () => {
+    const request = { ...payment(2), account: 'restored' }
+    await loseJournal()
+    await write(bank, 'openAccount', { name: 'restored' })
+    await expect(write(bank, 'pay', request, 'open')).rejects.toThrow('only 0 usd')
+    await write(bank, 'issue', { asset: 'usd', amount: '5', to: 'bank/restored' })
+    const { held } = Object.assign(link, { isHolding: true })
+    await bank.call('pay', { group, ...request, retry: true, wait: 0 }, { key: 'open' })
+    await until('the service has sent the retry', () => held.length > 0)
+    const restore = await backUp()
+    await restore()
+    rmSync(fileOf('../backup'), { recursive: true })
+    cpSync(fileOf('service/local/journal'), fileOf('../backup'), { recursive: true })
+    await restore()
+    await expect(write(bank, 'pay', request, 'open')).rejects.toThrow(
+      'before the journal was restored',
+    )
+    await write(bank, 'pay', { ...request, retry: true }, 'open')
+    await propose(held[0]!)
+    paid.usd += 2
   })
 })
 

@@ -1,6 +1,7 @@
+import type { Clock } from '@bcos-ts/common'
 import type { RecoverMemberRequest } from '@bcos-ts/provision/internal'
 import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
-import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
+import { EXIT_OK, isTty, type Terminal, wholeNumber } from '@bcos-ts/shell'
 import { Option } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import { askPassphrase } from './alliance/backups.ts'
@@ -25,7 +26,13 @@ export function addRecover({ program, terminal, clock, action }: CommandContext)
     .option('--skip-damaged', 'restore all that is intact in a damaged backup')
     .option(
       '--blocks-from-backup',
-      'do not fetch all blocks from the other members; quicker, but without the history of state',
+      'use its blocks even if no member confirms them, or it lacks the history of state',
+    )
+    .addOption(
+      new Option(
+        '--blocks-from-members',
+        'fetch and execute all lost blocks that other members have',
+      ).conflicts('blocksFromBackup'),
     )
     .option('-d, --folder <folder>', 'folder of the organisation (default: the name that it had)')
     .option('--keys-to <folder>', 'only save the accounts and viewing keys into this new folder')
@@ -42,6 +49,7 @@ export function addRecover({ program, terminal, clock, action }: CommandContext)
         'nodeKey',
         'keyManager',
         'blocksFromBackup',
+        'blocksFromMembers',
       ]),
     )
     .option('--from <host:port>', 'ask only this member (default: all that the backup knows)')
@@ -61,6 +69,18 @@ export function addRecover({ program, terminal, clock, action }: CommandContext)
     )
 }
 
+/** Shows each new step at once, and its changing numbers at intervals. */
+function pacedStatus(terminal: Terminal, clock: Clock): (text: string) => void {
+  const pauseMs = isTty(terminal.errors) ? 200 : 10_000
+  let shown = { step: '', atMs: 0 }
+  return (text) => {
+    const step = text.replaceAll(/(?<=: .*)\d+/g, '')
+    if (step === shown.step && clock.nowMs() - shown.atMs < pauseMs) return
+    shown = { step, atMs: clock.nowMs() }
+    terminal.status(text)
+  }
+}
+
 async function recover(
   file: string,
   flags: RecoverFlags,
@@ -75,7 +95,7 @@ async function recover(
     skipsDamaged,
     askPassphrase: () => askPassphrase(terminal, passphraseFile),
   }
-  const onProgress = (text: string): void => terminal.status(text)
+  const onProgress = pacedStatus(terminal, clock)
   if (flags.takeOver === true) {
     const folder = requireOrganisation(flags.folder ?? FOLDER_DEFAULT)
     const { openBackup } = await import('@bcos-ts/recovery')

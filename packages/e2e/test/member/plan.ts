@@ -4,6 +4,7 @@
  */
 import { Prng } from '@bcos-ts/testing/simulator'
 import type { Features } from './alliances.ts'
+import { BACKUPS } from './steps/backups.ts'
 import { BUSINESS } from './steps/business.ts'
 import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
@@ -25,6 +26,7 @@ export const MOVES: Moves = {
   ...COMPANY_LOGIN,
   ...CHEATS,
   ...EMERGENCIES,
+  ...BACKUPS,
   ...STOLEN_KEYS,
   ...MAJORITY,
 }

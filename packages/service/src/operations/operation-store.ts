@@ -90,6 +90,36 @@ export class OperationStore {
     return id ? this.get(id) : undefined
   }
 
+  /** The transactions whose outcome the journal has, or the `unread` ones, which a restore has left for the next scan. */
+  async *positions(
+    name: 'transaction' | 'unread',
+    range: Pick<KeyRange, 'reverse' | 'limit'> = {},
+  ): AsyncGenerator<Position> {
+    const [prefix, digits] = [`${name}/${this.#group}/`, padded(0).length]
+    for await (const [key, hash] of this.#journal.entries({ ...below(prefix), ...range }))
+      yield {
+        hash,
+        block: Number(key.slice(prefix.length, -digits)),
+        index: Number(key.slice(-digits)),
+      }
+  }
+
+  setUnread(position: Position, isUnread: boolean): void {
+    void this.#journal.write([
+      [`unread/${this.#inChain(position)}`, isUnread ? position.hash : undefined],
+    ])
+  }
+
+  /** The highest block that was scanned, or that has a known transaction. */
+  async lastSeenBlock(): Promise<number> {
+    let last = 0
+    for await (const { block } of this.positions('transaction', { reverse: true, limit: 1 }))
+      last = block
+    for await (const [, height] of this.#journal.entries(below(`counter/${this.#group}/scanned`)))
+      last = Math.max(last, Number(height))
+    return last
+  }
+
   /** Stores an operation, and the transaction that has just got its outcome. Resolves when that is durable. */
   save(record: OperationRecord, position?: Position): Promise<void> {
     const { id, payload } = record

@@ -68,6 +68,7 @@ export class Scanner {
     | undefined
   #running: Promise<number> | undefined
   #next: Promise<number> | undefined
+  #mayHaveUnread = true
 
   constructor(parts: ScannerParts) {
     this.#parts = parts
@@ -254,6 +255,7 @@ export class Scanner {
     if (latestBlock - height > LAG_MAX)
       fail('SERVICE_UNAVAILABLE', `the index has reached block ${height} of ${latestBlock}`)
     this.#assertTakenOver(height)
+    if (this.#mayHaveUnread) await this.#adoptUnread()
     // A further secret opens marks that an earlier scan has passed.
     const prefix = `scanned${former?.secrets.length || ''}`
     const starts = new Map<number, string[]>()
@@ -268,6 +270,16 @@ export class Scanner {
     if (store.counter('fingerprint') !== fingerprint) store.setCounter('fingerprint', fingerprint)
     this.#last = { height, atMs: clock.nowMs(), senders }
     return height
+  }
+
+  /** A restored journal lacks some transactions below its scanned height, and lists them. */
+  async #adoptUnread(): Promise<void> {
+    const { store } = this.#parts
+    for await (const position of store.positions('unread')) {
+      await this.adopt(position.hash)
+      store.setUnread(position, false)
+    }
+    this.#mayHaveUnread = false
   }
 
   async #scanRange(

@@ -84,7 +84,8 @@ export async function takeOverFrom(
   folder: string,
   backup: OpenBackup,
 ): Promise<number> {
-  const { readFormerFolder, takeOverLogins } = await import('@bcos-ts/recovery/internal')
+  const { groupsOnServers, readFormerFolder, takeOverLogins } =
+    await import('@bcos-ts/recovery/internal')
   const { takeOver } = await import('@bcos-ts/service/internal')
   const parts = await emergencyPartsOf(terminal, folder)
   const { number, timeMs } = backup.index
@@ -109,6 +110,10 @@ export async function takeOverFrom(
   if (existsSync(logins.file))
     parts.onReport(
       `The thief may know their old passwords and tokens, so all have new ones. Distribute them from ${visible(relative('.', logins.file))}, and then delete that file.`,
+    )
+  for (const group of await groupsOnServers(backup))
+    parts.onReport(
+      `The former node kept group ${group} on a database server, whose password the thief knows. The new node keeps it on its own disk until you run "bcos-ts move".`,
     )
   return reportLeft(terminal, left)
 }

@@ -10,6 +10,7 @@ import { LIMIT } from '../model.ts'
 import { approve, decline, request } from '../orders.ts'
 import { time, within } from '../system.ts'
 import { move, type Moves, skip, WAIT_SECONDS, type World } from '../world.ts'
+import { recoverMachine } from './backups.ts'
 
 const FILES = [
   'keys/service.secret',
@@ -38,7 +39,7 @@ export const EMERGENCIES: Moves = {
       const { home } = world
       await awaitBackup()
       await home.destroy()
-      await home.must(`recover ${home.recoveryFile} ${PASSPHRASE}`)
+      await recoverMachine(world)
       await world.office.open()
     },
   }),

@@ -35,6 +35,11 @@ export interface MembersAnswer {
   assertOffline(): Promise<void>
   /** The same after this command has stopped the node, with more time for the members to notice. */
   untilOffline(): Promise<void>
+  /** The hash of a block, from each of them that has it. */
+  blockHashes(
+    group: number,
+    number: number,
+  ): Promise<readonly { readonly from: string; readonly hash: string }[]>
 }
 
 /** TLS needs some certificate. Only the signature of the root key proves who asks. */
@@ -106,6 +111,13 @@ export async function askMembers(
   }
   return {
     ...best,
+    blockHashes: async (group, number) => {
+      const hashes = answers.map(async ({ from }) => {
+        const hash = await ask(from, (one) => one.blockHash(group, number)).catch(() => undefined)
+        return hash === undefined ? [] : [{ from, hash }]
+      })
+      return (await Promise.all(hashes)).flat()
+    },
     assertOffline: () => assertOffline(OFFLINE_ATTEMPTS),
     untilOffline: () => assertOffline(ATTEMPTS_AFTER_STOP),
   }

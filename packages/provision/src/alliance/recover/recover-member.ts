@@ -3,49 +3,44 @@
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { basename, join, relative, resolve } from 'node:path'
+import { basename, relative, resolve } from 'node:path'
 import { RefusedError } from '@bcos-ts/alliance'
-import { historyOf } from '@bcos-ts/chain-data'
 import { isBcosError } from '@bcos-ts/common'
 import { removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
-import type { NodeFolder, StoredGroup } from '@bcos-ts/node'
+import type { NodeFolder } from '@bcos-ts/node'
 import { readableKey } from '@bcos-ts/node/internal'
 import {
   type BackupChoice,
   dataKeyIn,
-  findLostDocuments,
   isNodeKey,
-  lossOfBlocks,
   type LostFile,
   nodeKeysIn,
   type OpenBackup,
   openBackup,
-  restoreBlocks,
-  restoreDocuments,
   restoreFiles,
   saveOwnersKeys,
   textIn,
 } from '@bcos-ts/recovery'
-import { withNewestGuards } from '@bcos-ts/recovery/internal'
+import { isJournalLost, restoreOperations, withNewestGuards } from '@bcos-ts/recovery/internal'
 import { UsageError } from '@bcos-ts/shell'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
 import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
 import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node.ts'
 import { rootFileOf } from '../keys/root-key.ts'
-import { filesOf, FOLDER_DEFAULT, isOrganisation } from '../settings.ts'
+import { FOLDER_DEFAULT, isOrganisation } from '../settings.ts'
 import { openNodeData } from './backups.ts'
 import { planEncryption } from './encryption.ts'
 import { recoverFromMember } from './from-other-member.ts'
-import { hasVotes } from './held-votes.ts'
 import { findLosses, type Losses, unfinishedFileOf } from './losses.ts'
+import { type BlockChoice, findLostData, restoreData } from './lost-data.ts'
 import { moveFolder, placeAfter } from './place.ts'
 import { resumeNode } from './recover-organisation.ts'
 
 /** The options of `bcos-ts recover`. */
-export interface RecoverMemberRequest extends BackupChoice {
+export interface RecoverMemberRequest extends BackupChoice, BlockChoice {
   /** @default the current folder if it is an organisation, and otherwise the name that the folder had */
   readonly folder?: string | undefined
   /** The address of the only member to ask. */
@@ -54,8 +49,6 @@ export interface RecoverMemberRequest extends BackupChoice {
   readonly ports?: string | undefined
   readonly nodeKey?: string | undefined
   readonly keyManager?: string | undefined
-  /** Also the groups that other members run get their blocks from the backup. */
-  readonly blocksFromBackup?: boolean | undefined
   /** Every member has lost its machine, so none can be asked. */
   readonly allLost?: boolean | undefined
   /** A new folder that gets only the accounts and other keys of the owner. Nothing else is restored or started. */
@@ -110,7 +103,9 @@ async function restoreMember(
     if (data.hasLostVotes) assertMembersAnswer(run)
     await stopNode(run, needsKey)
     await restoreData(run, data)
-  } else if (losses.files.length === 0) onReport(`Nothing is lost in ${folder}.`)
+  } else if (losses.files.length === 0 && !isJournalLost(backup, folder))
+    onReport(`Nothing is lost in ${folder}.`)
+  await restoreOperations(run, folder, (await openNodeData(folder)).source)
   if (needsKey && !losses.isFormerMember) await restoreSeat(run, data.node)
   else startOrganisation(folder)
   removeFile(unfinishedFileOf(folder))
@@ -251,79 +246,6 @@ function kindOf(
   if (path === rootFileOf('.', settings, 'key')) return 'the root key'
   if (/0x[0-9a-f]{40}\.(?:pem|p12)$/.test(path)) return 'the account'
   return /^(?:keys|\.\.)?\//.test(path) && !path.endsWith('.pub') ? 'the key' : undefined
-}
-
-interface LostData {
-  readonly node: NodeFolder
-  /** The groups that have lost blocks or documents. */
-  readonly groups: readonly {
-    readonly group: StoredGroup
-    readonly blocks: 'intact' | 'fetch' | 'restore'
-  }[]
-  readonly hasLostVotes: boolean
-}
-
-/** The node fetches the groups that other members run, because only the execution of all blocks gives it their history of state. */
-async function findLostData({
-  folder,
-  backup,
-  losses,
-  request,
-  onProgress,
-}: Run): Promise<LostData> {
-  onProgress('checking blocks and documents')
-  const { node, source } = await openNodeData(folder)
-  const shared = losses.members?.found.shared ?? []
-  const fetched = request.blocksFromBackup === true ? [] : shared
-  const groups: LostData['groups'][number][] = []
-  for (const groupId of node.registry.ids()) {
-    const group = node.group(groupId)
-    const loss = await lossOfBlocks(backup, source, group, shared.includes(groupId))
-    const isFetched =
-      fetched.includes(groupId) &&
-      (loss === 'behind' || (loss === 'missing' && !existsSync(historyOf(group.dataFolder))))
-    const blocks =
-      loss === undefined || (isFetched && loss === 'behind')
-        ? 'intact'
-        : isFetched
-          ? 'fetch'
-          : 'restore'
-    if (
-      blocks !== 'intact' ||
-      losses.isMachineLost ||
-      (await findLostDocuments(backup, group)).size > 0
-    )
-      groups.push({ group, blocks })
-  }
-  // A database server loses the votes with the blocks. Votes in the folder are then from before a move.
-  const hasLostVotes = groups.some(
-    ({ group, blocks }) =>
-      blocks !== 'intact' &&
-      (group.storage.remote !== undefined || !hasVotes(folder, group.genesis.groupId)),
-  )
-  return { node, groups, hasLostVotes }
-}
-
-async function restoreData(
-  { folder, backup, losses, onProgress, onReport }: Run,
-  { groups }: LostData,
-): Promise<void> {
-  const self = readFileSync(
-    join(filesOf(folder).conf, losses.settings.isGuomi ? 'gmnode.nodeid' : 'node.nodeid'),
-    'utf8',
-  ).trim()
-  for (const { group, blocks } of groups) {
-    const name = `group ${group.genesis.groupId}`
-    onProgress(`restoring ${name}`)
-    const height = blocks === 'restore' ? await restoreBlocks(backup, group, self) : undefined
-    if (height !== undefined)
-      onReport(`Lost and restored: the data of ${name}, up to block ${height}`)
-    else if (blocks !== 'intact')
-      onReport(`Lost: the data of ${name}. The node fetches its blocks from the other members.`)
-    const count = await restoreDocuments(backup, group)
-    if (count > 0)
-      onReport(`Lost and restored: ${count} ${count === 1 ? 'document' : 'documents'} of ${name}`)
-  }
 }
 
 /** The node gets a new key, because the old one may be stolen, and its votes may be lost. */

@@ -102,6 +102,30 @@ export async function resumeNode(
   return undefined
 }
 
+function clientOf(folder: string): Client {
+  const url = `http://127.0.0.1:${readSettings(folder).ports.rpc}`
+  return new Client({
+    transport: nodeTransport({ url, getToken: localTokenOf(filesOf(folder).node) }),
+  })
+}
+
+/** How far the node has fetched the first group in which it is behind. Empty if there is none, or the node does not say. */
+async function fetchProgress(folder: string): Promise<string> {
+  const client = clientOf(folder)
+  try {
+    for (const group of await client.node.getGroupList()) {
+      const { blockNumber, knownHighestNumber } = await client.group(group).getSyncStatus()
+      if (knownHighestNumber > blockNumber + 1)
+        return `; group ${group} has block ${blockNumber} of ${knownHighestNumber}`
+    }
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+  } finally {
+    await client.close()
+  }
+  return ''
+}
+
 /** A node that keeps its old key cannot have voted beyond the block after the highest one of its group. */
 async function voteAfterNextBlock(
   folder: string,
@@ -109,9 +133,7 @@ async function voteAfterNextBlock(
 ): Promise<void> {
   const groups = heldGroups(folder)
   if (groups.length === 0) return
-  const { node } = filesOf(folder)
-  const url = `http://127.0.0.1:${readSettings(folder).ports.rpc}`
-  const client = new Client({ transport: nodeTransport({ url, getToken: localTokenOf(node) }) })
+  const client = clientOf(folder)
   for (const group of groups) {
     onProgress(`waiting: the sealers of group ${group} tell their heights`)
     await until({ periodMs: POLL_MS }, async () => {
@@ -249,6 +271,7 @@ async function untilInGroups(
       if (!isBcosError(error, 'ALLIANCE_NO_AGENT')) throw error
     }
     if (reason === undefined) return true
+    reason += await fetchProgress(folder)
     if (reason !== shown) onProgress(`waiting: ${(shown = reason)}`)
     return false
   })

@@ -1,0 +1,77 @@
+/**
+ * Backs up the data of all groups, and the journal of the service.
+ *
+ * The order matters. Journal and index must know no block that the backup lacks, and the history of state must reach its last one.
+ * @module
+ */
+import { historyOf, indexOf } from '@bcos-ts/chain-data'
+import { isBcosError } from '@bcos-ts/common'
+import type { NodeFolder } from '@bcos-ts/node'
+import { documentPlaceOf } from '@bcos-ts/node/internal'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { backUpChain } from './back-up-chain.ts'
+import { backUpDocuments } from './back-up-documents.ts'
+import { type BackupIndex, type FolderCopy, NO_GROUP } from './backup-index.ts'
+import type { ChainSource } from './chain-source.ts'
+import { copyFolder, type CopyTarget } from './folder-copy.ts'
+
+interface Task extends CopyTarget {
+  readonly folder: string
+  readonly before: BackupIndex
+  readonly node: NodeFolder
+  readonly source: ChainSource
+}
+
+interface BackedUpGroups extends Pick<BackupIndex, 'groups' | 'pinned' | 'copies'> {
+  readonly failures: readonly unknown[]
+}
+
+export async function backUpGroups(task: Task): Promise<BackedUpGroups> {
+  const { repository, before, node, source } = task
+  const [groups, copies] = [{ ...before.groups }, { ...before.copies }]
+  const pinned = new Set(before.pinned)
+  const failures: unknown[] = []
+  const attempt = <T>(work: () => Promise<T>): Promise<T | undefined> =>
+    work().catch((error: unknown) => {
+      // A fault of the destination ends the backup. That of one group must not keep the others out of it.
+      if (isBcosError(error) && error.code.startsWith('RECOVERY_')) throw error
+      failures.push(error)
+      return undefined
+    })
+  const has: CopyTarget['has'] = (parts) =>
+    task.has(parts.filter(({ name }) => !repository.uncommitted.has(name)))
+  const copy = (name: string, path: string) =>
+    attempt(() => copyFolder({ repository, has }, path, copies[name]?.pages))
+  const backUpLedger = async (groupId: number): Promise<FolderCopy['heads']> => {
+    const [earlier, { dataFolder }] = [groups[groupId] ?? NO_GROUP, node.registry.read(groupId)]
+    const head = await source.head(groupId, earlier.chain.at(-1)?.header.height ?? 0)
+    // A node that has lost blocks, or still fetches them, has less than its backup.
+    if (head?.hash === undefined) return {}
+    const index = await copy(`${groupId}/index`, indexOf(dataFolder))
+    const cipher = node.encryption?.entries
+    const series = await backUpChain({ ...task, before: earlier, groupId, cipher })
+    if (series === undefined) return {}
+    const { isOtherHistory, ...entry } = series
+    if (isOtherHistory) pinned.add(before.number)
+    groups[groupId] = { ...earlier, ...entry }
+    const history = await copy(`${groupId}/history`, historyOf(dataFolder))
+    const { height, hash } = entry.chain.at(-1)!.header
+    const heads = { [groupId]: { height, hash } }
+    if (index !== undefined) copies[`${groupId}/index`] = { pages: index, heads }
+    if (history !== undefined) copies[`${groupId}/history`] = { pages: history, heads }
+    return heads
+  }
+  const journal = await copy('journal', memberPath(task.folder, 'journal'))
+  const heads: FolderCopy['heads'] = {}
+  for (const groupId of node.registry.ids()) {
+    Object.assign(heads, await attempt(() => backUpLedger(groupId)))
+    await attempt(async () => {
+      const earlier = groups[groupId] ?? NO_GROUP
+      const place = documentPlaceOf(node.registry.read(groupId), node)
+      const pages = await backUpDocuments({ ...task, before: earlier, place })
+      groups[groupId] = { ...earlier, pages }
+    })
+  }
+  if (journal !== undefined) copies['journal'] = { pages: journal, heads }
+  return { groups, pinned: [...pinned], copies, failures }
+}

@@ -1,0 +1,134 @@
+// @module-tag system
+/** The copies of the history of state, the index and the journal. */
+import {
+  appendFileSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import { systemRandom, toHex } from '@bcos-ts/common'
+import { readLevelFolder } from '@bcos-ts/storage-crud/level'
+import { afterAll, beforeEach, expect, it } from 'vitest'
+import { findLostData, restoreData } from '../../provision/src/alliance/recover/lost-data.ts'
+import { Journal, padded } from '../../service/src/store/journal.ts'
+import { bytesOf } from '../src/backup-index.ts'
+import { filesOfCopy, unpackCopy } from '../src/folder-copy.ts'
+import { lastBlockOf, readBackup } from '../src/internal.ts'
+import { Member } from './member.ts'
+
+const member = await Member.create('standard')
+const { folder } = member
+const [JOURNAL, DATA] = [join(folder, 'service/local/journal'), join(folder, 'node0/data/group1')]
+const SCANNED = 'counter/1/scanned/0xab'
+const newest = () => readBackup(member.keys, {}, member.clock)
+const logFile = () =>
+  join(
+    JOURNAL,
+    readdirSync(JOURNAL).find((name) => name.endsWith('.log'))!,
+  )
+const keysIn = (path: string) => Array.from(readLevelFolder(path)!.entries(), ({ key }) => key)
+
+beforeEach(() => member.reset())
+afterAll(() => member.dispose())
+
+async function partsOf(name: string) {
+  const { repository, index } = await newest()
+  const files = await filesOfCopy(repository, index.copies![name]!.pages)
+  return [...files.values()].flatMap(({ parts }) => parts)
+}
+
+async function losePart(name: string): Promise<void> {
+  const [part] = await partsOf(name)
+  rmSync(member.stored().find((file) => file.endsWith(part!.name))!)
+}
+
+async function scanTo(height: number): Promise<void> {
+  const journal = (await Journal.open(JOURNAL, () => {}))!
+  for (const value of [0, height]) await journal.write([[SCANNED, String(value)]])
+  await journal.close()
+}
+
+it('restores history, index and scanned height', async () => {
+  await member.addBlock()
+  await scanTo(2)
+  await member.backUp()
+  const stateOf = () => [readFileSync(join(DATA, 'history/0.undo')), keysIn(join(DATA, 'index'))]
+  const before = stateOf()
+  rmSync(member.machine, { recursive: true })
+  await member.recover()
+  expect(stateOf()).toEqual(before)
+  expect(keysIn(JOURNAL)).toContain(SCANNED)
+})
+
+it('copies one moment of a journal that is being written, and later only what is new', async () => {
+  const journal = (await Journal.open(JOURNAL, () => {}))!
+  const [filling, copy] = [toHex(systemRandom.bytes(20_000)), join(member.root, 'copy')]
+  const all = Array.from({ length: 300 }, (_, at) => padded(at))
+  const writing = (async () => {
+    for (const key of all) await journal.write([[key, filling]])
+  })()
+  for (let round = 0; round < 2; round++) {
+    const { copies } = await member.backUp()
+    await unpackCopy((await newest()).repository, copies!['journal']!, copy, () => {})
+    const keys = keysIn(copy)
+    expect(keys).toEqual(all.slice(0, keys.length))
+  }
+  await writing
+  await journal.close()
+  await member.backUp()
+  const before = new Set((await partsOf('journal')).map(({ name }) => name))
+  appendFileSync(logFile(), 'more')
+  await member.backUp()
+  const added = (await partsOf('journal')).filter(({ name }) => !before.has(name))
+  expect(bytesOf(added)).toBeLessThan(filling.length)
+})
+
+it('takes nothing from a journal that has seen later blocks than the node gets', async () => {
+  await member.addBlock()
+  await scanTo(2)
+  const [part] = (await member.backUp()).groups[1]!.chain.at(-1)!.parts
+  rmSync(member.stored().find((file) => file.endsWith(part!.name))!)
+  rmSync(member.machine, { recursive: true })
+  await member.recover({ skipsDamaged: true })
+  expect([await member.height(), keysIn(JOURNAL)]).toEqual([1, []])
+})
+
+it.each(['backup', 'machine'])('leaves out a journal that was damaged on the %s', async (where) => {
+  await scanTo(1)
+  if (where === 'machine') writeFileSync(logFile(), readFileSync(logFile()).fill(0, 25, 30))
+  await member.backUp()
+  if (where === 'backup') await losePart('journal')
+  rmSync(member.machine, { recursive: true })
+  await member.recover()
+  expect(member.report).toContain('Left out: the journal')
+  expect([await member.height(), existsSync(JOURNAL)]).toEqual([1, false])
+})
+
+it.each([
+  [['same'], undefined, 1, 'up to block 1'],
+  [['same'], '1/index', 1, 'The node builds it from its blocks'],
+  [['same'], '1/history', undefined, 'lacks its history of state'],
+  [['same', 'other'], undefined, undefined, 'the member at other has another block 1'],
+  [[], undefined, undefined, 'no member confirms block 1'],
+])('follows the answers %j of the members, with %s lost', async (answers, lost, height, line) => {
+  if (lost !== undefined) await losePart(lost)
+  member.remove('node0/data')
+  const backup = await newest()
+  const lines: string[] = []
+  const { hash } = lastBlockOf(backup, 1)!
+  const blockHashes = async () =>
+    answers.map((from) => ({ from, hash: from === 'same' ? hash : '00' }))
+  const losses = {
+    isMachineLost: true,
+    settings: { isGuomi: false },
+    members: { found: { shared: [1] }, blockHashes },
+  }
+  const onReport = (text: string) => void lines.push(text)
+  const run = { folder, backup, losses, request: {}, onProgress: () => {}, onReport }
+  await restoreData(run, await findLostData(run))
+  expect(lines.join('\n')).toContain(line)
+  expect(await member.height()).toBe(height)
+})

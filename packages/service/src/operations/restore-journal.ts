@@ -1,0 +1,85 @@
+/**
+ * Makes a new journal from the backup of a lost one. It gets only what a scan of the chain would find too.
+ * An open request or the approval of a vote must not come back, because it may have been declined or used since.
+ * @module
+ */
+import { systemClock } from '@bcos-ts/common'
+import { fail } from '../errors.ts'
+import { below, Journal } from '../store/journal.ts'
+import { OperationStore } from './operation-store.ts'
+
+const WRITTEN_AT_ONCE = 500
+
+/** The folders of two journals that no service uses. */
+export interface JournalRestore {
+  readonly from: string
+  readonly to: string
+  /** The groups to restore, each with the block up to which the node has the chain of the lost journal. */
+  readonly heights: ReadonlyMap<number, number>
+  readonly onCount: (operations: number) => void
+}
+
+/** These keys come only from the chain. Saving the operations gives the index of lists and the sums of each day. */
+const keptPrefixes = (group: number): readonly string[] => [
+  `counter/${group}/scanned`,
+  `counter/${group}/confirmed/`,
+  `note/${group}/`,
+  `sums/${group}/`,
+]
+
+async function withJournal(path: string, work: (journal: Journal) => Promise<void>): Promise<void> {
+  const journal =
+    (await Journal.open(path, () => {})) ??
+    fail('SERVICE_UNAVAILABLE', `another process uses ${path}`)
+  try {
+    await work(journal)
+    await journal.write([])
+  } finally {
+    await journal.close()
+  }
+}
+
+/** Resolves with the number of operations. Throws `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`. */
+export async function restoreJournal(request: JournalRestore): Promise<number> {
+  let count = 0
+  const onOperation = (): void => {
+    if (++count % WRITTEN_AT_ONCE === 0) request.onCount(count)
+  }
+  await withJournal(request.from, (from) =>
+    withJournal(request.to, async (to) => {
+      for (const [group, height] of request.heights) {
+        const lost = await OperationStore.open(from, group, systemClock)
+        if ((await lost.lastSeenBlock()) > height) continue
+        await copyOperations(lost, await OperationStore.open(to, group, systemClock), onOperation)
+        for (const prefix of keptPrefixes(group)) await copyKeys(from, to, prefix)
+      }
+    }),
+  )
+  return count
+}
+
+async function copyOperations(
+  lost: OperationStore,
+  store: OperationStore,
+  onOperation: () => void,
+): Promise<void> {
+  let count = 0
+  for await (const position of lost.positions('transaction')) {
+    const record = lost.committedAt(position)
+    // An earlier round or a cancellation has used up a nonce, which its operation must still know.
+    if (record?.block === undefined) store.setUnread(position, true)
+    else {
+      // The lost journal may have repeated a failed operation, so its ending counts as one from the chain.
+      void store.save({ ...record, journal: '' }, position)
+      if (record.transaction === position.hash) onOperation()
+    }
+    if (++count % WRITTEN_AT_ONCE === 0) await store.durable()
+  }
+  for await (const position of lost.positions('unread')) store.setUnread(position, true)
+  store.setCounter('fingerprint', lost.counter('fingerprint'))
+}
+
+async function copyKeys(from: Journal, to: Journal, prefix: string): Promise<void> {
+  for await (const keys of from.keys(below(prefix)))
+    await to.write(keys.map((key) => [key, from.get(key)]))
+}
