@@ -3,6 +3,7 @@
  * @module
  */
 import type { BackupIndex, Part } from './backup-index.ts'
+import { filesOfCopy } from './folder-copy.ts'
 import { indexName, type Repository, timeOfPart } from './repository.ts'
 
 const DAY_MS = 86_400_000
@@ -27,6 +28,10 @@ export async function contentOf(
     for (const [id, parts] of await repository.documentsOf(group))
       if (parts !== null && erased?.get(groupId)?.has(id) !== true)
         all.push([`document 0x${id}`, parts])
+  }
+  for (const [name, { pages }] of Object.entries(index.copies ?? {})) {
+    all.push([name, Object.values(pages)])
+    for (const { parts } of (await filesOfCopy(repository, pages)).values()) all.push([name, parts])
   }
   return all
 }
