@@ -21,7 +21,7 @@ import type { OpenBackup } from './open-backup.ts'
 import { textIn, usualPlaceOfLogin } from './restore-files.ts'
 
 const PUBLIC_KEY_BYTES = 64
-const ON_SERVER = /^[ \t]*type[ \t]*=[ \t]*(?:mysql|maria|postgres|mongo)/im
+const ON_SERVER = /^[ \t]*type[ \t]*=[ \t]*(?:mysql|postgres|mongo)/im
 
 /** An older backup with the guards of the newest one. `stale` has the paths of those that are damaged there. */
 export async function withNewestGuards(

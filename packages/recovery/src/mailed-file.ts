@@ -23,7 +23,7 @@ export function readingsOf(text: string): readonly Readonly<Record<string, strin
     )
     const fields = Object.fromEntries(members.map(([name, value]) => [name, withoutBlanks(value)]))
     const format = (fields['format'] ?? '').replace('recovery', ' recovery ')
-    return unwrapped(new Map(members).get('destination') ?? '').map((destination) => ({
+    return Array.from(unwrapped(new Map(members).get('destination') ?? ''), (destination) => ({
       ...fields,
       format,
       destination: destination.replaceAll(/\\(["\\])/g, '$1'),

@@ -12,6 +12,7 @@ import { join } from 'node:path'
 import { systemRandom, toHex } from '@bcos-ts/common'
 import { readLevelFolder } from '@bcos-ts/storage-crud/level'
 import { afterAll, beforeEach, expect, it } from 'vitest'
+import { holdFileOf } from '../../provision/src/alliance/recover/held-votes.ts'
 import { findLostData, restoreData } from '../../provision/src/alliance/recover/lost-data.ts'
 import { Journal, padded } from '../../service/src/store/journal.ts'
 import { bytesOf } from '../src/backup-index.ts'
@@ -120,15 +121,17 @@ it.each([
   const lines: string[] = []
   const { hash } = lastBlockOf(backup, 1)!
   const blockHashes = async () =>
-    answers.map((from) => ({ from, hash: from === 'same' ? hash : '00' }))
+    answers.map((from) => ({ from, height: 5, hash: from === 'same' ? hash : '00' }))
   const losses = {
     isMachineLost: true,
     settings: { isGuomi: false },
-    members: { found: { shared: [1] }, blockHashes },
+    members: { found: { shared: [1], continuing: [] }, blockHashes },
   }
   const onReport = (text: string) => void lines.push(text)
   const run = { folder, backup, losses, request: {}, onProgress: () => {}, onReport }
   await restoreData(run, await findLostData(run))
   expect(lines.join('\n')).toContain(line)
   expect(await member.height()).toBe(height)
+  // The only sealer must not replace the four later blocks.
+  expect(existsSync(holdFileOf(folder, 1))).toBe(height !== undefined)
 })

@@ -42,11 +42,17 @@ export interface JoinEndpoint {
   readonly statuses?: ReadonlyMap<number, GroupStatus>
 }
 
+/** The hash of one block of a node, and the number of its latest one. */
+export interface BlockAnswer {
+  readonly hash: string
+  readonly height: number
+}
+
 /** Address, identity and parts of a {@link JoinServer}. */
 export interface JoinServerInit extends LinkTarget {
   readonly desk: JoinEndpoint
-  /** The hash of a block of the node, with which a recovering member checks its backup. */
-  readonly blockHash?: (group: number, number: number) => Promise<string>
+  /** A recovering member checks its backup with this. */
+  readonly blockHash?: (group: number, number: number) => Promise<BlockAnswer>
   readonly suite: CryptoSuite
   /** Key and certificates of the node. Candidates compare the key with the fingerprint in the invitation. */
   readonly credentials: Credentials
@@ -197,7 +203,7 @@ class CandidateSession {
   }
 
   /** Only the members of a group learn about its blocks. */
-  async #blockHash(fields: Fields): Promise<string | undefined> {
+  async #blockHash(fields: Fields): Promise<BlockAnswer | undefined> {
     const range = { min: 0, max: Number.MAX_SAFE_INTEGER }
     const group = fields.number('group', range)
     const agreed = agreedGroups(this.#init.desk.state).find(({ number }) => number === group)

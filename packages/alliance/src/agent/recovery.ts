@@ -8,6 +8,7 @@ import { notesOf } from '../log/notes.ts'
 import { canLoseOne, type NetworkPlan, networkPlan } from '../log/plan.ts'
 import type { AllianceState, Member } from '../log/state.ts'
 import { idOf } from '../log/statement.ts'
+import type { BlockAnswer } from './join-server.ts'
 import { type AgentMemory, readAll } from './ports.ts'
 import { RemoteLog, type RemoteLogInit } from './remote-log.ts'
 
@@ -94,7 +95,7 @@ export class Recovery {
   }
 
   /** The hash of a block at the other member, if it tells it. Throws `ALLIANCE_UNREACHABLE`, also for a block that it lacks. */
-  blockHash(group: number, number: number): Promise<string | undefined> {
+  blockHash(group: number, number: number): Promise<BlockAnswer | undefined> {
     return this.#log.blockHash(group, number)
   }
 

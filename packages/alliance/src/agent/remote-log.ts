@@ -1,4 +1,4 @@
-import { fromHex, isBcosError, messageOf, type Timers, toHex } from '@bcos-ts/common'
+import { fromHex, isBcosError, messageOf, recordOf, type Timers, toHex } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import type { LinkTarget, SecureLink, SecureLinks } from '@bcos-ts/protocol/ports'
 import { type Credentials, secureLinks } from '@bcos-ts/secure-link'
@@ -7,7 +7,7 @@ import { fingerprintOf } from '../invitation.ts'
 import { Fields } from '../log/fields.ts'
 import type { LogEntry } from '../log/statement.ts'
 import { endpointOf } from '../names.ts'
-import { ANSWER_BYTES_MAX, greetingDigest, nodeIdOf } from './join-server.ts'
+import { ANSWER_BYTES_MAX, type BlockAnswer, greetingDigest, nodeIdOf } from './join-server.ts'
 import { MessageLink } from './message-link.ts'
 import type { StatementLog } from './ports.ts'
 
@@ -65,9 +65,11 @@ export class RemoteLog implements StatementLog {
   }
 
   /** With a root key: the hash of a block. `undefined` if the member does not tell it, as one with 0.2.0. */
-  async blockHash(group: number, number: number): Promise<string | undefined> {
+  async blockHash(group: number, number: number): Promise<BlockAnswer | undefined> {
     const answer = await this.#ask({ kind: 'blockHash', group, number })
-    return typeof answer === 'string' ? answer.replace(/^0x/, '') : undefined
+    const { hash, height } = recordOf(answer)
+    if (typeof hash !== 'string' || typeof height !== 'number') return undefined
+    return /^\d{1,14}$/.test(String(height)) ? { hash: hash.replace(/^0x/, ''), height } : undefined
   }
 
   close(): void {

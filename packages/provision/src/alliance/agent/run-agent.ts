@@ -47,7 +47,7 @@ import { readRootKey, rootFileOf } from '../keys/root-key.ts'
 import { publicViewingKeyOf } from '../keys/viewing-key.ts'
 import { saveGroups } from '../known-groups.ts'
 import { addressTowards, localAddresses, targetOf } from '../own-address.ts'
-import { backupsOfAgent } from '../recover/backups.ts'
+import { backupsOfAgent, blockAnswerOf } from '../recover/backups.ts'
 import { saveKnownMembers } from '../recover/known-members.ts'
 import { type AllianceSettings, filesOf, readJson, readSettings } from '../settings.ts'
 import { FileNodeHost } from './file-node-host.ts'
@@ -118,7 +118,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     host: listenHost(settings),
     port: settings.ports.reception,
     desk: agent,
-    blockHash: (group, number) => client.group(group).getBlockHashByNumber(number),
+    blockHash: (group, number) => blockAnswerOf(client.group(group), number),
     credentials,
   })
   const copy = saveKeyCopy(folder, nodeKeys)

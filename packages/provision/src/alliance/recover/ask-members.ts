@@ -26,6 +26,13 @@ export const ORIGIN = { kind: 'founder', title: 'alliance', approvals: 'majority
 
 export type Membership = Awaited<ReturnType<Recovery['read']>>
 
+export interface BlockOfMember {
+  readonly from: string
+  readonly hash: string
+  /** Of its latest block. */
+  readonly height: number
+}
+
 /** What the members that have answered say. */
 export interface MembersAnswer {
   /** The address of the member with the longest log. */
@@ -36,10 +43,7 @@ export interface MembersAnswer {
   /** The same after this command has stopped the node, with more time for the members to notice. */
   untilOffline(): Promise<void>
   /** The hash of a block, from each of them that has it. */
-  blockHashes(
-    group: number,
-    number: number,
-  ): Promise<readonly { readonly from: string; readonly hash: string }[]>
+  blockHashes(group: number, number: number): Promise<readonly BlockOfMember[]>
 }
 
 /** TLS needs some certificate. Only the signature of the root key proves who asks. */
@@ -113,8 +117,8 @@ export async function askMembers(
     ...best,
     blockHashes: async (group, number) => {
       const hashes = answers.map(async ({ from }) => {
-        const hash = await ask(from, (one) => one.blockHash(group, number)).catch(() => undefined)
-        return hash === undefined ? [] : [{ from, hash }]
+        const block = await ask(from, (one) => one.blockHash(group, number)).catch(() => undefined)
+        return block === undefined ? [] : [{ from, ...block }]
       })
       return (await Promise.all(hashes)).flat()
     },

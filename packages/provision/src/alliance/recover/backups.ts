@@ -20,6 +20,7 @@ import {
   readBackupSettings,
   startBackups,
 } from '@bcos-ts/recovery'
+import type { Client } from '@bcos-ts/sdk'
 import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { urlOfNode } from '../../url-of-node.ts'
@@ -129,4 +130,12 @@ export function prepareDocumentKey(folder: string, group: number): Promise<void>
     systemClock,
     join(filesOf(folder).conf, `documents.${group}.key`),
   )
+}
+
+/** What an agent tells a member that compares its backup with this node. */
+export async function blockAnswerOf(
+  client: Client,
+  number: number,
+): Promise<{ readonly hash: string; readonly height: number }> {
+  return { hash: await client.getBlockHashByNumber(number), height: await client.getBlockNumber() }
 }

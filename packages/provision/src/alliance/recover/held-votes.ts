@@ -24,6 +24,10 @@ function dataPathOf(folder: string): string {
 const votesOf = (folder: string, group: number): string =>
   votesFolder(join(dataPathOf(folder), `group${group}`), 'pbft')
 
+/** The node does not vote in a group before it has the height in this file. */
+export const holdFileOf = (folder: string, group: number): string =>
+  join(votesOf(folder, group), LOST_VOTES_FILE)
+
 export const hasVotes = (folder: string, group: number): boolean =>
   existsSync(votesOf(folder, group))
 
@@ -47,12 +51,12 @@ export function heldGroups(folder: string): readonly number[] {
     (name) => /^group(\d+)$/.exec(name)?.[1] ?? [],
   )
   return groups.map(Number).filter((group) => {
-    const file = join(votesOf(folder, group), LOST_VOTES_FILE)
+    const file = holdFileOf(folder, group)
     return existsSync(file) && readFileSync(file, 'utf8').includes(String(NEVER))
   })
 }
 
 /** Call it when the stopped node has a new key, which has never voted. */
 export function releaseVotes(folder: string): void {
-  for (const group of heldGroups(folder)) removeFile(join(votesOf(folder, group), LOST_VOTES_FILE))
+  for (const group of heldGroups(folder)) removeFile(holdFileOf(folder, group))
 }

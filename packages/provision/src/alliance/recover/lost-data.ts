@@ -7,7 +7,12 @@ import { join } from 'node:path'
 import { historyOf } from '@bcos-ts/chain-data'
 import { isBcosError } from '@bcos-ts/common'
 import type { NodeFolder, StoredGroup } from '@bcos-ts/node'
-import { findLostDocuments, lossOfBlocks, restoreDocuments } from '@bcos-ts/recovery'
+import {
+  findLostDocuments,
+  lossOfBlocks,
+  openStoredChain,
+  restoreDocuments,
+} from '@bcos-ts/recovery'
 import {
   lastBlockOf,
   restoreLedger,
@@ -15,9 +20,9 @@ import {
   type Restoring,
 } from '@bcos-ts/recovery/internal'
 import { filesOf } from '../settings.ts'
-import type { MembersAnswer } from './ask-members.ts'
+import type { BlockOfMember, MembersAnswer } from './ask-members.ts'
 import { openNodeData } from './backups.ts'
-import { hasVotes } from './held-votes.ts'
+import { hasVotes, holdFileOf, holdVotes } from './held-votes.ts'
 
 /** Where the blocks of the groups that other members run come from. By default, from the backup if a member confirms it. */
 export interface BlockChoice {
@@ -28,7 +33,7 @@ export interface BlockChoice {
 }
 
 interface Witnesses extends Pick<MembersAnswer, 'blockHashes'> {
-  readonly found: { readonly shared: readonly number[] }
+  readonly found: { readonly shared: readonly number[]; readonly continuing: readonly number[] }
 }
 
 interface Run extends Restoring {
@@ -89,59 +94,91 @@ function remedyFor(
   return mayFetch && isEmpty ? 'restoreOrFetch' : 'restore'
 }
 
-/** The node must be stopped. */
-export async function restoreData(run: Run, { groups }: LostData): Promise<void> {
+/** The node must be stopped. Resolves with the height that it must reach in each group of which it is the only sealer. */
+export async function restoreData(
+  run: Run,
+  { node, groups }: LostData,
+): Promise<ReadonlyMap<number, number>> {
   const { backup, onProgress, onReport } = run
+  const awaited = new Map<number, number>()
   for (const { group, blocks } of groups) {
-    const name = `group ${group.genesis.groupId}`
+    const { groupId } = group.genesis
+    const name = `group ${groupId}`
     onProgress(`restoring ${name}`)
     if (blocks === 'intact') await restoreLostIndex(run, group)
     else {
-      const result = await restoreOrExplain(run, group, blocks === 'restoreOrFetch')
-      onReport(
-        'height' in result
-          ? `Lost and restored: the data of ${name}, up to block ${result.height}`
-          : `Lost: the data of ${name}. The node fetches its blocks from the other members and executes them, because ${result.reason}.`,
-      )
+      const ahead = await restoreOrFetch(run, group, blocks === 'restoreOrFetch')
+      if (ahead !== undefined && (await sealsAlone(run, node, groupId))) {
+        holdVotes(run.folder, groupId, ahead.height)
+        awaited.set(groupId, ahead.height)
+        onReport(
+          `The node seals ${name} again after it has fetched block ${ahead.height} from the member at ${ahead.from}. If no member really has that block, delete ${holdFileOf(run.folder, groupId)} and restart the node.`,
+        )
+      }
     }
     const count = await restoreDocuments(backup, group)
     if (count > 0)
       onReport(`Lost and restored: ${count} ${count === 1 ? 'document' : 'documents'} of ${name}`)
   }
+  return awaited
 }
 
-async function restoreOrExplain(
-  run: Run,
-  group: StoredGroup,
-  canFetch: boolean,
-): Promise<{ readonly height: number } | { readonly reason: string }> {
-  const reason = await objectionTo(run, group.genesis.groupId, canFetch)
-  if (reason !== undefined) return { reason }
-  const file = run.losses.settings.isGuomi ? 'gmnode.nodeid' : 'node.nodeid'
-  const self = readFileSync(join(filesOf(run.folder).conf, file), 'utf8').trim()
+function ownNodeId({ folder, losses }: Run): string {
+  const file = losses.settings.isGuomi ? 'gmnode.nodeid' : 'node.nodeid'
+  return readFileSync(join(filesOf(folder).conf, file), 'utf8').trim()
+}
+
+/** Such a node needs no other vote, so it could replace the blocks after its backup before it has heard of them. */
+async function sealsAlone(run: Run, node: NodeFolder, groupId: number): Promise<boolean> {
+  // In a group that has grown since, it waits for a new key.
+  if (run.losses.members?.found.continuing.includes(groupId) === true) return false
+  const { openChain, stop } = await openStoredChain(node, groupId)
   try {
-    const height = await restoreLedger(run, group, { self, canFetch })
-    return height === undefined
-      ? { reason: 'the backup lacks its history of state or its index' }
-      : { height }
-  } catch (error) {
-    // A database server may have a part of the rows by now, which only another restore replaces.
-    if (!canFetch || !isBcosError(error) || group.storage.remote !== undefined) throw error
-    return { reason: `those of the backup cannot be used (${error.message})` }
+    return openChain().membership().sealers.join() === ownNodeId(run)
+  } finally {
+    await stop()
   }
 }
 
-/** The hash of the last block covers all earlier ones. A member that denies it falsely only makes the recovery slower. */
-async function objectionTo(
-  { backup, losses, request }: Run,
-  groupId: number,
+/** After a restore, it resolves with the member that has the most later blocks. */
+async function restoreOrFetch(
+  run: Run,
+  group: StoredGroup,
   canFetch: boolean,
-): Promise<string | undefined> {
-  const last = lastBlockOf(backup, groupId)
-  if (last === undefined || (canFetch && last.height === 0)) return 'the backup has none'
-  if (!canFetch) return undefined
-  if (request.blocksFromMembers === true) return '--blocks-from-members asks for that'
-  const answers = (await losses.members?.blockHashes(groupId, last.height)) ?? []
+): Promise<BlockOfMember | undefined> {
+  const { groupId } = group.genesis
+  const leaveToNode = (reason: string): undefined => {
+    run.onReport(
+      `Lost: the data of group ${groupId}. The node fetches its blocks from the other members and executes them, because ${reason}.`,
+    )
+  }
+  const last = lastBlockOf(run.backup, groupId)
+  if (last === undefined) return leaveToNode('the backup has none')
+  const answers = (await run.losses.members?.blockHashes(groupId, last.height)) ?? []
+  const objection = canFetch ? objectionTo(last, answers, run.request) : undefined
+  if (objection !== undefined) return leaveToNode(objection)
+  try {
+    if ((await restoreLedger(run, group, { self: ownNodeId(run), canFetch })) === undefined)
+      return leaveToNode('the backup lacks its history of state or its index')
+  } catch (error) {
+    // A database server may have a part of the rows by now, which only another restore replaces.
+    if (!canFetch || !isBcosError(error) || group.storage.remote !== undefined) throw error
+    return leaveToNode(`those of the backup cannot be used (${error.message})`)
+  }
+  run.onReport(`Lost and restored: the data of group ${groupId}, up to block ${last.height}`)
+  return answers
+    .filter(({ hash, height }) => hash === last.hash && height > last.height)
+    .toSorted((a, b) => b.height - a.height)[0]
+}
+
+/** The hash of the last block covers all earlier ones. A member that denies it falsely only makes the recovery slower. */
+function objectionTo(
+  last: Pick<BlockOfMember, 'height' | 'hash'>,
+  answers: readonly BlockOfMember[],
+  { blocksFromMembers }: BlockChoice,
+): string | undefined {
+  if (blocksFromMembers === true) return '--blocks-from-members asks for that'
+  if (last.height === 0) return 'the backup has none'
   const other = answers.find(({ hash }) => hash !== last.hash)
   if (other !== undefined)
     return `the member at ${other.from} has another block ${last.height} than the backup`

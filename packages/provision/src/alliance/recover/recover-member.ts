@@ -37,7 +37,7 @@ import { recoverFromMember } from './from-other-member.ts'
 import { findLosses, type Losses, unfinishedFileOf } from './losses.ts'
 import { type BlockChoice, findLostData, restoreData } from './lost-data.ts'
 import { moveFolder, placeAfter } from './place.ts'
-import { resumeNode } from './recover-organisation.ts'
+import { resumeNode, untilFetched } from './recover-organisation.ts'
 
 /** The options of `bcos-ts recover`. */
 export interface RecoverMemberRequest extends BackupChoice, BlockChoice {
@@ -99,16 +99,17 @@ async function restoreMember(
   const isMoved = await restoreFolder(run)
   const data = await findLostData(run)
   const needsKey = losses.isMachineLost || losses.isNodeKeyLost || isResumed || data.hasLostVotes
+  let awaited: ReadonlyMap<number, number> = new Map()
   if (needsKey || isMoved || data.groups.length > 0) {
     if (data.hasLostVotes) assertMembersAnswer(run)
     await stopNode(run, needsKey)
-    await restoreData(run, data)
-  } else if (losses.files.length === 0 && !isJournalLost(backup, folder))
-    onReport(`Nothing is lost in ${folder}.`)
+    awaited = await restoreData(run, data)
+  } else if (hasAllFiles(run)) onReport(`Nothing is lost in ${folder}.`)
   await restoreOperations(run, folder, (await openNodeData(folder)).source)
   if (needsKey && !losses.isFormerMember) await restoreSeat(run, data.node)
   else startOrganisation(folder)
   removeFile(unfinishedFileOf(folder))
+  await untilFetched(folder, awaited, parts.onProgress)
   const { name } = losses.settings
   onReport(
     losses.isFormerMember
@@ -116,6 +117,9 @@ async function restoreMember(
       : `${name} runs in ${folder}, and its backups continue.`,
   )
 }
+
+const hasAllFiles = ({ losses, backup, folder }: Run): boolean =>
+  losses.files.length === 0 && !isJournalLost(backup, folder)
 
 /** A node that will get another key must be gone for the other members too. */
 async function stopNode({ folder, losses }: Run, needsKey: boolean): Promise<void> {

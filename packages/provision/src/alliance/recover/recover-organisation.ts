@@ -126,6 +126,25 @@ async function fetchProgress(folder: string): Promise<string> {
   return ''
 }
 
+/** Waits until the running node has these heights, by group. */
+export async function untilFetched(
+  folder: string,
+  heights: ReadonlyMap<number, number>,
+  onProgress: (text: string) => void,
+): Promise<void> {
+  const client = clientOf(folder)
+  for (const [group, height] of heights)
+    await until({ periodMs: POLL_MS }, async () => {
+      const reached = await client
+        .group(group)
+        .getBlockNumber()
+        .catch(() => 0)
+      onProgress(`fetching group ${group}: block ${reached} of ${height}`)
+      return reached >= height
+    })
+  await client.close()
+}
+
 /** A node that keeps its old key cannot have voted beyond the block after the highest one of its group. */
 async function voteAfterNextBlock(
   folder: string,
