@@ -8,6 +8,7 @@ import { notesOf } from '../log/notes.ts'
 import { canLoseOne, type NetworkPlan, networkPlan } from '../log/plan.ts'
 import type { AllianceState, Member } from '../log/state.ts'
 import { idOf } from '../log/statement.ts'
+import type { BlockAnswer } from './join-server.ts'
 import { type AgentMemory, readAll } from './ports.ts'
 import { RemoteLog, type RemoteLogInit } from './remote-log.ts'
 
@@ -91,6 +92,11 @@ export class Recovery {
     throw new RefusedError(
       'the node of this organisation is online, and a second one would vote with its key; stop it, and try again in half a minute',
     )
+  }
+
+  /** The hash of a block at the other member, if it tells it. Throws `ALLIANCE_UNREACHABLE`, also for a block that it lacks. */
+  blockHash(group: number, number: number): Promise<BlockAnswer | undefined> {
+    return this.#log.blockHash(group, number)
   }
 
   /** Revokes the present node, and names the next one. */

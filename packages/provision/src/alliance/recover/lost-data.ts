@@ -1,0 +1,186 @@
+/**
+ * Decides where the lost data of each group come from, and restores those of the backup.
+ * @module
+ */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { historyOf } from '@bcos-ts/chain-data'
+import { isBcosError } from '@bcos-ts/common'
+import type { NodeFolder, StoredGroup } from '@bcos-ts/node'
+import {
+  findLostDocuments,
+  lossOfBlocks,
+  openStoredChain,
+  restoreDocuments,
+} from '@bcos-ts/recovery'
+import {
+  lastBlockOf,
+  restoreLedger,
+  restoreLostIndex,
+  type Restoring,
+} from '@bcos-ts/recovery/internal'
+import { filesOf } from '../settings.ts'
+import type { BlockOfMember, MembersAnswer } from './ask-members.ts'
+import { openNodeData } from './backups.ts'
+import { hasVotes, holdFileOf, holdVotes } from './held-votes.ts'
+
+/** Where the blocks of the groups that other members run come from. By default, from the backup if a member confirms it. */
+export interface BlockChoice {
+  /** From the backup, also if no member confirms it or it lacks the history of state. */
+  readonly blocksFromBackup?: boolean | undefined
+  /** From the other members. The node executes all of them. */
+  readonly blocksFromMembers?: boolean | undefined
+}
+
+interface Witnesses extends Pick<MembersAnswer, 'blockHashes'> {
+  readonly found: { readonly shared: readonly number[]; readonly continuing: readonly number[] }
+}
+
+interface Run extends Restoring {
+  readonly request: BlockChoice
+  readonly folder: string
+  readonly losses: {
+    readonly isMachineLost: boolean
+    readonly settings: { readonly isGuomi: boolean }
+    readonly members: Witnesses | undefined
+  }
+}
+
+interface LostGroup {
+  readonly group: StoredGroup
+  readonly blocks: 'intact' | 'restoreOrFetch' | 'restore'
+}
+
+interface LostData {
+  readonly node: NodeFolder
+  /** The groups that have lost blocks or documents. */
+  readonly groups: readonly LostGroup[]
+  readonly hasLostVotes: boolean
+}
+
+export async function findLostData(run: Run): Promise<LostData> {
+  const { folder, backup, losses, request, onProgress } = run
+  onProgress('checking blocks and documents')
+  const { node, source } = await openNodeData(folder)
+  const shared = losses.members?.found.shared ?? []
+  const groups: LostGroup[] = []
+  for (const groupId of node.registry.ids()) {
+    const [group, isShared] = [node.group(groupId), shared.includes(groupId)]
+    const loss = await lossOfBlocks(backup, source, group, isShared)
+    const blocks = remedyFor(loss, group, isShared && request.blocksFromBackup !== true)
+    if (
+      blocks !== 'intact' ||
+      losses.isMachineLost ||
+      (await findLostDocuments(backup, group)).size > 0
+    )
+      groups.push({ group, blocks })
+  }
+  // A database server loses the votes with the blocks. Votes in the folder are then from before a move.
+  const hasLostVotes = groups.some(
+    ({ group, blocks }) =>
+      blocks !== 'intact' &&
+      (group.storage.remote !== undefined || !hasVotes(folder, group.genesis.groupId)),
+  )
+  return { node, groups, hasLostVotes }
+}
+
+function remedyFor(
+  loss: Awaited<ReturnType<typeof lossOfBlocks>>,
+  { dataFolder }: StoredGroup,
+  mayFetch: boolean,
+): LostGroup['blocks'] {
+  if (loss === undefined || (mayFetch && loss === 'behind')) return 'intact'
+  const isEmpty = loss === 'missing' && !existsSync(historyOf(dataFolder))
+  return mayFetch && isEmpty ? 'restoreOrFetch' : 'restore'
+}
+
+/** The node must be stopped. Resolves with the height that it must reach in each group of which it is the only sealer. */
+export async function restoreData(
+  run: Run,
+  { node, groups }: LostData,
+): Promise<ReadonlyMap<number, number>> {
+  const { backup, onProgress, onReport } = run
+  const awaited = new Map<number, number>()
+  for (const { group, blocks } of groups) {
+    const { groupId } = group.genesis
+    const name = `group ${groupId}`
+    onProgress(`restoring ${name}`)
+    if (blocks === 'intact') await restoreLostIndex(run, group)
+    else {
+      const ahead = await restoreOrFetch(run, group, blocks === 'restoreOrFetch')
+      if (ahead !== undefined && (await sealsAlone(run, node, groupId))) {
+        holdVotes(run.folder, groupId, ahead.height)
+        awaited.set(groupId, ahead.height)
+        onReport(
+          `The node seals ${name} again after it has fetched block ${ahead.height} from the member at ${ahead.from}. If no member really has that block, delete ${holdFileOf(run.folder, groupId)} and restart the node.`,
+        )
+      }
+    }
+    const count = await restoreDocuments(backup, group)
+    if (count > 0)
+      onReport(`Lost and restored: ${count} ${count === 1 ? 'document' : 'documents'} of ${name}`)
+  }
+  return awaited
+}
+
+function ownNodeId({ folder, losses }: Run): string {
+  const file = losses.settings.isGuomi ? 'gmnode.nodeid' : 'node.nodeid'
+  return readFileSync(join(filesOf(folder).conf, file), 'utf8').trim()
+}
+
+/** Such a node needs no other vote, so it could replace the blocks after its backup before it has heard of them. */
+async function sealsAlone(run: Run, node: NodeFolder, groupId: number): Promise<boolean> {
+  // In a group that has grown since, it waits for a new key.
+  if (run.losses.members?.found.continuing.includes(groupId) === true) return false
+  const { openChain, stop } = await openStoredChain(node, groupId)
+  try {
+    return openChain().membership().sealers.join() === ownNodeId(run)
+  } finally {
+    await stop()
+  }
+}
+
+/** After a restore, it resolves with the member that has the most later blocks. */
+async function restoreOrFetch(
+  run: Run,
+  group: StoredGroup,
+  canFetch: boolean,
+): Promise<BlockOfMember | undefined> {
+  const { groupId } = group.genesis
+  const leaveToNode = (reason: string): undefined => {
+    run.onReport(
+      `Lost: the data of group ${groupId}. The node fetches its blocks from the other members and executes them, because ${reason}.`,
+    )
+  }
+  const last = lastBlockOf(run.backup, groupId)
+  if (last === undefined) return leaveToNode('the backup has none')
+  const answers = (await run.losses.members?.blockHashes(groupId, last.height)) ?? []
+  const objection = canFetch ? objectionTo(last, answers, run.request) : undefined
+  if (objection !== undefined) return leaveToNode(objection)
+  try {
+    if ((await restoreLedger(run, group, { self: ownNodeId(run), canFetch })) === undefined)
+      return leaveToNode('the backup lacks its history of state or its index')
+  } catch (error) {
+    // A database server may have a part of the rows by now, which only another restore replaces.
+    if (!canFetch || !isBcosError(error) || group.storage.remote !== undefined) throw error
+    return leaveToNode(`those of the backup cannot be used (${error.message})`)
+  }
+  run.onReport(`Lost and restored: the data of group ${groupId}, up to block ${last.height}`)
+  return answers
+    .filter(({ hash, height }) => hash === last.hash && height > last.height)
+    .toSorted((a, b) => b.height - a.height)[0]
+}
+
+/** The hash of the last block covers all earlier ones. A member that denies it falsely only makes the recovery slower. */
+function objectionTo(
+  last: Pick<BlockOfMember, 'height' | 'hash'>,
+  answers: readonly BlockOfMember[],
+  { blocksFromMembers }: BlockChoice,
+): string | undefined {
+  if (blocksFromMembers === true) return '--blocks-from-members asks for that'
+  if (last.height === 0) return 'the backup has none'
+  const other = answers.find(({ hash }) => hash !== last.hash)
+  if (other !== undefined)
+    return `the member at ${other.from} has another block ${last.height} than the backup`
+  return answers.length === 0 ? `no member confirms block ${last.height} of the backup` : undefined
+}
