@@ -305,8 +305,31 @@ describe('the identity of a list', { concurrent: false }, () => {
     const header = 'Payment ID,to,amount\n'
     await pays(43, 'morning', `${header}F1,shop,21\nF2,shop,22`)
     await pays(21, 'morning', `${header}F1,shop,21\nF2,shop,22\nF3,shop,21`)
-    await pays(44, 'noon', `${header}G1,shop,21\nG2,shop,23`)
+    await pays(68, 'noon', `${header}G1,shop,21\nG2,shop,23\nG3,shop,24`)
     await pays(44, 'evening', `${header}H1,shop,21\nH2,shop,23`, { batch: 'evening' })
+  })
+
+  it.each([
+    ['an amount is corrected', '900011,shop,81,K1\n900012,shop,83,K2'],
+    ['a paid row gives way to another debt', '900011,shop,81,K1\n900012,shop,82,K3'],
+    ['a row is removed', '900011,shop,81,K1'],
+  ])('reports a row that it leaves out of a renumbered list when %s', async (name, rows) => {
+    const header = 'Payment ID,to,amount,memo\n'
+    await run('original', `${header}900001,shop,81,K1\n900002,shop,82,K2`, { batch: 'k' })
+    const [{ same }, before] = [await stops(name, header + rows), await balance()]
+    expect(await run(name, header + rows, same)).toEqual({
+      exitCode: 1,
+      text: expect.stringContaining('is left out'),
+    })
+    expect(await balance()).toBe(before)
+  })
+
+  it('stops when an export has shifted its serial numbers', async () => {
+    const header = 'Payment ID,to,amount\n'
+    await pays(171, 'shift', `${header}800001,shop,85\n800002,shop,86`)
+    const shifted = `${header}800001,shop,84\n800002,shop,85\n800003,shop,86`
+    const { same } = await stops('shift', shifted, (await stops('shift', shifted)).same)
+    await pays(84, 'shift', shifted, { ...same, columns: 'ignore=A' })
   })
 
   it('lets rows be numbered again, but asks about another date', async () => {

@@ -19,7 +19,7 @@ import {
   paymentsOfList,
   SAME_DAY_MS,
 } from './history.ts'
-import { contentOf, isDifferent, keysOf, type Pair } from './pairs.ts'
+import { contentIn, contentOf, isDifferent, isSure, keysOf, mayBeAnotherDebt } from './pairs.ts'
 import type { ListedPayment, ListOptions } from './payments.ts'
 import { linesText, paymentText, SHOWN_MAX } from './texts.ts'
 
@@ -32,7 +32,7 @@ export interface IdentifiedPayment extends ListedPayment {
   readonly key: string
   readonly list: ListPlace
   readonly operation: Operation | undefined
-  /** The operation of this row pays another receiver, amount or asset. */
+  /** The operation of this row pays another receiver, amount or asset, or may belong to another debt. */
   readonly isDifferent: boolean
 }
 
@@ -72,6 +72,7 @@ export async function identify(
   const repeated = withPaidSerial(run).filter((row) => !list.pairs.has(row))
   if (repeated.length > 0)
     throw new UsageError(options.file, `nothing was paid. ${serialAdvice(repeated)}`)
+  assertNotShifted(run, list)
   await assertNotMisread(run, list)
   const keys = keysOf(list.batch, rows, list.pairs)
   return rows.map((row, at) => {
@@ -81,7 +82,8 @@ export async function identify(
       key,
       list: placeOf(row, list),
       operation: list.byKey.get(key),
-      isDifferent: pair !== undefined && isDifferent(row, pair),
+      isDifferent:
+        pair !== undefined && (isDifferent(row, pair) || mayBeAnotherDebt(row, pair, rows.length)),
     }
   })
 }
@@ -152,10 +154,9 @@ async function recognise(run: Run): Promise<Comparison> {
 const lastMsOf = ({ operations }: Comparison): number => Date.parse(operations.at(-1)?.time ?? '')
 const lastPlaceOf = ({ operations, id }: Comparison): ListPlace | undefined =>
   operations.findLast(({ terms }) => terms.list?.id === id)?.terms.list
-const isSure = ({ likeness }: Pair): boolean => likeness !== 'similar' && likeness !== 'renumbered'
 const sureCount = ({ pairs }: Comparison): number => [...pairs.values()].filter(isSure).length
-const isRenumbered = ({ pairs }: Comparison): boolean =>
-  [...pairs.values()].some(({ likeness }) => likeness === 'renumbered')
+const renumberedCount = ({ pairs }: Comparison): number =>
+  [...pairs.values()].filter(({ likeness }) => likeness === 'renumbered').length
 const isOfToday = ({ desk }: Run, list: Comparison): boolean =>
   desk.clock.nowMs() - lastMsOf(list) < SAME_DAY_MS
 const isUnfinished = (list: Comparison): boolean =>
@@ -240,7 +241,7 @@ function mayResume(run: Run, list: Comparison): boolean {
   // 0.2.0 has not stored how many rows a list had.
   if (last === undefined) return isRecent(run, list) && hasAll && list.pairs.size < run.rows.length
   if (!isUnfinished(list) && list.operations.length >= last.rows) return false
-  const hasSame = sureCount(list) > 0 || isRenumbered(list)
+  const hasSame = sureCount(list) > 0 || renumberedCount(list) > 0
   return isRecent(run, list) ? hasAll || hasSame : hasAll && hasSame
 }
 
@@ -263,13 +264,35 @@ async function assertNotMisread(run: Run, list: Comparison): Promise<void> {
     )
 }
 
+/** At least half of the file, or of the list, differs only in its serial numbers. */
+const isMostlyRenumbered = ({ rows }: Run, list: Comparison): boolean =>
+  2 * renumberedCount(list) >= Math.min(rows.length, list.operations.length)
+
+/** An export that counts from the same number again gives the numbers of paid rows to other rows. */
+function assertNotShifted({ rows, options }: Run, { pairs, batch, id }: Comparison): void {
+  const displaced = new Set(
+    [...pairs.values()]
+      .filter(({ likeness }) => likeness === 'rewritten')
+      .map(({ operation }) => contentIn(operation)),
+  )
+  if (displaced.size === 0) return
+  const shifted = rows.filter(
+    (row) => isLasting(row.serial) && !pairs.has(row) && displaced.has(contentOf(batch, row)),
+  )
+  if (shifted.length > 0)
+    throw new UsageError(
+      options.file,
+      `nothing was paid, because the list has paid ${linesText(shifted)} under a serial number that another row has now. If each export numbers the rows anew, use --continue ${id} --columns ignore=COLUMN`,
+    )
+}
+
 /** Similar rows are usual from month to month. They count only while the user may still be correcting the list. */
 function isRelated(run: Run, list: Comparison): boolean {
   const isInWork =
     list.operations.length < list.byKey.size ||
     isUnfinished(list) ||
     // The service finishes the rows that it has received, even if the user has seen the command end early.
-    (isRenumbered(list) && isRecent(run, list) && missingIn(run, list).length === 0) ||
+    (isRecent(run, list) && isMostlyRenumbered(run, list)) ||
     (isCopyOf(run.file, lastPlaceOf(list)?.file) && isOfToday(run, list))
   return [...list.pairs.values()].some(
     (pair) => pair.operation.terms.list?.id === list.id && (isInWork || isSure(pair)),

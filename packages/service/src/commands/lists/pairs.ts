@@ -75,6 +75,17 @@ export function isDifferent(row: ListedPayment, { operation, likeness }: Pair): 
   return kind !== 'unreadable' && moneyIn({ ...row.request, asset }) !== moneyIn(terms)
 }
 
+export const isSure = ({ likeness }: Pair): boolean =>
+  likeness !== 'similar' && likeness !== 'renumbered'
+
+/** The user may have deleted the paid row, so that another debt with the same amount has paired with its payment. */
+export function mayBeAnotherDebt(row: ListedPayment, pair: Pair, rowCount: number): boolean {
+  const { list } = pair.operation.terms
+  if (isSure(pair) || list === undefined) return false
+  const hasOtherSerial = isLasting(row.serial) && isLasting(list.serial)
+  return rowCount < list.rows || (hasOtherSerial && pair.likeness === 'similar')
+}
+
 /** What is compared of a row or a payment. A payment of 0.2.0 has only `formerContent`, and no `content`. */
 interface Facts {
   readonly content: string
@@ -100,6 +111,8 @@ interface Pass {
 
 const maySwap = (row: Facts, paid: Facts): boolean =>
   !isLasting(row.serial) || !isLasting(paid.serial)
+const mayBeRenumbered = (row: Facts, paid: Facts): boolean =>
+  maySwap(row, paid) || !paid.keepsSerial
 
 /** The surest pairs come first. */
 const passesOf = (isCounted: boolean): readonly Pass[] => [
@@ -109,27 +122,23 @@ const passesOf = (isCounted: boolean): readonly Pass[] => [
   { likeness: 'equal', by: ({ content, period }) => isCounted && `${content} ${period}` },
   { likeness: 'equal', by: ({ formerContent }) => formerContent },
   { likeness: 'moved', by: (one) => one.content || one.formerContent, fits: maySwap },
-  { likeness: 'renumbered', by: ({ content, keepsSerial }) => !keepsSerial && content },
+  { likeness: 'renumbered', by: ({ content }) => content, fits: mayBeRenumbered },
   {
     likeness: 'rewritten',
     by: ({ form, money }) => form && money,
     fits: (row, paid) => row.form !== paid.form && maySwap(row, paid),
   },
-  { likeness: 'similar', by: ({ content, money }) => content && money, fits: maySwap },
   {
     likeness: 'similar',
     by: ({ content, to, reference }) => content && reference && `${to} ${reference}`,
-    fits: maySwap,
+    fits: mayBeRenumbered,
   },
-  {
-    likeness: 'similar',
-    by: ({ content, money, keepsSerial }) => !keepsSerial && content && money,
-  },
+  { likeness: 'similar', by: ({ content, money }) => content && money, fits: mayBeRenumbered },
   { likeness: 'similar', by: ({ to, serial }) => serial && `${to} ${serial}` },
   {
     likeness: 'similar',
     by: ({ content, to, reference }) => content && !reference && to,
-    fits: maySwap,
+    fits: mayBeRenumbered,
     isWeak: true,
   },
 ]
@@ -162,7 +171,10 @@ function factsOf(operation: Operation, kept: ReadonlySet<unknown>): Facts {
 function shelvesOf(paid: ReadonlyMap<Operation, Facts>, { by }: Pass) {
   const shelves = new Map<unknown, Map<string, { facts: Facts; operations: Operation[] }>>()
   for (const [operation, facts] of paid) {
-    const [name, kind] = [by(facts), `${isLasting(facts.serial)} ${facts.form}`]
+    const [name, kind] = [
+      by(facts),
+      `${isLasting(facts.serial)} ${facts.form} ${facts.keepsSerial}`,
+    ]
     if (!name) continue
     const kinds = shelves.get(name) ?? new Map<string, { facts: Facts; operations: Operation[] }>()
     const same = kinds.get(kind) ?? { facts, operations: [] }
