@@ -90,12 +90,14 @@ export class Fetcher {
     const [nowMs, members] = [clock.nowMs(), this.#view.members()]
     const next = new Map<string, Attempt>()
     for (const wanted of this.wanted.values()) {
-      if (nowMs < wanted.download.progressMs + STALLED_MS) continue
+      if (Math.abs(nowMs - wanted.download.progressMs) < STALLED_MS) continue
       const sources = sourcesOf(wanted.record, members, self)
       if (sources.length === 0) wanted.failingSinceMs ??= nowMs
       for (const [rank, source] of sources.entries()) {
         const queue = `${wanted.record.sender} ${source.nodeId}`
-        const dueMs = wanted.retries.get(source.nodeId)?.dueMs ?? 0
+        const plannedMs = wanted.retries.get(source.nodeId)?.dueMs ?? 0
+        // A longer pause began before the clock was set back.
+        const dueMs = plannedMs > nowMs + PAUSE_MS.last ? 0 : plannedMs
         if (!this.#running.has(queue) && dueMs < (next.get(queue)?.dueMs ?? nowMs + 1))
           next.set(queue, { wanted, source, isFirstSource: rank === 0, dueMs })
       }

@@ -56,6 +56,7 @@ export class DocumentReconciler {
   readonly #tasks = new Map<HashText, Task>()
   /** The times of the tasks that are not due soon, and the earliest of them. */
   readonly #later = new Map<HashText, number>()
+  #lastMs = 0
   #earliestLaterMs = Infinity
   /** While the member is a regulator: the documents that it has no claim to, by the regulators that they went to. */
   readonly #ofOthers = new Map<Address, Set<HashText>>()
@@ -133,6 +134,9 @@ export class DocumentReconciler {
   /** For each sender without a running task, starts the task that has been due for the longest time. */
   startTasks(): void {
     const nowMs = this.#init.clock.nowMs()
+    // A pause that began before the clock was set back would last too long.
+    if (nowMs < this.#lastMs) for (const task of this.#tasks.values()) task.dueMs = 0
+    this.#lastMs = nowMs
     if (nowMs >= this.#earliestLaterMs) this.#planLater(nowMs)
     const next = new Map<Address, readonly [HashText, Task]>()
     for (const entry of this.#tasks) {

@@ -58,6 +58,7 @@ export class BackupSchedule implements Startable {
   readonly #init: ScheduleInit
   readonly #keys = newJob()
   readonly #data = newJob()
+  #checkedMs = 0
   #stop: (() => void) | undefined
 
   constructor(init: ScheduleInit) {
@@ -74,7 +75,10 @@ export class BackupSchedule implements Startable {
 
   /** Starts what is due, and resolves when that has ended. */
   async check(): Promise<void> {
-    const { folder, isActive, isNodeReady, open } = this.#init
+    const { folder, isActive, isNodeReady, open, clock } = this.#init
+    // Times that were planned before the clock was set back may be years away.
+    if (clock.nowMs() < this.#checkedMs) for (const job of [this.#keys, this.#data]) job.dueMs = 0
+    this.#checkedMs = clock.nowMs()
     if (!isActive()) return
     await this.#run(this.#keys, 0, () => fingerprintOfFiles(folder), backUpKeys)
     if (isNodeReady())
