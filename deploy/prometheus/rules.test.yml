@@ -249,3 +249,23 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: The collector does not accept traces. The log says why.
+  - interval: 1m
+    input_series:
+      - { series: 'bcos_production_ready{check="quotas"}', values: 1+0x10 0+0x40 }
+      - { series: 'bcos_production_timestamp_seconds', values: 0+60x10 600+0x40 }
+      - { series: 'bcos_agent_up', values: 1+0x50 }
+    alert_rule_test:
+      - { alertname: BcosNotReady, eval_time: 16m }
+      - alertname: BcosNotReady
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: { severity: warning, check: quotas }
+            exp_annotations:
+              summary: The condition of production in the label check does not hold. Run bcos-ts doctor.
+      - { alertname: BcosChecksMissing, eval_time: 35m }
+      - alertname: BcosChecksMissing
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The conditions of production are not being checked. Read agent/nohup.out.

@@ -70,6 +70,18 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The backups fail, so no new key can be used. Run bcos-ts doctor.
+      - alert: BcosNotReady
+        expr: bcos_production_ready == 0
+        for: 6m
+        labels: { severity: warning }
+        annotations:
+          summary: The condition of production in the label check does not hold. Run bcos-ts doctor.
+      - alert: BcosChecksMissing
+        expr: bcos_agent_up == 1 unless time() - bcos_production_timestamp_seconds < 900
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The conditions of production are not being checked. Read agent/nohup.out.
       - alert: BcosClockWrong
         expr: abs(bcos_clock_offset_seconds) > 5
         for: 5m

@@ -11,12 +11,16 @@ member:
   invitationSecret: ''
   # Where other members reach the Service for peers. Default: its name inside the cluster.
   host: ''
-  # Further options of "alliance create" or "alliance join", such as --guomi.
+  # Further options of "alliance create" or "alliance join", such as --guomi or --backup-to=/backups.
   options: []
 
 # Brings a member back whose volume is empty. It does nothing to a volume with data.
 recover:
-  # The key "key" of this Secret has the backup of the root key, cert/ca.key.
+  # The keys "file" and "passphrase" of this Secret have the recovery file and its passphrase.
+  secret: ''
+  # Further options of "bcos-ts recover", without spaces in them, such as --skip-damaged.
+  options: []
+  # For a member without backups, with "from": the key "key" of this Secret has the root key, cert/ca.key.
   keySecret: ''
   # Where another member accepts candidates, such as bank-b-peers:30400.
   from: ''
@@ -39,6 +43,8 @@ listenAddress: 0.0.0.0
 rpc:
   # What clients without a token may do, such as "metrics,read,send".
   anonymousMethods: metrics
+  # Opens the Channel port of a member that was created with closed ports, as with --backup-to.
+  openChannel: false
   # Switches TLS on, with "tls.crt" and "tls.key" of this Secret. A renewal needs no restart.
   tlsSecret: ''
   # Addresses or ranges of the proxies in front of the port.
@@ -49,10 +55,13 @@ rpc:
 web:
   # Switches the web console on. The key "password" of this Secret is that of the user "admin".
   passwordSecret: ''
+  # Switches it on with the company's login. This Secret has "oidc.json", and the file with the client's secret.
+  oidcSecret: ''
   # Names under which browsers open it, apart from localhost.
   hosts: []
   # Addresses or ranges of the web servers in front of it.
   trustedProxies: []
+  # They are added to those of the container.
   resources:
     requests: { cpu: 100m, memory: 256Mi }
 
@@ -70,7 +79,7 @@ storage:
 resources:
   requests: { cpu: '2', memory: 2Gi }
 
-# Further variables and volumes of node and agent, in the syntax of Kubernetes.
+# Further variables and volumes of the container, in the syntax of Kubernetes.
 env: []
 volumes: []
 volumeMounts: []

@@ -37,9 +37,9 @@ const GUIDE = {
   },
   ALLIANCE_STATEMENT: {
     cause: 'Bytes in the log of the alliance are not a signed statement of a supported kind.',
-    evidence: 'Thrown by `readStatement`. Agents ignore such entries.',
-    remedy:
-      'Nothing, if a single entry is affected. If members use different releases, install the newest one everywhere.',
+    evidence:
+      'Thrown by `readStatement`. Agents ignore such entries, but stop acting if their own organisation has run a newer release.',
+    remedy: 'If your agent has stopped acting, install the newest release and restart it.',
   },
   ALLIANCE_NO_AGENT: {
     cause: 'The agent of the organisation does not run, or does not answer.',

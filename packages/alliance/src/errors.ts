@@ -89,3 +89,14 @@ export class NoAgentError extends AllianceError<'ALLIANCE_NO_AGENT', { readonly 
     )
   }
 }
+
+/** The log has a statement of a newer release, which may count for this organisation. */
+export class OutdatedAgentError extends AllianceError<'ALLIANCE_STATEMENT'> {
+  constructor() {
+    super(
+      'ALLIANCE_STATEMENT',
+      'the agent has stopped acting, because the log has a statement that is unknown to this release; install the newest release that this organisation has run, and restart',
+      { details: {} },
+    )
+  }
+}

@@ -79,3 +79,23 @@ it('shows what it knows while its node is silent', async () => {
   for (const run of timeouts) run()
   expect((await view).members).toHaveLength(2)
 })
+
+const UNKNOWN = JSON.parse('{"kind":"merge"}')
+const rename = (displayName: string) => controlClient(target).rename?.({ displayName })
+
+it('goes on after a statement that another member has invented', async () => {
+  log.post(a, { kind: 'revision', revision: REVISION + 1 })
+  log.post(a, UNKNOWN)
+  log.post(b, UNKNOWN, 'ef'.repeat(32))
+  await rename('Second Bank')
+  expect(notesOf(log.state).displayNames.get(b.id)).toBe('Second Bank')
+})
+
+it('stops acting at an unknown statement, if its organisation has run a newer release', async () => {
+  log.post(b, { kind: 'revision', revision: REVISION + 1 })
+  log.post(new TestOrganisation('stranger'), UNKNOWN)
+  await rename('Second Bank')
+  log.post(a, UNKNOWN)
+  await expect(rename('Other Bank')).rejects.toThrow('has stopped acting')
+  expect((await controlClient(target).view()).members).toHaveLength(2)
+})

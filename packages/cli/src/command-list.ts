@@ -42,6 +42,11 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
       description: 'start a node and run until SIGINT or SIGTERM',
       load: async () => (await import('./commands/start.ts')).addStart,
     },
+    run: {
+      operands: '[folder]',
+      description: 'run node, agent and web console of an organisation until SIGINT or SIGTERM',
+      load: async () => (await import('./commands/autostart.ts')).addRun,
+    },
     autostart: {
       operands: '[folder]',
       description: 'start an organisation with the machine, and again after a crash',

@@ -31,7 +31,10 @@ describe('the help of bcos-ts', () => {
     'groups all public commands by purpose with %s',
     async (flag) => {
       expect(groupsOf(await helpOf(flag))).toEqual([
-        ['Create and run a chain:', 'demo dev build-chain add-node start autostart query-server'],
+        [
+          'Create and run a chain:',
+          'demo dev build-chain add-node start run autostart query-server',
+        ],
         ['Use a chain:', 'compile console web index evidence'],
         [
           'Do business as a member of an alliance:',

@@ -2,6 +2,7 @@
  * Checks the backups of an organisation, from what its agent has noted.
  * @module
  */
+import { spawnSync } from 'node:child_process'
 import { statSync } from 'node:fs'
 import { isBucketAddress } from '@bcos-ts/chain-data'
 import type { Clock } from '@bcos-ts/common'
@@ -18,6 +19,7 @@ import { say } from './messages.ts'
 const MINUTE_MS = 60_000
 /** A backup is too old after two periods and this time for its upload. */
 const UPLOAD_MS = 3_600_000
+const MOUNT_MS = 20_000
 const CHECK = say('backupsCheck')
 
 /**
@@ -61,7 +63,7 @@ function checkAge(
     )
   }
   if (data?.doneMs === undefined) return warning(CHECK, say('backupsNotYet'), remedy)
-  const ageMs = Math.max(0, nowMs - data.doneMs)
+  const ageMs = Math.abs(nowMs - data.doneMs)
   const minutes = Math.round(ageMs / MINUTE_MS)
   return ageMs > 2 * everyMinutes * MINUTE_MS + UPLOAD_MS
     ? warning(CHECK, say('backupsOld', { minutes }), remedy)
@@ -72,7 +74,7 @@ function checkPlace(
   folder: string,
   { file: { destination: place } }: BackupSettings,
 ): readonly Finding[] {
-  if (isBucketAddress(place) || diskOf(place) !== diskOf(folder)) return []
+  if (isBucketAddress(place) || diskOf(place) !== String(statSync(folder).dev)) return []
   return [
     warning(
       say('backupPlaceCheck'),
@@ -88,13 +90,12 @@ function checkGroups({ elsewhere = [] }: BackupStatus): readonly Finding[] {
   return [ok(say('backupGroupsCheck'), say('backupsElsewhere', { groups: elsewhere.join(', ') }))]
 }
 
-function diskOf(path: string): number | undefined {
-  try {
-    return statSync(path).dev
-  } catch {
-    // The agent reports a destination that cannot be reached.
-    return undefined
-  }
+/** Another process asks, because a mount may hang. The agent reports a destination that cannot be reached. */
+function diskOf(path: string): string {
+  const words = ['--print', 'String(fs.statSync(process.argv[1]).dev)', '--', path]
+  const options = { encoding: 'utf8', timeout: MOUNT_MS, killSignal: 'SIGKILL' } as const
+  const { status, stdout } = spawnSync(process.execPath, words, options)
+  return status === 0 ? stdout.trim() : ''
 }
 
 function checkKeys(

@@ -15,7 +15,7 @@ export function checkConsent(
 ): Finding {
   if (consent === undefined)
     return warning(CHECK, 'the agent runs an earlier release', 'Restart node and agent.')
-  const problem = problemOfRules(folder, consent) ?? problemOfMandate(folder, consent, ownKey)
+  const problem = problemOfRules(consent) ?? problemOfMandate(folder, consent, ownKey)
   if (problem !== undefined) return problem
   if (consent.isBeingReplaced === true)
     return warning(
@@ -40,7 +40,7 @@ export function checkConsent(
   return ok(CHECK, `only ${byFile}the trustee ${trustee.name} gives it`)
 }
 
-function problemOfRules(folder: string, consent: ConsentView): Finding | undefined {
+function problemOfRules(consent: ConsentView): Finding | undefined {
   const { obstacle, groupsWithoutRule: groups } = consent
   if (obstacle !== undefined)
     return warning(
@@ -52,7 +52,7 @@ function problemOfRules(folder: string, consent: ConsentView): Finding | undefin
   return warning(
     CHECK,
     `in these groups, a vote alone can take the property of this organisation: ${groups.join(', ')}`,
-    `For each of them, a bank runs: bcos-ts extension propose consent -g ${groups[0]} --folder ${folder}`,
+    `For each of them, a bank runs: bcos-ts extension propose consent -g ${groups[0]}`,
   )
 }
 

@@ -7,7 +7,12 @@ export type { Finding } from './finding.ts'
 export { examineNode } from './node-doctor.ts'
 export { type Ask, listOf, numberOf, textOf, viewRunningNode } from './node-rpc.ts'
 export { checkRelayContracts } from './old-relay-contracts.ts'
-export { examineProduction } from './production.ts'
+export {
+  type Conditions,
+  examineConditions,
+  examineProduction,
+  publishConditions,
+} from './production.ts'
 export { examineSdk } from './sdk-doctor.ts'
 export { progressText } from './why-stuck.ts'
 export type { Message } from './messages.ts'

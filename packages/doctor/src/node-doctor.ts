@@ -198,6 +198,8 @@ const OTHER_NODE = say('otherNodeRemedy')
 async function checkRelease({ ask }: RunningNodeView): Promise<Finding> {
   const version = recordOf((await ask('getClientVersion')).result)
   const binary = textOf(version['FISCO-BCOS Version']) ?? '?'
+  const own = textOf(version['Git Branch']) ?? ''
+  const release = own.startsWith('bcos-ts ') ? `${own} (FISCO BCOS ${binary})` : binary
   const supported = textOf(version['Supported Version']) ?? '?'
-  return ok(say('releaseCheck'), say('release', { release: binary, format: supported }))
+  return ok(say('releaseCheck'), say('release', { release, format: supported }))
 }

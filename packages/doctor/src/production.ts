@@ -5,15 +5,23 @@
 import type { AllianceView, GroupView } from '@bcos-ts/alliance'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { readNodeFolder } from '@bcos-ts/node/internal'
-import { findAutostart, type Machine, thisMachine } from '@bcos-ts/provision/internal/autostart'
+import {
+  findAutostart,
+  launchedProgram,
+  type Machine,
+  thisMachine,
+} from '@bcos-ts/provision/internal/autostart'
 import { isEveryAddress } from '@bcos-ts/provision/internal/organisation'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { connectAgent, filesOf } from '@bcos-ts/provision/organisation'
 import { recoveryKeyIn } from '@bcos-ts/recovery/internal'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
+import { writeMemberFile } from '@bcos-ts/shell/internal'
 import { checkBackups } from './backups.ts'
 import { checkConsent } from './consent.ts'
 import { failed, type Finding, ok, warning } from './finding.ts'
+import { checkQuotas } from './quotas.ts'
+import { checkService } from './service.ts'
 
 /**
  * The conditions of production for the folder of an organisation. It is ready when all of them are `ok`. `health` is what
@@ -25,15 +33,48 @@ export async function examineProduction(
   clock: Clock,
   machine: Machine = thisMachine(),
 ): Promise<readonly Finding[]> {
-  return [
-    ...checkHealth(health),
+  const conditions = await examineConditions(folder, { clock, machine })
+  return [...checkHealth(health), ...Object.values(conditions).flat()]
+}
+
+/** The findings about each condition of production, by the label of its metric. */
+export type Conditions = Readonly<Record<string, readonly Finding[]>>
+
+/** All conditions apart from the health of the node. `program` is the main file of the release that should run. */
+export async function examineConditions(
+  folder: string,
+  {
+    clock,
+    machine = thisMachine(),
+    program,
+  }: { readonly clock: Clock; readonly machine?: Machine; readonly program?: string },
+): Promise<Conditions> {
+  return {
     ...(isWaiting(filesOf(folder).node, clock.nowMs())
-      ? [ok('sealers', 'the doctor of the twin that runs counts them')]
-      : await checkMembership(folder)),
-    ...checkBackups(folder, clock),
-    checkAutostart(folder, machine),
-    ...checkOpenPorts(folder),
-  ]
+      ? { sealers: [ok('sealers', 'the doctor of the twin that runs counts them')] }
+      : { ...(await checkMembership(folder)), service: await checkService(folder, clock) }),
+    backups: checkBackups(folder, clock),
+    autostart: [checkAutostart(folder, machine)],
+    release: checkLauncher(folder, program),
+    ports: checkOpenPorts(folder),
+  }
+}
+
+/** Gives the conditions to the node, which shows them as metrics. */
+export function publishConditions(folder: string, conditions: Conditions): void {
+  const lines = Object.entries(conditions).map(
+    ([name, findings]) => `${name} ${Number(findings.every(({ state }) => state === 'ok'))}\n`,
+  )
+  writeMemberFile(folder, 'productionMetric', lines.join(''))
+}
+
+function checkLauncher(folder: string, program: string | undefined): readonly Finding[] {
+  const [check, launched] = ['release after a restart', launchedProgram(folder)]
+  if (program === undefined || launched === undefined) return []
+  if (launched === program) return [ok(check, 'the scripts start this one')]
+  const { stopAll, startAll } = filesOf(folder)
+  const remedy = `To upgrade, run as the owner of the folder: sh ${stopAll}; BCOS_TS=${program} sh ${startAll}`
+  return [warning(check, `the scripts start ${launched}, and not this program`, remedy)]
 }
 
 function checkHealth(health: readonly Finding[]): readonly Finding[] {
@@ -42,20 +83,33 @@ function checkHealth(health: readonly Finding[]): readonly Finding[] {
   return [warning(first.check, first.detail, first.remedy ?? 'Repair this first.')]
 }
 
-async function checkMembership(folder: string): Promise<readonly Finding[]> {
+async function checkMembership(folder: string): Promise<Conditions> {
   const remedy = `Run sh ${filesOf(folder).startAll}, and repeat this.`
   try {
     const view = await connectAgent(folder).view()
     if (view.phase !== 'member') {
       const detail = `this organisation is not a member now (${view.phase})`
-      return [warning('sealers', detail, 'bcos-ts alliance members shows what it waits for.')]
+      return {
+        agent: [warning('agent', detail, 'bcos-ts alliance members shows what it waits for.')],
+      }
     }
     if (view.members.length === 0)
-      return [warning('sealers', 'the agent has not read the list of members', remedy)]
-    return [...sealersIn(view), consentIn(folder, view)]
+      return { agent: [warning('agent', 'it has not read the list of members', remedy)] }
+    const { problem, ledger, groups } = view
+    const own = [{ ...ledger, name: 'group 1', number: 1 }, ...groups].filter(
+      ({ chain }) => chain !== undefined,
+    )
+    return {
+      agent: problem === undefined ? [] : [warning('agent', problem, 'Read agent/nohup.out.')],
+      sealers: sealersIn(view),
+      consent: [consentIn(folder, view)],
+      quotas: await checkQuotas(folder, own),
+    }
   } catch (error) {
     if (!isBcosError(error)) throw error
-    return [warning('sealers', 'they are not known, because the agent does not answer', remedy)]
+    return {
+      agent: [warning('agent', 'it does not answer, so sealers and quotas are not known', remedy)],
+    }
   }
 }
 
@@ -78,12 +132,16 @@ function sealersIn({ ledger, groups, members, self }: AllianceView): readonly Fi
     return [warning('sealers', detail, 'See "bcos-ts group list", and repeat this later.')]
   }
   if (few.length === 0) return [ok('sealers', 'every group continues without any one of them')]
-  const neutral = members.filter(({ isObserver }) => isObserver).map(({ name }) => name)
+  const neutral = members.filter(
+    ({ isObserver, memberKind }) => isObserver === true && memberKind !== 'participant',
+  )
   return few.map((group: Pick<GroupView, 'name' | 'members'>) => {
-    const isWriter = (name: string): boolean =>
-      group.members.some((one) => one.name === name && one.isWriter === true)
-    const [only, second] = neutral.filter((name) => !isWriter(name))
-    const name = second === undefined ? (only ?? 'NAME') : 'NAME'
+    const [only, second] = neutral.filter((member) => {
+      const role = group.members.find(({ name }) => name === member.name)
+      const isWitness = group.members.length === 0 ? member.isWitness : role?.isWitness
+      return role?.isWriter !== true && isWitness !== true
+    })
+    const name = second === undefined ? (only?.name ?? 'NAME') : 'NAME'
     return warning(
       `sealers of group ${group.name}`,
       'it stops while any one of them is down',

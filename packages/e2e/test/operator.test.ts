@@ -14,7 +14,7 @@ const bank = alliance.addMachine('bank')
 const folder = join(bank.folder, 'alliance')
 const url = alliance.rpcUrlOf(0)
 const stopAll = () => spawnSync('sh', [join(folder, 'stop_all.sh')])
-const pidOf = (file: string): string =>
+const textOf = (file: string): string =>
   existsSync(join(folder, file)) ? readFileSync(join(folder, file), 'utf8').trim() : ''
 const inGroup = (commands: string) => bank.run('console', 'alliance', '-g', 'TRADE', '-c', commands)
 const isUp = async (): Promise<boolean> =>
@@ -32,8 +32,13 @@ afterAll(async () => {
 })
 
 it('says why a member is not ready, and fails only with --production', async () => {
+  await bank.do('web', 'alliance', '--add-token', 'erp')
   const { exitCode, out } = await bank.run('doctor', 'alliance')
   expect(exitCode).toBe(0)
+  expect(out).toMatch(/^bcos-ts \d[^]*bcos-ts web alliance --keep/)
+  const metrics = await (await fetch(`${url}/metrics`, { headers: { connection: 'close' } })).text()
+  for (const sample of ['"service"} 0', '"ports"} 0', '"quotas"} 1', '"release"} 1'])
+    expect(metrics).toContain(`bcos_production_ready{check=${sample}`)
   expect(out).toMatch(/Not ready for production[^]*promote NAME Trade --witness/)
   expect(out).toMatch(/without a login\n.*bcos-ts close-ports alliance/)
 })
@@ -50,7 +55,7 @@ it('takes the names of groups while the agent is stopped', async () => {
 
 it('serves only its own commands after close-ports', async () => {
   expect(await bank.do('close-ports')).toContain('anonymous_methods=none')
-  watcher = spawn(process.execPath, [COMMAND, 'autostart', folder, '--watch'], { stdio: 'ignore' })
+  watcher = spawn(process.execPath, [COMMAND, 'run', folder], { stdio: 'ignore' })
   await until('node and agent run', isUp)
   expect((await fetch(`${url}/metrics`)).status).toBe(401)
   expect(await bank.ask('getBlockNumber', 2)).toBeUndefined()
@@ -86,15 +91,24 @@ it('takes names of members and assets, and the successor of a retired key', asyn
   })
 })
 
+it('keeps a web console, whose link is in no log', async () => {
+  await bank.do('web', 'alliance', '--keep', '--port', `${alliance.sparePortOf(0)}`)
+  const first = textOf('web/link')
+  process.kill(Number(textOf('web/web.pid')), 'SIGKILL')
+  await until('the console is back', () => ![first, ''].includes(textOf('web/link')))
+  expect(await bank.do('web', 'alliance')).toContain(textOf('web/link'))
+  expect(textOf('web/nohup.out')).not.toContain('login')
+})
+
 it('restarts what has crashed, and not what was stopped', async () => {
   spawnSync('sh', [join(folder, 'agent/stop.sh')])
-  const crashed = pidOf('node0/node.pid')
+  const crashed = textOf('node0/node.pid')
   process.kill(Number(crashed), 'SIGKILL')
-  await until('the node has a new process', () => pidOf('node0/node.pid') !== crashed)
+  await until('the node has a new process', () => textOf('node0/node.pid') !== crashed)
   await until('it answers', async () => (await inGroup('getBlockNumber')).exitCode === 0)
-  expect(pidOf('agent/agent.pid')).toBe('')
+  expect(textOf('agent/agent.pid')).toBe('')
   expect(await bank.do('index', 'status', 'alliance', '-g', 'trade')).toContain('group 2')
   watcher?.kill('SIGTERM')
   expect(await once(watcher!, 'exit')).toEqual([0, null])
-  expect(pidOf('node0/node.pid')).toBe('')
+  expect(textOf('node0/node.pid') + textOf('web/web.pid')).toBe('')
 })

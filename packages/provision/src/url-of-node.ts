@@ -2,7 +2,7 @@ import { endpointOf } from '@bcos-ts/alliance'
 import type { NodeFiles } from '@bcos-ts/node'
 
 /** Address of the node's JSON-RPC port, from this machine. */
-export function urlOfNode({ config }: NodeFiles): string {
+export function urlOfNode({ config }: Pick<NodeFiles, 'config'>): string {
   const { host, port } = config.rpc.http
   const address = host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host
   return `http://${endpointOf({ host: address, port })}`

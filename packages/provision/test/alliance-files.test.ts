@@ -60,6 +60,11 @@ describe.each([false, true])(
       expect(await renew(250)).toBe(true)
       expect(await renew(251)).toBe(false)
       expect(leaf().notAfterMs).toBe(NOW_MS + 615 * DAY_MS)
+      for (const wrongDay of [4000, -4000]) {
+        await renew(wrongDay)
+        expect(await renew(252)).toBe(true)
+        expect(leaf().notBeforeMs).toBe(NOW_MS + 252 * DAY_MS)
+      }
       expect(leaf().key).toEqual(before.key)
     })
 

@@ -46,7 +46,7 @@ function setUp({ name = 'alliance', hasSystemd = true, crontab = '', failing = '
   const answers: Record<string, string> = {
     getent: `ops:x:1000:1000::${home}:/bin/sh`,
     crontab,
-    '/bin/sh': '--watch',
+    env: 'Usage: bcos-ts run',
   }
   const machine: Machine = {
     root,
@@ -141,6 +141,7 @@ describe('bcos-ts autostart', () => {
     ['@reboot sh ~/alliance/start_all.sh', 'cron'],
     ['  @reboot\tsleep 9; sh "$HOME/alliance/start_all.sh" >/dev/null', 'cron'],
     ['@reboot cd alliance && sh start_all.sh', 'cron'],
+    ['@reboot /bin/sh ~/alliance/bcos-ts autostart ~/alliance --watch', 'cron'],
     ['# @reboot sh ~/alliance/start_all.sh', 'none'],
     ['@reboot sh ~/alliance-2/start_all.sh', 'none'],
     ['@reboot sh /old/alliance/start_all.sh', 'none'],
@@ -170,7 +171,7 @@ describe('bcos-ts autostart', () => {
       const { status, stderr } = verify('info')
       expect([status, stderr.includes('member.service')]).toEqual([0, false])
       // The dump has the quotes of a shell. Variables are replaced only at the start, which makes one dollar of two.
-      const [, line = ''] = /Command Line: (.*--watch)/.exec(verify('debug').stdout) ?? []
+      const [, line = ''] = /Command Line: (.* run .*)/.exec(verify('debug').stdout) ?? []
       const words = spawnSync('sh', ['-c', `printf '%s\\n' ${line}`], { encoding: 'utf8' }).stdout
       expect(words.split('\n')[3]).toBe(folder.replaceAll('$', () => '$$'))
     },

@@ -21,6 +21,7 @@ export const MEMBER_FOLDER = {
   log: { path: 'node0/log', kind: 'derived' },
   localToken: { path: 'node0/local.token', kind: 'derived' },
   backupMetric: { path: 'node0/backup.status', kind: 'derived', mode: 0o644 },
+  productionMetric: { path: 'node0/production.status', kind: 'derived', mode: 0o644 },
 
   agent: { path: 'agent', kind: 'mixed' },
   settings: { path: 'agent/settings.json', kind: 'setting', mode: 0o644 },
@@ -61,6 +62,9 @@ export const MEMBER_FOLDER = {
   hsmPublicKeys: { path: 'service/local/hsm', kind: 'derived' },
 
   webConsole: { path: 'web-console', kind: 'mixed' },
+  keptConsole: { path: 'web', kind: 'mixed' },
+  consoleSettings: { path: 'web/settings.json', kind: 'setting', mode: 0o600 },
+  consoleLink: { path: 'web/link', kind: 'derived', mode: 0o600 },
   apiTokens: { path: 'web-console/tokens', kind: 'mixed' },
   loginPlaces: { path: 'agent/logins.json', kind: 'setting', mode: 0o600 },
   launcher: { path: 'bcos-ts', kind: 'setting', mode: 0o755 },

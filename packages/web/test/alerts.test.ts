@@ -23,7 +23,7 @@ vi.setConfig({ testTimeout: 120_000 })
 /** Its constructor logs 150 events without topics. */
 const LOGGER = fromHex('60965b600080a0600190038060025700')
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-alerts-'))
-const received: { path: string; body: string; signature: unknown }[] = []
+const received: { path: string; body: string; signature: unknown; login: unknown }[] = []
 const problems: Problem[] = [
   { check: 'node: validity', state: 'warning', detail: '<at>\n@all expires on 2027-01-02' },
 ]
@@ -71,7 +71,12 @@ beforeAll(async () => {
   receiver = await serveHttp({ host: '127.0.0.1', port: 0 }, async ({ request, response, url }) => {
     const body = (await readBody(request, 1e6)) ?? ''
     if (status === 200)
-      received.push({ path: url.pathname, body, signature: request.headers['x-bcos-signature'] })
+      received.push({
+        path: url.pathname,
+        body,
+        signature: request.headers['x-bcos-signature'],
+        login: request.headers.authorization,
+      })
     else refused += 1
     response
       .writeHead(status, { Location: '/elsewhere' })
@@ -117,6 +122,24 @@ it('signs a test message, follows no redirect, and keeps the address secret', as
     JSON.stringify(await ask()) + readFileSync(join(folder, 'actions.log'), 'utf8'),
   ).not.toContain('hush')
   expect(modeOf(join(folder, 'alerts.json'))).toBe(OWNER_ONLY)
+})
+
+it.each(['edit', 'add'])('keeps waiting messages when %s changes the receiver', async (change) => {
+  const kinds = ['expiringCertificate']
+  status = 503
+  await add(change, { kinds, secret: 'key' })
+  await expect.poll(async () => JSON.stringify(await ask())).toContain('HTTP 503')
+  expect(await add(change, { kinds, format: 'wecom' })).toHaveProperty('reason')
+  const url = `http://127.0.0.1:${receiver.port}/moved-${change}`
+  expect(await add(change, { change, kinds, url, authorization: 'Bearer hush' })).toEqual({})
+  await web.stop()
+  await start()
+  status = 200
+  await expect.poll(() => messagesOf(`moved-${change}`)).toMatchObject([{ state: 'begin' }])
+  expect(received.at(-1)).toMatchObject({ login: 'Bearer hush', signature: expect.any(String) })
+  expect(readFileSync(join(folder, 'actions.log'), 'utf8')).not.toContain('hush')
+  await ask({ change: 'remove', name: change })
+  refused = 0
 })
 
 it('tells once when a state begins and ends, and foreign text stays text', async () => {

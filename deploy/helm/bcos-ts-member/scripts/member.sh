@@ -1,14 +1,15 @@
 #!/bin/sh
-# Fills an empty volume, with the arguments as options: --host, --ports and further ones. Then runs node and agent.
-# They share a container, because the agent and the commands for recovery stop and start the node with its scripts.
+# Fills an empty volume, with the arguments as options: --host, --ports and further ones. Then runs the member.
+# Its processes share a container, because the agent and the commands for recovery stop and start the node with its scripts.
 # A failed start does not end the container, because "kubectl exec" needs it for the repair.
-set -u
+set -uf
 config=alliance/node0/config.ini
 retry_seconds=30
 job=
+helpers=
 
 stop() {
-    [ -z "$job" ] || kill "$job" 2>/dev/null
+    [ -z "$job$helpers" ] || kill $job $helpers 2>/dev/null
     [ ! -f alliance/stop_all.sh ] || sh alliance/stop_all.sh
 }
 trap stop EXIT
@@ -37,29 +38,35 @@ is_in_maintenance() {
 found() {
     if [ ! -d alliance ] && [ ! -e found ]; then
         echo "The volume is empty. To found a new alliance, run: kubectl exec $POD_NAME -- touch found"
-        echo 'If this member has existed before, restore its volume, or set recover.keySecret and recover.from.'
+        echo 'If this member has existed before, restore its volume, or set recover.secret.'
         until [ -d alliance ] || [ -e found ]; do run sleep 1; done
     fi
     ! is_in_maintenance || return
-    [ -d alliance ] || run bcos-ts alliance create "$@" -- "$MEMBER_NAME"
+    [ -d alliance ] || run bcos-ts alliance create --passphrase-to=passphrase "$@" -- "$MEMBER_NAME"
 }
 
 join() {
     [ ! -d alliance ] || [ -e joining ] || return 0
     invitation=$(sed 's/.*alliance join //' "$INVITATION_FILE") && touch joining || return
     [ ! -d alliance ] || start || return
-    run bcos-ts alliance join "$@" -- "$(printf %s "$invitation" | tr -d '[:space:]')" && rm joining
+    run bcos-ts alliance join --passphrase-to=passphrase "$@" -- "$(printf %s "$invitation" | tr -d '[:space:]')" && rm joining
 }
 
 recover() {
     if [ -d alliance ]; then set --; else set -- "$1" "$2"; fi
     [ -z "$RECOVER_NODE_KEY" ] || set -- "$@" "--node-key=$RECOVER_NODE_KEY"
+    [ -z "$RECOVER_FROM" ] || set -- "$@" "--from=$RECOVER_FROM"
+    if [ "$RECOVER_WITH" = key ]; then
+        set -- alliance recover "--key=$RECOVER_FOLDER/key" "$@"
+    else
+        set -- recover "$RECOVER_FOLDER/file" "--passphrase-file=$RECOVER_FOLDER/passphrase" --folder=alliance "$@" $RECOVER_OPTIONS
+    fi
     touch recovering || return
-    run bcos-ts alliance recover "--key=$RECOVER_KEY_FILE" "--from=$RECOVER_FROM" "$@" && rm -f recovering joining
+    run bcos-ts "$@" && rm -f recovering joining
 }
 
 fill_volume() {
-    if [ -n "$RECOVER_FROM" ] && { [ ! -d alliance ] || [ -e recovering ]; }; then
+    if [ -n "$RECOVER_WITH" ] && { [ ! -d alliance ] || [ -e recovering ]; }; then
         recover "$@"
     elif [ -n "$MEMBER_NAME" ]; then
         found "$@"
@@ -103,12 +110,23 @@ start_and_wait() {
     done
 }
 
+# Only the present values decide on the web console, and its failure must not keep the node from being ready.
+forget_console() {
+    [ ! -d alliance/web ] || run bcos-ts web alliance --no-keep >/dev/null
+}
+
 rm -f started
 while :; do
     ! is_in_maintenance || echo 'Nothing starts while the value "maintenance" is true, or the file "maintenance" exists.'
     while is_in_maintenance; do run sleep 1; done
-    fill_volume "$@" && configure && start_and_wait && touch started && break
+    fill_volume "$@" && forget_console && configure && start_and_wait && touch started && break
     echo "The start has failed, and is repeated in $retry_seconds s. Repair it with: kubectl exec $POD_NAME -- …"
     run sleep $retry_seconds
 done
-run tail -n 5 -F alliance/node0/nohup.out alliance/agent/nohup.out
+tail -n 5 -F alliance/node0/nohup.out alliance/agent/nohup.out ${WEB_OPTIONS:+alliance/web/nohup.out} 2>/dev/null &
+helpers=$!
+if [ -n "$WEB_OPTIONS" ]; then
+    sh "$(dirname "$0")/web.sh" &
+    helpers="$helpers $!"
+fi
+run bcos-ts run alliance

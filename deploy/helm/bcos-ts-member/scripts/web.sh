@@ -1,7 +1,16 @@
 #!/bin/sh
-# Runs the web console, with the arguments as options, as soon as the organisation is a member.
-set -eu
-trap 'exit 0' TERM INT
-until [ -e started ]; do sleep 1; done
-bcos-ts web --users web-users --add-user admin --password-file "$PASSWORD_FILE"
-exec bcos-ts web alliance --users web-users "$@"
+# Sets the web console up, with the lines of WEB_OPTIONS as options. "bcos-ts run" then keeps it running.
+set -uf
+IFS='
+'
+set_up() {
+    if [ -n "$PASSWORD_FILE" ]; then
+        bcos-ts web --users web-users --add-user admin --password-file "$PASSWORD_FILE" || return
+    fi
+    bcos-ts web alliance --keep $WEB_OPTIONS ${PASSWORD_FILE:+--users=web-users} ${OIDC_FILE:+--oidc=$OIDC_FILE}
+}
+
+until set_up; do
+    echo 'The web console has not started. That is tried again in 30 s.'
+    sleep 30
+done

@@ -38,6 +38,6 @@ spec:
   selector: {{- include "member.labels" . | nindent 4 }}
   ports:
     - { name: metrics, port: {{ $ports.rpc }} }
-    {{- if .Values.web.passwordSecret }}
+    {{- if or .Values.web.passwordSecret .Values.web.oidcSecret }}
     - { name: web, port: {{ $ports.web }} }
     {{- end }}

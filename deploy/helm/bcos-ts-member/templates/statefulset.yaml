@@ -5,9 +5,10 @@
 {{- fail "set either member.name, to create an alliance, or member.invitationSecret, to join one" -}}
 {{- end -}}
 {{- $recover := .Values.recover | default dict -}}
-{{- if ne (empty $recover.keySecret) (empty $recover.from) -}}
+{{- if and (empty $recover.secret) (ne (empty $recover.keySecret) (empty $recover.from)) -}}
 {{- fail "set both recover.keySecret, the Secret with the root key, and recover.from, the address of another member" -}}
 {{- end -}}
+{{- $hasWeb := or $web.passwordSecret $web.oidcSecret -}}
 {{- $hasCores := false -}}
 {{- range .Values.env }}{{ if eq .name "BCOS_TS_CORES" }}{{ $hasCores = true }}{{ end }}{{ end -}}
 apiVersion: apps/v1
@@ -61,13 +62,21 @@ spec:
             - { name: INVITATION_FILE, value: /secrets/invitation }
             - { name: POD_NAME, value: {{ printf "%s-0" .Release.Name | quote }} }
             - { name: MAINTENANCE, value: {{ .Values.maintenance | default false | quote }} }
-            - { name: RECOVER_KEY_FILE, value: /secrets-recover/key }
+            - { name: RECOVER_FOLDER, value: /secrets-recover }
+            - { name: RECOVER_WITH, value: "{{ if $recover.secret }}file{{ else if $recover.keySecret }}key{{ end }}" }
+            - { name: RECOVER_OPTIONS, value: {{ $recover.options | default list | join " " | quote }} }
             - { name: RECOVER_FROM, value: {{ $recover.from | default "" | quote }} }
             - { name: RECOVER_NODE_KEY, value: {{ $recover.nodeKey | default "" | quote }} }
+            - { name: WEB_OPTIONS, value: {{ if $hasWeb }}{{ include "member.webOptions" . | quote }}{{ else }}""{{ end }} }
+            - { name: PASSWORD_FILE, value: "{{ if $web.passwordSecret }}/secrets/password{{ end }}" }
+            - { name: OIDC_FILE, value: "{{ if $web.oidcSecret }}/secrets-oidc/oidc.json{{ end }}" }
             - { name: RPC_PORT, value: {{ quote $ports.rpc }} }
             - { name: RPC_SETTINGS, value: {{ include "member.rpcSettings" . | quote }} }
             {{- if .Values.rpc.tlsSecret }}
             - { name: TLS_FOLDER, value: /secrets-tls }
+            {{- end }}
+            {{- if $hasWeb }}
+            - { name: HOME, value: /data }
             {{- end }}
             # It keeps the record of a wrong PIN, so that a new pod does not lock the token.
             - { name: XDG_STATE_HOME, value: /data/state }
@@ -78,6 +87,9 @@ spec:
           ports:
             {{- range list "p2p" "channel" "rpc" "reception" }}
             - { name: {{ . }}, containerPort: {{ get $ports . }} }
+            {{- end }}
+            {{- if $hasWeb }}
+            - { name: web, containerPort: {{ $ports.web }} }
             {{- end }}
           # A minute, because the agent restarts the node when its key is replaced.
           livenessProbe:
@@ -90,62 +102,46 @@ spec:
             exec: { command: [sh, /scripts/ready.sh, {{ quote $ports.rpc }}] }
             periodSeconds: 10
             timeoutSeconds: 10
-          resources: {{ toJson .Values.resources }}
+          resources: {{ if $hasWeb }}{{ include "member.resourcesWithWeb" . }}{{ else }}{{ toJson .Values.resources }}{{ end }}
           volumeMounts:
             {{- include "member.mounts" . | nindent 12 }}
-            {{- if $member.invitationSecret }}
-            - { name: invitation, mountPath: /secrets, readOnly: true }
+            {{- if or $member.invitationSecret $web.passwordSecret }}
+            - { name: member-secrets, mountPath: /secrets, readOnly: true }
             {{- end }}
-            {{- if $recover.keySecret }}
+            {{- if $web.oidcSecret }}
+            - { name: oidc, mountPath: /secrets-oidc, readOnly: true }
+            {{- end }}
+            {{- if or $recover.secret $recover.keySecret }}
             - { name: recover-key, mountPath: /secrets-recover, readOnly: true }
             {{- end }}
             {{- if .Values.rpc.tlsSecret }}
             - { name: rpc-tls, mountPath: /secrets-tls, readOnly: true }
             {{- end }}
             {{- with .Values.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
-        {{- if $web.passwordSecret }}
-        - name: web
-          {{- include "member.container" . | nindent 10 }}
-          command:
-            - sh
-            - /scripts/web.sh
-            - {{ print "--host=" .Values.listenAddress | quote }}
-            - --port={{ $ports.web }}
-            {{- range $web.hosts }}
-            - {{ print "--allow-host=" . | quote }}
-            {{- end }}
-            {{- range $web.trustedProxies }}
-            - {{ print "--trusted-proxy=" . | quote }}
-            {{- end }}
-          env:
-            - { name: PASSWORD_FILE, value: /secrets/password }
-            - { name: HOME, value: /data }
-            {{- with include "member.cores" $web.resources }}
-            - { name: BCOS_TS_CORES, value: {{ quote . }} }
-            {{- end }}
-          ports:
-            - { name: web, containerPort: {{ $ports.web }} }
-          resources: {{ toJson $web.resources }}
-          volumeMounts:
-            {{- include "member.mounts" . | nindent 12 }}
-            - { name: password, mountPath: /secrets, readOnly: true }
-        {{- end }}
       volumes:
         - { name: tmp, emptyDir: {} }
         - { name: scripts, configMap: { name: {{ .Release.Name }}-scripts } }
-        {{- with $member.invitationSecret }}
-        # It can be deleted after the admission.
-        - { name: invitation, secret: { secretName: {{ quote . }}, optional: true } }
+        {{- if or $member.invitationSecret $web.passwordSecret }}
+        - name: member-secrets
+          projected:
+            sources:
+              {{- with $member.invitationSecret }}
+              # It can be deleted after the admission.
+              - secret: { name: {{ quote . }}, optional: true, items: [{ key: invitation, path: invitation }] }
+              {{- end }}
+              {{- with $web.passwordSecret }}
+              - secret: { name: {{ quote . }}, items: [{ key: password, path: password }] }
+              {{- end }}
         {{- end }}
-        {{- with $recover.keySecret }}
+        {{- with $recover.secret | default $recover.keySecret }}
         # It can be deleted after the recovery.
         - { name: recover-key, secret: { secretName: {{ quote . }}, optional: true } }
         {{- end }}
         {{- with .Values.rpc.tlsSecret }}
         - { name: rpc-tls, secret: { secretName: {{ quote . }} } }
         {{- end }}
-        {{- with $web.passwordSecret }}
-        - { name: password, secret: { secretName: {{ quote . }} } }
+        {{- with $web.oidcSecret }}
+        - { name: oidc, secret: { secretName: {{ quote . }} } }
         {{- end }}
         {{- with .Values.volumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:

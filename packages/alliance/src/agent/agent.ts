@@ -15,7 +15,7 @@ import {
 import { consentDigest, encodeMandate } from '@bcos-ts/protocol/internal/groups'
 import type { GroupStatus } from '../control/chain-view.ts'
 import type { Phase } from '../control/view.ts'
-import { InvitationError, RefusedError, UntrustedError } from '../errors.ts'
+import { InvitationError, OutdatedAgentError, RefusedError, UntrustedError } from '../errors.ts'
 import { type Invitation, keysOfSecret } from '../invitation.ts'
 import { applyEntry } from '../log/apply.ts'
 import { mandateOfNewKey } from '../log/consent.ts'
@@ -30,6 +30,7 @@ import { idOf, type LogEntry, proofDigest, statementId } from '../log/statement.
 import { type AgentInit, firstPhase } from './agent-init.ts'
 import { assertAlliance } from './check-invitation.ts'
 import { FollowedLog } from './followed-log.ts'
+import { forwardClock } from './forward-clock.ts'
 import type { JoinEndpoint } from './join-server.ts'
 import { NodeReconciler } from './node-reconciler.ts'
 import { type AgentMemory, type NodeHost, readAll, type StatementLog } from './ports.ts'
@@ -61,7 +62,11 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#init = init
     this.#followed = new FollowedLog(init.suite)
     this.self = init.furtherNodeOf ?? idOf(init.keys.publicKey, init.suite)
-    this.#reconciler = new NodeReconciler({ ...init, self: this.self })
+    this.#reconciler = new NodeReconciler({
+      ...init,
+      self: this.self,
+      clock: forwardClock(init.clock),
+    })
     this.#memory = init.memory.load()
     this.#phase = firstPhase(init, this.#memory)
   }
@@ -90,6 +95,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
 
   /** Throws `ALLIANCE_REFUSED` on a further node, which does not have the key of its organisation. */
   assertCanSign(): void {
+    if (this.isOutdated) throw new OutdatedAgentError()
     if (this.#init.furtherNodeOf === undefined) return
     throw new RefusedError(
       'this is a further node; use the folder of the first node of the organisation',
@@ -102,6 +108,11 @@ export class AllianceAgent implements Startable, JoinEndpoint {
 
   get problem(): string | undefined {
     return this.#problem
+  }
+
+  /** Whether it has stopped acting at a statement of a newer release. */
+  get isOutdated(): boolean {
+    return this.#followed.outdatedFor.has(this.self)
   }
 
   get host(): NodeHost {
@@ -393,6 +404,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
 
   async #publish(bytes: Uint8Array): Promise<void> {
     const { clock, suite } = this.#init
+    if (this.isOutdated) throw new OutdatedAgentError()
     const id = statementId(bytes, suite)
     // A candidate repeats its request after a lost connection.
     if (!this.#outcomes.has(id)) {
@@ -419,11 +431,12 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     if (from === this.entries.length) this.#add(entries)
   }
 
-  /** The agent must not act on the beginning of a long log. */
+  /** The agent must not act on the beginning of a long log, nor on a log that it does not understand. */
   async #readToEnd(): Promise<void> {
     for (let known = -1; known < this.entries.length; await this.#read()) {
       known = this.entries.length
     }
+    if (this.isOutdated) throw new OutdatedAgentError()
   }
 
   #add(entries: readonly LogEntry[]): void {

@@ -1,8 +1,9 @@
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { applyEntry } from '../log/apply.ts'
 import { eventsOf, type HistoryEvent } from '../log/history.ts'
+import { notesOf, REVISION } from '../log/notes.ts'
 import { type AllianceState, NO_ALLIANCE } from '../log/state.ts'
-import type { LogEntry } from '../log/statement.ts'
+import { type LogEntry, readUnknownStatement } from '../log/statement.ts'
 
 /** The entries that an agent has read, and all that follows from them. */
 export class FollowedLog {
@@ -11,6 +12,8 @@ export class FollowedLog {
   readonly events: HistoryEvent[] = []
   /** The first member of each node that the alliance ever had. A later member cannot take it over. */
   readonly nodeOwners: Map<string, string> = new Map()
+  /** The members for which this release must not act, because it has missed a statement that may count for them. */
+  readonly outdatedFor: Set<string> = new Set()
   readonly #suite: CryptoSuite
 
   constructor(suite: CryptoSuite) {
@@ -29,10 +32,24 @@ export class FollowedLog {
       } of state.members.values())
         this.#own(nodeId, id)
       if (statement.content.kind === 'addNode') this.#own(statement.content.nodeId, statement.by)
-    }
+    } else this.#noteUnknown(entry)
     this.state = state
     this.entries.push(entry)
     return refusal
+  }
+
+  /**
+   * A new kind of statement counts only for members that have reported a release that knows it. Only a member's own key can
+   * report that, so a member that invents a statement stops no agent but its own.
+   */
+  #noteUnknown({ bytes }: LogEntry): void {
+    const { state } = this
+    const unknown = readUnknownStatement(bytes, this.#suite)
+    if (unknown?.alliance !== state.id || !state.members.has(unknown.by)) return
+    for (const { id, revision = 0 } of state.members.values()) {
+      const reported = Math.max(revision, notesOf(state).revisions.get(id) ?? 0)
+      if (id === unknown.by || reported > REVISION) this.outdatedFor.add(id)
+    }
   }
 
   #own(nodeId: string, member: string): void {

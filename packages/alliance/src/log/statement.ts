@@ -88,6 +88,28 @@ export function nodeDigest(member: string, suite: CryptoSuite): Uint8Array {
 
 /** Throws `ALLIANCE_STATEMENT`. */
 export function readStatement(bytes: Uint8Array, suite: CryptoSuite): Statement {
+  const { fields, ...signed } = readSigned(bytes, suite)
+  return { ...signed, content: readContent(fields) }
+}
+
+/** The author and the alliance of a correctly signed statement whose kind this release does not know. */
+export function readUnknownStatement(
+  bytes: Uint8Array,
+  suite: CryptoSuite,
+): Pick<Statement, 'by' | 'alliance'> | undefined {
+  try {
+    const { fields, ...signed } = readSigned(bytes, suite)
+    return isKind(fields.text('kind', /./)) ? undefined : signed
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return undefined
+  }
+}
+
+function readSigned(
+  bytes: Uint8Array,
+  suite: CryptoSuite,
+): Omit<Statement, 'content'> & { readonly fields: Fields } {
   if (bytes.length > BYTES_MAX) throw new InvalidStatementError(`it has ${bytes.length} bytes`)
   const signature = bytes.slice(0, suite.signatureBytes)
   const body = bytes.slice(suite.signatureBytes)
@@ -101,7 +123,7 @@ export function readStatement(bytes: Uint8Array, suite: CryptoSuite): Statement 
     publicKey,
     alliance: fields.text('alliance', /^(?:[0-9a-f]{64})?$/),
     at: fields.number('at', TIME),
-    content: readContent(fields),
+    fields,
   }
 }
 

@@ -110,7 +110,7 @@ export function addAlliance({ program, ...context }: CommandContext): void {
 // Modules that create keys or run an agent are loaded when they are needed, so that short commands start quickly.
 
 async function create(
-  request: OrganisationRequest,
+  request: OrganisationRequest & Pick<BackupFlags, 'passphraseTo'>,
   { terminal, clock }: Pick<Parts, 'terminal' | 'clock'>,
 ): Promise<AllianceSettings> {
   const { createOrganisation } = await import('@bcos-ts/provision')
@@ -119,7 +119,7 @@ async function create(
     command,
     clock,
     onProgress: (text) => terminal.status(text),
-    onBackups: (started) => printBackups(terminal, started),
+    onBackups: (started) => printBackups(terminal, started, request.passphraseTo),
   })
   if (request.backups === undefined) {
     terminal.clearStatus()
@@ -155,9 +155,9 @@ function addCreate({ alliance, ...parts }: Parts): void {
 
 /** What the requests of a founder and of a candidate have in common. */
 async function machineOf(flags: NetworkFlags) {
-  const { folder, displayName, host, ports, organisationKey, nodeKey } = flags
+  const { folder, displayName, host, ports, organisationKey, nodeKey, passphraseTo } = flags
   const backups = await backupRequestOf(flags)
-  return { folder, displayName, host, ports, organisationKey, nodeKey, backups }
+  return { folder, displayName, host, ports, organisationKey, nodeKey, backups, passphraseTo }
 }
 
 async function createAlliance(
@@ -347,6 +347,7 @@ function addAgent({ alliance, terminal, clock }: Parts): void {
       const logger = printLogger(terminal, clock)
       const { runAgent } = await import('@bcos-ts/provision')
       const { accountOpener } = await import('@bcos-ts/service/internal/agent')
+      const { repeatChecks } = await import('./alliance/repeat-checks.ts')
       for (let isReplaced = true; isReplaced;) {
         const replaced = new AbortController()
         const onReplaced = (): void => replaced.abort()
@@ -354,7 +355,9 @@ function addAgent({ alliance, terminal, clock }: Parts): void {
         const service = serviceInitOf(dirname(dirname(settings)))
         const opener = service && accountOpener(service, logger)
         await opener?.start()
+        const endChecks = repeatChecks(dirname(dirname(settings)), logger)
         await stopSignal(replaced.signal)
+        endChecks()
         await opener?.stop()
         await agent.stop()
         isReplaced = replaced.signal.aborted

@@ -1,13 +1,15 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Clock, Timers } from '@bcos-ts/common'
+import { type Clock, messageOf, type Timers } from '@bcos-ts/common'
 import {
   checkRelayContracts,
   examineNode,
-  examineProduction,
+  examineConditions,
+  publishConditions,
   examineSdk,
   type Finding,
 } from '@bcos-ts/doctor'
+import { buildInfo } from '@bcos-ts/node/build-info'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
   EXIT_FAILURE,
@@ -17,6 +19,8 @@ import {
   type Terminal,
   UsageError,
 } from '@bcos-ts/shell'
+import { Option } from 'commander'
+import { MAIN_FILE } from '../main-file.ts'
 import { organisationOf } from '../member-options.ts'
 import type { CommandContext } from './context.ts'
 
@@ -25,6 +29,8 @@ interface DoctorOptions {
   readonly connect?: string
   readonly relay?: string
   readonly production?: boolean
+  /** The agent calls it so. */
+  readonly onlyMetrics?: boolean
 }
 
 export function addDoctor({ program, terminal, clock, timers, action }: CommandContext): void {
@@ -35,26 +41,35 @@ export function addDoctor({ program, terminal, clock, timers, action }: CommandC
     .option('--connect <host:port>', 'with --sdk: Channel port of a node')
     .option('--relay <file>', 'settings of a relay (default: relay.json in the folder, or here)')
     .option('--production', 'also exit with 1 when an organisation is not ready for production')
+    .addOption(new Option('--only-metrics').hideHelp())
     .action(
-      action(async (folder: string, { sdk, connect, relay, production }: DoctorOptions) => {
-        if ((sdk === undefined) !== (connect === undefined)) {
-          throw new UsageError('--sdk and --connect', 'use both or none of them')
-        }
-        const organisation = sdk === undefined ? organisationOf(folder) : undefined
-        if (production === true && organisation === undefined)
-          throw new UsageError('--production', 'name the folder of an organisation, without --sdk')
-        const findings =
-          sdk === undefined || connect === undefined
-            ? await examineFolder(folder, relay, clock, timers)
-            : await examineSdk(sdk, parseEndpointText(connect, '--connect'), clock)
-        const exitCode = report(terminal, findings)
-        if (organisation === undefined) return exitCode
-        const isReady = reportReadiness(
-          terminal,
-          await examineProduction(organisation, findings, clock),
-        )
-        return production === true && !isReady ? EXIT_FAILURE : exitCode
-      }),
+      action(
+        async (folder: string, { sdk, connect, relay, production, onlyMetrics }: DoctorOptions) => {
+          if (onlyMetrics === true) {
+            publishConditions(
+              folder,
+              await examineConditions(folder, { clock, program: MAIN_FILE }),
+            )
+            return EXIT_OK
+          }
+          if ((sdk === undefined) !== (connect === undefined)) {
+            throw new UsageError('--sdk and --connect', 'use both or none of them')
+          }
+          const organisation = sdk === undefined ? organisationOf(folder) : undefined
+          if (production === true && organisation === undefined)
+            throw new UsageError(
+              '--production',
+              'name the folder of an organisation, without --sdk',
+            )
+          const findings =
+            sdk === undefined || connect === undefined
+              ? await examineFolder(folder, relay, clock, timers)
+              : await examineSdk(sdk, parseEndpointText(connect, '--connect'), clock)
+          if (organisation === undefined) return report(terminal, findings)
+          const isReady = await reportMember(terminal, organisation, findings, clock)
+          return production === true && !isReady ? EXIT_FAILURE : exitCodeFor(findings)
+        },
+      ),
     )
 }
 
@@ -81,6 +96,34 @@ function report(terminal: Terminal, findings: readonly Finding[]): number {
     findings.find(({ state }) => state === 'wrong') ??
     findings.find(({ state }) => state === 'warning')
   terminal.print(first === undefined ? nothingWrong(findings) : verdict(terminal, first))
+  printFindings(terminal, findings, first)
+  return exitCodeFor(findings)
+}
+
+function exitCodeFor(findings: readonly Finding[]): number {
+  return findings.some(({ state }) => state === 'wrong') ? EXIT_FAILURE : EXIT_OK
+}
+
+/** The only verdict about an organisation stands at the end. Resolves with whether it is ready. */
+async function reportMember(
+  terminal: Terminal,
+  folder: string,
+  findings: readonly Finding[],
+  clock: Clock,
+): Promise<boolean> {
+  terminal.print(`${buildInfo().gitBranch} on Node.js ${process.versions.node}`)
+  printFindings(terminal, findings)
+  const conditions = await examineConditions(folder, { clock, program: MAIN_FILE })
+  try {
+    publishConditions(folder, conditions)
+  } catch (error) {
+    terminal.say(`The metrics of these checks are not renewed: ${messageOf(error)}`)
+  }
+  const cause = findings.filter(({ state }) => state === 'wrong').slice(0, 1)
+  return reportReadiness(terminal, [...cause, ...Object.values(conditions).flat()])
+}
+
+function printFindings(terminal: Terminal, findings: readonly Finding[], first?: Finding): void {
   terminal.print('')
   terminal.print(
     tableOf(
@@ -93,7 +136,6 @@ function report(terminal: Terminal, findings: readonly Finding[]): number {
   for (const { check, remedy } of warnings) {
     if (remedy !== undefined) terminal.print(`\n${terminal.colors.bold(`${check}:`)} ${remedy}`)
   }
-  return findings.some(({ state }) => state === 'wrong') ? EXIT_FAILURE : EXIT_OK
 }
 
 /** Prints the conditions that hold, and then the verdict with its reasons. Returns whether there is none. */

@@ -16,6 +16,7 @@ import {
   YOUNG_ALONE,
 } from '@bcos-ts/provision/process-options'
 import { EXIT_FAILURE, EXIT_OK, reportError } from '@bcos-ts/shell'
+import { keepRelease } from '../own-program.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 
@@ -52,6 +53,7 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
           { parts, hasStandby: standby === true, cores, groupThreadsMax },
           say,
         )
+        for (const place of [folder, dirname(folder)]) keepRelease(place, say)
         process.on('SIGUSR2', () => node.reloadLogLevel?.())
         const isOver = new AbortController()
         const failure = await Promise.race([node.failure, stopSignal(isOver.signal)])

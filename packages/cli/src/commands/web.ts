@@ -4,6 +4,13 @@ import { setFlagsFromString } from 'node:v8'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { examineNode } from '@bcos-ts/doctor'
 import { readNodeFiles } from '@bcos-ts/node'
+import {
+  type ConsoleSettings,
+  dropConsole,
+  keepConsole,
+  keptConsoleOf,
+  linkOfConsole,
+} from '@bcos-ts/provision/internal/autostart'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import { connectAgent, filesOf, FOLDER_DEFAULT, urlOfNode } from '@bcos-ts/provision/organisation'
@@ -11,11 +18,11 @@ import { STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/process-options'
 import { isAddressRange } from '@bcos-ts/secure-link/internal'
 import { newPassword, type Terminal, UsageError } from '@bcos-ts/shell'
 import {
-  type AccessFiles,
   localTokenOf,
   memberPath,
   readAccess,
   shownUrl,
+  writeMemberFile,
 } from '@bcos-ts/shell/internal'
 import {
   addWebToken,
@@ -29,32 +36,30 @@ import {
   type WebConsoleInit,
   type WebRole,
 } from '@bcos-ts/web'
+import { type Command, Option } from 'commander'
+import { organisationOf } from '../member-options.ts'
+import { keepRelease } from '../own-program.ts'
 import { stopSignal } from '../stop-signal.ts'
 import { memberBackupsOf } from './alliance/backups.ts'
 import { SetupProcess } from './alliance/setup-process.ts'
 import type { CommandContext } from './context.ts'
 import { append, CA_FILE, helpList, portOf, TOKEN_FILE } from './options.ts'
+import { requireOrganisation } from './organisation-folder.ts'
 
 /** The console and its service have little live data, so frequent collections are cheap. */
 const HEAP_GROWTH = '--heap-growing-percent=40'
 
-interface WebOptions extends AccessFiles {
+interface WebOptions extends ConsoleSettings {
   readonly url?: string
-  readonly otherUrl: readonly string[]
   readonly new?: boolean
-  readonly host: string
-  readonly port: string
-  readonly allowHost: readonly string[]
-  readonly trustedProxy?: readonly string[]
-  readonly users?: string
-  readonly oidc?: string
+  readonly keep?: boolean
+  /** The file of settings, with which `web/start.sh` starts a kept console. */
+  readonly kept?: string
   readonly addUser?: string
   readonly role?: string
   readonly removeUser?: string
   readonly addToken?: string
   readonly removeToken?: string
-  readonly data?: string
-  readonly index?: string
   readonly passwordFile?: string
 }
 
@@ -69,8 +74,7 @@ const ROLE_HELP: Readonly<Record<WebRole, string>> = {
 }
 
 export function addWeb({ program, terminal, clock }: CommandContext): void {
-  program
-    .command('web')
+  withKeepOptions(program.command('web'))
     .argument('[folder]', 'folder of a node or of an organisation (default: the current one)')
     .option('--url <url>', 'JSON-RPC address of a node, instead of a folder')
     .option(...TOKEN_FILE)
@@ -118,9 +122,57 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
       'after',
       `\nRoles, each of which reads the chain:\n${helpList(WEB_ROLES.map((role) => [role, ROLE_HELP[role]]))}`,
     )
-    .action((folder: string | undefined, options: WebOptions) =>
-      runWeb({ terminal, clock }, folder, options),
+    .action((folder: string | undefined, options: WebOptions, command: Command) =>
+      chooseConsole({ terminal, clock }, folder, options, command),
     )
+}
+
+function withKeepOptions(command: Command): Command {
+  const others = ['url', 'new', 'addUser', 'removeUser', 'role', 'addToken', 'removeToken']
+  const keep = 'run it in the background with these options, whenever the organisation runs'
+  return command
+    .addOption(new Option('--keep', keep).conflicts(others))
+    .option('--no-keep', 'stop the console of --keep, and do not start it again')
+    .addOption(new Option('--kept <settings>').hideHelp())
+}
+
+/** Without options, the command opens the console that the organisation keeps. */
+async function chooseConsole(
+  parts: Pick<CommandContext, 'terminal' | 'clock'>,
+  folder: string | undefined,
+  options: WebOptions,
+  command: Command,
+): Promise<void> {
+  const { keep, kept } = options
+  if (keep !== undefined)
+    return changeKept(parts.terminal, requireOrganisation(folder ?? '.'), options)
+  if (kept !== undefined) {
+    // Continues after the end of the terminal, because Node.js resets the effect of nohup.
+    process.on('SIGHUP', () => {})
+    const own = dirname(dirname(kept))
+    const settings = keptConsoleOf(own)
+    if (settings === undefined)
+      throw new UsageError(kept, 'it has no options; repeat "bcos-ts web --keep"')
+    return serve(parts, own, { ...settings, kept })
+  }
+  const isPlain = Object.keys(options).every((name) => command.getOptionValueSource(name) !== 'cli')
+  const member = isPlain ? organisationOf(folder ?? '.') : undefined
+  const link = member === undefined ? undefined : await linkOfConsole(member)
+  if (link === undefined) return runWeb(parts, folder, options)
+  return parts.terminal.print(`The web console runs already. This link logs you in:\n\n${link}`)
+}
+
+async function changeKept(terminal: Terminal, folder: string, options: WebOptions): Promise<void> {
+  if (options.keep === false) {
+    await dropConsole(folder)
+    return terminal.print('The web console no longer runs with the organisation.')
+  }
+  portOf('--port', options.port)
+  keepRelease(folder, (text) => terminal.print(text))
+  await keepConsole(folder, options)
+  terminal.print(
+    `The web console now runs with the organisation. For a link that logs you in, run: bcos-ts web ${folder}`,
+  )
 }
 
 async function runWeb(
@@ -128,7 +180,6 @@ async function runWeb(
   folder: string | undefined,
   options: WebOptions,
 ): Promise<void> {
-  const { users } = options
   if ((options.addToken ?? options.removeToken) !== undefined)
     return changeToken(
       terminal,
@@ -137,6 +188,15 @@ async function runWeb(
     )
   if ((options.addUser ?? options.removeUser ?? options.role) !== undefined)
     return changeUser(terminal, options)
+  return serve({ terminal, clock }, folder, options)
+}
+
+async function serve(
+  { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,
+  folder: string | undefined,
+  options: WebOptions,
+): Promise<void> {
+  const { users } = options
   if (users !== undefined && !(await hasWebUsers(users))) {
     throw new UsageError('--users', `${users} has no users; add one with --add-user`)
   }
@@ -157,17 +217,23 @@ async function runWeb(
     indexFolder: options.index,
     dataFolder,
   })
+  // The output of a kept console is a log, and the link is a secret.
+  if (options.kept === undefined) printLink(terminal, title, web.loginUrl, dataFolder)
+  else writeMemberFile(dirname(dirname(options.kept)), 'consoleLink', `${web.loginUrl}\n`)
+  await stopSignal()
+  await web.stop()
+  release?.()
+}
+
+function printLink(terminal: Terminal, title: string, link: string, dataFolder?: string): void {
   terminal.print(`Web console of ${title}. This link logs you in:\n`)
-  terminal.print(`${web.loginUrl}\n`)
+  terminal.print(`${link}\n`)
   terminal.print(
     dataFolder === undefined
       ? 'The log of actions and the alerts end with it; --data keeps them.'
       : `The log of actions and the alerts are in ${dataFolder}.`,
   )
   terminal.print('Press Ctrl-C to end it.')
-  await stopSignal()
-  await web.stop()
-  release?.()
 }
 
 /** The token is the only output, so that a script can take it. */

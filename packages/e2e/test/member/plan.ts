@@ -14,6 +14,7 @@ import { MAJORITY } from './steps/majority.ts'
 import { REDEMPTIONS } from './steps/redemptions.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
+import { UNATTENDED } from './steps/unattended.ts'
 import { type Moves, type Topic, TOPICS } from './world.ts'
 
 export const MOVES: Moves = {
@@ -27,6 +28,7 @@ export const MOVES: Moves = {
   ...EMERGENCIES,
   ...STOLEN_KEYS,
   ...MAJORITY,
+  ...UNATTENDED,
 }
 const STEPS = 30
 const TAKEN_MAX = 14

@@ -14,7 +14,6 @@ import { until } from '../bank/time.ts'
 import { replace, Task, time } from './system.ts'
 
 export class Program extends Task {
-  readonly line: string
   /** All that it has printed. */
   text = ''
   code: number | undefined

@@ -32,6 +32,7 @@ function isReading(): boolean {
 /** It stands still while the process waits for its own threads, so a busy machine causes no timeouts. */
 export const time: SimulatedTime = new SimulatedTime(isReading)
 const current = new AsyncLocalStorage<Task>()
+const currentLine = (): string => current.getStore()?.line ?? ''
 
 /** Whether a condition comes to hold within some simulated seconds. */
 export async function within(
@@ -50,6 +51,8 @@ export async function within(
 /** A simulated process or thread. It gets its own signals, and its timers end with it. */
 export class Task extends EventEmitter {
   hasEnded = false
+  /** The command line of the process. */
+  line: string = currentLine()
 
   run<T>(work: () => T): T {
     return current.run(this, work)
@@ -61,6 +64,9 @@ export class Task extends EventEmitter {
   }
 }
 
+/** The programs that name this folder see a time of day that is wrong by so much. */
+export const wrongClock = { folder: '', aheadMs: 0 }
+
 /** Replaces functions of a module or an object. */
 export function replace(target: object, functions: object): void {
   Object.assign(target, functions)
@@ -70,7 +76,14 @@ export function replace(target: object, functions: object): void {
 function simulateTime(): void {
   // OpenSSL checks new certificates with the real clock, which the simulated one must never overtake.
   time.leap(-30 * DAY_MS - (time.nowMs() % DAY_MS))
-  for (const clock of [systemClock, monotonicClock]) replace(clock, { nowMs: () => time.nowMs() })
+  replace(monotonicClock, { nowMs: () => time.nowMs() })
+  replace(systemClock, {
+    nowMs() {
+      const { folder, aheadMs } = wrongClock
+      const isWrong = aheadMs !== 0 && currentLine().includes(folder)
+      return time.nowMs() + (isWrong ? aheadMs : 0)
+    },
+  })
   replace(systemTimers, {
     after(delayMs: number, run: () => void) {
       const task = current.getStore()
@@ -82,7 +95,7 @@ function simulateTime(): void {
     // A lock counts as abandoned when the time of its file is far from that of the clock.
     writeFileSync(...given: Parameters<typeof writeFileSync>) {
       writeFileSync(...given)
-      const [[file], seconds] = [given, time.nowMs() / 1000]
+      const [[file], seconds] = [given, systemClock.nowMs() / 1000]
       if (typeof file === 'string' && file.endsWith('.lock')) fs.utimesSync(file, seconds, seconds)
     },
   })

@@ -61,6 +61,7 @@ function startsAtReboot(line: string, folder: string, home: string): boolean {
     .some(
       (path) =>
         plain.includes(` ${path}/start_all.sh `) ||
+        plain.includes(` run ${path} `) ||
         plain.includes(` autostart ${path} --watch `) ||
         (plain.includes(` cd ${path} `) && plain.includes('start_all.sh ')),
     )

@@ -4,5 +4,13 @@
  */
 export { findAutostart } from './find.ts'
 export { installAutostart, planAutostart, removeAutostart } from './install.ts'
+export {
+  type ConsoleSettings,
+  dropConsole,
+  keepConsole,
+  keptConsoleOf,
+  linkOfConsole,
+} from './kept-console.ts'
+export { launchedProgram, updateLauncher } from './launcher.ts'
 export { type Machine, thisMachine } from './machine.ts'
 export { watchOrganisation } from './watch.ts'

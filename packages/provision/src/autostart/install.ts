@@ -8,12 +8,15 @@ import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/fi
 import { ProbeFailedError, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { LAUNCHER, quote } from '../build-chain/scripts.ts'
 import { withForgottenCrash } from '../process-scripts.ts'
+import { keptConsoleOf } from './kept-console.ts'
 import { type Machine, unitFolderOf, userOf } from './machine.ts'
 import { unitNameOf, type UnitScope, unitText, watchCommand } from './unit.ts'
 import { PARTS } from './watch.ts'
 
 /** Variables that node and agent may need, and that a unit does not inherit. */
-const NEEDED_VARIABLE = /^(?:BCOS_TS(?:_|$)|SOFTHSM2_CONF$|AWS_|NODE_EXTRA_CA_CERTS$)/
+const NEEDED_VARIABLE = /^(?:BCOS_TS_|SOFTHSM2_CONF$|AWS_|NODE_EXTRA_CA_CERTS$)/
+/** The only variable on which a unit can rely. */
+const UNIT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 interface Unit {
   readonly folder: string
@@ -68,6 +71,9 @@ export function installAutostart(given: string, machine: Machine): readonly stri
   return [
     `Wrote and enabled ${file}.`,
     'Node and agent now start with the machine, and again after a crash. stop_all.sh and start_all.sh work as before.',
+    keptConsoleOf(folder) === undefined
+      ? `The web console, with the API and the webhooks, starts too after: bcos-ts web ${given} --keep`
+      : 'The web console starts with them.',
     `Its state: ${control} status ${name}`,
     ...(variables.length === 0
       ? []
@@ -119,11 +125,10 @@ function assertPossible(folder: string, machine: Machine): void {
     )
   const launcher = join(folder, LAUNCHER)
   const owner = machine.uid === uid ? undefined : { uid, gid }
-  if (
-    !machine.run(['/bin/sh', launcher, 'autostart', '--help'], owner).output.includes('--watch')
-  ) {
+  const call = ['env', '-i', `PATH=${UNIT_PATH}`, '/bin/sh', launcher, 'run', '--help']
+  if (!machine.run(call, owner).output.includes('bcos-ts run')) {
     throw new ProbeFailedError(
-      `${launcher} does not call this release of bcos-ts for the owner of the folder; correct the path in that file`,
+      `${launcher} does not call this release of bcos-ts for the owner of the folder; restart the node with this release as that user, or correct the path in that file`,
     )
   }
 }

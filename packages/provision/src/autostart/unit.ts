@@ -21,9 +21,9 @@ export function unitNameOf(folder: string): string {
   return `bcos-ts-${createHash('sha256').update(folder).digest('hex').slice(0, 8)}.service`
 }
 
-/** The command line that starts node and agent, and restarts them after a crash. */
+/** The command line that runs a member, and restarts its processes after a crash. */
 export function watchCommand(folder: string): readonly string[] {
-  return ['/bin/sh', join(folder, LAUNCHER), 'autostart', folder, '--watch']
+  return ['/bin/sh', join(folder, LAUNCHER), 'run', folder]
 }
 
 /** `folder` is a real path, and `uid` that of its owner. Throws `CLI_USAGE`. */
@@ -42,7 +42,7 @@ export function unitText(folder: string, scope: UnitScope, uid: number): string 
   const words = watchCommand(folder).map((word) => quoted(word).replaceAll('$', () => '$$'))
   return [
     '[Unit]',
-    `Description=bcos-ts node and agent in ${quoted(folder)}`,
+    `Description=bcos-ts member in ${quoted(folder)}`,
     ...order,
     'StartLimitIntervalSec=0',
     '',

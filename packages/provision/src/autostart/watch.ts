@@ -1,5 +1,5 @@
 /**
- * Starts node and agent of an organisation, and starts them again after a crash.
+ * Starts node, agent and web console of an organisation, and starts them again after a crash.
  *
  * `start.sh` writes a file with the process id, and only `stop.sh` removes it. So a file without its process means a crash
  * or a failed start, and no file means that a person, a command or the agent has stopped the process on purpose.
@@ -18,27 +18,31 @@ export const PARTS: readonly (readonly [folder: string, pidFile: string])[] = [
   [MEMBER_FOLDER.agent.path, 'agent.pid'],
 ]
 
-const KEY_MANAGER = ['key-manager', 'key-manager.pid'] as const
+/** A recovery may add a key manager, and `web --keep` adds the console, also while the member runs. */
+const OPTIONAL_PARTS: typeof PARTS = [
+  ['key-manager', 'key-manager.pid'],
+  [MEMBER_FOLDER.keptConsole.path, 'web.pid'],
+]
 const CHECK_MS = 2000
 /** `stop.sh` removes the file up to a second after the end of the process, so one check proves nothing. */
 const CHECKS_MIN = 2
 /** The pause after each failed start is twice as long, up to this many checks. */
 const CHECKS_MAX = 16
 
-/** `start` returns at once, and a start that fails is repeated. `stop` stops node and agent. */
+/** `start` returns at once, and a start that fails is repeated. `stop` stops all processes. */
 export function watchOrganisation(given: string, timers: Timers, logger: Logger): Startable {
   const folder = realpathSync(given)
-  // A recovery adds a key manager to the folder if the former one was lost with the machine.
-  const own = existsSync(join(folder, KEY_MANAGER[0], 'start.sh')) ? [KEY_MANAGER] : []
-  const watchers = [...own, ...PARTS].map(
-    ([part, pidFile]) => new ProcessWatcher(join(folder, part), pidFile, logger),
-  )
+  const watch = (parts: typeof PARTS): readonly ProcessWatcher[] =>
+    parts.map(([part, pidFile]) => new ProcessWatcher(join(folder, part), pidFile, logger))
+  const [optional, needed] = [watch(OPTIONAL_PARTS), watch(PARTS)]
+  const watchers = [...optional, ...needed]
   let cancel: (() => void) | undefined
   return {
     start: () => {
-      for (const watcher of watchers) void watcher.launch()
+      for (const watcher of [...optional.filter((one) => one.hasScript), ...needed])
+        void watcher.launch()
       cancel = every(timers, CHECK_MS, () => {
-        for (const watcher of watchers) watcher.check()
+        for (const watcher of watchers) if (watcher.hasScript) watcher.check()
       })
     },
     stop: async () => {
@@ -66,6 +70,10 @@ class ProcessWatcher {
     this.#folder = folder
     this.#pidFile = join(folder, pidFile)
     this.#logger = logger
+  }
+
+  get hasScript(): boolean {
+    return existsSync(join(this.#folder, 'start.sh'))
   }
 
   check(): void {

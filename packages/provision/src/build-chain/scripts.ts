@@ -32,11 +32,16 @@ export function quote(word: string): string {
 /** `bcos-ts` in a host's folder, the only file with the path of the program. */
 export function launcherScript(command: readonly string[]): string {
   return `#!/bin/sh
-# Calls bcos-ts: the program that BCOS_TS names, else the one that made this chain, else one on the PATH.
+# Calls bcos-ts: the program that BCOS_TS names, else the one that has last started a node here, else one on the PATH.
 if [ -n "$BCOS_TS" ]; then
     exec "$BCOS_TS" "$@"
 fi
-missing=
+${launcherCall(command)}`
+}
+
+/** The part of the launcher that names the program. */
+export function launcherCall(command: readonly string[]): string {
+  return `missing=
 for part in ${command.map(quote).join(' ')}; do
     case $part in
     /*) [ -f "$part" ] || missing=$part ;;
@@ -45,12 +50,34 @@ done
 if [ -z "$missing" ]; then
     exec ${command.map(quote).join(' ')} "$@"
 fi
-if command -v bcos-ts >/dev/null 2>&1; then
+${withOtherNodeJs(command)}if command -v bcos-ts >/dev/null 2>&1; then
     exec bcos-ts "$@"
 fi
 echo "bcos-ts is not found, $missing is missing: install it on this host, or name it in BCOS_TS" >&2
 exit 127
 `
+}
+
+/** An upgrade of Node.js may remove its folder. Version managers put the next one beside it, with its own global packages. */
+function withOtherNodeJs([node = '', main = '', ...rest]: readonly string[]): string {
+  if (!node.startsWith('/') || !main.startsWith('/') || rest.length > 0) return ''
+  const onPath = `if [ -f ${quote(main)} ] && node ${quote(main)} --version >/dev/null 2>&1; then
+    exec node ${quote(main)} "$@"
+fi
+`
+  const [, home, stem = '', inner = ''] = /^((.*[/v-])\d+\.\d+\.\d+[^/]*)(\/.*)$/.exec(node) ?? []
+  if (home === undefined) return onPath
+  const file = main.startsWith(`${home}/`)
+    ? `"$home"${quote(main.slice(home.length))}`
+    : quote(main)
+  const call = `"$home"${quote(inner)} ${file}`
+  return `found=
+for home in ${quote(stem)}[0-9]*; do
+    ${call} --version >/dev/null 2>&1 && found=$home
+done
+home=$found
+[ -z "$home" ] || exec ${call} "$@"
+${onPath}`
 }
 
 /** The scripts of a node. `launcher` is the path of the command from its folder; `undefined` for a node in a container. */

@@ -27,9 +27,9 @@ import {
 import { runScript } from '../alliance/keys/next-node.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../alliance/settings.ts'
 
-/** What belongs to the processes of one site. */
+/** What belongs to the processes of one site. A second web console would repeat every webhook. */
 const LOCAL =
-  /^node0\/(?:log|config\.ini\..*|[^/]*\.token)$|^(?:node0|agent)\/(?:nohup\.out|control\.json|\w+\.(?:pid|status|waiting))$/
+  /^web$|^node0\/(?:log|config\.ini\..*|[^/]*\.token)$|^(?:node0|agent)\/(?:nohup\.out|control\.json|\w+\.(?:pid|status|waiting))$/
 
 /** The first node restarts once. `outside` lists the files that its settings name outside the folder. Throws `CLI_…` and `ALLIANCE_…`. */
 export async function addTwin(

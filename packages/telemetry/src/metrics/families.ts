@@ -47,6 +47,11 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
   bcos_jwt_issuer_up: { type: 'gauge', help: '0 while the keys of the issuer cannot be read.' },
   bcos_agent_up: { type: 'gauge', help: '1 while the agent of the node runs.' },
   bcos_agent_failing: { type: 'gauge', help: '1 while the agent reports a problem.' },
+  bcos_production_ready: { type: 'gauge', help: '1 while a condition of production holds.' },
+  bcos_production_timestamp_seconds: {
+    type: 'gauge',
+    help: 'When the conditions of production were last checked.',
+  },
   bcos_backup_failing: {
     type: 'gauge',
     help: '1 while the last backup of the organisation has failed.',

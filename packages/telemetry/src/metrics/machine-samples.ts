@@ -27,6 +27,7 @@ export async function samplesOfMachine({
     ...(['data', 'log'] as const).map((folder) => samplesOfDisk(folder, folders[folder])),
     samplesOfAgent(join(folders.node, 'agent.status'), nowMs),
     samplesOfBackups(join(folders.node, 'backup.status')),
+    samplesOfProduction(join(folders.node, 'production.status')),
   ])
   const certificates = Object.entries(expiriesMs)
     .filter(([, times]) => times.length > 0)
@@ -76,4 +77,14 @@ async function samplesOfBackups(file: string): Promise<readonly Sample[]> {
     ['bcos_backup_failing', Number(status === 'failing')],
     ['bcos_backup_timestamp_seconds', Number(seconds) || 0],
   ]
+}
+
+/** Each line of the file has the name of a condition, and 1 if that holds. */
+async function samplesOfProduction(file: string): Promise<readonly Sample[]> {
+  const [{ mtimeMs }, text] = await Promise.all([stat(file), readFile(file, 'utf8')])
+  const conditions = Array.from(
+    text.matchAll(/^(\w+) ([01])$/gm),
+    ([, check = '', holds]): Sample => ['bcos_production_ready', Number(holds), { check }],
+  )
+  return [...conditions, ['bcos_production_timestamp_seconds', Math.floor(mtimeMs / 1000)]]
 }

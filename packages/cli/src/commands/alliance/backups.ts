@@ -1,9 +1,18 @@
+import { appendFileSync } from 'node:fs'
 import { type Clock, textOfFile } from '@bcos-ts/common'
 import type { BackupsStarted } from '@bcos-ts/provision/internal'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
 import type { BackupRequest } from '@bcos-ts/recovery'
-import { isTty, parseCount, readBytes, type Terminal, UsageError } from '@bcos-ts/shell'
+import {
+  isTty,
+  parseCount,
+  readBytes,
+  systemReasonOf,
+  type Terminal,
+  UnwritableFileError,
+  UsageError,
+} from '@bcos-ts/shell'
 import { askPassword } from '@bcos-ts/shell/internal'
 import type { WebConsoleInit } from '@bcos-ts/web'
 import type { Command } from 'commander'
@@ -17,6 +26,7 @@ export interface BackupFlags {
   readonly backupTo?: string
   readonly recoveryFile?: string
   readonly passphraseFile?: string
+  readonly passphraseTo?: string | undefined
   readonly backupMinutes?: string
   readonly newRecoveryFile?: boolean
   readonly formerRecoveryFile?: string | undefined
@@ -33,6 +43,7 @@ export function withBackupFlags(command: Command): Command {
       'where to write it (default: NAME.recovery beside the folder)',
     )
     .option('--passphrase-file <file>', 'its passphrase (default: generated words, printed once)')
+    .option('--passphrase-to <file>', 'add generated words to this file, and do not print them')
     .option('--backup-minutes <number>', 'time between backups of new blocks (default: 15)')
 }
 
@@ -45,6 +56,9 @@ export async function backupRequestOf(flags: BackupFlags): Promise<BackupRequest
       return undefined
     throw new UsageError('--backup-to', 'the other options of backups need it')
   }
+  // A file that cannot be written must stop the command before the words exist.
+  if (flags.passphraseTo !== undefined && passphraseFile === undefined)
+    addSecret(flags.passphraseTo, '')
   return {
     destination: backupTo,
     recoveryFile,
@@ -69,13 +83,29 @@ export async function askPassphrase(terminal: Terminal, file: string | undefined
   return askPassword(terminal, 'Passphrase of the recovery file: ')
 }
 
+/** Earlier lines stay, because they may open other backups. */
+function addSecret(file: string, text: string): void {
+  try {
+    appendFileSync(file, text, { mode: 0o600, flush: true })
+  } catch (error) {
+    throw new UnwritableFileError(file, systemReasonOf(error), error)
+  }
+}
+
 export function printBackups(
   terminal: Terminal,
   { destination, recoveryFile, words, isNewFile }: BackupsStarted,
+  passphraseTo?: string,
 ): void {
   terminal.clearStatus()
   terminal.print(`Backups go to ${destination}`)
   terminal.print(`Recovery file: ${recoveryFile}`)
+  if (words !== undefined && passphraseTo !== undefined) {
+    addSecret(passphraseTo, `${words}\n`)
+    return terminal.print(
+      `Its passphrase is the last line of ${passphraseTo}. Write it down, and delete that file. Keep it and the recovery file away from this machine.`,
+    )
+  }
   if (words !== undefined) terminal.print(`Passphrase: ${words}`)
   if (!isNewFile)
     return terminal.print(
@@ -95,7 +125,7 @@ export async function continueBackups(
   const request = await backupRequestOf(flags)
   if (request === undefined) return
   const { setUpBackups } = await import('@bcos-ts/provision/internal')
-  printBackups(terminal, await setUpBackups(flags.folder, request, clock))
+  printBackups(terminal, await setUpBackups(flags.folder, request, clock), flags.passphraseTo)
 }
 
 /** A new recovery file has a new recovery key, which the alliance must accept. */

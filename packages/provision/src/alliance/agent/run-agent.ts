@@ -60,7 +60,8 @@ const POLL_MS = 200
 const INTRODUCTION_CHECK_MS = 2000
 const EXTENSION_CHECK_MS = 2000
 const ADDRESS_CHECK_MS = 5000
-const CERTIFICATE_CHECK_MS = 3_600_000
+/** A corrected clock can make the certificate invalid at any moment. */
+const CERTIFICATE_CHECK_MS = 15_000
 const VIEWING_KEY_CHECK_MS = 30_000
 const STATUS_MS = 5000
 
@@ -128,13 +129,19 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   }
   const all = furtherNodeOf === undefined ? [desk, agent, ...duties, server] : [agent, server]
   all.push(statusFile(folder, agent, logger), groupsFile(folder, agent, logger))
-  all.push(repeated(EXTENSION_CHECK_MS, logger, control.advanceExtensions))
+  all.push(extensionVotes(agent, control, logger))
   await startAll(all)
   for (const { token } of [keys, nodeKeys]) token?.setDeadline?.(SIGNATURE_DEADLINE_MS)
   return {
     start: () => {},
     stop: () => stopAll([{ start: () => {}, stop: () => host.close() }, ...all]),
   }
+}
+
+function extensionVotes(agent: AllianceAgent, control: AgentControl, logger: Logger): Startable {
+  return repeated(EXTENSION_CHECK_MS, logger, async () => {
+    if (!agent.isOutdated) await control.advanceExtensions()
+  })
 }
 
 function controlOf(

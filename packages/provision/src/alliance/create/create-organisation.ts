@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import {
   type AllianceView,
   decodeInvitation,
@@ -140,14 +141,15 @@ export function contentOf(files: readonly PlannedFile[], path: string): string {
   return textOf(files.find((file) => file.path === path)?.content ?? '')
 }
 
-/** A node that is slow to start is running at the second attempt. */
+/** A node that is slow to start is running at the second attempt. A web console that fails must not end a recovery, so the doctor reports that. */
 export function startOrganisation(folder: string): void {
   const script = filesOf(folder).startAll
   try {
     startScript(script)
   } catch (error) {
     if (!isBcosError(error)) throw error
-    startScript(script)
+    for (const part of [MEMBER_FOLDER.node, MEMBER_FOLDER.agent])
+      startScript(join(folder, part.path, 'start.sh'))
   }
 }
 

@@ -40,7 +40,8 @@ export async function renewIfDue(
     const [{ notBeforeMs, notAfterMs }] = certificatesFromPem(
       readFileSync(join(conf, `${name}.crt`), 'utf8'),
     )
-    return notAfterMs - nowMs < LEFT_MIN * (notAfterMs - notBeforeMs)
+    // A certificate from the future was issued while the clock was wrong.
+    return nowMs < notBeforeMs || notAfterMs - nowMs < LEFT_MIN * (notAfterMs - notBeforeMs)
   })
   if (isDue) await issueNodeCertificates(folder, { isGuomi, nowMs })
   return isDue

@@ -26,6 +26,7 @@ interface ActionPage {
 
 const NAMES: Readonly<Record<string, TextName>> = {
   addAlert: 'addAlert',
+  editAlert: 'editAlert',
   addToken: 'addApiToken',
   addUser: 'addUser',
   backUp: 'upkeep',

@@ -12,7 +12,12 @@ import { TaskOutcome } from './task-outcome.tsx'
 const KINDS = ['stoppedGroup', 'offlineMember', 'expiringCertificate', 'waitingRequest'] as const
 const FORMATS = ['json', 'dingtalk', 'wecom', 'feishu'] as const
 const PLAIN = { autoComplete: 'off', spellcheck: false } as const
+const SECRET = { type: 'password', autoComplete: 'new-password' } as const
 const REFRESH_MS = 5000
+
+/** The fields of the receiver, and further ones. */
+const valuesOf = (text: FormValues['text'], ...names: readonly string[]): object =>
+  Object.fromEntries(['url', 'secret', 'authorization', ...names].map((name) => [name, text(name)]))
 
 type Kind = (typeof KINDS)[number]
 type BusinessKind = 'receipt' | 'payment' | 'redemption' | 'offer' | 'document' | 'receivable'
@@ -43,11 +48,16 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
   usePeriodic(async () => reload(), REFRESH_MS, [])
   const task = useTask()
   const [isAdding, setAdding] = useState(false)
-  const send = async (change: 'add' | 'remove' | 'test', request: object): Promise<void> => {
+  const [edited, setEdited] = useState('')
+  const send = async (
+    change: 'add' | 'edit' | 'remove' | 'test',
+    request: object,
+  ): Promise<void> => {
     await task.run(async () => {
       const { problem } = await callServer<{ problem?: string }>('alerts', { ...request, change })
       if (problem !== undefined) return { isGood: false, text: t('alertNotDelivered', { problem }) }
       if (change === 'add') setAdding(false)
+      if (change !== 'test') setEdited('')
       return { isGood: true, text: t(change === 'test' ? 'alertDelivered' : 'done') }
     })
     reload()
@@ -57,7 +67,20 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
     <Panel title={t('alerts')}>
       <p>{t('alertsText')}</p>
       <Loading error={error} isQuiet />
-      <AlertTable alerts={view?.alerts ?? []} isBusy={task.isBusy} send={send} />
+      <AlertTable alerts={view?.alerts ?? []} isBusy={task.isBusy} send={send} onEdit={setEdited} />
+      {edited !== '' && (
+        <Form
+          key={edited}
+          class="stack"
+          onSend={({ text }) => send('edit', { ...valuesOf(text), name: edited })}
+        >
+          <h3>
+            {t('editAlert')}: <bdi>{edited}</bdi>
+          </h3>
+          <ReceiverFields hint={t('alertSecretStays')} />
+          <Buttons onCancel={() => setEdited('')} />
+        </Form>
+      )}
       {isAdding ? (
         <AlertForm
           kinds={view?.kinds ?? []}
@@ -78,10 +101,11 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
 function AlertTable(props: {
   readonly alerts: readonly AlertView[]
   readonly isBusy: boolean
+  readonly onEdit: (name: string) => void
   readonly send: (change: 'remove' | 'test', request: object) => Promise<void>
 }) {
   const t = useText()
-  const { alerts, isBusy, send } = props
+  const { alerts } = props
   return (
     <Table
       label={t('alerts')}
@@ -100,31 +124,39 @@ function AlertTable(props: {
           alert.host,
           <Kinds key="kinds" {...alert} />,
           <State key="state" {...alert} />,
-          <span key="actions" class="buttons">
-            <button
-              type="button"
-              class="small"
-              disabled={isBusy}
-              aria-label={`${t('testAlert')} ${name}`}
-              onClick={() => void send('test', { name })}
-            >
-              {t('testAlert')}
-            </button>
-            <button
-              type="button"
-              class="small danger"
-              aria-label={`${t('remove')} ${name}`}
-              onClick={() =>
-                confirm(t('removeAlertQuestion', { name })) && void send('remove', { name })
-              }
-            >
-              {t('remove')}
-            </button>
-          </span>,
+          <Actions key="actions" name={name} {...props} />,
         ]
         return { key: name, cells }
       })}
     />
+  )
+}
+
+function Actions({
+  name,
+  isBusy,
+  send,
+  onEdit,
+}: Parameters<typeof AlertTable>[0] & { readonly name: string }) {
+  const t = useText()
+  const button = (label: string, onClick: () => unknown, style = 'small') => (
+    <button
+      type="button"
+      class={style}
+      disabled={isBusy}
+      aria-label={`${label} ${name}`}
+      onClick={onClick}
+    >
+      {label}
+    </button>
+  )
+  const remove = () => confirm(t('removeAlertQuestion', { name })) && send('remove', { name })
+  return (
+    <span class="buttons">
+      {button(t('testAlert'), () => send('test', { name }))}
+      {button(t('editAlert'), () => onEdit(name))}
+      {button(t('remove'), remove, 'small danger')}
+    </span>
   )
 }
 
@@ -185,21 +217,15 @@ function AlertForm(props: {
   const [business, setBusiness] = useState<readonly BusinessKind[]>([])
   const needsSecret = business.length > 0 && !isRobot
   const add = ({ text, texts }: FormValues): Promise<void> => {
-    const typed = ['name', 'url', 'format', 'secret', 'contract', 'event'].map((name) => [
-      name,
-      text(name),
-    ])
+    const typed = valuesOf(text, 'name', 'format', 'contract', 'event')
     const choices = { kinds: texts('kinds'), showsAmounts: texts('showsAmounts').length > 0 }
-    return props.onAdd({ ...Object.fromEntries(typed), ...choices, language, group })
+    return props.onAdd({ ...typed, ...choices, language, group })
   }
   return (
     <Form class="stack" onSend={add}>
       <h3>{t('addAlert')}</h3>
       <Field label={t('alertName')}>
         <input name="name" required maxLength={64} {...PLAIN} />
-      </Field>
-      <Field label={t('alertUrl')} hint={t('alertUrlHint')}>
-        <input name="url" type="url" required {...PLAIN} />
       </Field>
       <Field label={t('alertFormat')}>
         <select
@@ -213,12 +239,10 @@ function AlertForm(props: {
           ))}
         </select>
       </Field>
-      <Field
-        label={t('alertSecret')}
+      <ReceiverFields
         hint={t(needsSecret ? 'alertSecretNeeded' : 'alertSecretHint')}
-      >
-        <input name="secret" type="password" autoComplete="new-password" required={needsSecret} />
-      </Field>
+        needsSecret={needsSecret}
+      />
       <KindFields kinds={props.kinds} />
       <BusinessFields
         kinds={props.businessKinds}
@@ -226,15 +250,39 @@ function AlertForm(props: {
         onChoose={setBusiness}
         isRobot={isRobot}
       />
-      <div class="row">
-        <button type="submit" class="main">
-          {t('saveSetting')}
-        </button>
-        <button type="button" onClick={props.onCancel}>
-          {t('cancel')}
-        </button>
-      </div>
+      <Buttons onCancel={props.onCancel} />
     </Form>
+  )
+}
+
+function ReceiverFields(props: { readonly hint: string; readonly needsSecret?: boolean }) {
+  const t = useText()
+  return (
+    <>
+      <Field label={t('alertUrl')} hint={t('alertUrlHint')}>
+        <input name="url" type="url" required {...PLAIN} />
+      </Field>
+      <Field label={t('alertSecret')} hint={props.hint}>
+        <input name="secret" required={props.needsSecret} {...SECRET} />
+      </Field>
+      <Field label={t('alertHeader')}>
+        <input name="authorization" {...SECRET} />
+      </Field>
+    </>
+  )
+}
+
+function Buttons({ onCancel }: { readonly onCancel: () => void }) {
+  const t = useText()
+  return (
+    <div class="row">
+      <button type="submit" class="main">
+        {t('saveSetting')}
+      </button>
+      <button type="button" onClick={onCancel}>
+        {t('cancel')}
+      </button>
+    </div>
   )
 }
 

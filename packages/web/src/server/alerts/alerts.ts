@@ -19,7 +19,7 @@ import { chatBatch, ChatRateLimit } from './chat.ts'
 import { firstEventBlock, readEvents } from './events.ts'
 import { busyRobotText, testText, troubleText } from './texts.ts'
 import { type Trouble, type Troubles, Watcher, type WatcherInit } from './watcher.ts'
-import { deliver, type Message, type News } from './webhook.ts'
+import { deliver, type Message, type News, type Receiver } from './webhook.ts'
 
 const ALERTS_MAX = 50
 /** From this number of waiting messages on, further ones stay in the index or the service until there is room. */
@@ -126,9 +126,11 @@ export class Alerts {
     return { failures: this.#failures, waiting }
   }
 
-  /** Messages count from the next block on. Throws `CLI_USAGE`, and the errors of the index and the service. */
+  /** Messages count from the next block on. An alert with the same name and choices gets the new receiver. Throws `CLI_USAGE`, and the errors of the index and the service. */
   async add(settings: AlertSettings): Promise<void> {
     const { name, event, business, kinds } = settings
+    if ([...this.#alerts.keys()].some((one) => choicesOf(one) === choicesOf(settings)))
+      return this.edit(name, settings)
     const missing = kinds.find((kind) => !this.#watcher.kinds.includes(kind))
     if (missing !== undefined)
       throw new UsageError(missing, 'start the console with the folder of the organisation')
@@ -137,13 +139,33 @@ export class Alerts {
     if (this.#alerts.size >= ALERTS_MAX)
       throw new UsageError(name, `there can be ${ALERTS_MAX} alerts`)
     if ([...this.#alerts.keys()].some((one) => one.name === name))
-      throw new UsageError(name, 'an alert has this name already')
+      throw new UsageError(
+        name,
+        'an alert has this name already, with other choices; change its receiver, or choose another name',
+      )
     const alert = { ...settings, nextBlock, cursor: start?.cursor, open: [], waiting: [] }
     this.#alerts.set(alert, newProgress())
     await this.#save().catch((error: unknown) => {
       this.#alerts.delete(alert)
       throw error
     })
+  }
+
+  /** Waiting messages and positions stay. An empty key stays too, and so does the header while the server is the same. */
+  async edit(name: string, next: Receiver): Promise<void> {
+    const alert = this.#named(name)
+    const { url, secret, authorization } = alert
+    const isSameServer = new URL(url).origin === new URL(next.url).origin
+    Object.assign(alert, {
+      url: next.url,
+      secret: next.secret || secret,
+      authorization: next.authorization ?? (isSameServer ? authorization : undefined),
+    })
+    await this.#save().catch((error: unknown) => {
+      Object.assign(alert, { url, secret, authorization })
+      throw error
+    })
+    Object.assign(this.#alerts.get(alert) ?? {}, { failures: 0, pausedTicks: 0 })
   }
 
   async remove(name: string): Promise<void> {
@@ -366,6 +388,8 @@ const newProgress = (): Progress => ({
   isDue: false,
   changes: new Set(),
 })
+const choicesOf = ({ name, format, kinds, event, business }: AlertSettings): string =>
+  JSON.stringify([name, format, kinds, event, business])
 const keyOf = ({ kind, subject }: Trouble): string => `${kind} ${subject}`
 
 function without(all: readonly Trouble[], others: readonly Trouble[]): Trouble[] {

@@ -7,12 +7,12 @@ import type { AlertSettings } from './alert-file.ts'
 import type { Alerts } from './alerts.ts'
 import { BUSINESS_KINDS } from './business.ts'
 import { STATE_KINDS } from './watcher.ts'
-import { FORMATS } from './webhook.ts'
+import { FORMATS, type Receiver } from './webhook.ts'
 
 const NAME_MAX = 64
 const KINDS: readonly string[] = [...STATE_KINDS, 'event', ...BUSINESS_KINDS]
 
-/** `change` is `add`, `remove` or `test`. */
+/** `change` is `add`, `edit`, `remove` or `test`. */
 export function alertRoutes(alerts: Alerts, oidc: OidcLogin | undefined): readonly DeclaredRoute[] {
   const change: Route = (exchange, caller) =>
     answerInput(exchange, async (input) => {
@@ -22,7 +22,11 @@ export function alertRoutes(alerts: Alerts, oidc: OidcLogin | undefined): readon
         return sendJson(exchange, 200, { problem })
       }
       if (kind === 'remove') await caller.act('removeAlert', { name }, () => alerts.remove(name))
-      else {
+      else if (kind === 'edit') {
+        const receiver = receiverOf(input)
+        const { host } = new URL(receiver.url)
+        await caller.act('editAlert', { name, host }, () => alerts.edit(name, receiver))
+      } else {
         const settings = settingsOf(input)
         const { url, kinds, event, business } = settings
         await caller.act(
@@ -56,10 +60,8 @@ bcos_oidc_failures_total ${oidc?.providerFailures ?? 0}
 `)
 }
 
-function settingsOf(input: Input): AlertSettings {
-  const [name, url] = [input.text('name').trim(), input.text('url').trim()]
-  if (name === '' || name.length > NAME_MAX)
-    throw new UsageError('name', `it needs 1 to ${NAME_MAX} characters`)
+function receiverOf(input: Input): Receiver {
+  const url = input.text('url').trim()
   const { protocol, username, password } = URL.canParse(url) ? new URL(url) : {}
   if ((protocol !== 'https:' && protocol !== 'http:') || username !== '' || password !== '') {
     throw new UsageError(
@@ -67,10 +69,20 @@ function settingsOf(input: Input): AlertSettings {
       'its address begins with https:// or http://, and has no user name',
     )
   }
+  const authorization = input.has('authorization') ? input.text('authorization').trim() : ''
+  if (!/^[ -~]*$/.test(authorization))
+    throw new UsageError('authorization', 'it needs one line of ASCII, such as "Bearer TOKEN"')
+  return { url, secret: input.text('secret'), authorization: authorization || undefined }
+}
+
+function settingsOf(input: Input): AlertSettings {
+  const name = input.text('name').trim()
+  if (name === '' || name.length > NAME_MAX)
+    throw new UsageError('name', `it needs 1 to ${NAME_MAX} characters`)
   const format = FORMATS.find((one) => one === input.text('format'))
   if (format === undefined) throw new UsageError('format', `choose one of ${FORMATS.join(', ')}`)
   const language = input.text('language') === 'zh' ? 'zh' : 'en'
-  return { name, url, format, secret: input.text('secret'), language, ...choicesOf(input) }
+  return { name, ...receiverOf(input), format, language, ...choicesOf(input) }
 }
 
 function choicesOf(input: Input): Pick<AlertSettings, 'kinds' | 'event' | 'business'> {

@@ -20,7 +20,12 @@ export interface Webhook {
   readonly format: (typeof FORMATS)[number]
   /** Key of the signature; empty for none. */
   readonly secret: string
+  /** The value of the header `Authorization`. */
+  readonly authorization?: string | undefined
 }
+
+/** What can change in a webhook while its messages wait. */
+export type Receiver = Omit<Webhook, 'format'>
 
 export interface Message {
   /** The same in each attempt, so that a receiver can ignore a repetition. */
@@ -40,7 +45,7 @@ export type News = Omit<Message, 'id' | 'alert' | 'time'> & { readonly id?: stri
 
 /** Why the receiver has not taken the message; `undefined` when it has. A chat robot gets a text. */
 export async function deliver(
-  { url, format, secret }: Webhook,
+  { url, format, secret, authorization }: Webhook,
   content: Message | string,
   stop: AbortSignal,
   timers: Timers = systemTimers,
@@ -57,6 +62,7 @@ export async function deliver(
       headers: {
         'Content-Type': 'application/json; charset=utf-8',
         ...(secret !== '' && { 'X-Bcos-Signature': signature }),
+        ...(authorization !== undefined && { Authorization: authorization }),
       },
       body,
       redirect: 'manual',

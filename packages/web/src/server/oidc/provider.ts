@@ -2,6 +2,7 @@
  * Talks to the OpenID Connect provider: the authorization code flow with PKCE, state and nonce.
  * @module
  */
+import { recordOf } from '@bcos-ts/common'
 import { rolesInClaim } from '@bcos-ts/common/internal'
 import * as oidc from 'openid-client'
 import type { OidcSettings } from './settings.ts'
@@ -74,14 +75,19 @@ export class Provider {
 
   /** Logins at the same time share one request, and the next login repeats one that has failed. */
   #discover(): Promise<oidc.Configuration> {
-    const { issuer, clientId, clientSecret } = this.#settings
+    const { issuer, clientId } = this.#settings
     const execute = [oidc.enableNonRepudiationChecks]
     // oxlint-disable-next-line typescript/no-deprecated -- the settings allow HTTP only on this machine
     if (issuer.protocol === 'http:') execute.push(oidc.allowInsecureRequests)
-    this.#configuration ??= oidc
-      .discovery(issuer, clientId, undefined, secretAuthentication(clientSecret), {
-        execute,
-        timeout: DEADLINE_SECONDS,
+    const options = { execute, timeout: DEADLINE_SECONDS }
+    const discoverAt = (url: URL): Promise<oidc.Configuration> =>
+      oidc.discovery(url, clientId, undefined, secretAuthentication(this.#settings), options)
+    this.#configuration ??= discoverAt(issuer)
+      .catch((error: unknown) => {
+        if (recordOf(error)['code'] !== 'OAUTH_JSON_ATTRIBUTE_COMPARISON_FAILED') throw error
+        // An issuer has the same document with and without a final slash, and that document says which is its name.
+        const { href } = issuer
+        return discoverAt(new URL(href.endsWith('/') ? href.slice(0, -1) : `${href}/`))
       })
       .catch((error: unknown) => {
         this.#configuration = undefined
@@ -92,10 +98,20 @@ export class Provider {
 }
 
 /** The header is the default of the standard. A provider that does not list it gets the secret in the body. */
-function secretAuthentication(secret: string): oidc.ClientAuth {
-  return (server, ...rest) => {
+function secretAuthentication({
+  clientId,
+  clientSecret,
+  clientAuthentication,
+}: OidcSettings): oidc.ClientAuth {
+  return (server, client, body, headers) => {
     const hasBasic = server.token_endpoint_auth_methods_supported?.includes('client_secret_basic')
-    const method = hasBasic === false ? oidc.ClientSecretPost : oidc.ClientSecretBasic
-    return method(secret)(server, ...rest)
+    const isInBody =
+      clientAuthentication === ''
+        ? hasBasic === false
+        : clientAuthentication === 'client_secret_post'
+    if (isInBody) return oidc.ClientSecretPost(clientSecret)(server, client, body, headers)
+    // The library also escapes "-", "." and "_", which some providers do not decode.
+    const pair = `${encodeURIComponent(clientId)}:${encodeURIComponent(clientSecret)}`
+    return headers.set('authorization', `Basic ${btoa(pair)}`)
   }
 }

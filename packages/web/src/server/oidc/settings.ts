@@ -12,12 +12,14 @@ const KEYS: readonly string[] = [
   'issuer',
   'clientId',
   'clientSecretFile',
+  'clientAuthentication',
   'publicUrl',
   'rolesClaim',
   'rolesPrefix',
   'scope',
   'sessionMinutes',
 ]
+const METHODS: readonly string[] = ['client_secret_basic', 'client_secret_post']
 const SESSION_MINUTES = 60
 const SESSION_MINUTES_MAX = 720
 
@@ -25,6 +27,8 @@ export interface OidcSettings {
   readonly issuer: URL
   readonly clientId: string
   readonly clientSecret: string
+  /** How the secret is sent. If it is empty, the provider's list decides. */
+  readonly clientAuthentication: string
   /** Where browsers open the console. Its path ends with a slash. */
   readonly publicUrl: URL
   readonly rolesClaim: string
@@ -52,13 +56,17 @@ export async function readOidcSettings(file: string): Promise<OidcSettings> {
   const minutes = Number(given['sessionMinutes'] ?? SESSION_MINUTES)
   if (!(minutes >= 1 && minutes <= SESSION_MINUTES_MAX))
     refuse(`"sessionMinutes" needs a number from 1 to ${SESSION_MINUTES_MAX}`)
+  const clientAuthentication = text('clientAuthentication', '')
+  if (!['', ...METHODS].includes(clientAuthentication))
+    refuse(`"clientAuthentication" needs ${METHODS.join(' or ')}`)
   const scopes = new Set(['openid', ...text('scope', 'profile email').trim().split(/\s+/)])
-  const secretFile = resolve(dirname(file), text('clientSecretFile'))
+  const secretFile = resolve(dirname(file), text('clientSecretFile').trim())
   return {
     issuer: address('issuer'),
-    clientId: text('clientId'),
+    clientId: text('clientId').trim(),
+    clientAuthentication,
     publicUrl: new URL(address('publicUrl').href.replace(/\/?$/, '/')),
-    rolesClaim: text('rolesClaim'),
+    rolesClaim: text('rolesClaim').trim(),
     rolesPrefix: text('rolesPrefix', ''),
     scope: [...scopes].join(' '),
     sessionMs: minutes * 60_000,

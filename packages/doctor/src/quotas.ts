@@ -1,0 +1,75 @@
+/**
+ * Checks how much of its space for documents an organisation has used in each group.
+ * @module
+ */
+import type { GroupView } from '@bcos-ts/alliance'
+import { isBcosError } from '@bcos-ts/common'
+import { readNodeFolder } from '@bcos-ts/node/internal'
+import { filesOf, urlOfNode } from '@bcos-ts/provision/organisation'
+import { Client, Documents, httpTransport } from '@bcos-ts/sdk'
+import { localTokenOf } from '@bcos-ts/shell/internal'
+import { type Finding, ok, warning } from './finding.ts'
+import { TIMEOUT_MS } from './node-rpc.ts'
+
+/** A larger quota needs a vote, which takes time. */
+const USED_MAX = 0.8
+const MEBIBYTE = 1_048_576
+
+/** Nothing for groups without documents, and for those that this node does not run. */
+export async function checkQuotas(
+  folder: string,
+  groups: readonly Pick<GroupView, 'name' | 'number'>[],
+): Promise<readonly Finding[]> {
+  const { config, node } = filesOf(folder)
+  const findings: Finding[] = []
+  for (const { name, number: groupId = 0 } of groups) {
+    try {
+      const url = urlOfNode(readNodeFolder(config))
+      const transport = httpTransport({ url, getToken: localTokenOf(node), timeoutMs: TIMEOUT_MS })
+      findings.push(...(await quotasIn(new Client({ transport, groupId }), name)))
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+      findings.push(
+        warning(`quotas of ${name}`, error.message, 'Repeat this when the group answers.'),
+      )
+    }
+  }
+  return findings
+}
+
+async function quotasIn(client: Client, group: string): Promise<readonly Finding[]> {
+  const documents = new Documents({ client })
+  const rules = await documents.rules().catch((error: unknown) => {
+    if (isBcosError(error) && error.message.includes('lacks the extension documents'))
+      return undefined
+    throw error
+  })
+  const member = rules && (await documents.member())
+  if (rules === undefined || member === undefined) return []
+  const used = await documents.usedBy(member)
+  const sent = judgeQuota(
+    `quota for documents in ${group}`,
+    used,
+    rules.quotaBytes,
+    'setDocumentLimits',
+  )
+  const { retainedBytes } = (await documents.retention()) ?? {}
+  if (retainedBytes === undefined) return [sent]
+  const kept = await documents.retainedOf(member)
+  return [
+    sent,
+    judgeQuota(
+      `quota for erased documents in ${group}`,
+      kept,
+      retainedBytes,
+      'setDocumentRetention',
+    ),
+  ]
+}
+
+function judgeQuota(check: string, used: number, quota: number, command: string): Finding {
+  const detail = `${Math.ceil(used / MEBIBYTE)} of ${Math.ceil(quota / MEBIBYTE)} MiB are used`
+  return used <= USED_MAX * quota
+    ? ok(check, detail)
+    : warning(check, detail, `Ask the banks to vote for more, with ${command} in the console.`)
+}

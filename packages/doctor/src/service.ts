@@ -1,0 +1,70 @@
+/**
+ * Checks that the web console of an organisation, with the service and the webhooks, runs without a person.
+ * @module
+ */
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { type Clock, messageOf, recordOf } from '@bcos-ts/common'
+import { keptConsoleOf, linkOfConsole } from '@bcos-ts/provision/internal/autostart'
+import { LOGIN_NAMES, memberPath, readLoginPlaces } from '@bcos-ts/shell/internal'
+import { type Finding, ok, warning } from './finding.ts'
+import { listOf } from './node-rpc.ts'
+
+const CHECK = 'service'
+const DELIVERY_MS = 600_000
+
+/** A member that has no users, API tokens or webhooks needs no console. */
+export async function checkService(folder: string, clock: Clock): Promise<readonly Finding[]> {
+  try {
+    const { userFiles, dataFolders } = readLoginPlaces(folder)
+    const paths = dataFolders.map((path) => resolve(folder, path))
+    const places = [...new Set([resolve(memberPath(folder, 'webConsole')), ...paths])]
+    const alerts = places.flatMap(alertsIn)
+    if (keptConsoleOf(folder) !== undefined)
+      return [await checkConsole(folder), ...alerts.flatMap((one) => checkDelivery(one, clock))]
+    const hasUsers = userFiles.some((path) => existsSync(resolve(folder, path)))
+    if (!hasUsers && alerts.length === 0 && !places.some(hasLogins))
+      return [ok(CHECK, 'only commands use it')]
+    const remedy = `End the console that runs, and repeat its command with --keep: bcos-ts web ${folder} --keep`
+    return [warning(CHECK, 'nothing starts the web console, the API and the webhooks', remedy)]
+  } catch (error) {
+    // A parser would quote the file, which has secrets.
+    const detail = error instanceof SyntaxError ? 'alerts.json is damaged' : messageOf(error)
+    return [warning(CHECK, detail, 'Run this as the owner of the folder, or repair the file.')]
+  }
+}
+
+async function checkConsole(folder: string): Promise<Finding> {
+  const link = await linkOfConsole(folder)
+  if (link === undefined) {
+    const script = join(memberPath(folder, 'keptConsole'), 'start.sh')
+    return warning(CHECK, 'the web console does not answer', `Run sh ${script}, which says why.`)
+  }
+  // The console keeps a service open that has a journal, and an open service has an address.
+  if (
+    existsSync(memberPath(folder, 'journal')) &&
+    !existsSync(memberPath(folder, 'serviceAddress'))
+  )
+    return warning(CHECK, 'it has not started', `"bcos-ts balance -d ${folder}" says why.`)
+  return ok(CHECK, `the web console answers at ${new URL(link).origin}`)
+}
+
+function checkDelivery(alert: unknown, clock: Clock): readonly Finding[] {
+  const { name, waiting } = recordOf(alert)
+  const { time } = recordOf(listOf(waiting)[0])
+  if (typeof time !== 'string' || Math.abs(clock.nowMs() - Date.parse(time)) < DELIVERY_MS)
+    return []
+  const remedy = 'Repair its receiver, or change that on the page Settings of the web console.'
+  return [warning(`webhook ${JSON.stringify(name)}`, `messages have waited since ${time}`, remedy)]
+}
+
+function alertsIn(place: string): readonly unknown[] {
+  const file = join(place, 'alerts.json')
+  return existsSync(file) ? listOf(recordOf(JSON.parse(readFileSync(file, 'utf8')))['alerts']) : []
+}
+
+function hasLogins(place: string): boolean {
+  const tokens = join(place, LOGIN_NAMES.tokens)
+  const hasTokens = existsSync(tokens) && readdirSync(tokens).length > 0
+  return hasTokens || existsSync(join(place, LOGIN_NAMES.companyUsers))
+}
