@@ -40,8 +40,8 @@ export async function checkQuotas(
 async function quotasIn(client: Client, group: string): Promise<readonly Finding[]> {
   const documents = new Documents({ client })
   const rules = await documents.rules().catch((error: unknown) => {
-    if (isBcosError(error) && error.message.includes('lacks the extension documents'))
-      return undefined
+    // The group lacks the extension.
+    if (isBcosError(error, 'PROTOCOL_DOCUMENT')) return undefined
     throw error
   })
   const member = rules && (await documents.member())

@@ -127,15 +127,14 @@ async function found(alliance: TestAlliance, webhook: string): Promise<readonly 
   const invitations = invitationsIn(await first!.machine.create('bank-a', ...flags))
   for (const [at, { machine, name }] of others.entries())
     await alliance.admitInvited(machine, name, invitations[at]!)
+  await others[0]!.machine.do('group', 'accept', 'business')
   for (const member of members) {
     await eventually(() => member.machine.do('balance'))
     await member.openConsole(webhook)
   }
   await first!.order('assets', 'asset', { name: 'cny', decimals: 2 })
   for (const { name } of members)
-    await eventually(() =>
-      first!.order('issues?retry=true', name, { asset: 'cny', to: name, amount: '900' }),
-    )
+    await first!.order('issues', name, { asset: 'cny', to: name, amount: '900' })
   return members
 }
 
