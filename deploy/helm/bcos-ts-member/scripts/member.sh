@@ -10,6 +10,7 @@ helpers=
 
 stop() {
     [ -z "$job$helpers" ] || kill $job $helpers 2>/dev/null
+    [ -z "$job" ] || wait "$job"
     [ ! -f alliance/stop_all.sh ] || sh alliance/stop_all.sh
 }
 trap stop EXIT
