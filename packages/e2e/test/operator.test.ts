@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
+import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { TestAlliance } from './alliance/fixture.ts'
 import { COMMAND } from './chain-kit.ts'
@@ -51,6 +52,13 @@ it('takes the names of groups while the agent is stopped', async () => {
   )
   await bank.do('token', 'create', 'alliance', 'shop', '--groups', '1,trade')
   expect(await bank.do('token', 'list', 'alliance')).toContain('1,2')
+})
+
+it('reports an outage to the service, and no empty alliance, while the agent waits for its node', async () => {
+  spawnSync('sh', [join(folder, 'agent/start.sh')])
+  const { host } = serviceInitOf(folder)!
+  await expect(host.groups()).rejects.toThrow('has not read the log yet')
+  await expect(host.members()).rejects.toMatchObject({ code: 'ALLIANCE_NO_AGENT' })
 })
 
 it('serves only its own commands after close-ports', async () => {

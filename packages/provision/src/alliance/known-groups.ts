@@ -25,7 +25,8 @@ function withSaved(folder: string, groups: readonly KnownGroup[]): readonly Know
   return [...all.values()].toSorted((a, b) => a.number - b.number)
 }
 
-function savedGroups(folder: string): readonly KnownGroup[] {
+/** The groups that the agent has ever known. */
+export function savedGroups(folder: string): readonly KnownGroup[] {
   try {
     const saved = existsSync(memberPath(folder, 'knownGroups'))
       ? readJson<readonly KnownGroup[]>(memberPath(folder, 'knownGroups'))

@@ -2,9 +2,10 @@
  * Gives the service of a member its node, its agent and its backups.
  * @module
  */
-import type { AllianceView, NamedOrganisation } from '@bcos-ts/alliance'
+import { AllianceError, type AllianceView, type NamedOrganisation } from '@bcos-ts/alliance'
 import { connectAgent } from './connect-agent.ts'
 import { ownKeysOf } from './keys/own-keys.ts'
+import { savedGroups } from './known-groups.ts'
 import { filesOf, readSettings } from './settings.ts'
 
 interface OwnGroup {
@@ -40,8 +41,15 @@ export function serviceInitOf(folder: string): ServiceParts | undefined {
     nodeFolder: filesOf(folder).node,
     nodeUrl: `http://127.0.0.1:${ports.rpc}`,
     host: {
-      members: async () => (await connectAgent(folder).directory()).organisations,
-      groups: async () => ownGroupsIn(await connectAgent(folder).view()),
+      members: async () => {
+        const { organisations } = await connectAgent(folder).directory()
+        return organisations.length > 0 ? organisations : failAsStarting(folder)
+      },
+      groups: async () => {
+        const view = await connectAgent(folder).view()
+        const own = ownGroupsIn(view)
+        return own.length === 0 && isBehind(folder, view) ? failAsStarting(folder) : own
+      },
       register: async ({ account, group, label }) => {
         const agent = connectAgent(folder)
         const request = { accounts: [account], groups: [group], isNewOnly: true }
@@ -52,6 +60,20 @@ export function serviceInitOf(folder: string): ServiceParts | undefined {
       keepKey: async (file) => ownKeysOf(folder)?.keep(file),
     },
   }
+}
+
+function isBehind(folder: string, { members, groups }: AllianceView): boolean {
+  const known = new Set(groups.map(({ number }) => number))
+  return members.length === 0 || savedGroups(folder).some((one) => one.isOwn && !known.has(one.number))
+}
+
+/** After a reboot the agent may answer before its node. That is an outage: "not found" would tell a payer that nothing was paid. */
+function failAsStarting(folder: string): never {
+  throw new AllianceError(
+    'ALLIANCE_NO_AGENT',
+    `this member runs no group now, because its agent has not read the log yet; if that lasts, "bcos-ts doctor ${folder}" says why`,
+    { details: { folder } },
+  )
 }
 
 function ownGroupsIn({ groups, self }: AllianceView): readonly OwnGroup[] {
