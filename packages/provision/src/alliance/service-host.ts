@@ -64,7 +64,9 @@ export function serviceInitOf(folder: string): ServiceParts | undefined {
 
 function isBehind(folder: string, { members, groups }: AllianceView): boolean {
   const known = new Set(groups.map(({ number }) => number))
-  return members.length === 0 || savedGroups(folder).some((one) => one.isOwn && !known.has(one.number))
+  return (
+    members.length === 0 || savedGroups(folder).some((one) => one.isOwn && !known.has(one.number))
+  )
 }
 
 /** After a reboot the agent may answer before its node. That is an outage: "not found" would tell a payer that nothing was paid. */
