@@ -16,6 +16,7 @@ import { PLACES } from './steps/places.ts'
 import { REDEMPTIONS } from './steps/redemptions.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
+import { UNATTENDED } from './steps/unattended.ts'
 import { type Moves, type Topic, TOPICS } from './world.ts'
 
 export const MOVES: Moves = {
@@ -31,6 +32,7 @@ export const MOVES: Moves = {
   ...BACKUPS,
   ...STOLEN_KEYS,
   ...MAJORITY,
+  ...UNATTENDED,
 }
 const STEPS = 30
 const TAKEN_MAX = 14
