@@ -75,8 +75,9 @@ export async function claimInvoices(
       confirmed.add(text)
       happened.push(isConfirmed ? 'invoice confirmed' : 'invoice refused')
     }
-    for (const loss of happened.length > 0 ? (['lost', 'erased'] as const) : [])
-      await loseInvoice(parts, documents, { creditor, debtor, lost, loss })
+    if (happened.length === 0) return happened
+    await loseInvoice(parts, documents, { creditor, debtor, lost, loss: 'lost' })
+    await loseInvoice(parts, documents, { creditor, debtor, lost, loss: 'erased' })
   } finally {
     await Promise.all([creditor.stop(), debtor.stop()])
   }

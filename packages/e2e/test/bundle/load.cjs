@@ -15,7 +15,8 @@ if (isMainThread && process.version.startsWith('v20.'))
   setFlagsFromString('--interrupt-budget=1000000 --wasm-tiering-budget=50000000')
 
 const script = require.main === undefined ? 'program' : path.basename(require.main.filename)
-const command = /^(?:alliance agent|[a-z-]+)(?= |$)/.exec(process.argv.slice(2).join(' '))?.[0] ?? ''
+const command =
+  /^(?:alliance agent|[a-z-]+)(?= |$)/.exec(process.argv.slice(2).join(' '))?.[0] ?? ''
 const cache = path.join(__dirname, [script, command, process.version, process.arch].join('-'))
 
 function readCache() {
@@ -36,7 +37,9 @@ function writeCache() {
   }
 }
 
-const filename = [`${script}.js`, 'code.js'].map((name) => path.join(__dirname, name)).find(existsSync)
+const filename = [`${script}.js`, 'code.js']
+  .map((name) => path.join(__dirname, name))
+  .find(existsSync)
 const code = new Script(readFileSync(filename, 'latin1'), { filename, cachedData: readCache() })
 if (isMainThread) process.on('exit', writeCache)
 else setTimeout(writeCache, THREAD_WARM_MS).unref()
