@@ -4,6 +4,7 @@
  */
 import { Prng } from '@bcos-ts/testing/simulator'
 import type { Features } from './alliances.ts'
+import { BACKUPS } from './steps/backups.ts'
 import { BUSINESS } from './steps/business.ts'
 import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
@@ -11,6 +12,7 @@ import { EMERGENCIES } from './steps/emergencies.ts'
 import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
+import { PLACES } from './steps/places.ts'
 import { REDEMPTIONS } from './steps/redemptions.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
@@ -21,11 +23,13 @@ export const MOVES: Moves = {
   ...BUSINESS,
   ...INVOICES,
   ...LISTS,
+  ...PLACES,
   ...REDEMPTIONS,
   ...STAFF,
   ...COMPANY_LOGIN,
   ...CHEATS,
   ...EMERGENCIES,
+  ...BACKUPS,
   ...STOLEN_KEYS,
   ...MAJORITY,
   ...UNATTENDED,
