@@ -61,7 +61,7 @@ web:
   hosts: []
   # Addresses or ranges of the web servers in front of it.
   trustedProxies: []
-  # They are added to those of the container.
+  # They are added to those of the container. Without limits here, its limits grow by at least 1 core and 1Gi.
   resources:
     requests: { cpu: 100m, memory: 256Mi }
 

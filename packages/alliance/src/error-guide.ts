@@ -39,7 +39,8 @@ const GUIDE = {
     cause: 'Bytes in the log of the alliance are not a signed statement of a supported kind.',
     evidence:
       'Thrown by `readStatement`. Agents ignore such entries, but stop acting if their own organisation has run a newer release.',
-    remedy: 'If your agent has stopped acting, install the newest release and restart it.',
+    remedy:
+      'If your agent has stopped acting, install the newest release and restart it. If your organisation has never run a newer release, replace its root key as a stolen one.',
   },
   ALLIANCE_NO_AGENT: {
     cause: 'The agent of the organisation does not run, or does not answer.',

@@ -95,7 +95,7 @@ export class OutdatedAgentError extends AllianceError<'ALLIANCE_STATEMENT'> {
   constructor() {
     super(
       'ALLIANCE_STATEMENT',
-      'the agent has stopped acting, because the log has a statement that is unknown to this release; install the newest release that this organisation has run, and restart',
+      'the agent has stopped acting, because the log has a statement that is unknown to this release; install the newest release that this organisation has run, and restart. If it has run no newer one, another program has signed with its root key: replace that key, as the guide "When something is lost" describes for a stolen one',
       { details: {} },
     )
   }

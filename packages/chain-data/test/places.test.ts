@@ -221,10 +221,16 @@ it.skipIf(process.platform === 'win32')('a program can end while its folder hang
 
 describe('the place of an archive', () => {
   it('is created once, and never in an empty mount point', async () => {
-    const [point, group] = [newFolder(), { groupId: 1, dataFolder: newFolder() }]
+    const [point, settingsFile] = [newFolder(), join(newFolder(), 'group.1.ini')]
     const place = openPlace(join(point, 'node0'))
-    const start = () => markNewFolder(place, group, { mayCreate: true })
-    await expect(start()).rejects.toThrow('not mounted')
+    // Each start has lost the data folder, as after a recovery.
+    const start = () =>
+      markNewFolder(
+        place,
+        { groupId: 1, settingsFile, dataFolder: newFolder() },
+        { mayCreate: true },
+      )
+    await expect(start()).rejects.toThrow(/not mounted.*mkdir -p/)
     mkdirSync(join(point, 'lost+found'))
     await start()
     await assertMounted(place, 1, 0)
@@ -266,6 +272,8 @@ describe('the place of an archive', () => {
       work = () => place.put(archiveFileName(1, first, first), TEXT),
     ) => withClaim(place, { groupId: 1, self, first }, work)
     await write('old', 1)
+    // Release 0.2.0 takes every other name with this start for the claim of another node.
+    expect(await place.names('group1-claimed-by-')).toEqual(['group1-claimed-by-old'])
     await expect(write('old', 2, () => write('other', 2))).rejects.toThrow('another node')
     await place.put(archiveFileName(1, 2, 2), TEXT)
     await write('old', 2)

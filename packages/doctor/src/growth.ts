@@ -65,7 +65,7 @@ async function withReader(
 ): Promise<Finding> {
   const { groupId } = group.genesis
   if (running !== undefined) return work(await readerOfRunning(groupId, running.ask))
-  const archive = archiveOf(group, group.encryption?.entries)
+  const archive = archiveOf({ ...group, neverBlocks: true }, group.encryption?.entries)
   return withStoppedReader({ ...group, groupId, archive }, work)
 }
 

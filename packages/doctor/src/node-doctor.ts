@@ -47,6 +47,34 @@ export async function examineNode(
   }
 }
 
+/**
+ * The part of `examineNode` that can be repeated every few minutes. It connects to no peer, and takes neither the ports nor the
+ * database of a node that may be about to start.
+ */
+export async function examineNodeBriefly(
+  folder: string,
+  clock: Clock,
+  timers: Timers,
+): Promise<readonly Finding[]> {
+  const found = await readFiles(join(folder, 'config.ini'))
+  if (!('files' in found)) return [found]
+  const { files, groups, suite } = found
+  const own = [...(await checkOwnFiles(found, clock)), ...(await checkDisks(groups, clock.nowMs()))]
+  if (isWaiting(folder, clock.nowMs())) return own
+  try {
+    const view = await viewRunningNode(files, { mustAnswerInMs: TIMEOUT_MS })
+    if (view === undefined) return [...own, ...notRunning(folder, false)]
+    return [
+      ...own,
+      checkProcess(files, view).finding,
+      ...(await checkGroups(groups, view, { clock, timers, suite, nameOf: (nodeId) => nodeId })),
+      ...(await checkArchives(groups, view)),
+    ]
+  } catch (error) {
+    return [...own, failed(say('processCheck'), error)]
+  }
+}
+
 /** Throws `CLI_PROBE_FAILED` as soon as a running node does not answer. */
 async function examineProcess(
   folder: string,

@@ -2,11 +2,13 @@
  * Says whether an organisation is ready for production. A healthy node need not be.
  * @module
  */
+import { existsSync, realpathSync } from 'node:fs'
 import type { AllianceView, GroupView } from '@bcos-ts/alliance'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import {
   findAutostart,
+  findProgramSettings,
   launchedProgram,
   type Machine,
   thisMachine,
@@ -21,7 +23,7 @@ import { checkBackups } from './backups.ts'
 import { checkConsent } from './consent.ts'
 import { failed, type Finding, ok, warning } from './finding.ts'
 import { checkQuotas } from './quotas.ts'
-import { checkService } from './service.ts'
+import { checkService, checkTwinService } from './service.ts'
 
 /**
  * The conditions of production for the folder of an organisation. It is ready when all of them are `ok`. `health` is what
@@ -51,26 +53,50 @@ export async function examineConditions(
 ): Promise<Conditions> {
   return {
     ...(isWaiting(filesOf(folder).node, clock.nowMs())
-      ? { sealers: [ok('sealers', 'the doctor of the twin that runs counts them')] }
+      ? {
+          sealers: [ok('sealers', 'the doctor of the twin that runs counts them')],
+          service: checkTwinService(folder),
+        }
       : { ...(await checkMembership(folder)), service: await checkService(folder, clock) }),
     backups: checkBackups(folder, clock),
     autostart: [checkAutostart(folder, machine)],
-    release: checkLauncher(folder, program),
+    release: checkLauncher(folder, program, machine),
     ports: checkOpenPorts(folder),
   }
 }
 
-/** Gives the conditions to the node, which shows them as metrics. */
-export function publishConditions(folder: string, conditions: Conditions): void {
-  const lines = Object.entries(conditions).map(
+/** Gives the conditions to the node, which shows them as metrics. `health` has the findings about the node. */
+export function publishConditions(
+  folder: string,
+  conditions: Conditions,
+  health?: readonly Finding[],
+): void {
+  const lines = Object.entries({ ...(health && { node: checkHealth(health) }), ...conditions }).map(
     ([name, findings]) => `${name} ${Number(findings.every(({ state }) => state === 'ok'))}\n`,
   )
   writeMemberFile(folder, 'productionMetric', lines.join(''))
 }
 
-function checkLauncher(folder: string, program: string | undefined): readonly Finding[] {
+function checkLauncher(
+  folder: string,
+  program: string | undefined,
+  machine: Machine,
+): readonly Finding[] {
   const [check, launched] = ['release after a restart', launchedProgram(folder)]
   if (program === undefined || launched === undefined) return []
+  const other = findProgramSettings(folder, machine).find(
+    (one) => !existsSync(one.program) || realpathSync(one.program) !== program,
+  )
+  if (other !== undefined) {
+    const detail = `BCOS_TS in ${other.place} starts ${other.program}, and not this program`
+    return [
+      warning(
+        check,
+        detail,
+        'Remove that variable. For a unit, then reload systemd and restart the unit.',
+      ),
+    ]
+  }
   if (launched === program) return [ok(check, 'the scripts start this one')]
   const { stopAll, startAll } = filesOf(folder)
   const remedy = `To upgrade, run as the owner of the folder: sh ${stopAll}; BCOS_TS=${program} sh ${startAll}`

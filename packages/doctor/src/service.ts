@@ -34,6 +34,12 @@ export async function checkService(folder: string, clock: Clock): Promise<readon
   }
 }
 
+/** For the twin that waits. This is no warning, because a second console would repeat every webhook. */
+export function checkTwinService(folder: string): readonly Finding[] {
+  const detail = `the web console, the API and the webhooks do not follow a takeover; to move them, end them at the other site and run: bcos-ts web ${folder} --keep`
+  return [ok(CHECK, detail)]
+}
+
 async function checkConsole(folder: string): Promise<Finding> {
   const link = await linkOfConsole(folder)
   if (link === undefined) {
@@ -59,7 +65,7 @@ function checkDelivery(alert: unknown, clock: Clock): readonly Finding[] {
 }
 
 function alertsIn(place: string): readonly unknown[] {
-  const file = join(place, 'alerts.json')
+  const file = join(place, LOGIN_NAMES.alerts)
   return existsSync(file) ? listOf(recordOf(JSON.parse(readFileSync(file, 'utf8')))['alerts']) : []
 }
 

@@ -93,7 +93,7 @@ describe.each([
 it('removes no block while another node archives there, or while the archive is away', async () => {
   await start('archive=../old', 'keep_blocks=2')
   await until('it has set up the folder', () =>
-    existsSync(join(node.folder, 'data/group1/.archive-place')),
+    existsSync(join(node.folder, 'conf/.archive-of-group1')),
   )
   writeFileSync(join(archive(), 'group1-claimed-by-another'), '')
   await node.stop()

@@ -18,6 +18,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { stopAgentScript } from '../src/alliance/create/agent-scripts.ts'
 import {
   findAutostart,
+  findProgramSettings,
   installAutostart,
   type Machine,
   planAutostart,
@@ -151,6 +152,16 @@ describe('bcos-ts autostart', () => {
     expect(findAutostart(folder, machine).kind).toBe(kind)
   })
 
+  it('finds a BCOS_TS that overrides the launcher', () => {
+    const { folder, machine } = setUp({ crontab: '@reboot BCOS_TS=/a sh ~/alliance/start_all.sh' })
+    const place = `${planAutostart(folder, machine).file}.d/override.conf`
+    write(place, '[Service]\n#Environment=BCOS_TS=/b\nEnvironment=BCOS_TS_PIN=1 "BCOS_TS=/c"\n')
+    expect(findProgramSettings(folder, machine)).toEqual([
+      { place, program: '/c' },
+      { place: 'the crontab', program: '/a' },
+    ])
+  })
+
   it('reports a refusal of systemd, and a path that no unit can name', () => {
     const { folder, machine } = setUp({ failing: 'systemctl' })
     expect(() => installAutostart(folder, machine)).toThrow(/Access denied.*journalctl/)
@@ -171,7 +182,7 @@ describe('bcos-ts autostart', () => {
       const { status, stderr } = verify('info')
       expect([status, stderr.includes('member.service')]).toEqual([0, false])
       // The dump has the quotes of a shell. Variables are replaced only at the start, which makes one dollar of two.
-      const [, line = ''] = /Command Line: (.* run .*)/.exec(verify('debug').stdout) ?? []
+      const [, line = ''] = /Command Line: (.* --watch)/.exec(verify('debug').stdout) ?? []
       const words = spawnSync('sh', ['-c', `printf '%s\\n' ${line}`], { encoding: 'utf8' }).stdout
       expect(words.split('\n')[3]).toBe(folder.replaceAll('$', () => '$$'))
     },

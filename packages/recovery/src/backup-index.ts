@@ -24,8 +24,8 @@ export interface FileEntry {
   readonly publicKey?: string | undefined
   /** The file has only the address of a key in an HSM. */
   readonly isInHardware?: boolean | undefined
-  /** The file has users or an API token of a web console. */
-  readonly login?: 'users' | 'companyUsers' | 'token' | undefined
+  /** The file has users, an API token or the webhooks of a web console. */
+  readonly login?: 'users' | 'companyUsers' | 'token' | 'alerts' | undefined
   readonly parts: readonly Part[]
 }
 

@@ -158,7 +158,7 @@ export async function openStoredChain(node: NodeFolder, groupId: number): Promis
     await open.stop()
     throw new ProbeFailedError(`group ${groupId} has no blocks yet: start the node first`)
   }
-  const archive = archiveOf(group, node.encryption?.entries)
+  const archive = archiveOf({ ...group, neverBlocks: true }, node.encryption?.entries)
   const storage = archivedStorage(open.storage, archive)
   return {
     storage,

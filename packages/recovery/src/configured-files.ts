@@ -3,12 +3,12 @@
  * @module
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
-import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { configuredPath } from '@bcos-ts/chain-data'
-import { editTextFile, isBcosError, textOfFile } from '@bcos-ts/common'
+import { editTextFile, isBcosError, recordOf, textOfFile } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
-import { memberPath } from '@bcos-ts/shell/internal'
+import { MEMBER_FOLDER, memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 
 const KEYS = {
   rpc: ['tls_cert', 'tls_key', 'jwt_keys_ca'],
@@ -62,5 +62,30 @@ export function followRestoredFiles(folder: string, restored: ReadonlyMap<string
     const edit = (text: string): string =>
       withKeys(text, section, { [key]: relative(dirname(settings), file) })
     replaceFile(settings, editTextFile(readFileSync(settings), edit), statSync(settings).mode)
+  }
+}
+
+/** Lets the kept web console use the usual data folder, which has got the logins from folders that this machine lacks. */
+export function followRestoredLogins(folder: string): void {
+  const before = consoleOptionsOf(folder)
+  const { users, data } = before
+  const [options, usual] = [{ ...before }, MEMBER_FOLDER.webConsole.path]
+  if (isGone(data)) options['data'] = usual
+  if (isGone(users) && existsSync(join(folder, usual, basename(users))))
+    options['users'] = join(usual, basename(users))
+  if (options['data'] !== data || options['users'] !== users)
+    writeMemberFile(folder, 'consoleSettings', `${JSON.stringify({ options }, undefined, 2)}\n`)
+}
+
+const isGone = (path: unknown): path is string =>
+  typeof path === 'string' && isAbsolute(path) && !existsSync(path)
+
+function consoleOptionsOf(folder: string): Readonly<Record<string, unknown>> {
+  try {
+    const text = readFileSync(memberPath(folder, 'consoleSettings'), 'utf8')
+    return recordOf(recordOf(JSON.parse(text))['options'])
+  } catch {
+    // The member keeps no console, or the start of that console reports the damaged file.
+    return {}
   }
 }

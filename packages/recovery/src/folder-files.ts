@@ -54,11 +54,11 @@ export const isKey = ({ path, login }: KnownFile): boolean =>
 
 /** Whether a file decides who may pay, or keeps a payment from being repeated. */
 export const isGuard = ({ path, login }: KnownFile): boolean =>
-  login !== undefined ||
+  (login !== undefined && login !== 'alerts') ||
   dirname(path) === MEMBER_FOLDER.apiTokens.path ||
   [serviceSecret, serviceSettings, loginPlaces].some((one) => one.path === path)
 
-/** The files with users, and the folders with tokens, by their paths. */
+/** The files with users or webhooks, and the folders with tokens, by their paths. */
 export function loginsOf(folder: string): ReadonlyMap<string, FileEntry['login']> {
   const { userFiles = [], dataFolders = [] } = attempt(() => readLoginPlaces(folder)) ?? {}
   const logins = new Map<string, FileEntry['login']>(userFiles.map((path) => [path, 'users']))
@@ -66,6 +66,8 @@ export function loginsOf(folder: string): ReadonlyMap<string, FileEntry['login']
     logins
       .set(join(path, LOGIN_NAMES.companyUsers), 'companyUsers')
       .set(join(path, LOGIN_NAMES.tokens), 'token')
+  for (const path of dataFolders.filter(isOutside))
+    logins.set(join(path, LOGIN_NAMES.alerts), 'alerts')
   return logins
 }
 
@@ -79,7 +81,7 @@ export const isNodeKey = (path: string): boolean =>
 export const isMissed = ({ path, login }: KnownFile): boolean =>
   login === undefined
     ? (isKey({ path }) || isSetting(path)) && !path.startsWith(`${nextKeys.path}/`)
-    : login !== 'token'
+    : login !== 'token' && login !== 'alerts'
 
 /** The files to back up, by their paths from the folder. */
 export function listFiles(folder: string): ReadonlyMap<string, Stats> {

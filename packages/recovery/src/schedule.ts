@@ -126,12 +126,12 @@ export class BackupSchedule implements Startable {
 /** The web console rewrites its files all the time, so they wait for the regular backup. A removed user or token must not wait. */
 function fingerprintOfFiles(folder: string): string {
   const logins = loginsOf(folder)
-  const files = [...listFiles(folder)].filter(
-    ([path]) =>
-      !path.startsWith(`${MEMBER_FOLDER.webConsole.path}/`) ||
-      logins.has(path) ||
-      logins.has(dirname(path)),
-  )
+  const files = [...listFiles(folder)].filter(([path]) => {
+    const login = logins.get(path) ?? logins.get(dirname(path))
+    return login === undefined
+      ? !path.startsWith(`${MEMBER_FOLDER.webConsole.path}/`)
+      : login !== 'alerts'
+  })
   return files.map(([path, { size, mtimeMs }]) => `${path} ${size} ${mtimeMs}`).join('\n')
 }
 

@@ -357,6 +357,23 @@ describe('the users and tokens of a web console beside the folder', () => {
     expect(existsSync(join(folder, removed))).toBe(false)
   })
 
+  it('reach the kept console with its webhooks, if their folder is gone', async () => {
+    const data = `${member.machine}-console`
+    const users = join(data, 'staff')
+    for (const place of [data, join(folder, 'web')]) mkdirSync(place)
+    writeFileSync(users, user('maker'))
+    writeFileSync(join(data, 'alerts.json'), '{"alerts":[]}')
+    member.write('web/settings.json', JSON.stringify({ options: { port: '1', users, data } }))
+    noteLoginPlaces(folder, { userFile: users, dataFolder: data })
+    await member.backUp()
+    for (const place of [data, member.machine]) rmSync(place, { recursive: true })
+    await member.recover()
+    expect(JSON.parse(member.read('web/settings.json'))).toEqual({
+      options: { port: '1', users: 'web-console/staff', data: 'web-console' },
+    })
+    expect(member.read('web-console/alerts.json')).toBe('{"alerts":[]}')
+  })
+
   it('are repaired, and so is the secret of the service', async () => {
     const secret = `${'ab'.repeat(32)}\n`
     member.write('keys/service.secret', secret)

@@ -10,8 +10,12 @@ import { makeFolder } from '@bcos-ts/common/internal/files'
 import { UnreadableFileError } from './errors.ts'
 import { memberPath, writeMemberFile } from './member-folder.ts'
 
-/** The names of the logins in the data folder of a console. */
-export const LOGIN_NAMES = { tokens: 'tokens', companyUsers: 'oidc-users.json' } as const
+/** The names of the logins and the webhooks in the data folder of a console. */
+export const LOGIN_NAMES = {
+  tokens: 'tokens',
+  companyUsers: 'oidc-users.json',
+  alerts: 'alerts.json',
+} as const
 
 /** Paths from the member's folder, or absolute ones. The newest come first. */
 export interface LoginPlaces {

@@ -113,7 +113,8 @@ start_and_wait() {
 
 # Only the present values decide on the web console, and its failure must not keep the node from being ready.
 forget_console() {
-    [ ! -d alliance/web ] || run bcos-ts web alliance --no-keep >/dev/null
+    [ ! -d alliance/web ] || run bcos-ts web alliance --no-keep >/dev/null ||
+        echo '{}' >alliance/web/settings.json # An image of 0.2.0 lacks that option.
 }
 
 rm -f started
@@ -130,4 +131,5 @@ if [ -n "$WEB_OPTIONS" ]; then
     sh "$(dirname "$0")/web.sh" &
     helpers="$helpers $!"
 fi
-run bcos-ts run alliance
+# This is "bcos-ts run", by the name that an image of 0.2.0 knows too.
+run bcos-ts autostart alliance --watch

@@ -69,6 +69,9 @@ jwt_{{ snakecase $key }}={{ kindIs "float64" $value | ternary (int64 $value) $va
 {{- range $kind, $own := pick $all "requests" "limits" -}}
 {{- range $name, $amount := pick ($own | default dict) "cpu" "memory" -}}
 {{- $part := get (get $web $kind | default dict) $name | default (get ($web.requests | default dict) $name) | default 0 -}}
+{{- if and (eq $kind "limits") (not (get ($web.limits | default dict) $name)) -}}
+{{- $part = maxf (include "member.number" $part) (eq $name "cpu" | ternary 1 1073741824) -}}
+{{- end -}}
 {{- $sum := addf (include "member.number" $amount) (include "member.number" $part) -}}
 {{- $_ := set $own $name (eq $name "cpu" | ternary (printf "%.0fm" (mulf $sum 1000)) (printf "%.0fMi" (divf $sum 1048576))) -}}
 {{- end -}}

@@ -20,25 +20,40 @@ export async function withClaim<T>(
   { groupId, self, first }: Claim,
   work: () => Promise<T>,
 ): Promise<T> {
-  const start = `group${groupId}-claimed-by-`
-  const ownStart = start + self.slice(0, 16)
-  const own = `${ownStart}-from-${first}`
-  await target.put(own, EMPTY_BYTES)
+  const node = self.slice(0, 16)
+  // Release 0.2.0 sees only the second name, and takes any longer form of it for the claim of another node.
+  const own = [
+    `group${groupId}-from-${first}-claimed-by-${node}`,
+    `group${groupId}-claimed-by-${node}`,
+  ]
   try {
-    const names = await target.names(`group${groupId}-`)
-    const files = archivesAmong(names, groupId)
-    // A place may forbid removals, so a claim also ends when its file exists.
-    const isOpen = (name: string): boolean => {
-      const block = Number(/-from-(\d+)$/.exec(name)?.[1])
-      return !files.some((file) => file.first <= block && block <= file.last)
-    }
-    const other = names.find(
-      (name) => name.startsWith(start) && !name.startsWith(ownStart) && isOpen(name),
+    for (const name of own) await target.put(name, EMPTY_BYTES)
+    const other = openClaims(await target.names(`group${groupId}-`), groupId).find(
+      (claim) => claim.node !== node,
     )
     if (other === undefined) return await work()
-    const remedy = `give each node its own place, or delete ${other} if that node is gone`
+    const remedy = `give each node its own place, or delete the files group${groupId}-*claimed-by-${other.node} if that node is gone`
     throw new ArchiveError(target.place, `another node archives there; ${remedy}`)
   } finally {
-    await target.remove(own).catch(() => {})
+    for (const name of own.toReversed()) await target.remove(name).catch(() => {})
   }
+}
+
+/** A place may forbid removals, so the claims of a node also end when the files of their blocks exist. */
+function openClaims(
+  names: readonly string[],
+  groupId: number,
+): readonly { readonly node: string }[] {
+  const files = archivesAmong(names, groupId)
+  const claims = names.flatMap((name) => {
+    const [, block, node] = /^group\d+-(?:from-(\d+)-)?claimed-by-([^.]+)/.exec(name) ?? []
+    return node === undefined
+      ? []
+      : [{ node, block: block === undefined ? undefined : Number(block) }]
+  })
+  return claims.filter(({ node, block }) =>
+    block === undefined
+      ? !claims.some((one) => one.node === node && one.block !== undefined)
+      : !files.some(({ first, last }) => first <= block && block <= last),
+  )
 }

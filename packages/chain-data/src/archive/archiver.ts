@@ -3,7 +3,7 @@ import { Thread } from '@bcos-ts/common/threads'
 import type { BlockStore, TableStorage } from '@bcos-ts/protocol/ports'
 import type { LevelStorage } from '@bcos-ts/storage-crud/level'
 import type { ThreadProgram } from '../thread-program.ts'
-import { markNewFolder } from './archive-mark.ts'
+import { markNewFolder, noteFolder } from './archive-mark.ts'
 import { noteArchiveProblem } from './archive-state.ts'
 import { FILE_BLOCKS, hasFirstBlock, lastArchived } from './copy-blocks.ts'
 import { openPlace } from './open-place.ts'
@@ -16,6 +16,7 @@ export interface ArchiverInit extends Omit<ArchiveJob, 'type'> {
   readonly keptBlocks: number
   readonly thread: ThreadProgram
   readonly dataFolder: string
+  readonly settingsFile: string
 }
 
 export interface ArchiverComponents {
@@ -70,8 +71,10 @@ export class Archiver implements Startable {
   async #mark(rights: { readonly mayCreate: boolean }): Promise<void> {
     const { chain, database } = this.#components
     try {
+      const target = openPlace(this.#init.place)
       if (lastArchived(database, chain.height()) === 0)
-        await markNewFolder(openPlace(this.#init.place), this.#init, rights)
+        await markNewFolder(target, this.#init, rights)
+      else noteFolder(target, this.#init)
     } catch (error) {
       this.#retry(messageOf(error))
       return

@@ -4,6 +4,7 @@ import { type Clock, messageOf, type Timers } from '@bcos-ts/common'
 import {
   checkRelayContracts,
   examineNode,
+  examineNodeBriefly,
   examineConditions,
   publishConditions,
   examineSdk,
@@ -49,6 +50,7 @@ export function addDoctor({ program, terminal, clock, timers, action }: CommandC
             publishConditions(
               folder,
               await examineConditions(folder, { clock, program: MAIN_FILE }),
+              await examineNodeBriefly(nodeFolderOf(folder), clock, timers),
             )
             return EXIT_OK
           }
@@ -115,7 +117,7 @@ async function reportMember(
   printFindings(terminal, findings)
   const conditions = await examineConditions(folder, { clock, program: MAIN_FILE })
   try {
-    publishConditions(folder, conditions)
+    publishConditions(folder, conditions, findings)
   } catch (error) {
     terminal.say(`The metrics of these checks are not renewed: ${messageOf(error)}`)
   }

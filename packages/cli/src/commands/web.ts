@@ -144,8 +144,16 @@ async function chooseConsole(
   command: Command,
 ): Promise<void> {
   const { keep, kept } = options
+  const given = Object.entries(options).filter(
+    ([name]) => command.getOptionValueSource(name) === 'cli',
+  )
   if (keep !== undefined)
-    return changeKept(parts.terminal, requireOrganisation(folder ?? '.'), options)
+    return changeKept(
+      parts.terminal,
+      requireOrganisation(folder ?? '.'),
+      options,
+      Object.fromEntries(given),
+    )
   if (kept !== undefined) {
     // Continues after the end of the terminal, because Node.js resets the effect of nohup.
     process.on('SIGHUP', () => {})
@@ -155,21 +163,31 @@ async function chooseConsole(
       throw new UsageError(kept, 'it has no options; repeat "bcos-ts web --keep"')
     return serve(parts, own, { ...settings, kept })
   }
-  const isPlain = Object.keys(options).every((name) => command.getOptionValueSource(name) !== 'cli')
-  const member = isPlain ? organisationOf(folder ?? '.') : undefined
+  const member = given.length === 0 ? organisationOf(folder ?? '.') : undefined
   const link = member === undefined ? undefined : await linkOfConsole(member)
   if (link === undefined) return runWeb(parts, folder, options)
   return parts.terminal.print(`The web console runs already. This link logs you in:\n\n${link}`)
 }
 
-async function changeKept(terminal: Terminal, folder: string, options: WebOptions): Promise<void> {
+/** `given` has the options of the command line, without the defaults. */
+async function changeKept(
+  terminal: Terminal,
+  folder: string,
+  options: WebOptions,
+  given: Partial<WebOptions>,
+): Promise<void> {
   if (options.keep === false) {
     await dropConsole(folder)
     return terminal.print('The web console no longer runs with the organisation.')
   }
   portOf('--port', options.port)
   keepRelease(folder, (text) => terminal.print(text))
-  await keepConsole(folder, options)
+  const earlier = keptConsoleOf(folder)
+  await keepConsole(folder, { ...options, ...earlier, ...given })
+  if (earlier !== undefined)
+    terminal.print(
+      'Earlier options stay unless you have changed them. To remove one, use --no-keep first.',
+    )
   terminal.print(
     `The web console now runs with the organisation. For a link that logs you in, run: bcos-ts web ${folder}`,
   )
@@ -204,6 +222,8 @@ async function serve(
   const others = options.otherUrl.map((url) => addressOf('--other-url', url))
   const { title, release, ...target } = targetOf(folder, options, clock)
   const dataFolder = options.data ?? target.dataFolder ?? (users && `${users}.data`)
+  if (options.kept === undefined && dataFolder !== undefined)
+    await assertNotKept(folder ?? '.', dataFolder)
   const web = await startWebConsole({
     ...target,
     nodeAccess: { ...target.nodeAccess, ...(await readAccess(options)) },
@@ -223,6 +243,18 @@ async function serve(
   await stopSignal()
   await web.stop()
   release?.()
+}
+
+/** Two consoles with one data folder would overwrite each other's webhooks, and send each message twice. */
+async function assertNotKept(folder: string, dataFolder: string): Promise<void> {
+  const member = organisationOf(folder)
+  if (member === undefined || (await linkOfConsole(member)) === undefined) return
+  const used = keptConsoleOf(member)?.data ?? dataFolderOf(member)
+  if (used === undefined || resolve(used) !== resolve(dataFolder)) return
+  throw new UsageError(
+    dataFolder,
+    'the web console of the organisation uses this folder; add --keep to give it these options, or give a second console its own --data and --port',
+  )
 }
 
 function printLink(terminal: Terminal, title: string, link: string, dataFolder?: string): void {

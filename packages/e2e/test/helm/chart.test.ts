@@ -65,7 +65,7 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
     for (const [cpu, cores] of Object.entries({ '100m': 1, '2500m': 3, '4': 4 }))
       expect(render(`resources.requests.cpu=${cpu}`)).toContain(`BCOS_TS_CORES, value: "${cores}"`)
     expect(render('web.oidcSecret=sso,resources.limits.memory=3Gi')).toContain(
-      '{"limits":{"memory":"3328Mi"},"requests":{"cpu":"2100m","memory":"2304Mi"}}',
+      '{"limits":{"memory":"4096Mi"},"requests":{"cpu":"2100m","memory":"2304Mi"}}',
     )
     expect(render('resources=null')).not.toContain('BCOS_TS_CORES')
     expect(() => render('recover.from=b:30400')).toThrow('set both recover.keySecret')

@@ -34,6 +34,38 @@ export function findAutostart(given: string, machine: Machine): Autostart {
   return hasUserUnit ? { kind: 'login', user: owner.name } : { kind: 'none' }
 }
 
+/** Where the unit or cron sets `BCOS_TS`, which overrides the program in the launcher. */
+export function findProgramSettings(
+  given: string,
+  machine: Machine,
+): readonly { readonly place: string; readonly program: string }[] {
+  const folder = realpathSync(given)
+  const { uid } = statSync(folder)
+  const owner = userOf(machine, uid)
+  const units = [unitFolderOf(machine), unitFolderOf(machine, uid)].flatMap((place) => {
+    const unit = join(place, unitNameOf(folder))
+    const additions = entriesOf(`${unit}.d`).filter((name) => name.endsWith('.conf'))
+    return [unit].concat(additions.map((name) => join(`${unit}.d`, name)))
+  })
+  const included = units.flatMap(
+    (unit) => textOf(unit).match(/(?<=^EnvironmentFile=-?)\/.*/gm) ?? [],
+  )
+  const texts = new Map([...units, ...included].map((file) => [file, textOf(file)]))
+  const lines = cronLines(machine, uid === machine.uid ? undefined : owner)
+  const start = lines.find((line) =>
+    [folder, resolve(given)].some((path) => startsAtReboot(line, path, owner.home)),
+  )
+  if (start !== undefined)
+    texts.set(
+      'the crontab',
+      [start, ...lines.filter((line) => line.startsWith('BCOS_TS='))].join('\n'),
+    )
+  return [...texts].flatMap(([place, text]) => {
+    const program = /^(?![ \t]*[#;]).*\bBCOS_TS=(\S+)/m.exec(bare(text))?.[1]
+    return program === undefined ? [] : [{ place, program }]
+  })
+}
+
 function cronLines(machine: Machine, other: MachineUser | undefined): readonly string[] {
   const own = [[], ...(other === undefined ? [] : [['-u', other.name]])]
     .map((user) => machine.run(['crontab', ...user, '-l']))

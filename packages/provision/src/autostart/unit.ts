@@ -21,9 +21,9 @@ export function unitNameOf(folder: string): string {
   return `bcos-ts-${createHash('sha256').update(folder).digest('hex').slice(0, 8)}.service`
 }
 
-/** The command line that runs a member, and restarts its processes after a crash. */
+/** The command line that runs a member, and restarts its processes after a crash. Release 0.2.0 knows `run` only by this name. */
 export function watchCommand(folder: string): readonly string[] {
-  return ['/bin/sh', join(folder, LAUNCHER), 'run', folder]
+  return ['/bin/sh', join(folder, LAUNCHER), 'autostart', folder, '--watch']
 }
 
 /** `folder` is a real path, and `uid` that of its owner. Throws `CLI_USAGE`. */
