@@ -17,3 +17,4 @@ export {
   type VotedFunction,
   votesNeeded,
 } from '@bcos-ts/precompiled/internal'
+export { hasArchivedVolumes } from '@bcos-ts/indexer/internal'

@@ -25,6 +25,8 @@ interface Membership {
   readonly stopped: readonly string[]
   /** Numbers of the groups in which it seals, and that make blocks without it. */
   readonly continuing: readonly number[]
+  /** Numbers of the groups in which no other member seals. */
+  readonly sealedAlone?: readonly number[]
   /** Numbers of its groups that another member runs too. */
   readonly shared: readonly number[]
   /** The key of that node, encrypted for the root key. */
@@ -79,6 +81,9 @@ export class Recovery {
       genesis,
       stopped: sealed.filter((group) => !continuing.includes(group)).map(({ name }) => name),
       continuing: continuing.map(({ number }) => number),
+      sealedAlone: sealed
+        .filter((group) => sealingMembers(group).length === 1)
+        .map(({ number }) => number),
       shared: groups.filter(({ members }) => members.length > 1).map(({ number }) => number),
       network: networkPlan(state, new Set()),
       memory: { log: state.log, isMember: true, entriesMin: entries.length },

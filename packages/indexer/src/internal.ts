@@ -1,0 +1,19 @@
+/**
+ * For the other packages of bcos-ts. It can change in any release.
+ * @module
+ */
+import type { StoreCipher } from '@bcos-ts/protocol/ports'
+
+/** Whether the stopped index in a folder has moved volumes into an archive. */
+export async function hasArchivedVolumes(path: string, cipher?: StoreCipher): Promise<boolean> {
+  // Commands that load this module at their start need no indexer.
+  const { ARCHIVED_FORMAT, readHead } = await import('./index-data.ts')
+  const { indexFolder } = await import('./index-place.ts')
+  const store = indexFolder(path, cipher).open()
+  await store.start()
+  try {
+    return readHead(store).format === ARCHIVED_FORMAT
+  } finally {
+    await store.stop()
+  }
+}
