@@ -13,7 +13,7 @@ import { backUpChain } from './back-up-chain.ts'
 import { backUpDocuments } from './back-up-documents.ts'
 import { type BackupIndex, type FolderCopy, NO_GROUP } from './backup-index.ts'
 import type { ChainSource } from './chain-source.ts'
-import { copyFolder, type CopyTarget } from './folder-copy.ts'
+import { copyFolder, type CopyTarget, filesOfCopy } from './folder-copy.ts'
 
 interface Task extends CopyTarget {
   readonly folder: string
@@ -21,6 +21,8 @@ interface Task extends CopyTarget {
   readonly node: NodeFolder
   readonly source: ChainSource
 }
+
+type Copies = NonNullable<BackupIndex['copies']>
 
 interface BackedUpGroups extends Pick<BackupIndex, 'groups' | 'pinned' | 'copies'> {
   readonly failures: readonly unknown[]
@@ -72,6 +74,28 @@ export async function backUpGroups(task: Task): Promise<BackedUpGroups> {
       groups[groupId] = { ...earlier, pages }
     })
   }
-  if (journal !== undefined) copies['journal'] = { pages: journal, heads }
-  return { groups, pinned: [...pinned], copies, failures }
+  const all =
+    journal === undefined ? copies : await withJournal(task, copies, { pages: journal, heads })
+  return { groups, pinned: [...pinned], copies: all, failures }
+}
+
+/** A group that this backup has left out, such as a stopped one, keeps the last intact journal that fits its blocks. */
+async function withJournal(
+  { repository, has, node }: Task,
+  copies: Copies,
+  journal: FolderCopy,
+): Promise<Copies> {
+  const next = Object.fromEntries(
+    Object.entries(copies).filter(([name]) => !name.endsWith('journal')),
+  )
+  for (const groupId of node.registry.ids()) {
+    const name = `${groupId}/journal`
+    const { pages = {}, heads } = copies[name] ?? copies['journal'] ?? {}
+    const head = heads?.[groupId]
+    if (head === undefined || groupId in journal.heads) continue
+    const files = [...(await filesOfCopy(repository, pages)).values()]
+    if (has([...Object.values(pages), ...files.flatMap(({ parts }) => parts)]))
+      next[name] = { pages, heads: { [groupId]: head } }
+  }
+  return { ...next, journal }
 }

@@ -65,7 +65,7 @@ export interface BackupIndex {
   /** The data key of an encrypted node. The digest is that of its `cipher_data_key`. */
   readonly dataKey?: Pick<FileEntry, 'digest' | 'parts'> | undefined
   readonly groups: Readonly<Record<string, GroupEntry>>
-  /** By the names `journal`, `GROUP/index` and `GROUP/history`. A recovery works without them, but takes longer. */
+  /** By the names `journal`, `GROUP/journal`, `GROUP/index` and `GROUP/history`. A recovery works without them, but takes longer. */
   readonly copies?: Readonly<Record<string, FolderCopy>> | undefined
   /** The backups that are never pruned, because they have blocks that the node has abandoned. */
   readonly pinned: readonly number[]

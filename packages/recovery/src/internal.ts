@@ -14,10 +14,14 @@ export {
   signConsent,
 } from './recovery-key.ts'
 export {
+  beginRestore,
+  endRestore,
   isJournalLost,
+  isRestoreUnfinished,
   lastBlockOf,
   restoreLedger,
   restoreLostIndex,
   restoreOperations,
   type Restoring,
+  resumeLedger,
 } from './restore-state.ts'

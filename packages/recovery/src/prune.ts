@@ -58,6 +58,8 @@ interface Survey {
   readonly listed: Set<string>
   /** The parts of erased documents. */
   readonly unwanted: Set<string>
+  /** An unreadable page of a kept index may list any data up to this time. */
+  unknownUntilMs: number
 }
 
 /**
@@ -73,7 +75,7 @@ export async function prune(
   const { destination, unreadable } = repository
   const erased = await erasuresOf(repository, newest)
   const [needed, listed, unwanted] = [new Set<string>(), new Set<string>(), new Set(unerased)]
-  const survey = { repository, erased, needed, listed, unwanted }
+  const survey = { repository, erased, needed, listed, unwanted, unknownUntilMs: -Infinity }
   const unread = await pruneIndexes(survey, newest)
   const beforeMs = await pruneLocked(survey, newest, unread)
   const names = [...(await destination.names('files')), ...(await destination.names('data'))]
@@ -86,6 +88,7 @@ export async function prune(
       (name) =>
         !needed.has(name) && !unwanted.has(name) && isSpare(name) && timeOfPart(name) < beforeMs,
     )
+    .filter((name) => !name.startsWith('data/') || timeOfPart(name) > survey.unknownUntilMs)
     .toSorted((a, b) => timeOfPart(a) - timeOfPart(b))
   let refusals = 0
   for (const name of spare)
@@ -157,6 +160,12 @@ async function note(
     if (!wanted.has(name)) survey.unwanted.add(name)
     else if (isKept) survey.needed.add(name)
   }
+  if (!isKept) return
+  const paged = [...Object.values(index.groups), ...Object.values(index.copies ?? {})]
+  // A page is written after its parts. The extra day allows for a clock that was set back.
+  for (const { name } of paged.flatMap(({ pages }) => Object.values(pages)))
+    if (survey.repository.unreadable.has(name))
+      survey.unknownUntilMs = Math.max(survey.unknownUntilMs, timeOfPart(name) + DAY_MS)
 }
 
 /** Only erased documents lose their versions, because those protect all else against a wrong removal. */

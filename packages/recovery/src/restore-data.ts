@@ -103,6 +103,8 @@ async function isEmptyOnServer({ config, storage }: StoredGroup): Promise<boolea
   return (await inspectDatabase(database)).height === undefined
 }
 
+export const blockDraftsOf = ({ dataFolder }: StoredGroup): string => join(dataFolder, 'recovering')
+
 interface RestoreOptions {
   readonly onProgress?: (text: string) => void
   /** Other members have the later blocks, even if this node was alone at the time of the backup. */
@@ -118,7 +120,7 @@ export async function restoreBlocks(
 ): Promise<number | undefined> {
   const entries = seriesIn(backup, group.genesis.groupId)
   if (entries.length === 0) return undefined
-  const drafts = join(group.dataFolder, 'recovering')
+  const drafts = blockDraftsOf(group)
   rmSync(drafts, { recursive: true, force: true })
   mkdirSync(drafts, { recursive: true, mode: 0o700 })
   try {

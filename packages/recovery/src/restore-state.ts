@@ -4,11 +4,13 @@
  * @module
  */
 import { existsSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { historyOf, indexOf } from '@bcos-ts/chain-data'
 import { lastBlockIn } from '@bcos-ts/chain-data/internal'
 import { isBcosError, messageOf } from '@bcos-ts/common'
-import { moveFile } from '@bcos-ts/common/internal/files'
+import { makeFolder, moveFile, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
+import { hasArchivedVolumes } from '@bcos-ts/node/internal'
 import { ProbeFailedError } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { readLevelFolder } from '@bcos-ts/storage-crud/level'
@@ -17,7 +19,7 @@ import type { ChainSource } from './chain-source.ts'
 import { unpackCopy } from './folder-copy.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { progressText } from './progress.ts'
-import { restoreBlocks, seriesIn } from './restore-data.ts'
+import { blockDraftsOf, restoreBlocks, seriesIn } from './restore-data.ts'
 
 /** A backup, and where the lines for the user go. */
 export interface Restoring {
@@ -35,35 +37,56 @@ const remove = (path: string): void => rmSync(path, { recursive: true, force: tr
 const draftOf = ({ dataFolder }: StoredGroup, kind: Kind): string =>
   `${FOLDERS[kind](dataFolder)}.restoring`
 
+const markerOf = ({ dataFolder }: StoredGroup): string => join(dataFolder, '.restoring')
+
+/** Whether a restore was interrupted. The group can then have its blocks, but lack the rest. */
+export const isRestoreUnfinished = (group: StoredGroup): boolean => existsSync(markerOf(group))
+
+/** Marks a group as unfinished until {@link endRestore}. */
+export function beginRestore(group: StoredGroup): void {
+  makeFolder(group.dataFolder)
+  replaceFile(markerOf(group), '')
+}
+
+/** Also removes the drafts of an interrupted restore. */
+export function endRestore(group: StoredGroup): void {
+  remove(blockDraftsOf(group))
+  for (const kind of KINDS) remove(draftOf(group, kind))
+  removeFile(markerOf(group))
+}
+
 /** The last block of a group that a backup can restore. */
 export const lastBlockOf = (backup: OpenBackup, groupId: number): BlockId | undefined =>
   seriesIn(backup, groupId).at(-1)?.header
 
-async function usableCopy(
-  backup: OpenBackup,
-  group: StoredGroup,
-  kind: Kind,
-): Promise<FolderCopy | undefined> {
+function usableCopy(backup: OpenBackup, group: StoredGroup, kind: Kind): FolderCopy | undefined {
   const { groupId } = group.genesis
   const { copies, groups } = backup.index
   const [copy, entry] = [copies?.[`${groupId}/${kind}`], groups[groupId]]
   if (entry?.isEncrypted !== (group.encryption !== undefined)) return undefined
-  if (kind === 'history')
-    return copy?.heads[groupId]?.hash === entry.chain.at(-1)?.header.hash ? copy : undefined
-  // The older part of an index is in the archive, which may be lost too.
+  if (kind === 'index') return copy
+  return copy?.heads[groupId]?.hash === entry.chain.at(-1)?.header.hash ? copy : undefined
+}
+
+/** The older part of an index can be in the archive, which may be lost too. */
+async function assertWholeIndex(group: StoredGroup): Promise<void> {
   const archive = archivePlaceOf(group)
-  return archive === undefined || (await lastBlockIn(archive, groupId)) > 0 ? copy : undefined
+  if (archive === undefined) return
+  if (!(await hasArchivedVolumes(draftOf(group, 'index'), group.encryption?.entries))) return
+  if ((await lastBlockIn(archive, group.genesis.groupId)) === 0)
+    throw new ProbeFailedError('Its older part was in the archive, which is empty now.')
 }
 
 /** Writes a copy beside its folder. Resolves with whether that has worked. */
 async function prepare(run: Restoring, group: StoredGroup, kind: Kind): Promise<boolean> {
   const title = `${TITLES[kind]} of group ${group.genesis.groupId}`
   try {
-    const copy = await usableCopy(run.backup, group, kind)
+    const copy = usableCopy(run.backup, group, kind)
     if (copy === undefined) return false
     await unpackCopy(run.backup.repository, copy, draftOf(group, kind), (done, total) =>
       run.onProgress(progressText(`restoring ${title}`, done, total)),
     )
+    if (kind === 'index') await assertWholeIndex(group)
     return true
   } catch (error) {
     remove(draftOf(group, kind))
@@ -111,6 +134,26 @@ export async function restoreLedger(
   }
 }
 
+/** Adds history of state and index to the blocks of an interrupted restore, unless the stopped group has other blocks by now. */
+export async function resumeLedger(
+  run: Restoring,
+  group: StoredGroup,
+  source: ChainSource,
+): Promise<void> {
+  const { groupId } = group.genesis
+  const last = lastBlockOf(run.backup, groupId)
+  if (last === undefined) return
+  const head = await source.head(groupId, last.height)
+  const fits = head?.height === last.height && head.hash === last.hash
+  for (const kind of KINDS) {
+    const isReady = fits && (await prepare(run, group, kind))
+    if (isReady) useDraft(group, kind)
+    run.onReport(
+      `${isReady ? 'Restored' : 'Not restored'} after an interruption: ${TITLES[kind]} of group ${groupId}`,
+    )
+  }
+}
+
 /** For a stopped group whose blocks have survived on a database server. The node compares the index with them. */
 export async function restoreLostIndex(run: Restoring, group: StoredGroup): Promise<void> {
   if (existsSync(indexOf(group.dataFolder)) || !(await prepare(run, group, 'index'))) return
@@ -131,28 +174,40 @@ function assertWhole(path: string): void {
 export const isJournalLost = (backup: OpenBackup, folder: string): boolean =>
   backup.index.copies?.['journal'] !== undefined && !existsSync(memberPath(folder, 'journal'))
 
+async function heightsOf(
+  { heads }: FolderCopy,
+  source: ChainSource,
+): Promise<ReadonlyMap<number, number>> {
+  const heights = new Map<number, number>()
+  for (const [group, { height, hash }] of Object.entries(heads))
+    if ((await source.head(Number(group), height).catch(() => undefined))?.hash === hash)
+      heights.set(Number(group), height)
+  return heights
+}
+
 /** Restores the finished operations of each group in which the node has the blocks that the lost journal has seen. */
 export async function restoreOperations(
   { backup, onProgress, onReport }: Restoring,
   folder: string,
   source: ChainSource,
 ): Promise<void> {
-  const [copy, path] = [backup.index.copies?.['journal'], memberPath(folder, 'journal')]
-  if (copy === undefined || existsSync(path)) return
+  if (!isJournalLost(backup, folder)) return
+  const path = memberPath(folder, 'journal')
   const [from, to] = [`${path}.copy`, `${path}.restoring`]
   try {
-    const heights = new Map<number, number>()
-    for (const [group, { height, hash }] of Object.entries(copy.heads))
-      if ((await source.head(Number(group), height).catch(() => undefined))?.hash === hash)
-        heights.set(Number(group), height)
-    await unpackCopy(backup.repository, copy, from, (done, total) =>
-      onProgress(progressText('reading the journal', done, total)),
-    )
-    assertWhole(from)
     remove(to)
     const { restoreJournal } = await import('@bcos-ts/service/internal')
     const onCount = (done: number): void => onProgress(`restoring operations: ${done}`)
-    const count = await restoreJournal({ from, to, heights, onCount })
+    let count = 0
+    for (const [name, copy] of Object.entries(backup.index.copies ?? {})) {
+      if (!name.endsWith('journal')) continue
+      const heights = await heightsOf(copy, source)
+      await unpackCopy(backup.repository, copy, from, (done, total) =>
+        onProgress(progressText('reading the journal', done, total)),
+      )
+      assertWhole(from)
+      count += await restoreJournal({ from, to, heights, onCount })
+    }
     // This fails if a service has started meanwhile, so its journal stays.
     moveFile(to, path)
     onReport(

@@ -5,6 +5,7 @@ import { MockBucket, refuse } from '../../chain-data/test/mock-bucket.ts'
 import { checkBackups } from '../../doctor/src/backups.ts'
 import { planBackups, startBackups } from '../src/index.ts'
 import { readBackup } from '../src/internal.ts'
+import { contentOf } from '../src/prune.ts'
 import { idOf, Member } from './member.ts'
 
 const DAY_MS = 86_400_000
@@ -38,6 +39,23 @@ it('writes anew what has gone into cold storage, and never returns to an older b
   rmSync(member.machine, { recursive: true })
   await member.recover()
   expect([await member.height(), await member.document(1)]).toEqual([1, 'the first invoice'])
+})
+
+it('keeps the parts that a cold page lists, and still removes later ones', async () => {
+  const bucket = await moveToBucket()
+  const { repository, index } = await newest()
+  const parts = (await contentOf(repository, index)).flatMap(([, own]) => own)
+  const pages = [index.groups[1]!, ...Object.values(index.copies!)].flatMap((one) =>
+    Object.values(one.pages),
+  )
+  bucket.isCold = (key) => pages.some(({ name }) => key.endsWith(name))
+  clock.advance(2 * DAY_MS)
+  const spare = await repository.writePart('data', new Uint8Array(1))
+  clock.advance(2 * DAY_MS)
+  await member.backUp()
+  bucket.isCold = () => false
+  for (const part of parts) expect(await repository.isIntact(part)).toBe(true)
+  expect(await repository.isIntact(spare)).toBe(false)
 })
 
 it('counts a refused part as damaged, but not a bucket that refuses all', async () => {

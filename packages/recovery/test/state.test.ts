@@ -3,21 +3,32 @@
 import {
   appendFileSync,
   existsSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
 import { systemRandom, toHex } from '@bcos-ts/common'
+import { withKeys } from '@bcos-ts/protocol/ini'
 import { readLevelFolder } from '@bcos-ts/storage-crud/level'
 import { afterAll, beforeEach, expect, it } from 'vitest'
-import { holdFileOf } from '../../provision/src/alliance/recover/held-votes.ts'
+import { ARCHIVED_FORMAT } from '../../indexer/src/index-data.ts'
+import { indexFolder } from '../../indexer/src/index-place.ts'
+import { Entries } from '../../indexer/src/store/entries.ts'
+import {
+  holdFileOf,
+  holdVotes,
+  untilHoldsEnd,
+} from '../../provision/src/alliance/recover/held-votes.ts'
 import { findLostData, restoreData } from '../../provision/src/alliance/recover/lost-data.ts'
 import { Journal, padded } from '../../service/src/store/journal.ts'
 import { bytesOf } from '../src/backup-index.ts'
 import { filesOfCopy, unpackCopy } from '../src/folder-copy.ts'
 import { lastBlockOf, readBackup } from '../src/internal.ts'
+import { restoreBlocks } from '../src/restore-data.ts'
 import { Member } from './member.ts'
 
 const member = await Member.create('standard')
@@ -50,6 +61,29 @@ async function scanTo(height: number): Promise<void> {
   const journal = (await Journal.open(JOURNAL, () => {}))!
   for (const value of [0, height]) await journal.write([[SCANNED, String(value)]])
   await journal.close()
+}
+
+/** Restores the only sealer beside members that have block 5, and resolves with the report. */
+async function restoreWith(answers: readonly string[], interruptedAt?: string): Promise<string> {
+  const backup = await newest()
+  const lines: string[] = []
+  const { hash } = lastBlockOf(backup, 1)!
+  const blockHashes = async () =>
+    answers.map((from) => ({ from, height: 5, hash: from === 'same' ? hash : '00' }))
+  // Without the word of the log, the blocks or the genesis file show that the node seals alone.
+  const found = { shared: [1], continuing: [], sealedAlone: interruptedAt === undefined ? [] : [1] }
+  const losses = {
+    isMachineLost: false,
+    settings: { isGuomi: false },
+    members: { found, blockHashes },
+  }
+  const onReport = (text: string) => void lines.push(text)
+  const onProgress = (text: string): void => {
+    if (interruptedAt !== undefined && text.includes(interruptedAt)) throw new Error('interrupted')
+  }
+  const run = { folder, backup, losses, request: {}, onProgress, onReport }
+  await restoreData(run, await findLostData(run))
+  return lines.join('\n')
 }
 
 it('restores history, index and scanned height', async () => {
@@ -117,21 +151,82 @@ it.each([
 ])('follows the answers %j of the members, with %s lost', async (answers, lost, height, line) => {
   if (lost !== undefined) await losePart(lost)
   member.remove('node0/data')
-  const backup = await newest()
-  const lines: string[] = []
-  const { hash } = lastBlockOf(backup, 1)!
-  const blockHashes = async () =>
-    answers.map((from) => ({ from, height: 5, hash: from === 'same' ? hash : '00' }))
-  const losses = {
-    isMachineLost: true,
-    settings: { isGuomi: false },
-    members: { found: { shared: [1], continuing: [] }, blockHashes },
-  }
-  const onReport = (text: string) => void lines.push(text)
-  const run = { folder, backup, losses, request: {}, onProgress: () => {}, onReport }
-  await restoreData(run, await findLostData(run))
-  expect(lines.join('\n')).toContain(line)
+  expect(await restoreWith(answers)).toContain(line)
   expect(await member.height()).toBe(height)
   // The only sealer must not replace the four later blocks.
-  expect(existsSync(holdFileOf(folder, 1))).toBe(height !== undefined)
+  expect(existsSync(holdFileOf(folder, 1))).toBe(answers.length > 0)
+})
+
+it.each([1, 2])('finishes an interrupted restore, and keeps block %i', async (height) => {
+  const history = readFileSync(join(DATA, 'history/0.undo'))
+  member.remove('node0/data')
+  await expect(restoreWith(['same'], 'reading the blocks')).rejects.toThrow('interrupted')
+  // The hold is there before any block.
+  rmSync(holdFileOf(folder, 1))
+  await restoreBlocks(await newest(), (await member.open()).node.group(1), '')
+  mkdirSync(join(DATA, 'index.restoring'))
+  if (height === 2) await member.addBlock()
+  const report = await restoreWith(['same'])
+  expect(report).toContain(
+    `${height === 1 ? 'Restored' : 'Not restored'} after an interruption: the index`,
+  )
+  const undo = join(DATA, 'history/0.undo')
+  expect(existsSync(undo) && readFileSync(undo).equals(history)).toBe(height === 1)
+  expect([await member.height(), existsSync(holdFileOf(folder, 1))]).toEqual([height, true])
+  expect(readdirSync(DATA).join()).not.toContain('restoring')
+})
+
+it('waits for reported blocks only while they arrive and the votes are held', async () => {
+  const timers = {
+    after: (_: number, run: () => void) => {
+      queueMicrotask(run)
+      return () => {}
+    },
+  }
+  const awaited = new Map([[1, { from: 'far:30400', hash: '', height: 5 }]])
+  const wait = (heightOf: () => Promise<number>) =>
+    untilHoldsEnd(folder, awaited, { heightOf, timers, onProgress: () => {} })
+  holdVotes(folder, 1, 5)
+  let polls = 0
+  await wait(async () => Math.floor(++polls / 1000))
+  expect(polls).toBe(5000)
+  await expect(wait(async () => 2)).rejects.toThrow(
+    /far:30400 reports block 5.*delete .*votes.lost/,
+  )
+  rmSync(holdFileOf(folder, 1))
+  await wait(async () => 2)
+})
+
+it.each([false, true])(
+  'leaves out an index only if it needs the empty archive: %s',
+  async (isArchived) => {
+    const file = 'node0/conf/group.1.ini'
+    member.write(file, withKeys(member.read(file), 'storage', { archive: join(folder, 'old') }))
+    if (isArchived) {
+      const store = indexFolder(join(DATA, 'index')).open()
+      await store.start()
+      const entries = new Entries(store)
+      entries.setJson('head', { format: ARCHIVED_FORMAT })
+      await entries.flush()
+      await store.stop()
+    }
+    await member.backUp()
+    member.remove('node0/data')
+    await member.recover()
+    expect(existsSync(join(DATA, 'index'))).toBe(!isArchived)
+  },
+)
+
+it('keeps the journal of a group while backups leave the group out', async () => {
+  await scanTo(1)
+  await member.backUp()
+  renameSync(DATA, join(member.root, 'away'))
+  for (const height of [2, 3]) {
+    await scanTo(height)
+    await member.backUp()
+  }
+  rmSync(member.machine, { recursive: true })
+  await member.recover()
+  expect(keysIn(JOURNAL)).toContain(SCANNED)
+  expect(Object.keys((await member.backUp()).copies!)).not.toContain('1/journal')
 })

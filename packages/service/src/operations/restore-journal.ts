@@ -69,8 +69,10 @@ async function copyOperations(
     // An earlier round or a cancellation has used up a nonce, which its operation must still know.
     if (record?.block === undefined) store.setUnread(position, true)
     else {
+      // A later retry counts towards the limit of its own day.
+      const counted = record.state === 'succeeded' ? record.counted : undefined
       // The lost journal may have repeated a failed operation, so its ending counts as one from the chain.
-      void store.save({ ...record, journal: '' }, position)
+      void store.save({ ...record, counted, journal: '' }, position)
       if (record.transaction === position.hash) onOperation()
     }
     if (++count % WRITTEN_AT_ONCE === 0) await store.durable()

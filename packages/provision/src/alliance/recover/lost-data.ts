@@ -8,21 +8,26 @@ import { historyOf } from '@bcos-ts/chain-data'
 import { isBcosError } from '@bcos-ts/common'
 import type { NodeFolder, StoredGroup } from '@bcos-ts/node'
 import {
+  chainSourceOf,
   findLostDocuments,
   lossOfBlocks,
   openStoredChain,
   restoreDocuments,
 } from '@bcos-ts/recovery'
 import {
+  beginRestore,
+  endRestore,
+  isRestoreUnfinished,
   lastBlockOf,
   restoreLedger,
   restoreLostIndex,
   type Restoring,
+  resumeLedger,
 } from '@bcos-ts/recovery/internal'
 import { filesOf } from '../settings.ts'
-import type { BlockOfMember, MembersAnswer } from './ask-members.ts'
+import type { BlockOfMember, MembersAnswer, Membership } from './ask-members.ts'
 import { openNodeData } from './backups.ts'
-import { hasVotes, holdFileOf, holdVotes } from './held-votes.ts'
+import { type AwaitedBlocks, hasVotes, holdFileOf, holdVotes } from './held-votes.ts'
 
 /** Where the blocks of the groups that other members run come from. By default, from the backup if a member confirms it. */
 export interface BlockChoice {
@@ -33,7 +38,7 @@ export interface BlockChoice {
 }
 
 interface Witnesses extends Pick<MembersAnswer, 'blockHashes'> {
-  readonly found: { readonly shared: readonly number[]; readonly continuing: readonly number[] }
+  readonly found: Pick<Membership, 'shared' | 'continuing' | 'sealedAlone'>
 }
 
 interface Run extends Restoring {
@@ -71,6 +76,7 @@ export async function findLostData(run: Run): Promise<LostData> {
     if (
       blocks !== 'intact' ||
       losses.isMachineLost ||
+      isRestoreUnfinished(group) ||
       (await findLostDocuments(backup, group)).size > 0
     )
       groups.push({ group, blocks })
@@ -94,23 +100,19 @@ function remedyFor(
   return mayFetch && isEmpty ? 'restoreOrFetch' : 'restore'
 }
 
-/** The node must be stopped. Resolves with the height that it must reach in each group of which it is the only sealer. */
-export async function restoreData(
-  run: Run,
-  { node, groups }: LostData,
-): Promise<ReadonlyMap<number, number>> {
+/** The node must be stopped. Resolves with the block that it must reach in each group of which it is the only sealer. */
+export async function restoreData(run: Run, { node, groups }: LostData): Promise<AwaitedBlocks> {
   const { backup, onProgress, onReport } = run
-  const awaited = new Map<number, number>()
+  const awaited = new Map<number, BlockOfMember>()
   for (const { group, blocks } of groups) {
     const { groupId } = group.genesis
     const name = `group ${groupId}`
     onProgress(`restoring ${name}`)
-    if (blocks === 'intact') await restoreLostIndex(run, group)
+    if (blocks === 'intact' && !isRestoreUnfinished(group)) await restoreLostIndex(run, group)
     else {
-      const ahead = await restoreOrFetch(run, group, blocks === 'restoreOrFetch')
-      if (ahead !== undefined && (await sealsAlone(run, node, groupId))) {
-        holdVotes(run.folder, groupId, ahead.height)
-        awaited.set(groupId, ahead.height)
+      const ahead = await restoreAndHold(run, node, { group, blocks })
+      if (ahead !== undefined) {
+        awaited.set(groupId, ahead)
         onReport(
           `The node seals ${name} again after it has fetched block ${ahead.height} from the member at ${ahead.from}. If no member really has that block, delete ${holdFileOf(run.folder, groupId)} and restart the node.`,
         )
@@ -128,33 +130,83 @@ function ownNodeId({ folder, losses }: Run): string {
   return readFileSync(join(filesOf(folder).conf, file), 'utf8').trim()
 }
 
-/** Such a node needs no other vote, so it could replace the blocks after its backup before it has heard of them. */
-async function sealsAlone(run: Run, node: NodeFolder, groupId: number): Promise<boolean> {
-  // In a group that has grown since, it waits for a new key.
-  if (run.losses.members?.found.continuing.includes(groupId) === true) return false
+async function storedSealers(node: NodeFolder, groupId: number): Promise<readonly string[]> {
   const { openChain, stop } = await openStoredChain(node, groupId)
   try {
-    return openChain().membership().sealers.join() === ownNodeId(run)
+    return openChain().membership().sealers
   } finally {
     await stop()
   }
 }
 
-/** After a restore, it resolves with the member that has the most later blocks. */
+const answersAbout = async (
+  { losses }: Run,
+  groupId: number,
+  block: number,
+): Promise<readonly BlockOfMember[]> => (await losses.members?.blockHashes(groupId, block)) ?? []
+
+/**
+ * A node that seals alone, today or at the block from which it starts, could replace later blocks before it has heard of them.
+ * Holds its votes until the highest block of the answers, and returns that block.
+ */
+function holdIfAlone(
+  run: Run,
+  groupId: number,
+  answers: readonly BlockOfMember[],
+  sealers: readonly string[] = [],
+): BlockOfMember | undefined {
+  const { continuing = [], sealedAlone = [] } = run.losses.members?.found ?? {}
+  const [ahead] = answers.toSorted((a, b) => b.height - a.height)
+  // In a group that continues without it, the node waits for a new key.
+  if (ahead === undefined || ahead.height === 0 || continuing.includes(groupId)) return undefined
+  if (!sealedAlone.includes(groupId) && sealers.join() !== ownNodeId(run)) return undefined
+  holdVotes(run.folder, groupId, ahead.height)
+  return ahead
+}
+
+/** Resolves with the block for which the node holds its votes. */
+async function restoreAndHold(
+  run: Run,
+  node: NodeFolder,
+  { group, blocks }: LostGroup,
+): Promise<BlockOfMember | undefined> {
+  const { groupId, sealers } = group.genesis
+  const last = lastBlockOf(run.backup, groupId)
+  const answers = await answersAbout(run, groupId, last?.height ?? 0)
+  const later = answers.filter(({ hash, height }) => hash === last?.hash && height > last.height)
+  beginRestore(group)
+  // A reboot can start the node before this command is repeated.
+  holdIfAlone(run, groupId, later)
+  // The blocks of an interrupted restore stay, because the node may have added to them.
+  if (blocks === 'intact') await resumeLedger(run, group, chainSourceOf(node, undefined))
+  const hasBlocks =
+    blocks === 'intact'
+      ? last !== undefined
+      : await restoreOrFetch(run, group, answers, blocks === 'restoreOrFetch')
+  // A member that is behind the backup answers only about an earlier block.
+  const ahead = hasBlocks
+    ? holdIfAlone(run, groupId, later, await storedSealers(node, groupId))
+    : holdIfAlone(run, groupId, [...answers, ...(await answersAbout(run, groupId, 0))], sealers)
+  endRestore(group)
+  return ahead
+}
+
+/** Resolves with whether it has restored the blocks. */
 async function restoreOrFetch(
   run: Run,
   group: StoredGroup,
+  answers: readonly BlockOfMember[],
   canFetch: boolean,
-): Promise<BlockOfMember | undefined> {
+): Promise<boolean> {
   const { groupId } = group.genesis
-  const leaveToNode = (reason: string): undefined => {
+  const leaveToNode = (reason: string): false => {
     run.onReport(
       `Lost: the data of group ${groupId}. The node fetches its blocks from the other members and executes them, because ${reason}.`,
     )
+    return false
   }
   const last = lastBlockOf(run.backup, groupId)
   if (last === undefined) return leaveToNode('the backup has none')
-  const answers = (await run.losses.members?.blockHashes(groupId, last.height)) ?? []
   const objection = canFetch ? objectionTo(last, answers, run.request) : undefined
   if (objection !== undefined) return leaveToNode(objection)
   try {
@@ -166,9 +218,7 @@ async function restoreOrFetch(
     return leaveToNode(`those of the backup cannot be used (${error.message})`)
   }
   run.onReport(`Lost and restored: the data of group ${groupId}, up to block ${last.height}`)
-  return answers
-    .filter(({ hash, height }) => hash === last.hash && height > last.height)
-    .toSorted((a, b) => b.height - a.height)[0]
+  return true
 }
 
 /** The hash of the last block covers all earlier ones. A member that denies it falsely only makes the recovery slower. */

@@ -34,6 +34,7 @@ import { FOLDER_DEFAULT, isOrganisation } from '../settings.ts'
 import { openNodeData } from './backups.ts'
 import { planEncryption } from './encryption.ts'
 import { recoverFromMember } from './from-other-member.ts'
+import type { AwaitedBlocks } from './held-votes.ts'
 import { findLosses, type Losses, unfinishedFileOf } from './losses.ts'
 import { type BlockChoice, findLostData, restoreData } from './lost-data.ts'
 import { moveFolder, placeAfter } from './place.ts'
@@ -99,14 +100,14 @@ async function restoreMember(
   const isMoved = await restoreFolder(run)
   const data = await findLostData(run)
   const needsKey = losses.isMachineLost || losses.isNodeKeyLost || isResumed || data.hasLostVotes
-  let awaited: ReadonlyMap<number, number> = new Map()
+  let awaited: AwaitedBlocks = new Map()
   if (needsKey || isMoved || data.groups.length > 0) {
     if (data.hasLostVotes) assertMembersAnswer(run)
     await stopNode(run, needsKey)
     awaited = await restoreData(run, data)
   } else if (hasAllFiles(run)) onReport(`Nothing is lost in ${folder}.`)
   await restoreOperations(run, folder, (await openNodeData(folder)).source)
-  if (needsKey && !losses.isFormerMember) await restoreSeat(run, data.node)
+  if (needsKey && !losses.isFormerMember) await restoreSeat(run, data.node, awaited)
   else startOrganisation(folder)
   removeFile(unfinishedFileOf(folder))
   await untilFetched(folder, awaited, parts.onProgress)
@@ -253,7 +254,7 @@ function kindOf(
 }
 
 /** The node gets a new key, because the old one may be stolen, and its votes may be lost. */
-async function restoreSeat(run: Run, node: NodeFolder): Promise<void> {
+async function restoreSeat(run: Run, node: NodeFolder, awaited: AwaitedBlocks): Promise<void> {
   const { request, folder, backup, losses, onReport } = run
   const { members, root, isMachineLost } = losses
   const knownKeys = (await nodeKeysIn(backup)).flatMap((text) => keyIn(text, node))
@@ -263,7 +264,7 @@ async function restoreSeat(run: Run, node: NodeFolder): Promise<void> {
     members === undefined
       ? keyIn(node.files.node.key, node)[0]
       : await recoverFromMember({ folder, root, from: members.from, knownKeys, isMoved }, run)
-  const obstacle = await resumeNode({ folder, old, isMoved }, run)
+  const obstacle = await resumeNode({ folder, old, isMoved, awaited }, run)
   onReport(
     obstacle === undefined
       ? 'The node has a new key and its roles. The old key is revoked.'

@@ -30,7 +30,13 @@ import { readRootKey, rootFileOf } from '../keys/root-key.ts'
 import { filesOf, readSettings } from '../settings.ts'
 import { askMembers, type MembersAnswer } from './ask-members.ts'
 import { recoverFromMember } from './from-other-member.ts'
-import { heldGroups, holdLostVotes, holdVotes } from './held-votes.ts'
+import {
+  type AwaitedBlocks,
+  heldGroups,
+  holdLostVotes,
+  holdVotes,
+  untilHoldsEnd,
+} from './held-votes.ts'
 import { readKnownMembers } from './known-members.ts'
 
 const POLL_MS = 500
@@ -58,7 +64,7 @@ export async function recoverOrganisation(
   const { folder } = request
   const isMoved = !existsSync(folder)
   const old = await (isMoved ? recoverFolder(request, parts) : recoverKey(request, parts))
-  return resumeNode({ folder, old, isMoved }, parts)
+  return resumeNode({ folder, old, isMoved, awaited: new Map() }, parts)
 }
 
 interface RecoveredNode {
@@ -66,11 +72,12 @@ interface RecoveredNode {
   /** The lost key, if the node starts with it. */
   readonly old: EcKeyPair | undefined
   readonly isMoved: boolean
+  readonly awaited: AwaitedBlocks
 }
 
 /** Starts a node that has a key again, and replaces an old one. Resolves as {@link recoverOrganisation} does. */
 export async function resumeNode(
-  { folder, old, isMoved }: RecoveredNode,
+  { folder, old, isMoved, awaited }: RecoveredNode,
   { clock, onProgress }: OrganisationParts,
 ): Promise<string | undefined> {
   const { isGuomi, furtherNodeOf, host, ports } = readSettings(folder)
@@ -82,6 +89,8 @@ export async function resumeNode(
   startOrganisation(folder)
   if (furtherNodeOf !== undefined)
     return 'a further node is replaced with "alliance remove-node" and "add-node"'
+  // The next steps write to the log in group 1, which makes no block while its sealer is held.
+  await untilFetched(folder, new Map([...awaited].filter(([group]) => group === 1)), onProgress)
   await untilInGroups(folder, undefined, onProgress)
   if (old === undefined) return undefined
   // The lost key may be stolen, so it is revoked.
@@ -126,23 +135,23 @@ async function fetchProgress(folder: string): Promise<string> {
   return ''
 }
 
-/** Waits until the running node has these heights, by group. */
+/** Waits until the running node has these blocks. Throws as {@link untilHoldsEnd} does. */
 export async function untilFetched(
   folder: string,
-  heights: ReadonlyMap<number, number>,
+  awaited: AwaitedBlocks,
   onProgress: (text: string) => void,
 ): Promise<void> {
   const client = clientOf(folder)
-  for (const [group, height] of heights)
-    await until({ periodMs: POLL_MS }, async () => {
-      const reached = await client
-        .group(group)
-        .getBlockNumber()
-        .catch(() => 0)
-      onProgress(`fetching group ${group}: block ${reached} of ${height}`)
-      return reached >= height
-    })
-  await client.close()
+  const heightOf = (group: number): Promise<number> =>
+    client
+      .group(group)
+      .getBlockNumber()
+      .catch(() => 0)
+  try {
+    await untilHoldsEnd(folder, awaited, { heightOf, onProgress })
+  } finally {
+    await client.close()
+  }
 }
 
 /** A node that keeps its old key cannot have voted beyond the block after the highest one of its group. */
