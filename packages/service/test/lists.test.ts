@@ -294,8 +294,11 @@ describe('the identity of a list', { concurrent: false }, () => {
       expect(text).toMatch(/--continue \w+.*--batch /s)
       choices.add(/--continue (\w+)/.exec(text)?.[1])
     }
-    for (const continued of choices)
+    const onlyUnpaid = 'Payment ID,to,amount,memo\nC200,shop,3,wage'
+    for (const continued of choices) {
+      expect((await run('rest', onlyUnpaid, { continued })).text).toContain('is left out')
       expect(await run('export-2', exported('D'), { continued })).toMatchObject({ exitCode: 0 })
+    }
     expect(before - (await balance())).toBe(603)
     await pays(0, 'export-2', exported('D'))
     await stops('export-3', exported('E'))
@@ -312,7 +315,6 @@ describe('the identity of a list', { concurrent: false }, () => {
   it.each([
     ['an amount is corrected', '900011,shop,81,K1\n900012,shop,83,K2'],
     ['a paid row gives way to another debt', '900011,shop,81,K1\n900012,shop,82,K3'],
-    ['a row is removed', '900011,shop,81,K1'],
   ])('reports a row that it leaves out of a renumbered list when %s', async (name, rows) => {
     const header = 'Payment ID,to,amount,memo\n'
     await run('original', `${header}900001,shop,81,K1\n900002,shop,82,K2`, { batch: 'k' })
@@ -322,6 +324,16 @@ describe('the identity of a list', { concurrent: false }, () => {
       text: expect.stringContaining('is left out'),
     })
     expect(await balance()).toBe(before)
+  })
+
+  it('offers the list that has most rows of a renumbered file, and none if it joins two', async () => {
+    const header = 'Payment ID,to,amount\n'
+    await pays(183, 'both', `${header}L1,shop,91\nL2,shop,92`, { batch: 'l' })
+    await pays(184, 'later', `${header}M1,shop,91\nM2,shop,93`, { batch: 'm' })
+    for (const rows of ['N1,shop,91\nN2,shop,92', 'N2,shop,92'])
+      await pays(0, 'again', header + rows, (await stops('again', header + rows)).same)
+    const joined = await stops('union', `${header}P1,shop,91\nP2,shop,92\nP3,shop,93`)
+    expect(joined.same.continued).toBeUndefined()
   })
 
   it('stops when an export has shifted its serial numbers', async () => {

@@ -72,7 +72,7 @@ export async function planEncryption(request: Request): Promise<() => Promise<st
   }
   return async () => {
     const superKey = await startOwnManager(folder, address, chain.isGuomi)
-    return `${await use(await wrap())} That one was lost too, so start_all.sh now starts one with the super key in ${superKey}. Move that key to another disk or machine: here it does not protect a stolen disk.`
+    return `${await use(await wrap())} That one was lost too, so start_all.sh now starts one with the super key in ${superKey}. Here that key does not protect a stolen disk. Move it to another disk, and write its new path into key-manager/start.sh.`
   }
 }
 

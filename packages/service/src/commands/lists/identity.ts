@@ -74,6 +74,7 @@ export async function identify(
     throw new UsageError(options.file, `nothing was paid. ${serialAdvice(repeated)}`)
   assertNotShifted(run, list)
   await assertNotMisread(run, list)
+  const counts = { rows: rows.length, payments: list.operations.length }
   const keys = keysOf(list.batch, rows, list.pairs)
   return rows.map((row, at) => {
     const [key = '', pair] = [keys[at], list.pairs.get(row)]
@@ -83,7 +84,7 @@ export async function identify(
       list: placeOf(row, list),
       operation: list.byKey.get(key),
       isDifferent:
-        pair !== undefined && (isDifferent(row, pair) || mayBeAnotherDebt(row, pair, rows.length)),
+        pair !== undefined && (isDifferent(row, pair) || mayBeAnotherDebt(row, pair, counts)),
     }
   })
 }
@@ -140,7 +141,11 @@ async function recognise(run: Run): Promise<Comparison> {
   const fresh = await history.compare(own)
   const isOfFile = (list: Comparison): number => Number(lastPlaceOf(list)?.file === file)
   const [best = fresh, ...others] = related.toSorted(
-    (a, b) => sureCount(b) - sureCount(a) || isOfFile(b) - isOfFile(a) || lastMsOf(b) - lastMsOf(a),
+    (a, b) =>
+      sureCount(b) - sureCount(a) ||
+      renumberedCount(b) - renumberedCount(a) ||
+      isOfFile(b) - isOfFile(a) ||
+      lastMsOf(b) - lastMsOf(a),
   )
   if (best.pairs.size > 0) {
     if (!isSameList(run, best) || sharesRows(run, best)) return askToChoose(run, best, others)
@@ -399,7 +404,7 @@ async function askToChoose(
     rows.filter((row) => !list.pairs.has(row)),
   ]
   const elsewhere = open.filter((row) =>
-    others.some(({ pairs }) => /equal|moved/.test(pairs.get(row)?.likeness ?? '')),
+    others.some(({ pairs }) => /equal|moved|renumbered/.test(pairs.get(row)?.likeness ?? '')),
   )
   const lines = [
     // The least certain pairs are the last ones, and the user must see those.

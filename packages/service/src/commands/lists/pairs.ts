@@ -79,11 +79,16 @@ export const isSure = ({ likeness }: Pair): boolean =>
   likeness !== 'similar' && likeness !== 'renumbered'
 
 /** The user may have deleted the paid row, so that another debt with the same amount has paired with its payment. */
-export function mayBeAnotherDebt(row: ListedPayment, pair: Pair, rowCount: number): boolean {
+export function mayBeAnotherDebt(
+  row: ListedPayment,
+  pair: Pair,
+  counts: Readonly<Record<'rows' | 'payments', number>>,
+): boolean {
   const { list } = pair.operation.terms
   if (isSure(pair) || list === undefined) return false
-  const hasOtherSerial = isLasting(row.serial) && isLasting(list.serial)
-  return rowCount < list.rows || (hasOtherSerial && pair.likeness === 'similar')
+  const isShorter = counts.rows < list.rows
+  if (pair.likeness === 'renumbered') return isShorter && counts.payments < list.rows
+  return isShorter || (isLasting(row.serial) && isLasting(list.serial))
 }
 
 /** What is compared of a row or a payment. A payment of 0.2.0 has only `formerContent`, and no `content`. */

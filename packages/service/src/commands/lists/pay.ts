@@ -181,7 +181,7 @@ function paidBeforeLines(rows: readonly Row[]): readonly string[] {
       : groupsOf(paid, dayOf).map((same) => `Paid on ${dayOf(same[0])}: lines ${rangesOf(same)}.`)
   const changed = rows.flatMap((row) =>
     row.status === 'changed' && row.operation !== undefined
-      ? `${rowText(row)}, is left out: it was ordered as ${paymentText(row.operation)}. If it is the same debt, restore the row, and settle any difference separately. If it is another debt, pay it in a new list.`
+      ? `${rowText(row)}${row.request.reference ? ` for "${row.request.reference}"` : ''}, is left out: it was ordered as ${paymentText(row.operation)}. If it is the same debt, restore the row, and settle any difference separately. If it is another debt, pay it in a new list.`
       : [],
   )
   const advice =
