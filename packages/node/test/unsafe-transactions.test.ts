@@ -129,6 +129,8 @@ async function expectDropped(type: string, size: number, setting: string): Promi
     { type: 'mined' },
   ])
   for (const node of nodes) {
+    // A leader can drop it before it has passed it on. The other nodes then know nothing of it.
+    await node.ask('sendRawTransaction', 1, to0x(undoing.raw))
     await expect
       .poll(() => node.ask('getTransactionReceipt', 1, to0x(undoing.hash)))
       .toMatchObject({ error: { message: expect.stringContaining('TransactionUndoesWrites') } })

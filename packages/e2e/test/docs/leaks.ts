@@ -32,10 +32,20 @@ function formsOf(secret: bigint | string): readonly (Buffer | string)[] {
   ]
 }
 
+/** Random hexadecimal digits before their padding can look like a round amount. The other forms find it in such data. */
+function contains(bytes: Buffer, form: Buffer | string): boolean {
+  if (!bytes.includes(form)) return false
+  if (typeof form === 'string' || !/^\d+$/.test(form.toString())) return true
+  return bytes
+    .toString('latin1')
+    .replaceAll(/[\da-f]{64,}/g, '')
+    .includes(form.toString())
+}
+
 export function placesWith(secret: bigint | string, places: Places): readonly string[] {
   const forms = formsOf(secret)
   return [...places]
-    .filter(([, bytes]) => forms.some((form) => bytes.includes(form)))
+    .filter(([, bytes]) => forms.some((form) => contains(bytes, form)))
     .map(([name]) => name)
 }
 
