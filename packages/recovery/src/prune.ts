@@ -10,7 +10,7 @@ const DAY_MS = 86_400_000
 const NEWEST_KEPT = 10
 /** Of the older backups, the last one of this many days is kept. Days without a backup do not count. */
 const DAYS_KEPT = 7
-/** A place that has refused to remove so many of the oldest parts keeps the younger ones too. */
+/** Pruning stops after this many locked parts. It begins with the oldest, so the newer ones are locked too. */
 const REFUSALS_MAX = 10
 
 /** The parts of a backup, each with a name for people. The `erased` documents are left out. */
