@@ -9,6 +9,7 @@ import {
   messageOf,
   sleep,
   type Startable,
+  SteadyClock,
   toHex,
   utf8,
 } from '@bcos-ts/common'
@@ -30,7 +31,6 @@ import { idOf, type LogEntry, proofDigest, statementId } from '../log/statement.
 import { type AgentInit, firstPhase } from './agent-init.ts'
 import { assertAlliance } from './check-invitation.ts'
 import { FollowedLog } from './followed-log.ts'
-import { forwardClock } from './forward-clock.ts'
 import type { JoinEndpoint } from './join-server.ts'
 import { NodeReconciler } from './node-reconciler.ts'
 import { type AgentMemory, type NodeHost, readAll, type StatementLog } from './ports.ts'
@@ -65,7 +65,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#reconciler = new NodeReconciler({
       ...init,
       self: this.self,
-      clock: forwardClock(init.clock),
+      clock: new SteadyClock(init.clock),
     })
     this.#memory = init.memory.load()
     this.#phase = firstPhase(init, this.#memory)
