@@ -54,6 +54,7 @@ export const MEMBER_FOLDER = {
   serviceSettings: { path: 'service/settings.json', kind: 'setting', mode: 0o600 },
   serviceLocal: { path: 'service/local', kind: 'derived' },
   serviceAddress: { path: 'service/local/address.json', kind: 'derived', mode: 0o600 },
+  mainAccountLock: { path: 'service/local/main.lock', kind: 'derived' },
   journal: { path: 'service/local/journal', kind: 'derived' },
   uploads: { path: 'service/local/uploads', kind: 'derived' },
   pendingCommands: { path: 'service/local/commands', kind: 'derived' },

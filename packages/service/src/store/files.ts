@@ -22,7 +22,8 @@ export function createDurably(file: string, content: string | Uint8Array): boole
   return inPrivateFolder(file, () => createFile(file, content, OWNER_ONLY))
 }
 
-function inPrivateFolder<T>(file: string, write: () => T): T {
+/** Creates the folder of a file before `write` runs. Throws `CLI_FILE_UNWRITABLE`. */
+export function inPrivateFolder<T>(file: string, write: () => T): T {
   try {
     makePrivateFolder(dirname(file))
     return write()

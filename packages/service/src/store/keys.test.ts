@@ -7,9 +7,14 @@ import { expect, it, onTestFinished } from 'vitest'
 import type { ServiceInit } from '../host.ts'
 import { Keys } from './keys.ts'
 
-it('uses no key before its backup, and lets no other key wait for that', async () => {
+function newFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-keys-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
+  return folder
+}
+
+it('uses no key before its backup, and lets no other key wait for that', async () => {
+  const folder = newFolder()
   let endBackup: (() => void) | undefined
   const host: Partial<ServiceInit['host']> = {
     backUp: async () => [],
@@ -34,4 +39,28 @@ it('uses no key before its backup, and lets no other key wait for that', async (
   endBackup?.()
   await Promise.all(waiting)
   expect(keys.accountNames()).toEqual(['new', 'old'])
+})
+
+it('gives the console one key when the agent and the service create "main" at once', async () => {
+  const folder = newFolder()
+  const host: Partial<ServiceInit['host']> = { backUp: async () => [], keepKey: async () => {} }
+  const open = () => new Keys({ folder, host } as ServiceInit)
+  const [agent, service] = [open(), open()]
+  await Promise.all(
+    [agent, service, service].map((one) => one.createAccount('main', standardSuite)),
+  )
+  await open().createAccount('main', standardSuite)
+  const { address } = await service.account('main', standardSuite)
+  expect([...(await service.consoleFiles(standardSuite)).keys()]).toEqual([`0x${address}`])
+})
+
+it('gives the console no new key while only the backup has "main"', async () => {
+  const folder = newFolder()
+  const host: Partial<ServiceInit['host']> = {
+    backUp: async () => [join(folder, 'keys/service/main.pem')],
+    keepKey: async () => {},
+  }
+  const keys = new Keys({ folder, host } as ServiceInit)
+  await expect(keys.createAccount('main', standardSuite)).rejects.toThrow('main.pem is lost')
+  expect((await keys.consoleFiles(standardSuite)).size).toBe(0)
 })

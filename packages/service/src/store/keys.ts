@@ -24,10 +24,10 @@ import {
   readText,
   SUITE_FOLDERS,
 } from '@bcos-ts/shell'
-import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
+import { MEMBER_FOLDER, memberPath, withLock } from '@bcos-ts/shell/internal'
 import { fail } from '../errors.ts'
 import type { ServiceInit } from '../host.ts'
-import { createDurably } from './files.ts'
+import { createDurably, inPrivateFolder } from './files.ts'
 import { hsmSigner } from './hsm-signer.ts'
 import { parseSecret } from './settings.ts'
 
@@ -88,13 +88,22 @@ export class Keys {
 
   /** Creates an account unless it exists, with the key of `source` or a new one. The console gets a new `main` too. */
   async createAccount(name: string, suite: CryptoSuite, source?: string): Promise<void> {
+    const file = join(this.#accounts, `${name}.pem`)
     const key = generateAccountKey(curveOf(suite.name))
     const content = source === undefined ? privateKeyToPem(key) : await readBytes(source)
-    if (name === MAIN && source === undefined) {
-      // The agent creates `main` too. With this copy first, neither process uses the key before its backup.
-      await this.createConsoleAccount(suite, key)
-    }
-    await this.#create(join(this.#accounts, `${name}.pem`), content)
+    if (name !== MAIN) return this.#create(file, content)
+    // The agent creates `main` too. Without the lock, the console would get two keys, and could choose the unused one.
+    const lock = memberPath(this.#init.folder, 'mainAccountLock')
+    return inPrivateFolder(lock, () =>
+      withLock(lock, async () => {
+        // With this copy first, no other process can use the key before its backup.
+        if (source === undefined && !existsSync(file)) {
+          await this.#assertNotLost(file)
+          await this.createConsoleAccount(suite, key)
+        }
+        await this.#create(file, content)
+      }),
+    )
   }
 
   /** Saves a key where the console finds it. Resolves with its address. */

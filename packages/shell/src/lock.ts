@@ -1,10 +1,12 @@
 /**
- * Lets one process at a time write the backups of an organisation.
+ * Lets one process at a time do a piece of work, such as a backup.
  * @module
  */
 import { readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { every, sleep, systemClock, systemTimers } from '@bcos-ts/common'
-import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { UnwritableFileError } from './errors.ts'
+import { systemReasonOf } from './files.ts'
+import { systemCodeOf } from './system-code.ts'
 
 const POLL_MS = 50
 const TOUCH_MS = 5000
