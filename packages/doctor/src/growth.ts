@@ -6,6 +6,7 @@ import { databaseOf, hasDatabase } from '@bcos-ts/chain-data'
 import {
   archiveProblemOf,
   type ArchiveReader,
+  awaitsImport,
   lastBlockIn,
   lostBlockIn,
   tableBytesOf,
@@ -53,7 +54,7 @@ export async function checkArchives(
 /** A node creates its database at its first start, also on a server. */
 async function hasStarted(group: StoredGroup): Promise<boolean> {
   const { database } = group.config.storage
-  if (database === undefined) return hasDatabase(group)
+  if (database === undefined) return !awaitsImport(group) && hasDatabase(group)
   return (await inspectDatabase(database)).height !== undefined
 }
 

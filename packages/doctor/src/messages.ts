@@ -137,6 +137,7 @@ const TEXTS = {
   hasEndedRemedy: 'nohup.out and the newest file in log/ say why it ended; then run start.sh.',
   twinWaits: 'this twin waits until the databases are free',
   keyHasCopy: 'the root key can recover a lost node key',
+  awaitsImport: 'not yet; the first start imports the data of the C++ node',
   isStoppedRemedy: 'Run start.sh.',
   runningCheck: 'running',
   otherNodeRemedy:

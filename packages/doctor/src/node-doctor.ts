@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { awaitsImport } from '@bcos-ts/chain-data/internal'
 import { type Clock, isBcosError, recordOf, systemTimers, type Timers } from '@bcos-ts/common'
 import { isDenied } from '@bcos-ts/common/internal/files'
 import { type NodeFiles, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
@@ -117,7 +118,12 @@ async function examineProcess(
   const stored = isReadable([...databases, ...data])
     ? [...(await checkArchives(groups, undefined)), ...(await checkRules(groups, undefined))]
     : []
-  return [...findings, ...data, ...stored, ...notRunning(folder, process.isOther)]
+  return [
+    ...findings,
+    ...data,
+    ...stored,
+    ...notRunning(folder, process.isOther, groups.some(awaitsImport)),
+  ]
 }
 
 const isReadable = (data: readonly Finding[]): boolean =>
@@ -210,11 +216,13 @@ function checkProcess(
 }
 
 /** The last result, because earlier ones may explain it. */
-function notRunning(folder: string, isOther: boolean): readonly Finding[] {
+function notRunning(folder: string, isOther: boolean, isOfCpp = false): readonly Finding[] {
   const groups = skipped(say('groupsCheck'), say('notRunning'))
   if (isOther) return [groups]
   // stop.sh removes the file.
   const hasEnded = existsSync(join(folder, 'node.pid'))
+  if (isOfCpp && !hasEnded)
+    return [groups, warning(say('runningCheck'), say('awaitsImport'), say('isStoppedRemedy'))]
   const detail = hasEnded ? say('hasEnded') : say('isStopped')
   const remedy = hasEnded ? say('hasEndedRemedy') : say('isStoppedRemedy')
   return [groups, wrong(say('runningCheck'), detail, remedy)]

@@ -94,6 +94,17 @@ it(
   },
 )
 
+it(
+  'is found healthy by the doctor before its import, with an archive',
+  { tags: 'long' },
+  async () => {
+    const node = await formerNode('.', { 'storage.archive': join(root, 'archive') })
+    const { out } = await bcosTs(['doctor', node.folder])
+    expect(out).toContain('the first start imports the data of the C++ node')
+    expect(out).not.toMatch(/WRONG +(?:running|group 1)/)
+  },
+)
+
 it('continues the binary log of a scalable node, on an own thread', { tags: 'long' }, async () => {
   const node = await formerNode('variants/scalable', {
     'storage.type': 'scalable',

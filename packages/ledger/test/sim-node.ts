@@ -10,7 +10,7 @@ import {
   WrittenBlocks,
 } from '@bcos-ts/ledger'
 import type { CryptoSuite, NodeId, SignatureBatches, Transaction } from '@bcos-ts/protocol'
-import type { BlockExecutor, Synchronizer, TableStorage } from '@bcos-ts/protocol/ports'
+import type { BlockExecutor, CppSealers, Synchronizer, TableStorage } from '@bcos-ts/protocol/ports'
 import {
   CHAIN_ID,
   GROUP_ID,
@@ -103,6 +103,7 @@ export class SimGroup {
         ...shared,
         standingOf: init.standingOf,
         hasCppMembers: (): boolean => sync.hasCppMembers?.() === true,
+        cppSealers: (): CppSealers => sync.cppSealers?.() ?? 'none',
       },
     )
     const written = new WrittenBlocks()

@@ -18,6 +18,11 @@ const draftOf = (dataFolder: string): string => `${importedDatabaseOf(dataFolder
 const ownFiles = (dataFolder: string): readonly string[] =>
   readdirSync(join(dataFolder, 'block')).filter((name) => !NOT_OWN.has(name))
 
+/** Whether a C++ node has left data here that the next start takes over. */
+export function awaitsImport({ dataFolder }: Pick<GroupData, 'dataFolder'>): boolean {
+  return stateFolders(dataFolder).length > 0 && !existsSync(importNoteOf(dataFolder))
+}
+
 /** Whether `block` has the databases of both programs, or `leaveBlockFolder` was interrupted. */
 export function sharesBlockFolder({ dataFolder, storage }: GroupData): boolean {
   if (storage?.remote !== undefined || existsSync(importNoteOf(dataFolder))) return false

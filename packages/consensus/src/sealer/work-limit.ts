@@ -1,13 +1,7 @@
-import { type BcosError, isBcosError } from '@bcos-ts/common'
+import { isBcosError } from '@bcos-ts/common'
 import type { Block } from '@bcos-ts/protocol'
-import { type CompletePool, dropsForWork } from '@bcos-ts/protocol/internal/parts'
-import type {
-  BlockExecutor,
-  ExecutedBlock,
-  ProposalSource,
-  UnsafeTransaction,
-  WorkExcess,
-} from '@bcos-ts/protocol/ports'
+import { type CompletePool, dropsForWork, namesTransaction } from '@bcos-ts/protocol/internal/parts'
+import type { BlockExecutor, ExecutedBlock, ProposalSource } from '@bcos-ts/protocol/ports'
 
 /** Why a proposed block gets no vote. */
 export interface Refusal {
@@ -64,10 +58,4 @@ export function executeSigned(block: Block, { executor, pool }: WorkLimitParts):
     if (!isBcosError(error) || !namesTransaction(error)) throw error
     return executor.execute(block)
   }
-}
-
-function namesTransaction(
-  error: BcosError,
-): error is BcosError<string, WorkExcess | UnsafeTransaction> {
-  return error.code === 'EXECUTOR_WORK_LIMIT' || error.code === 'EXECUTOR_UNSAFE_TRANSACTION'
 }

@@ -78,6 +78,7 @@ export class MixedNetwork {
         ports: ports ?? (await testPorts(nodeCount)),
         hosts: parseHostList(`127.0.0.1:${nodeCount}`),
         supportedVersion,
+        hasCppMembers: true,
         isGuomi,
         isGuomiChannel: isGuomi,
       },

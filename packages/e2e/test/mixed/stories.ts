@@ -5,6 +5,7 @@ import { readChain4, readNodeIds, Translation } from '../scenario/recording.ts'
 import { StepReplay } from '../scenario/replay-steps.ts'
 import { Load } from './load.ts'
 import type { MixedNetwork, MixedNode } from './network.ts'
+import { expectInNoBlock, sendRefusedCalls } from './refusals.ts'
 
 const GO_ON_MS = 120_000
 const CATCH_UP_MS = 180_000
@@ -51,6 +52,8 @@ export async function observe(
 
   const load = await Load.start(network)
   await blocksCome(network, BLOCKS_UNDER_LOAD)
+  const refused = await sendRefusedCalls(network)
+  say(`${guest.title} has refused ${refused.length} calls, and all C++ sealers still lead`)
   const added = await memberChange(network, first, 'addSealer', guest.member.nodeId)
   say(`${guest.title} is a sealer from block ${added + 1}`)
   await loseAndRegain(network, second, say)
@@ -58,6 +61,7 @@ export async function observe(
   await load.stop()
   const even = await network.evenHeight()
   say(`sealers and signatures: ${await sharesOf(network, added + 1, even)}`)
+  await expectInNoBlock(network, refused)
   const what = 'joined by addObserver, addSealer'
   outcomes.push(await compare(network, { what, from: observed, sent: load.delivered.size }))
   return outcomes
@@ -67,6 +71,8 @@ export async function observe(
 export async function seal(network: MixedNetwork, rounds: number, say: Say): Promise<Outcome> {
   await network.start()
   const load = await Load.start(network)
+  const refused = await sendRefusedCalls(network)
+  say(`${refused.length} calls are refused, and all C++ sealers still lead`)
   for (let round = 0; round < rounds; round++) {
     for (const node of network.nodes) {
       await blocksCome(network, BLOCKS_UNDER_LOAD)
@@ -79,6 +85,7 @@ export async function seal(network: MixedNetwork, rounds: number, say: Say): Pro
   const height = await network.evenHeight()
   say(`sealers and signatures: ${await sharesOf(network, 1, height)}`)
   await expectDelivered(network, load)
+  await expectInNoBlock(network, refused)
   return compare(network, { what: 'sealers', from: 0, sent: load.delivered.size })
 }
 

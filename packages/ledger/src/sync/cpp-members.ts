@@ -1,6 +1,8 @@
 import { DEFAULT_RULES, type NodeId, type VersionRules } from '@bcos-ts/protocol'
-import type { BlockStore, P2pNetwork } from '@bcos-ts/protocol/ports'
+import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
+import type { BlockStore, CppSealers, P2pNetwork } from '@bcos-ts/protocol/ports'
 import { hasOnlyBcosTs } from './blocks/only-bcos-ts.ts'
+import type { GroupView } from './group-view.ts'
 
 export interface CppMembersParts {
   readonly chain: Pick<BlockStore, 'systemConfig'>
@@ -36,14 +38,25 @@ export class CppMembers {
 
   isAmong(ids: readonly NodeId[]): boolean {
     if (ids === this.#without) return false
-    const { chain, network, rules = DEFAULT_RULES } = this.#parts
-    const isFound = ids.some((id) => {
-      if (id === network.self) return false
-      if (!rules.statusHasTime) return this.#setting !== false && !this.#votesAsBcosTs(id)
-      return this.#isCpp.get(id) ?? (this.#setting === true && !this.#votesAsBcosTs(id))
-    })
-    if (isFound && !hasOnlyBcosTs(chain, rules)) return true
+    const { chain, rules = DEFAULT_RULES } = this.#parts
+    if (ids.some((id) => this.#has(id)) && !hasOnlyBcosTs(chain, rules)) return true
     this.#without = ids
     return false
+  }
+
+  /** In Raft the leader decides alone. A sealer counts only the votes that it can get; an observer need not reach all sealers. */
+  sealersIn({ self, sealers, consensusNodes, connected }: GroupView, isRaft: boolean): CppSealers {
+    if (!this.isAmong(sealers)) return 'none'
+    const isSealer = sealers.includes(self)
+    const voters = consensusNodes.filter((id) => this.#has(id) && (!isSealer || connected.has(id)))
+    const needed = isRaft ? consensusNodes.length : quorumOf(consensusNodes.length)
+    return voters.length >= needed ? 'quorum' : 'some'
+  }
+
+  #has(id: NodeId): boolean {
+    const { network, rules = DEFAULT_RULES } = this.#parts
+    if (id === network.self) return false
+    if (!rules.statusHasTime) return this.#setting !== false && !this.#votesAsBcosTs(id)
+    return this.#isCpp.get(id) ?? (this.#setting === true && !this.#votesAsBcosTs(id))
   }
 }

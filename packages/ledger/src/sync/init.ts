@@ -53,6 +53,8 @@ export interface SynchronizerComponents {
     | 'pending'
     | 'onAdded'
     | 'dropForWork'
+    | 'dropUnsent'
+    | 'hasCppMembers'
     | 'noteHazard'
     | 'onDroppedForWork'
     | 'workRefusalOf'
@@ -101,7 +103,14 @@ export interface CompleteComponents extends SynchronizerComponents {
   readonly pool: SynchronizerComponents['pool'] &
     Pick<
       CompletePool,
-      'dropForWork' | 'noteHazard' | 'onDroppedForWork' | 'workRefusalOf' | 'nextNonce' | 'prefetch'
+      | 'dropForWork'
+      | 'dropUnsent'
+      | 'hasCppMembers'
+      | 'noteHazard'
+      | 'onDroppedForWork'
+      | 'workRefusalOf'
+      | 'nextNonce'
+      | 'prefetch'
     >
   readonly consensus: CompleteBlockCheck
 }

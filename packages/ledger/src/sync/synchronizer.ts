@@ -20,6 +20,7 @@ import {
 } from '@bcos-ts/protocol'
 import { type CompleteSync } from '@bcos-ts/protocol/internal/parts'
 import {
+  type CppSealers,
   type ExecutionDifference,
   type Hazard,
   P2pModule,
@@ -109,6 +110,7 @@ class GroupSynchronizer implements CompleteSync {
   readonly #older: OlderBlocks
   readonly #workReports: WorkReports
   readonly #cpp: CppMembers
+  readonly #isRaft: boolean
   readonly #headProof: HeadProof
   readonly #marked = new Map<NodeId, MarkedPeer>()
   #members: ReadonlySet<NodeId> = new Set()
@@ -119,26 +121,26 @@ class GroupSynchronizer implements CompleteSync {
   #stopWatching: (() => void) | undefined
 
   constructor(init: SynchronizerInit, components: CompleteComponents) {
-    const { network, chain, timers, random = systemRandom } = components
+    const { network, chain, timers, snapshots, random = systemRandom } = components
     const logger = (components.logger ?? silentLogger).child('SYNC')
     this.#components = components
     this.#logger = logger
     this.#count = syncCounters(components.metrics ?? noMetrics, init.groupId)
     this.#protocolId = protocolIdOf(init.groupId, P2pModule.sync)
     this.#rules = components.rules ?? DEFAULT_RULES
-    this.#workReports = new WorkReports(components.pool, init.trustsSealers !== true)
+    this.#isRaft = init.trustsSealers === true
+    this.#workReports = new WorkReports(components.pool, !this.#isRaft)
     this.#cpp = new CppMembers(init.hasCppMembers, components, (id) => this.#isBcosTsPeer(id))
     this.#views = new ViewSource(components, (view) => this.#onView(view))
     // Deadlines must not depend on changes of the system clock. Messages to peers contain the system clock.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
-    const shared = { ...components, clock, random, logger }
+    const shared = { ...components, clock, wallClock: components.clock, random, logger }
     this.#headProof = new HeadProof(shared, (hash) => this.#requestProof([...this.#members], hash))
     this.#blocks = new BlockSyncDriver(
       network.self,
       { ...BLOCK_SYNC_DEFAULTS, ...init.blocks },
       {
         ...shared,
-        wallClock: components.clock,
         send: (to, packet) => this.#send(to, encodeSyncPacket(packet, this.#rules)),
         importBlock: ({ bytes, from }, rules) =>
           importBlock(bytes, components, {
@@ -169,7 +171,6 @@ class GroupSynchronizer implements CompleteSync {
       mayServe,
       send: (to, blocks) => this.#send([to], encodeSyncPacket({ type: 'blocks', blocks })),
     })
-    const { snapshots } = components
     this.#snapshots =
       snapshots && new SnapshotServer({ source: snapshots, timers, logger, send, mayServe })
     this.#join = this.#createJoin(shared)
@@ -186,6 +187,7 @@ class GroupSynchronizer implements CompleteSync {
         ...shared,
         send: (to, payload, packetType) => this.#send(to, payload, packetType),
         isBcosTsPeer: (id) => this.#readsExtensions(id),
+        refuses: (hazard) => this.#refusesUnsent(hazard),
       },
     )
   }
@@ -255,6 +257,17 @@ class GroupSynchronizer implements CompleteSync {
 
   hasCppMembers(): boolean {
     return this.#cpp.isAmong(this.#views.view.members)
+  }
+
+  cppSealers(): CppSealers {
+    return this.#cpp.sealersIn(this.#views.view, this.#isRaft)
+  }
+
+  /** An observer does not know which hazards the settings of the sealers tolerate. */
+  #refusesUnsent(hazard: Hazard | undefined): boolean {
+    if (hazard === 'endsCppNodes') return true
+    const { self, sealers } = this.#views.view
+    return this.cppSealers() === 'some' && (hazard === undefined || sealers.includes(self))
   }
 
   difference(): ExecutionDifference | undefined {

@@ -1,6 +1,6 @@
 import type { Clock, Logger, Metrics, Timers } from '@bcos-ts/common'
 import type { CryptoSuite, Transaction } from '@bcos-ts/protocol'
-import type { BlockStore, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
+import type { BlockStore, CppSealers, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 import type { EthereumChain, LeastGas } from './ethereum-rules.ts'
 import type { SenderRules } from './sender-rules.ts'
 import type { ShareOptions } from './shares/options.ts'
@@ -35,6 +35,8 @@ export interface TxPoolComponents extends SenderRules {
    * (`PoolResult.notInGroup`) or far behind (`PoolResult.syncing`).
    */
   readonly admission?: (transaction: Transaction) => ImportResult | undefined
+  /** With C++ sealers, a refused transaction stays until a block has used its nonce. */
+  readonly cppSealers?: (() => CppSealers) | undefined
   /** Whether this node lacks blocks or peers. It then counts no omissions of leaders. */
   readonly isBehind?: (() => boolean) | undefined
   /** Loads the rows that the checks of these transactions read. */

@@ -19,6 +19,7 @@ import {
 import { type EthereumFields, isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
 import type { BlockBudget, Hazard, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 import { NO_SLOT, type Slot } from '../slots/slot-list.ts'
+import { Cancellations } from './cancellations.ts'
 import { Disputes } from './disputes.ts'
 import { Dropped } from './dropped.ts'
 import { EthereumRules, FULL, KNOWN } from './ethereum-rules.ts'
@@ -76,6 +77,7 @@ class MemoryTxPool implements RunningTxPool {
   readonly #time: Clock
   readonly #disputes: Disputes
   readonly #dropped: Dropped
+  readonly #cancellations: Cancellations
   readonly #droppedForWork = new Emitter<HashText>()
   #added: readonly { readonly listener: Parameters<TxPool['onAdded']>[0] }[] = []
   readonly #unsubscribe: () => void
@@ -92,6 +94,13 @@ class MemoryTxPool implements RunningTxPool {
     this.#used = new NonceWindow(components.chain)
     this.#ethereum = new EthereumRules(components)
     this.#validity = new Validity(init, components, this.#used, this.#ethereum)
+    this.#cancellations = new Cancellations({
+      suite: components.suite,
+      cppSealers: components.cppSealers ?? (() => 'none'),
+      waiting: this.#waiting,
+      used: this.#used,
+      validity: this.#validity,
+    })
     this.#queues = new SenderQueues(init.noncesAhead)
     this.#shares =
       init.shares &&
@@ -173,6 +182,10 @@ class MemoryTxPool implements RunningTxPool {
     except: ReadonlySet<HashText>,
     bytesMax: number = Infinity,
   ): readonly Transaction[] {
+    return this.#cancellations.fill(limit, except, (...rest) => this.#choose(...rest, bytesMax))
+  }
+
+  #choose(limit: number, except: ReadonlySet<HashText>, bytesMax: number): readonly Transaction[] {
     const waiting = this.#waiting
     const stale: [Transaction, ImportResult][] = []
     const counters = new Map<Address, bigint>()
@@ -197,6 +210,7 @@ class MemoryTxPool implements RunningTxPool {
   removeMined(block: Block, blockHash: Uint8Array): void {
     if (this.#shares === undefined) this.#remove(block, blockHash)
     else this.#shares.settle(block, blockHash, () => this.#remove(block, blockHash))
+    this.#cancellations.settle()
   }
 
   #useNonces({ header, transactions }: Block): void {
@@ -242,24 +256,47 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   checkProposal(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined {
+    this.#cancellations.noteProposal(transactions)
     return this.#validity.checkProposal(transactions, this.#waiting, anyGroup)
   }
 
   dropForWork(hash: HashText, hazard?: Hazard, isReported = false): void {
+    if (this.#cancellations.has(hash)) return
+    const refusal = SEALER_REFUSALS[hazard ?? 'work']
+    if (!this.#cancellations.add(hash, this.get(hash), refusal))
+      return this.#refuse(hash, refusal, isReported)
+    if (this.#cancellations.refusalOf(hash) === undefined) return
+    this.#noteRefusal(hash, hazard)
+    this.#droppedForWork.emit(hash)
+  }
+
+  dropUnsent(hash: HashText, hazard?: Hazard): void {
+    if (!this.#cancellations.has(hash)) this.#refuse(hash, SEALER_REFUSALS[hazard ?? 'work'], false)
+  }
+
+  #refuse(hash: HashText, refusal: ImportResult, isReported: boolean): void {
     if (!isReported) this.#dropped.endAt(hash, Infinity)
     if (this.#dropped.sealerRefusalOf(hash) !== undefined) return
+    const pausedUntilMs = this.#noteRefusal(hash, refusal.hazard)
+    // A report can be about time, which is a passing condition.
+    if (isReported && refusal.hazard === undefined)
+      this.#dropped.endAt(hash, pausedUntilMs ?? this.#time.nowMs())
     const waiting = this.get(hash)
-    const sender = waiting?.sender(this.#components.suite) ?? 'unknown'
-    const refusal = SEALER_REFUSALS[hazard ?? 'work']
-    if (hazard === undefined) {
-      this.#logger.warn('A transaction that needs too much work is dropped', { hash, sender })
-      const pausedUntilMs = waiting && this.#shares?.pause(waiting, sender)
-      // A report can be about time, which is a passing condition.
-      if (isReported) this.#dropped.endAt(hash, pausedUntilMs ?? this.#time.nowMs())
-    } else this.#logger.warn('An unsafe transaction is dropped', { hash, sender, hazard })
     if (waiting === undefined) this.#dropped.set(hash, refusal)
     else this.#dropWithLater(waiting, refusal)
     this.#droppedForWork.emit(hash)
+  }
+
+  /** Logs a refusal, and pauses the sender of too much work. Returns the end of that pause. */
+  #noteRefusal(hash: HashText, hazard: Hazard | undefined): number | undefined {
+    const waiting = this.get(hash)
+    const sender = waiting?.sender(this.#components.suite) ?? 'unknown'
+    if (hazard !== undefined) {
+      this.#logger.warn('An unsafe transaction is dropped', { hash, sender, hazard })
+      return undefined
+    }
+    this.#logger.warn('A transaction that needs too much work is dropped', { hash, sender })
+    return waiting && this.#shares?.pause(waiting, sender)
   }
 
   /** Later Ethereum transactions of the sender would wait behind the unused nonce. */
@@ -277,8 +314,10 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   workRefusalOf(hash: HashText): ImportResult | undefined {
+    const undecided = this.#cancellations.refusalOf(hash)
     return (
       this.#dropped.sealerRefusalOf(hash) ??
+      (undecided && { ...undecided, isUndecided: true }) ??
       (this.has(hash) ? undefined : this.#gaps.reasonOf(hash))
     )
   }
@@ -422,7 +461,9 @@ class MemoryTxPool implements RunningTxPool {
 
   #isSealable(slot: Slot): boolean {
     const { refusedMs, queued } = this.#waiting.extras(slot) ?? {}
-    if (refusedMs !== undefined || isHeartbeat(this.#waiting.transaction(slot))) return false
+    const transaction = this.#waiting.transaction(slot)
+    if (refusedMs !== undefined || isHeartbeat(transaction)) return false
+    if (this.#cancellations.has(transaction.hashText)) return false
     return queued === undefined || !this.#queues.isGapped(queued)
   }
 
@@ -453,9 +494,11 @@ class MemoryTxPool implements RunningTxPool {
     const slot = this.#waiting.slotOfNonce(this.#used.fingerprintOf(mined))
     if (slot === NO_SLOT) return undefined
     const rival = this.#waiting.transaction(slot)
+    const refusal = this.#cancellations.refusalOf(rival.hashText)
     const { suite } = this.#components
     // Heartbeats of all sealers have the same nonce.
-    const isDisplaced = !isHeartbeat(rival) && rival.sender(suite) !== mined.sender(suite)
+    const isDisplaced =
+      refusal === undefined && !isHeartbeat(rival) && rival.sender(suite) !== mined.sender(suite)
     if (isDisplaced) {
       this.#logger.warn('A block has used the nonce of a transaction of another account', {
         hash: rival.hashText,
@@ -464,7 +507,7 @@ class MemoryTxPool implements RunningTxPool {
         leader: Number(header.sealer),
       })
     }
-    this.#drop(rival)
+    this.#drop(rival, refusal)
     return isDisplaced ? rival.hashText : undefined
   }
 

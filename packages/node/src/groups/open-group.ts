@@ -153,10 +153,11 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
 function questionsOfPool(
   executor: ReturnType<typeof completeExecutor>,
   group: () => Group,
-): Pick<TxPoolComponents, 'standingOf' | 'hasCppMembers' | 'isBehind'> {
+): Pick<TxPoolComponents, 'standingOf' | 'hasCppMembers' | 'cppSealers' | 'isBehind'> {
   return {
     standingOf: executor.standingOf.bind(executor),
     hasCppMembers: () => completeSync(group().sync).hasCppMembers(),
+    cppSealers: () => completeSync(group().sync).cppSealers(),
     isBehind: () => {
       const { peers, knownHighestNumber } = group().sync.status()
       return peers.length === 0 || knownHighestNumber > group().chain.height()
@@ -229,7 +230,7 @@ function createPool(
   {
     standingOf,
     ...rules
-  }: Pick<TxPoolComponents, 'admission' | 'standingOf' | 'hasCppMembers' | 'isBehind'>,
+  }: Pick<TxPoolComponents, 'admission'> & ReturnType<typeof questionsOfPool>,
   { prefetcher }: ReturnType<typeof openStorage>,
 ): RunningTxPool {
   const { init, components, store } = base

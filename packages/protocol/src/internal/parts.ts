@@ -49,3 +49,4 @@ export {
   completeReports,
 } from '../complete/storage-parts.ts'
 export { forwarding } from '../complete/with-defaults.ts'
+export { namesTransaction } from '../work-errors.ts'

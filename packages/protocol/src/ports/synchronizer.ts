@@ -17,6 +17,9 @@ export interface SyncStatus {
   }[]
 }
 
+/** The C++ nodes among the sealers. `quorum`: they can commit a block without a vote of bcos-ts. */
+export type CppSealers = 'none' | 'some' | 'quorum'
+
 /** Synchronises blocks and distributes transactions. */
 export interface Synchronizer extends Startable {
   status(): SyncStatus
@@ -25,6 +28,8 @@ export interface Synchronizer extends Startable {
   isFarBehind(): boolean
   /** Whether a member must be taken for a C++ node (protocol/shares §7). */
   hasCppMembers?(): boolean
+  /** The same for the sealers. */
+  cppSealers?(): CppSealers
   /**
    * A quorum signed the next block, but its execution has another result on this node. The group makes no progress here
    * until a matching block arrives or the node restarts.

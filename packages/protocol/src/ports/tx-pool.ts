@@ -10,6 +10,8 @@ export interface ImportResult {
   readonly reason: string
   /** Of a refusal by sealers: it has ended, and the transaction may be sent again. */
   readonly hasEnded?: boolean
+  /** Of a refusal by sealers: C++ sealers may still commit the transaction, so clients must not get it yet. */
+  readonly isUndecided?: boolean
   /** If sealers have dropped the transaction for it. */
   readonly hazard?: Hazard
 }
@@ -94,6 +96,8 @@ export interface TxPool {
    * arrives later. If only reports of sealers are the reason, a refusal without a hazard ends with the pause of the sender.
    */
   dropForWork?(hash: HashText, hazard?: Hazard, isReported?: boolean): void
+  /** The same for a transaction that this node has sent to no peer, so that no C++ pool has it. */
+  dropUnsent?(hash: HashText, hazard?: Hazard): void
   /** While it is true, a leader tries every block, and no sealer signs one that would end a C++ node. */
   hasCppMembers?(): boolean
   /** Another sealer refuses this hazard. That alone drops nothing. */

@@ -154,7 +154,7 @@ export const blockMethods: Methods = {
       if (mined !== undefined) return receiptView(...mined, context.suite)
       // Its sender would wait for ever.
       const refusal = context.group.pool.workRefusalOf(hash)
-      if (refusal !== undefined) throw refused(refusal.reason)
+      if (refusal !== undefined && refusal.isUndecided !== true) throw refused(refusal.reason)
       return null
     },
   },

@@ -70,7 +70,8 @@ export const getTransactionReceipt: Method = method(['i', 's'], (call, [groupId,
   const { pool } = activeGroupOf(call, groupId)
   // Clients without pushed receipts have no other way to learn it.
   const refusal = pool.workRefusalOf(parseHash(hash))
-  if (refusal !== undefined) throw new RpcError('RPC_INTERNAL', refusal.reason)
+  if (refusal !== undefined && refusal.isUndecided !== true)
+    throw new RpcError('RPC_INTERNAL', refusal.reason)
   return null
 })
 

@@ -1,17 +1,13 @@
 import {
-  type Clock,
   every,
   isBcosError,
-  type Logger,
   messageOf,
   type RandomSource,
   randomBelow,
-  type Timers,
   unreachable,
 } from '@bcos-ts/common'
 import {
   type Block,
-  type CryptoSuite,
   type HashText,
   type NodeId,
   recoverSenders,
@@ -27,7 +23,6 @@ import {
   type TransactionBatch,
 } from '@bcos-ts/protocol/internal/codecs'
 import { type CompletePool } from '@bcos-ts/protocol/internal/parts'
-import type { BlockStore } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import { encodeSyncPacket } from '../packet.ts'
@@ -44,6 +39,7 @@ import {
   withoutSigners,
 } from './outbox.ts'
 import { RecentHashes } from './recent-hashes.ts'
+import { Screening, type ScreeningHost } from './screening.ts'
 import {
   type GossipEffect,
   type GossipEvent,
@@ -90,20 +86,11 @@ const PASSING: ReadonlySet<number> = new Set([
   TransactionStatus.invalidFormat,
 ])
 
-export interface GossipHost extends OutboxHost {
-  readonly suite: CryptoSuite
+export interface GossipHost extends OutboxHost, ScreeningHost {
   /** Verifies signatures on other cores. Without it, this thread does. */
   readonly signatures?: SignatureBatches | undefined
-  readonly pool: Pick<
-    CompletePool,
-    'has' | 'get' | 'import' | 'pending' | 'onAdded' | 'nextNonce' | 'prefetch'
-  > &
-    Partial<Pick<CompletePool, 'size'>>
-  readonly chain: Pick<BlockStore, 'height' | 'onCommit'>
-  readonly clock: Clock
-  readonly timers: Timers
+  readonly pool: ScreeningHost['pool'] & Partial<Pick<CompletePool, 'size'>>
   readonly random: RandomSource
-  readonly logger: Logger
 }
 
 type Happening = EventWithout<GossipEvent, 'moment'>
@@ -115,6 +102,7 @@ export class GossipDriver {
   readonly #outbox: TransactionOutbox
   readonly #claims: SignerClaims
   readonly #holders: Holders
+  readonly #screening: Screening
   /** Transactions that were mined, or refused permanently. */
   readonly #settled = new RecentHashes()
   readonly #early = new EarlyTransactions()
@@ -132,6 +120,7 @@ export class GossipDriver {
     this.#state = startGossip(self, options)
     this.#outbox = new TransactionOutbox(host)
     this.#claims = new SignerClaims(host)
+    this.#screening = new Screening(host, (transaction) => this.#gather(transaction))
     this.#holders = new Holders({
       timers: host.timers,
       view: () => this.#state.view,
@@ -151,7 +140,7 @@ export class GossipDriver {
     this.#subscriptions = [
       every(this.#host.timers, REMIND_MS, () => this.#remind()),
       pool.onAdded((transaction, from) => {
-        if (from === undefined) this.#gather(transaction)
+        if (from === undefined) this.#screening.add(transaction)
         // Only a transaction that is new for this node is announced to others.
         else transaction.dropSigner()
       }),
@@ -164,6 +153,7 @@ export class GossipDriver {
     this.#subscriptions = []
     this.#cancelGathering?.()
     this.#cancelTick?.()
+    this.#screening.stop()
     this.#inbox.stop()
     this.#holders.stop()
     this.#gathered = []
@@ -354,13 +344,17 @@ export class GossipDriver {
     // Nodes would renew for each other a transaction that waits for a missing nonce, and it would never expire.
     const isSealable = (one: Transaction): boolean =>
       !one.ethereum || one.nonce < pool.nextNonce(one.sender(suite) ?? '')
-    const first = pool
-      .pending(ROUND_MAX)
+    const first = this.#pending(ROUND_MAX)
       .filter(isSealable)
       .map(({ hashText }) => hashText)
     const hashes = first.filter((hash) => this.#waiting.has(hash))
     this.#waiting = new Set(first)
     if (hashes.length > 0) this.#submit({ type: 'waiting', hashes })
+  }
+
+  /** The transactions of the pool that peers may get. */
+  #pending(limit?: number): readonly Transaction[] {
+    return this.#host.pool.pending(limit).filter((one) => this.#screening.allows(one))
   }
 
   #gather(transaction: Transaction): void {
@@ -369,7 +363,7 @@ export class GossipDriver {
   }
 
   #gatherPool(): void {
-    this.#gathered = this.#gathered.concat(this.#host.pool.pending())
+    this.#gathered = this.#gathered.concat(this.#pending())
     this.#scheduleSending()
   }
 
@@ -436,7 +430,7 @@ export class GossipDriver {
       case 'handOver': {
         return this.#outbox.answer(
           effect.to,
-          pool.pending().map(({ hashText }) => hashText),
+          this.#pending().map(({ hashText }) => hashText),
         )
       }
       case 'submitPool':

@@ -126,6 +126,7 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   hasEndedRemedy: '退出原因见 nohup.out 和 log/ 中最新的文件，处理后请运行 start.sh。',
   twinWaits: '该孪生节点正在等待数据库空闲',
   keyHasCopy: '根密钥可以恢复丢失的节点密钥',
+  awaitsImport: '尚未运行；首次启动时会导入 C++ 节点的数据',
   isStoppedRemedy: '请运行 start.sh。',
   runningCheck: '运行状态',
   otherNodeRemedy:
