@@ -319,6 +319,24 @@ it('tells a new chain the mandate of a member, and the doctor warns until it is 
   ])
 })
 
+it('shows that a group lacks the next node of a member, until its chain has the new list', async () => {
+  const all = await started()
+  const { log, c } = all
+  const listInLog = () => consentOf(log.state).nodeLists.get(c.id)?.text
+  const lacking = async (nodeLists: string | undefined) =>
+    (await all.at(c, { ...all.chain(), nodeLists }).view()).consent?.groupsWithoutNode
+  const [old, { place }] = [listInLog(), c.organisation]
+  expect(await lacking(old)).toEqual([])
+  log.post(c, { kind: 'revoke', nodeId: place.nodeId })
+  log.post(c, {
+    kind: 'move',
+    place: { ...place, nodeId: named('next').organisation.place.nodeId },
+  })
+  expect([await lacking(old), await lacking(''), await lacking(undefined)]).toEqual([[1], [1], []])
+  await all.runAgents()
+  expect([await lacking(old), await lacking(listInLog())]).toEqual([[1], []])
+})
+
 it('reads a stored log with a changed trustee and a new root key', () => {
   const stored: { entries: [number, string][]; mandates: string } = JSON.parse(
     readFileSync(new URL('../vectors/consent.json', import.meta.url), 'utf8'),

@@ -2,7 +2,12 @@
  * What the people of an organisation see of its mandate.
  * @module
  */
-import { decodeMandates, type Mandates, trusteeOf } from '@bcos-ts/protocol/internal/groups'
+import {
+  decodeMandates,
+  type Mandates,
+  nodeListOf,
+  trusteeOf,
+} from '@bcos-ts/protocol/internal/groups'
 import { agreedGroups } from '../log/agreed-group.ts'
 import { consentOf } from '../log/consent.ts'
 import { nameOf, SINCE } from '../log/notes.ts'
@@ -39,6 +44,8 @@ export interface ConsentView {
   readonly groupsWithoutRule: readonly number[]
   /** The numbers of its other groups whose chains do not have what the log says, or do not answer. */
   readonly groupsBehind: readonly number[]
+  /** The numbers of its groups in which its list of nodes lacks its present first node. That node neither sends nor gets documents there. */
+  readonly groupsWithoutNode?: readonly number[]
 }
 
 export function consentView(
@@ -68,6 +75,7 @@ export function consentView(
     groupsBehind: groupsWhere(
       (actual) => actual === undefined || isBehind({ state, self }, actual),
     ),
+    groupsWithoutNode: groupsWhere((actual) => lacksOwnNode({ state, self }, actual?.nodeLists)),
   }
 }
 
@@ -90,6 +98,14 @@ function mandateView(
       }),
     },
   }
+}
+
+/** A chain without a list of the member is about to get the one in the log, which can be outdated too. */
+function lacksOwnNode({ state, self }: OwnState, row: string | undefined): boolean {
+  const nodeId = state.members.get(self)?.place.nodeId
+  if (row === undefined || nodeId === undefined) return false
+  const list = nodeListOf(row, self) ?? consentOf(state).nodeLists.get(self)
+  return list?.nodes.includes(nodeId) === false
 }
 
 function isBehind({ state, self }: OwnState, actual: ActualRoles): boolean {

@@ -42,6 +42,8 @@ import { readKnownMembers } from './known-members.ts'
 const POLL_MS = 500
 /** An agent reports problems while its node starts. Only later ones are shown. */
 const QUIET_MS = 30_000
+/** The agents of other members may have to send the list of nodes, and only documents need it. So this wait has an end. */
+const LISTING_MS = 60_000
 
 /** The options of `bcos-ts alliance recover`. */
 export interface RecoverRequest {
@@ -288,11 +290,17 @@ async function untilInGroups(
 ): Promise<void> {
   const quietUntilMs = clock.nowMs() + QUIET_MS
   let shown = ''
+  let listingUntilMs: number | undefined
   await until({ periodMs: POLL_MS }, async () => {
     let reason: string | undefined = 'the agent starts'
     try {
       const view = await connectAgent(folder).view()
       reason = reasonToWait(view, revoked)
+      const group = view.consent?.groupsWithoutNode?.[0]
+      if (reason === undefined && group !== undefined) {
+        listingUntilMs ??= clock.nowMs() + LISTING_MS
+        if (clock.nowMs() < listingUntilMs) reason = `group ${group} lists the node for documents`
+      }
       if (reason !== undefined && view.problem !== undefined && clock.nowMs() > quietUntilMs)
         reason = view.problem
     } catch (error) {
