@@ -12,7 +12,7 @@ import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { deployCounter } from '../../web/test/deploy-counter.ts'
-import { TestAlliance } from './alliance/fixture.ts'
+import { TestAlliance, untilNodeIsReplaced } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
 import { COMMAND } from './chain-kit.ts'
 
@@ -154,6 +154,7 @@ describe.skipIf(reason !== undefined)(`an alliance in a browser${note}`, () => {
       const old = other.machine.nodeId()
       other.page.once('dialog', (dialog) => void dialog.accept())
       await other.page.getByRole('button', { name: 'Revoke the certificate of bank-b' }).click()
+      await untilNodeIsReplaced(other.machine, old)
       await until('the next node of the organisation is a sealer', async () => {
         const sealers = await machine.ask('getSealerList', 2)
         const next = other.machine.nodeId()

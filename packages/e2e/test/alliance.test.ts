@@ -12,11 +12,20 @@ const note = process.platform === 'linux' ? '' : ' (skipped: only Linux has addr
 // Six organisations share this machine, and other tests run next to them.
 const LONG_MS = 600_000
 
+/** Waits until each of these members has what any of them has written to the log. */
+async function shareLog(members: readonly Machine[]): Promise<void> {
+  const heights = () =>
+    Promise.all(members.map(async (one) => Number((await one.ask('getBlockNumber', 1)) ?? 0)))
+  const highest = Math.max(...(await heights()))
+  await until('all have the log', async () => Math.min(...(await heights())) >= highest)
+}
+
 /** Admits a candidate with the approval of these members, who type its words. */
 async function admit(
   candidate: Machine,
   { words, name, by }: { words: string; name: string; by: readonly Machine[] },
 ): Promise<void> {
+  await shareLog(by)
   await Promise.all(by.map((member) => member.do('alliance', 'approve', name, ...words.split(' '))))
   expect(await candidate.joined()).toMatchObject({ exitCode: 0 })
 }
@@ -74,6 +83,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       await admit(b, { words: ofB, name: 'bank-b', by: [a] })
       await admit(c, { words: ofC, name: 'bank-c', by: [a, b] })
       await a.do('group', 'create', 'loans', '--with', 'bank-b,bank-c')
+      await shareLog([a, b, c])
       const answers = await Promise.all([b, c].map((one) => one.do('group', 'accept', 'loans')))
       expect(answers.join('')).toContain('loans is group 2')
       for (const machine of [a, b, c]) {
@@ -356,7 +366,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       )
       expect(await sealersOf(a, 1)).toHaveLength(4)
       expect(await d.do('alliance', 'leave')).toContain('You have left')
-      expect(await a.do('alliance', 'members')).not.toContain('bank-d')
+      await expect.poll(() => a.do('alliance', 'members')).not.toContain('bank-d')
     },
     LONG_MS,
   )

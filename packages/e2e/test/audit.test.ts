@@ -121,6 +121,7 @@ describe.skipIf(reason !== undefined)(
       url = loginUrl.split('#')[0]!
       browser = await openBrowser()
       page = await browser.newPage({ viewport: DESKTOP, locale: 'en-GB', timezoneId: ZONE.name })
+      page.setDefaultTimeout(DEADLINE_MS)
       errors = errorsOf(page)
       await page.goto(url)
       await page.getByLabel('Name').fill('li.wei')
@@ -362,6 +363,7 @@ describe.skipIf(reason !== undefined)(
         machine.do('console', 'alliance', '-g', String(GROUP), '-c', line)
       const open = async (link: string): Promise<Page> => {
         const opened = await browser.newPage({ viewport: DESKTOP, locale: 'en-GB' })
+        opened.setDefaultTimeout(DEADLINE_MS)
         await opened.goto(link)
         await opened.getByRole('link', { name: 'Documents', exact: true }).click()
         return opened

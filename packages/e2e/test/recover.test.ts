@@ -11,8 +11,10 @@ import {
 } from 'node:fs'
 import { basename, join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, expect, it } from 'vitest'
-import { TestAlliance } from './alliance/fixture.ts'
+import { withLock } from '../../recovery/src/lock.ts'
+import { TestAlliance, untilNodeIsReplaced } from './alliance/fixture.ts'
 
 const alliance = await TestAlliance.open()
 const backups = join(alliance.folder, 'backups')
@@ -22,6 +24,16 @@ const spare = alliance.addMachine('spare')
 
 afterAll(() => alliance.dispose())
 
+/** The agent makes backups too. Without its locks, the copy could get an index and miss the parts of it. */
+function copyBackups(to: string): Promise<void> {
+  const folder = join(lost.folder, 'alliance')
+  return withLock(memberPath(folder, 'backupDataLock'), () =>
+    withLock(memberPath(folder, 'backupIndexLock'), async () =>
+      cpSync(backups, to, { recursive: true }),
+    ),
+  )
+}
+
 it('brings a member back from a backup that is older than its node key', async () => {
   const [old, words] = [join(alliance.folder, 'old'), join(alliance.folder, 'words')]
   await bank.create('bank')
@@ -30,16 +42,14 @@ it('brings a member back from a backup that is older than its node key', async (
   const [, account = ''] = /(alliance\S+\.pem)\b/.exec(await lost.do('account', 'new')) ?? []
   const key = readFileSync(join(lost.folder, account), 'utf8')
   await lost.do('alliance', 'backup')
-  cpSync(backups, old, { recursive: true, filter: (path) => !path.endsWith('.new') })
+  await copyBackups(old)
   const backedUp = lost.nodeId()
   await lost.do('alliance', 'revoke', 'member')
-  await until(
-    'the node has its next key',
-    async () =>
-      lost.nodeId() !== backedUp &&
-      (await bank.do('console', 'alliance', '--json', '-c', 'getObserverList')).includes(
-        lost.nodeId(),
-      ),
+  await untilNodeIsReplaced(lost, backedUp)
+  await until('the next node observes', async () =>
+    (await bank.do('console', 'alliance', '--json', '-c', 'getObserverList')).includes(
+      lost.nodeId(),
+    ),
   )
   const next = lost.nodeId()
   await lost.stop()

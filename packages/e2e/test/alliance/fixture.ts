@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { until } from '@bcos-ts/common/internal/testing'
+import { eventually, until } from '@bcos-ts/common/internal/testing'
 import { connectAgent } from '@bcos-ts/provision/organisation'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { Machine } from './machines.ts'
@@ -89,6 +89,15 @@ export class TestAlliance {
     await Promise.all(this.machines.map((machine) => machine.stop()))
     rmSync(this.folder, { recursive: true, force: true })
   }
+}
+
+/** After a revocation, the agent restarts the node and then itself. A stop before that has ended would miss the node. */
+export function untilNodeIsReplaced(machine: Machine, revoked: string): Promise<void> {
+  return eventually(async () => {
+    const { members } = await connectAgent(join(machine.folder, 'alliance')).view()
+    if (!members.some(({ isSelf, isOnline, nodeId }) => isSelf && isOnline && nodeId !== revoked))
+      throw new Error('the next node does not run')
+  })
 }
 
 /** The lines that a command has printed for new members. */

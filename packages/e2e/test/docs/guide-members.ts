@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import type { AllianceView } from '@bcos-ts/alliance'
 import { until } from '@bcos-ts/common/internal/testing'
 import { connectAgent } from '@bcos-ts/provision/organisation'
+import { Client, Documents, httpTransport } from '@bcos-ts/sdk'
 import type { Reader } from './reader.ts'
 import type { Job } from './shell.ts'
 
@@ -51,8 +52,7 @@ export class GuideMembers {
   /** A person needs longer to change machines than a block needs to arrive. */
   async agree(names: readonly string[] = this.names): Promise<void> {
     const heightAt = async (name: string, groupId: number): Promise<unknown> => {
-      const token = readFileSync(this.path(name, 'alliance/node0/local.token'), 'utf8').trim()
-      const url = this.reader.local(`http://127.0.0.1:${8545 + this.names.indexOf(name)}`)
+      const { url, token } = this.#accessOf(name)
       const body = JSON.stringify({
         jsonrpc: '2.0',
         id: 1,
@@ -76,12 +76,28 @@ export class GuideMembers {
     }
   }
 
+  /** A recovered node fetches the documents that are newer than its backup in the background. */
+  async untilDocumentsAreAt(name: string): Promise<void> {
+    const client = new Client({ transport: httpTransport(this.#accessOf(name)), groupId: 2 })
+    await until(`${name} has all documents`, async () =>
+      (await new Documents({ client }).list()).every(({ copy }) => copy === 'here'),
+    )
+    await client.close()
+  }
+
   /** Ends the processes of a member without warning, and deletes all its files. */
   destroy(name: string): void {
     for (const file of ['node0/node.pid', 'agent/agent.pid'])
       process.kill(Number(readFileSync(this.path(name, 'alliance', file), 'utf8')), 'SIGKILL')
     rmSync(this.path(name), { recursive: true, maxRetries: 10 })
     mkdirSync(this.path(name))
+  }
+
+  #accessOf(name: string): { readonly url: string; readonly token: string } {
+    return {
+      url: this.reader.local(`http://127.0.0.1:${8545 + this.names.indexOf(name)}`),
+      token: readFileSync(this.path(name, 'alliance/node0/local.token'), 'utf8').trim(),
+    }
   }
 
   #line(name: string, typed: string): string {

@@ -181,6 +181,7 @@ describe.each([
 
   it('give that bank its money, its documents and its proofs', async () => {
     await members.agree()
+    await members.untilDocumentsAreAt('bank-b')
     const balance = await members.console(
       'bank-b',
       `collectHidden cny ${KEY}; getHiddenBalance cny ${KEY}`,
@@ -207,6 +208,7 @@ describe.each([
     await members.console('bank-b', `payHidden cny bank-a 77 ${KEY}`)
     await recover('authority')
     await members.agree()
+    await members.untilDocumentsAreAt('authority')
     const audit = await members.console(
       'authority',
       `auditHidden cny ${KEY}; saveDocument 0 invoice.txt`,
