@@ -11,9 +11,8 @@ import {
 } from 'node:fs'
 import { basename, join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
-import { memberPath } from '@bcos-ts/shell/internal'
+import { memberPath, withLock } from '@bcos-ts/shell/internal'
 import { afterAll, expect, it } from 'vitest'
-import { withLock } from '../../recovery/src/lock.ts'
 import { TestAlliance, untilNodeIsReplaced } from './alliance/fixture.ts'
 
 const alliance = await TestAlliance.open()
