@@ -264,12 +264,15 @@ export class Group {
     const known = await this.viewingKey(asset, account.address)
     if (known !== undefined) return known
     const viewingKey = await this.keys.firstViewingKey()
-    await new HiddenWallet({
-      contract: this.contract(account, HIDDEN_ASSET_ADDRESS),
-      asset,
-      viewingKey,
-    }).open()
-    return viewingKey
+    const contract = this.contract(account, HIDDEN_ASSET_ADDRESS)
+    try {
+      await new HiddenWallet({ contract, asset, viewingKey }).open()
+      return viewingKey
+    } catch (error) {
+      if (!isBcosError(error, 'SDK_TRANSACTION_FAILED')) throw error
+      // The agent, the service and commands all open accounts, and another of them may have been first.
+      return (await this.viewingKey(asset, account.address)) ?? Promise.reject(error)
+    }
   }
 
   /** A wallet whose methods return their last transaction, and do not send it. */

@@ -8,6 +8,7 @@ import { type AbiItem, type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { ChainPosition } from '@bcos-ts/protocol/ports'
 import { everyItem, registerContract, type SigningAccount } from '@bcos-ts/sdk'
+import { heightSoon } from '@bcos-ts/sdk/internal'
 import { fail } from '../errors.ts'
 import type { Group } from './group.ts'
 import { SHIPPED } from './shipped-data.ts'
@@ -97,8 +98,8 @@ export async function findShared(
     return undefined
   const height = block ?? (await group.client.getBlockNumber())
   if (found !== undefined && found > height) return undefined
-  const { index } = group.client
-  const { indexedBlock: toBlock } = await index.status()
+  const { index, timers } = group.client
+  const toBlock = await heightSoon(height, async () => (await index.status()).indexedBlock, timers)
   const fromBlock = found ?? (await firstSharedBlock(group)) ?? Infinity
   const filter = {
     contract: `0x${addressOfNative('cns')}`,
