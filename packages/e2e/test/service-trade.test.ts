@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
 import { HoldingLink, quickTime } from '../../service/test/support.ts'
 import { TestAlliance } from './alliance/fixture.ts'
-import { type Answer, type Member, startMembers } from './service/members.ts'
+import { type Answer, type Member, NO_KEEP_ALIVE, startMembers } from './service/members.ts'
 
 const PRICE = { receivable: 1, amount: '900.50', asset: 'cny' }
 
@@ -25,7 +25,11 @@ async function upload(content: string, key: string, to = 'buyer,BANK'): Promise<
     `${supplier.url}/api/v1/groups/trade/documents?name=发票.txt&to=${to}&wait=60`,
     {
       method: 'POST',
-      headers: { Authorization: `Bearer ${supplier.token}`, 'Idempotency-Key': key },
+      headers: {
+        ...NO_KEEP_ALIVE,
+        Authorization: `Bearer ${supplier.token}`,
+        'Idempotency-Key': key,
+      },
       body: content,
     },
   )

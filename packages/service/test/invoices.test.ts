@@ -99,11 +99,16 @@ async function confirmed(assetId = TERMS.assetId) {
   return { receivable, blinding: blindingOf({ ...TERMS, key }) }
 }
 
+/** A client sends the same bytes again when their receipt is late. That is no further call. */
+const overtaken = new Set<unknown>()
+
 /** Runs `work` when a service is about to send its next call of this function. */
 function overtake(signature: string, work: () => Promise<unknown>): void {
   const selector = toHex(selectorOf(signature, bank.own.suite))
   onRequest = async (method, [, raw]) => {
     if (method !== 'sendRawTransaction' || !String(raw).includes(selector)) return
+    if (overtaken.has(raw)) return
+    overtaken.add(raw)
     onRequest = async () => {}
     await work()
   }

@@ -47,7 +47,9 @@ export function send(
 ): Promise<Reply> {
   const method = body === undefined ? 'GET' : 'POST'
   return new Promise((resolve, reject) => {
-    const sent = request({ host: '127.0.0.1', port, path, method, headers }, (response) => {
+    // Each request has its own connection, because a stalled server closes an idle one before it reads from it.
+    const options = { host: '127.0.0.1', port, path, method, headers, agent: false }
+    const sent = request(options, (response) => {
       const pieces: Uint8Array[] = []
       response.on('data', (piece: Uint8Array) => void pieces.push(piece))
       response.on('error', reject)

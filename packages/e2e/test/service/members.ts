@@ -12,6 +12,8 @@ import type { TestAlliance } from '../alliance/fixture.ts'
 import type { Machine } from '../alliance/machines.ts'
 
 export const GROUP = 2
+/** A stalled console closes an idle connection before it reads the next request from it. */
+export const NO_KEEP_ALIVE = { Connection: 'close' } as const
 
 export interface Answer {
   readonly status: number
@@ -133,6 +135,7 @@ export class Member {
     const response = await fetch(new URL(path, `${this.url}/api/v1/groups/trade/`), {
       method: body === undefined ? 'GET' : 'POST',
       headers: {
+        ...NO_KEEP_ALIVE,
         Authorization: `Bearer ${this.token}`,
         ...(key !== undefined && { 'Idempotency-Key': key }),
       },
@@ -161,9 +164,11 @@ export class Member {
     const token = /#login=(\w+)/.exec(this.#printed)?.[1]
     const login = await fetch(`${this.url}/api/login`, {
       method: 'POST',
+      headers: NO_KEEP_ALIVE,
       body: JSON.stringify({ token }),
     })
     const headers = {
+      ...NO_KEEP_ALIVE,
       Cookie: login.headers.get('set-cookie')?.split(';')[0] ?? '',
       'Idempotency-Key': path,
     }
