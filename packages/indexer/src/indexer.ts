@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import { type Clock, monotonicClock, type Startable, startAll, systemTimers } from '@bcos-ts/common'
+import { type Clock, every, monotonicClock, type Startable, startAll, systemTimers } from '@bcos-ts/common'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from './errors.ts'
 import { Follower, type FollowerInit, type IndexerInit } from './follower.ts'
@@ -16,6 +16,8 @@ const SEARCH_MS = 350
 const SLICE_MS = 4
 /** A query waits so long for the latest blocks, so that a client finds the transaction whose receipt it has. */
 const FRESH_MS = 1000
+/** That wait counts pauses of this length, so that one long task of the thread does not use it up. */
+const PAUSE_MS = 50
 const FRESH_BLOCKS = 16
 
 /** An index that follows its chain between `start` and `stop`. */
@@ -61,7 +63,9 @@ function createQueries(init: FollowerInit): Indexer {
     const ends: (() => void)[] = []
     await new Promise<void>((resolve) => {
       ends.push(follower.steps.on(() => isDone() && resolve()))
-      if (limitMs !== undefined) ends.push(timers.after(limitMs, resolve))
+      let waitedMs = 0
+      if (limitMs !== undefined)
+        ends.push(every(timers, PAUSE_MS, () => (waitedMs += PAUSE_MS) >= limitMs && resolve()))
       follower.wake()
     })
     for (const end of ends) end()
