@@ -80,6 +80,28 @@ describe('a sealer that refuses a proposal', () => {
     expect(next()[0]?.nonce).toBe(refused.nonce)
   })
 
+  it('cancels what such a quorum fails to commit in four further proposals', async () => {
+    const { pool, refused, next } = await refusing(HEAVY, () => 'quorum')
+    const counts = [1, 2, 3, 4].map(() => {
+      pool.dropForWork(refused.hashText)
+      return next().length
+    })
+    expect(counts).toEqual([0, 0, 0, 1])
+  })
+
+  it('waits for no cancellation after the reports of sealers that know no C++ member', async () => {
+    const { pool } = await refusing(FATAL, () => 'some')
+    const isKept = (): boolean => {
+      const reported = signed(NO_CONTRACT)
+      pool.submit(reported)
+      pool.dropForWork(reported.hashText, 'undoneWrites', true)
+      return pool.has(reported.hashText)
+    }
+    expect(isKept()).toBe(false)
+    pool.noteHazard('', 'endsCppNodes')
+    expect(isKept()).toBe(true)
+  })
+
   it('cancels a fatal call also beside such a quorum, and without having it in its pool', async () => {
     const { refused, next } = await refusing(FATAL, () => 'quorum', false)
     expect(next().map((one) => one.nonce)).toEqual([refused.nonce])

@@ -256,6 +256,24 @@ describe('a transaction', () => {
   })
 })
 
+it('keeps the reason of a refusal whose nonce a leader has used, and does not sign again', async () => {
+  const { client, group } = await setup()
+  const { pool } = group.group
+  group.hold(true)
+  const cancelling = behind(client, async (method, pass) => {
+    const [first] = pool.pending()
+    if (method === 'getTransactionReceipt' && first !== undefined) {
+      pool.dropForWork?.(first.hashText)
+      await group.mine([await signed({ nonce: first.nonce }, generateAccount(suiteOf('standard')))])
+    }
+    return pass()
+  })
+  await expect(cancelling.transact(account, PAYMENT)).rejects.toMatchObject({
+    details: { status: 27, never: 'nonceUsed' },
+  })
+  expect(await client.getTotalTransactionCount()).toMatchObject({ txSum: 1 })
+})
+
 describe.each(TRANSPORTS)('a transaction that leaves the pool, over %s', (name) => {
   async function waiting() {
     const all = await setup(name)

@@ -187,7 +187,7 @@ class GroupSynchronizer implements CompleteSync {
         ...shared,
         send: (to, payload, packetType) => this.#send(to, payload, packetType),
         isBcosTsPeer: (id) => this.#readsExtensions(id),
-        refuses: (hazard) => this.#refusesUnsent(hazard),
+        refuse: (hash, hazard) => this.#refuseScreened(hash, hazard),
       },
     )
   }
@@ -263,11 +263,15 @@ class GroupSynchronizer implements CompleteSync {
     return this.#cpp.sealersIn(this.#views.view, this.#isRaft)
   }
 
-  /** An observer does not know which hazards the settings of the sealers tolerate. */
-  #refusesUnsent(hazard: Hazard | undefined): boolean {
-    if (hazard === 'endsCppNodes') return true
-    const { self, sealers } = this.#views.view
-    return this.cppSealers() === 'some' && (hazard === undefined || sealers.includes(self))
+  /** A client may have sent the same bytes to a C++ node, so a sealer that will lead also cancels what it has not passed on. */
+  #refuseScreened(hash: HashText, hazard: Hazard | undefined): void {
+    const { pool } = this.#components
+    const { self, consensusNodes } = this.#views.view
+    const isFatal = hazard === 'endsCppNodes'
+    if (!isFatal && (this.#isRaft || this.cppSealers() !== 'some')) return
+    if (!this.#isRaft && consensusNodes.includes(self)) pool.dropForWork(hash, hazard)
+    // An observer does not know which hazards the settings of the sealers tolerate.
+    else if (isFatal || hazard === undefined) pool.dropUnsent(hash, hazard)
   }
 
   difference(): ExecutionDifference | undefined {

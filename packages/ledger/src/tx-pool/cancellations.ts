@@ -19,6 +19,8 @@ import type { Waiting } from './waiting.ts'
 
 /** Beyond this, the oldest refusal is forgotten, and the next execution finds it again. */
 const OPEN_MAX = 4096
+/** A quorum of C++ sealers gets so many proposals to commit a transaction. One of them may be connected without voting. */
+const ATTEMPTS_MAX = 4
 
 export interface CancellationsParts {
   readonly suite: CryptoSuite
@@ -31,6 +33,8 @@ export interface CancellationsParts {
 interface Open {
   readonly refusal: ImportResult
   readonly cancellation: Transaction
+  /** How often this node has refused it. */
+  attempts: number
 }
 
 export class Cancellations {
@@ -50,12 +54,17 @@ export class Cancellations {
   /** Returns whether the refusal must wait for a block. */
   add(hash: HashText, waiting: Transaction | undefined, refusal: ImportResult): boolean {
     const { cppSealers, suite, validity } = this.#parts
+    const open = this.#open.get(hash)
+    if (open !== undefined) {
+      open.attempts += 1
+      return true
+    }
     if (cppSealers() === 'none') return false
     const refused = waiting ?? this.#proposed.find(({ hashText }) => hashText === hash)
     if (refused === undefined || validity.refusalOfGroup(refused) !== undefined) return true
     const [oldest] = this.#open.keys()
     if (this.#open.size === OPEN_MAX) this.#open.delete(oldest!)
-    this.#open.set(hash, { refusal, cancellation: cancellationOf(refused, suite) })
+    this.#open.set(hash, { refusal, cancellation: cancellationOf(refused, suite), attempts: 1 })
     return true
   }
 
@@ -66,9 +75,9 @@ export class Cancellations {
 
   /** Why the transaction is to be cancelled. C++ sealers that are a quorum commit it instead, unless it would end them. */
   refusalOf(hash: HashText): ImportResult | undefined {
-    const refusal = this.#open.get(hash)?.refusal
+    const { refusal, attempts = 0 } = this.#open.get(hash) ?? {}
     if (refusal === undefined || refusal.hazard === 'endsCppNodes') return refusal
-    return this.#parts.cppSealers() === 'quorum' ? undefined : refusal
+    return this.#parts.cppSealers() === 'quorum' && attempts <= ATTEMPTS_MAX ? undefined : refusal
   }
 
   /** The transactions of a block: the cancellations, and then those that `choose` takes from the pool. */

@@ -261,9 +261,11 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   dropForWork(hash: HashText, hazard?: Hazard, isReported = false): void {
-    if (this.#cancellations.has(hash)) return
+    if (this.#cancellations.refusalOf(hash) !== undefined) return
     const refusal = SEALER_REFUSALS[hazard ?? 'work']
-    if (!this.#cancellations.add(hash, this.get(hash), refusal))
+    // Sealers that report no C++ member will cancel nothing.
+    const isFinal = isReported && !this.#disputes.hasCppMembers
+    if (isFinal || !this.#cancellations.add(hash, this.get(hash), refusal))
       return this.#refuse(hash, refusal, isReported)
     if (this.#cancellations.refusalOf(hash) === undefined) return
     this.#noteRefusal(hash, hazard)

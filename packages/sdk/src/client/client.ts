@@ -53,6 +53,7 @@ import { isNeverCommitted } from './never-committed.ts'
 import { newerCodeAdvice, unknownInstruction } from './newer-code.ts'
 import { NodeApi } from './node-api.ts'
 import { type Pace, pacedTransport, paceOf } from './paced-transport.ts'
+import { isLasting } from './refusal.ts'
 import { type SubmitOptions, Submitter } from './submitter.ts'
 
 /** Options of the caller. */
@@ -270,7 +271,9 @@ export class Client extends GroupQueries {
       try {
         return await this.#submitter.transact(signed, { signedAt })
       } catch (error) {
-        const never = isNeverCommitted(error) ? error.details.never : undefined
+        // Sealers would refuse the same call again.
+        if (!isNeverCommitted(error) || isLasting(error.details.status)) throw error
+        const { never } = error.details
         const hasWaited = this.#pace.queuedCount > queuedCount
         const isCancelled = never === 'nonceUsed' || (never === 'expired' && hasWaited)
         if (!isCancelled || count === SIGNATURES_MAX) throw error

@@ -157,19 +157,19 @@ export class Delivery<T> {
     } catch (error) {
       const refusal = refusalOf(this.#hash, error)
       if (refusal === undefined) throw error
-      if (await this.#isCommitted()) return undefined
+      if (await this.#isCommitted(refusal)) return undefined
       throw refusal
     }
   }
 
   /** Whether a block has the result. Throws when the chain proves that none ever will. */
-  async #isCommitted(): Promise<boolean> {
+  async #isCommitted(refusal?: TransactionRefusedError): Promise<boolean> {
     const { search, isReplacement = false, transaction } = this.#init
     this.#search ??= search?.()
     const use = await this.#search?.find()
     if (use === undefined) return false
     if (use.type !== 'committed' && !(use.type === 'replaced' && isReplacement)) {
-      throw neverCommitted(transaction.hash, use)
+      throw neverCommitted(transaction.hash, use, refusal)
     }
     this.#hash = use.hash
     return true

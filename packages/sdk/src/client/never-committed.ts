@@ -26,7 +26,18 @@ export function isNeverCommitted(error: unknown): error is NeverCommitted {
   return isBcosError(error, 'SDK_TRANSACTION_REFUSED') && error.details['never'] !== undefined
 }
 
-export function neverCommitted(hash: string, use: NonceUse): Error {
+/** Beside C++ sealers, a leader uses the nonce of a transaction that it refuses. `refusal` is then the cause. */
+export function neverCommitted(
+  hash: string,
+  use: NonceUse,
+  refusal?: TransactionRefusedError,
+): Error {
+  if (refusal !== undefined && use.type === 'nonceUsed') {
+    refusal.message += ` - It will never be committed: transaction ${use.hash} has used its nonce`
+    return Object.assign(refusal, {
+      details: { ...refusal.details, never: use.type, usedBy: use.hash },
+    })
+  }
   const isExpired = use.type === 'expired'
   const status = TransactionStatus[isExpired ? 'blockLimitCheckFail' : 'nonceCheckFail']
   const error = new TransactionRefusedError(hash, status)

@@ -140,7 +140,8 @@ export class GossipDriver {
     this.#subscriptions = [
       every(this.#host.timers, REMIND_MS, () => this.#remind()),
       pool.onAdded((transaction, from) => {
-        if (from === undefined) this.#screening.add(transaction)
+        // After an outage of the storage, the node itself brings its earlier pool back.
+        if (from === undefined || from === this.#state.view.self) this.#screening.add(transaction)
         // Only a transaction that is new for this node is announced to others.
         else transaction.dropSigner()
       }),

@@ -28,8 +28,8 @@ export interface ScreeningHost extends Pick<
   /** Contracts see its time. */
   readonly wallClock: Clock
   readonly logger: Logger
-  /** Whether a transaction with this hazard is refused, or left to the sealers. `undefined` stands for too much work. */
-  readonly refuses: (hazard: Hazard | undefined) => boolean
+  /** Refuses a transaction, or leaves it to the sealers. Without a hazard, it needs too much work. */
+  readonly refuse: (hash: HashText, hazard: Hazard | undefined) => void
 }
 
 export class Screening {
@@ -111,15 +111,14 @@ export class Screening {
     return rounds.flat()
   }
 
-  /** Returns the number of the first transactions that are judged. A refused one has left the pool. */
+  /** Returns the number of the first transactions that are judged. */
   #judge(transactions: readonly Transaction[]): number {
-    const { pool, refuses } = this.#host
     const found = this.#execute(transactions)
     if (found === undefined) return transactions.length
     // An earlier transaction may be the cause, so only the first one of a batch is refused.
     if (found.index > 0) return found.index
     const hazard = 'hazard' in found ? found.hazard : undefined
-    if (refuses(hazard)) pool.dropUnsent(transactions[0]!.hashText, hazard)
+    this.#host.refuse(transactions[0]!.hashText, hazard)
     return 1
   }
 
