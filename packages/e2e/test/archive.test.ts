@@ -8,7 +8,7 @@ import { Tables } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
-import { account } from './load.ts'
+import { account, allReach } from './load.ts'
 import { findRclone, type ObjectServer, startObjectServer } from './object-server.ts'
 
 const BLOCKS = 12
@@ -26,6 +26,7 @@ beforeAll(async () => {
     const price = String(i).padEnd(i % 2 === 0 ? 40_000 : 0, '0')
     await tables.insert('t_fruit', `fruit ${i}`, { price })
   }
+  await allReach(chain, BLOCKS)
 })
 
 afterAll(() => chain.dispose())

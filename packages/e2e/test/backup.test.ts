@@ -8,7 +8,7 @@ import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
-import { account } from './load.ts'
+import { account, allReach } from './load.ts'
 
 let chain: TestChain
 
@@ -76,7 +76,7 @@ describe('backups of a running node', () => {
     await allConnected(chain.nodes)
     await tables.insert('t_fruit', 'plum', { price: '8' })
     const height = (await victim.height()) ?? 0
-    await until('the others have the block', HANG_MS, async () => (await other.height()) === height)
+    await allReach(chain, height)
     expect(await victim.client.getBlockByNumber(height)).toEqual(
       await other.client.getBlockByNumber(height),
     )

@@ -124,7 +124,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       await until('the node gives up its write', 120_000, () => outagesOf(node) > outages)
       await servers[victim]!.start()
       await load.stop()
-      const height = await heightOf(chain, 3)
+      const height = Math.max(await heightOf(chain, 3), ...load.delivered.values())
       await allReach(chain, height)
       // A paused group answers requests, and is missing for a moment when it opens again.
       await until('the group is not paused', 120_000, () => !isPaused(node))

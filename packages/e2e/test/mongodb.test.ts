@@ -77,7 +77,7 @@ async function underLoad(fault: () => Promise<void>): Promise<void> {
   } finally {
     await load.stop()
   }
-  const height = await heightOf(chain, 3)
+  const height = Math.max(await heightOf(chain, 3), ...load.delivered.values())
   await allReach(chain, height)
   await expectEqualBlocks(chain, height)
   expect(load.delivered.size).toBeGreaterThan(0)

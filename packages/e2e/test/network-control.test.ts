@@ -205,7 +205,6 @@ describe('limits', () => {
   })
 
   it('let nodes that compress and nodes that do not agree on blocks', async () => {
-    const { client } = chain.nodes[1]!
     const body = 'ab'.repeat(5000)
     const receivers: ChannelClient[] = []
     for (const index of [1, 3]) {
@@ -213,10 +212,10 @@ describe('limits', () => {
       receiver.tell(ChannelType.subscribe, utf8(JSON.stringify([`t${index}`])))
       receivers.push(receiver)
     }
-    await until('topics are known', HANG_MS, async () => {
-      const peers = JSON.stringify(await client.request('getPeers'))
-      return peers.includes('t3')
-    })
+    const knows = async (index: number, topic: string): Promise<boolean> =>
+      JSON.stringify(await chain.nodes[index]!.client.request('getPeers')).includes(topic)
+    await until('node1 knows the topic of node3', HANG_MS, () => knows(1, 't3'))
+    await until('node3 knows the topic of node1', HANG_MS, () => knows(3, 't1'))
     receivers[0]?.tell(0x35, utf8(`\u0003t3${body}`))
     await until('a long message comes uncompressed', HANG_MS, () =>
       receivers[1]!.pushed.some(({ text }) => text.includes(body)),

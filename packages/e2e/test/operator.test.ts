@@ -4,7 +4,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { until } from '@bcos-ts/common/internal/testing'
+import { eventually, until } from '@bcos-ts/common/internal/testing'
 import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { TestAlliance } from './alliance/fixture.ts'
@@ -66,6 +66,8 @@ it('serves only its own commands after close-ports', async () => {
   expect(await bank.do('close-ports')).toContain('anonymous_methods=none')
   watcher = spawn(process.execPath, [COMMAND, 'run', folder], { stdio: 'ignore' })
   await until('node and agent run', isUp)
+  // The agent has started before its node, and knows names only when it has read the log.
+  await eventually(() => serviceInitOf(folder)!.host.groups())
   expect((await fetch(`${url}/metrics`)).status).toBe(401)
   expect(await bank.ask('getBlockNumber', 2)).toBeUndefined()
   expect(await bank.do('console', '--url', url, '-c', 'switch trade')).toContain('group 2')
