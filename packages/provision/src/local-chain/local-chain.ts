@@ -61,7 +61,7 @@ export async function prepareChain(init: {
   if (existsSync(init.folder)) {
     init.print(`Using the chain in ${init.folder}`)
   } else {
-    const ports = await freePorts({ nodeCount })
+    const ports = init.options?.ports ?? (await freePorts({ nodeCount }))
     const plan = await buildChain({
       hosts: parseHostList(`${HOST}:${nodeCount}`),
       listenAddress: HOST,
