@@ -272,7 +272,7 @@ export class Client extends GroupQueries {
         return await this.#submitter.transact(signed, { signedAt })
       } catch (error) {
         // Sealers would refuse the same call again.
-        if (!isNeverCommitted(error) || isLasting(error.details.status)) throw error
+        if (!isNeverCommitted(error) || isLasting(Number(error.details.status))) throw error
         const { never } = error.details
         const hasWaited = this.#pace.queuedCount > queuedCount
         const isCancelled = never === 'nonceUsed' || (never === 'expired' && hasWaited)
