@@ -114,11 +114,10 @@ export default defineConfig({
         name: 'system',
         description: 'Needs other programs or many processes, or takes many seconds.',
       },
-      { name: 'long', description: 'Repeats a feature at length.', timeout: 600_000 },
+      { name: 'long', description: 'Repeats a feature at length.' },
       {
         name: 'platform',
         description: 'Installs the product, or runs it on another platform.',
-        timeout: 600_000,
       },
       { name: 'processor', description: 'Needs a feature of the processor.' },
     ],
@@ -143,7 +142,7 @@ export default defineConfig({
     ],
     // These limits only end a test that hangs. A wait ends first, because it can say what it has waited for.
     expect: { poll: { timeout: HANG_MS } },
-    testTimeout: 2 * HANG_MS,
-    hookTimeout: 2 * HANG_MS,
+    testTimeout: 5 * HANG_MS,
+    hookTimeout: 5 * HANG_MS,
   },
 })

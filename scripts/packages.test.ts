@@ -130,7 +130,7 @@ describe('the archive', { tags: 'long' }, () => {
       )
       await installEachAlone(projects, specifierOf, { overrides, preferOffline: true })
       installed = installedEntries(projects)
-    }, 600_000)
+    })
 
     it('loads with every entry', async () => {
       expect(await loadFailures(projects)).toBe('')

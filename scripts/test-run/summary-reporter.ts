@@ -54,7 +54,9 @@ export class SummaryReporter implements Reporter {
 
 function failureOf(failed: TestCase | TestSuite | TestModule): string {
   const [error] = (failed.type === 'test' ? failed.result().errors : failed.errors()) ?? []
-  const text = error?.stack ?? error?.message ?? ''
+  const { message = '', stack = '' } = error ?? {}
+  // The stack of a timeout lacks its message.
+  const text = stack.includes(message) ? stack : `${message}\n${stack}`
   const cause = error?.cause === undefined ? '' : `Caused by: ${error.cause.message}\n`
   const name =
     failed.type === 'module'

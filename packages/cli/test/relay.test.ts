@@ -149,7 +149,7 @@ it('the console calls contracts of the other chain, and lets its own chain call 
   end.abort()
   await relay
   for (const node of nodes) await node.stop()
-}, 300_000)
+})
 
 it('the doctor warns of contracts of version 1', async () => {
   const chain = await startChain('bank')

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { until } from '@bcos-ts/provision'
 import { main, Terminal } from '../src/index.ts'
 
@@ -35,7 +36,7 @@ export async function typeAt(
   const ended = main(['console', '--url', url, '--state', state, ...places, ...options], terminal)
   let from = 0
   for (const [wanted, keys] of steps) {
-    await until(`the screen shows ${String(wanted)}: ${shown}`, 20_000, () => {
+    await until(`the screen shows ${String(wanted)}: ${shown}`, HANG_MS, () => {
       const at = shown.slice(from).search(wanted)
       if (at === -1) return false
       from += at + 1

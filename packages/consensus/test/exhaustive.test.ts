@@ -5,9 +5,6 @@ import { KeyTable } from './exhaustive/key-table.ts'
 import { MUTANTS } from './exhaustive/mutants.ts'
 import { computedTime, SHIPPING, SIZES } from './exhaustive/sizes.ts'
 
-/** Machines differ, and others may be at work on this one. */
-const PATIENCE_MS = 300_000
-
 /** By heights and views. Whoever changes what votes can be cast changes these. */
 const STATES: Readonly<Record<string, number>> = { '2 1': 743, '1 2': 3437 }
 
@@ -16,7 +13,7 @@ describe('the shipping step in a symbolic group of four, one of which lies', () 
   for (const [index, sizes] of runs.entries()) {
     const { heights, views, liar } = sizes
     // The other runs repeat the second one with another liar.
-    const options = { tags: index < 2 ? [] : ['long'], timeout: PATIENCE_MS }
+    const options = { tags: index < 2 ? [] : ['long'] }
     it(
       `heights ${heights}, views ${views}, sealer ${liar} lies: no state breaks an invariant`,
       options,
@@ -53,11 +50,7 @@ const QUICK: ReadonlySet<string> = new Set([
 ])
 
 describe('the model check finds planted mistakes', () => {
-  it.each(MUTANTS.filter(({ name }) => QUICK.has(name)))(
-    '$name',
-    (mutant) => {
-      expect(findByModel(mutant)?.net).toBe('model')
-    },
-    PATIENCE_MS,
-  )
+  it.each(MUTANTS.filter(({ name }) => QUICK.has(name)))('$name', (mutant) => {
+    expect(findByModel(mutant)?.net).toBe('model')
+  })
 })

@@ -52,7 +52,7 @@ describe('contracts of a folder', () => {
   for (const pragma of ['^0.4.25', '^0.6.0', '^0.8.0'])
     it(
       `all that come with it for ${pragma} compile together`,
-      { tags: pragma === '^0.8.0' ? [] : 'long', timeout: 300_000 },
+      { tags: pragma === '^0.8.0' ? [] : 'long' },
       async () => {
         const contracts = new ContractFolder(folder)
         const imports = (await contracts.names())

@@ -74,7 +74,7 @@ async function archiveInTwoSteps(): Promise<void> {
 }
 
 describe('an archive of old blocks', { tags: 'long' }, () => {
-  beforeAll(archiveInTwoSteps, 300_000)
+  beforeAll(archiveInTwoSteps)
 
   it('is read by the node, and grows', async () => {
     const [node, other] = [chain.nodes[0]!, chain.nodes[1]!]
@@ -82,7 +82,7 @@ describe('an archive of old blocks', { tags: 'long' }, () => {
     for (const number of [2, 7, 10]) {
       expect(await answersOf(node, number)).toEqual(await answersOf(other, number))
     }
-  }, 300_000)
+  })
 
   it('is part of the backups of the node', async () => {
     const node = chain.nodes[0]!
@@ -94,7 +94,7 @@ describe('an archive of old blocks', { tags: 'long' }, () => {
     expect(restored.out).toMatch(/all blocks are valid/)
     await restart(victim)
     expect(await answersOf(victim, 2)).toEqual(await answersOf(node, 2))
-  }, 300_000)
+  })
 
   it('is named in the answer when a file is missing, and new blocks continue', async () => {
     const node = chain.nodes[0]!
@@ -118,7 +118,7 @@ describe('an archive of old blocks', { tags: 'long' }, () => {
     renameSync(away, archive)
     expect(await answersOf(node, 2)).toEqual(await answersOf(chain.nodes[1]!, 2))
     expect(readFileSync(join(node.folder, 'conf', 'group.1.ini'), 'utf8')).toContain('archive=')
-  }, 300_000)
+  })
 })
 
 const rclone = findRclone()
@@ -156,7 +156,7 @@ describe.skipIf(rclone === undefined)(`an archive in an object storage${note}`, 
       expect(await answersOf(node, number)).toEqual(await answersOf(other, number))
     }
     expect((await bcosTs(['verify', node.folder])).out).toMatch(/blocks 0 to \d+ .* are valid/)
-  }, 300_000)
+  })
 
   it('is named in the answer when its server is away, without the key', async () => {
     const node = chain.nodes[2]!
@@ -172,5 +172,5 @@ describe.skipIf(rclone === undefined)(`an archive in an object storage${note}`, 
     for (const file of [...files, join('conf', 'group.1.ini')]) {
       expect(readFileSync(join(node.folder, file), 'utf8')).not.toContain(server.secret)
     }
-  }, 300_000)
+  })
 })

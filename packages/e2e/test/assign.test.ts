@@ -7,7 +7,6 @@ import { TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
 import { startTwoNodes, type TwoNodes } from './alliance/two-nodes.ts'
 
-const LONG_MS = 600_000
 const alliance = await TestAlliance.open()
 let machine: Machine
 let nodes: TwoNodes
@@ -21,11 +20,11 @@ const statusAt = async (node: 0 | 1, group: number) =>
 beforeAll(async () => {
   nodes = await startTwoNodes(alliance)
   machine = nodes.machine
-}, LONG_MS)
+})
 
-afterAll(() => alliance.dispose(), LONG_MS)
+afterAll(() => alliance.dispose())
 
-describe('a group that is assigned to a further node', { timeout: LONG_MS }, () => {
+describe('a group that is assigned to a further node', () => {
   it('runs only there, with its data', async () => {
     await until('the group runs', async () => (await inConsole('getBlockNumber')).exitCode === 0)
     await inConsole('create table t_loans(id varchar, amount varchar, primary key(id))')

@@ -44,7 +44,6 @@ const nextSecond = (ms: number) => until('a second passes', () => systemClock.no
 
 describe.skipIf(reason !== undefined)(
   `a regulator's viewer${reason ? ` (skipped: ${reason})` : ''}`,
-  { timeout: DEADLINE_MS },
   () => {
     let alliance: TestAlliance
     let banks: Banks
@@ -127,14 +126,14 @@ describe.skipIf(reason !== undefined)(
       await page.getByLabel('Name').fill('li.wei')
       await page.getByLabel('Password').fill('a long password')
       await page.getByRole('button', { name: 'Log in' }).click()
-    }, DEADLINE_MS)
+    })
 
     afterAll(async () => {
       await browser?.close()
       await banks?.client.close()
       if (web?.kill('SIGTERM') === true) await once(web, 'exit')
       await alliance.dispose()
-    }, DEADLINE_MS)
+    })
 
     it('sees members, assets and recent payments first', async () => {
       await panel('Members')

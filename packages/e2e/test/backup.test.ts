@@ -80,34 +80,30 @@ describe('backups of a running node', () => {
     expect(await victim.client.getBlockByNumber(height)).toEqual(
       await other.client.getBlockByNumber(height),
     )
-  }, 300_000)
+  })
 
   it.each([
     ['a changed byte', (bytes: Uint8Array) => bytes.with(3000, ~bytes[3000]!)],
     ['a missing end', (bytes: Uint8Array) => bytes.subarray(0, -10)],
     ['other content', () => new TextEncoder().encode('hello\n')],
-  ])(
-    'are refused with %s, and the data stay',
-    async (_, change) => {
-      const { folder } = chain.nodes[3]!
-      await chain.nodes[3]!.stop()
-      const [first = ''] = names()
-      const path = join(backups(), first)
-      const copy = `${path}.copy`
-      copyFileSync(path, copy)
-      writeFileSync(path, change(new Uint8Array(readFileSync(path))))
-      const refused = await bcosTs(['restore', folder, '--from', backups()])
-      copyFileSync(copy, path)
-      rmSync(copy)
-      expect(refused).toMatchObject({
-        exitCode: 1,
-        err: expect.stringMatching(/cannot be restored/),
-      })
-      const doctor = await bcosTs(['doctor', folder])
-      expect(doctor.out).toMatch(/of this genesis, up to block \d+/)
-    },
-    60_000,
-  )
+  ])('are refused with %s, and the data stay', async (_, change) => {
+    const { folder } = chain.nodes[3]!
+    await chain.nodes[3]!.stop()
+    const [first = ''] = names()
+    const path = join(backups(), first)
+    const copy = `${path}.copy`
+    copyFileSync(path, copy)
+    writeFileSync(path, change(new Uint8Array(readFileSync(path))))
+    const refused = await bcosTs(['restore', folder, '--from', backups()])
+    copyFileSync(copy, path)
+    rmSync(copy)
+    expect(refused).toMatchObject({
+      exitCode: 1,
+      err: expect.stringMatching(/cannot be restored/),
+    })
+    const doctor = await bcosTs(['doctor', folder])
+    expect(doctor.out).toMatch(/of this genesis, up to block \d+/)
+  })
 
   it('are not needed to export the tables of a stopped node', async () => {
     const tables = join(backups(), 'tables-of-stopped')

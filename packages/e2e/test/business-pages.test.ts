@@ -86,326 +86,316 @@ async function check(page: Page, name: string): Promise<void> {
   await page.setViewportSize(WIDE)
 }
 
-describe.skipIf(reason !== undefined)(
-  `an invoice in a browser${note}`,
-  { timeout: PATIENCE_MS },
-  () => {
-    let alliance: TestAlliance
-    let backups: string
-    const machines = new Map<string, Machine>()
-    const urls = new Map<string, string>()
-    const commands: ChildProcess[] = []
-    const errors: (readonly string[])[] = []
-    let browser: Browser
-    let clerk: Page
-    let supplier: Page
+describe.skipIf(reason !== undefined)(`an invoice in a browser${note}`, () => {
+  let alliance: TestAlliance
+  let backups: string
+  const machines = new Map<string, Machine>()
+  const urls = new Map<string, string>()
+  const commands: ChildProcess[] = []
+  const errors: (readonly string[])[] = []
+  let browser: Browser
+  let clerk: Page
+  let supplier: Page
 
-    async function createAlliance(): Promise<void> {
-      alliance = await TestAlliance.open()
-      backups = join(alliance.folder, 'backups')
-      mkdirSync(backups)
-      for (const [name, [displayName]] of Object.entries(MEMBERS))
-        machines.set(
-          name,
-          alliance.addMachine(name, '--backup-to', backups, '--display-name', displayName),
-        )
-      const bank = machines.get('bank')!
-      const invited = ['--invite', 'supplier,buyer', '--regulator', 'authority', '--approvals', '1']
-      const lines = invitationsIn(await bank.create('bank', ...invited))
-      await Promise.all(
-        ['supplier', 'buyer', 'authority'].map((name, at) =>
-          alliance.admitInvited(machines.get(name)!, name, lines[at] ?? ''),
-        ),
+  async function createAlliance(): Promise<void> {
+    alliance = await TestAlliance.open()
+    backups = join(alliance.folder, 'backups')
+    mkdirSync(backups)
+    for (const [name, [displayName]] of Object.entries(MEMBERS))
+      machines.set(
+        name,
+        alliance.addMachine(name, '--backup-to', backups, '--display-name', displayName),
       )
-      for (const name of ['supplier', 'buyer'])
-        await machines.get(name)?.do('group', 'accept', 'business')
-    }
+    const bank = machines.get('bank')!
+    const invited = ['--invite', 'supplier,buyer', '--regulator', 'authority', '--approvals', '1']
+    const lines = invitationsIn(await bank.create('bank', ...invited))
+    await Promise.all(
+      ['supplier', 'buyer', 'authority'].map((name, at) =>
+        alliance.admitInvited(machines.get(name)!, name, lines[at] ?? ''),
+      ),
+    )
+    for (const name of ['supplier', 'buyer'])
+      await machines.get(name)?.do('group', 'accept', 'business')
+  }
 
-    async function startConsole([member, [, users]]: readonly [
-      string,
-      (typeof MEMBERS)[Member],
-    ]): Promise<void> {
-      const file = join(alliance.folder, member, 'users')
-      for (const [name, role] of Object.entries(users))
-        await setWebPassword(file, { name, role, password: PASSWORD })
-      const command = spawn(
-        process.execPath,
-        [COMMAND, 'web', 'alliance', '-p', '0', '--users', file],
-        {
-          cwd: join(alliance.folder, member),
-          stdio: ['ignore', 'pipe', 'inherit'],
-        },
-      )
-      commands.push(command)
-      for await (const line of createInterface(command.stdout))
-        if (line.includes('#login=')) return void urls.set(member, line.split('#')[0] ?? '')
-      throw new Error('the console has ended')
-    }
+  async function startConsole([member, [, users]]: readonly [
+    string,
+    (typeof MEMBERS)[Member],
+  ]): Promise<void> {
+    const file = join(alliance.folder, member, 'users')
+    for (const [name, role] of Object.entries(users))
+      await setWebPassword(file, { name, role, password: PASSWORD })
+    const command = spawn(
+      process.execPath,
+      [COMMAND, 'web', 'alliance', '-p', '0', '--users', file],
+      {
+        cwd: join(alliance.folder, member),
+        stdio: ['ignore', 'pipe', 'inherit'],
+      },
+    )
+    commands.push(command)
+    for await (const line of createInterface(command.stdout))
+      if (line.includes('#login=')) return void urls.set(member, line.split('#')[0] ?? '')
+    throw new Error('the console has ended')
+  }
 
-    async function logIn(member: Member, name: string, page?: Page): Promise<Page> {
-      if (page === undefined) {
-        page = await browser.newPage({ viewport: WIDE, locale: 'en-GB' })
-        page.setDefaultTimeout(PATIENCE_MS)
-        errors.push(errorsOf(page))
-        // The message of the browser names neither the request nor the cause.
-        page.on('response', async (answer) => {
-          if (answer.status() < 500) return
-          errors.push([`${name} ${answer.url()}: ${await answer.text().catch(String)}`])
-        })
-        await page.goto(urls.get(member) ?? '')
-      }
-      await page.getByLabel('Name').fill(name)
-      await page.getByLabel('Password').fill(PASSWORD)
-      await press(page, 'Log in')
-      return page
-    }
-
-    beforeAll(async () => {
-      await createAlliance()
-      await Promise.all(Object.entries(MEMBERS).map(startConsole))
-      browser = await openBrowser()
-    }, PATIENCE_MS)
-
-    afterAll(async () => {
-      await browser?.close()
-      const running = commands.filter(({ exitCode }) => exitCode === null)
-      await Promise.all(running.map((command) => (command.kill('SIGTERM'), once(command, 'exit'))))
-      await alliance.dispose()
-    }, PATIENCE_MS)
-
-    it('lets an administrator issue an asset, and require a second person', async () => {
-      const page = await logIn('bank', 'admin')
-      await follow(page, 'Treasury')
-      await panel(page, 'Create an asset').getByLabel('Name').fill('CNY')
-      await press(panel(page, 'Create an asset'), 'Continue')
-      await confirm(page)
-      await chooseCny(panel(page, 'Issue money'))
-      await panel(page, 'Issue money').getByLabel('Amount').fill('90,000,000')
-      await press(panel(page, 'Issue money'), 'Continue')
-      await confirm(page)
-      const rule = panel(page, 'Approval rule')
-      for (const name of ['chen', 'wu']) await rule.getByLabel(name, { exact: true }).check()
-      await rule.getByLabel('Limit per payment in cny').fill('1 000 000')
-      await rule.getByLabel('Limit per day in cny').fill('5,000,000')
-      await press(rule, 'Continue')
-      await confirm(page)
-      await sees(rule, /two of chen, wu; .* 1,000,000.00\scny \(5,000,000.00\scny a day\)/)
-      await check(page, 'web-rule')
-      await page.close()
-    })
-
-    it('pays once after a double click, a lost answer and a reload', async () => {
-      const page = (clerk = await logIn('bank', 'chen'))
-      await sees(panel(page, 'Balances'), '90,000,000.00 cny')
-      await sees(panel(page, 'Balances'), 'issued by Harbour Bank')
-      expect(await menuOf(page)).toEqual([
-        'Desk',
-        'Overview',
-        'Documents',
-        'Assets',
-        'Transactions',
-      ])
-      await enterPayment(page, '1.250,50')
-      await sees(dialog(page), '"1.250,50" is ambiguous')
-      await check(page, 'web-pay')
-      await dialog(page).getByLabel('Amount').fill('１２５，０００．５')
-      await press(dialog(page), 'Continue')
-      await sees(dialog(page), /Pay 125,000.50\scny to River Motors \(buyer\)/)
-      await dialog(page).getByRole('button', { name: 'Confirm' }).dblclick()
-      await sees(dialog(page), /^Done/)
-      await press(dialog(page), 'Close')
-
-      await page.route(/\/payments\?wait/, async (route) => {
-        await route.fetch()
-        await route.abort()
+  async function logIn(member: Member, name: string, page?: Page): Promise<Page> {
+    if (page === undefined) {
+      page = await browser.newPage({ viewport: WIDE, locale: 'en-GB' })
+      page.setDefaultTimeout(PATIENCE_MS)
+      errors.push(errorsOf(page))
+      // The message of the browser names neither the request nor the cause.
+      page.on('response', async (answer) => {
+        if (answer.status() < 500) return
+        errors.push([`${name} ${answer.url()}: ${await answer.text().catch(String)}`])
       })
-      for (const isEnteredAgain of [true, false]) {
-        await enterPayment(page, '8000')
-        if (isEnteredAgain) await press(dialog(page), 'Confirm')
-        await sees(dialog(page), 'The outcome is not known yet.')
-        await press(dialog(page), 'Close')
-      }
-      await sees(page, /The outcome of this is not known yet: Pay 8,000.00/)
-      await page.unrouteAll({ behavior: 'wait' })
-      await page.reload()
-      await sees(dialog(page), /^Done/)
+      await page.goto(urls.get(member) ?? '')
+    }
+    await page.getByLabel('Name').fill(name)
+    await page.getByLabel('Password').fill(PASSWORD)
+    await press(page, 'Log in')
+    return page
+  }
+
+  beforeAll(async () => {
+    await createAlliance()
+    await Promise.all(Object.entries(MEMBERS).map(startConsole))
+    browser = await openBrowser()
+  })
+
+  afterAll(async () => {
+    await browser?.close()
+    const running = commands.filter(({ exitCode }) => exitCode === null)
+    await Promise.all(running.map((command) => (command.kill('SIGTERM'), once(command, 'exit'))))
+    await alliance.dispose()
+  })
+
+  it('lets an administrator issue an asset, and require a second person', async () => {
+    const page = await logIn('bank', 'admin')
+    await follow(page, 'Treasury')
+    await panel(page, 'Create an asset').getByLabel('Name').fill('CNY')
+    await press(panel(page, 'Create an asset'), 'Continue')
+    await confirm(page)
+    await chooseCny(panel(page, 'Issue money'))
+    await panel(page, 'Issue money').getByLabel('Amount').fill('90,000,000')
+    await press(panel(page, 'Issue money'), 'Continue')
+    await confirm(page)
+    const rule = panel(page, 'Approval rule')
+    for (const name of ['chen', 'wu']) await rule.getByLabel(name, { exact: true }).check()
+    await rule.getByLabel('Limit per payment in cny').fill('1 000 000')
+    await rule.getByLabel('Limit per day in cny').fill('5,000,000')
+    await press(rule, 'Continue')
+    await confirm(page)
+    await sees(rule, /two of chen, wu; .* 1,000,000.00\scny \(5,000,000.00\scny a day\)/)
+    await check(page, 'web-rule')
+    await page.close()
+  })
+
+  it('pays once after a double click, a lost answer and a reload', async () => {
+    const page = (clerk = await logIn('bank', 'chen'))
+    await sees(panel(page, 'Balances'), '90,000,000.00 cny')
+    await sees(panel(page, 'Balances'), 'issued by Harbour Bank')
+    expect(await menuOf(page)).toEqual(['Desk', 'Overview', 'Documents', 'Assets', 'Transactions'])
+    await enterPayment(page, '1.250,50')
+    await sees(dialog(page), '"1.250,50" is ambiguous')
+    await check(page, 'web-pay')
+    await dialog(page).getByLabel('Amount').fill('１２５，０００．５')
+    await press(dialog(page), 'Continue')
+    await sees(dialog(page), /Pay 125,000.50\scny to River Motors \(buyer\)/)
+    await dialog(page).getByRole('button', { name: 'Confirm' }).dblclick()
+    await sees(dialog(page), /^Done/)
+    await press(dialog(page), 'Close')
+
+    await page.route(/\/payments\?wait/, async (route) => {
+      await route.fetch()
+      await route.abort()
+    })
+    for (const isEnteredAgain of [true, false]) {
+      await enterPayment(page, '8000')
+      if (isEnteredAgain) await press(dialog(page), 'Confirm')
+      await sees(dialog(page), 'The outcome is not known yet.')
       await press(dialog(page), 'Close')
-      await sees(panel(page, 'Balances'), '89,866,999.50 cny')
-    })
+    }
+    await sees(page, /The outcome of this is not known yet: Pay 8,000.00/)
+    await page.unrouteAll({ behavior: 'wait' })
+    await page.reload()
+    await sees(dialog(page), /^Done/)
+    await press(dialog(page), 'Close')
+    await sees(panel(page, 'Balances'), '89,866,999.50 cny')
+  })
 
-    it('says plainly that a payment has had no effect', async () => {
-      const page = (supplier = await logIn('supplier', 'li'))
-      await enterPayment(page, '5')
-      await press(dialog(page), 'Confirm')
-      await sees(dialog(page), 'Not done.')
-      await sees(dialog(page), 'The account has only 0.00 cny.')
-      await check(page, 'web-not-done')
-      await press(dialog(page), 'Close')
-    })
+  it('says plainly that a payment has had no effect', async () => {
+    const page = (supplier = await logIn('supplier', 'li'))
+    await enterPayment(page, '5')
+    await press(dialog(page), 'Confirm')
+    await sees(dialog(page), 'Not done.')
+    await sees(dialog(page), 'The account has only 0.00 cny.')
+    await check(page, 'web-not-done')
+    await press(dialog(page), 'Close')
+  })
 
-    it('sends an invoice, whose debtor reads and confirms it', async () => {
-      await press(supplier, 'Send an invoice')
-      const name = 'invoice-2026-0417.txt'
-      const file = join(alliance.folder, name)
-      writeFileSync(file, INVOICE)
-      await dialog(supplier).getByLabel('File of the invoice').setInputFiles(file)
-      await dialog(supplier).getByLabel('Debtor').selectOption({ label: 'River Motors (buyer)' })
-      await dialog(supplier).getByRole('checkbox', { name: 'Harbour Bank' }).check()
-      await dialog(supplier).getByLabel('Invoice number').fill('2026-0417')
-      await chooseCny(dialog(supplier))
-      await dialog(supplier).getByLabel('Amount').fill('48,300,000')
-      await dialog(supplier).getByLabel('Due date').fill('2026-07-16')
-      await check(supplier, 'web-invoice')
-      await press(dialog(supplier), 'Continue')
-      await confirm(supplier)
+  it('sends an invoice, whose debtor reads and confirms it', async () => {
+    await press(supplier, 'Send an invoice')
+    const name = 'invoice-2026-0417.txt'
+    const file = join(alliance.folder, name)
+    writeFileSync(file, INVOICE)
+    await dialog(supplier).getByLabel('File of the invoice').setInputFiles(file)
+    await dialog(supplier).getByLabel('Debtor').selectOption({ label: 'River Motors (buyer)' })
+    await dialog(supplier).getByRole('checkbox', { name: 'Harbour Bank' }).check()
+    await dialog(supplier).getByLabel('Invoice number').fill('2026-0417')
+    await chooseCny(dialog(supplier))
+    await dialog(supplier).getByLabel('Amount').fill('48,300,000')
+    await dialog(supplier).getByLabel('Due date').fill('2026-07-16')
+    await check(supplier, 'web-invoice')
+    await press(dialog(supplier), 'Continue')
+    await confirm(supplier)
 
-      const buyer = await logIn('buyer', 'zhao')
-      await press(panel(buyer, 'Receivables'), name)
-      await sees(dialog(buyer), '1,200 battery packs')
-      const saving = buyer.waitForEvent('download')
-      await dialog(buyer).getByRole('link', { name: 'Save the file' }).click()
-      expect((await saving).suggestedFilename()).toBe(name)
-      expect(readFileSync(await (await saving).path(), 'utf8')).toBe(INVOICE)
-      await press(dialog(buyer), 'Close')
-      await panel(buyer, 'Receivables').getByLabel('Show').selectOption('Awaiting our confirmation')
-      await press(buyer, 'Confirm the debt')
-      await sees(dialog(buyer), /48,300,000.00\scny.*2026-07-16/)
-      await check(buyer, 'web-debt')
-      await confirm(buyer)
-      await buyer.close()
-    })
+    const buyer = await logIn('buyer', 'zhao')
+    await press(panel(buyer, 'Receivables'), name)
+    await sees(dialog(buyer), '1,200 battery packs')
+    const saving = buyer.waitForEvent('download')
+    await dialog(buyer).getByRole('link', { name: 'Save the file' }).click()
+    expect((await saving).suggestedFilename()).toBe(name)
+    expect(readFileSync(await (await saving).path(), 'utf8')).toBe(INVOICE)
+    await press(dialog(buyer), 'Close')
+    await panel(buyer, 'Receivables').getByLabel('Show').selectOption('Awaiting our confirmation')
+    await press(buyer, 'Confirm the debt')
+    await sees(dialog(buyer), /48,300,000.00\scny.*2026-07-16/)
+    await check(buyer, 'web-debt')
+    await confirm(buyer)
+    await buyer.close()
+  })
 
-    it('buys the receivable with the approval of a second person', async () => {
-      await press(clerk, 'Buy')
-      await chooseCny(dialog(clerk))
-      await dialog(clerk).getByLabel('Price').fill('47,318,642.57')
-      await press(dialog(clerk), 'Continue')
-      await sees(
-        dialog(clerk),
-        /You pay47,318,642.57\scnyYou receivereceivable 1, which River Motors/,
+  it('buys the receivable with the approval of a second person', async () => {
+    await press(clerk, 'Buy')
+    await chooseCny(dialog(clerk))
+    await dialog(clerk).getByLabel('Price').fill('47,318,642.57')
+    await press(dialog(clerk), 'Continue')
+    await sees(
+      dialog(clerk),
+      /You pay47,318,642.57\scnyYou receivereceivable 1, which River Motors/,
+    )
+    await check(clerk, 'web-buy')
+    await confirm(clerk, 'It waits for a second person.')
+    await sees(clerk, 'Waits for a colleague')
+    expect(await clerk.getByRole('button', { name: 'Approve' }).count()).toBe(0)
+
+    const second = await logIn('bank', 'wu')
+    await sees(panel(second, 'Waiting for a second person'), /Offer 47,318,642.57\scny to Delta/)
+    await sees(panel(second, 'Receivables'), 'invoice-2026-0417.txt')
+    await sees(panel(second, 'Recent payments'), '125,000.50')
+    await check(second, 'web-clerk')
+    await press(second, 'Approve')
+    await confirm(second, 'Done.', 'Approve')
+    await second.close()
+
+    await follow(supplier, 'Overview')
+    await sees(supplier, 'Open offers to you: 1')
+    await check(supplier, 'web-overview-offer')
+    await supplier.getByRole('link', { name: 'Decide' }).click()
+    await sees(supplier, /Harbour Bank offers 47,318,642.57\scny for receivable 1/)
+    await check(supplier, 'web-offer')
+    await press(supplier, 'Sell')
+    await sees(dialog(supplier), /You givereceivable 1.*You receive47,318,642.57\scny/)
+    await confirm(supplier)
+    await sees(panel(supplier, 'Balances'), '47,318,642.57 cny')
+    await sees(panel(clerk, 'Receivables'), 'River Motors owes Harbour Bank')
+    await Promise.all([clerk.close(), supplier.close()])
+  })
+
+  it('shows an auditor price and invoice on all pages after one click, until the logout', async () => {
+    const page = await logIn('authority', 'wang')
+    const sale = /Delta Batteries.* sold receivable 1.* to Harbour Bank.* for 47,318,642.57 cny/
+    await sees(page, /sold receivable 1.* for a hidden amount of cny/)
+    await press(page, 'Unlock')
+    await sees(page, sale)
+    await sees(panel(page, 'Receivables'), 'invoice-2026-0417.txt')
+    await check(page, 'web-auditor')
+    await page.getByRole('row', { name: sale }).getByRole('link').first().click()
+    await sees(page.locator('.headline'), sale)
+    await page.getByRole('cell', { name: '47,318,642.57' }).waitFor()
+    await press(page, 'invoice-2026-0417.txt')
+    await sees(dialog(page), '48,300,000.00 cny')
+    await check(page, 'web-document')
+    await press(dialog(page), 'Close')
+    await check(page, 'web-sale')
+
+    await page.reload()
+    await follow(page, 'Documents')
+    await sees(page.getByRole('table', { name: 'Documents' }), 'invoice-2026-0417.txt')
+    await check(page, 'web-documents')
+    await follow(page, 'Assets')
+    for (const name of ['90,000,000.00', '47,318,642.57'])
+      await page.getByRole('cell', { name }).first().waitFor()
+    await follow(page, 'Audit')
+    await page.getByLabel('Amount at least').fill('125,000.50')
+    await page.getByLabel('Amount at most').fill('50,000,000')
+    await press(page, 'Find')
+    await expect
+      .poll(() => page.locator('.index-list .amount').allTextContents())
+      .toEqual(['47,318,642.57', '125,000.50'])
+    await check(page, 'web-audit-unlocked')
+    const saving = page.waitForEvent('download')
+    await press(page, 'Export as CSV')
+    expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(
+      /,47318642.57,cny,.*,4731864257,/,
+    )
+
+    await page.locator('header .menu summary').click()
+    await press(page, 'Log out')
+    await logIn('authority', 'wang', page)
+    await page.getByRole('button', { name: 'Unlock' }).waitFor()
+    await page.close()
+  })
+
+  it('shows an operator the backups and the inbox', async () => {
+    await machines
+      .get('supplier')
+      ?.do(
+        'console',
+        'alliance',
+        '-g',
+        'business',
+        '-c',
+        'setSystemConfigByKey tx_count_limit 2000',
       )
-      await check(clerk, 'web-buy')
-      await confirm(clerk, 'It waits for a second person.')
-      await sees(clerk, 'Waits for a colleague')
-      expect(await clerk.getByRole('button', { name: 'Approve' }).count()).toBe(0)
+    const page = await logIn('bank', 'ops')
+    await sees(panel(page, 'State of the backups'), backups)
+    await sees(panel(page, 'Needs a decision'), 'tx_count_limit')
+    renameSync(backups, `${backups}-away`)
+    writeFileSync(backups, '')
+    await press(page, 'Back up now')
+    await sees(page, 'The backup has failed:')
+    rmSync(backups)
+    renameSync(`${backups}-away`, backups)
+    await press(page, 'Back up now')
+    await sees(page, 'The last backup is complete and was read back.')
+    await check(page, 'web-operator')
 
-      const second = await logIn('bank', 'wu')
-      await sees(panel(second, 'Waiting for a second person'), /Offer 47,318,642.57\scny to Delta/)
-      await sees(panel(second, 'Receivables'), 'invoice-2026-0417.txt')
-      await sees(panel(second, 'Recent payments'), '125,000.50')
-      await check(second, 'web-clerk')
-      await press(second, 'Approve')
-      await confirm(second, 'Done.', 'Approve')
-      await second.close()
+    await follow(page, 'Overview')
+    await sees(page, /sold receivable 1.* for a hidden amount of cny/)
+    expect(await page.getByRole('button', { name: 'Unlock' }).count()).toBe(0)
+    await page.getByRole('link', { name: 'Decide' }).click()
+    await press(page, 'Decline')
+    await sees(page, 'Nothing waits for a decision')
+    // The test has caused these refusals and losses itself.
+    expect(errors.flat().filter((one) => !/\b(?:401|422)\b|ERR_FAILED/.test(one))).toEqual([])
+  })
 
-      await follow(supplier, 'Overview')
-      await sees(supplier, 'Open offers to you: 1')
-      await check(supplier, 'web-overview-offer')
-      await supplier.getByRole('link', { name: 'Decide' }).click()
-      await sees(supplier, /Harbour Bank offers 47,318,642.57\scny for receivable 1/)
-      await check(supplier, 'web-offer')
-      await press(supplier, 'Sell')
-      await sees(dialog(supplier), /You givereceivable 1.*You receive47,318,642.57\scny/)
-      await confirm(supplier)
-      await sees(panel(supplier, 'Balances'), '47,318,642.57 cny')
-      await sees(panel(clerk, 'Receivables'), 'River Motors owes Harbour Bank')
-      await Promise.all([clerk.close(), supplier.close()])
-    })
-
-    it('shows an auditor price and invoice on all pages after one click, until the logout', async () => {
-      const page = await logIn('authority', 'wang')
-      const sale = /Delta Batteries.* sold receivable 1.* to Harbour Bank.* for 47,318,642.57 cny/
-      await sees(page, /sold receivable 1.* for a hidden amount of cny/)
-      await press(page, 'Unlock')
-      await sees(page, sale)
-      await sees(panel(page, 'Receivables'), 'invoice-2026-0417.txt')
-      await check(page, 'web-auditor')
-      await page.getByRole('row', { name: sale }).getByRole('link').first().click()
-      await sees(page.locator('.headline'), sale)
-      await page.getByRole('cell', { name: '47,318,642.57' }).waitFor()
-      await press(page, 'invoice-2026-0417.txt')
-      await sees(dialog(page), '48,300,000.00 cny')
-      await check(page, 'web-document')
-      await press(dialog(page), 'Close')
-      await check(page, 'web-sale')
-
-      await page.reload()
-      await follow(page, 'Documents')
-      await sees(page.getByRole('table', { name: 'Documents' }), 'invoice-2026-0417.txt')
-      await check(page, 'web-documents')
-      await follow(page, 'Assets')
-      for (const name of ['90,000,000.00', '47,318,642.57'])
-        await page.getByRole('cell', { name }).first().waitFor()
-      await follow(page, 'Audit')
-      await page.getByLabel('Amount at least').fill('125,000.50')
-      await page.getByLabel('Amount at most').fill('50,000,000')
-      await press(page, 'Find')
-      await expect
-        .poll(() => page.locator('.index-list .amount').allTextContents())
-        .toEqual(['47,318,642.57', '125,000.50'])
-      await check(page, 'web-audit-unlocked')
-      const saving = page.waitForEvent('download')
-      await press(page, 'Export as CSV')
-      expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(
-        /,47318642.57,cny,.*,4731864257,/,
-      )
-
-      await page.locator('header .menu summary').click()
-      await press(page, 'Log out')
-      await logIn('authority', 'wang', page)
-      await page.getByRole('button', { name: 'Unlock' }).waitFor()
-      await page.close()
-    })
-
-    it('shows an operator the backups and the inbox', async () => {
-      await machines
-        .get('supplier')
-        ?.do(
-          'console',
-          'alliance',
-          '-g',
-          'business',
-          '-c',
-          'setSystemConfigByKey tx_count_limit 2000',
-        )
-      const page = await logIn('bank', 'ops')
-      await sees(panel(page, 'State of the backups'), backups)
-      await sees(panel(page, 'Needs a decision'), 'tx_count_limit')
-      renameSync(backups, `${backups}-away`)
-      writeFileSync(backups, '')
-      await press(page, 'Back up now')
-      await sees(page, 'The backup has failed:')
-      rmSync(backups)
-      renameSync(`${backups}-away`, backups)
-      await press(page, 'Back up now')
-      await sees(page, 'The last backup is complete and was read back.')
-      await check(page, 'web-operator')
-
-      await follow(page, 'Overview')
-      await sees(page, /sold receivable 1.* for a hidden amount of cny/)
-      expect(await page.getByRole('button', { name: 'Unlock' }).count()).toBe(0)
-      await page.getByRole('link', { name: 'Decide' }).click()
-      await press(page, 'Decline')
-      await sees(page, 'Nothing waits for a decision')
-      // The test has caused these refusals and losses itself.
-      expect(errors.flat().filter((one) => !/\b(?:401|422)\b|ERR_FAILED/.test(one))).toEqual([])
-    })
-
-    it('lets the debtor repay the bank', async () => {
-      await machines.get('supplier')?.do('pay', 'buyer', '47,318,642.57', 'cny')
-      await machines.get('bank')?.do('pay', 'buyer', '900000', 'cny')
-      const page = await logIn('buyer', 'zhao')
-      await sees(panel(page, 'Balances'), '48,351,643.07 cny')
-      await sees(panel(page, 'Receivables'), 'River Motors owes Harbour Bank')
-      await check(page, 'web-owed')
-      await press(page, 'Repay')
-      await press(dialog(page), 'Continue')
-      await sees(dialog(page), /You pay48,300,000.00\scny/)
-      await check(page, 'web-repay')
-      await confirm(page)
-      await sees(panel(page, 'Receivables'), 'Repaid')
-      await follow(page, 'Overview')
-      await sees(page, /repaid receivable 1.* to Harbour Bank/)
-    })
-  },
-)
+  it('lets the debtor repay the bank', async () => {
+    await machines.get('supplier')?.do('pay', 'buyer', '47,318,642.57', 'cny')
+    await machines.get('bank')?.do('pay', 'buyer', '900000', 'cny')
+    const page = await logIn('buyer', 'zhao')
+    await sees(panel(page, 'Balances'), '48,351,643.07 cny')
+    await sees(panel(page, 'Receivables'), 'River Motors owes Harbour Bank')
+    await check(page, 'web-owed')
+    await press(page, 'Repay')
+    await press(dialog(page), 'Continue')
+    await sees(dialog(page), /You pay48,300,000.00\scny/)
+    await check(page, 'web-repay')
+    await confirm(page)
+    await sees(panel(page, 'Receivables'), 'Repaid')
+    await follow(page, 'Overview')
+    await sees(page, /repaid receivable 1.* to Harbour Bank/)
+  })
+})

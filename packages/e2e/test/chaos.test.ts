@@ -42,7 +42,7 @@ describe(
         () => {},
       )
       report = await run.run()
-    }, 600_000)
+    })
 
     afterAll(async () => {
       network.abandon()

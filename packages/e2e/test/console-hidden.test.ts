@@ -38,7 +38,7 @@ it('the console issues, pays, withdraws and audits a hidden asset', async () => 
 
 it(
   'the console sells a receivable, swaps, recovers and proves, on a national chain',
-  { tags: 'long', timeout: 240_000 },
+  { tags: 'long' },
   async () => {
     const cwd = mkdtempSync(join(tmpdir(), 'bcos-ts-console-'))
     const node = await startDevNode({ hasHiddenSettlement: true, isGuomi: true })

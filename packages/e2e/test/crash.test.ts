@@ -17,7 +17,7 @@ describe('four nodes under load', () => {
   for (const victim of [0, 3])
     it(
       `go on when node${victim} is killed, and it catches up when it is back`,
-      { tags: victim === 0 ? [] : 'long', timeout: 180_000 },
+      { tags: victim === 0 ? [] : 'long' },
       async () => {
         const load = new Load(group)
         const other = victim === 0 ? 1 : 0
@@ -93,5 +93,5 @@ describe('four nodes under load', () => {
       data: new Uint8Array(4),
     })
     expect(after.blockNumber).toBeGreaterThan(height - 1)
-  }, 240_000)
+  })
 })

@@ -80,7 +80,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
         })
       },
     })
-  }, 240_000)
+  })
 
   afterAll(async () => {
     await chain?.dispose()
@@ -105,7 +105,6 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       await expectEqualBlocks(chain, height)
       expect(load.delivered.size).toBeGreaterThan(0)
     },
-    300_000,
   )
 
   it.each(SYSTEMS)(
@@ -137,73 +136,69 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
     },
   )
 
-  it.each(SYSTEMS)(
-    'share the database on %s with a server for queries',
-    async (system) => {
-      const node = chain.nodes[SYSTEMS.indexOf(system)]!
-      const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-queries-'))
-      // No keys: the server could not take part in the chain.
-      for (const file of ['config.ini', 'conf/group.1.genesis', 'conf/group.1.ini']) {
-        cpSync(join(node.folder, file), join(folder, file), { recursive: true })
-      }
-      setKeys(join(folder, 'conf', 'group.1.ini'), { 'tx_execute.call_time_limit': 1 })
-      const server = spawn(process.execPath, [COMMAND, 'query-server', folder, '--port', '0'])
-      server.stdout.setEncoding('utf8')
-      const [greeting] = await once(server.stdout, 'data')
-      const [url = ''] = /http:\S+(?=,)/.exec(String(greeting)) ?? []
-      const transport = httpTransport({ url })
-      const client = new Client({ transport, chainId: 1, suite: standardSuite })
-      try {
-        for (let round = 0; round < 3; round++) {
-          const hash = await node.client.submit(account, {
-            to: DAG_TRANSFER,
-            data: new Uint8Array(8),
-          })
-          const { blockNumber } = await node.client.waitForReceipt(hash)
-          await until('the block is visible', HANG_MS, async () => {
-            return (await client.getBlockNumber()) >= blockNumber
-          })
-          expect(await client.getTransactionReceipt(hash)).toEqual(
-            await node.client.getTransactionReceipt(hash),
-          )
-          expect(await client.getFullBlock(blockNumber)).toEqual(
-            await node.client.getFullBlock(blockNumber),
-          )
-        }
-        const balance = { to: DAG_TRANSFER, data: new Uint8Array(4) }
-        expect(await client.call(account.address, balance.to, balance.data)).toEqual(
-          await node.client.call(account.address, balance.to, balance.data),
-        )
-        const asked = [
-          ['eth_getLogs', { fromBlock: '0x0' }],
-          ['eth_getBlockByNumber', '0x1', true],
-          ['eth_call', { data: '0x60016000f3' }],
-        ].map(([method, ...params], id) => ({ jsonrpc: '2.0', id, method, params }))
-        const answer = await fetch(`${url}/eth/1`, { method: 'POST', body: JSON.stringify(asked) })
-        expect(await answer.json()).toMatchObject([
-          { result: expect.any(Array) },
-          { result: { number: '0x1' } },
-          { result: '0x00' },
-        ])
-        const { contractAddress, blockNumber } = await node.client.send(account, {
-          data: creationOf('reads'),
+  it.each(SYSTEMS)('share the database on %s with a server for queries', async (system) => {
+    const node = chain.nodes[SYSTEMS.indexOf(system)]!
+    const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-queries-'))
+    // No keys: the server could not take part in the chain.
+    for (const file of ['config.ini', 'conf/group.1.genesis', 'conf/group.1.ini']) {
+      cpSync(join(node.folder, file), join(folder, file), { recursive: true })
+    }
+    setKeys(join(folder, 'conf', 'group.1.ini'), { 'tx_execute.call_time_limit': 1 })
+    const server = spawn(process.execPath, [COMMAND, 'query-server', folder, '--port', '0'])
+    server.stdout.setEncoding('utf8')
+    const [greeting] = await once(server.stdout, 'data')
+    const [url = ''] = /http:\S+(?=,)/.exec(String(greeting)) ?? []
+    const transport = httpTransport({ url })
+    const client = new Client({ transport, chainId: 1, suite: standardSuite })
+    try {
+      for (let round = 0; round < 3; round++) {
+        const hash = await node.client.submit(account, {
+          to: DAG_TRANSFER,
+          data: new Uint8Array(8),
         })
-        await until(
-          'it is visible',
-          HANG_MS,
-          async () => (await client.getBlockNumber()) >= blockNumber,
+        const { blockNumber } = await node.client.waitForReceipt(hash)
+        await until('the block is visible', HANG_MS, async () => {
+          return (await client.getBlockNumber()) >= blockNumber
+        })
+        expect(await client.getTransactionReceipt(hash)).toEqual(
+          await node.client.getTransactionReceipt(hash),
         )
-        await expect(
-          client.call(account.address, contractAddress, new Uint8Array(32)),
-        ).rejects.toThrow('call_time_limit')
-        await expect(client.submit(account, balance)).rejects.toThrow(/QueryServer/)
-      } finally {
-        server.kill()
-        rmSync(folder, { recursive: true })
+        expect(await client.getFullBlock(blockNumber)).toEqual(
+          await node.client.getFullBlock(blockNumber),
+        )
       }
-    },
-    300_000,
-  )
+      const balance = { to: DAG_TRANSFER, data: new Uint8Array(4) }
+      expect(await client.call(account.address, balance.to, balance.data)).toEqual(
+        await node.client.call(account.address, balance.to, balance.data),
+      )
+      const asked = [
+        ['eth_getLogs', { fromBlock: '0x0' }],
+        ['eth_getBlockByNumber', '0x1', true],
+        ['eth_call', { data: '0x60016000f3' }],
+      ].map(([method, ...params], id) => ({ jsonrpc: '2.0', id, method, params }))
+      const answer = await fetch(`${url}/eth/1`, { method: 'POST', body: JSON.stringify(asked) })
+      expect(await answer.json()).toMatchObject([
+        { result: expect.any(Array) },
+        { result: { number: '0x1' } },
+        { result: '0x00' },
+      ])
+      const { contractAddress, blockNumber } = await node.client.send(account, {
+        data: creationOf('reads'),
+      })
+      await until(
+        'it is visible',
+        HANG_MS,
+        async () => (await client.getBlockNumber()) >= blockNumber,
+      )
+      await expect(
+        client.call(account.address, contractAddress, new Uint8Array(32)),
+      ).rejects.toThrow('call_time_limit')
+      await expect(client.submit(account, balance)).rejects.toThrow(/QueryServer/)
+    } finally {
+      server.kill()
+      rmSync(folder, { recursive: true })
+    }
+  })
 
   it(
     'let the doctor see hidden rows, and a database that went back while its node was stopped',

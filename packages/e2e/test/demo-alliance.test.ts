@@ -10,7 +10,7 @@ import { bcosTs } from '../../cli/test/support.ts'
 import { Reader } from './docs/reader.ts'
 import type { Job } from './docs/shell.ts'
 
-describe('the demonstration of an alliance', { concurrent: false, timeout: 300_000 }, () => {
+describe('the demonstration of an alliance', { concurrent: false }, () => {
   let reader: Reader
   let demo: Job
   let firstPort = 0

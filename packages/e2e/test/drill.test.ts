@@ -40,7 +40,6 @@ import { COMMAND } from './chain-kit.ts'
 const NAMES = ['bank-a', 'bank-b', 'bank-c', 'bank-d', 'regulator'] as const
 const GROUP = 2
 const DAY_MS = 86_400_000
-const LONG_MS = 600_000
 const [payer, ofD] = [generateAccount(standardSuite), generateAccount(standardSuite)]
 
 let alliance: TestAlliance
@@ -140,125 +139,121 @@ const obstacle = hasEarlierRelease
   : `the history lacks ${EARLIER_RELEASE}; run git fetch --unshallow`
 const note = obstacle === undefined ? '' : ` (skipped: ${obstacle})`
 
-describe.skipIf(note !== '')(
-  `an alliance under steady payments${note}`,
-  { timeout: LONG_MS },
-  () => {
-    beforeAll(async () => {
-      alliance = await TestAlliance.open()
-      const program = buildEarlierRelease(alliance.folder)
-      all = NAMES.map((name) => Object.assign(alliance.addMachine(name), { program }))
-      ;[a, b, c, d, regulator] = all as [Machine, Machine, Machine, Machine, Machine]
-      await formAlliance()
-      await startPayments()
-    }, LONG_MS)
+describe.skipIf(note !== '')(`an alliance under steady payments${note}`, () => {
+  beforeAll(async () => {
+    alliance = await TestAlliance.open()
+    const program = buildEarlierRelease(alliance.folder)
+    all = NAMES.map((name) => Object.assign(alliance.addMachine(name), { program }))
+    ;[a, b, c, d, regulator] = all as [Machine, Machine, Machine, Machine, Machine]
+    await formAlliance()
+    await startPayments()
+  })
 
-    afterEach(({ task }) => {
-      if (task.result?.state === 'fail')
-        throw new Error(all.map((one) => one.log().slice(-600)).join('\n---\n'))
+  afterEach(({ task }) => {
+    if (task.result?.state === 'fail')
+      throw new Error(all.map((one) => one.log().slice(-600)).join('\n---\n'))
+  })
+
+  afterAll(async () => {
+    payments?.abort()
+    await alliance.dispose()
+    await database?.dispose()
+  })
+
+  it(`upgrades its nodes one by one from ${EARLIER_RELEASE}`, async () => {
+    for (const machine of all) {
+      await script(machine, 'stop_all.sh')
+      const launcher = join(folderOf(machine), 'bcos-ts')
+      writeFileSync(launcher, `#!/bin/sh\nexec '${process.execPath}' '${COMMAND}' "$@"\n`)
+      machine.program = COMMAND
+      await script(machine, 'start_all.sh')
+      await follows(machine)
+      expect((await viewOf(machine)).ledger).toHaveProperty('needsAllSealers')
+    }
+  })
+
+  it('renews a certificate that has expired', async () => {
+    await script(d, 'stop_all.sh')
+    await issueNodeCertificates(folderOf(d), {
+      isGuomi: false,
+      nowMs: systemClock.nowMs() - 400 * DAY_MS,
     })
+    await script(d, 'start_all.sh')
+    await follows(d)
+    expect(await clientOf(d).node.getNodeIDList()).not.toEqual([d.nodeId()])
+  })
 
-    afterAll(async () => {
-      payments?.abort()
-      await alliance.dispose()
-      await database?.dispose()
-    }, LONG_MS)
+  it('replaces a lost node key', async () => {
+    const lost = c.nodeId()
+    await script(c, 'stop_all.sh')
+    await moveToDatabase(c)
+    writeFileSync(join(folderOf(c), 'node0/conf/node.key'), 'damaged')
+    expect((await c.run('doctor', 'alliance')).out).toContain('alliance recover')
+    rmSync(join(folderOf(c), 'node0/conf/node.key'))
+    expect(await c.do('alliance', 'recover')).toContain('The node has a new key')
+    expect(c.nodeId()).not.toBe(lost)
+    await sealersAre(idsOf(a, b, c, d))
+  })
 
-    it(`upgrades its nodes one by one from ${EARLIER_RELEASE}`, async () => {
-      for (const machine of all) {
-        await script(machine, 'stop_all.sh')
-        const launcher = join(folderOf(machine), 'bcos-ts')
-        writeFileSync(launcher, `#!/bin/sh\nexec '${process.execPath}' '${COMMAND}' "$@"\n`)
-        machine.program = COMMAND
-        await script(machine, 'start_all.sh')
-        await follows(machine)
-        expect((await viewOf(machine)).ledger).toHaveProperty('needsAllSealers')
-      }
+  it('gives the seat of a site that is cut off to its standby', async ({ annotate }) => {
+    const added = await b.do(
+      'add-node',
+      'alliance',
+      '--standby',
+      '--ports',
+      alliance.portsOf(NAMES.length).join(),
+    )
+    const [, standby = ''] = /node id (\w+)/.exec(added) ?? []
+    await until('the standby has the blocks', async () => {
+      const { blockNumber, peers } = await clientOf(a).getSyncStatus()
+      return peers.some((peer) => peer.nodeId === standby && peer.blockNumber >= blockNumber)
     })
+    // A frozen process closes no connection, and later continues as if it were still the sealer.
+    const pids = ['node0/node.pid', 'agent/agent.pid'].map((file) =>
+      Number(readFileSync(join(folderOf(b), file), 'utf8')),
+    )
+    // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
+    const startMs = performance.now()
+    for (const pid of pids) process.kill(pid, 'SIGSTOP')
+    await sealersAre([standby, ...idsOf(a, c, d)]).finally(() =>
+      pids.forEach((pid) => process.kill(pid, 'SIGCONT')),
+    )
+    // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
+    await annotate(`takeover: ${Math.round(performance.now() - startMs)} ms`)
+    await follows(b)
+    expect(await clientOf(b).getSealerList()).toHaveLength(4)
+  })
 
-    it('renews a certificate that has expired', async () => {
-      await script(d, 'stop_all.sh')
-      await issueNodeCertificates(folderOf(d), {
-        isGuomi: false,
-        nowMs: systemClock.nowMs() - 400 * DAY_MS,
-      })
-      await script(d, 'start_all.sh')
-      await follows(d)
-      expect(await clientOf(d).node.getNodeIDList()).not.toEqual([d.nodeId()])
+  it('warns a member that leaves about its assets, and lets it read its past', async () => {
+    expect(await d.run('alliance', 'leave')).toMatchObject({
+      exitCode: 0,
+      err: expect.stringContaining('777777'),
     })
+    await script(d, 'agent/stop.sh')
+    await script(d, 'agent/start.sh')
+    await until('its agent knows the groups', async () => (await viewOf(d)).groups.length > 0)
+    expect(await d.do('index', 'payments', 'alliance', '--group', 'payments')).toContain('bank-c')
+    const { items } = await clientOf(d).index.balances({ holder: ofD.address })
+    expect(items).toMatchObject([{ amount: '777777' }])
+  })
 
-    it('replaces a lost node key', async () => {
-      const lost = c.nodeId()
-      await script(c, 'stop_all.sh')
-      await moveToDatabase(c)
-      writeFileSync(join(folderOf(c), 'node0/conf/node.key'), 'damaged')
-      expect((await c.run('doctor', 'alliance')).out).toContain('alliance recover')
-      rmSync(join(folderOf(c), 'node0/conf/node.key'))
-      expect(await c.do('alliance', 'recover')).toContain('The node has a new key')
-      expect(c.nodeId()).not.toBe(lost)
-      await sealersAre(idsOf(a, b, c, d))
-    })
-
-    it('gives the seat of a site that is cut off to its standby', async ({ annotate }) => {
-      const added = await b.do(
-        'add-node',
-        'alliance',
-        '--standby',
-        '--ports',
-        alliance.portsOf(NAMES.length).join(),
-      )
-      const [, standby = ''] = /node id (\w+)/.exec(added) ?? []
-      await until('the standby has the blocks', async () => {
-        const { blockNumber, peers } = await clientOf(a).getSyncStatus()
-        return peers.some((peer) => peer.nodeId === standby && peer.blockNumber >= blockNumber)
-      })
-      // A frozen process closes no connection, and later continues as if it were still the sealer.
-      const pids = ['node0/node.pid', 'agent/agent.pid'].map((file) =>
-        Number(readFileSync(join(folderOf(b), file), 'utf8')),
-      )
-      // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
-      const startMs = performance.now()
-      for (const pid of pids) process.kill(pid, 'SIGSTOP')
-      await sealersAre([standby, ...idsOf(a, c, d)]).finally(() =>
-        pids.forEach((pid) => process.kill(pid, 'SIGCONT')),
-      )
-      // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
-      await annotate(`takeover: ${Math.round(performance.now() - startMs)} ms`)
-      await follows(b)
-      expect(await clientOf(b).getSealerList()).toHaveLength(4)
-    })
-
-    it('warns a member that leaves about its assets, and lets it read its past', async () => {
-      expect(await d.run('alliance', 'leave')).toMatchObject({
-        exitCode: 0,
-        err: expect.stringContaining('777777'),
-      })
-      await script(d, 'agent/stop.sh')
-      await script(d, 'agent/start.sh')
-      await until('its agent knows the groups', async () => (await viewOf(d)).groups.length > 0)
-      expect(await d.do('index', 'payments', 'alliance', '--group', 'payments')).toContain('bank-c')
-      const { items } = await clientOf(d).index.balances({ holder: ofD.address })
-      expect(items).toMatchObject([{ amount: '777777' }])
-    })
-
-    it('has each acknowledged payment once in the audit of the regulator', async ({ annotate }) => {
-      await follows(regulator)
-      await payments.stop()
-      const [{ index }, height] = [clientOf(regulator), await clientOf(a).getBlockNumber()]
-      const last = await clientOf(regulator).waitForReceipt(payments.acknowledged.at(-1)!)
-      await until(
-        'the index is complete',
-        async () => (await index.status()).indexedBlock >= Math.max(height, last.blockNumber),
-      )
-      const audited = []
-      for await (const one of everyItem(index.transfers, { token })) audited.push(one)
-      const paid = audited.toSorted((x, y) => x.blockNumber - y.blockNumber).slice(2)
-      expect(
-        paid.map(({ transactionHash, amount }) => [transactionHash.slice(-64), amount]),
-      ).toEqual(payments.acknowledged.map((hash, at) => [hash.slice(-64), String(at + 1)]))
-      const pauseMs = Math.max(...paid.slice(1).map((one, at) => one.time - paid[at]!.time))
-      await annotate(`${paid.length} payments, longest pause: ${pauseMs} ms`)
-      expect(pauseMs).toBeLessThan(1000 * Number(process.env['BCOS_TS_DRILL_PAUSE'] ?? Infinity))
-    })
-  },
-)
+  it('has each acknowledged payment once in the audit of the regulator', async ({ annotate }) => {
+    await follows(regulator)
+    await payments.stop()
+    const [{ index }, height] = [clientOf(regulator), await clientOf(a).getBlockNumber()]
+    const last = await clientOf(regulator).waitForReceipt(payments.acknowledged.at(-1)!)
+    await until(
+      'the index is complete',
+      async () => (await index.status()).indexedBlock >= Math.max(height, last.blockNumber),
+    )
+    const audited = []
+    for await (const one of everyItem(index.transfers, { token })) audited.push(one)
+    const paid = audited.toSorted((x, y) => x.blockNumber - y.blockNumber).slice(2)
+    expect(paid.map(({ transactionHash, amount }) => [transactionHash.slice(-64), amount])).toEqual(
+      payments.acknowledged.map((hash, at) => [hash.slice(-64), String(at + 1)]),
+    )
+    const pauseMs = Math.max(...paid.slice(1).map((one, at) => one.time - paid[at]!.time))
+    await annotate(`${paid.length} payments, longest pause: ${pauseMs} ms`)
+    expect(pauseMs).toBeLessThan(1000 * Number(process.env['BCOS_TS_DRILL_PAUSE'] ?? Infinity))
+  })
+})

@@ -91,7 +91,7 @@ describe('a node is encrypted', () => {
     await victim.stop()
     expect(filesWith(join(folder, 'data'), secrets)).toEqual([])
     expect(readFileSync(keyFile, 'latin1')).toMatch(/^[0-9a-f]+$/)
-  }, 300_000)
+  })
 
   it('and gets a new cipher_data_key after the super key has changed', async () => {
     const { folder } = chain.nodes[0]!

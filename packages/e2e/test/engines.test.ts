@@ -53,9 +53,9 @@ describe('four processes with rPBFT, all of which work, for four blocks at a tim
   beforeAll(async () => {
     group = await startGroup(rpbft(4, 4))
   })
-  afterAll(() => group.dispose(), 60_000)
+  afterAll(() => group.dispose())
 
-  it('go on without one of them, which catches up', () => killAndRestart(group, [2]), 300_000)
+  it('go on without one of them, which catches up', () => killAndRestart(group, [2]))
 
   it('lose nothing when all are killed', () => killAndRestart(group, [0, 1, 2, 3]))
 })
@@ -65,7 +65,7 @@ describe('four processes with rPBFT, three of which work', () => {
   beforeAll(async () => {
     group = await startGroup(rpbft(3, 2))
   })
-  afterAll(() => group.dispose(), 60_000)
+  afterAll(() => group.dispose())
 
   it('rotate under load, and after everybody was killed', async () => {
     await killAndRestart(group, [0, 1, 2, 3])
@@ -82,7 +82,7 @@ describe('four processes with rPBFT, three of which work', () => {
     expect(committees.size).toBeGreaterThan(1)
     const [working, all] = [await client.getEpochSealersList(), await client.getSealerList()]
     expect([working.length, all.length]).toEqual([3, 4])
-  }, 300_000)
+  })
 })
 
 describe('four processes with Raft', () => {
@@ -90,7 +90,7 @@ describe('four processes with Raft', () => {
   beforeAll(async () => {
     group = await startGroup((text) => text.replace('consensus_type=pbft', 'consensus_type=raft'))
   })
-  afterAll(() => group.dispose(), 60_000)
+  afterAll(() => group.dispose())
 
   const leader = async (): Promise<number> => {
     let found = -1
@@ -104,7 +104,7 @@ describe('four processes with Raft', () => {
 
   it('elect another when the leader is killed', async () => {
     await killAndRestart(group, [await leader()])
-  }, 300_000)
+  })
 
   it('go on when a follower is killed', async () => {
     await killAndRestart(group, [((await leader()) + 1) % 4])

@@ -74,7 +74,7 @@ const viemAt = (transport: ReturnType<typeof http | typeof webSocket>) =>
     publicActions,
   )
 
-describe('a running group', { timeout: 180_000 }, () => {
+describe('a running group', () => {
   it('switches under load when all nodes and the committee have signed', async () => {
     const file = (name: string): string => join(dirname(chain.folder), name)
     const keys = standardSuite.keyPair(CHAIR_KEY)

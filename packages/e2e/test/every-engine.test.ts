@@ -99,15 +99,15 @@ async function startChain(size: number): Promise<void> {
 describe.skipIf(reason !== undefined)(`engines with a server${note}`, () => {
   beforeAll(async () => {
     for (const engine of ENGINES) servers.set(engine, await startServer(engine))
-  }, 240_000)
-  afterAll(() => Promise.all(Array.from(servers.values(), (server) => server.dispose())), 120_000)
+  })
+  afterAll(() => Promise.all(Array.from(servers.values(), (server) => server.dispose())))
 
   describe('in a group of one node', () => {
     let node: NodeProcess
     beforeAll(async () => {
       await startChain(1)
       node = chain.nodes[0]!
-    }, 240_000)
+    })
     afterAll(() => chain.dispose())
 
     describe.each(ENGINES)('%s', (engine) => {
@@ -225,7 +225,7 @@ describe.skipIf(reason !== undefined)(`engines with a server${note}`, () => {
         await run('move', nodeOf(engine), ...toServer(engine, 'member'))
         await start(nodeOf(engine))
       }
-    }, 240_000)
+    })
     afterAll(() => chain.dispose())
 
     it('offer snapshots with the same digest', async () => {

@@ -44,4 +44,4 @@ it('needs no voting account and no file, also with a further node', async () => 
     const known = recordOf(await a.ask('getExtensions', 1))
     return recordOf(known['table_owners'])['isOn'] === true
   })
-}, 300_000)
+})

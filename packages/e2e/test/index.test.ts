@@ -169,7 +169,7 @@ it('survives the end of its process, and equals a rebuilt index and that of a fo
   const answer = await send(web.port, '/api/rpc', { body, headers: { cookie: await logIn(web) } })
   expect(JSON.parse(answer.body)).toMatchObject([{ result: { items: [{ name: 'Coin' }] } }])
   expect(readdirSync(join(folder, 'followed'))).toEqual(['group1'])
-}, 300_000)
+})
 
 /** Returns the time in UTC with which the tables must show the payment. */
 async function payAndRegister(
@@ -189,7 +189,7 @@ async function payAndRegister(
   ).toISOString()
 }
 
-describe('a node with a database server writes plain tables', { timeout: 300_000 }, () => {
+describe('a node with a database server writes plain tables', () => {
   for (const system of ['mysql', 'postgres'] as const) {
     it.skipIf(whyNoServer(system) !== undefined)(`in ${system}, also after an outage`, async () => {
       const server = await startDatabaseServer(system)

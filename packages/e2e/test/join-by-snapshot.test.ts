@@ -108,7 +108,7 @@ describe('a fifth node', () => {
     // The receipt came from the new node, and the member may commit the block a moment later.
     await allReach({ nodes: [member!] }, (await added.height()) ?? 0)
     expect(await tables.select('t_fruit', 'last')).toMatchObject([{ price: '1' }])
-  }, 300_000)
+  })
 })
 
 function rpcPortOf({ folder }: Pick<NodeProcess, 'folder'>): number {

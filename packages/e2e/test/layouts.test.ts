@@ -46,7 +46,7 @@ describe('a chain that was built from a file of hosts', () => {
   for (const { name, file, groups } of LAYOUTS)
     it(
       `in a ${name} has each group on its members, and nowhere else`,
-      { tags: name === 'star' ? [] : 'long', timeout: 120_000 },
+      { tags: name === 'star' ? [] : 'long' },
       async () => {
         const chain = await startTestChain({ hosts: parseHostFile(file, name) })
         try {

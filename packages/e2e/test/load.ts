@@ -1,4 +1,5 @@
 import { systemRandom } from '@bcos-ts/common'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { type NodeProcess, until } from '@bcos-ts/provision'
 import { accountOf } from '@bcos-ts/sdk'
 import { expect } from 'vitest'
@@ -52,7 +53,7 @@ export async function heightOf({ nodes }: Chain, index: number): Promise<number>
 }
 
 export async function allReach({ nodes }: Chain, height: number): Promise<void> {
-  await until(`all nodes reach block ${height}`, 60_000, async () => {
+  await until(`all nodes reach block ${height}`, HANG_MS, async () => {
     const heights = await Promise.all(nodes.map((node) => node.height()))
     return heights.every((one) => one !== undefined && one >= height)
   })

@@ -47,12 +47,12 @@ beforeAll(async () => {
     await until('it runs the group', async () => (await groupOf(one))?.chain !== undefined)
   const transport = httpTransport({ url: alliance.rpcUrlOf(0) })
   client = new Client({ transport, groupId: 2, suite: standardSuite })
-}, 300_000)
+})
 
 afterAll(async () => {
   await client?.close()
   await alliance.dispose()
-}, 120_000)
+})
 
 it('moves the coin, tokens and NFTs of a stolen key to its successor', async () => {
   const [old, fresh, voter] = [
@@ -118,7 +118,7 @@ it('moves the coin, tokens and NFTs of a stolen key to its successor', async () 
   expect((await mint(old.address0x)).err).toContain('nothing was sent')
   expect(await mint(fresh.address0x)).toMatchObject({ exitCode: 0 })
   expect(await succeeds(bank, `getBalance ${fresh.address0x}`)).toMatch(/^6 /)
-}, 300_000)
+})
 
 it('retires a key without an owner by the votes of the sealers, and releases it', async () => {
   const [{ address }, fresh] = [await newAccount(bank), await newAccount(bank)]
@@ -134,7 +134,7 @@ it('retires a key without an owner by the votes of the sealers, and releases it'
     return (await bank.run('account', 'release', address)).out.includes('is released')
   })
   expect(await bank.do('account', 'register', address)).toContain('may write')
-}, 300_000)
+})
 
 it('says that a key keeps its rights in a group that the node does not run', async () => {
   const [{ address }, fresh] = [await newAccount(rival), await newAccount(rival)]

@@ -131,7 +131,7 @@ describe.skipIf(!hasMongo)(`a node on a MongoDB cluster${MONGO_NOTE}`, () => {
         useDatabase(nodes[0]!.folder, 'mongodb', { port: 1, user: '', password: '' }, { db_ip }),
     })
     node = chain.nodes[0]!
-  }, 240_000)
+  })
 
   afterAll(async () => {
     await chain?.dispose()

@@ -102,7 +102,7 @@ beforeAll(async () => {
       }
     },
   })
-}, 300_000)
+})
 
 afterAll(async () => {
   await added?.stop()

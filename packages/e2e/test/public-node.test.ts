@@ -113,7 +113,7 @@ afterAll(async () => {
   rmSync(parent, { recursive: true })
 })
 
-describe('a public node', { timeout: 120_000 }, () => {
+describe('a public node', () => {
   it('serves the console over TLS until its token is revoked', async () => {
     expect(read(keyFile)).not.toContain('PRIVATE KEY')
     const [token, file] = [

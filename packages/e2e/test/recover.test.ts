@@ -76,7 +76,7 @@ it('brings a member back from a backup that is older than its node key', async (
   expect([backedUp, next]).not.toContain(spare.nodeId())
   expect(readFileSync(join(spare.folder, account), 'utf8')).toBe(key)
   expect(await spare.do('alliance', 'backup')).toContain('is written and read back')
-}, 300_000)
+})
 
 it('gives that member a new root key, with the consent of its recovery file', async () => {
   const words = join(alliance.folder, 'words')
@@ -92,4 +92,4 @@ it('gives that member a new root key, with the consent of its recovery file', as
     /Found the former recovery file[^]*has consented[^]*member is a member/,
   )
   expect(await clean.do('alliance', 'trustee', 'bank')).toMatch(/trustee none\.\nA change waits/)
-}, 300_000)
+})

@@ -150,7 +150,7 @@ describe('a network of four processes', () => {
     ]
     const recording = readGov1()
     await tell({ recording, name: 'gov1', groupId: GOVERNED_GROUP, members, excuses })
-  }, 300_000)
+  })
 
   it('makes, starts, stops, removes and recovers groups as recorded', async () => {
     expect(
@@ -161,11 +161,11 @@ describe('a network of four processes', () => {
       ),
     ).toEqual([])
     await stopOneOfThree(network)
-  }, 300_000)
+  })
 
   it('lets a node join as an observer, makes it a sealer, and lets it go', async () => {
     await joinAndLeave(network)
-  }, 300_000)
+  })
 
   it('answers every question the same way over HTTP and over the Channel protocol', async () => {
     expect(await askEverything(network)).toEqual([])

@@ -55,7 +55,7 @@ beforeAll(async () => {
   ;[bank, buyer, supplier] = [members[0]!, members[1]!, members[2]!]
   await write(bank, 'assets', { name: 'cny', decimals: 2 })
   await write(bank, 'issues', { asset: 'cny', amount: '5000' })
-}, 600_000)
+})
 afterAll(() => alliance.dispose())
 
 describe('the services of an alliance', () => {

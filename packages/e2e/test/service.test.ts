@@ -78,7 +78,7 @@ beforeAll(async () => {
     kinds: ['receipt'],
     group: GROUP,
   })
-}, 600_000)
+})
 
 afterAll(async () => {
   await alliance.dispose()

@@ -5,6 +5,7 @@
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { type NodeProcess, until } from '@bcos-ts/provision'
 import { allConnected } from '@bcos-ts/provision/internal'
 import type { Client } from '@bcos-ts/sdk'
@@ -53,7 +54,7 @@ export async function startGroup(
     writeFileSync(join(folder, 'config.ini.append_group'), '')
   }
   const members = nodes.map((node) => inGroup(node, node.client.group(id)))
-  await until(`group ${id} runs on all nodes`, 60_000, async () => {
+  await until(`group ${id} runs on all nodes`, HANG_MS, async () => {
     return !(await Promise.all(members.map((one) => one.height()))).includes(undefined)
   })
   return {

@@ -21,7 +21,6 @@ import { type AnyServer, startServer, type System, whyNoServer } from './use-dat
 const SYSTEM = (process.env['BCOS_TS_TWIN_SERVER'] ?? 'postgres') as System
 const [FIRST, SECOND, PARTNER] = ['a/alliance', 'a/alliance-2', 'b/alliance'] as const
 const SITES: readonly string[] = [FIRST, SECOND, PARTNER]
-const LONG_MS = 300_000
 const payer = generateAccount(standardSuite)
 
 let alliance: TestAlliance
@@ -60,13 +59,13 @@ async function paymentsGoOn(): Promise<void> {
 const obstacle = whyNoServer(SYSTEM)
 const note = obstacle === undefined ? '' : ` (skipped: ${obstacle})`
 
-describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
+describe.skipIf(note !== '')(`twins${note}`, () => {
   beforeAll(async () => {
     alliance = await TestAlliance.open()
     ;[a, b] = [alliance.addMachine('a'), alliance.addMachine('b')]
     ;[server] = await Promise.all([startServer(SYSTEM), a.create('bank-a')])
     cable = await layCable(alliance.sparePortOf(0), server.port)
-  }, LONG_MS)
+  })
 
   afterEach(({ task }) => {
     if (task.result?.state !== 'fail') return
@@ -82,7 +81,7 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
     await alliance.dispose()
     cable.close()
     await server.dispose()
-  }, LONG_MS)
+  })
 
   it('start only on one shared database', async () => {
     const add = ['add-node', 'alliance', '--twin', '--no-start', '--ports', portsOf(SECOND).join()]

@@ -30,7 +30,7 @@ describe.each(['2.4.0', '2.0.0'])('four processes of a chain of %s', (supportedV
   beforeAll(async () => {
     chain = await startTestChain({ supportedVersion })
   })
-  afterAll(() => chain.dispose(), 60_000)
+  afterAll(() => chain.dispose())
 
   it('execute contracts and tables for an SDK on the channel', async () => {
     const client = sdkOf(chain)
@@ -80,7 +80,7 @@ describe('four processes of an rPBFT chain of 2.5.0', () => {
       },
     })
   })
-  afterAll(() => chain.dispose(), 60_000)
+  afterAll(() => chain.dispose())
 
   it('work in turn, three at a time, each for six blocks', async () => {
     const { client } = chain.nodes[0]!

@@ -95,5 +95,4 @@ it.runIf(hasRocksDb && rclone !== undefined)(
       '22',
     )
   },
-  300_000,
 )

@@ -181,7 +181,7 @@ for (const compiler of compilers)
         codes = [true, false].map((isOptimized) =>
           compile(source, compiler, isOptimized).get('Workshop')!,
         )
-      }, 300_000)
+      })
 
       it.each(WAYS)(
         'does in every call what it does in the reference engine: $name',

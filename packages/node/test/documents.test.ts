@@ -20,7 +20,7 @@ import { fastTime } from './fast-time.ts'
 
 const [SELLER, BUYER, RIVAL, REGULATOR] = [0, 1, 2, 3]
 const TEXT = 'Pay 48,300 yuan. '.repeat(20_000)
-const SOON = { timeout: 60_000, interval: 20 }
+const SOON = { interval: 20 }
 const SPEED = 4
 
 function damage(file: string): void {

@@ -48,8 +48,8 @@ describe.each([
     return Number(count.result)
   }
 
-  beforeAll(() => cluster.start(), 120_000)
-  afterAll(() => cluster.stop(), 60_000)
+  beforeAll(() => cluster.start())
+  afterAll(() => cluster.stop())
 
   it.each([
     ['2.x', async () => of2x(1n)],

@@ -28,7 +28,7 @@ async function start(test: TestContext, consensus: string, settings = ''): Promi
   return cluster
 }
 
-describe.concurrent('a group with the extension ethereum', { timeout: 120_000 }, () => {
+describe.concurrent('a group with the extension ethereum', () => {
   it.for(['pbft', 'rpbft', 'raft'])(
     'seals nonces that reach different nodes in reverse, and confirms them with %s',
     async (consensus, test) => {

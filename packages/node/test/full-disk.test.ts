@@ -62,7 +62,6 @@ it.runIf(canMount)(
     await mine([others[0]!, others[1]!, victim])
     await others[2]?.start()
   },
-  120_000,
 )
 
 it.runIf(canMount)(
@@ -82,5 +81,4 @@ it.runIf(canMount)(
     expect(victim.submit(1, DAG_TRANSFER, utf8('x')).status).toBe(0)
     await until('the block is there', () => victim.heightOf(1) === 3)
   },
-  60_000,
 )

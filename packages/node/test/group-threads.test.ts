@@ -40,8 +40,8 @@ describe('a group with its own thread', { tags: 'long' }, () => {
     (ownThreads) => new Cluster({ size: 1, groups: { 1: [0] }, ownThreads }),
   )
 
-  beforeAll(() => Promise.all(clusters.map((cluster) => cluster.start())), 120_000)
-  afterAll(() => Promise.all(clusters.map((cluster) => cluster.stop())), 60_000)
+  beforeAll(() => Promise.all(clusters.map((cluster) => cluster.start())))
+  afterAll(() => Promise.all(clusters.map((cluster) => cluster.stop())))
 
   async function submit(node: ClusterNode, refusals: 'now' | 'later', first: number) {
     const good = Array.from({ length: 150 }, (_, i) => signed(first + i))
@@ -94,19 +94,15 @@ describe('a group with its own thread', { tags: 'long' }, () => {
   it.each([
     ['now', 1000],
     ['later', 2000],
-  ] as const)(
-    'answers, refuses %s and pushes like one without',
-    async (refusals, first) => {
-      const [usual, apart] = await Promise.all(
-        clusters.map(({ nodes }) => submit(nodes[0]!, refusals, first)),
-      )
-      expect(apart).toEqual(usual)
-      expect(usual?.answers.filter((text) => text.includes('"error"'))).toHaveLength(
-        refusals === 'now' ? 5 : 1,
-      )
-    },
-    120_000,
-  )
+  ] as const)('answers, refuses %s and pushes like one without', async (refusals, first) => {
+    const [usual, apart] = await Promise.all(
+      clusters.map(({ nodes }) => submit(nodes[0]!, refusals, first)),
+    )
+    expect(apart).toEqual(usual)
+    expect(usual?.answers.filter((text) => text.includes('"error"'))).toHaveLength(
+      refusals === 'now' ? 5 : 1,
+    )
+  })
 
   it('shows a transaction to the next request of its batch', async () => {
     const raw = signed(3000)

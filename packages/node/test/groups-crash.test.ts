@@ -126,7 +126,6 @@ describe('a node that is killed while it changes a group', () => {
       await until('the group makes a block', () => node.heightOf(2) === 1)
       await cluster.stop()
     },
-    30_000,
   )
 })
 

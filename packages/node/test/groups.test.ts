@@ -78,8 +78,8 @@ describe('a generated genesis file', () => {
 describe('the recorded life of a group', () => {
   const cluster = new Cluster({ size: 4, groups: { 1: [0, 1, 2, 3] } })
 
-  beforeAll(() => cluster.start(), 60_000)
-  afterAll(() => cluster.stop(), 60_000)
+  beforeAll(() => cluster.start())
+  afterAll(() => cluster.stop())
 
   /** The same request to nodes of other names. */
   function translated<T>(value: T): T {
@@ -132,8 +132,8 @@ describe('a node in three groups', () => {
     groups: { 1: [0, 1, 2, 3], 2: [0, 1, 2, 3], 3: [0, 1, 2, 3] },
   })
 
-  beforeAll(() => cluster.start(), 60_000)
-  afterAll(() => cluster.stop(), 60_000)
+  beforeAll(() => cluster.start())
+  afterAll(() => cluster.stop())
 
   it('keeps the two others going while one is stopped, removed, recovered and started', async () => {
     const [node, other] = cluster.nodes
@@ -197,8 +197,8 @@ describe('a node in three groups', () => {
 describe('groups of different members', () => {
   const cluster = new Cluster({ size: 4, groups: { 1: [0, 1, 2, 3] } })
 
-  beforeAll(() => cluster.start(), 60_000)
-  afterAll(() => cluster.stop(), 60_000)
+  beforeAll(() => cluster.start())
+  afterAll(() => cluster.stop())
 
   it('are made while the network runs, and only members hold a byte of them', async () => {
     const members = cluster.nodes.slice(0, 3)

@@ -32,8 +32,8 @@ describe('a node with two groups on their own threads', () => {
   const [node] = cluster.nodes
   if (node === undefined) throw new Error('there is one node')
 
-  beforeAll(() => cluster.start(), 120_000)
-  afterAll(() => cluster.stop(), 60_000)
+  beforeAll(() => cluster.start())
+  afterAll(() => cluster.stop())
 
   async function mine(groupId: number): Promise<void> {
     const next = node!.heightOf(groupId) + 1

@@ -59,7 +59,7 @@ async function expectSameData(): Promise<SimNode> {
   const { node, close } = await group.startNew(100)
   const { store } = node.chain
   expect(store.height()).toBe(BLOCKS)
-  await expect.poll(() => store.firstBlock?.(), { timeout: 60_000, interval: 20 }).toBe(1)
+  await expect.poll(() => store.firstBlock?.(), { interval: 20 }).toBe(1)
   await close()
   const own = createLevelStorage({ path: group.database })
   await own.start()
@@ -159,7 +159,7 @@ describe('a new node', () => {
     ]) {
       expect(read).toThrow(expect.objectContaining({ code: 'LEDGER_BLOCK_PENDING' }))
     }
-    await expect.poll(() => served, { timeout: 60_000, interval: 20 }).toBeGreaterThan(2)
+    await expect.poll(() => served, { interval: 20 }).toBeGreaterThan(2)
     const { height, firstBlock } = { height: store.height(), firstBlock: store.firstBlock?.() }
     expect([height, store.block(height)?.header.number]).toEqual([BLOCKS, BLOCKS])
     expect(firstBlock).toBeLessThan(BLOCKS)
@@ -203,9 +203,7 @@ describe('a new node', () => {
     await group.writeSnapshot()
     for (let index = 0; index < PEERS; index++) await group.startMember(index)
     const { node } = await group.startNew(BLOCKS + 1)
-    await expect
-      .poll(() => node.chain.store.height(), { timeout: 60_000, interval: 50 })
-      .toBe(BLOCKS)
+    await expect.poll(() => node.chain.store.height(), { interval: 50 }).toBe(BLOCKS)
     expect(toHex(node.chain.store.headHash())).toBe(group.point.hash)
   })
 })

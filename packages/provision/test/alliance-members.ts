@@ -126,7 +126,7 @@ export class Members {
       return value()
     }
     // oxlint-disable-next-line vitest/no-standalone-expect -- tests call this method
-    await expect.poll(next, { interval: 150, timeout: 50_000 }).toMatchObject(expected)
+    await expect.poll(next, { interval: 150 }).toMatchObject(expected)
   }
 
   async start(): Promise<void> {

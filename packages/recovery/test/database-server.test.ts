@@ -8,7 +8,7 @@ const reason = whyNoServer('postgres')
 const note = reason === undefined ? '' : ` (skipped: ${reason})`
 
 describe.skipIf(reason !== undefined)(`a member on a database server${note}`, () => {
-  it('gets its blocks back when its database does not exist', { timeout: 300_000 }, async () => {
+  it('gets its blocks back when its database does not exist', async () => {
     const server = await startServer('postgres')
     onTestFinished(() => server.dispose())
     const member = await Member.create('standard')

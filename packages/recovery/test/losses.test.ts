@@ -40,22 +40,18 @@ async function stateOf() {
 const WHOLE = { keys, height: 1, document: 'the first invoice' }
 
 // Together, these sequences contain each loss directly after each other one, and after itself.
-it.each(names)(
-  'survives the loss of %s before and after others',
-  { timeout: 300_000 },
-  async (first) => {
-    const later = names.slice(names.indexOf(first) + 1)
-    for (const loss of [first, first, ...later.flatMap((other) => [other, first])]) {
-      LOSSES[loss]?.()
-      member.clock.advance(86_400_000)
-      // The agent may make a backup of the damaged folder before anybody notices.
-      if (loss !== 'the machine') await member.backUp().catch(() => {})
-      await member.recover()
-      expect({ loss, ...(await stateOf()) }).toEqual({ loss, ...WHOLE })
-      await member.backUp()
-    }
-  },
-)
+it.each(names)('survives the loss of %s before and after others', async (first) => {
+  const later = names.slice(names.indexOf(first) + 1)
+  for (const loss of [first, first, ...later.flatMap((other) => [other, first])]) {
+    LOSSES[loss]?.()
+    member.clock.advance(86_400_000)
+    // The agent may make a backup of the damaged folder before anybody notices.
+    if (loss !== 'the machine') await member.backUp().catch(() => {})
+    await member.recover()
+    expect({ loss, ...(await stateOf()) }).toEqual({ loss, ...WHOLE })
+    await member.backUp()
+  }
+})
 
 const rclone = findRclone()
 const note =

@@ -11,7 +11,7 @@ import { relayAll } from './relay-all.ts'
 let setting: TwoChains
 beforeAll(async () => {
   setting = await startTwoChains(4)
-}, 300_000)
+})
 afterAll(() => setting.stop())
 
 it('a token moves to the other chain, or comes back', async () => {

@@ -30,7 +30,7 @@ let b: Side
 beforeAll(async () => {
   setting = await startRestrictedChains()
   ;[a, b] = setting.sides
-}, 300_000)
+})
 afterAll(() => setting.stop())
 
 const drain = () => relayAll([a.chain, b.chain])

@@ -51,7 +51,7 @@ let b: Side
 beforeAll(async () => {
   setting = await startRestrictedChains()
   ;[a, b] = setting.sides
-}, 300_000)
+})
 afterAll(() => setting.stop())
 
 const drain = async () => expect(await relayAll([a.chain, b.chain])).toEqual([])

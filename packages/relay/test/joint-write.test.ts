@@ -36,7 +36,7 @@ beforeAll(async () => {
   setting = await startTwoChains()
   one = await deploy(setting.chains[0])
   other = await deploy(setting.chains[1])
-}, 300_000)
+})
 afterAll(() => setting.stop())
 
 async function deploy(chain: TestChain): Promise<End> {
@@ -105,7 +105,7 @@ it('everybody can cancel a write after its deadline, when the other chain does n
   expect(await book(20, 20)).toBe(number + 1n)
   expect(await relayAll(setting.chains)).toEqual([])
   expect(await stateOf(number + 1n)).toBe(COMMITTED)
-}, 300_000)
+})
 
 it('a write has four parts at most, and its decision reaches all of them', async () => {
   const { joint, chain } = one
@@ -124,7 +124,7 @@ it('a write has four parts at most, and its decision reaches all of them', async
   const before = await count(other, 'booked')
   expect(await relayAll(setting.chains)).toEqual([])
   expect((await count(other, 'booked')) - before).toBe(4)
-}, 300_000)
+})
 
 it('everybody can repeat a decision that a contract has not carried out', async () => {
   const { joint, seats } = one
@@ -140,7 +140,7 @@ it('everybody can repeat a decision that a contract has not carried out', async 
   await stranger.send('repeat', id)
   expect(await seats.call('isBooked', 50)).toEqual([true])
   await expect(stranger.send('repeat', id)).rejects.toThrow(/not carried out/)
-}, 300_000)
+})
 
 it('only the writer changes a write, and only before its decision', async () => {
   const number = await book(30, 30)
@@ -154,4 +154,4 @@ it('only the writer changes a write, and only before its decision', async () => 
   expect(await reserved()).toEqual([0, 0])
   expect(await other.seats.call('isBooked', 30)).toEqual([false])
   await expect(one.seats.send('commitWrite', new Uint8Array(32))).rejects.toThrow(/not reserved/)
-}, 300_000)
+})

@@ -17,5 +17,4 @@ it.each([
     expect(await Promise.all(chains.map(numbersOf))).toEqual([expected, expected])
     await setting.stop()
   },
-  300_000,
 )

@@ -21,7 +21,7 @@ const SEEDS = Number(process.env['BCOS_TS_RELAY_SEEDS'] ?? 2)
 for (let seed = 1; seed <= SEEDS; seed++) {
   it(
     `the supply is constant, a message takes effect at most once, and JointWrite is atomic: seed ${seed}`,
-    { tags: seed === 1 ? [] : 'long', timeout: 600_000 },
+    { tags: seed === 1 ? [] : 'long' },
     async () => {
       const setting = await startRestrictedChains()
       onTestFinished(() => setting.stop())

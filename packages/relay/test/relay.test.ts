@@ -24,7 +24,7 @@ describe('messages between two chains', () => {
   let setting: TwoChains
   beforeAll(async () => {
     setting = await startTwoChains()
-  }, 300_000)
+  })
   afterAll(() => setting.stop())
 
   it('are explained at every stage', async () => {
@@ -53,14 +53,14 @@ describe('messages between two chains', () => {
     await one.recorder.send('send', 10)
     expect(await relayAll(setting.chains)).toEqual([])
     expect(await numbersOf(other)).toMatchObject({ received: 18, disorder: 0 })
-  }, 300_000)
+  })
 
   it('arrive exactly once and in order while relays are killed', async () => {
     await sendMessages(setting, { count: 100, kills: 2 })
     const [one, other] = await Promise.all(setting.chains.map(numbersOf))
     expect(one).toEqual({ sent: 120, received: 90, answered: 120, refunded: 12, disorder: 0 })
     expect(other).toEqual({ sent: 100, received: 108, answered: 100, refunded: 10, disorder: 0 })
-  }, 600_000)
+  })
 
   it('arrive from a long backlog whose receipts are too long', async () => {
     const [one, other] = setting.chains

@@ -53,7 +53,6 @@ it.each(['standard', 'guomi'])(
     ])
     expect(await receiver.call('received')).toEqual([3n])
   },
-  300_000,
 )
 
 it('a national chain with too many sealers is refused before anything is deployed', async () => {

@@ -75,38 +75,34 @@ describe('messages between applications', () => {
     expect(() => receiver.subscribe('t'.repeat(255), () => {})).toThrow(/254 bytes/)
   })
 
-  it(
-    'on a private topic go to those whose key the publisher knows',
-    { timeout: 60_000 },
-    async () => {
-      const { sender, receiver, near, isKnown } = await two()
-      const topic = 'salaries'
-      const heard: string[] = []
-      receiver.subscribePrivate(topic, SECRET, ({ payload, topic: name }) => {
-        heard.push(`${name}: ${fromUtf8(payload)}`)
-        return 'thanks'
-      })
-      await expect(sender.sendPrivate(topic, 'early')).rejects.toMatchObject({
-        details: { amopCode: 100 },
-      })
-      sender.publishPrivate(topic, [`04${PUBLIC_KEY}`])
-      await until('it was checked', isKnown('#!$TopicNeedVerify_salaries'))
-      expect(await textOf(sender.sendPrivate(topic, '100'))).toBe('thanks')
-      await sender.broadcastPrivate(topic, '200')
-      await until('it came', () => heard.length === 2)
-      expect(heard).toEqual(['salaries: 100', 'salaries: 200'])
-      // A key that is not on the list.
-      const stranger = clientOf(transportTo(near, 'channel'))
-      stranger.amop.publishPrivate('plans', [generateAccount(standardSuite).publicKey])
-      receiver.subscribePrivate('plans', SECRET, () => 'never')
-      const verdict = vi.spyOn(near.service.amop, 'setVerified')
-      await until('the node was told', () => verdict.mock.calls.length > 0)
-      expect(verdict.mock.lastCall?.[2]).toBe(false)
-      await expect(stranger.amop.sendPrivate('plans', 'x')).rejects.toMatchObject({
-        details: { amopCode: 100 },
-      })
-    },
-  )
+  it('on a private topic go to those whose key the publisher knows', async () => {
+    const { sender, receiver, near, isKnown } = await two()
+    const topic = 'salaries'
+    const heard: string[] = []
+    receiver.subscribePrivate(topic, SECRET, ({ payload, topic: name }) => {
+      heard.push(`${name}: ${fromUtf8(payload)}`)
+      return 'thanks'
+    })
+    await expect(sender.sendPrivate(topic, 'early')).rejects.toMatchObject({
+      details: { amopCode: 100 },
+    })
+    sender.publishPrivate(topic, [`04${PUBLIC_KEY}`])
+    await until('it was checked', isKnown('#!$TopicNeedVerify_salaries'))
+    expect(await textOf(sender.sendPrivate(topic, '100'))).toBe('thanks')
+    await sender.broadcastPrivate(topic, '200')
+    await until('it came', () => heard.length === 2)
+    expect(heard).toEqual(['salaries: 100', 'salaries: 200'])
+    // A key that is not on the list.
+    const stranger = clientOf(transportTo(near, 'channel'))
+    stranger.amop.publishPrivate('plans', [generateAccount(standardSuite).publicKey])
+    receiver.subscribePrivate('plans', SECRET, () => 'never')
+    const verdict = vi.spyOn(near.service.amop, 'setVerified')
+    await until('the node was told', () => verdict.mock.calls.length > 0)
+    expect(verdict.mock.lastCall?.[2]).toBe(false)
+    await expect(stranger.amop.sendPrivate('plans', 'x')).rejects.toMatchObject({
+      details: { amopCode: 100 },
+    })
+  })
 
   it('come once to an application that is connected to several nodes', async () => {
     const { near, far, sender, isKnown } = await two()

@@ -38,7 +38,7 @@ import { atEnd, NOTES_ABI, notesCode } from './support.ts'
 
 recoverEachSignatureOnce()
 
-const LONG = { tags: 'long', timeout: 120_000 }
+const LONG = { tags: 'long' }
 const UNTRUSTED = expect.objectContaining({ code: 'SDK_UNTRUSTED_EVIDENCE' })
 const INVALID = expect.objectContaining({ code: 'SDK_INVALID_EVIDENCE' })
 const urls = new WeakMap<object, string>()

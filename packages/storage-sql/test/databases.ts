@@ -129,7 +129,7 @@ export function withEachDatabase(
     beforeAll(async () => {
       const shared = choice.hasOwnServer === true ? undefined : inject('databaseServers')[system]
       server = shared === undefined ? await startDatabaseServer(system) : serverAt(shared)
-    }, 120_000)
+    })
     afterAll(() => server.dispose())
     test(() => databasesOf(system, server, prefix))
   }

@@ -56,7 +56,7 @@ for (const [name, system, release] of SERVERS) {
       const server = await startDatabaseServer(system, { release, files, options: OPTIONS[system] })
       databases = databasesOf(system, server, 'test_')
       return () => server.dispose()
-    }, 300_000)
+    })
 
     // Other files run these on the servers of the system.
     if (release !== undefined) {

@@ -53,11 +53,11 @@ withEachDatabase(
       expect(storage.committedBlock()).toBe(1)
       expect(valueIn(storage)).toBe('1')
       expect(storage.votes.restore()).toEqual([new Uint8Array([7])])
-    }, 240_000)
+    })
 
     it(
       'reports an outage that lasts too long, and nothing of the block is written',
-      { tags: 'long', timeout: 240_000 },
+      { tags: 'long' },
       async () => {
         database += 1
         const { server } = databases()
@@ -81,7 +81,7 @@ withEachDatabase(
       },
     )
 
-    it('is not opened by two processes at a time', { tags: 'long', timeout: 120_000 }, async () => {
+    it('is not opened by two processes at a time', { tags: 'long' }, async () => {
       database += 1
       // The holder of this database has taken over from a process that still had the lock of its session.
       const former = await start()

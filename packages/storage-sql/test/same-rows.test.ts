@@ -135,5 +135,5 @@ withEachDatabase('rows of random blocks', (databases) => {
       },
     )
     await fc.assert(property, { numRuns: 6, seed: 2026, endOnFailure: true })
-  }, 600_000)
+  })
 })

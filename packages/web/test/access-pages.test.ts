@@ -16,14 +16,13 @@ import {
 } from '@bcos-ts/privacy'
 import { accountOf, NativeContract, Tables, verifyEvidence } from '@bcos-ts/sdk'
 import type { Browser, Locator, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { setWebPassword } from '../src/index.ts'
 import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from './browser.ts'
 import { tradeInBrowser } from './hidden-trade.ts'
 import { startTestConsole, type TestConsole } from './support.ts'
 
 const PATIENCE_MS = 120_000
-vi.setConfig({ testTimeout: 3 * PATIENCE_MS, hookTimeout: 2 * PATIENCE_MS })
 const reason = whyNoBrowser()
 const PASSWORD = 'correct horse 马'
 

@@ -9,7 +9,7 @@ import { memoryNodes } from '@bcos-ts/node'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/http'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
 import {
   type Problem,
@@ -19,7 +19,6 @@ import {
 } from '../src/index.ts'
 import { logIn, send, startTestConsole, type TestConsole } from './support.ts'
 
-vi.setConfig({ testTimeout: 120_000 })
 /** Its constructor logs 150 events without topics. */
 const LOGGER = fromHex('60965b600080a0600190038060025700')
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-alerts-'))

@@ -4,11 +4,10 @@ import { createHmac } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/http'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { GROUP } from '../../service/test/members.ts'
 import { type MemberConsole, startMemberConsole } from './member-console.ts'
 
-vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 })
 const HOUR_MS = 3_600_000
 const received: { path: string; body: string; signature: unknown }[] = []
 let status = 200

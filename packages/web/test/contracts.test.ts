@@ -8,12 +8,11 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { addressOf, Contract, generateAccount, registerContract, Tables } from '@bcos-ts/sdk'
 import { compileText, readPublishedSource } from '@bcos-ts/solidity'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from './browser.ts'
 import { startTestConsole, type TestConsole } from './support.ts'
 
 const PATIENCE_MS = 120_000
-vi.setConfig({ testTimeout: 3 * PATIENCE_MS, hookTimeout: 2 * PATIENCE_MS })
 
 const reason = whyNoBrowser()
 const note = reason === undefined ? '' : ` (skipped: ${reason})`

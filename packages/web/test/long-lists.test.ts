@@ -4,13 +4,12 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startWebConsole, type WebConsole } from '../src/index.ts'
 import { openBrowser, whyNoBrowser } from './browser.ts'
 import { type LongChain, startLongChain, USERS } from './long-chain.ts'
 
 const PATIENCE_MS = 120_000
-vi.setConfig({ testTimeout: 3 * PATIENCE_MS, hookTimeout: 2 * PATIENCE_MS })
 
 const reason = whyNoBrowser()
 const note = reason === undefined ? '' : ` (skipped: ${reason})`

@@ -3,14 +3,13 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { reservePorts } from '../../testing/src/servers/ports.ts'
 import { startWebConsole } from '../src/index.ts'
 import { barriersOf, openBrowser, whyNoBrowser } from './browser.ts'
 import { type MemberConsole, startMemberConsole } from './member-console.ts'
 import { CLIENT, startProvider, type TestProvider } from './provider.ts'
 
-vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 })
 const noBrowser = whyNoBrowser()
 let aheadMs = 0
 let port = 0

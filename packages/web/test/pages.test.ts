@@ -9,14 +9,13 @@ import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type MemoryChain, startMemoryChain } from '@bcos-ts/node'
 import { Client, DagTransfer, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startWebConsole, type WebConsole } from '../src/index.ts'
 import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from './browser.ts'
 import { deployCounter } from './deploy-counter.ts'
 
 /** Machines of continuous integration can be slow. */
 const PATIENCE_MS = 120_000
-vi.setConfig({ testTimeout: 3 * PATIENCE_MS, hookTimeout: 2 * PATIENCE_MS })
 
 const reason = whyNoBrowser()
 const note = reason === undefined ? '' : ` (skipped: ${reason})`

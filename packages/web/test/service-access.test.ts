@@ -2,7 +2,7 @@
 /** Who may use the service of the member. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import {
   addWebToken,
   removeWebToken,
@@ -13,7 +13,6 @@ import {
 import { bearer, type MemberConsole, startMemberConsole } from './member-console.ts'
 import { cookieOf, send } from './support.ts'
 
-vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 })
 const password = 'correct horse'
 const PAYMENT = { to: 'bank-b', asset: 'usd', amount: '500' }
 const problem = (code: string, message = '') => ({

@@ -25,7 +25,7 @@ const names = readdirSync(EXAMPLES).filter(
 )
 
 for (const name of names) {
-  const options = { tags: SLOW.test(name) ? ['long'] : [], timeout: 330_000 }
+  const options = { tags: SLOW.test(name) ? ['long'] : [] }
   it(`example ${name} runs to its end`, options, async () => {
     const { stdout, stderr } = await promisify(execFile)(
       process.execPath,

@@ -10,7 +10,8 @@ import { Reader } from './reader.ts'
 const slowBlocksOf = (page: string): readonly Block[] =>
   blocksOf(page).filter(({ marks }) => SLOW_GUIDES.includes(page) || marks.has('slow'))
 
-const IN_ORDER = { concurrent: false, timeout: 300_000 }
+/** The shell ends a command that hangs. A limit for a whole page would depend on the speed of machine and registry. */
+const IN_ORDER = { concurrent: false, timeout: 0 }
 
 describe.concurrent('guides', () => {
   const pages = [...SLOW_GUIDES, ...QUICK_GUIDES].filter((page) => slowBlocksOf(page).length > 0)

@@ -32,7 +32,6 @@ export class Reader {
   readonly local: (text: string) => string
   readonly #stated = new StatedOutput()
   readonly #isWorkspace: boolean
-  readonly #begun: string[] = []
   #console = 'bcos-ts console'
 
   /** `modules` is the `node_modules` of the project: by default that of the workspace, with the built packages. */
@@ -41,13 +40,8 @@ export class Reader {
   }
 
   /** The same, and closes it after the test. */
-  static async during(
-    { onTestFinished, onTestFailed }: TestContext,
-    modules?: string,
-  ): Promise<Reader> {
+  static async during({ onTestFinished }: TestContext, modules?: string): Promise<Reader> {
     const reader = await Reader.open(modules)
-    // A timeout does not say whether one block hung, or all were slow.
-    onTestFailed(() => void process.stderr.write(`The blocks began at:\n${reader.#begun.join('')}`))
     onTestFinished(() => reader.shell.close())
     return reader
   }
@@ -72,7 +66,6 @@ export class Reader {
     perform = (block: Block): Promise<string> => this.perform(block),
   ): Promise<void> {
     for (const block of blocks.filter((one) => !isLeftOut(one))) {
-      this.#begun.push(`${new Date().toISOString()} ${block.place}\n`)
       try {
         const printed = await perform(block)
         if (block.output !== undefined) this.#stated.compare(printed, this.local(block.output))

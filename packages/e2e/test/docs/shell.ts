@@ -5,6 +5,9 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 
+/** One command can install and build the product, or found a whole alliance. */
+const COMMAND_HANG_MS = 900_000
+
 export interface Job {
   readonly output: () => string
   /** Resolves with the exit code. */
@@ -35,7 +38,7 @@ export class Shell {
         ? ` && export -p >'${this.#state}'`
         : ''
     const job = this.start(`{ ${command}\n}${keep}`, input)
-    const code = await job.ended
+    const code = await unlessHung(command, job, job.ended)
     if (code !== exitCode) throw new Error(`${command}\nended with ${code}:\n${job.output()}`)
     return job.output()
   }
@@ -69,7 +72,7 @@ export class Shell {
           const found = pattern.exec(output)
           if (found !== null) return found
           if (!isRunning) throw new Error(`${command}\nended with ${child.exitCode}:\n${output}`)
-          await Promise.race([once(child.stdout, 'data'), ended])
+          await unlessHung(command, job, Promise.race([once(child.stdout, 'data'), ended]))
         }
       },
       stop: async () => {
@@ -87,4 +90,13 @@ export class Shell {
     await this.run(`find '${this.root}' -name stop_all.sh -exec sh {} ';'`)
     rmSync(this.root, { recursive: true })
   }
+}
+
+/** The limit is for one command, so that it does not depend on the length of a page, and its error names the command. */
+function unlessHung<T>(command: string, job: Job, awaited: Promise<T>): Promise<T> {
+  return new Promise((succeed, fail) => {
+    const hangs = (): void => fail(new Error(`${command}\nhangs after:\n${job.output()}`))
+    const timer = setTimeout(hangs, COMMAND_HANG_MS)
+    awaited.then(succeed, fail).finally(() => clearTimeout(timer))
+  })
 }

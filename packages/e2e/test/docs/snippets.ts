@@ -8,8 +8,7 @@ import { type Block, blocksOf } from './blocks.ts'
 import { guide, READMES } from './pages.ts'
 import { Reader } from './reader.ts'
 
-const TIMEOUT_MS = 180_000
-const IN_ORDER = { concurrent: false, timeout: TIMEOUT_MS }
+const IN_ORDER = { concurrent: false }
 
 /** Guides that take long to start their chains or to compile their contracts. */
 const WITH_CHAINS = new Set(
@@ -65,7 +64,7 @@ export function describeSnippets(guides: readonly string[], modules?: string): v
     beforeAll(async () => {
       reader = await Reader.open(modules)
       await prepare(reader)
-    }, TIMEOUT_MS)
+    })
     afterAll(() => reader.shell.close())
 
     it.for(READMES.filter((page) => programsOf(page).length > 0))('runs %s', IN_ORDER, (page) =>
