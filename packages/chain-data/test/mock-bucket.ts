@@ -35,6 +35,8 @@ export class MockBucket {
         return answer === 'hang' || response.writeHead(answer[0], answer[2]).end(answer[1])
       })
     })
+    // A request that meets a closing connection is repeated after a pause, which never ends with a manual clock.
+    server.keepAliveTimeout = 0
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const bound = server.address()
     bucket.address = `http://127.0.0.1:${typeof bound === 'object' ? bound?.port : ''}/bucket`

@@ -2,8 +2,9 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { compareWithData, readDifference } from '@bcos-ts/chain-data'
-import { bytesToText, concatBytes, textToBytes } from '@bcos-ts/common'
+import { bytesToText, concatBytes, textToBytes, toHex } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+import { createRaftEngine } from '@bcos-ts/consensus'
 import { chainContracts, type ChainContracts } from '@bcos-ts/node'
 import { native, type NativeContract, newRow, ownTable, putRow, refuse } from '@bcos-ts/precompiled'
 import { userTable } from '@bcos-ts/protocol'
@@ -46,11 +47,16 @@ const ALTERED = 3
 
 describe('a follower of Raft whose program has another rule', () => {
   it('stands still with a report, while the others go on', async () => {
-    let altered: number | undefined
-    const cluster = new Cluster({
+    const altered = 2
+    const cluster: Cluster = new Cluster({
       groups: { 1: [0, 1, 2] },
       size: 3,
       alterGenesis: (text) => text.replace('consensus_type=pbft', 'consensus_type=raft'),
+      // A stall ends the term of a leader. With a clock that stands still, the altered node never becomes the next one.
+      engine: (host) => {
+        const isAltered = toHex(host.keys.publicKey) === cluster.nodes[altered]?.nodeId
+        return createRaftEngine(isAltered ? { ...host, clock: { nowMs: () => 0 } } : host)
+      },
       contracts: (position) =>
         chainContracts(suites, [
           counter((_, total) => (position === altered ? total + 1000n : total)),
@@ -66,13 +72,12 @@ describe('a follower of Raft whose program has another rule', () => {
       })
       const ids = cluster.nodes.map(({ nodeId }) => nodeId)
       const leader = ids.indexOf(leaderOf(0) ?? '')
-      altered = (leader + 1) % 3
       const others = cluster.nodes.filter((_, position) => position !== altered)
       for (let block = 1; block <= 3; block++) {
         expect(cluster.nodes[leader]?.submit(1, COUNTER, add('ann', 1n)).status).toBe(0)
         await cluster.allReach(1, block, others)
       }
-      await until('the report', () => groupOf(altered ?? 0)?.sync.difference?.() !== undefined)
+      await until('the report', () => groupOf(altered)?.sync.difference?.() !== undefined)
       expect(groupOf(altered)?.chain.height()).toBe(0)
       expect(groupOf(altered)?.sync.difference?.()).toMatchObject({ height: 1, row: null })
       expect(await cluster.nodes[altered]?.result('getConsensusProgress', 1)).toMatchObject({

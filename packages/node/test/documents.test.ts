@@ -48,7 +48,8 @@ describe.each(SETTINGS)('documents with $title', ({ suite, hasOwnership }) => {
       )
     const client = new Client({
       transport: { request, close: async () => {} },
-      ...fastTime(SPEED),
+      // Only the pauses are shorter. A fast clock would shorten the deadline for receipts too.
+      timers: fastTime(SPEED).timers,
     })
     return { client, account: accountOf(parties[at]!.keys.secretKey, suite) }
   }
