@@ -140,6 +140,8 @@ export default defineConfig({
       'scripts/test-run/async-hooks.ts',
       'packages/common/test/property-seed.ts',
     ],
+    // `start.sh` would give up on a node after 30 s, which a busy machine can need.
+    env: { BCOS_TS_START_SECONDS: String(HANG_MS / 1000) },
     // These limits only end a test that hangs. A wait ends first, because it can say what it has waited for.
     expect: { poll: { timeout: HANG_MS } },
     testTimeout: 5 * HANG_MS,

@@ -53,6 +53,7 @@ export class Shell {
         PATH: path.join(delimiter),
         HOME: process.env['HOME'],
         BCOS_TS_SOLC_CACHE: process.env['BCOS_TS_SOLC_CACHE'],
+        BCOS_TS_START_SECONDS: process.env['BCOS_TS_START_SECONDS'],
       },
     })
     // A command need not read its input.
