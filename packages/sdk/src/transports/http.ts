@@ -18,7 +18,7 @@ import {
 import { statusAdvice, statusText, tlsAdvice } from './http-failure.ts'
 import { readAnswer, requestText } from './json-rpc.ts'
 import { repeatingRead } from './repeat-read.ts'
-import { assertTimeout } from './timeout.ts'
+import { assertTimeout, startDeadline } from './timeout.ts'
 import type { FetchInit } from './trusting-fetch/node.ts'
 
 /** The JSON-RPC port of one node, and how long a request may take. */
@@ -106,7 +106,7 @@ function transportOver(send: Send, init: HttpTransportInit): Transport {
     if (isClosed) throw new NoConnectionError(url, 'the transport was closed', { wasSent: false })
     // Node.js 20 can collect a timeout inside `AbortSignal.any` as garbage, and the request then has no deadline.
     const request = new AbortController()
-    const cancelDeadline = systemTimers.after(timeoutMs, () =>
+    const cancelDeadline = startDeadline(systemTimers, timeoutMs, () =>
       request.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError')),
     )
     pending.add(request)

@@ -17,6 +17,7 @@ import {
 import { asError } from '../../as-error.ts'
 import { NoConnectionError, RequestTooLongError } from '../../errors.ts'
 import { JsonReader, readJson } from '../../json/read.ts'
+import { startDeadline } from '../timeout.ts'
 import { type Dial, DialError, type Wire } from './wire.ts'
 
 const VERSION_MIN = 1
@@ -155,7 +156,7 @@ export class Connection {
     const { dial, timers, timeoutMs } = this.#parts
     return new Promise((resolve, reject) => {
       let isLate = false
-      const cancel = timers.after(timeoutMs, () => {
+      const cancel = startDeadline(timers, timeoutMs, () => {
         isLate = true
         reject(new Error(`no connection within ${timeoutMs} ms`))
       })
@@ -187,7 +188,7 @@ export class Connection {
       return Promise.reject(new RequestTooLongError(this.#parts.url, length))
     }
     return new Promise((resolve, reject) => {
-      const cancelTimeout = this.#parts.timers.after(timeoutMs, () => {
+      const cancelTimeout = startDeadline(this.#parts.timers, timeoutMs, () => {
         this.#requests.delete(frame.seq)
         reject(
           new NoConnectionError(this.#parts.url, `nothing within ${timeoutMs} ms`, {
