@@ -104,7 +104,6 @@ export interface CompleteComponents extends SynchronizerComponents {
     Pick<
       CompletePool,
       | 'dropForWork'
-      | 'dropUnsent'
       | 'hasCppMembers'
       | 'noteHazard'
       | 'onDroppedForWork'

@@ -271,7 +271,8 @@ class GroupSynchronizer implements CompleteSync {
     if (!isFatal && (this.#isRaft || this.cppSealers() !== 'some')) return
     if (!this.#isRaft && consensusNodes.includes(self)) pool.dropForWork(hash, hazard)
     // An observer does not know which hazards the settings of the sealers tolerate.
-    else if (isFatal || hazard === undefined) pool.dropUnsent(hash, hazard)
+    else if (isFatal || hazard === undefined)
+      (pool.dropUnsent ?? pool.dropForWork).call(pool, hash, hazard)
   }
 
   difference(): ExecutionDifference | undefined {

@@ -1,7 +1,6 @@
 import {
   assert,
   type Clock,
-  Emitter,
   every,
   type Logger,
   silentLogger,
@@ -19,8 +18,6 @@ import {
 import { type EthereumFields, isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
 import type { BlockBudget, Hazard, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 import { NO_SLOT, type Slot } from '../slots/slot-list.ts'
-import { Cancellations } from './cancellations.ts'
-import { Disputes } from './disputes.ts'
 import { Dropped } from './dropped.ts'
 import { EthereumRules, FULL, KNOWN } from './ethereum-rules.ts'
 import { type ExpiryTerms, GONE, KEPT, whyStale, whyUnable } from './expiry.ts'
@@ -29,7 +26,8 @@ import type { TxPoolComponents, TxPoolInit } from './init.ts'
 import { refusalOfLength } from './length.ts'
 import type { Fingerprint } from './nonce-segment.ts'
 import { NonceWindow } from './nonce-window.ts'
-import { isSealerRefusal, PoolResult, SEALER_REFUSALS } from './results.ts'
+import { isSealerRefusal, PoolResult } from './results.ts'
+import { SealerRefusals } from './sealer-refusals.ts'
 import { type Queued, SenderQueues } from './sender-queues.ts'
 import { standingOf } from './sender-rules.ts'
 import type { Share } from './shares/share.ts'
@@ -75,10 +73,8 @@ class MemoryTxPool implements RunningTxPool {
   readonly #queues: SenderQueues
   readonly #gaps = new Gaps()
   readonly #time: Clock
-  readonly #disputes: Disputes
   readonly #dropped: Dropped
-  readonly #cancellations: Cancellations
-  readonly #droppedForWork = new Emitter<HashText>()
+  readonly #refusals: SealerRefusals
   #added: readonly { readonly listener: Parameters<TxPool['onAdded']>[0] }[] = []
   readonly #unsubscribe: () => void
   #stopSweeping: (() => void) | undefined
@@ -89,39 +85,33 @@ class MemoryTxPool implements RunningTxPool {
     this.#countMax = init.countMax ?? 102_400
     this.#bytesMax = init.bytesMax ?? 536_870_912
     this.#time = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
-    this.#disputes = new Disputes(this.#time)
     this.#dropped = new Dropped(Math.max(1, this.#countMax), this.#time)
     this.#used = new NonceWindow(components.chain)
     this.#ethereum = new EthereumRules(components)
     this.#validity = new Validity(init, components, this.#used, this.#ethereum)
-    this.#cancellations = new Cancellations({
-      suite: components.suite,
-      cppSealers: components.cppSealers ?? (() => 'none'),
-      waiting: this.#waiting,
-      used: this.#used,
-      validity: this.#validity,
-    })
     this.#queues = new SenderQueues(init.noncesAhead)
+    const shared = { ...components, clock: this.#time, logger: this.#logger }
     this.#shares =
       init.shares &&
       new Shares(init.shares, {
-        ...components,
+        ...shared,
         groupId: init.groupId,
-        clock: this.#time,
-        logger: this.#logger,
         room: { max: { count: this.#countMax, bytes: this.#bytesMax }, used: this.#waiting },
         waiting: this.#waiting,
         isSealable: (slot) => this.#isSealable(slot),
         hasCppMembers: () => this.hasCppMembers(),
       })
     this.budget = this.#shares?.budget
-    this.#expiry = {
-      components,
-      waiting: this.#waiting,
-      validity: this.#validity,
-      shares: this.#shares,
-      expirationMs: init.expirationMs ?? 600_000,
-    }
+    const held = { waiting: this.#waiting, validity: this.#validity, shares: this.#shares }
+    this.#expiry = { ...held, components, expirationMs: init.expirationMs ?? 600_000 }
+    this.#refusals = new SealerRefusals({
+      ...shared,
+      ...held,
+      used: this.#used,
+      dropped: this.#dropped,
+      get: (hash) => this.get(hash),
+      drop: (transaction, refusal) => this.#dropWithLater(transaction, refusal),
+    })
     this.#unsubscribe = components.chain.onCommit(({ block }) => this.#useNonces(block))
   }
 
@@ -182,7 +172,9 @@ class MemoryTxPool implements RunningTxPool {
     except: ReadonlySet<HashText>,
     bytesMax: number = Infinity,
   ): readonly Transaction[] {
-    return this.#cancellations.fill(limit, except, (...rest) => this.#choose(...rest, bytesMax))
+    return this.#refusals.cancellations.fill(limit, except, (...rest) =>
+      this.#choose(...rest, bytesMax),
+    )
   }
 
   #choose(limit: number, except: ReadonlySet<HashText>, bytesMax: number): readonly Transaction[] {
@@ -210,7 +202,7 @@ class MemoryTxPool implements RunningTxPool {
   removeMined(block: Block, blockHash: Uint8Array): void {
     if (this.#shares === undefined) this.#remove(block, blockHash)
     else this.#shares.settle(block, blockHash, () => this.#remove(block, blockHash))
-    this.#cancellations.settle()
+    this.#refusals.cancellations.settle()
   }
 
   #useNonces({ header, transactions }: Block): void {
@@ -256,49 +248,16 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   checkProposal(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined {
-    this.#cancellations.noteProposal(transactions)
+    this.#refusals.cancellations.noteProposal(transactions)
     return this.#validity.checkProposal(transactions, this.#waiting, anyGroup)
   }
 
   dropForWork(hash: HashText, hazard?: Hazard, isReported = false): void {
-    if (this.#cancellations.refusalOf(hash) !== undefined) return
-    const refusal = SEALER_REFUSALS[hazard ?? 'work']
-    // Sealers that report no C++ member will cancel nothing.
-    const isFinal = isReported && !this.#disputes.hasCppMembers
-    if (isFinal || !this.#cancellations.add(hash, this.get(hash), refusal))
-      return this.#refuse(hash, refusal, isReported)
-    if (this.#cancellations.refusalOf(hash) === undefined) return
-    this.#noteRefusal(hash, hazard)
-    this.#droppedForWork.emit(hash)
+    this.#refusals.dropForWork(hash, hazard, isReported)
   }
 
   dropUnsent(hash: HashText, hazard?: Hazard): void {
-    if (!this.#cancellations.has(hash)) this.#refuse(hash, SEALER_REFUSALS[hazard ?? 'work'], false)
-  }
-
-  #refuse(hash: HashText, refusal: ImportResult, isReported: boolean): void {
-    if (!isReported) this.#dropped.endAt(hash, Infinity)
-    if (this.#dropped.sealerRefusalOf(hash) !== undefined) return
-    const pausedUntilMs = this.#noteRefusal(hash, refusal.hazard)
-    // A report can be about time, which is a passing condition.
-    if (isReported && refusal.hazard === undefined)
-      this.#dropped.endAt(hash, pausedUntilMs ?? this.#time.nowMs())
-    const waiting = this.get(hash)
-    if (waiting === undefined) this.#dropped.set(hash, refusal)
-    else this.#dropWithLater(waiting, refusal)
-    this.#droppedForWork.emit(hash)
-  }
-
-  /** Logs a refusal, and pauses the sender of too much work. Returns the end of that pause. */
-  #noteRefusal(hash: HashText, hazard: Hazard | undefined): number | undefined {
-    const waiting = this.get(hash)
-    const sender = waiting?.sender(this.#components.suite) ?? 'unknown'
-    if (hazard !== undefined) {
-      this.#logger.warn('An unsafe transaction is dropped', { hash, sender, hazard })
-      return undefined
-    }
-    this.#logger.warn('A transaction that needs too much work is dropped', { hash, sender })
-    return waiting && this.#shares?.pause(waiting, sender)
+    this.#refusals.dropUnsent(hash, hazard)
   }
 
   /** Later Ethereum transactions of the sender would wait behind the unused nonce. */
@@ -312,28 +271,23 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   onDroppedForWork(listener: (hash: HashText) => void): () => void {
-    return this.#droppedForWork.on(listener)
+    return this.#refusals.refused.on(listener)
   }
 
   workRefusalOf(hash: HashText): ImportResult | undefined {
-    const undecided = this.#cancellations.refusalOf(hash)
-    return (
-      this.#dropped.sealerRefusalOf(hash) ??
-      (undecided && { ...undecided, isUndecided: true }) ??
-      (this.has(hash) ? undefined : this.#gaps.reasonOf(hash))
-    )
+    return this.#refusals.of(hash) ?? (this.has(hash) ? undefined : this.#gaps.reasonOf(hash))
   }
 
   hasCppMembers(): boolean {
-    return this.#components.hasCppMembers?.() === true || this.#disputes.hasCppMembers
+    return this.#components.hasCppMembers?.() === true || this.#refusals.disputes.hasCppMembers
   }
 
   noteHazard(hash: HashText, hazard: Hazard): void {
-    this.#disputes.note(hash, hazard)
+    this.#refusals.disputes.note(hash, hazard)
   }
 
   disputedHazards(transactions: readonly Transaction[]): readonly Hazard[] {
-    return this.#disputes.refusedIn(transactions)
+    return this.#refusals.disputes.refusedIn(transactions)
   }
 
   onAdded(listener: (transaction: Transaction, from: NodeId | undefined) => void): () => void {
@@ -465,7 +419,7 @@ class MemoryTxPool implements RunningTxPool {
     const { refusedMs, queued } = this.#waiting.extras(slot) ?? {}
     const transaction = this.#waiting.transaction(slot)
     if (refusedMs !== undefined || isHeartbeat(transaction)) return false
-    if (this.#cancellations.has(transaction.hashText)) return false
+    if (this.#refusals.cancellations.has(transaction.hashText)) return false
     return queued === undefined || !this.#queues.isGapped(queued)
   }
 
@@ -496,7 +450,7 @@ class MemoryTxPool implements RunningTxPool {
     const slot = this.#waiting.slotOfNonce(this.#used.fingerprintOf(mined))
     if (slot === NO_SLOT) return undefined
     const rival = this.#waiting.transaction(slot)
-    const refusal = this.#cancellations.refusalOf(rival.hashText)
+    const refusal = this.#refusals.cancellations.refusalOf(rival.hashText)
     const { suite } = this.#components
     // Heartbeats of all sealers have the same nonce.
     const isDisplaced =

@@ -157,7 +157,7 @@ function questionsOfPool(
   return {
     standingOf: executor.standingOf.bind(executor),
     hasCppMembers: () => completeSync(group().sync).hasCppMembers(),
-    cppSealers: () => completeSync(group().sync).cppSealers(),
+    cppSealers: () => group().sync.cppSealers?.() ?? 'none',
     isBehind: () => {
       const { peers, knownHighestNumber } = group().sync.status()
       return peers.length === 0 || knownHighestNumber > group().chain.height()

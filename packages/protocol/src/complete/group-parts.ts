@@ -7,7 +7,6 @@ import type {
   BlockStore,
   SyncedBlockCheck,
   Synchronizer,
-  Hazard,
   TxPool,
 } from '../ports/index.ts'
 import { type Complete, type Completer, completer, missing } from './with-defaults.ts'
@@ -17,7 +16,6 @@ const POOL = [
   'nextNonce',
   'checkProposal',
   'dropForWork',
-  'dropUnsent',
   'hasCppMembers',
   'noteHazard',
   'disputedHazards',
@@ -36,12 +34,11 @@ export const completePool: Completer<
   Partial<TxPool>,
   CompletePool,
   (typeof POOL)[number]
-> = /* @__PURE__ */ completer(POOL, (pool: Partial<TxPool>) => ({
+> = /* @__PURE__ */ completer(POOL, () => ({
   prefetch: () => {},
   nextNonce: () => 0n,
   checkProposal: acceptsAll,
   dropForWork: dropsNothing,
-  dropUnsent: (hash: string, hazard?: Hazard) => pool.dropForWork?.(hash, hazard),
   hasCppMembers: () => false,
   noteHazard: () => {},
   disputedHazards: () => [],
@@ -59,7 +56,7 @@ export function dropsForWork(pool: Pick<CompletePool, 'dropForWork'>): boolean {
   return pool.dropForWork !== dropsNothing
 }
 
-const SYNC = ['hasCppMembers', 'cppSealers', 'difference', 'prioritize', 'whenHeld'] as const
+const SYNC = ['hasCppMembers', 'difference', 'prioritize', 'whenHeld'] as const
 
 /** A synchroniser inside the node. */
 export type CompleteSync = Complete<Synchronizer, (typeof SYNC)[number]>
@@ -71,7 +68,6 @@ export const completeSync: Completer<
   (typeof SYNC)[number]
 > = /* @__PURE__ */ completer(SYNC, (sync: Pick<Synchronizer, 'hasten'>) => ({
   hasCppMembers: () => false,
-  cppSealers: () => 'none' as const,
   difference: () => undefined,
   prioritize: (transactions: readonly string[]) => sync.hasten(transactions),
   whenHeld: async () => false,

@@ -1,0 +1,81 @@
+/**
+ * What a pool does with a valid transaction that needs too much work, or is unsafe (protocol/shares §5 and §8).
+ * @module
+ */
+import { type Clock, Emitter, type Logger } from '@bcos-ts/common'
+import type { HashText, Transaction } from '@bcos-ts/protocol'
+import type { Hazard, ImportResult } from '@bcos-ts/protocol/ports'
+import { Cancellations, type CancellationsParts } from './cancellations.ts'
+import { Disputes } from './disputes.ts'
+import type { Dropped } from './dropped.ts'
+import { SEALER_REFUSALS } from './results.ts'
+import type { Shares } from './shares/shares.ts'
+
+interface SealerRefusalsParts extends CancellationsParts {
+  readonly clock: Clock
+  readonly logger: Logger
+  readonly dropped: Dropped
+  readonly shares: Shares | undefined
+  readonly get: (hash: HashText) => Transaction | undefined
+  /** Removes a waiting transaction, and tells its sender why. */
+  readonly drop: (transaction: Transaction, refusal: ImportResult) => void
+}
+
+export class SealerRefusals {
+  readonly cancellations: Cancellations
+  readonly disputes: Disputes
+  readonly refused: Emitter<HashText> = new Emitter()
+  readonly #parts: SealerRefusalsParts
+
+  constructor(parts: SealerRefusalsParts) {
+    this.#parts = parts
+    this.cancellations = new Cancellations(parts)
+    this.disputes = new Disputes(parts.clock)
+  }
+
+  of(hash: HashText): ImportResult | undefined {
+    const open = this.cancellations.refusalOf(hash)
+    return this.#parts.dropped.sealerRefusalOf(hash) ?? (open && { ...open, isUndecided: true })
+  }
+
+  dropForWork(hash: HashText, hazard: Hazard | undefined, isReported: boolean): void {
+    if (this.cancellations.refusalOf(hash) !== undefined) return
+    const refusal = SEALER_REFUSALS[hazard ?? 'work']
+    // Sealers that report no C++ member will cancel nothing.
+    const isFinal = isReported && !this.disputes.hasCppMembers
+    if (isFinal || !this.cancellations.add(hash, this.#parts.get(hash), refusal))
+      return this.#refuse(hash, refusal, isReported)
+    if (this.cancellations.refusalOf(hash) === undefined) return
+    this.#noteRefusal(hash, hazard)
+    this.refused.emit(hash)
+  }
+
+  dropUnsent(hash: HashText, hazard?: Hazard): void {
+    if (!this.cancellations.has(hash)) this.#refuse(hash, SEALER_REFUSALS[hazard ?? 'work'], false)
+  }
+
+  #refuse(hash: HashText, refusal: ImportResult, isReported: boolean): void {
+    if (!isReported) this.#parts.dropped.endAt(hash, Infinity)
+    if (this.#parts.dropped.sealerRefusalOf(hash) !== undefined) return
+    const pausedUntilMs = this.#noteRefusal(hash, refusal.hazard)
+    // A report can be about time, which is a passing condition.
+    if (isReported && refusal.hazard === undefined)
+      this.#parts.dropped.endAt(hash, pausedUntilMs ?? this.#parts.clock.nowMs())
+    const waiting = this.#parts.get(hash)
+    if (waiting === undefined) this.#parts.dropped.set(hash, refusal)
+    else this.#parts.drop(waiting, refusal)
+    this.refused.emit(hash)
+  }
+
+  /** Logs a refusal, and pauses the sender of too much work. Returns the end of that pause. */
+  #noteRefusal(hash: HashText, hazard: Hazard | undefined): number | undefined {
+    const waiting = this.#parts.get(hash)
+    const sender = waiting?.sender(this.#parts.suite) ?? 'unknown'
+    if (hazard !== undefined) {
+      this.#parts.logger.warn('An unsafe transaction is dropped', { hash, sender, hazard })
+      return undefined
+    }
+    this.#parts.logger.warn('A transaction that needs too much work is dropped', { hash, sender })
+    return waiting && this.#parts.shares?.pause(waiting, sender)
+  }
+}
