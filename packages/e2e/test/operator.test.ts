@@ -87,6 +87,8 @@ it('takes names of members and assets, and the successor of a retired key', asyn
   )
   expect(issued).toMatchObject({ exitCode: 0, out: expect.stringMatching(/pending\W+5/) })
   const [, old = ''] = /BANK-A is (0x\w+)/.exec(issued.err) ?? []
+  // The agent gives this label only some seconds later. Without it, the name would depend on the order of the keys.
+  await bank.do('account', 'register', old, '--label', 'main')
   const [, hash = ''] = /(0x[\da-f]{64})\b/.exec(issued.out) ?? []
   await bank.do('evidence', 'export', hash, '--folder', 'alliance', '-g', 'trade')
   await bank.do('account', 'new')
