@@ -1,5 +1,12 @@
 import { setImmediate } from 'node:timers/promises'
-import { type Clock, every, monotonicClock, type Startable, startAll, systemTimers } from '@bcos-ts/common'
+import {
+  type Clock,
+  every,
+  monotonicClock,
+  type Startable,
+  startAll,
+  systemTimers,
+} from '@bcos-ts/common'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from './errors.ts'
 import { Follower, type FollowerInit, type IndexerInit } from './follower.ts'
