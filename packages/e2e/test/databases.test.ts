@@ -6,7 +6,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { HANG_MS } from '@bcos-ts/common/internal/testing'
+import { eventually, HANG_MS } from '@bcos-ts/common/internal/testing'
 import { NodeProcess, until } from '@bcos-ts/provision'
 import { allConnected } from '@bcos-ts/provision/internal'
 import { Client, httpTransport } from '@bcos-ts/sdk'
@@ -241,12 +241,18 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       const rpcPort = chain.endpoints[index]!.rpc
       const moved = new NodeProcess({ name: 'moved', folder, rpcPort, command: COMMAND })
       try {
-        const height = await heightOf(chain, index)
+        // A node that has just started may not tell its height at once.
+        const height = await eventually(() => node.client.getBlockNumber())
         await node.stop()
         // The other nodes do not run, so that the blocks can only come from the database.
         await Promise.all(chain.nodes.map((one) => one.stop()))
         moved.start()
-        await until('it answers', HANG_MS, async () => (await moved.height()) === height)
+        await until('it answers', HANG_MS, async () => {
+          expect(moved.isRunning, outputOf(moved)).toBe(true)
+          return (await moved.height()) !== undefined
+        })
+        // A transaction of an earlier load can have made one more block before the stop.
+        expect(await eventually(() => moved.client.getBlockNumber())).toBeGreaterThanOrEqual(height)
         const { password } = servers[index]!
         for (const secret of [password, encodeURIComponent(password)]) {
           expect(outputOf(moved) + logOf(moved)).not.toContain(secret)
