@@ -18,7 +18,7 @@ import {
   TransactionStatus,
   type VersionRules,
 } from '@bcos-ts/protocol'
-import { type CompleteSync } from '@bcos-ts/protocol/internal/parts'
+import { type CompleteSync, dropUnsent } from '@bcos-ts/protocol/internal/parts'
 import {
   type CppSealers,
   type ExecutionDifference,
@@ -271,8 +271,7 @@ class GroupSynchronizer implements CompleteSync {
     if (!isFatal && (this.#isRaft || this.cppSealers() !== 'some')) return
     if (!this.#isRaft && consensusNodes.includes(self)) pool.dropForWork(hash, hazard)
     // An observer does not know which hazards the settings of the sealers tolerate.
-    else if (isFatal || hazard === undefined)
-      (pool.dropUnsent ?? pool.dropForWork).call(pool, hash, hazard)
+    else if (isFatal || hazard === undefined) dropUnsent(pool, hash, hazard)
   }
 
   difference(): ExecutionDifference | undefined {

@@ -24,7 +24,7 @@ const ATTEMPTS_MAX = 4
 
 export interface CancellationsParts {
   readonly suite: CryptoSuite
-  readonly cppSealers?: (() => CppSealers) | undefined
+  readonly cppSealers: () => CppSealers
   readonly waiting: Waiting
   readonly used: NonceWindow
   readonly validity: Validity
@@ -59,7 +59,7 @@ export class Cancellations {
       open.attempts += 1
       return true
     }
-    if (cppSealers === undefined || cppSealers() === 'none') return false
+    if (cppSealers() === 'none') return false
     const refused = waiting ?? this.#proposed.find(({ hashText }) => hashText === hash)
     if (refused === undefined || validity.refusalOfGroup(refused) !== undefined) return true
     const [oldest] = this.#open.keys()
@@ -77,7 +77,7 @@ export class Cancellations {
   refusalOf(hash: HashText): ImportResult | undefined {
     const { refusal, attempts = 0 } = this.#open.get(hash) ?? {}
     if (refusal === undefined || refusal.hazard === 'endsCppNodes') return refusal
-    return this.#parts.cppSealers?.() === 'quorum' && attempts <= ATTEMPTS_MAX ? undefined : refusal
+    return this.#parts.cppSealers() === 'quorum' && attempts <= ATTEMPTS_MAX ? undefined : refusal
   }
 
   /** The transactions of a block: the cancellations, and then those that `choose` takes from the pool. */

@@ -107,6 +107,7 @@ class MemoryTxPool implements RunningTxPool {
     this.#refusals = new SealerRefusals({
       ...shared,
       ...held,
+      cppSealers: components.cppSealers ?? (() => 'none'),
       used: this.#used,
       dropped: this.#dropped,
       get: (hash) => this.get(hash),

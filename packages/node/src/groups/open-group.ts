@@ -31,7 +31,7 @@ import {
   type TxPoolComponents,
 } from '@bcos-ts/ledger'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
-import { completeExecutor, completeSync } from '@bcos-ts/protocol/internal/parts'
+import { completeExecutor, completeSync, cppSealersOf } from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -157,7 +157,7 @@ function questionsOfPool(
   return {
     standingOf: executor.standingOf.bind(executor),
     hasCppMembers: () => completeSync(group().sync).hasCppMembers(),
-    cppSealers: () => group().sync.cppSealers?.() ?? 'none',
+    cppSealers: () => cppSealersOf(group().sync),
     isBehind: () => {
       const { peers, knownHighestNumber } = group().sync.status()
       return peers.length === 0 || knownHighestNumber > group().chain.height()
