@@ -19,7 +19,7 @@ import type { Waiting } from './waiting.ts'
 
 /** Beyond this, the oldest refusal is forgotten, and the next execution finds it again. */
 const OPEN_MAX = 4096
-/** A quorum of C++ sealers gets so many proposals to commit a transaction. One of them may be connected without voting. */
+/** After more refused proposals than this, a transaction is cancelled even beside a C++ quorum, because one of its sealers may not vote. */
 const ATTEMPTS_MAX = 4
 
 export interface CancellationsParts {
