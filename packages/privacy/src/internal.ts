@@ -2,6 +2,9 @@
  * What other packages of bcos-ts need. It is no part of the public interface.
  * @module
  */
+export type { LinkOrder } from './chain/chain-plan.ts'
+export { type LinkablePayment, type LinkOutcome, PaymentQueue } from './chain/payment-queue.ts'
+export { OwnAccount } from './hidden/own-account.ts'
 export { bytesAt, readAmount } from './hidden/audit.ts'
 export { readAccount, readAuditor } from './hidden/contract.ts'
 export { idOf as idOfInvoice } from './hidden/invoice.ts'

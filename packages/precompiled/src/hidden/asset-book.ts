@@ -360,10 +360,11 @@ export function claimOf(
   state: Tables,
   order: Omit<Order, 'note'>,
   prefix: Uint8Array,
+  predicted?: HiddenAccount,
 ): { readonly claim: PaymentClaim; readonly sender: HiddenAccount } {
   const { asset, from, to, amounts, proof } = order
   const { auditor } = assetNamed(state, asset)
-  const sender = accountOf(state, asset, from)
+  const sender = predicted ?? accountOf(state, asset, from)
   const receiver = accountOf(state, asset, to)
   const keys = [sender.viewingKey, receiver.viewingKey, auditor]
   const statement = concatBytes(...keys, sender.balance, amounts)

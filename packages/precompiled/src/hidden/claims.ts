@@ -10,15 +10,18 @@ import { AMOUNTS_BYTES } from '@bcos-ts/protocol/internal/hidden'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { decodeArguments } from '../framework/decode-arguments.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
-import { claimOf, type PaymentClaim } from './asset-book.ts'
-import { findAccount } from './asset-rows.ts'
+import { claimOf, type Order, type PaymentClaim } from './asset-book.ts'
+import { accountKey, findAccount } from './asset-rows.ts'
 import { hiddenAsset } from './asset.ts'
 
 const SELECTOR_BYTES = 4
 /** An offer with the longest terms has less than 4 KiB. */
 const CALL_BYTES_MAX = 8192
 
-/** Returns a function that reads the claim of a direct call, or `undefined` if the call will verify no payment. */
+/**
+ * Returns a function that reads the claim of a direct call, or `undefined` if the call will verify no payment. It assumes
+ * that the calls which it has read with the same `tables` succeed before this one.
+ */
 export function hiddenClaimReader(
   proofs: NativeHiddenTransfers,
   suite: CryptoSuite,
@@ -26,6 +29,7 @@ export function hiddenClaimReader(
   const payments = hiddenAsset(proofs)
     .functions.filter(({ inputs }) => inputs.some(({ name }) => name === 'amounts'))
     .map(({ inputs, selectorText }) => ({ inputs, selector: selectorOf(selectorText, suite) }))
+  const nextClaim = chainedClaims(proofs)
   return (tables, from, data) => {
     const called = data.subarray(0, SELECTOR_BYTES)
     const inputs = payments.find(({ selector }) => equalBytes(selector, called))?.inputs
@@ -49,7 +53,25 @@ export function hiddenClaimReader(
     if (text('from') !== from || amounts?.length !== AMOUNTS_BYTES) return undefined
     if ([from, to].some((owner) => findAccount({ tables }, asset, owner) === undefined))
       return undefined
-    return claimOf({ tables }, { asset, from, to, amounts, proof, ...(memo && { memo }) }, terms)
-      .claim
+    const order = { asset, from, to, amounts, proof, ...(memo && { memo }) }
+    return nextClaim(tables, order, terms)
+  }
+}
+
+/** Returns a function that gives each order the balance which the previous order of its account leaves. */
+function chainedClaims(proofs: NativeHiddenTransfers) {
+  const latest = new WeakMap<StateTables, Map<string, ReturnType<typeof claimOf>>>()
+  return (tables: StateTables, order: Omit<Order, 'note'>, terms: Uint8Array): PaymentClaim => {
+    const ofAccounts = latest.get(tables) ?? new Map<string, ReturnType<typeof claimOf>>()
+    const key = accountKey(order.asset, order.from)
+    const before = ofAccounts.get(key)
+    const predicted = before && {
+      ...before.sender,
+      balance: proofs.balanceAfter(before.claim.statement),
+      counter: before.sender.counter + 1n,
+    }
+    const found = claimOf({ tables }, order, terms, predicted)
+    latest.set(tables, ofAccounts.set(key, found))
+    return found.claim
   }
 }

@@ -71,7 +71,7 @@ export interface HiddenAssetReader extends Pick<HiddenAssetContract, 'read'> {
   at?(address: string): HiddenAssetReader
 }
 
-interface ContractCall {
+export interface ContractCall {
   readonly signature: string
   readonly values: readonly AbiValue[]
   /** Coins to pay. */

@@ -61,7 +61,7 @@ export class OwnAccount<TResult = unknown> {
   readonly asset: string
   readonly viewingKey: Uint8Array
   trustedAuditor: Uint8Array | undefined
-  readonly #proofs: TransferProofs
+  readonly proofs: TransferProofs
   #publicKey: Uint8Array | undefined
   /** An asset never goes back to version 1. */
   #isKnownAsV2 = false
@@ -73,7 +73,7 @@ export class OwnAccount<TResult = unknown> {
     this.contract = contract
     this.asset = asset
     this.viewingKey = copyOfArgument(viewingKey, 'viewingKey')
-    this.#proofs = proofs ?? new TransferProofs()
+    this.proofs = proofs ?? new TransferProofs()
   }
 
   get owner(): string {
@@ -116,7 +116,7 @@ export class OwnAccount<TResult = unknown> {
   /** The amounts, the proof and the note for the contract. */
   async take(
     account: AccountView,
-    { to, memo, prefix = EMPTY_BYTES, ...order }: Debit,
+    order: Debit,
   ): Promise<readonly [Uint8Array, Uint8Array, Uint8Array]> {
     assertAmount(order.amount)
     const auditor = await (order.isPublic === true
@@ -130,22 +130,30 @@ export class OwnAccount<TResult = unknown> {
         `the balance is ${balanceAmount} in ${this.asset}${remedy}`,
       )
     }
-    const { statement, proof } = this.#proofs.prove({
+    const { statement, proof } = this.proofs.prove({
       ...order,
       viewingKey: this.viewingKey,
       auditor,
       balance: account.balance,
       balanceAmount,
-      context: concatBytes(
-        prefix,
-        ...[HIDDEN_ASSET_ADDRESS, this.owner, bareAddress(to)].map(fromHex),
-        bigIntToBytes(account.counter, 8),
-        memo,
-        utf8(this.asset),
-      ),
+      context: this.contextOf(order, account.counter),
     })
     const note = this.note(balanceAfter(statement), balanceAmount - order.amount)
-    return [pointsOf(statement, AT.amount, STATEMENT_POINTS - AT.amount), proof, note]
+    return [amountsOf(statement), proof, note]
+  }
+
+  /** What a proof is bound to, after this number of changes of the balance. */
+  contextOf(
+    { to, memo, prefix = EMPTY_BYTES }: Omit<Debit, 'receiver'>,
+    counter: bigint,
+  ): Uint8Array {
+    return concatBytes(
+      prefix,
+      ...[HIDDEN_ASSET_ADDRESS, this.owner, bareAddress(to)].map(fromHex),
+      bigIntToBytes(counter, 8),
+      memo,
+      utf8(this.asset),
+    )
   }
 
   async availableIn(account: AccountView): Promise<bigint> {
@@ -205,6 +213,10 @@ export class OwnAccount<TResult = unknown> {
     )
   }
 }
+
+/** The points of a statement that its transaction carries. */
+export const amountsOf = (statement: Uint8Array): Uint8Array =>
+  pointsOf(statement, AT.amount, STATEMENT_POINTS - AT.amount)
 
 export interface Debit {
   readonly amount: bigint

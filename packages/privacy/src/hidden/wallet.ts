@@ -4,6 +4,7 @@
  */
 import { copyOfArgument, unsignedArgument } from '@bcos-ts/common/internal'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
+import { WalletQueue } from '../chain/wallet-queue.ts'
 import { UnknownBalanceError } from '../errors.ts'
 import { disclose, type DisclosedPayment } from '../settlement/disclosure.ts'
 import { announceKey, recover, replaceKey, requestRecovery } from '../settlement/key-change.ts'
@@ -22,8 +23,7 @@ import { addCredit, NO_BALANCE, readBalance } from './amounts.ts'
 import { assertVersion2, contractAt } from './contract.ts'
 import { assertInvoice, type HiddenInvoice } from './invoice.ts'
 import { publicViewingKey } from './keys.ts'
-import { type Debit, type HiddenWalletInit, OwnAccount } from './own-account.ts'
-import { assertUsable } from './receiver.ts'
+import { type HiddenWalletInit, OwnAccount } from './own-account.ts'
 import { type BlockRange, countRecords, type HiddenRecord } from './records.ts'
 
 /** What the owner of a viewing key can read. */
@@ -39,14 +39,16 @@ export interface HiddenBalance {
 }
 
 /**
- * The account of one owner in one asset. Of two operations that change its balance at the same time, an asset of version 2
- * refuses the later one, which can then be repeated.
+ * The account of one owner in one asset. Its payments, collections, withdrawals and offers run in the order of their calls.
+ * When two wallets change one balance at the same time, an asset of version 2 refuses the later change, which can be repeated.
  */
 export class HiddenWallet<TResult = unknown> {
   readonly #own: OwnAccount<TResult>
+  readonly #queue: WalletQueue<TResult>
 
   constructor(init: HiddenWalletInit<TResult>) {
     this.#own = new OwnAccount(init)
+    this.#queue = new WalletQueue(this.#own)
   }
 
   /** Registers the viewing key. Once for each account and asset. */
@@ -69,9 +71,12 @@ export class HiddenWallet<TResult = unknown> {
     }
   }
 
-  /** Pays an account. Only sender, receiver and auditor can read the amount. `memo` is public and has 32 bytes. */
+  /**
+   * Pays an account. Only sender, receiver and auditor can read the amount. `memo` is public and has 32 bytes.
+   * Payments that are called without waiting for each other share blocks. Each has its own result or error.
+   */
   async pay(to: string, amount: bigint, memo: Uint8Array = new Uint8Array(32)): Promise<TResult> {
-    return this.#transfer({ to, amount, memo: copyOfArgument(memo, 'memo', 32) })
+    return this.#queue.pay({ to, amount, memo: copyOfArgument(memo, 'memo', 32) })
   }
 
   /** Pays an invoice of `createHiddenInvoice`, once. From the next block on, `payerOf` of the contract names this account. */
@@ -79,12 +84,17 @@ export class HiddenWallet<TResult = unknown> {
     assertInvoice(invoice)
     const { amount, id, secret } = invoice
     const order = { to, amount, memo: new Uint8Array(id), blinding: new Uint8Array(secret) }
-    await assertVersion2(this.#own.contract, this.#own.asset)
-    return this.#transfer(order)
+    return this.#queue.pay(order, async () => {
+      if (!(await this.#own.isV2())) await assertVersion2(this.#own.contract, this.#own.asset)
+    })
   }
 
   /** Makes received payments available. Those that arrive in the meantime stay pending. */
   async collect(): Promise<TResult> {
+    return this.#queue.alone(() => this.#collect())
+  }
+
+  async #collect(): Promise<TResult> {
     const isV2 = await this.#own.isV2()
     const account = await this.#own.read()
     const { balance, pending, payments, counter } = account
@@ -126,6 +136,10 @@ export class HiddenWallet<TResult = unknown> {
 
   /** Takes units out of the asset; a backed asset pays its token for them. Everyone can see the amount, but not what is left. */
   async withdraw(amount: bigint): Promise<TResult> {
+    return this.#queue.alone(() => this.#withdraw(amount))
+  }
+
+  async #withdraw(amount: bigint): Promise<TResult> {
     const account = await this.#own.read()
     const order = { amount, to: this.#own.owner, memo: new Uint8Array(32), isPublic: true }
     const taken = await this.#own.take(account, { ...order, receiver: account.viewingKey })
@@ -152,7 +166,8 @@ export class HiddenWallet<TResult = unknown> {
   async offer(
     terms: HiddenOfferTerms & HiddenSale & { readonly invoice?: HiddenInvoice },
   ): Promise<MadeOffer<TResult>> {
-    return makeOffer(this.#own, terms)
+    const given = { ...terms }
+    return this.#queue.alone(() => makeOffer(this.#own, given))
   }
 
   /** Locks an amount, which the receiver gets for a hidden price in another asset. */
@@ -161,7 +176,8 @@ export class HiddenWallet<TResult = unknown> {
       readonly price: { readonly asset: string; readonly amount: bigint }
     },
   ): Promise<MadeOffer<TResult>> {
-    return offerSwap(this.#own, terms)
+    const given = { ...terms }
+    return this.#queue.alone(() => offerSwap(this.#own, given))
   }
 
   /** Makes the delivery, if the offer pays this amount of this asset for it. Never take `delivery` from the offer: you sign it. */
@@ -180,7 +196,8 @@ export class HiddenWallet<TResult = unknown> {
       readonly price: { readonly wallet: HiddenWallet; readonly amount: bigint }
     },
   ): Promise<TResult> {
-    return takeSwap(this.#own, id, { amount, price: price.amount, payer: price.wallet.#own })
+    const terms = { amount, price: price.amount, payer: price.wallet.#own }
+    return price.wallet.#queue.alone(() => takeSwap(this.#own, id, terms))
   }
 
   /** The offers that the account has made or got in these blocks, oldest first. */
@@ -195,7 +212,7 @@ export class HiddenWallet<TResult = unknown> {
    */
   async replaceKey(newKey: Uint8Array): Promise<TResult> {
     newKey = copyOfArgument(newKey, 'newKey')
-    return replaceKey(this.#own, newKey)
+    return this.#queue.alone(() => replaceKey(this.#own, newKey))
   }
 
   /** For a wallet with a new key, when the old one is lost. Pauses the account, and prepares it for `answerHiddenRecovery`. */
@@ -222,13 +239,5 @@ export class HiddenWallet<TResult = unknown> {
   /** Binds the wallet to this public key, as its option `auditor` does. */
   acceptAuditor(key: Uint8Array): void {
     this.#own.trustedAuditor = copyOfArgument(key, 'key')
-  }
-
-  async #transfer(order: Omit<Debit, 'receiver'>): Promise<TResult> {
-    await assertUsable(this.#own.contract, order.to)
-    return this.#own.contract.write({
-      signature: HiddenSignature.transfer,
-      values: await this.#own.payment(order),
-    })
   }
 }

@@ -49,6 +49,7 @@ import { reasonOf } from './failure.ts'
 import { GroupQueries } from './group-queries.ts'
 import { HeightTracker } from './height.ts'
 import { address0x } from './hex.ts'
+import { HiddenOrder } from './hidden-order.ts'
 import { isNeverCommitted } from './never-committed.ts'
 import { newerCodeAdvice, unknownInstruction } from './newer-code.ts'
 import { NodeApi } from './node-api.ts'
@@ -135,6 +136,7 @@ export class Client extends GroupQueries {
   readonly #chain: ChainInfo
   readonly #heights: HeightTracker
   readonly #reads: SharedReads
+  readonly #signing: HiddenOrder
   readonly #submitter: Submitter
   readonly #groups: Map<number, Client>
   readonly #amop: AmopClient | undefined
@@ -160,6 +162,7 @@ export class Client extends GroupQueries {
     this.#heights = new HeightTracker(this, clock)
     this.#reads = new SharedReads({ queries: this, timers, clock, pace: this.#pace })
     const suite = (): Promise<CryptoSuite> => this.suite()
+    this.#signing = new HiddenOrder(this.timers)
     this.#submitter = new Submitter({
       queries: this,
       timers,
@@ -265,7 +268,7 @@ export class Client extends GroupQueries {
   ): Promise<TransactionReceipt> {
     const content = contentOf(transaction)
     for (let count = 1; ; count++) {
-      const signed = await this.sign(account, content)
+      const signed = await this.#signing.run(content, () => this.sign(account, content))
       const { queuedCount } = this.#pace
       const signedAt = Number(signed.blockLimit) - BLOCK_LIMIT_AHEAD
       try {

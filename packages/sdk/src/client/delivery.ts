@@ -55,6 +55,8 @@ export interface DeliveryInit<T> {
   readonly readPushed: (json: unknown) => T
   /** Requests the result; `undefined` while the transaction is in no block. */
   readonly request: (hash: string) => Promise<T | undefined>
+  /** Gives a request that sends the transaction its turn. A connection with pushes keeps the order by itself. */
+  readonly inTurn?: (send: () => Promise<unknown>) => Promise<unknown>
   /** Starts the search for the nonce. Absent without `raw`. */
   readonly search?: () => NonceSearch
   /** Whether any committed transaction of the account with this nonce is the result. */
@@ -229,12 +231,12 @@ export class Delivery<T> {
     readonly json?: unknown
   }> {
     const { transport, groupId } = this.#parts.queries
-    const { method } = this.#init
+    const { method, inTurn = (send) => send() } = this.#init
     const params = [groupId, to0x(raw)]
     const { push } = transport
     try {
       if (push === undefined) {
-        await this.#pastQueue(() => transport.request(method, params))
+        await this.#pastQueue(() => inTurn(() => transport.request(method, params)))
         return {}
       }
       const submission = await this.#pastQueue(() => push.submit(method, params))

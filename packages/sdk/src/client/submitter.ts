@@ -4,6 +4,7 @@ import { type FullyProvenReceipt, readFullyProvenReceipt } from '../json/proof.t
 import { readReceipt } from '../json/receipt.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import { Delivery, type DeliveryInit, type DeliveryParts } from './delivery.ts'
+import { HiddenOrder } from './hidden-order.ts'
 import { BlockNonces, NonceSearch } from './nonce-search.ts'
 import { ReceiptWatch } from './receipt-watch.ts'
 import { hasLeft, refusalOf } from './refusal.ts'
@@ -39,9 +40,11 @@ const HASH = /^(?:0x)?[0-9a-f]{64}$/i
 export class Submitter {
   readonly #parts: DeliveryParts & SubmitterParts
   readonly #blocks: BlockNonces
+  readonly #order: HiddenOrder
   #isClosed = false
 
   constructor(parts: SubmitterParts) {
+    this.#order = new HiddenOrder(parts.timers)
     this.#blocks = new BlockNonces(parts.queries)
     this.#parts = { ...parts, watch: new ReceiptWatch(parts), isClosed: () => this.#isClosed }
   }
@@ -79,7 +82,13 @@ export class Submitter {
   transact(transaction: Transaction, history: History = {}): Promise<TransactionReceipt> {
     const { wasSent = false, isReplacement = false, signedAt } = history
     const search = this.#searchOf(transaction, signedAt)
-    return this.#receiptOf({ transaction: factsOf(transaction), wasSent, isReplacement, search })
+    return this.#receiptOf({
+      transaction: factsOf(transaction),
+      wasSent,
+      isReplacement,
+      search,
+      inTurn: (send) => this.#order.run(transaction, send),
+    })
   }
 
   /** The same as {@link transact}, with proofs that transaction and receipt are in their block. */

@@ -6,7 +6,12 @@ import { join } from 'node:path'
 import { bareHex, type Clock, concatBytes, isBcosError, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
-import { HIDDEN_ASSET_ADDRESS, HiddenWallet, TransferProofs } from '@bcos-ts/privacy'
+import {
+  HIDDEN_ASSET_ADDRESS,
+  HiddenWallet,
+  type HiddenWalletInit,
+  TransferProofs,
+} from '@bcos-ts/privacy'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import {
@@ -277,6 +282,14 @@ export class Group {
 
   /** A wallet whose methods return their last transaction, and do not send it. */
   wallet(asset: string, account: SigningAccount, viewingKey: Uint8Array): HiddenWallet<Unsigned> {
+    return new HiddenWallet(this.walletInit(asset, account, viewingKey))
+  }
+
+  walletInit(
+    asset: string,
+    account: SigningAccount,
+    viewingKey: Uint8Array,
+  ): HiddenWalletInit<Unsigned> {
     const at = (address: string) => {
       const [reader, sender] = [this.hidden.at(address), this.contract(account, address)]
       return {
@@ -295,7 +308,7 @@ export class Group {
       }
     }
     const proofs = (this.#proofs ??= new TransferProofs())
-    return new HiddenWallet({ contract: at(HIDDEN_ASSET_ADDRESS), asset, viewingKey, proofs })
+    return { contract: at(HIDDEN_ASSET_ADDRESS), asset, viewingKey, proofs }
   }
 
   /** The key of a name, or that of its last successor if the member has it. */

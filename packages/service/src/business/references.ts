@@ -87,18 +87,22 @@ async function latestKeyOf(group: Group, address: string, hiddenAsset: string | 
   return find()
 }
 
+interface NewReference {
+  readonly asset: KnownAsset
+  readonly to: string
+  readonly text: string | undefined
+  /** The keys that the payments of a chain share. */
+  readonly keys?: ReaderKeys
+}
+
 /** The plan with a reference for the payment that its transaction makes from the account of the step to the address `to`. */
 export async function withReference(
   { group, account }: Step,
   plan: Plan,
-  {
-    asset,
-    to,
-    text,
-  }: { readonly asset: KnownAsset; readonly to: string; readonly text: string | undefined },
+  { asset, to, text, keys: known }: NewReference,
 ): Promise<Plan> {
   if (text === undefined) return plan
-  const keys = asset.isHidden ? new ReaderKeys(group) : await recentKeysOf(group)
+  const keys = known ?? (asset.isHidden ? new ReaderKeys(group) : await recentKeysOf(group))
   const from = `0x${account.address}`
   const own = referenceKeyOf(account.publicKey, group.suite.name !== 'standard')
   const [receivers, hiddenAsset] = await receiversOf(group, asset, to)

@@ -24,6 +24,11 @@ export type Step = <TKind extends Kind>(
   upload?: ServiceCall['upload'],
 ) => Promise<Operation>
 
+interface WaitingDesk extends Desk {
+  /** When the queue before the operation has last moved. The time of `--wait` counts from then. */
+  readonly lastProgressMs?: () => number
+}
+
 /** Thrown by a step that has not succeeded. */
 class Stopped extends Error {}
 
@@ -48,14 +53,15 @@ async function findOperation(desk: Desk, key: string): Promise<Operation | undef
  * request, or for one that is refused.
  */
 export async function follow(
-  { clock, timers, waitSeconds }: Desk,
+  { clock, timers, waitSeconds, lastProgressMs }: WaitingDesk,
   send: (timing: { readonly wait: number }, isFirst: boolean) => Promise<Operation>,
   onWaiting: (operation: Operation) => void,
 ): Promise<Operation> {
-  const endMs = clock.nowMs() + 1000 * waitSeconds
+  const startMs = clock.nowMs()
+  const endMs = () => Math.max(startMs, lastProgressMs?.() ?? startMs) + 1000 * waitSeconds
   const timing = { wait: Math.min(POLL_SECONDS, waitSeconds) }
   let operation = await send(timing, true).catch(unlessFailed)
-  while (isWaiting(operation) && clock.nowMs() < endMs) {
+  while (isWaiting(operation) && clock.nowMs() < endMs()) {
     const last = operation
     onWaiting(last)
     operation = await send(timing, false)
@@ -71,7 +77,7 @@ export async function follow(
 
 /** Sends a write with its key, and follows it. */
 export function submit<TKind extends Kind>(
-  desk: Desk,
+  desk: WaitingDesk,
   write: Pick<ServiceCall, 'key' | 'upload' | 'auditor' | 'list'> & {
     readonly kind: TKind
     readonly request: Requests[TKind]

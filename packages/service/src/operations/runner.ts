@@ -18,9 +18,16 @@ import {
   type Timers,
   to0x,
 } from '@bcos-ts/common'
+import {
+  type LinkablePayment,
+  type LinkOutcome,
+  PaymentQueue,
+  PENDING_PAYMENTS_MAX,
+} from '@bcos-ts/privacy/internal'
 import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
-import type { Action, Plan } from '../business/action.ts'
+import type { Action, Plan, Step } from '../business/action.ts'
+import { planLink } from '../business/chained-payments.ts'
 import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
 import { KeyedQueue } from './keyed-queue.ts'
@@ -37,7 +44,7 @@ import type { Scanner, ScannerParts } from './scanner.ts'
 import { type OperationEvent, type SignedBytes, step, type Transition } from './step.ts'
 
 const GAS = 300_000_000n
-/** Public payments do not depend on each other. All else of an account goes one by one, because a proof needs the last balance. */
+/** Public payments do not depend on each other. All else of an account keeps its order, because a proof needs the last balance. */
 const PAYMENTS_AT_ONCE = 2000
 const PAUSE_MS = 1000
 const REFUSED_PAUSE_MS = 15_000
@@ -57,7 +64,8 @@ interface Progress {
 
 export class Runner {
   readonly #parts: ScannerParts & { readonly scanner: Scanner; readonly timers: Timers }
-  readonly #queue = new KeyedQueue()
+  readonly #publicPayments = new KeyedQueue()
+  readonly #queues = new Map<string, PaymentQueue>()
   readonly #running = new Map<string, Progress>()
   #isStopped = false
 
@@ -90,7 +98,7 @@ export class Runner {
 
   /** An operation that must wait leaves the queue, so that it delays no other. */
   async #run(id: string, progress: Progress): Promise<void> {
-    const { timers, store, scope } = this.#parts
+    const { timers, scope } = this.#parts
     for (let record; (record = this.#current(id)) !== undefined;) {
       const { kind, terms } = record
       const isFree =
@@ -99,23 +107,83 @@ export class Runner {
           ({ isHidden }) => !isHidden,
           () => false,
         ))
-      const queueKey = isFree ? '' : `${kind === 'sendDocument'} ${terms.account}`
-      await this.#queue.run(queueKey, isFree ? PAYMENTS_AT_ONCE : 1, async () => {
-        try {
-          for (let next; (next = this.#current(id)) !== undefined;)
-            await (next.state === 'sent'
-              ? this.#deliver(next, progress)
-              : this.#prepare(next, progress))
-        } catch (error) {
-          store.noteProblem(id, problemOf(error))
-          // During an outage, the operations behind this one need not try it too.
-          if (isBcosError(error, 'SDK_NO_CONNECTION')) await sleep(timers, PAUSE_MS)
-        }
-      })
+      const runAlone = () => this.#runAlone(id, progress)
+      const asPayment = (chain: object) => this.#asLink(id, progress, chain)
+      await (isFree
+        ? this.#publicPayments.run('', PAYMENTS_AT_ONCE, runAlone)
+        : this.#queueOf(record).add({ runAlone, asPayment }))
       if (this.#current(id) !== undefined)
         await sleep(timers, progress.isRefused ? REFUSED_PAUSE_MS : PAUSE_MS)
     }
     this.#running.delete(id)
+  }
+
+  #queueOf({ kind, terms }: OperationRecord): PaymentQueue {
+    const key = `${kind === 'sendDocument'} ${terms.account}`
+    const queue = this.#queues.get(key) ?? new PaymentQueue(PENDING_PAYMENTS_MAX)
+    this.#queues.set(key, queue)
+    return queue
+  }
+
+  async #runAlone(id: string, progress: Progress): Promise<void> {
+    const { store, timers } = this.#parts
+    try {
+      for (let next; (next = this.#current(id)) !== undefined;)
+        await (next.state === 'sent'
+          ? this.#deliver(next, progress)
+          : this.#prepare(next, progress))
+    } catch (error) {
+      store.noteProblem(id, problemOf(error))
+      // During an outage, the operations behind this one need not try it too.
+      if (isBcosError(error, 'SDK_NO_CONNECTION')) await sleep(timers, PAUSE_MS)
+    }
+  }
+
+  /** A link has the nonce and the states of any other transaction, so the journal need not know its chain. */
+  async #asLink(
+    id: string,
+    progress: Progress,
+    chain: object,
+  ): Promise<LinkablePayment | undefined> {
+    const basis = this.#current(id)
+    if (basis?.state !== 'preparing' || basis.kind !== 'pay' || basis.ending !== undefined)
+      return undefined
+    const prepared = await this.#stepOf(basis)
+    const link = await planLink(prepared, chain)
+    if (link === undefined) return undefined
+    const prepare: LinkablePayment['prepare'] = async (call) => {
+      try {
+        const bytes = await this.#sign(basis, await link.planOf(call), prepared.account)
+        // A link can fail because of another one, so its round does not count.
+        const lastRound = (basis.lastRound ?? basis.round) + 1
+        if (await this.#apply({ type: 'signed', basis, bytes: { ...bytes, lastRound } }))
+          Object.assign(progress, { isUnsent: true, isRefused: false })
+      } catch (error) {
+        this.#parts.store.noteProblem(id, problemOf(error))
+      }
+      return () => this.#sendLink(id, progress)
+    }
+    return { ...link.order, prepare }
+  }
+
+  async #sendLink(id: string, progress: Progress): Promise<LinkOutcome> {
+    const { store } = this.#parts
+    try {
+      const record = this.#current(id)
+      if (record?.state === 'sent') await this.#deliver(record, progress)
+      if (this.#current(id) !== undefined) return 'again'
+      return store.get(id)?.state === 'succeeded' ? 'paid' : 'left'
+    } catch (error) {
+      store.noteProblem(id, problemOf(error))
+      return 'left'
+    }
+  }
+
+  async #stepOf({ terms, payload = {}, round }: PreparingRecord): Promise<Step> {
+    const { scope, scanner, store } = this.#parts
+    const account = await scope.group.writer(terms.account ?? MAIN)
+    scanner.addSender(`0x${account.address}`)
+    return { terms, payload, account, round, store, ...scope }
   }
 
   /** The scanner can settle an operation while this class waits, and then the event changes nothing. */
@@ -128,17 +196,14 @@ export class Runner {
   }
 
   async #prepare(basis: PreparingRecord, progress: Progress): Promise<void> {
-    const { scope, scanner, store } = this.#parts
-    const { kind, terms, payload = {}, round, ending } = basis
+    const { kind, ending } = basis
     let event
     try {
-      const account = await scope.group.writer(terms.account ?? MAIN)
+      const prepared = await this.#stepOf(basis)
+      const { account } = prepared
       const address = `0x${account.address}`
-      scanner.addSender(address)
       const plan =
-        ending === undefined
-          ? await actionOf(kind).plan({ terms, payload, account, round, store, ...scope })
-          : this.#cancellation(account)
+        ending === undefined ? await actionOf(kind).plan(prepared) : this.#cancellation(account)
       event =
         plan === undefined
           ? ({ type: 'doneWithoutTransaction', basis, result: { address } } as const)

@@ -46,7 +46,7 @@ export type Outcome =
 
 export type SignedBytes = Pick<
   SentRecord,
-  'raw' | 'transaction' | 'validUntilMs' | 'taken' | 'result' | 'journal'
+  'raw' | 'transaction' | 'validUntilMs' | 'taken' | 'result' | 'journal' | 'lastRound'
 >
 
 interface Requested {

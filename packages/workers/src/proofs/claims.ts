@@ -9,6 +9,9 @@ import type { StateTables } from '@bcos-ts/protocol/ports'
 /** A larger batch saves little more, and takes longer to repeat when one of its proofs is invalid. */
 export const BATCH_PROOFS = 21
 
+/** The balance of a later link is computed before any work is counted, so a block gets only this many predictions of them. */
+const LATER_LINKS_MAX = 256
+
 /** Everything that the verification of a hidden payment reads. */
 export interface ProofClaim {
   readonly context: Uint8Array
@@ -18,7 +21,7 @@ export interface ProofClaim {
 
 /** The verifier of the native contracts, as far as it can work ahead. Nothing that it does changes a result. */
 export interface ProofVerifier {
-  /** Returns a function that predicts the claim of a call of the contract `HiddenAsset`. */
+  /** Returns a function that predicts the claim of a call of the contract `HiddenAsset`, after those that it got with the same tables. */
   claimReader(
     suite: CryptoSuite,
   ): (tables: StateTables, sender: Address, data: Uint8Array) => ProofClaim | undefined
@@ -41,21 +44,25 @@ export type ClaimsOf = (transactions: readonly Transaction[]) => ReadonlyMap<num
 
 export const callsHiddenAsset = ({ to }: Transaction): boolean => to === HIDDEN_ASSET_ADDRESS
 
-/** Only the first call of each sender has a claim. It changes the balance, on which the proofs of later ones depend. */
+/** The payments of a sender form a chain. It ends at a call without a claim, which may change the balance in another way. */
 export function claimFinder({ suite, proofs, openTables }: ClaimSource): ClaimsOf {
   let read: ReturnType<ProofVerifier['claimReader']> | undefined
   return (transactions) => {
     read ??= proofs.claimReader(suite)
     const claims = new Map<number, ProofClaim>()
     const senders = new Set<Address>()
+    const ended = new Set<Address>()
+    let laterLinks = 0
     try {
       const tables = openTables()
       for (const [index, one] of transactions.entries()) {
         const sender = callsHiddenAsset(one) ? one.sender(suite) : undefined
-        if (sender === undefined || senders.has(sender)) continue
+        if (sender === undefined || ended.has(sender)) continue
+        if (senders.has(sender) && ++laterLinks > LATER_LINKS_MAX) continue
         senders.add(sender)
         const claim = read(tables, sender, one.data)
-        if (claim !== undefined) claims.set(index, claim)
+        if (claim === undefined) ended.add(sender)
+        else claims.set(index, claim)
       }
     } catch {
       // A row could not be read. The execution meets the same error, and reports it.

@@ -3,7 +3,7 @@
  * for that thread: an execution verifies what has no verdict yet.
  * @module
  */
-import { type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
+import { type Logger, LruMap, messageOf, type Startable, type Timers } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import type { Address, CryptoSuite, Transaction } from '@bcos-ts/protocol'
 import type { TxPool } from '@bcos-ts/protocol/ports'
@@ -37,6 +37,8 @@ class ProofThread implements Startable {
   readonly #init: ProofThreadInit
   /** Each sender has one place, so one account cannot crowd out the others. */
   readonly #waiting = new Map<Address, Transaction>()
+  /** The hash of each sender's latest call. A call behind a waiting one is a later link, which its block verifies in a batch. */
+  readonly #latest = new LruMap<Address, string>(WAITING_MAX)
   #thread: Thread<Pick<ProofVerifier, 'verifyAhead'>> | undefined
   #state: 'idle' | 'busy' | 'stopped' = 'idle'
   #unsubscribe: (() => void) | undefined
@@ -62,7 +64,10 @@ class ProofThread implements Startable {
   #add(transaction: Transaction): void {
     if (!callsHiddenAsset(transaction) || this.#waiting.size >= WAITING_MAX) return
     const sender = transaction.sender(this.#init.suite)
-    if (sender === undefined || this.#waiting.has(sender)) return
+    if (sender === undefined) return
+    const before = this.#latest.get(sender)
+    this.#latest.set(sender, transaction.hashText)
+    if (this.#waiting.has(sender) || (before !== undefined && this.#init.pool.has(before))) return
     this.#waiting.set(sender, transaction)
     if (this.#state === 'idle') this.#planNext()
   }

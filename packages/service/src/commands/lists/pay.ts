@@ -15,8 +15,8 @@ import { type IdentifiedPayment, identify } from './identity.ts'
 import { type ListOptions, paymentsOf } from './payments.ts'
 import { linesText, paymentText, rangesOf, SHOWN_MAX } from './texts.ts'
 
-/** An account makes hidden payments one by one, so more of them would only wait. An interruption leaves this many unfinished. */
-const IN_FLIGHT = { public: 200, hidden: 8 }
+/** One chain of hidden payments is sent while the next is proved. An interruption leaves this many unfinished. */
+const IN_FLIGHT = { public: 200, hidden: 64 }
 const TABLE_ROWS_MAX = 100
 const PROGRESS_MS = { terminal: 200, log: 10_000 }
 
@@ -226,8 +226,16 @@ async function payRows(
         `${run.done.toLocaleString('en')} of ${counted(rows.length, 'row')} done${problem === undefined ? '' : `: ${problem.message}`} …`,
     )
   const count = rows.some(({ asset }) => asset.isHidden) ? IN_FLIGHT.hidden : IN_FLIGHT.public
+  // A row waits behind the earlier ones, so each of their outcomes gives it new time.
+  const waiting = new Map<Row, number>()
+  const noteOutcome = ({ line }: Row): void => {
+    for (const other of waiting.keys())
+      if (other.line > line) waiting.set(other, desk.clock.nowMs())
+  }
   await inTurns(rows, count, async (row) => {
     if (run.isStopped) return
+    if (row.asset.isHidden) waiting.set(row, -Infinity)
+    const patient = { ...desk, lastProgressMs: () => waiting.get(row) ?? -Infinity }
     const { key, list, operation: known } = row
     // Equal keys can have references in different spellings, and a key takes only its first request.
     const request =
@@ -242,15 +250,17 @@ async function payRows(
         auditor,
         isRetry: known !== undefined,
       } as const
-      const operation = await submit(desk, write, ({ problem }) => showProgress(problem))
+      const operation = await submit(patient, write, ({ problem }) => showProgress(problem))
       Object.assign(row, { operation, status: statusOf(operation), problem: operation.problem })
       if (isWaiting(operation)) run.isStopped = true
+      else noteOutcome(row)
     } catch (error) {
       row.problem = problemOf(error)
       const isRefused = /INVALID_REQUEST|NOT_FOUND|REFUSED|BUSY/.test(row.problem.code)
       row.status = isRefused ? 'noEffect' : 'unknown'
       if (!isRefused) run.isStopped = true
     }
+    waiting.delete(row)
     run.done += 1
     showProgress()
   })

@@ -1,0 +1,43 @@
+import { bareHex, type Timers, toHex } from '@bcos-ts/common'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
+
+/** A step that hangs delays the next one by this time. Another order costs new proofs, but no money. */
+const TURN_MS = 1000
+/** The paying account is the second argument of a call. */
+const [PAYER_START, PAYER_END] = [48, 68]
+
+/**
+ * Keeps the hidden payments of each account in their order, because each proof assumes the payment before it. Requests
+ * over HTTP, and those to a remote signer, could overtake each other.
+ */
+export class HiddenOrder {
+  readonly #timers: Timers
+  readonly #last = new Map<string, Promise<void>>()
+
+  constructor(timers: Timers) {
+    this.#timers = timers
+  }
+
+  /** Runs a step after that of the payer's previous transaction. For any other contract, it runs at once. */
+  run<T>(
+    { to, data }: { readonly to?: string | undefined; readonly data: Uint8Array },
+    step: () => Promise<T>,
+  ): Promise<T> {
+    if (to === undefined || bareHex(to) !== HIDDEN_ASSET_ADDRESS) return step()
+    const payer = toHex(data.subarray(PAYER_START, PAYER_END))
+    const before = this.#last.get(payer) ?? Promise.resolve()
+    const result = before.then(step)
+    const turn: Promise<void> = before
+      .then(() => this.#endOf(result))
+      .finally(() => this.#last.get(payer) === turn && this.#last.delete(payer))
+    this.#last.set(payer, turn)
+    return result
+  }
+
+  #endOf(step: Promise<unknown>): Promise<void> {
+    return new Promise((resolve) => {
+      const cancel = this.#timers.after(TURN_MS, resolve)
+      void Promise.allSettled([step]).then(cancel).then(resolve)
+    })
+  }
+}

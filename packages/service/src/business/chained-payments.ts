@@ -1,0 +1,39 @@
+/**
+ * Prepares a hidden payment as a link of a chain. It sends no preparing step: a payment that needs one runs alone.
+ * @module
+ */
+import { fromHex } from '@bcos-ts/common'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
+import { type LinkOrder, OwnAccount } from '@bcos-ts/privacy/internal'
+import type { NativeCall } from '@bcos-ts/sdk'
+import type { Plan, Step } from './action.ts'
+import { moneyOf } from './money.ts'
+import { ReaderKeys } from './reader-keys.ts'
+import { sharedReferenceOf, withReference } from './references.ts'
+
+/** The links of a chain read each key once. */
+const KEYS = new WeakMap<object, ReaderKeys>()
+
+/** The order for the proof, and the plan for the proven call. Resolves with `undefined` if the payment cannot be a link. */
+export async function planLink(
+  step: Step,
+  chain: object,
+): Promise<{ readonly order: LinkOrder; planOf(call: NativeCall): Promise<Plan> } | undefined> {
+  const { group, terms, account } = step
+  const { asset, units } = await moneyOf(step, terms)
+  if (!asset.isHidden) return undefined
+  const keys = KEYS.get(chain) ?? new ReaderKeys(group)
+  KEYS.set(chain, keys)
+  const ownKey = await keys.present({ asset: asset.id, owner: `0x${account.address}` })
+  const viewingKey = keys.owned.get(ownKey?.slice(2) ?? '')
+  if (viewingKey === undefined) return undefined
+  const to = await group.parties.address(terms.to ?? '', asset.id)
+  const auditor = terms.auditor === undefined ? undefined : fromHex(terms.auditor)
+  const own = new OwnAccount({ ...group.walletInit(asset.id, account, viewingKey), auditor })
+  const reference = { asset, to, text: sharedReferenceOf(terms), keys }
+  return {
+    order: { own, to, amount: units, memo: new Uint8Array(32) },
+    planOf: (call) =>
+      withReference(step, { ...group.unsigned(HIDDEN_ASSET_ADDRESS, call), viewingKey }, reference),
+  }
+}
