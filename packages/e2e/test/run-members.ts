@@ -9,9 +9,10 @@ import { runSeeds } from './bank/run-seeds.ts'
 import { withFewerSteps } from './bank/shrink.ts'
 
 const FOLDER = new URL('member/shortcuts/', import.meta.url).href
-/** These modules save processor time. All others import them in place of the originals. */
+/** These modules save processor time, or let leaders cheat. All others import them in place of the originals. */
 const SHORTCUTS = {
   '@bcos-ts/crypto/node': `${FOLDER}suites.ts`,
+  '@bcos-ts/ledger': `${FOLDER}ledger.ts`,
   '@bcos-ts/rpc/http': `${FOLDER}rpc-server.ts`,
   '@bcos-ts/sdk/internal': `${FOLDER}rpc-client.ts`,
 }

@@ -68,6 +68,17 @@ async function prepare(suite: CryptoSuite) {
   const forged = await unsent(e, (own) => own().pay(a.address, 4n), true)
   // Its proof is valid in the committed state, but not after the first payment of its sender.
   const spentTwice = await unsent(a, (own) => own().pay(c.address, 91n))
+  const links: Transaction[] = []
+  const chained = new HiddenWallet({
+    contract: {
+      ...group.client(f),
+      write: async ({ signature, values }) =>
+        links.push(group.chain.transaction(f, [HIDDEN_ASSET_ADDRESS, signature, ...values])),
+    },
+    asset: 'cny',
+    viewingKey: f.keys.secretKey,
+  })
+  await Promise.all([a, f, b].map(({ address }) => chained.pay(address, 5n)))
   const head = group.chain.chain.store.head()
   const header = {
     ...head,
@@ -110,7 +121,7 @@ async function prepare(suite: CryptoSuite) {
     receipts: [],
     signatures: [],
   })
-  return { group, honest, forged, spentTwice, openNode, blockOf }
+  return { group, links, honest, forged, spentTwice, openNode, blockOf }
 }
 
 function noteWork(counted: number[]): WorkWatch {
@@ -134,6 +145,13 @@ describe.each([suites.standard, suites.guomi])('hidden payments on a $name chain
     expect(batches).toEqual([[4, true]])
   })
 
+  it('of one account pass in one batch as a chain', async () => {
+    const { executor, batches } = await story.openNode()
+    const { block } = executor.execute(story.blockOf(story.links.toSpliced(1, 0, story.honest[0]!)))
+    expect(block.receipts.map(({ status }) => status)).toEqual([0, 0, 0, 0])
+    expect(batches).toEqual([[4, true]])
+  })
+
   it('fail exactly where they fail alone, with the same hash and work', async () => {
     const { honest, forged, spentTwice, group, openNode } = story
     const block = story.blockOf([honest[0]!, forged, spentTwice, ...honest.slice(1)])
@@ -153,8 +171,8 @@ describe.each([suites.standard, suites.guomi])('hidden payments on a $name chain
     // A synchronised block has no watch. This one finds the verdicts of the proposal.
     expect(together.executor.execute(block).hash).toEqual(expected.hash)
     expect(together.batches).toEqual([
-      [5, false],
-      [5, true],
+      [6, false],
+      [6, true],
     ])
   })
 

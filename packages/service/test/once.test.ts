@@ -246,6 +246,47 @@ describe('an idempotency key', () => {
   })
 })
 
+describe('a chain of hidden payments', () => {
+  const payAll = (name: string, amounts: readonly number[], retry = false) =>
+    Promise.allSettled(
+      amounts.map((amount) =>
+        write(bank, 'pay', { ...payment(amount, 'cny'), retry }, `${name}-${amount}`),
+      ),
+    )
+
+  it.each([
+    ['restart', restart, false],
+    ['lost journal', loseJournal, true],
+  ] as const)(
+    'pays each key once after a %s, when a leader has kept its links',
+    async (name, lose, retry) => {
+      const [amounts, key] = [[1, 2, 4, 8], name.replace(' ', '-')]
+      const first = await hold(16, key, 'cny')
+      for (const amount of amounts)
+        await bank.call(
+          'pay',
+          { group, ...payment(amount, 'cny'), wait: 0 },
+          { key: `${key}-${amount}` },
+        )
+      await propose(first)
+      const { held } = link
+      await until('the service has sent all links', () => held.length === 5)
+      await propose(held[3]!)
+      await propose(held[1]!)
+      await lose()
+      await payAll(key, amounts, retry)
+      for (const raw of held) await propose(raw)
+      paid.cny += 31
+    },
+  )
+
+  it('goes on after a payment that the balance does not cover', async () => {
+    const outcomes = await payAll('short', [1, 2, 3, 5000, 4, 5])
+    expect(outcomes[3]).toMatchObject({ reason: { message: expect.stringContaining('has only') } })
+    paid.cny += 15
+  })
+})
+
 describe('a journal from a backup', () => {
   /** Resolves with a function that loses the journal, and restores this backup. */
   async function backUp(): Promise<(height?: number) => Promise<number>> {

@@ -193,6 +193,7 @@ class StepWriter {
           kind: 'payHidden',
           by: random.pick(['alice', 'bob']),
           amount: this.#nextAmount(),
+          links: 1 + (this.#amount % 3),
           ...(random.chance(0.2) && { through: this.#runner() }),
         }),
       ],

@@ -59,14 +59,14 @@ export class HiddenAsset {
     )
   }
 
-  /** The wallet makes the proof. The transaction is an order like any other. */
+  /** The wallet makes the proofs. Each transaction is an order like any other. */
   async pay(
     step: Action & { readonly kind: 'payHidden' },
     clients: Clients,
     report: Report,
   ): Promise<void> {
     const { group } = this.#books
-    const { by, amount } = step
+    const { by, amount, links = 1 } = step
     const to = by === 'alice' ? 'bob' : 'alice'
     const native = this.#contractOf(by)
     const contract: HiddenAssetContract = {
@@ -81,7 +81,10 @@ export class HiddenAsset {
         ).send({ do: 'payHidden', from: by, to, amount }),
     }
     try {
-      await this.#walletOn(contract, by).pay(group.address(to), BigInt(amount))
+      const wallet = this.#walletOn(contract, by)
+      await Promise.all(
+        Array.from({ length: links }, () => wallet.pay(group.address(to), BigInt(amount))),
+      )
     } catch (error) {
       // The amount exceeds the balance.
       if (!isBcosError(error) || BigInt(amount) < ISSUED) throw error

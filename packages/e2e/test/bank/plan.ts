@@ -182,6 +182,8 @@ export type Action =
       readonly kind: 'payHidden'
       readonly by: 'alice' | 'bob'
       readonly amount: number
+      /** So many payments of this amount are made at once, as a chain. */
+      readonly links?: number
       readonly through?: Party
       /** As in a {@link Deal}. */
       readonly changes?: number

@@ -6,6 +6,7 @@ import { Prng } from '@bcos-ts/testing/simulator'
 import type { Features } from './alliances.ts'
 import { BACKUPS } from './steps/backups.ts'
 import { BUSINESS } from './steps/business.ts'
+import { CHAINS } from './steps/chains.ts'
 import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
@@ -23,6 +24,7 @@ export const MOVES: Moves = {
   ...BUSINESS,
   ...INVOICES,
   ...LISTS,
+  ...CHAINS,
   ...PLACES,
   ...REDEMPTIONS,
   ...STAFF,

@@ -1,0 +1,96 @@
+/**
+ * Many hidden payments of one account are on their way together. The service ends meanwhile, and leaders reorder or omit them.
+ * @module
+ */
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
+import type { Transaction } from '@bcos-ts/protocol'
+import { Violation } from '../../bank/findings.ts'
+import type { Asset, Order } from '../model.ts'
+import { approve, demand, request } from '../orders.ts'
+import { leaders, type Proposer } from '../shortcuts/ledger.ts'
+import { within } from '../system.ts'
+import { move, type Moves, skip, WAIT_SECONDS, type World } from '../world.ts'
+import { createRivalAsset, receive } from './business.ts'
+
+const LINKS = 4
+const isHidden = ({ to }: Transaction): boolean => to === HIDDEN_ASSET_ADDRESS
+
+const CHEATS = {
+  none: (honest) => honest,
+  reorder: (honest) => honest.toReversed(),
+  omit: (honest) => (honest.length > 1 ? honest.slice(1) : honest),
+} satisfies Record<string, Proposer>
+
+/** An asset in which the account has collected its money. */
+async function hiddenMoney(world: World): Promise<Asset> {
+  const { model } = world
+  if (model.money.length === 0) skip()
+  const wanted = { group: 'business', name: 'chained', isHidden: true, isTrusted: true } as const
+  const known = model.money.find(({ name }) => name === wanted.name)
+  const asset = known ?? (await createRivalAsset(world, wanted)) ?? skip()
+  if (known === undefined && !(await receive(world, asset))) skip()
+  const payment = { asset, from: 'home', to: 'rival', amount: model.unique() }
+  await demand(world, 'pay hidden money', { payment })
+  return asset
+}
+
+async function submit(world: World, order: Order, isRetry: boolean): Promise<void> {
+  order.shown = undefined
+  await request(world, order, 'ann', { isRetry })
+  if (order.shown !== undefined) await approve(world, order, 'bo')
+}
+
+/** Leaders hold the first payment back until the others wait behind it, and then hold the chain that these form. */
+async function holdChain(world: World, orders: readonly Order[]): Promise<void> {
+  let first: string | undefined
+  let [held, isReleased] = [0, false]
+  leaders.propose = (honest) => {
+    const hidden = honest.filter(isHidden)
+    first ??= hidden[0]?.hashText
+    held = hidden.length
+    return honest.filter((one) => !isHidden(one) || (isReleased && one.hashText === first))
+  }
+  world.waitSeconds = 0
+  for (const order of orders) await submit(world, order, false)
+  world.waitSeconds = WAIT_SECONDS
+  isReleased = true
+  if (!(await within(20, () => held >= LINKS - 1, 100)))
+    throw new Violation('progress', 'hidden payments that wait together form no chain', `${held}`)
+}
+
+export const CHAINS: Moves = {
+  payChain: move({
+    weights: { orders: 1, losses: 1 },
+    draw: (random) => ({
+      cheat: random.pick<keyof typeof CHEATS>(['none', 'reorder', 'omit']),
+      loss: random.pick(['nothing', 'process', 'journal']),
+    }),
+    async take(world, { cheat, loss }) {
+      const { model, office, home } = world
+      const asset = await hiddenMoney(world)
+      const orders = Array.from({ length: 1 + LINKS }, () =>
+        model.order('ann', {
+          payment: { asset, from: 'home', to: 'rival', amount: model.unique() },
+        }),
+      )
+      try {
+        await holdChain(world, orders)
+        if (loss !== 'nothing') await office.close()
+        if (loss === 'journal') rmSync(join(home.folder, 'service/local'), { recursive: true })
+        if (loss !== 'nothing') await office.open()
+        leaders.propose = CHEATS[cheat]
+        await receive(world, asset)
+        // A new journal finds a failed link on the chain, and only a retry continues that payment.
+        for (const isRetry of loss === 'journal' ? [false, true] : [false])
+          await Promise.all(orders.map((order) => submit(world, order, isRetry)))
+      } finally {
+        leaders.propose = undefined
+      }
+      const unpaid = orders.filter(({ isReported }) => isReported !== true).map(({ key }) => key)
+      if (unpaid.length > 0)
+        world.report('progress', 'a link of a chain stays unpaid', unpaid.join())
+    },
+  }),
+}
