@@ -1,7 +1,8 @@
-// The Node-API functions of the x64 engine. They only process public data and allocate nothing.
+// The Node-API functions of the x64 engine. They receive no secret keys and allocate nothing.
 // This file checks all lengths. No content of a buffer can cause an access outside of the buffers.
 #include <node_api.h>
 
+#include "point-sums.h"
 #include "processor.h"
 #include "recover.h"
 #include "sm2.h"
@@ -136,23 +137,45 @@ static napi_value call_verify_sm2(napi_env env, napi_callback_info info) {
   return NULL;
 }
 
+// The arguments are slots and their points. For a sum they are slots, their factors, and room for the result.
+static napi_value call_with_slots(napi_env env, napi_callback_info info, bool is_sum) {
+  static const napi_typedarray_type TYPES[3] = {napi_biguint64_array, napi_uint8_array, napi_uint8_array};
+  void *at[3];
+  size_t length[3] = {0};
+  bool is_good = read_arrays(env, info, is_sum ? 3 : 2, TYPES, at, length);
+  size_t count = 8 * length[0] / sizeof(Slot);
+  is_good = is_good && count <= SLOTS_MAX && length[1] == count * (is_sum ? 32 : POINT_BYTES);
+  napi_value result = NULL;
+  if (is_good && !is_sum) napi_get_boolean(env, read_points(at[0], at[1], count), &result);
+  else if (is_good && length[2] == POINT_BYTES) napi_get_boolean(env, sum_points(at[2], at[0], at[1], count), &result);
+  else napi_throw_range_error(env, NULL, "the buffers hold different numbers of points, or too many");
+  return result;
+}
+
+static napi_value call_read_points(napi_env env, napi_callback_info info) { return call_with_slots(env, info, false); }
+static napi_value call_sum_points(napi_env env, napi_callback_info info) { return call_with_slots(env, info, true); }
+
 NAPI_MODULE_INIT() {
   // A test compares it with the sources.
   __attribute__((used)) static const char digest[] = SOURCES_DIGEST;
-  napi_value tables_bytes = NULL;
+  napi_value tables_bytes = NULL, slot_bytes = NULL;
+  napi_create_uint32(env, sizeof(Slot), &slot_bytes);
   napi_create_uint32(env, SM2_TABLES_BYTES, &tables_bytes);
   const napi_property_descriptor functions[] = {
       {.utf8name = "recover", .method = call_recover},
       {.utf8name = "verifyTogether", .method = call_verify_together},
       {.utf8name = "verifySm2", .method = call_verify_sm2},
       {.utf8name = "sm2TablesBytes", .value = tables_bytes},
+      {.utf8name = "readPoints", .method = call_read_points},
+      {.utf8name = "sumPoints", .method = call_sum_points},
+      {.utf8name = "slotBytes", .value = slot_bytes},
       {.utf8name = "keccak256", .method = call_keccak},
       {.utf8name = "sm3", .method = call_sm3},
       {.utf8name = "recoverWide", .method = call_recover_wide},
       {.utf8name = "verifyWide", .method = call_verify_wide},
       {.utf8name = "hashWide", .method = call_hash_wide},
   };
-  if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 9 : are_hashes_supported ? 6 : 4, functions);
+  if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 12 : are_hashes_supported ? 9 : 7, functions);
   else napi_throw_error(env, NULL, "the processor has no BMI2 and ADX instructions");
   return exports;
 }

@@ -18,24 +18,38 @@ INLINE int signed_digit(const Number *a, int place, int width) {
   return bits - (bits >> (width - 1) << width) + (place > 0 ? bits_of(a, place - 1, 1) : 0);
 }
 
+// Writes a multiple as two terms with factors of half the length. Returns their number.
+static int split_term(Term *out, const Point *point, const Number *factor) {
+  Half halves[2];
+  split_scalar(halves, factor);
+  out[0] = (Term){*point, halves[0]};
+  out[1] = (Term){times_lambda(*point), halves[1]};
+  return 2;
+}
+
+// Adds the first bucket once, the second twice, and so on.
+static void add_buckets(Sum *total, const Sum *buckets, int count) {
+  Sum running = INFINITE;
+  for (int i = count - 1; i >= 0; i--) {
+    add_sum(&running, &buckets[i]);
+    add_sum(total, &running);
+  }
+}
+
 // Pippenger's method: in each window, a point goes to the bucket of its digit.
 static Sum sum_of_terms(const Term *terms, int count) {
-  int width = count < 80 ? 4 : count < 200 ? 5 : WINDOW_MAX;
+  int width = count < 10 ? 2 : count < 80 ? 4 : count < 200 ? 5 : WINDOW_MAX;
   int size = 1 << (width - 1);
   Sum total = INFINITE, buckets[1 << (WINDOW_MAX - 1)];
   for (int place = 128 / width * width; place >= 0; place -= width) {
-    for (int i = 0; i < width; i++) double_sum(&total);
+    for (int i = 0; i < width && !is_infinite(&total); i++) double_sum(&total);
     for (int i = 0; i < size; i++) buckets[i] = INFINITE;
     for (const Term *term = terms; term < terms + count; term++) {
       int digit = signed_digit(&term->factor.size, place, width);
       if (digit == 0) continue;
       add_point(&buckets[__builtin_abs(digit) - 1], &term->point, (digit < 0) != term->factor.is_negative);
     }
-    Sum running = INFINITE;
-    for (int i = size - 1; i >= 0; i--) {
-      add_sum(&running, &buckets[i]);
-      add_sum(&total, &running);
-    }
+    add_buckets(&total, buckets, size);
   }
   return total;
 }
@@ -89,12 +103,7 @@ static bool verify_together(const Batch *batch, const uint8_t *random) {
     add_product(of_generator, &factor, &signature->digest);
     add_product(of_key, &factor, &signature->r);
   }
-  for (int i = 0; i < signers.count; i++) {
-    Half halves[2];
-    split_scalar(halves, &signers.factors[i]);
-    terms[used++] = (Term){signers.points[i], halves[0]};
-    terms[used++] = (Term){times_lambda(signers.points[i]), halves[1]};
-  }
+  for (int i = 0; i < signers.count; i++) used += split_term(terms + used, &signers.points[i], &signers.factors[i]);
   Sum total = sum_of_terms(terms, used);
   return is_infinite(&total);
 }

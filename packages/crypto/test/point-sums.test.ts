@@ -2,8 +2,11 @@ import { bigIntToBytes, concatBytes, toHex } from '@bcos-ts/common'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
+import { nativePoints, x64PointSums } from '../src/node/native-points.ts'
 import { POINT_SLOTS, portablePointSums } from '../src/point-sums.ts'
 import { wasmPointSums } from '../src/wasm/index.ts'
+import { WITHOUT_ADX } from './processor.ts'
 
 const { Point } = secp256k1
 const ORDER = Point.Fn.ORDER
@@ -11,7 +14,48 @@ const word = (value: bigint): Uint8Array => bigIntToBytes(value, 32)
 const INFINITY = new Uint8Array(33)
 const pointOf = (k: bigint): Uint8Array => (k === 0n ? INFINITY : Point.BASE.multiply(k).toBytes())
 
-const engines = [portablePointSums(), wasmPointSums()!]
+const engines = [portablePointSums(), wasmPointSums()!, ...(WITHOUT_ADX ? [] : [x64PointSums()!])]
+
+/** Digits that carry, and numbers beside the ends of the range. */
+const EXTREME = [1n, 2n, 3n, 128n, 2n ** 128n, 2n ** 255n, 2n ** 255n - 1n, ORDER / 2n]
+  .concat(['7f', '80', '81'].map((byte) => BigInt(`0x${byte.repeat(32)}`)))
+  .flatMap((one) => [one, ORDER - one])
+
+it.skipIf(nativeEcdsa() === undefined)(
+  'multiplies secrets with libsecp256k1 as with @noble/curves',
+  () => {
+    const native = nativePoints()!
+    const point = Point.BASE.multiply(7n)
+    expect(native.decompress(point.toBytes())).toEqual(point.toBytes(false))
+    expect(() => native.decompress(concatBytes(Uint8Array.of(2), word(5n)))).toThrow('parsed')
+    for (const secret of EXTREME) {
+      const expected = point.multiply(secret).toBytes(false)
+      expect(native.multiply(point.toBytes(false), word(secret))).toEqual(expected)
+    }
+  },
+)
+
+it.each(engines.slice(1))(
+  '$engine stays right for points that are used often, or replaced',
+  (sums) => {
+    const scalar = fc.oneof(
+      fc.constantFrom(0n, ...EXTREME),
+      fc.bigInt({ min: 0n, max: ORDER - 1n }),
+    )
+    const lists = fc.sample(fc.array(scalar, { minLength: 40, maxLength: 40 }), {
+      numRuns: 60,
+      seed: 1,
+    })
+    const numbers = lists.pop()!
+    sums.read(0, concatBytes(...numbers.map(pointOf)))
+    for (const [round, factors] of lists.entries()) {
+      const expected = factors.reduce((sum, factor, i) => sum + factor * numbers[i]!, 0n) % ORDER
+      expect(sums.sum(0, concatBytes(...factors.map(word)))).toEqual(pointOf(expected))
+      numbers[round % 40] = factors[0]!
+      sums.read(round % 40, pointOf(factors[0]!))
+    }
+  },
+)
 
 describe.each(engines)('sums of points by $engine', (sums) => {
   it('are those of the multiples, with equal, opposite and infinite points', () => {
@@ -40,6 +84,7 @@ describe.each(engines)('sums of points by $engine', (sums) => {
     const wrong = [concatBytes(Uint8Array.of(2), word(5n)), new Uint8Array(33).fill(255)]
     const unreduced = concatBytes(Uint8Array.of(2), word(Point.Fp.ORDER + 1n))
     const marked = concatBytes(Uint8Array.of(4), pointOf(1n).subarray(1))
+    wrong.push(concatBytes(Uint8Array.of(0), word(1n)), concatBytes(Uint8Array.of(2), word(0n)))
     for (const one of [...wrong, unreduced, marked]) expect(sums.read(0, one)).toBe(false)
     sums.read(0, pointOf(1n))
     expect(sums.sum(0, word(ORDER))).toBeUndefined()

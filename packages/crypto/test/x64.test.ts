@@ -127,6 +127,16 @@ describe.skipIf(WITHOUT_ADX)(
       expect(() => addon.verifySm2(valid, e, signature, tables.subarray(1))).toThrow(RangeError)
     })
 
+    it('refuses buffers of other lengths for sums of points', () => {
+      const addon = loadAddon()!
+      const slots = (count: number) => new BigUint64Array((count * addon.slotBytes) / 8)
+      const [point, factor] = [new Uint8Array(33), new Uint8Array(32)]
+      expect(() => addon.readPoints(slots(1).subarray(1), point)).toThrow(RangeError)
+      expect(() => addon.readPoints(slots(321), new Uint8Array(321 * 33))).toThrow(RangeError)
+      expect(() => addon.sumPoints(slots(2), factor, point)).toThrow(RangeError)
+      expect(() => addon.sumPoints(slots(1), factor, factor)).toThrow(RangeError)
+    })
+
     it('recovers like libsecp256k1, in any mixture of valid and invalid signatures', () => {
       const reference = nativeEcdsa()!
       const number = fc.oneof(

@@ -6,6 +6,13 @@ import { ECDSA_SIGNATURE_BYTES, type EcdsaEngine } from '../secp256k1.ts'
 /** The functions of the native part of `secp256k1` that are used. All of them throw for invalid input. */
 interface Bindings {
   publicKeyCreate(secretKey: Uint8Array, compressed: boolean): Uint8Array
+  publicKeyConvert(publicKey: Uint8Array, compressed: boolean): Uint8Array
+  ecdh(
+    publicKey: Uint8Array,
+    secretKey: Uint8Array,
+    options: { readonly hashfn: (x: Uint8Array, y: Uint8Array) => Uint8Array },
+    output: Uint8Array,
+  ): Uint8Array
   ecdsaSign(
     digest: Uint8Array,
     secretKey: Uint8Array,
@@ -20,7 +27,7 @@ interface Bindings {
 }
 
 /** Loads the native part directly: the main entry silently falls back to JavaScript, which is thirty times slower. */
-function loadBindings(): Bindings | undefined {
+export function loadBindings(): Bindings | undefined {
   try {
     const require = createRequire(import.meta.url)
     const bindings: Bindings = require('secp256k1/bindings')

@@ -17,27 +17,13 @@ import { KNOWN } from './known-answers.ts'
 import { nativeEcdsa } from './native-ecdsa.ts'
 import { opensslSm2 } from './openssl-sm2.ts'
 import { opensslSm3 } from './openssl-sm3.ts'
+import { attempt, tested } from './self-test.ts'
 import { sm3BySize } from './sm3-by-size.ts'
 import { wasmSigningEcdsa } from './wasm-signing.ts'
 import { areLanesRight } from './wide-self-test.ts'
 import { loadAddon, wideX64Ecdsa, x64Ecdsa } from './x64-ecdsa.ts'
 import { withNativeHash } from './x64-hashes.ts'
 import { x64Sm2 } from './x64-sm2.ts'
-
-/** The result of `run`, or `undefined` when the engine does not work on this platform. */
-function attempt<T>(run: () => T): T | undefined {
-  try {
-    return run()
-  } catch {
-    return undefined
-  }
-}
-
-/** The engine, if it exists and passes its test. */
-function tested<T>(engine: T | undefined, test: (engine: T) => boolean): T | undefined {
-  if (engine === undefined) return undefined
-  return attempt(() => test(engine)) === true ? engine : undefined
-}
 
 function testedHash(fast: HashEngine | undefined, portable: HashEngine): HashEngine | undefined {
   const expected = portable.hash(KNOWN.digest)

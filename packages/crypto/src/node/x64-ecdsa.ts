@@ -19,6 +19,10 @@ export interface Addon {
     tables: BigUint64Array,
   ): void
   readonly sm2TablesBytes: number
+  /** `slots` has one slot for each point or factor. It starts with zeros, and belongs to one thread. */
+  readPoints(slots: BigUint64Array, points: Uint8Array): boolean
+  sumPoints(slots: BigUint64Array, factors: Uint8Array, sum: Uint8Array): boolean
+  readonly slotBytes: number
   /** Both exist only with AVX2. */
   readonly keccak256?: NativeHash
   readonly sm3?: NativeHash

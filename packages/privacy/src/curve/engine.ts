@@ -1,6 +1,7 @@
 import { keccak256 } from '@bcos-ts/crypto/keccak256'
 import { type PointSums, portablePointSums } from '@bcos-ts/crypto/point-sums'
 import { wasmKeccak256, wasmPointSums } from '@bcos-ts/crypto/wasm'
+import { x64PointSums } from '#native-points'
 
 let engine: PointSums | undefined
 let hash: ((message: Uint8Array) => Uint8Array) | undefined
@@ -13,7 +14,7 @@ export function ownPointSums(): PointSums {
 
 /** A further engine, with slots of its own. */
 export function createPointSums(): PointSums {
-  return wasmPointSums() ?? portablePointSums()
+  return x64PointSums() ?? wasmPointSums() ?? portablePointSums()
 }
 
 /** The same result as `keccak256`, from the fastest engine of this platform. */

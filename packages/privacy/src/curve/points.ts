@@ -7,6 +7,7 @@ import { bytesArgument } from '@bcos-ts/common/internal'
 import { invertCt } from '@noble/curves/abstract/modular.js'
 import type { WeierstrassPoint } from '@noble/curves/abstract/weierstrass.js'
 import { secp256k1, secp256k1_hasher } from '@noble/curves/secp256k1.js'
+import { nativePoints } from '#native-points'
 import { randomInteger } from '../arithmetic/integer.ts'
 
 const { Point } = secp256k1
@@ -21,6 +22,14 @@ export const SCALAR_BYTES = 32
 export const POINT_BYTES = 33
 export const INFINITY: Uint8Array = new Uint8Array(POINT_BYTES)
 
+let loaded: { readonly points: ReturnType<typeof nativePoints> } | undefined
+
+/** libsecp256k1 where the platform has it. Elsewhere @noble/curves computes the same. */
+function native(): ReturnType<typeof nativePoints> {
+  loaded ??= { points: nativePoints() }
+  return loaded.points
+}
+
 export function pointBytes(point: CurvePoint): Uint8Array {
   return point.is0() ? new Uint8Array(POINT_BYTES) : point.toBytes()
 }
@@ -31,7 +40,7 @@ export function readPoint(bytes: Uint8Array): CurvePoint | undefined {
   if (bytes.length !== POINT_BYTES) return undefined
   if (equalBytes(bytes, INFINITY)) return ZERO
   try {
-    return Point.fromBytes(bytes)
+    return Point.fromBytes(native()?.decompress(bytes) ?? bytes)
   } catch {
     return undefined
   }
@@ -40,7 +49,9 @@ export function readPoint(bytes: Uint8Array): CurvePoint | undefined {
 /** For secrets: takes the same steps for all factors except 0. */
 export function times(point: CurvePoint, factor: bigint): CurvePoint {
   const reduced = modulo(factor)
-  return reduced === 0n || point.is0() ? ZERO : point.multiply(reduced)
+  if (reduced === 0n || point.is0()) return ZERO
+  const product = native()?.multiply(point.toBytes(false), scalarBytes(reduced))
+  return product === undefined ? point.multiply(reduced) : Point.fromBytes(product)
 }
 
 export function hashToPoint(text: Uint8Array, domain: string): CurvePoint {

@@ -1,5 +1,6 @@
 import { concatBytes, textToBytes, utf8 } from '@bcos-ts/common'
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
+import { ownPointSums } from '../curve/engine.ts'
 import { BASE, type CurvePoint, hashToPoint, pointBytes, SCALAR_BYTES } from '../curve/points.ts'
 import { readBase64 } from '../texts.ts'
 import { GENERATORS } from './generators-data.ts'
@@ -23,6 +24,14 @@ export const SLOT: Readonly<
 /** Reads the fixed points into their slots. */
 export function readGenerators(sums: PointSums): void {
   sums.read(0, textToBytes(readBase64(GENERATORS) ?? ''))
+}
+
+let withGenerators: PointSums | undefined
+
+/** The engine of this thread, with the fixed points. They are read once, so that the engine keeps their tables. */
+export function ownGenerators(): PointSums {
+  if (withGenerators === undefined) readGenerators((withGenerators = ownPointSums()))
+  return withGenerators
 }
 
 /** The fixed points, from their names. Takes a second, so that {@link GENERATORS} contains the result. */

@@ -21,10 +21,11 @@ import {
 } from '../curve/points.ts'
 import { Transcript } from '../curve/transcript.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
-import { balanceAfter, LIMB, limbsOf, opens } from './amounts.ts'
+import { LIMB, limbsOf, opens } from './amounts.ts'
 import { SLOT, sumOf } from './generators.ts'
 import { publicViewingKey, secretOf } from './keys.ts'
 import { proveRange } from './prove-range.ts'
+import { restOfBalance } from './public-sums.ts'
 import { addStatement, proofOf, TRANSFER_TRANSCRIPT } from './statement.ts'
 import type { TransferClaim } from './verify.ts'
 
@@ -149,13 +150,15 @@ class Prover {
   /** The right side of each relation, with random numbers instead of the secrets. */
   commitments(statement: Uint8Array, nonces: readonly bigint[]): readonly Uint8Array[] {
     const [t = 0n, r0 = 0n, r1 = 0n, v0 = 0n, v1 = 0n, rest = 0n, k = 0n] = nonces
-    const handle = pointFrom(balanceAfter(statement).subarray(POINT_BYTES))
+    const handles = this.#handles([r0, r1])
+    // This sum may use the slots of the keys, so it comes after their last use.
+    const handle = pointFrom(restOfBalance(statement).subarray(POINT_BYTES))
     return [
       // t times the key of the sender, from the table of the base point.
       pointBytes(times(BASE, t * this.#secret)),
       this.#commit(v0, r0),
       this.#commit(v1, r1),
-      ...this.#handles([r0, r1]),
+      ...handles,
       this.#commit(rest, k),
       pointBytes(times(handle, t).add(pointFrom(this.#commit(rest)))),
     ]

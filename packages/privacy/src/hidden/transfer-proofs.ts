@@ -1,8 +1,7 @@
 import { type RandomSource, systemRandom } from '@bcos-ts/common'
 import { bytesArgument, copyOfArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
-import { ownPointSums } from '../curve/engine.ts'
-import { readGenerators } from './generators.ts'
+import { ownGenerators, readGenerators } from './generators.ts'
 import { proveTransfer, type TransferOrder } from './prove.ts'
 import { isValidTransfer, type TransferClaim } from './verify.ts'
 
@@ -42,10 +41,8 @@ export class TransferProofs {
   }
 
   #sums(): PointSums {
-    if (this.#ready === undefined) {
-      this.#ready = this.#engine ?? ownPointSums()
-      readGenerators(this.#ready)
-    }
+    if (this.#engine === undefined) return ownGenerators()
+    if (this.#ready === undefined) readGenerators((this.#ready = this.#engine))
     return this.#ready
   }
 }

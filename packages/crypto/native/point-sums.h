@@ -1,0 +1,91 @@
+// Sums of multiples of many points, for zero-knowledge proofs. src/point-sums.ts describes the slots.
+#pragma once
+#include "together.h"
+
+#define SLOTS_MAX 320
+#define POINT_BYTES 33
+// One multiple for each byte of a factor, and one for the carry of the signed digits.
+#define TABLE_POINTS 33
+#define TABLE_BUCKETS 128
+// A table costs as much as it saves in about this many sums.
+#define SUMS_BEFORE_TABLE 8
+// Fewer points are not worth the buckets that tables need.
+#define TABLES_FROM 16
+
+// Zeros are the point at infinity.
+typedef struct {
+  uint64_t is_finite, sums;
+  // The point times 1, 256, 256^2, ... Only the first exists before SUMS_BEFORE_TABLE sums.
+  Point table[TABLE_POINTS];
+} Slot;
+
+// Reads compressed points, where infinity is zeros. Returns whether all are points.
+static bool read_points(Slot *slots, const uint8_t *bytes, int count) {
+  Signature roots[SLOTS_MAX];
+  for (int i = 0; i < count; i++) roots[i].nonce.x = number_of(bytes + POINT_BYTES * i + 1);
+  find_roots(roots, count);
+  for (int i = 0; i < count; i++) {
+    Point *point = &roots[i].nonce;
+    uint8_t kind = bytes[POINT_BYTES * i];
+    bool is_finite = kind != 0 || !is_equal(&point->x, &ZERO);
+    if (is_finite && (kind >> 1 != 1 || !is_less(&point->x, &PRIME) || !is_on_curve(point))) return false;
+    field_normalize(&point->y);
+    if ((point->y.word[0] ^ kind) & 1) field_sub(&point->y, &ZERO, &point->y);
+    slots[i].is_finite = is_finite;
+    slots[i].sums = 0;
+    slots[i].table[0] = *point;
+  }
+  return true;
+}
+
+// Counts a sum of this slot, and writes its table when that pays. Returns whether it has one.
+static bool use_table(Slot *slot) {
+  if (++slot->sums != SUMS_BEFORE_TABLE) return slot->sums > SUMS_BEFORE_TABLE;
+  Sum multiples[TABLE_POINTS];
+  multiples[0] = sum_of(&slot->table[0]);
+  for (int i = 1; i < TABLE_POINTS; i++) {
+    multiples[i] = multiples[i - 1];
+    for (int bit = 0; bit < 8; bit++) double_sum(&multiples[i]);
+  }
+  points_of_sums(slot->table, multiples, TABLE_POINTS);
+  return true;
+}
+
+// With tables, all bytes of all factors share one set of buckets, and nothing is doubled.
+static void add_by_table(Sum *buckets, const Point *table, Number factor) {
+  // Small negative factors are frequent, and have few digits as such.
+  bool is_negative = factor.word[3] == UINT64_MAX;
+  if (is_negative) subtract(&factor, &ORDER, &factor);
+  for (int i = 0; i < TABLE_POINTS; i++) {
+    int digit = i < 32 ? signed_digit(&factor, 8 * i, 8) : bits_of(&factor, 255, 1);
+    if (digit != 0) add_point(&buckets[__builtin_abs(digit) - 1], &table[i], (digit < 0) != is_negative);
+  }
+}
+
+static void write_point(uint8_t *out, const Sum *sum) {
+  Point point = {ZERO, ZERO};
+  if (!is_infinite(sum)) points_of_sums(&point, sum, 1);
+  field_normalize(&point.x);
+  field_normalize(&point.y);
+  out[0] = is_infinite(sum) ? 0 : 2 + (point.y.word[0] & 1);
+  write_number(out + 1, &point.x);
+}
+
+// Writes the sum of the points times their factors of 32 bytes. Returns whether all factors are below the order.
+static bool sum_points(uint8_t *out, Slot *slots, const uint8_t *factors, int count) {
+  Term terms[2 * SLOTS_MAX];
+  Sum buckets[TABLE_BUCKETS];
+  int used = 0;
+  for (int i = 0; i < TABLE_BUCKETS; i++) buckets[i] = INFINITE;
+  for (int i = 0; i < count; i++) {
+    Number factor = number_of(factors + 32 * i);
+    if (!is_less(&factor, &ORDER)) return false;
+    if (!slots[i].is_finite || is_equal(&factor, &ZERO)) continue;
+    if (count >= TABLES_FROM && use_table(&slots[i])) add_by_table(buckets, slots[i].table, factor);
+    else used += split_term(terms + used, &slots[i].table[0], &factor);
+  }
+  Sum total = sum_of_terms(terms, used);
+  add_buckets(&total, buckets, TABLE_BUCKETS);
+  write_point(out, &total);
+  return true;
+}

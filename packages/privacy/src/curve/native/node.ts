@@ -1,0 +1,1 @@
+export { nativePoints, x64PointSums } from '@bcos-ts/crypto/internal/native-points'
