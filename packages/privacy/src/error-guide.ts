@@ -24,7 +24,7 @@ const GUIDE = {
   },
   PRIVACY_UNFINISHED: {
     cause:
-      'A deposit, a change of a viewing key or a request for recovery needs several transactions, and the outcome of one before the last is unknown.',
+      'A deposit, a change of a viewing key or a request for recovery needs several transactions, and the outcome of one before the last is unknown. Or a payment has waited behind others that got no receipt.',
     evidence:
       'Thrown to the program: `the … has not happened`. No money has moved, but a change of a key may have paused the account.',
     remedy: 'Repeat the whole operation with the same arguments when the node answers again.',

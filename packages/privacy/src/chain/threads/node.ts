@@ -12,8 +12,8 @@ import type { TransferClaim } from '../../hidden/verify.ts'
 import type { ProverThread } from './prover-thread.ts'
 
 const THREADS_MAX = 4
-/** The start of a thread costs about as much as this number of proofs. */
-const PROOFS_FOR_THREAD = 6
+/** A further thread is worth its start when so many proofs wait. */
+const PROOFS_FOR_THREAD = 8
 const IDLE_MS = 30_000
 const YOUNG_MIB = 4
 
@@ -31,7 +31,7 @@ let lastTurn: Promise<void> = Promise.resolve()
 /** Whether threads are running. */
 export const hasProofThreads = (): boolean => provers.length > 0
 
-/** The caller has checked that the balance contains `balanceAmount`, and that this covers the amount. */
+/** A few proofs are made on this thread with `proofs`, and so are all on one core. */
 export async function proveSoon(
   proofs: Pick<TransferProofs, 'prove'>,
   order: TransferOrder,
