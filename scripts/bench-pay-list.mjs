@@ -120,12 +120,12 @@ async function measure(round) {
     .filter(useOf)
     .map((pid) => [pid, useOf(pid)])
   const flags = options.profile ? ['--cpu-prof', `--cpu-prof-dir=${resolve(options.profile)}`] : []
-  const startMs = performance.now()
+  const startSeconds = process.uptime()
   const paying = run(PAYER, `pay --list ${round}.csv --batch round-${round} --yes`, flags)
   let command
   const sampler = setInterval(() => (command = useOf(paying.child.pid) ?? command), 100)
   await paying.finally(() => clearInterval(sampler))
-  const seconds = (performance.now() - startMs) / 1000
+  const seconds = process.uptime() - startSeconds
   const uses = [{ ...command, name: 'pay --list' }]
   for (const [pid, before] of servers) {
     const after = useOf(pid) ?? before

@@ -69,7 +69,7 @@ async function prepare(suite: CryptoSuite) {
   // Its proof is valid in the committed state, but not after the first payment of its sender.
   const spentTwice = await unsent(a, (own) => own().pay(c.address, 91n))
   const links: Transaction[] = []
-  const chained = new HiddenWallet({
+  const chained = new HiddenWallet<unknown>({
     contract: {
       ...group.client(f),
       write: async ({ signature, values }) =>

@@ -35,7 +35,7 @@ export class WalletQueue<TResult> {
   pay(order: Omit<LinkOrder, 'own'>, check?: () => Promise<void>): Promise<TResult> {
     const [own, earlierOutage] = [this.#own, this.#outage]
     const assertAllowed = async (): Promise<void> => {
-      if (this.#outage !== earlierOutage) throw this.#outage
+      if (this.#outage !== undefined && this.#outage !== earlierOutage) throw this.#outage
       await check?.()
     }
     const payAlone = async (): Promise<TResult> => {

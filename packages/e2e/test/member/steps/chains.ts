@@ -56,7 +56,8 @@ async function holdChain(world: World, orders: readonly Order[]): Promise<void> 
   for (const order of orders) await submit(world, order, false)
   world.waitSeconds = WAIT_SECONDS
   isReleased = true
-  if (!(await within(20, () => held >= LINKS - 1, 100)))
+  // After the cheats of an earlier step, a chain can be as short as two links.
+  if (!(await within(20, () => held > 1, 100)))
     throw new Violation('progress', 'hidden payments that wait together form no chain', `${held}`)
 }
 
@@ -82,6 +83,8 @@ export const CHAINS: Moves = {
         if (loss !== 'nothing') await office.open()
         leaders.propose = CHEATS[cheat]
         await receive(world, asset)
+        // The browser logs in once, before it sends several requests at a time.
+        await office.must('business/parties')
         // A new journal finds a failed link on the chain, and only a retry continues that payment.
         for (const isRetry of loss === 'journal' ? [false, true] : [false])
           await Promise.all(orders.map((order) => submit(world, order, isRetry)))
