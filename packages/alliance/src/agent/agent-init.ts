@@ -25,6 +25,8 @@ export interface AgentInit {
   /** The address of the key in its present recovery file, if it has one. */
   readonly recoveryKey?: () => string | undefined
   readonly host: NodeHost
+  /** Reports the present block of the first group and each new one, until the result is called. Without it, an idle agent polls. */
+  readonly onBlock?: ((listener: () => void) => () => void) | undefined
   readonly memory: MemoryStore
   /** Called when the organisation has a new node. This agent has ended then, and another one must start. */
   readonly onReplaced?: () => void

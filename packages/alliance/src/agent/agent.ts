@@ -33,9 +33,9 @@ import { assertAlliance } from './check-invitation.ts'
 import { FollowedLog } from './followed-log.ts'
 import type { JoinEndpoint } from './join-server.ts'
 import { NodeReconciler } from './node-reconciler.ts'
+import { Pace, PERIOD_MS } from './pace.ts'
 import { type AgentMemory, type NodeHost, readAll, type StatementLog } from './ports.ts'
 
-const PERIOD_MS = 500
 const CATCH_UP_MS = 3000
 const REPORTS_MS = 30_000
 /** Others refuse a revoked certificate after this time, unless a group has no quorum without it. */
@@ -47,6 +47,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   readonly self: string
   readonly #init: AgentInit
   readonly #reconciler: NodeReconciler
+  readonly #pace: Pace
   /** Outcomes of entries by id: the refusal, or `undefined`. */
   readonly #outcomes = new Map<string, string | undefined>()
   #followed: FollowedLog
@@ -60,6 +61,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
 
   constructor(init: AgentInit) {
     this.#init = init
+    this.#pace = new Pace(init)
     this.#followed = new FollowedLog(init.suite)
     this.self = init.furtherNodeOf ?? idOf(init.keys.publicKey, init.suite)
     this.#reconciler = new NodeReconciler({
@@ -153,6 +155,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
 
   stop(): void {
     this.#isOn = false
+    this.#pace.stop()
   }
 
   /** Signs a statement, writes it to the log and waits for its effect. Throws `ALLIANCE_REFUSED`. */
@@ -179,7 +182,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     if (this.#phase !== 'member') return
     await new Promise((resolve, reject) => {
       const cancel = this.#init.timers.after(CATCH_UP_MS, () => resolve(undefined))
-      this.#readToEnd().catch(emptyOnError).finally(cancel).then(resolve, reject)
+      Promise.all([this.#readToEnd().catch(emptyOnError), this.#pace.refresh()])
+        .finally(cancel)
+        .then(resolve, reject)
     })
   }
 
@@ -194,6 +199,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   }
 
   async #run(): Promise<void> {
+    let known = 0
     while (this.#isOn) {
       try {
         await this.#turn()
@@ -207,9 +213,16 @@ export class AllianceAgent implements Startable, JoinEndpoint {
         if (this.#phase === 'asking' && isFinal(error)) this.#phase = 'declined'
       }
       if (this.#phase === 'declined' || (this.#phase === 'former' && this.#problem === undefined))
-        return
-      await sleep(this.#init.timers, PERIOD_MS)
+        return this.#pace.stop()
+      const isIdle = known === this.entries.length && this.#hasNoWork
+      known = this.entries.length
+      await this.#pace.pause(isIdle)
     }
+  }
+
+  get #hasNoWork(): boolean {
+    const isSettled = this.#phase === 'member' && this.#memory.nextNode === undefined
+    return isSettled && this.#reconciler.isIdle
   }
 
   async #turn(): Promise<void> {

@@ -57,6 +57,12 @@ export class NodeReconciler {
     return this.#statuses
   }
 
+  /** Whether the node answers, all nodes have their roles, and no transaction waits. */
+  get isIdle(): boolean {
+    const isAgreed = this.#checked.forMs === CHECK_MS && this.#removedSince.size === 0
+    return isAgreed && this.#statuses.size > 0 && this.#waiting.size === 0
+  }
+
   /** Call it when the node does not answer. */
   forget(): void {
     this.#statuses = new Map()

@@ -36,6 +36,7 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { recoveryKeyIn } from '@bcos-ts/recovery/internal'
 import { accountOfSigner, Client } from '@bcos-ts/sdk'
+import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import type { Credentials } from '@bcos-ts/secure-link'
 import { nodeTransport } from '@bcos-ts/shell'
 import { localTokenOf, writeMemberFile } from '@bcos-ts/shell/internal'
@@ -108,6 +109,8 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     viewingKey: memory.load().isMember === undefined ? publicViewingKeyOf(folder) : undefined,
     recoveryKey: () => recoveryKeyIn(folder),
     host,
+    // A twin that waits reads the log from its database.
+    onBlock: host instanceof TwinHost ? undefined : pushedBlocks(url, getToken),
     memory,
     onReplaced,
   })
@@ -136,6 +139,14 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   return {
     start: () => {},
     stop: () => stopAll([{ start: () => {}, stop: () => host.close() }, ...all]),
+  }
+}
+
+function pushedBlocks(url: string, getToken: () => string | undefined): AgentInit['onBlock'] {
+  return (listener) => {
+    const socket = webSocketTransport({ url: url.replace('http', 'ws'), getToken })
+    socket.push.onBlock(1, listener)
+    return () => void socket.close()
   }
 }
 
