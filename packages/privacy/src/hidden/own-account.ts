@@ -56,6 +56,7 @@ export interface HiddenWalletInit<TResult = unknown> {
   readonly proofs?: TransferProofs
 }
 
+/** An account as the holder of its viewing key sees it. */
 export class OwnAccount<TResult = unknown> {
   readonly contract: HiddenAssetContract<TResult>
   readonly asset: string
