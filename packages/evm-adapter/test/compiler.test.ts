@@ -49,6 +49,15 @@ describe('hot code', () => {
     for (let i = 0; i < 3; i++) expect(world.call(CONTRACT, EMPTY_BYTES)).toEqual(expected)
   })
 
+  it.each(['00000001', '7fffffff', 'a9059cbb', '0000000080'])(
+    'overwrites a whole word with the selector %s',
+    async (selector) => {
+      const word = selector.padEnd(64, '0')
+      const world = await worldWith(`6000 19 6001 52 7f${word} 6001 52 6020 6001 f3`, 0)
+      for (let i = 0; i < 3; i++) expect(toHex(world.call(CONTRACT, EMPTY_BYTES).output)).toBe(word)
+    },
+  )
+
   it('takes no name or text from a contract into its source', async () => {
     // Push data and call data that would end a string or a statement.
     const evil = toHex(utf8('");process.exit(1)//`${x}`'))

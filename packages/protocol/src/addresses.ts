@@ -35,5 +35,24 @@ export const NativeNumber = {
 
 /** The address of a built-in native contract, as 40 hexadecimal digits. */
 export function addressOfNative(name: keyof typeof NativeNumber): Address {
-  return NativeNumber[name].toString(16).padStart(40, '0')
+  return addressOfNumber(NativeNumber[name])
+}
+
+/** The native contracts, and the first 16,384 tables, entries and conditions that a block opens. */
+const INTERNED_BELOW = 0x1_4000
+const interned = /* @__PURE__ */ new Map<number, Address>()
+
+/**
+ * A whole number as 40 hexadecimal digits. Contracts call the same small addresses in every block. Each of these is one
+ * interned string, which the engine compares and looks up without reading its characters.
+ */
+export function addressOfNumber(number: number): Address {
+  let address = interned.get(number)
+  if (address !== undefined) return address
+  address = number.toString(16).padStart(40, '0')
+  if (number >= INTERNED_BELOW) return address
+  // The engine interns the names of properties.
+  address = Object.keys({ __proto__: null, [address]: 0 })[0]!
+  interned.set(number, address)
+  return address
 }

@@ -232,7 +232,10 @@ export class Trace {
     } else {
       this.#memory.forgetAll()
     }
-    this.#writer.write(`M.storeWord(${at}, ${word})`)
+    const { constant } = value
+    if (typeof constant === 'bigint' && BigInt.asUintN(224, constant) === 0n)
+      this.#writer.write(`M.storeSelector(${at}, ${BigInt.asIntN(32, constant >> 224n)})`)
+    else this.#writer.write(`M.storeWord(${at}, ${word})`)
   }
 
   /** Solidity hashes the key of a mapping once to read and again to write. */

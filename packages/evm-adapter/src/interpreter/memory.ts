@@ -47,6 +47,12 @@ export class Memory {
     storeWord(this.#view, at, value)
   }
 
+  /** Stores a word of four bytes and zeros, with which Solidity begins the data of each call. */
+  storeSelector(at: number, selector: number): void {
+    storeWord(this.#view, at, 0)
+    this.#view.setInt32(at, selector)
+  }
+
   storeByte(at: number, value: number): void {
     this.#bytes[at] = value
   }

@@ -6,6 +6,7 @@
 import { bytesToBigInt, EMPTY_BYTES, rangeToHex } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { textAt } from '@bcos-ts/protocol/internal/cells'
+import { addressOfNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { ArgumentValue, ElementaryType, InputParameter } from './signature.ts'
 
 const WORD = 32
@@ -45,7 +46,9 @@ export function readArgument(
     case 'bool':
       return wordAt(data, head).some((byte) => byte !== 0)
     case 'address':
-      return rangeToHex(data, head + 12, head + WORD)
+      return isSmall(data, head)
+        ? addressOfNumber(uint48At(data, head + WORD - 6))
+        : rangeToHex(data, head + 12, head + WORD)
     case 'bytes32':
       return wordAt(data, head)
     case 'bytes':
@@ -79,11 +82,16 @@ function wordAt(data: Uint8Array, at: number): Uint8Array {
 
 /** Most integers are small and are read without a DataView. */
 function integerAt(data: Uint8Array, at: number): bigint {
+  if (!isSmall(data, at)) return bytesToBigInt(data, at, at + WORD)
+  return BigInt(uint48At(data, at + WORD - 6))
+}
+
+/** Whether a word has at most 48 bits. */
+function isSmall(data: Uint8Array, at: number): boolean {
   let high = data[at + 24]! | data[at + 25]!
   for (let i = at; i < at + 24; i += 4)
     high |= data[i]! | data[i + 1]! | data[i + 2]! | data[i + 3]!
-  if (high !== 0) return bytesToBigInt(data, at, at + WORD)
-  return BigInt(uint48At(data, at + WORD - 6))
+  return high === 0
 }
 
 function uint48At(data: Uint8Array, at: number): number {

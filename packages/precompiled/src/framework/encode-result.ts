@@ -1,4 +1,4 @@
-import { bigIntToBytes, EMPTY_BYTES, textToBytes, writeHex } from '@bcos-ts/common'
+import { allocBytes, bigIntToBytes, EMPTY_BYTES, textToBytes, writeHex } from '@bcos-ts/common'
 import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { CodeWord, type NativeFunction, type NativeResult } from './declaration.ts'
 import type { ResultValue } from './signature.ts'
@@ -11,7 +11,12 @@ const TRUE: ReadonlySet<NativeResult> = new Set([true, 'true', 1, 1n])
 
 /** A number as an output word: two's complement, modulo 2^256. */
 export function encodeWord(value: bigint | number): Uint8Array {
-  return value === 0 ? ZERO_WORD : bigIntToBytes(BigInt(value), WORD)
+  if (value === 0) return ZERO_WORD
+  const small = Number(value)
+  if (small !== small >>> 0) return bigIntToBytes(BigInt(value), WORD)
+  const word = new Uint8Array(WORD)
+  for (let at = WORD - 1, rest = small; rest !== 0; at--, rest >>>= 8) word[at] = rest
+  return word
 }
 
 /** Encodes the return value `result`. */
@@ -23,20 +28,36 @@ export function encodeResult(
   if (result === undefined || outputs.length === 0) return EMPTY_BYTES
   // A fast path for the most frequent case.
   if (typeof result === 'number' || typeof result === 'bigint') return encodeWord(result)
-  const address = outputs.length === 1 && outputs[0]!.type === 'address' && addressWord(result)
-  if (address !== false) return address
   const values = outputs.length === 1 ? [result] : asTuple(result)
-  return encodeAbi(
-    outputs.map(({ type }) => type),
-    outputs.map(({ type }, index) => toAbi(type, values[index])),
+  return (
+    plainWords(outputs, values) ??
+    encodeAbi(
+      outputs.map(({ type }) => type),
+      outputs.map(({ type }, index) => toAbi(type, values[index])),
+    )
   )
 }
 
-/** Tables answer most calls with the address of an object. Returns `false` for anything but 40 hexadecimal digits. */
-function addressWord(result: NativeResult): Uint8Array | false {
-  if (typeof result !== 'string' || result.length !== 2 * ADDRESS_BYTES) return false
-  const word = new Uint8Array(WORD)
-  return writeHex(word, WORD - ADDRESS_BYTES, result) === ADDRESS_BYTES && word
+/** Tables answer most calls with addresses of 40 digits and with booleans. Returns `undefined` for all other values. */
+function plainWords(
+  outputs: NativeFunction['outputs'],
+  values: readonly NativeResult[],
+): Uint8Array | undefined {
+  const words = allocBytes(WORD * outputs.length)
+  for (let index = 0; index < outputs.length; index++) {
+    const { type } = outputs[index]!
+    const value = values[index]
+    const end = WORD * (index + 1)
+    if (typeof value === 'boolean' && type === 'bool') words[end - 1] = Number(value)
+    else if (type !== 'address' || !writeAddress(words, end - ADDRESS_BYTES, value))
+      return undefined
+  }
+  return words
+}
+
+function writeAddress(words: Uint8Array, at: number, value: NativeResult): boolean {
+  if (typeof value !== 'string' || value.length !== 2 * ADDRESS_BYTES) return false
+  return writeHex(words, at, value) === ADDRESS_BYTES
 }
 
 function asTuple(result: NativeResult): readonly NativeResult[] {

@@ -83,6 +83,8 @@ export class ObjectRegistry implements NativeObjects {
   }
 
   find(address: Address): CallTarget | undefined {
+    const instance = this.#instances?.get(address)
+    if (instance !== undefined) return instance
     // Addresses of accounts and contracts practically never start like this.
     if (address < FIRST_OBJECT || !address.startsWith(OBJECT_PREFIX)) return undefined
     this.#isUsed = true

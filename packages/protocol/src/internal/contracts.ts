@@ -8,5 +8,5 @@ export {
   hiddenNoteOf,
   settlementNoteOf,
 } from '../execution-notes.ts'
-export { addressOfNative, NativeNumber } from '../addresses.ts'
+export { addressOfNative, addressOfNumber, NativeNumber } from '../addresses.ts'
 export { SUCCESSOR_CALL, SUCCESSOR_EVENT, SUCCESSORS_ADDRESS } from '../ownership.ts'

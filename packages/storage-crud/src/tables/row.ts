@@ -118,7 +118,8 @@ export function sortedFields(
 
 export function sortedNames(given: Iterable<string>): readonly string[] {
   const names = [...given]
-  if (names.length !== 2) return names.toSorted()
+  if (names.length < 2) return names
+  if (names.length > 2) return names.toSorted()
   // Rows of contracts have two fields, and a sort allocates a kilobyte.
   return names[0]! < names[1]! ? names : [names[1]!, names[0]!]
 }

@@ -3,19 +3,20 @@
  * @module
  */
 import type { Address } from '@bcos-ts/protocol'
+import { addressOfNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Frame } from '../machine.ts'
 import { fromWord, toWord, type Word, wordOfBytes } from '../words.ts'
 
 /** Solidity asks for the size of a contract's code before each call, so the same word comes twice. */
-let lastWord: Word | undefined
+let lastWord: bigint | undefined
 let lastAddress: Address = ''
 
 /** The address in the low 160 bits. */
 export function toAddress(word: Word): Address {
+  if (typeof word === 'number') return addressOfNumber(word)
   if (word === lastWord) return lastAddress
-  const low = typeof word === 'number' ? word : BigInt.asUintN(160, word)
   lastWord = word
-  return (lastAddress = low.toString(16).padStart(40, '0'))
+  return (lastAddress = BigInt.asUintN(160, word).toString(16).padStart(40, '0'))
 }
 
 function fromHash(hash: Uint8Array | undefined): Word {
