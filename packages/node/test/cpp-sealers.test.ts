@@ -1,12 +1,26 @@
 /** Refusals in a group with C++ sealers, whose pools learn of none. */
-import { EMPTY_BYTES, to0x, toHex } from '@bcos-ts/common'
+import {
+  createMetrics,
+  EMPTY_BYTES,
+  type Metrics,
+  silentLogger,
+  to0x,
+  toHex,
+} from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
-import { createTxPool } from '@bcos-ts/ledger'
+import { createBlockCommitter, createTxPool } from '@bcos-ts/ledger'
 import { signTransaction, type Transaction } from '@bcos-ts/protocol'
-import { completePool } from '@bcos-ts/protocol/internal/parts'
+import {
+  completeChain,
+  completeExecutor,
+  completePool,
+  dropUnsent,
+} from '@bcos-ts/protocol/internal/parts'
 import type { CppSealers, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
+import { Screening } from '../../ledger/src/sync/gossip/screening.ts'
+import { TransactionTimes } from '../../telemetry/src/transaction-times.ts'
 import { Cluster } from './cluster.ts'
 import { deployer, memoryChain, suite } from './memory-chain.ts'
 
@@ -18,6 +32,11 @@ const REFUSED = [
   ['TransactionTooMuchWork', HEAVY],
   ['TransactionEndsCppNodes', FATAL],
 ] as const
+/** A call with more than four bytes sets a flag. Other calls are fatal if the instruction `test` makes the flag true. */
+const switched = (test: string): string =>
+  `36 6004 14 600c 57 6001 33 55 00 5b 33 54 ${test} 6014 57 00 5b ${FATAL}`
+const [FATAL_AFTER_SETTING, FATAL_BEFORE_SETTING] = [switched('5b'), switched('15')]
+const SETTING = new Uint8Array(5)
 const NO_CONTRACT = 'aa'.repeat(20)
 const DATA = new Uint8Array(4)
 
@@ -46,7 +65,15 @@ describe('a sealer that refuses a proposal', () => {
       const { block, hash } = await chain.mine(...transactions)
       pool.removeMined(block, hash)
     }
-    return { pool, refused, outcomes, commit, next: (limit = 9) => pool.fetch(limit, new Set()) }
+    return {
+      chain,
+      parts,
+      pool,
+      refused,
+      outcomes,
+      commit,
+      next: (limit = 9) => pool.fetch(limit, new Set()),
+    }
   }
 
   it.each(REFUSED)('answers %s only after a block has used the nonce', async (word, code) => {
@@ -107,9 +134,125 @@ describe('a sealer that refuses a proposal', () => {
     expect(next().map((one) => one.nonce)).toEqual([refused.nonce])
   })
 
+  it.each([
+    ['some', 0],
+    ['none', 1],
+  ] as const)(
+    'is judged by a node without the reason: with C++ sealers (%s), omissions are %i',
+    async (kind, expected) => {
+      const { chain, parts, refused, next } = await refusing(HEAVY, () => 'some')
+      let [nowMs, omissions] = [0, 0]
+      const metrics: Metrics = {
+        ...createMetrics(),
+        series:
+          ({ name }) =>
+          (value) =>
+            void (omissions += name.includes('omissions') ? value : 0),
+      }
+      const own = { ...parts, metrics, clock: { nowMs: () => nowMs }, cppSealers: () => kind }
+      const other = createTxPool({ chainId: 1, groupId: 1, shares: {} }, own)
+      other.submit(refused)
+      nowMs = 50_000
+      const { block, hash } = await chain.mine(...next())
+      other.removeMined(block, hash)
+      expect(omissions).toBe(expected)
+      expect(other.submit(refused).reason.includes('NonceCheckFail')).toBe(kind === 'some')
+    },
+  )
+
   it('answers at once and cancels nothing without C++ sealers', async () => {
     const { outcomes, next } = await refusing(FATAL, () => 'none')
     expect([outcomes, next()]).toMatchObject([[droppedFor('EndsCppNodes')], []])
+  })
+})
+
+describe('screening', () => {
+  async function screened(code: string) {
+    const chain = await memoryChain()
+    const { contractAddress } = await chain.send(undefined, deployer(code))
+    const due: (() => void)[] = []
+    const timers = { after: (_: number, run: () => void) => (due.push(run), () => {}) }
+    const parts = { suite, timers, clock: { nowMs: () => 0 }, chain: completeChain(chain.store) }
+    const pool = completePool(
+      createTxPool({ chainId: 1, groupId: 1 }, { ...parts, hasCppMembers: () => true }),
+    )
+    const committer = createBlockCommitter({ ...parts, pool, onCommitted: () => {} })
+    let ticks = 0
+    const times = new TransactionTimes(() => (ticks += 1))
+    times.watch({ ...parts, pool })
+    const executor = completeExecutor(times.timed(chain.executor))
+    const passed: Transaction[] = []
+    const host = {
+      ...parts,
+      pool,
+      committer,
+      executor,
+      wallClock: parts.clock,
+      logger: silentLogger,
+    }
+    const screening = new Screening(
+      { ...host, refuse: (hash, hazard) => dropUnsent(pool, hash, hazard) },
+      (one) => void passed.push(one),
+    )
+    pool.onAdded((one) => screening.add(one))
+    /** Returns what the peers have got since the last call. */
+    const send = async (...transactions: readonly Transaction[]): Promise<Transaction[]> => {
+      for (const one of transactions) pool.submit(one)
+      for (let round = 0; round < 10; round++) {
+        due.shift()?.()
+        await committer.exclusively(async () => {})
+      }
+      return passed.splice(0)
+    }
+    const execute = (...all: readonly Transaction[]) => executor.execute(chain.proposal(...all))
+    const [setting, call] = [signed(contractAddress, SETTING), signed(contractAddress)]
+    return { pool, times, committer, execute, send, setting, call }
+  }
+
+  it.each([
+    ['fatal', 'with', FATAL_AFTER_SETTING],
+    ['fatal', 'after', FATAL_AFTER_SETTING],
+    ['safe', 'with', FATAL_BEFORE_SETTING],
+    ['safe', 'after', FATAL_BEFORE_SETTING],
+  ])(
+    'waits for the block of a transaction that makes a call %s, which is sent %s it',
+    async (kind, when, code) => {
+      const { pool, committer, execute, send, setting, call } = await screened(code)
+      const ofOther = signed(NO_CONTRACT, DATA, 2)
+      const early = when === 'after' ? await send(setting) : []
+      expect(new Set([...early, ...(await send(setting, call, ofOther))])).toEqual(
+        new Set([setting, ofOther]),
+      )
+      expect(pool.has(call.hashText)).toBe(true)
+      await committer.commit(execute(setting), [])
+      expect([await send(), pool.workRefusalOf(call.hashText)?.hazard]).toEqual(
+        kind === 'safe' ? [[call], undefined] : [[], 'endsCppNodes'],
+      )
+    },
+  )
+
+  it('passes on the stream of a busy sender in its order, without waiting for a block', async () => {
+    const { send, setting } = await screened(FATAL_AFTER_SETTING)
+    const all = Array.from({ length: 600 }, () => signed(setting.to, SETTING))
+    expect([...(await send(...all.slice(0, 50))), ...(await send(...all.slice(50)))]).toEqual(all)
+  })
+
+  it('does not refuse a call that the own proposal has after a transaction that makes it safe', async () => {
+    const { pool, committer, execute, send, setting, call } = await screened(FATAL_BEFORE_SETTING)
+    const outcomes: string[] = []
+    pool.submit(call, ({ type }) => void outcomes.push(type))
+    const proposed = execute(setting, ...pool.fetch(9, new Set()))
+    expect(await send()).toEqual([])
+    await committer.commit(proposed, [])
+    expect(outcomes).toEqual(['mined'])
+  })
+
+  it('leaves the times of a block as they are', async () => {
+    const { times, committer, execute, send, setting } = await screened(FATAL_AFTER_SETTING)
+    const executed = execute(setting)
+    await send(signed(NO_CONTRACT))
+    await committer.commit(executed, [])
+    expect(times.of(setting.hashText)).toMatchObject({ executionStartMs: 1, executionEndMs: 2 })
   })
 })
 
@@ -143,6 +286,18 @@ describe('three sealers and an absent C++ sealer', { tags: 'system' }, () => {
     const outcomes = await Promise.all(payments.toSpliced(150, 0, refused).map(submit))
     expect(outcomes.filter(({ type }) => type !== 'mined')).toMatchObject([droppedFor(word)])
     expect(seen).not.toContain(refused.hashText)
+  })
+
+  it('give the reason to a client that waits until its call is held', async () => {
+    const { raw } = signed(await deploy(FATAL))
+    const pool = completePool(groupOf(0).pool)
+    // An observer refuses like this. A cancellation would need a block within the time limit of the method.
+    const stop = pool.onAdded(({ hashText }) =>
+      queueMicrotask(() => dropUnsent(pool, hashText, 'endsCppNodes')),
+    )
+    const answer = await cluster.nodes[0]!.ask('sendRawTransactionAndHold', 1, to0x(raw))
+    stop()
+    expect(answer).toMatchObject({ error: { message: expect.stringContaining('EndsCpp') } })
   })
 
   it('use the nonce of a call that has come from the C++ pool, and only then say why', async () => {

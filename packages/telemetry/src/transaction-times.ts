@@ -37,6 +37,9 @@ export class TransactionTimes {
   readonly #arrivals = new RecentValues<Pick<Times, 'receivedMs' | 'from'>>(COUNT_MAX)
   readonly #blocks = new RecentValues<BlockTimes>(COUNT_MAX)
   readonly #timed = new Emitter<TimedBlock>()
+  /** By the executed header. A node also executes blocks that it never commits, such as to screen transactions. */
+  readonly #executions = new WeakMap<object, Omit<BlockTimes, 'committedMs'>>()
+  /** The last one stands in if an engine commits a copy of the header. */
   #execution: Omit<BlockTimes, 'committedMs'> | undefined
   #last: BlockTimes | undefined
 
@@ -53,6 +56,7 @@ export class TransactionTimes {
         const executionEndMs = this.#now()
         const blockNumber = block.header.number
         this.#execution = { blockNumber, executionStartMs, executionEndMs }
+        this.#executions.set(executed.block.header, this.#execution)
         return executed
       },
     } satisfies Partial<BlockExecutor>)
@@ -90,7 +94,7 @@ export class TransactionTimes {
 
   #onCommit(committed: BlockCommitted): void {
     const { header, transactions } = committed.block
-    const execution = this.#execution
+    const execution = this.#executions.get(header) ?? this.#execution
     if (execution?.blockNumber !== header.number) return
     const block = { ...execution, committedMs: this.#now() }
     this.#last = block

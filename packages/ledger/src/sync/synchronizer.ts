@@ -269,7 +269,8 @@ class GroupSynchronizer implements CompleteSync {
     const { self, consensusNodes } = this.#views.view
     const isFatal = hazard === 'endsCppNodes'
     if (!isFatal && (this.#isRaft || this.cppSealers() !== 'some')) return
-    if (!this.#isRaft && consensusNodes.includes(self)) pool.dropForWork(hash, hazard)
+    const cancels = !this.#isRaft && consensusNodes.includes(self) && this.cppSealers() !== 'none'
+    if (cancels) pool.dropForWork(hash, hazard)
     // An observer does not know which hazards the settings of the sealers tolerate.
     else if (isFatal || hazard === undefined) dropUnsent(pool, hash, hazard)
   }

@@ -1,10 +1,10 @@
 /**
- * The transactions that this node refuses while C++ sealers may have them (protocol/shares §7). A C++ pool learns of no
+ * The transactions that this node refuses while C++ sealers may have them (protocol/shares §8). A C++ pool learns of no
  * refusal, but it skips a transaction whose nonce a block has used. So a leader proposes a *cancellation*: a transaction
  * with the same nonce and no effect. Only that block makes the refusal true.
  * @module
  */
-import { EMPTY_BYTES, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { EMPTY_BYTES, equalBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import {
   type CryptoSuite,
   type HashText,
@@ -41,6 +41,8 @@ export class Cancellations {
   readonly #parts: CancellationsParts
   readonly #open = new Map<HashText, Open>()
   #proposed: readonly Transaction[] = []
+  /** What this node has last taken for a block of its own. */
+  #offered: readonly Transaction[] = []
 
   constructor(parts: CancellationsParts) {
     this.#parts = parts
@@ -73,6 +75,18 @@ export class Cancellations {
     return this.#open.has(hash)
   }
 
+  /** Whether a proposal for the next block may have the transaction. */
+  isProposed(hash: HashText): boolean {
+    return [...this.#offered, ...this.#proposed].some(({ hashText }) => hashText === hash)
+  }
+
+  /** Whether `mined` is the cancellation of `rival`. Without C++ sealers, no honest leader makes one. */
+  isCancellation(mined: Transaction, rival: Transaction): boolean {
+    const { cppSealers, suite } = this.#parts
+    if (cppSealers() === 'none' || !equalBytes(mined.data, rival.hash)) return false
+    return mined.to === mined.sender(suite)
+  }
+
   /** Why the transaction is to be cancelled. C++ sealers that are a quorum commit it instead, unless it would end them. */
   refusalOf(hash: HashText): ImportResult | undefined {
     const { refusal, attempts = 0 } = this.#open.get(hash) ?? {}
@@ -86,7 +100,7 @@ export class Cancellations {
     except: ReadonlySet<HashText>,
     choose: (limit: number, except: ReadonlySet<HashText>) => readonly Transaction[],
   ): readonly Transaction[] {
-    if (this.#open.size === 0) return choose(limit, except)
+    if (this.#open.size === 0) return (this.#offered = choose(limit, except))
     const { waiting, used } = this.#parts
     const leftOut = new Set([...except, ...this.#open.keys()])
     const byNonce = new Map<string, Transaction>()
@@ -99,12 +113,14 @@ export class Cancellations {
       if (slot === NO_SLOT || this.#open.has(waiting.transaction(slot).hashText))
         byNonce.set(cancellation.nonceText, cancellation)
     }
-    return [...byNonce.values(), ...choose(limit - byNonce.size, leftOut)]
+    this.#offered = choose(limit - byNonce.size, leftOut)
+    return [...byNonce.values(), ...this.#offered]
   }
 
   /** After a commit, forgets the transactions that no later block can have. */
   settle(): void {
     this.#proposed = []
+    this.#offered = []
     for (const [hash, { cancellation }] of this.#open)
       if (!this.#isValid(cancellation)) this.#open.delete(hash)
   }

@@ -3,12 +3,13 @@
  * @module
  */
 import { type Clock, Emitter, type Logger } from '@bcos-ts/common'
-import type { HashText, Transaction } from '@bcos-ts/protocol'
+import type { Block, HashText, Transaction } from '@bcos-ts/protocol'
+import { isHeartbeat } from '@bcos-ts/protocol/ethereum'
 import type { Hazard, ImportResult } from '@bcos-ts/protocol/ports'
 import { Cancellations, type CancellationsParts } from './cancellations.ts'
 import { Disputes } from './disputes.ts'
 import type { Dropped } from './dropped.ts'
-import { SEALER_REFUSALS } from './results.ts'
+import { PoolResult, SEALER_REFUSALS } from './results.ts'
 import type { Shares } from './shares/shares.ts'
 
 interface SealerRefusalsParts extends CancellationsParts {
@@ -51,7 +52,34 @@ export class SealerRefusals {
   }
 
   dropUnsent(hash: HashText, hazard?: Hazard): void {
-    if (!this.cancellations.has(hash)) this.#refuse(hash, SEALER_REFUSALS[hazard ?? 'work'], false)
+    if (this.cancellations.has(hash) || this.cancellations.isProposed(hash)) return
+    this.#refuse(hash, SEALER_REFUSALS[hazard ?? 'work'], false)
+  }
+
+  /** `mined` has used the nonce of the waiting `rival`. Returns the answer to its sender, and whether that counts against the leader. */
+  judgeRival(
+    rival: Transaction,
+    mined: Transaction,
+    { header }: Block,
+  ): { readonly refusal?: ImportResult; readonly isDisplaced: boolean } {
+    const { suite, logger } = this.#parts
+    const refusal = this.cancellations.refusalOf(rival.hashText)
+    if (refusal !== undefined) return { refusal, isDisplaced: false }
+    // Heartbeats of all sealers have the same nonce.
+    if (isHeartbeat(rival) || rival.sender(suite) === mined.sender(suite))
+      return { isDisplaced: false }
+    const facts = {
+      hash: rival.hashText,
+      usedBy: mined.hashText,
+      number: header.number,
+      leader: Number(header.sealer),
+    }
+    if (this.cancellations.isCancellation(mined, rival)) {
+      logger.warn('A leader has cancelled a transaction that this node has not refused', facts)
+      return { refusal: PoolResult.nonceUsed, isDisplaced: false }
+    }
+    logger.warn('A block has used the nonce of a transaction of another account', facts)
+    return { isDisplaced: true }
   }
 
   #refuse(hash: HashText, refusal: ImportResult, isReported: boolean): void {

@@ -447,23 +447,11 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   /** Another transaction with the same nonce was mined, so this one never will be. Returns it, if it is of another account. */
-  #dropRival(mined: Transaction, { header }: Block): HashText | undefined {
+  #dropRival(mined: Transaction, block: Block): HashText | undefined {
     const slot = this.#waiting.slotOfNonce(this.#used.fingerprintOf(mined))
     if (slot === NO_SLOT) return undefined
     const rival = this.#waiting.transaction(slot)
-    const refusal = this.#refusals.cancellations.refusalOf(rival.hashText)
-    const { suite } = this.#components
-    // Heartbeats of all sealers have the same nonce.
-    const isDisplaced =
-      refusal === undefined && !isHeartbeat(rival) && rival.sender(suite) !== mined.sender(suite)
-    if (isDisplaced) {
-      this.#logger.warn('A block has used the nonce of a transaction of another account', {
-        hash: rival.hashText,
-        usedBy: mined.hashText,
-        number: header.number,
-        leader: Number(header.sealer),
-      })
-    }
+    const { refusal, isDisplaced } = this.#refusals.judgeRival(rival, mined, block)
     this.#drop(rival, refusal)
     return isDisplaced ? rival.hashText : undefined
   }

@@ -6,7 +6,7 @@ import { isBcosError, to0x } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { completeInspector } from '@bcos-ts/protocol/internal/parts'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
-import type { CallRequest, CallResult } from '@bcos-ts/protocol/ports'
+import type { CallRequest, CallResult, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import { memberGroupOf, method, type Method, type SubmissionKind } from '../method.ts'
 import { parseAddress, parseBytes, parseQuantity } from '../params.ts'
@@ -77,7 +77,7 @@ export const sendRawTransactionAndGetProof: Method = sending(true)
 /** Less than the time limit of clients. */
 const HELD_MS = 8000
 
-/** Answers with the hash when enough nodes have the transaction, also for a repeated one. */
+/** Answers with the hash when enough nodes have the transaction, also for a repeated one. A refusal ends the wait. */
 export const sendRawTransactionAndHold: Method = method(
   ['i', 's'],
   async (context, [groupId, text]) => {
@@ -90,10 +90,20 @@ export const sendRawTransactionAndHold: Method = method(
         if (!isMined) throw refusalError(result, transaction)
       }
     }
-    const [kind, onOutcome] = [{ ...OF_2X, settle }, pusherOf(context, false)]
+    const push = pusherOf(context, false)
+    let refuse: (reason: string) => void
+    const refused = new Promise<string>((resolve) => void (refuse = resolve))
+    const onOutcome = (outcome: SubmissionOutcome): void => {
+      if (outcome.type === 'dropped' && outcome.reason !== undefined) refuse(outcome.reason)
+      push?.(outcome)
+    }
+    const kind = { ...OF_2X, settle }
     const hash = await context.submit({ kind, call: context, groupId, content: text, onOutcome })
-    const isHeld = isMined || (await context.entranceOf(group).whenHeld(hash.slice(2), HELD_MS))
-    if (!isHeld) throw new RpcError('RPC_NOT_HELD', `: ${hash}`)
+    if (isMined) return hash
+    const held = context.entranceOf(group).whenHeld(hash.slice(2), HELD_MS)
+    const answer = await Promise.race([refused, held])
+    if (typeof answer === 'string') throw new RpcError('RPC_INTERNAL', answer)
+    if (!answer) throw new RpcError('RPC_NOT_HELD', `: ${hash}`)
     return hash
   },
 )

@@ -1,9 +1,11 @@
 /**
- * In a group with C++ members, executes the transactions of clients before gossip passes them on (protocol/shares §7).
+ * In a group with C++ members, executes the transactions of clients before gossip passes them on (protocol/shares §8).
  * A C++ leader executes whatever its pool has, even a call that ends it.
  *
  * Invariants:
  * - Senders take turns, and the transactions of one sender are passed on in their order.
+ * - A transaction runs after the pending ones of its sender, and also without them, because a C++ leader keeps no order.
+ * - A transaction is refused only when its sender has no earlier pending one. Until then, a finding makes it wait.
  * - It uses at most half of the time, because it pauses for as long as a batch has taken.
  * @module
  */
@@ -15,10 +17,24 @@ import type { CompleteComponents } from '../init.ts'
 
 /** Time in which transactions are collected for one batch. */
 const GATHER_MS = 5
-const BATCH_MAX = 256
-/** Only the first transaction of a batch may run beyond this time. */
+const BATCH_MAX = 512
+/** Only the first new transaction of a batch may run beyond this time. */
 const BATCH_MS = 50
+/** The time for transactions that run again. A sender whose pending ones need longer waits for a block. */
+const REPEAT_MS = 200
+/** Senders rest this many times as long as their pending transactions have run again, so that a stream is judged in few batches. */
+const REST_FACTOR = 8
 const RETRY_MS = 1000
+
+type Finding = WorkExcess | UnsafeTransaction
+
+/** The part of one sender in a batch. */
+interface Turn {
+  readonly sender: Address
+  /** These were passed on earlier, and are in no block yet. */
+  readonly pending: readonly Transaction[]
+  readonly fresh: readonly Transaction[]
+}
 
 export interface ScreeningHost extends Pick<
   CompleteComponents,
@@ -37,6 +53,11 @@ export class Screening {
   readonly #passOn: (transaction: Transaction) => void
   /** The sender that has waited longest is first. */
   readonly #queues = new Map<Address, Set<HashText>>()
+  readonly #passedOn = new Map<Address, HashText[]>()
+  readonly #restsUntilMs = new Map<Address, number>()
+  /** The order matters for the transactions of these senders, so their next turn has only one. */
+  readonly #oneByOne = new Set<Address>()
+  #refreshed = { height: -1, atMs: 0 }
   /** It is set from the first waiting transaction until the pause after the last one has ended. */
   #cancelTimer: (() => void) | undefined
 
@@ -77,13 +98,17 @@ export class Screening {
 
   #run(): void {
     const { clock, logger } = this.#host
+    this.#refresh()
     const batch = this.#nextBatch()
     this.#cancelTimer = undefined
     if (this.#queues.size === 0) return
     const startedMs = clock.nowMs()
     let pauseMs = GATHER_MS
     try {
-      for (const transaction of batch.slice(0, this.#judge(batch))) this.#release(transaction)
+      const inOrder = this.#judgeInOrder(batch)
+      this.#rest(inOrder, clock.nowMs() - startedMs)
+      for (const { fresh } of this.#judgeReversed(inOrder))
+        for (const transaction of fresh) this.#release(transaction)
     } catch (error) {
       logger.warn('Transactions wait, because they cannot be executed', {
         reason: messageOf(error),
@@ -93,36 +118,98 @@ export class Screening {
     this.#runAfter(Math.max(pauseMs, clock.nowMs() - startedMs))
   }
 
-  #nextBatch(): readonly Transaction[] {
-    const roundsMax = Math.ceil(BATCH_MAX / this.#queues.size)
-    const rounds: Transaction[][] = []
-    for (const [sender, hashes] of this.#queues) {
-      let round = 0
-      for (const hash of hashes) {
-        const transaction = this.#host.pool.get(hash)
-        // This node may have sealed it meanwhile.
-        if (transaction === undefined) hashes.delete(hash)
-        else (rounds[round++] ??= []).push(transaction)
-        if (round === roundsMax) break
-      }
-      if (hashes.size === 0) this.#queues.delete(sender)
-      if (rounds[0]?.length === BATCH_MAX) break
+  /** After a block, every sender gets another try. The same happens each second, because transactions also leave without one. */
+  #refresh(): void {
+    const { chain, clock, pool } = this.#host
+    const { height, atMs } = this.#refreshed
+    if (chain.height() === height && clock.nowMs() < atMs + RETRY_MS) return
+    this.#refreshed = { height: chain.height(), atMs: clock.nowMs() }
+    this.#restsUntilMs.clear()
+    for (const sender of this.#oneByOne)
+      if (!this.#queues.has(sender)) this.#oneByOne.delete(sender)
+    for (const [sender, hashes] of this.#passedOn) {
+      const pending = hashes.filter((hash) => pool.has(hash))
+      if (pending.length === 0) this.#passedOn.delete(sender)
+      else this.#passedOn.set(sender, pending)
     }
-    return rounds.flat()
   }
 
-  /** Returns the number of the first transactions that are judged. */
-  #judge(transactions: readonly Transaction[]): number {
-    const found = this.#execute(transactions)
-    if (found === undefined) return transactions.length
-    // An earlier transaction may be the cause, so only the first one of a batch is refused.
-    if (found.index > 0) return found.index
-    const hazard = 'hazard' in found ? found.hazard : undefined
-    this.#host.refuse(transactions[0]!.hashText, hazard)
-    return 1
+  #nextBatch(): readonly Turn[] {
+    const { clock, pool } = this.#host
+    const nowMs = clock.nowMs()
+    const turns: Turn[] = []
+    let count = 0
+    for (const [sender, hashes] of this.#queues) {
+      if (count >= BATCH_MAX) break
+      if (nowMs < (this.#restsUntilMs.get(sender) ?? nowMs)) continue
+      const fresh = this.#firstOf(hashes, this.#oneByOne.has(sender) ? 1 : BATCH_MAX)
+      const pending = (this.#passedOn.get(sender) ?? []).flatMap((hash) => pool.get(hash) ?? [])
+      if (fresh.length === 0) this.#queues.delete(sender)
+      else turns.push({ sender, pending, fresh })
+      count += pending.length + fresh.length
+    }
+    return turns
   }
 
-  #execute(transactions: readonly Transaction[]): WorkExcess | UnsafeTransaction | undefined {
+  #firstOf(hashes: Set<HashText>, limit: number): readonly Transaction[] {
+    const first: Transaction[] = []
+    for (const hash of hashes) {
+      const transaction = this.#host.pool.get(hash)
+      // This node may have sealed it meanwhile.
+      if (transaction === undefined) hashes.delete(hash)
+      else if (first.push(transaction) === limit) break
+    }
+    return first
+  }
+
+  /** Returns what lies before the first finding. Another sender may be its cause, so it counts only for the first one. */
+  #judgeInOrder(turns: readonly Turn[]): readonly Turn[] {
+    const [first] = turns
+    if (first === undefined) return turns
+    const transactions = turns.flatMap(({ pending, fresh }) => [...pending, ...fresh])
+    const found = this.#execute(transactions, first.pending.length)
+    if (found === undefined) return turns
+    if (found.index > first.pending.length) return cutAt(turns, found.index)
+    if (first.pending.length > 0) this.#waitForBlock(first.sender)
+    else this.#refuse(first, 'hazard' in found ? found.hazard : undefined)
+    return []
+  }
+
+  /** Runs each transaction before the earlier ones of its sender. Returns the turns that have passed. */
+  #judgeReversed(turns: readonly Turn[]): readonly Turn[] {
+    const tried = turns.filter(({ pending, fresh }) => pending.length + fresh.length > 1)
+    if (tried.length === 0) return turns
+    const transactions = tried.flatMap(({ fresh }) => fresh.toReversed())
+    const found = this.#execute(transactions, transactions.length)
+    if (found === undefined) return turns
+    const position = turns.findIndex(({ fresh }) => fresh.includes(transactions[found.index]!))
+    if (position > 0) return turns.slice(0, position)
+    const { sender, fresh } = turns[0]!
+    if (fresh.length > 1) this.#oneByOne.add(sender)
+    else this.#waitForBlock(sender)
+    return []
+  }
+
+  #rest(turns: readonly Turn[], tookMs: number): void {
+    const repeated = turns.reduce((sum, { pending }) => sum + pending.length, 0)
+    const all = turns.reduce((sum, { fresh }) => sum + fresh.length, repeated)
+    const untilMs = this.#host.clock.nowMs() + (REST_FACTOR * tookMs * repeated) / all
+    for (const { sender, pending } of turns)
+      if (pending.length > 0) this.#restsUntilMs.set(sender, untilMs)
+  }
+
+  #refuse({ sender, fresh }: Turn, hazard: Hazard | undefined): void {
+    const { pool, refuse } = this.#host
+    const transaction = fresh[0]!
+    refuse(transaction.hashText, hazard)
+    // The pool keeps a transaction that this node has proposed, but a fatal one must still reach no C++ pool.
+    if (hazard === 'endsCppNodes' && pool.workRefusalOf(transaction.hashText) === undefined)
+      this.#waitForBlock(sender)
+    else this.#release(transaction)
+  }
+
+  /** The first `repeated` transactions have run before. */
+  #execute(transactions: readonly Transaction[], repeated: number): Finding | undefined {
     const { chain, executor, clock, wallClock } = this.#host
     const header = {
       ...chain.head(),
@@ -135,7 +222,7 @@ export class Screening {
     try {
       executor.execute(
         { header, transactions, receipts: [], signatures: [] },
-        { isWorkLimited: true, hasCppMembers: true, watch: batchDeadline(clock) },
+        { isWorkLimited: true, hasCppMembers: true, watch: batchDeadline(clock, repeated) },
       )
       return undefined
     } catch (error) {
@@ -144,13 +231,27 @@ export class Screening {
     }
   }
 
-  #release(transaction: Transaction): void {
-    const sender = this.#senderOf(transaction)
+  #waitForBlock(sender: Address): void {
+    this.#restsUntilMs.set(sender, Infinity)
+    this.#endTurn(sender)
+  }
+
+  #endTurn(sender: Address): void {
     const hashes = this.#queues.get(sender)
-    hashes?.delete(transaction.hashText)
     this.#queues.delete(sender)
     if (hashes !== undefined && hashes.size > 0) this.#queues.set(sender, hashes)
-    if (this.allows(transaction)) this.#passOn(transaction)
+  }
+
+  #release(transaction: Transaction): void {
+    const sender = this.#senderOf(transaction)
+    this.#queues.get(sender)?.delete(transaction.hashText)
+    this.#oneByOne.delete(sender)
+    this.#endTurn(sender)
+    if (!this.allows(transaction)) return
+    const passedOn = this.#passedOn.get(sender) ?? []
+    passedOn.push(transaction.hashText)
+    this.#passedOn.set(sender, passedOn)
+    this.#passOn(transaction)
   }
 
   #senderOf(transaction: Transaction): Address {
@@ -158,7 +259,20 @@ export class Screening {
   }
 }
 
-function batchDeadline(clock: Clock): WorkWatch {
+/** The turns without the transactions from this position of their batch on. */
+function cutAt(turns: readonly Turn[], index: number): readonly Turn[] {
+  const before: Turn[] = []
+  let left = index
+  for (const turn of turns) {
+    left -= turn.pending.length
+    if (left <= 0) break
+    before.push({ ...turn, fresh: turn.fresh.slice(0, left) })
+    left -= turn.fresh.length
+  }
+  return before
+}
+
+function batchDeadline(clock: Clock, repeated: number): WorkWatch {
   let endMs = Infinity
   /** The position of the running transaction, unless it may finish. */
   let interruptible: number | undefined
@@ -166,8 +280,9 @@ function batchDeadline(clock: Clock): WorkWatch {
     laneMs: BATCH_MS,
     startPass: () => {},
     begin: (index, isOfLane) => {
-      if (index === 0) endMs = clock.nowMs() + BATCH_MS
-      interruptible = index === 0 || isOfLane ? undefined : index
+      if (index === repeated) endMs = clock.nowMs() + BATCH_MS
+      else if (index === 0) endMs = clock.nowMs() + REPEAT_MS
+      interruptible = index === repeated || isOfLane ? undefined : index
     },
     note: () => (clock.nowMs() > endMs ? interruptible : undefined),
   }

@@ -43,9 +43,9 @@ export function findOmitted(shares: Iterable<Share>, terms: OmissionTerms): Slot
     if (served.has(blockHadRoom ? sender : share) || share.restsUntilMs >= dueMs || !isDue(sender))
       return undefined
     const { first } = sender.slots
-    return first !== NO_SLOT && terms.waiting.arrivedMs(first) <= dueMs && terms.isSealable(first)
-      ? first
-      : undefined
+    // The pool judges a transaction whose nonce the block has used.
+    if (first === NO_SLOT || terms.waiting.isNonceUsed(first)) return undefined
+    return terms.waiting.arrivedMs(first) <= dueMs && terms.isSealable(first) ? first : undefined
   }
   let seen = 0
   for (const share of shares) {
