@@ -12,9 +12,11 @@ import {
 } from '@bcos-ts/protocol'
 import { InvalidPacketError } from '../errors.ts'
 import { encodeLow32, safeInteger, unwrap, wrap } from '../wrapped.ts'
-import { type RaftMessage, RaftMessageType } from './messages.ts'
+import { NO_HASH, type RaftMessage, RaftMessageType } from './messages.ts'
 
 const HASH_BYTES = 32
+/** This is sent in place of zero, on which a C++ leader commits a block that no follower has (protocol/raft §4). */
+const NOTHING_ACCEPTED: HashText = 'ff'.repeat(HASH_BYTES)
 
 /** The type, then the record as a byte string, without a list around them. */
 export function encodeRaftMessage(message: RaftMessage): Uint8Array {
@@ -44,7 +46,7 @@ function ownItems(message: RaftMessage): readonly Uint8Array[] {
         encodeLow32(message.blockNumber),
       ]
     case 'heartbeatResponse':
-      return [hashItem(message.acceptedHash)]
+      return [hashItem(message.acceptedHash === NO_HASH ? NOTHING_ACCEPTED : message.acceptedHash)]
   }
 }
 
@@ -84,7 +86,7 @@ function readRecord(type: number, record: RlpList): RaftMessage {
         blockNumber: safeInteger(record, 6),
       }
     case RaftMessageType.heartbeatResponse:
-      return { type: 'heartbeatResponse', ...common, acceptedHash: hashAt(record, 4) }
+      return { type: 'heartbeatResponse', ...common, acceptedHash: readAccepted(record) }
     default:
       throw new RangeError(`there is no message of type ${type}`)
   }
@@ -106,6 +108,11 @@ function readRequest(record: RlpList, height: number) {
     acceptedTerm: isOurs ? safeInteger(record, 7) : impliedTerm,
     isTrial: isOurs && safeInteger(record, 8) === 1,
   }
+}
+
+function readAccepted(record: RlpList): HashText {
+  const hash = hashAt(record, 4)
+  return hash === NOTHING_ACCEPTED ? NO_HASH : hash
 }
 
 function hashAt(record: RlpList, index: number): HashText {
