@@ -78,10 +78,10 @@ describe('messages of the reference (protocol/raft §2)', () => {
 
 describe('the answer of a follower without a block', () => {
   it('has no zero hash, on which a C++ leader would commit alone', () => {
-    const place = { index: 1, term: 1, height: 1, blockHash: '11'.repeat(32) }
-    const answer = { type: 'heartbeatResponse', ...place, acceptedHash: '00'.repeat(32) } as const
+    const head = { index: 1, term: 1, height: 1, blockHash: '11'.repeat(32) }
+    const answer = { type: 'heartbeatResponse', ...head, acceptedHash: '00'.repeat(32) } as const
     const bytes = encodeRaftMessage(answer)
-    expect([...bytes.slice(-32)]).not.toContain(0)
+    expect(bytes.slice(-32)).toEqual(new Uint8Array(32).fill(0xff))
     expect(decodeRaftMessage(bytes)).toEqual(answer)
   })
 })
