@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { decodeRaftMessage, encodeRaftMessage } from './codec.ts'
+import { decodeRaftMessage, encodeForPeers, encodeRaftMessage } from './codec.ts'
 import type { RaftMessage } from './messages.ts'
 
 interface Vectors {
@@ -80,7 +80,8 @@ describe('the answer of a follower without a block', () => {
   it('has no zero hash, on which a C++ leader would commit alone', () => {
     const head = { index: 1, term: 1, height: 1, blockHash: '11'.repeat(32) }
     const answer = { type: 'heartbeatResponse', ...head, acceptedHash: '00'.repeat(32) } as const
-    const bytes = encodeRaftMessage(answer)
+    expect(encodeRaftMessage(answer).slice(-32)).toEqual(new Uint8Array(32))
+    const bytes = encodeForPeers(answer)
     expect(bytes.slice(-32)).toEqual(new Uint8Array(32).fill(0xff))
     expect(decodeRaftMessage(bytes)).toEqual(answer)
   })

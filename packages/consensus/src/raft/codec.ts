@@ -18,6 +18,12 @@ const HASH_BYTES = 32
 /** This is sent in place of zero, on which a C++ leader commits a block that no follower has (protocol/raft §4). */
 const NOTHING_ACCEPTED: HashText = 'ff'.repeat(HASH_BYTES)
 
+/** The bytes that a node sends. */
+export function encodeForPeers(message: RaftMessage): Uint8Array {
+  const hasNothing = message.type === 'heartbeatResponse' && message.acceptedHash === NO_HASH
+  return encodeRaftMessage(hasNothing ? { ...message, acceptedHash: NOTHING_ACCEPTED } : message)
+}
+
 /** The type, then the record as a byte string, without a list around them. */
 export function encodeRaftMessage(message: RaftMessage): Uint8Array {
   const { index, term, height, blockHash } = message
@@ -46,7 +52,7 @@ function ownItems(message: RaftMessage): readonly Uint8Array[] {
         encodeLow32(message.blockNumber),
       ]
     case 'heartbeatResponse':
-      return [hashItem(message.acceptedHash === NO_HASH ? NOTHING_ACCEPTED : message.acceptedHash)]
+      return [hashItem(message.acceptedHash)]
   }
 }
 

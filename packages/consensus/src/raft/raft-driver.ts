@@ -36,7 +36,7 @@ import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import { proposalBlock } from '../sealer/proposal-block.ts'
 import { executeWithinLimit } from '../sealer/work-limit.ts'
 import { createSyncedBlocks } from '../synced-blocks/synced-blocks.ts'
-import { decodeRaftMessage, encodeRaftMessage } from './codec.ts'
+import { decodeRaftMessage, encodeForPeers } from './codec.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
 import { assertRaftStep } from './invariants.ts'
 import { isTurnToSealRaft } from './leading.ts'
@@ -452,7 +452,7 @@ export class RaftDriver implements ConsensusEngine {
 
   #send(to: readonly NodeId[], message: RaftMessage): void {
     const { network } = this.#host
-    const payload = encodeRaftMessage(message)
+    const payload = encodeForPeers(message)
     network.multicast(
       to.filter((id) => network.isConnected(id)),
       {
