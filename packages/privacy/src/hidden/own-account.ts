@@ -39,7 +39,7 @@ import {
   readOwnRecords,
   sumOfRecords,
 } from './records.ts'
-import { TransferProofs } from './transfer-proofs.ts'
+import { DEFAULT_PROVER, type TransferProofs } from './transfer-proofs.ts'
 
 /** One account's access to one hidden asset. */
 export interface HiddenWalletInit<TResult = unknown> {
@@ -62,7 +62,7 @@ export class OwnAccount<TResult = unknown> {
   readonly asset: string
   readonly viewingKey: Uint8Array
   trustedAuditor: Uint8Array | undefined
-  readonly proofs: TransferProofs
+  readonly proofs: Pick<TransferProofs, 'prove'>
   #publicKey: Uint8Array | undefined
   /** An asset never goes back to version 1. */
   #isKnownAsV2 = false
@@ -74,7 +74,7 @@ export class OwnAccount<TResult = unknown> {
     this.contract = contract
     this.asset = asset
     this.viewingKey = copyOfArgument(viewingKey, 'viewingKey')
-    this.proofs = proofs ?? new TransferProofs()
+    this.proofs = proofs ?? DEFAULT_PROVER
   }
 
   get owner(): string {

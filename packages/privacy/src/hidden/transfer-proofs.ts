@@ -21,18 +21,7 @@ export class TransferProofs {
 
   /** Throws `PRIVACY_INVALID_INPUT` when the balance does not cover the amount, or a key is unusable. */
   prove(order: TransferOrder, random: RandomSource = systemRandom): TransferClaim {
-    const { blinding } = order
-    if (blinding !== undefined) bytesArgument(blinding, 'blinding', 32)
-    if (typeof order.amount !== 'bigint' || typeof order.balanceAmount !== 'bigint')
-      throw new InvalidArgumentError('amount and balanceAmount', 'must be bigints, such as 5n')
-    const checked = {
-      ...order,
-      context: copyOfArgument(order.context, 'context'),
-      receiver: bytesArgument(order.receiver, 'receiver'),
-      auditor: bytesArgument(order.auditor, 'auditor'),
-      balance: bytesArgument(order.balance, 'balance'),
-    }
-    return proveTransfer(this.#sums(), checked, random)
+    return proveTransfer(this.#sums(), checked(order), random)
   }
 
   /** `false` for any other bytes. */
@@ -44,5 +33,24 @@ export class TransferProofs {
     if (this.#engine === undefined) return ownGenerators()
     if (this.#ready === undefined) readGenerators((this.#ready = this.#engine))
     return this.#ready
+  }
+}
+
+/** Proves as {@link TransferProofs} does by default. A bundle that uses only this needs no verifier. */
+export const DEFAULT_PROVER: Pick<TransferProofs, 'prove'> = {
+  prove: (order) => proveTransfer(ownGenerators(), checked(order), systemRandom),
+}
+
+function checked(order: TransferOrder): TransferOrder {
+  const { blinding } = order
+  if (blinding !== undefined) bytesArgument(blinding, 'blinding', 32)
+  if (typeof order.amount !== 'bigint' || typeof order.balanceAmount !== 'bigint')
+    throw new InvalidArgumentError('amount and balanceAmount', 'must be bigints, such as 5n')
+  return {
+    ...order,
+    context: copyOfArgument(order.context, 'context'),
+    receiver: bytesArgument(order.receiver, 'receiver'),
+    auditor: bytesArgument(order.auditor, 'auditor'),
+    balance: bytesArgument(order.balance, 'balance'),
   }
 }

@@ -3,11 +3,8 @@
  * @module
  */
 import { serveThread } from '@bcos-ts/common/threads'
-import { TransferProofs } from '../../hidden/transfer-proofs.ts'
+import { DEFAULT_PROVER } from '../../hidden/transfer-proofs.ts'
 
-export type ProverThread = Pick<TransferProofs, 'prove'>
+export type ProverThread = typeof DEFAULT_PROVER
 
-await serveThread((): ProverThread => {
-  const proofs = new TransferProofs()
-  return { prove: (order) => proofs.prove(order) }
-})
+await serveThread(() => DEFAULT_PROVER)
