@@ -47,17 +47,23 @@ interface Page {
 }
 
 const businessPages = () => import('../pages/business-pages.ts')
-const AlliancePage = onDemand(async () => (await import('../pages/alliance.tsx')).AlliancePage)
+const AlliancePage = onDemand(
+  async () => (await import('../pages/administration-pages.ts')).AlliancePage,
+)
 const DeskPage = onDemand(async () => (await businessPages()).DeskPage)
 const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
 const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')).ProblemsPage)
 const PerformancePage = onDemand(
   async () => (await import('../pages/performance.tsx')).PerformancePage,
 )
-const PasswordPage = onDemand(async () => (await import('../pages/password.tsx')).PasswordPage)
+const PasswordPage = onDemand(
+  async () => (await import('../pages/administration-pages.ts')).PasswordPage,
+)
 const ReviewPage = onDemand(async () => (await businessPages()).ReviewPage)
 const RulesPage = onDemand(async () => (await businessPages()).RulesPage)
-const SettingsPage = onDemand(async () => (await import('../pages/settings.tsx')).SettingsPage)
+const SettingsPage = onDemand(
+  async () => (await import('../pages/administration-pages.ts')).SettingsPage,
+)
 const StatementPage = onDemand(async () => (await businessPages()).StatementPage)
 const UpkeepPage = onDemand(async () => (await businessPages()).UpkeepPage)
 
