@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs, promisify } from 'node:util'
+import { monotonicClock } from '../packages/common/dist/index.js'
 import { ROOT } from './workspace.mjs'
 
 const MEMBERS = ['bank-a', 'bank-b', 'bank-c', 'bank-d']
@@ -120,12 +121,12 @@ async function measure(round) {
     .filter(useOf)
     .map((pid) => [pid, useOf(pid)])
   const flags = options.profile ? ['--cpu-prof', `--cpu-prof-dir=${resolve(options.profile)}`] : []
-  const startSeconds = process.uptime()
+  const startMs = monotonicClock.nowMs()
   const paying = run(PAYER, `pay --list ${round}.csv --batch round-${round} --yes`, flags)
   let command
   const sampler = setInterval(() => (command = useOf(paying.child.pid) ?? command), 100)
   await paying.finally(() => clearInterval(sampler))
-  const seconds = process.uptime() - startSeconds
+  const seconds = (monotonicClock.nowMs() - startMs) / 1000
   const uses = [{ ...command, name: 'pay --list' }]
   for (const [pid, before] of servers) {
     const after = useOf(pid) ?? before
