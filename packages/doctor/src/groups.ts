@@ -201,6 +201,8 @@ async function checkHeight(check: Text, groupId: number, ask: Ask): Promise<Find
   const status = recordOf((await ask('getSyncStatus', [groupId])).result)
   const own = numberOf(status['blockNumber'])
   if (own === undefined) return skipped(check, say('notReported'))
+  const stopReason = textOf(status['stopReason'])
+  if (stopReason !== undefined) return wrong(check, stopReason, say('soleSealerRemedy'))
   const peers = listOf(status['peers']).map(recordOf)
   const foreign = peers.filter((peer) => peer['genesisHash'] !== status['genesisHash'])
   if (foreign.length > 0) {

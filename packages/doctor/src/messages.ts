@@ -98,6 +98,7 @@ const TEXTS = {
   notReported: 'the node does not report it',
   genesisForeign: '{count} members have another genesis',
   resultDiffers: 'block {block} has another result here than in the group',
+  soleSealerRemedy: 'See "The only sealer" in docs/operating/data.md.',
   heightEqual: 'block {block}, as far as {count} members',
   heightSyncing: 'block {block} of {best}, synchronising',
   waitRemedy: 'Wait: it catches up.',

@@ -51,8 +51,10 @@ function problemOf(node: NodeService, group: CompleteGroup): string | undefined 
 /** Why a group makes no blocks, as far as one of its members can see. */
 export function whyStopped(
   { network }: NodeService,
-  { consensus }: CompleteGroup,
+  { consensus, sync }: CompleteGroup,
 ): string | undefined {
+  const { stopReason } = sync.status()
+  if (stopReason !== undefined) return stopReason
   const { sealers, isSealer, maxFaulty, view, toView } = consensus.status()
   const reached = sealers.filter((id) => network.isConnected(id)).length + (isSealer ? 1 : 0)
   // An observer with few peers is not meant to reach all sealers. It needs one that passes its transactions on.

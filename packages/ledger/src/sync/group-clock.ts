@@ -2,6 +2,7 @@ import type { Clock } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type { MeasuringPeerClock } from './peer-clock.ts'
+import { type ClockEvidence, DoubtingClock } from './sole-sealer/doubting-clock.ts'
 
 /** Status messages are late, and exact only to a second. Smaller offsets are not corrected. */
 const OFFSET_MIN_MS = 3000
@@ -13,6 +14,8 @@ export interface GroupClockInit {
   readonly self: NodeId
   /** The current sealers. */
   readonly sealers: () => readonly NodeId[]
+  /** With it, the only sealer of a group ignores a leap of its clock that no observer confirms. */
+  readonly evidence?: ClockEvidence | undefined
 }
 
 /**
@@ -20,7 +23,8 @@ export interface GroupClockInit {
  * less than a third of the sealers cannot move it beyond the honest clocks.
  */
 export function createGroupClock(init: GroupClockInit): MeasuringPeerClock {
-  return new GroupClock(init)
+  const clock = new GroupClock(init)
+  return init.evidence === undefined ? clock : new DoubtingClock(clock, init.self, init.evidence)
 }
 
 interface Sample {

@@ -24,6 +24,7 @@ import type { WrittenBlocks } from './difference/written-blocks.ts'
 import type { GossipOptions } from './gossip/step.ts'
 import type { PeerClock } from './peer-clock.ts'
 import type { SnapshotDraft, SnapshotSource } from './snapshot/draft.ts'
+import type { SoleSealerNotes } from './sole-sealer/guard.ts'
 
 /** Options of the operator. Defaults are those of C++ nodes. */
 export interface SynchronizerInit {
@@ -87,6 +88,8 @@ export interface SynchronizerComponents {
   readonly snapshots?: SnapshotSource | undefined
   /** Lets a new node start from a snapshot. Used only while the chain has no block but the first. */
   readonly join?: JoinInit | undefined
+  /** With it, the only sealer of a group first fetches the blocks of its observers, and stops at a fork. */
+  readonly soleSealer?: SoleSealerNotes | undefined
 }
 
 /** Where a new node collects a snapshot, and when one is worth it. */

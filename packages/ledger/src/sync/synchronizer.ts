@@ -248,6 +248,7 @@ class GroupSynchronizer implements CompleteSync {
   }
 
   isSyncing(): boolean {
+    if (this.#blocks.holdsSealing()) return true
     return this.#blocks.isSyncing() || (this.#join?.isActive === true && this.isFarBehind())
   }
 

@@ -12,7 +12,8 @@ import {
   votesFolder,
   warnOfOpenPermissions,
 } from '@bcos-ts/chain-data'
-import { type Startable, startAll, stopAll } from '@bcos-ts/common'
+import { SoleSealerFiles } from '@bcos-ts/chain-data/internal'
+import { monotonicClock, type Startable, startAll, stopAll } from '@bcos-ts/common'
 import { createSyncedBlocks, type VoteStore } from '@bcos-ts/consensus'
 import { assertDocumentKey, DocumentFolder, GroupDocuments } from '@bcos-ts/documents'
 import { intrinsicGas, type LanePool, leastGas } from '@bcos-ts/executor'
@@ -25,11 +26,13 @@ import {
   createTxPool,
   engineOf,
   type Group,
+  type MeasuringPeerClock,
   type PeerClock,
   type RunningTxPool,
   type SynchronizerComponents,
   type TxPoolComponents,
 } from '@bcos-ts/ledger'
+import { DEFAULT_RULES } from '@bcos-ts/protocol'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { completeExecutor, completeSync, cppSealersOf } from '@bcos-ts/protocol/internal/parts'
 import type {
@@ -104,7 +107,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     await votes.start()
     const calling = callsOf(init, parts, components)
     const calls = openCalls(calling, { ...components, ...chain, store, executor })
-    const peerClock = createGroupClock({ clock, self, sealers: () => store.membership().sealers })
+    const peerClock = clockOf(init, components, store)
     const base: Base = { init, components, parts, storage, store, executor, peerClock }
     const backups = openBackups(base)
     disk.push(calls, backups, startUpkeep(init, parts, components, { ...opened, chain: store }))
@@ -147,6 +150,17 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     await stopAll(disk)
     throw error
   }
+}
+
+/** In formats whose status has no time, no member could confirm the clock of the only sealer. */
+function clockOf(
+  { genesis }: GroupSettings,
+  { clock, self, logger }: GroupComponents,
+  chain: BlockStore,
+): MeasuringPeerClock {
+  const { statusHasTime } = genesis.rules ?? DEFAULT_RULES
+  const evidence = statusHasTime ? { chain, monotonic: monotonicClock, logger } : undefined
+  return createGroupClock({ clock, self, sealers: () => chain.membership().sealers, evidence })
 }
 
 /** What a pool asks of the executor, and of the synchronisation, which is created after it. */
@@ -294,6 +308,7 @@ function createSync(
         suite: components.suite,
       }),
       ...snapshotsOf(base),
+      soleSealer: new SoleSealerFiles(votesFolder(init.dataFolder, init.genesis.consensusType)),
       keepDifference: differenceKeeper(init.dataFolder, logger, encryption?.entries),
     },
   )

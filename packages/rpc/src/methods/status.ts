@@ -184,6 +184,7 @@ export const getSyncStatus: Method = method(['i'], (call, [groupId]) => {
       nodeId: peer.nodeId,
     })),
     protocolId: protocolIdOf(id, P2pModule.sync),
+    ...(status.stopReason !== undefined && { stopReason: status.stopReason }),
     txPoolSize: String(pool.size()),
   }
 })

@@ -17,6 +17,8 @@ import { ExecutionDiffersError } from '../errors.ts'
 import type { EventWithout } from '../event.ts'
 import type { GroupView, Moment } from '../group-view.ts'
 import type { NodeStatus, SyncPacket } from '../packet.ts'
+import type { ForkSearchHost } from '../sole-sealer/fork-search.ts'
+import { SoleSealerGuard, type SoleSealerNotes } from '../sole-sealer/guard.ts'
 import { markStatus } from '../status-mark.ts'
 import type { ImportRules } from './import-block.ts'
 import { SyncProgress } from './progress.ts'
@@ -42,8 +44,10 @@ const TICK_MS = 200
 const STALLED_MS = 5000
 
 export interface BlockSyncHost {
-  readonly suite: Pick<CryptoSuite, 'hash'>
-  readonly chain: Pick<BlockStore, 'height' | 'headHash' | 'genesisHash' | 'onCommit'>
+  readonly suite: Pick<CryptoSuite, 'hash' | 'verify'>
+  readonly chain: Pick<BlockStore, 'height' | 'headHash' | 'genesisHash' | 'onCommit'> &
+    ForkSearchHost['chain']
+  readonly soleSealer?: SoleSealerNotes | undefined
   /** Monotonic clock for deadlines. */
   readonly clock: Clock
   /** Clock for messages to peers. */
@@ -73,6 +77,7 @@ export class BlockSyncDriver {
   readonly #host: BlockSyncHost
   readonly #inbox: Happening[] = []
   readonly #progress = new SyncProgress()
+  readonly #guard: SoleSealerGuard | undefined
   #state: BlockSyncState
   /** Whether this node was far behind, cached for one state and time. */
   #lag: {
@@ -94,6 +99,7 @@ export class BlockSyncDriver {
   constructor(self: NodeId, options: BlockSyncOptions, host: BlockSyncHost) {
     const { chain } = host
     this.#host = host
+    this.#guard = host.soleSealer && new SoleSealerGuard(host.soleSealer, host)
     this.#state = startBlockSync({
       options,
       genesisHash: toHex(chain.genesisHash()),
@@ -122,6 +128,7 @@ export class BlockSyncDriver {
 
   onView(view: GroupView): void {
     this.submit({ type: 'view', view })
+    this.#guard?.check(this.#state)
   }
 
   onStatus(from: NodeId, status: NodeStatus): void {
@@ -138,6 +145,7 @@ export class BlockSyncDriver {
         return this.onMalformed(from, messageOf(error))
       }
     }
+    for (const candidate of candidates) this.#guard?.onBlock(candidate)
     return this.submit({ type: 'blocks', from, blocks: candidates })
   }
 
@@ -161,8 +169,10 @@ export class BlockSyncDriver {
   status(): SyncStatus {
     const { peers, genesisHash } = this.#state
     const known = credibleBlock(this.#state, this.#host.clock.nowMs())
+    const stopReason = this.#guard?.stopReason(this.#state)
     return {
       isSyncing: this.isSyncing(),
+      ...(stopReason !== undefined && { stopReason }),
       ...(this.#isStalled() && { isStalled: true }),
       knownHighestNumber: known.number,
       knownLatestHash: fromHex(known.hash),
@@ -177,6 +187,11 @@ export class BlockSyncDriver {
 
   isSyncing(): boolean {
     return this.#state.isDownloading && this.#behind() > 0
+  }
+
+  /** Whether this node is the only sealer, and its next block could replace one that another member has. */
+  holdsSealing(): boolean {
+    return this.#guard?.holdsSealing(this.#state) === true
   }
 
   isFarBehind(): boolean {
@@ -200,6 +215,7 @@ export class BlockSyncDriver {
 
   #tick(): void {
     this.submit({ type: 'tick' })
+    this.#guard?.check(this.#state)
     if (this.#behind() <= 1) this.#inStepMs = this.#host.clock.nowMs()
   }
 

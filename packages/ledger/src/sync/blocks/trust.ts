@@ -149,6 +149,12 @@ export function credibleBlock(state: BlockSyncState, nowMs: number): ChainPoint 
     ahead.filter(({ isProven }) => isProven),
     head,
   )
+  // An observer that has failed to send its blocks must not stop the only sealer again.
+  if (view.sealers.length === 1 && view.sealers[0] === view.self)
+    return highest(
+      ahead.filter(({ offences }) => offences === 0),
+      proven,
+    )
   const sealers = new Set(view.sealers)
   const claims: ChainPoint[] = []
   for (const [peer, { latest }] of state.peers) {

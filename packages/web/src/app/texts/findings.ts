@@ -88,6 +88,7 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   notReported: '节点没有报告',
   genesisForeign: '{count} 个成员的创世块不同',
   resultDiffers: '区块 {block} 在本节点的执行结果与群组不同',
+  soleSealerRemedy: '见 docs/zh/operating/data.md 的“唯一的共识节点”。',
   heightEqual: '区块 {block}，与 {count} 个成员同步',
   heightSyncing: '区块 {block}/{best}，正在同步',
   waitRemedy: '请稍候，节点正在追赶。',

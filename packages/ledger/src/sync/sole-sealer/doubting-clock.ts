@@ -1,0 +1,86 @@
+/**
+ * The time of a chain never goes back, so one block from a wrong year would end all deadlines and then freeze the time.
+ * No other sealer refuses such a block of the only sealer. So that sealer ignores a leap of its clock until a member confirms it.
+ * @module
+ */
+import type { Clock, Logger } from '@bcos-ts/common'
+import type { BlockHeader, NodeId } from '@bcos-ts/protocol'
+import type { Membership } from '@bcos-ts/protocol/ports'
+import type { MeasuringPeerClock } from '../peer-clock.ts'
+
+const DAY_MS = 86_400_000
+const LEAP_MAX_MS = 27 * DAY_MS
+/** The observers may be gone for good, so a clock that stays uncorrected for this long counts as right. */
+const DOUBT_MAX_MS = 7 * DAY_MS
+
+/** What the only sealer of a group compares its clock with. */
+export interface ClockEvidence {
+  readonly chain: {
+    head(): Pick<BlockHeader, 'timestamp'>
+    membership(): Pick<Membership, 'sealers' | 'observers'>
+  }
+  /** A clock that cannot be set. */
+  readonly monotonic: Clock
+  readonly logger: Logger
+}
+
+export class DoubtingClock implements MeasuringPeerClock {
+  readonly #inner: MeasuringPeerClock
+  readonly #self: NodeId
+  readonly #evidence: ClockEvidence
+  /** The latest believed time, minus the monotonic time. */
+  #baseMs = -Infinity
+  #doubtedSinceMs: number | undefined
+
+  constructor(inner: MeasuringPeerClock, self: NodeId, evidence: ClockEvidence) {
+    this.#inner = inner
+    this.#self = self
+    this.#evidence = evidence
+  }
+
+  nowMs(): number {
+    const { chain, monotonic, logger } = this.#evidence
+    const [ownMs, runMs] = [this.#inner.nowMs(), monotonic.nowMs()]
+    const believedMs = Math.max(this.#baseMs + runMs, Number(chain.head().timestamp))
+    const isOverdue = runMs - (this.#doubtedSinceMs ?? runMs) > DOUBT_MAX_MS
+    if (ownMs - believedMs <= LEAP_MAX_MS || isOverdue || !this.#sealsForObservers()) {
+      this.#believe(ownMs)
+      return ownMs
+    }
+    if (this.#doubtedSinceMs === undefined)
+      logger.error('No member confirms the clock, so blocks continue from the time of the chain', {
+        daysAhead: Math.round((ownMs - believedMs) / DAY_MS),
+        remedy: 'correct the clock, or connect another member',
+      })
+    this.#doubtedSinceMs ??= runMs
+    this.#baseMs = believedMs - runMs
+    return believedMs
+  }
+
+  observe(peer: NodeId, timeMs: number): void {
+    this.#inner.observe(peer, timeMs)
+    const ownMs = this.#inner.nowMs()
+    if (Math.abs(timeMs - ownMs) < DAY_MS) this.#believe(ownMs)
+  }
+
+  forget(peer: NodeId): void {
+    this.#inner.forget(peer)
+  }
+
+  /** Peers refuse the certificate of a wrong year, so the alert about the clock cannot depend on them. */
+  offsetMs(): number | undefined {
+    return this.#doubtedSinceMs === undefined
+      ? this.#inner.offsetMs()
+      : Math.round(this.nowMs() - this.#inner.nowMs())
+  }
+
+  #believe(timeMs: number): void {
+    this.#baseMs = Math.max(this.#baseMs, timeMs - this.#evidence.monotonic.nowMs())
+    this.#doubtedSinceMs = undefined
+  }
+
+  #sealsForObservers(): boolean {
+    const { sealers, observers } = this.#evidence.chain.membership()
+    return sealers.length === 1 && sealers[0] === this.#self && observers.length > 0
+  }
+}

@@ -1,0 +1,93 @@
+/**
+ * Finds the first block in which the chain of a peer differs, by bisection. Only that block proves a fork: a header names
+ * no group, so a signed block with an unknown parent may come from another group of the same sealer.
+ * @module
+ */
+import { type Clock, fromHex, toHex } from '@bcos-ts/common'
+import type { CryptoSuite, NodeId } from '@bcos-ts/protocol'
+import type { BlockStore, SuccessorClaim } from '@bcos-ts/protocol/ports'
+import type { BlockCandidate, BlockSyncState, ChainPoint } from '../blocks/state.ts'
+import { successorOf } from '../blocks/synced-block.ts'
+import type { SyncPacket } from '../packet.ts'
+
+/** The time for each answer, and the pause between two searches at one peer. */
+const PAUSE_MS = 30_000
+
+export interface ForkSearchHost {
+  readonly suite: Pick<CryptoSuite, 'hash' | 'verify'>
+  readonly chain: Pick<BlockStore, 'numberOf' | 'header'>
+  readonly clock: Clock
+  readonly send: (to: readonly NodeId[], packet: SyncPacket) => void
+}
+
+/** The first block of a peer that this node does not have. */
+export interface Fork extends ChainPoint {
+  readonly peer: NodeId
+  /** The only sealer of that height has signed or sent it. */
+  readonly isProven: boolean
+}
+
+/** The first different block is above `same`, and at most `last`. */
+interface Range {
+  readonly same: number
+  readonly last: number
+}
+
+const middleOf = ({ same, last }: Range): number => Math.ceil((same + last) / 2)
+
+export class ForkSearch {
+  readonly #host: ForkSearchHost
+  readonly #ranges = new Map<NodeId, Range>()
+  readonly #askedMs = new Map<NodeId, number>()
+  readonly #matching = new WeakSet<ChainPoint>()
+
+  constructor(host: ForkSearchHost) {
+    this.#host = host
+  }
+
+  get isSearching(): boolean {
+    return this.#ranges.size > 0
+  }
+
+  /** Begins a search if the status or the blocks of a peer do not fit the own chain. */
+  check(peer: NodeId, { peers, head, distrust }: BlockSyncState): void {
+    const { clock, chain } = this.#host
+    if (clock.nowMs() < (this.#askedMs.get(peer) ?? -Infinity) + PAUSE_MS) return
+    this.#ranges.delete(peer)
+    const { latest = head } = peers.get(peer) ?? {}
+    if (latest.hash === head.hash || this.#matching.has(latest)) return
+    if (latest.number > head.number) {
+      if ((distrust.get(peer)?.lies ?? 0) > 0) this.#ask(peer, { same: 0, last: head.number })
+    } else if (chain.numberOf(latest.hash) === latest.number) this.#matching.add(latest)
+    else this.#ask(peer, { same: 0, last: latest.number })
+  }
+
+  onBlock({ from: peer, number, hash, bytes }: BlockCandidate): Fork | undefined {
+    const { chain, suite } = this.#host
+    const range = this.#ranges.get(peer)
+    if (range === undefined || number !== middleOf(range)) return undefined
+    this.#ranges.delete(peer)
+    const block = successorOf(bytes, suite)
+    if (block === undefined) return undefined
+    if (chain.numberOf(hash) === number) this.#ask(peer, { ...range, same: number })
+    else if (chain.numberOf(toHex(block.parentHash)) === number - 1)
+      return { peer, number, hash, isProven: this.#isOfSealer(block, peer) }
+    else this.#ask(peer, { ...range, last: number - 1 })
+    return undefined
+  }
+
+  #isOfSealer({ number, hash, signatures: [signed] }: SuccessorClaim, peer: NodeId): boolean {
+    const { chain, suite } = this.#host
+    const [sealer, second] = chain.header(number)?.sealerList ?? []
+    if (sealer === undefined || second !== undefined) return false
+    if (sealer === peer) return true
+    return signed !== undefined && suite.verify(signed.signature, hash, fromHex(sealer))
+  }
+
+  #ask(peer: NodeId, range: Range): void {
+    if (range.same >= range.last) return
+    this.#ranges.set(peer, range)
+    this.#askedMs.set(peer, this.#host.clock.nowMs())
+    this.#host.send([peer], { type: 'blocksRequest', from: middleOf(range), count: 1 })
+  }
+}

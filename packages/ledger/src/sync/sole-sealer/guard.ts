@@ -1,0 +1,131 @@
+/**
+ * Keeps the only sealer of a group from replacing blocks that it has forgotten, and reports it when that has happened.
+ * In a group with more sealers, the votes of the others prevent this.
+ * @module
+ */
+import { isBcosError, type Logger } from '@bcos-ts/common'
+import type { HashText, NodeId } from '@bcos-ts/protocol'
+import type { BlockCandidate, BlockSyncState } from '../blocks/state.ts'
+import { type Fork, ForkSearch, type ForkSearchHost } from './fork-search.ts'
+import { hasAnswer, RollCall } from './roll-call.ts'
+
+/** How long an unfinished search for a fork can prolong the roll call. */
+const SEARCH_MS = 12_000
+
+/** What a recovery and the operator tell the only sealer of a group. */
+export interface SoleSealerNotes {
+  /** After a recovery, the highest block that a member has reported, or 0. Otherwise `undefined`. */
+  reportedHeight(): number | undefined
+  /** The node has the blocks of the other members. */
+  endRecovery(): void
+  /** Whether the operator has given up the branch that begins with this block. */
+  isAbandoned(hash: HashText): boolean
+  /** The file with which the operator does that. */
+  abandoningFile(hash: HashText): string
+}
+
+type Host = ForkSearchHost & { readonly logger: Logger }
+
+const sealsAlone = ({ view: { consensusNodes, self } }: BlockSyncState): boolean =>
+  consensusNodes.length === 1 && consensusNodes[0] === self
+
+export class SoleSealerGuard {
+  readonly #host: Host
+  readonly #notes: SoleSealerNotes
+  readonly #search: ForkSearch
+  #rollCall: RollCall | undefined = new RollCall()
+  #progress = { height: -1, isAnswered: false, atMs: 0 }
+  #fork: Fork | undefined
+
+  constructor(notes: SoleSealerNotes, host: Host) {
+    this.#host = host
+    this.#notes = notes
+    this.#search = new ForkSearch(host)
+  }
+
+  holdsSealing(state: BlockSyncState): boolean {
+    return (this.#rollCall ?? this.#fork ?? state.obstacle) !== undefined && sealsAlone(state)
+  }
+
+  /** The short wait after an ordinary start is no such reason. */
+  stopReason(state: BlockSyncState): string | undefined {
+    if (this.#fork !== undefined) return describe(this.#fork)
+    return this.holdsSealing(state) && this.#notes.reportedHeight() !== undefined
+      ? 'the only sealer was recovered, and waits for the blocks of the other members'
+      : undefined
+  }
+
+  check(state: BlockSyncState): void {
+    if (state.view.members.length === 0) return
+    if (this.#fork !== undefined && this.#isOver(this.#fork, state)) this.#fork = undefined
+    for (const peer of witnessesIn(state)) unlessUnreadable(() => this.#search.check(peer, state))
+    if (this.#rollCall !== undefined) this.#callRoll(this.#rollCall, state)
+  }
+
+  onBlock(block: BlockCandidate): void {
+    const { logger } = this.#host
+    const fork = unlessUnreadable(() => this.#search.onBlock(block))
+    if (fork === undefined) return
+    if (!fork.isProven || this.#notes.isAbandoned(fork.hash)) {
+      logger.warn('A peer is on another chain', { peer: fork.peer, fromBlock: fork.number })
+      return
+    }
+    this.#fork = fork
+    logger.error(describe(fork), {
+      remedy: 'see "The only sealer" in docs/operating/data.md',
+      abandoningFile: this.#notes.abandoningFile(fork.hash),
+    })
+  }
+
+  /** For an observer, a fork also ends when the sealer has returned to its chain. */
+  #isOver({ hash, peer }: Fork, state: BlockSyncState): boolean {
+    const hasReturned = !sealsAlone(state) && state.peers.get(peer)?.latest.hash === state.head.hash
+    return hasReturned || this.#notes.isAbandoned(hash)
+  }
+
+  #callRoll(rollCall: RollCall, state: BlockSyncState): void {
+    const { clock, logger } = this.#host
+    const [height, before] = [state.head.number, this.#progress]
+    const isAnswered = before.isAnswered || hasAnswer(state)
+    if (height !== before.height || isAnswered !== before.isAnswered)
+      this.#progress = { height, isAnswered, atMs: clock.nowMs() }
+    const quietMs = clock.nowMs() - this.#progress.atMs
+    const reported = this.#notes.reportedHeight()
+    // A busy group with other sealers is never quiet, and its node needs no hold.
+    if (reported !== undefined && height >= reported && isAnswered && !sealsAlone(state))
+      this.#notes.endRecovery()
+    if (!rollCall.isComplete(state, { quietMs, reported })) return
+    if (this.#search.isSearching && quietMs < SEARCH_MS) return
+    this.#rollCall = undefined
+    if (reported !== undefined) this.#notes.endRecovery()
+    const missing = state.view.members.filter((id) => {
+      const { arrivedWith = Infinity } = state.peers.get(id) ?? {}
+      return id !== state.view.self && arrivedWith > height
+    })
+    if (missing.length > 0 && sealsAlone(state))
+      logger.warn('The only sealer continues, although some members may have later blocks', {
+        height,
+        members: missing.map((id) => id.slice(0, 8)).join(),
+      })
+  }
+}
+
+/** The only sealer compares its chain with that of each peer, and an observer with that of the sealer. */
+function witnessesIn(state: BlockSyncState): Iterable<NodeId> {
+  const { consensusNodes } = state.view
+  if (sealsAlone(state)) return state.peers.keys()
+  return consensusNodes.length === 1 ? consensusNodes : []
+}
+
+const describe = ({ number, peer }: Fork): string =>
+  `the chain has forked: the only sealer has made two blocks ${number}, and node ${peer.slice(0, 8)} has the other one`
+
+/** A database or an archive may be unavailable. The search then begins again later. */
+function unlessUnreadable<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return undefined
+  }
+}

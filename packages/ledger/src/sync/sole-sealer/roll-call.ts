@@ -1,0 +1,42 @@
+/**
+ * A node cannot see that its data are an old copy. So after each start it learns the heights of the other members, and
+ * fetches their blocks. A member that is down, or claims blocks that it never sends, causes only a limited delay.
+ * @module
+ */
+import type { BlockSyncState } from '../blocks/state.ts'
+
+/** Peers dial every ten seconds. */
+const ABSENT_MS = 12_000
+const UNSENT_MS = 60_000
+/** Replaces both limits while the node lacks a block that a member has reported to a recovery. */
+const REPORTED_MS = 600_000
+
+export interface RollCallTerms {
+  /** The time since the start, the first answer or the last new block. */
+  readonly quietMs: number
+  /** After a recovery, the highest block that a member has reported. */
+  readonly reported: number | undefined
+}
+
+export const hasAnswer = ({ peers }: BlockSyncState): boolean =>
+  [...peers.values()].some(({ arrivedWith }) => arrivedWith !== undefined)
+
+export class RollCall {
+  /** A claim outlasts the connection of its peer. */
+  #claimed = 0
+
+  isComplete(state: BlockSyncState, { quietMs, reported }: RollCallTerms): boolean {
+    const { head, peers, view } = state
+    for (const { latest } of peers.values()) this.#claimed = Math.max(this.#claimed, latest.number)
+    // The next block has valid signatures, so it exists.
+    if ((state.obstacle ?? state.halt) !== undefined) return false
+    if (reported !== undefined && !hasAnswer(state)) return false
+    const isBehind = this.#claimed > head.number
+    const hasHeardAll = view.members.every(
+      (id) => id === view.self || peers.get(id)?.arrivedWith !== undefined,
+    )
+    if (hasHeardAll && !isBehind) return true
+    if ((reported ?? 0) > head.number) return quietMs >= REPORTED_MS
+    return quietMs >= (isBehind ? UNSENT_MS : ABSENT_MS)
+  }
+}
