@@ -95,7 +95,7 @@ describe.each([false, true])(
     it('does not vote with a restored key in groups whose votes are lost, until it has a new key', async () => {
       await create(isGuomi)
       mkdirSync(join(filesOf(folder).node, 'data/group2/pbft'), { recursive: true })
-      holdLostVotes(folder, { continuing: [1, 2, 3] })
+      holdLostVotes(folder, { continuing: [1, 2, 3], sealedAlone: [], shared: [] })
       expect(heldGroups(folder)).toEqual([1, 3])
       releaseVotes(folder)
       expect(heldGroups(folder)).toEqual([])

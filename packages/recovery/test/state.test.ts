@@ -18,11 +18,7 @@ import { afterAll, beforeEach, expect, it } from 'vitest'
 import { ARCHIVED_FORMAT } from '../../indexer/src/index-data.ts'
 import { indexFolder } from '../../indexer/src/index-place.ts'
 import { Entries } from '../../indexer/src/store/entries.ts'
-import {
-  holdFileOf,
-  holdVotes,
-  untilHoldsEnd,
-} from '../../provision/src/alliance/recover/held-votes.ts'
+import { sealerFilesOf, untilHoldsEnd } from '../../provision/src/alliance/recover/held-votes.ts'
 import { findLostData, restoreData } from '../../provision/src/alliance/recover/lost-data.ts'
 import { Journal, padded } from '../../service/src/store/journal.ts'
 import { bytesOf } from '../src/backup-index.ts'
@@ -35,6 +31,7 @@ const member = await Member.create('standard')
 const { folder } = member
 const [JOURNAL, DATA] = [join(folder, 'service/local/journal'), join(folder, 'node0/data/group1')]
 const SCANNED = 'counter/1/scanned/0xab'
+const hold = () => sealerFilesOf(folder, 1)
 const newest = () => readBackup(member.keys, {}, member.clock)
 const logFile = () =>
   join(
@@ -64,16 +61,21 @@ async function scanTo(height: number): Promise<void> {
 }
 
 /** Restores the only sealer beside members that have block 5, and resolves with the report. */
-async function restoreWith(answers: readonly string[], interruptedAt?: string): Promise<string> {
+async function restoreWith(
+  answers: readonly string[],
+  interruptedAt?: string,
+  sealedAlone = interruptedAt === undefined ? [] : [1],
+): Promise<string> {
   const backup = await newest()
   const lines: string[] = []
   const { hash } = lastBlockOf(backup, 1)!
   const blockHashes = async () =>
     answers.map((from) => ({ from, height: 5, hash: from === 'same' ? hash : '00' }))
   // Without the word of the log, the blocks or the genesis file show that the node seals alone.
-  const found = { shared: [1], continuing: [], sealedAlone: interruptedAt === undefined ? [] : [1] }
+  const found = { shared: [1], continuing: [], sealedAlone }
   const losses = {
     isMachineLost: false,
+    isFormerMember: false,
     settings: { isGuomi: false },
     members: { found, blockHashes },
   }
@@ -154,15 +156,23 @@ it.each([
   expect(await restoreWith(answers)).toContain(line)
   expect(await member.height()).toBe(height)
   // The only sealer must not replace the four later blocks.
-  expect(existsSync(holdFileOf(folder, 1))).toBe(answers.length > 0)
+  expect(hold().reportedHeight()).toBe(answers.length > 0 ? 5 : 0)
 })
+
+it.each([[[]], [['other']]])(
+  'keeps the blocks of the only sealer after the answers %j',
+  async (answers) => {
+    member.remove('node0/data')
+    expect(await restoreWith(answers, undefined, [1])).toContain('up to block 1')
+  },
+)
 
 it.each([1, 2])('finishes an interrupted restore, and keeps block %i', async (height) => {
   const history = readFileSync(join(DATA, 'history/0.undo'))
   member.remove('node0/data')
   await expect(restoreWith(['same'], 'reading the blocks')).rejects.toThrow('interrupted')
   // The hold is there before any block.
-  rmSync(holdFileOf(folder, 1))
+  rmSync(hold().recoveryFile)
   await restoreBlocks(await newest(), (await member.open()).node.group(1), '')
   mkdirSync(join(DATA, 'index.restoring'))
   if (height === 2) await member.addBlock()
@@ -172,7 +182,7 @@ it.each([1, 2])('finishes an interrupted restore, and keeps block %i', async (he
   )
   const undo = join(DATA, 'history/0.undo')
   expect(existsSync(undo) && readFileSync(undo).equals(history)).toBe(height === 1)
-  expect([await member.height(), existsSync(holdFileOf(folder, 1))]).toEqual([height, true])
+  expect([await member.height(), hold().reportedHeight()]).toEqual([height, 5])
   expect(readdirSync(DATA).join()).not.toContain('restoring')
 })
 
@@ -183,17 +193,16 @@ it('waits for reported blocks only while they arrive and the votes are held', as
       return () => {}
     },
   }
-  const awaited = new Map([[1, { from: 'far:30400', hash: '', height: 5 }]])
   const wait = (heightOf: () => Promise<number>) =>
-    untilHoldsEnd(folder, awaited, { heightOf, timers, onProgress: () => {} })
-  holdVotes(folder, 1, 5)
+    untilHoldsEnd(folder, [1], { heightOf, timers, onProgress: () => {} })
+  hold().beginRecovery(5)
+  await expect(wait(async () => 2)).rejects.toThrow(/stayed at block 2.*delete .*blocks.awaited/)
   let polls = 0
-  await wait(async () => Math.floor(++polls / 1000))
+  await wait(async () => {
+    if (++polls === 5000) hold().endRecovery()
+    return Math.floor(polls / 1000)
+  })
   expect(polls).toBe(5000)
-  await expect(wait(async () => 2)).rejects.toThrow(
-    /far:30400 reports block 5.*delete .*votes.lost/,
-  )
-  rmSync(holdFileOf(folder, 1))
   await wait(async () => 2)
 })
 

@@ -15,11 +15,14 @@ export const PROCEDURES: Readonly<Record<string, string>> = {
   'A member leaves': 'leave',
 }
 
-/** They need more than one bank, so only seeds take them. */
+/** They need more than one bank, or the honest member as the only one, so only seeds take them. */
 export const NOT_IN_TOUR: readonly string[] = [
   'bribeEmployee',
   'changeTrustee',
   'leave',
+  'oldSnapshot',
+  'forkAndReturn',
+  'sealInWrongYear',
   'secondSite',
 ]
 

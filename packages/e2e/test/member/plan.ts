@@ -14,6 +14,7 @@ import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
 import { PLACES } from './steps/places.ts'
 import { REDEMPTIONS } from './steps/redemptions.ts'
+import { SOLE_SEALER } from './steps/sole-sealer.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
 import { UNATTENDED } from './steps/unattended.ts'
@@ -33,6 +34,7 @@ export const MOVES: Moves = {
   ...STOLEN_KEYS,
   ...MAJORITY,
   ...UNATTENDED,
+  ...SOLE_SEALER,
 }
 const STEPS = 30
 const TAKEN_MAX = 14

@@ -2,7 +2,7 @@
  * What happens to a machine while no person watches. After each step, the member must work again without a command.
  * @module
  */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { sleep } from '@bcos-ts/common'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
@@ -10,17 +10,17 @@ import { demand } from '../orders.ts'
 import { time, within, wrongClock } from '../system.ts'
 import { move, type Moves, type World } from '../world.ts'
 
-const YEAR_MS = 365 * 86_400_000
+export const YEAR_MS: number = 365 * 86_400_000
 
 /** Starts the three processes that the unit starts. */
-async function reboot({ home, office }: World, aheadMs = 0): Promise<void> {
+export async function reboot({ home, office }: World, aheadMs = 0): Promise<void> {
   await home.stop()
   Object.assign(wrongClock, { folder: home.folder, aheadMs })
   await home.start()
   await office.open()
 }
 
-async function expectWork(world: World): Promise<void> {
+export async function expectWork(world: World): Promise<void> {
   const { model, home, features } = world
   const read = (path: string): string => readFileSync(join(home.folder, 'node0', path), 'utf8')
   const isValid = (): boolean => {
@@ -30,6 +30,7 @@ async function expectWork(world: World): Promise<void> {
   }
   if (!(await within(60, isValid))) world.report('progress', 'a certificate stays invalid')
   const isBackedUp = (): boolean =>
+    existsSync(join(home.folder, 'node0/backup.status')) &&
     Math.abs(1000 * Number(read('backup.status').split(' ')[1]) - time.nowMs()) < YEAR_MS / 2
   if (!(await within(120, isBackedUp))) world.report('progress', 'the backups do not continue')
   const asset = model.money.find((one) => model.balance('home', one) > 0)

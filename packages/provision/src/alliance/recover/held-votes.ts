@@ -8,22 +8,20 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { votesFolder } from '@bcos-ts/chain-data'
-import { LOST_VOTES_FILE, waitFor } from '@bcos-ts/chain-data/internal'
+import { LOST_VOTES_FILE, SoleSealerFiles, waitFor } from '@bcos-ts/chain-data/internal'
 import type { Timers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
 import { removeFile } from '@bcos-ts/common/internal/files'
 import { readNodeFiles } from '@bcos-ts/node'
 import { ProbeFailedError } from '@bcos-ts/shell'
 import { filesOf } from '../settings.ts'
-import type { BlockOfMember } from './ask-members.ts'
+import type { Membership } from './ask-members.ts'
 
 /** No chain reaches this height. */
 const NEVER = 999_999_999_999_999
 const POLL_MS = 500
-const STALLED_MINUTES = 10
-
-/** By group, the block for which a node holds its votes. */
-export type AwaitedBlocks = ReadonlyMap<number, BlockOfMember>
+/** Longer than the node waits for a block that a member has only claimed. */
+const STALLED_MINUTES = 12
 
 function dataPathOf(folder: string): string {
   const files = readNodeFiles(filesOf(folder).config)
@@ -34,8 +32,11 @@ const votesOf = (folder: string, group: number): string =>
   votesFolder(join(dataPathOf(folder), `group${group}`), 'pbft')
 
 /** The node does not vote in a group before it has the height in this file. */
-export const holdFileOf = (folder: string, group: number): string =>
+const holdFileOf = (folder: string, group: number): string =>
   join(votesOf(folder, group), LOST_VOTES_FILE)
+
+export const sealerFilesOf = (folder: string, group: number): SoleSealerFiles =>
+  new SoleSealerFiles(votesOf(folder, group))
 
 export const hasVotes = (folder: string, group: number): boolean =>
   existsSync(votesOf(folder, group))
@@ -43,9 +44,16 @@ export const hasVotes = (folder: string, group: number): boolean =>
 /** Call it when the stopped node has got its old key back. */
 export function holdLostVotes(
   folder: string,
-  { continuing }: { readonly continuing: readonly number[] },
+  {
+    continuing,
+    sealedAlone = [],
+    shared,
+  }: Pick<Membership, 'continuing' | 'sealedAlone' | 'shared'>,
 ): void {
   for (const group of continuing) if (!hasVotes(folder, group)) holdVotes(folder, group, NEVER)
+  for (const group of sealedAlone)
+    if (shared.includes(group) && !hasVotes(folder, group))
+      sealerFilesOf(folder, group).beginRecovery(0)
 }
 
 /** The node does not vote in a group before that has this height. It reads this at its next start. */
@@ -59,36 +67,45 @@ interface Fetching {
   readonly timers?: Timers
 }
 
-/** Waits until the node has each block, or its hold is deleted. Throws `CLI_PROBE_FAILED` when blocks stop arriving, and the hold then stays. */
+/** Waits until the node seals these groups again. Throws `CLI_PROBE_FAILED` when no blocks arrive, and the hold then stays. */
 export async function untilHoldsEnd(
   folder: string,
-  awaited: AwaitedBlocks,
+  groups: readonly number[],
   { heightOf, onProgress, timers }: Fetching,
 ): Promise<void> {
-  for (const [group, { height, from }] of awaited) {
-    const file = holdFileOf(folder, group)
+  for (const group of groups) {
+    const files = sealerFilesOf(folder, group)
     let [reached, stalledMs] = [0, 0]
     await until({ periodMs: POLL_MS, timers }, async () => {
+      const reported = files.reportedHeight()
+      if (reported === undefined) return true
       const now = await heightOf(group)
       stalledMs = now > reached ? 0 : stalledMs + POLL_MS
       reached = Math.max(reached, now)
-      onProgress(`fetching group ${group}: block ${reached} of ${height}`)
-      if (reached >= height || !existsSync(file)) return true
+      onProgress(
+        reported > reached
+          ? `fetching group ${group}: block ${reached} of ${reported}`
+          : `waiting: the other members of group ${group} tell their heights`,
+      )
       if (stalledMs < STALLED_MINUTES * 60_000) return false
       throw new ProbeFailedError(
-        `the member at ${from} reports block ${height} of group ${group}, but the node has stayed at block ${reached} for ${STALLED_MINUTES} minutes. It keeps fetching, and does not seal. Check its connections, and ask the other members for their heights. Only if none has a later block, delete ${file} and restart the node. Then repeat this command`,
+        `the node has stayed at block ${reached} of group ${group} for ${STALLED_MINUTES} minutes. It does not seal before it has the blocks of another member. Check its log and its connections. Only if no member has a later block, delete ${files.recoveryFile}. Then repeat this command`,
       )
     })
   }
 }
 
+/** The groups that have a data folder. */
+export function storedGroups(folder: string): readonly number[] {
+  const data = dataPathOf(folder)
+  return (existsSync(data) ? readdirSync(data) : [])
+    .flatMap((name) => /^group(\d+)$/.exec(name)?.[1] ?? [])
+    .map(Number)
+}
+
 /** The groups in which the node waits for a new key. */
 export function heldGroups(folder: string): readonly number[] {
-  const data = dataPathOf(folder)
-  const groups = (existsSync(data) ? readdirSync(data) : []).flatMap(
-    (name) => /^group(\d+)$/.exec(name)?.[1] ?? [],
-  )
-  return groups.map(Number).filter((group) => {
+  return storedGroups(folder).filter((group) => {
     const file = holdFileOf(folder, group)
     return existsSync(file) && readFileSync(file, 'utf8').includes(String(NEVER))
   })

@@ -27,7 +27,7 @@ import {
 import { filesOf } from '../settings.ts'
 import type { BlockOfMember, MembersAnswer, Membership } from './ask-members.ts'
 import { openNodeData } from './backups.ts'
-import { type AwaitedBlocks, hasVotes, holdFileOf, holdVotes } from './held-votes.ts'
+import { hasVotes, sealerFilesOf } from './held-votes.ts'
 
 /** Where the blocks of the groups that other members run come from. By default, from the backup if a member confirms it. */
 export interface BlockChoice {
@@ -42,10 +42,11 @@ interface Witnesses extends Pick<MembersAnswer, 'blockHashes'> {
 }
 
 interface Run extends Restoring {
-  readonly request: BlockChoice
+  readonly request: BlockChoice & { readonly allLost?: boolean | undefined }
   readonly folder: string
   readonly losses: {
     readonly isMachineLost: boolean
+    readonly isFormerMember: boolean
     readonly settings: { readonly isGuomi: boolean }
     readonly members: Witnesses | undefined
   }
@@ -72,7 +73,9 @@ export async function findLostData(run: Run): Promise<LostData> {
   for (const groupId of node.registry.ids()) {
     const [group, isShared] = [node.group(groupId), shared.includes(groupId)]
     const loss = await lossOfBlocks(backup, source, group, isShared)
-    const blocks = remedyFor(loss, group, isShared && request.blocksFromBackup !== true)
+    const needsBackup =
+      request.blocksFromBackup === true || (loss === 'behind' && prefersBackup(run, groupId))
+    const blocks = remedyFor(loss, group, isShared && !needsBackup)
     if (
       blocks !== 'intact' ||
       losses.isMachineLost ||
@@ -100,29 +103,21 @@ function remedyFor(
   return mayFetch && isEmpty ? 'restoreOrFetch' : 'restore'
 }
 
-/** The node must be stopped. Resolves with the block that it must reach in each group of which it is the only sealer. */
-export async function restoreData(run: Run, { node, groups }: LostData): Promise<AwaitedBlocks> {
+/** The node must be stopped. */
+export async function restoreData(run: Run, { node, groups }: LostData): Promise<void> {
   const { backup, onProgress, onReport } = run
-  const awaited = new Map<number, BlockOfMember>()
   for (const { group, blocks } of groups) {
     const { groupId } = group.genesis
     const name = `group ${groupId}`
     onProgress(`restoring ${name}`)
     if (blocks === 'intact' && !isRestoreUnfinished(group)) await restoreLostIndex(run, group)
-    else {
-      const ahead = await restoreAndHold(run, node, { group, blocks })
-      if (ahead !== undefined) {
-        awaited.set(groupId, ahead)
-        onReport(
-          `The node seals ${name} again after it has fetched block ${ahead.height} from the member at ${ahead.from}. If no member really has that block, delete ${holdFileOf(run.folder, groupId)} and restart the node.`,
-        )
-      }
-    }
+    else await restoreAndHold(run, node, { group, blocks })
+    if (sealerFilesOf(run.folder, groupId).reportedHeight() !== undefined)
+      onReport(`The node seals ${name} again after it has fetched the blocks of the other members.`)
     const count = await restoreDocuments(backup, group)
     if (count > 0)
       onReport(`Lost and restored: ${count} ${count === 1 ? 'document' : 'documents'} of ${name}`)
   }
-  return awaited
 }
 
 function ownNodeId({ folder, losses }: Run): string {
@@ -130,14 +125,26 @@ function ownNodeId({ folder, losses }: Run): string {
   return readFileSync(join(filesOf(folder).conf, file), 'utf8').trim()
 }
 
-async function storedSealers(node: NodeFolder, groupId: number): Promise<readonly string[]> {
+interface Roles {
+  readonly sealers: readonly string[]
+  readonly observers?: readonly string[]
+}
+
+async function storedRoles(node: NodeFolder, groupId: number): Promise<Roles> {
   const { openChain, stop } = await openStoredChain(node, groupId)
   try {
-    return openChain().membership().sealers
+    return openChain().membership()
   } finally {
     await stop()
   }
 }
+
+/** What the stored blocks show while no member answers. */
+const unanswered = (groupId: number, observers: readonly string[]): Witnesses['found'] => ({
+  continuing: [],
+  sealedAlone: [],
+  shared: observers.length > 0 ? [groupId] : [],
+})
 
 const answersAbout = async (
   { losses }: Run,
@@ -147,49 +154,59 @@ const answersAbout = async (
 
 /**
  * A node that seals alone, today or at the block from which it starts, could replace later blocks before it has heard of them.
- * Holds its votes until the highest block of the answers, and returns that block.
+ * So it waits for the other members, also if none of them answers now. Returns whether it is such a node.
  */
 function holdIfAlone(
   run: Run,
   groupId: number,
   answers: readonly BlockOfMember[],
-  sealers: readonly string[] = [],
-): BlockOfMember | undefined {
-  const { continuing = [], sealedAlone = [] } = run.losses.members?.found ?? {}
-  const [ahead] = answers.toSorted((a, b) => b.height - a.height)
+  { sealers, observers = [] }: Roles,
+): boolean {
+  const {
+    continuing,
+    sealedAlone = [],
+    shared,
+  } = run.losses.members?.found ?? unanswered(groupId, observers)
   // In a group that continues without it, the node waits for a new key.
-  if (ahead === undefined || ahead.height === 0 || continuing.includes(groupId)) return undefined
-  if (!sealedAlone.includes(groupId) && sealers.join() !== ownNodeId(run)) return undefined
-  holdVotes(run.folder, groupId, ahead.height)
-  return ahead
+  if (continuing.includes(groupId) || run.losses.isFormerMember) return false
+  if (!sealedAlone.includes(groupId) && sealers.join() !== ownNodeId(run)) return false
+  const reported = Math.max(0, ...answers.map(({ height }) => height))
+  if (
+    reported > 0 ||
+    (shared.includes(groupId) && answers.length === 0 && run.request.allLost !== true)
+  )
+    sealerFilesOf(run.folder, groupId).beginRecovery(reported)
+  return true
 }
 
-/** Resolves with the block for which the node holds its votes. */
 async function restoreAndHold(
   run: Run,
   node: NodeFolder,
   { group, blocks }: LostGroup,
-): Promise<BlockOfMember | undefined> {
-  const { groupId, sealers } = group.genesis
+): Promise<void> {
+  const { groupId } = group.genesis
   const last = lastBlockOf(run.backup, groupId)
   const answers = await answersAbout(run, groupId, last?.height ?? 0)
-  const later = answers.filter(({ hash, height }) => hash === last?.hash && height > last.height)
+  // A member that is behind the backup answers only about an earlier block.
+  const heights = [...answers, ...(await answersAbout(run, groupId, 0))]
   beginRestore(group)
   // A reboot can start the node before this command is repeated.
-  holdIfAlone(run, groupId, later)
+  holdIfAlone(run, groupId, heights, group.genesis)
   // The blocks of an interrupted restore stay, because the node may have added to them.
   if (blocks === 'intact') await resumeLedger(run, group, chainSourceOf(node, undefined))
+  const isConfirmed = answers.length > 0 && answers.every(({ hash }) => hash === last?.hash)
+  const canFetch = blocks === 'restoreOrFetch' && (isConfirmed || !prefersBackup(run, groupId))
   const hasBlocks =
-    blocks === 'intact'
-      ? last !== undefined
-      : await restoreOrFetch(run, group, answers, blocks === 'restoreOrFetch')
-  // A member that is behind the backup answers only about an earlier block.
-  const ahead = hasBlocks
-    ? holdIfAlone(run, groupId, later, await storedSealers(node, groupId))
-    : holdIfAlone(run, groupId, [...answers, ...(await answersAbout(run, groupId, 0))], sealers)
+    blocks === 'intact' ? last !== undefined : await restoreOrFetch(run, group, answers, canFetch)
+  if (hasBlocks && !holdIfAlone(run, groupId, heights, await storedRoles(node, groupId)))
+    sealerFilesOf(run.folder, groupId).endRecovery()
   endRestore(group)
-  return ahead
 }
+
+/** The only sealer commits without the other members, so its backup may have blocks that none of them has. */
+const prefersBackup = ({ losses, request }: Run, groupId: number): boolean =>
+  request.blocksFromMembers !== true &&
+  losses.members?.found.sealedAlone?.includes(groupId) === true
 
 /** Resolves with whether it has restored the blocks. */
 async function restoreOrFetch(

@@ -34,7 +34,7 @@ import { FOLDER_DEFAULT, isOrganisation } from '../settings.ts'
 import { openNodeData } from './backups.ts'
 import { planEncryption } from './encryption.ts'
 import { recoverFromMember } from './from-other-member.ts'
-import type { AwaitedBlocks } from './held-votes.ts'
+import { storedGroups } from './held-votes.ts'
 import { findLosses, type Losses, unfinishedFileOf } from './losses.ts'
 import { type BlockChoice, findLostData, restoreData } from './lost-data.ts'
 import { moveFolder, placeAfter } from './place.ts'
@@ -100,17 +100,16 @@ async function restoreMember(
   const isMoved = await restoreFolder(run)
   const data = await findLostData(run)
   const needsKey = losses.isMachineLost || losses.isNodeKeyLost || isResumed || data.hasLostVotes
-  let awaited: AwaitedBlocks = new Map()
   if (needsKey || isMoved || data.groups.length > 0) {
     if (data.hasLostVotes) assertMembersAnswer(run)
     await stopNode(run, needsKey)
-    awaited = await restoreData(run, data)
+    await restoreData(run, data)
   } else if (hasAllFiles(run)) onReport(`Nothing is lost in ${folder}.`)
   await restoreOperations(run, folder, (await openNodeData(folder)).source)
-  if (needsKey && !losses.isFormerMember) await restoreSeat(run, data.node, awaited)
+  if (needsKey && !losses.isFormerMember) await restoreSeat(run, data.node)
   else startOrganisation(folder)
   removeFile(unfinishedFileOf(folder))
-  await untilFetched(folder, awaited, parts.onProgress)
+  await untilFetched(folder, storedGroups(folder), parts.onProgress)
   const { name } = losses.settings
   onReport(
     losses.isFormerMember
@@ -254,7 +253,7 @@ function kindOf(
 }
 
 /** The node gets a new key, because the old one may be stolen, and its votes may be lost. */
-async function restoreSeat(run: Run, node: NodeFolder, awaited: AwaitedBlocks): Promise<void> {
+async function restoreSeat(run: Run, node: NodeFolder): Promise<void> {
   const { request, folder, backup, losses, onReport } = run
   const { members, root, isMachineLost } = losses
   const knownKeys = (await nodeKeysIn(backup)).flatMap((text) => keyIn(text, node))
@@ -264,7 +263,7 @@ async function restoreSeat(run: Run, node: NodeFolder, awaited: AwaitedBlocks): 
     members === undefined
       ? keyIn(node.files.node.key, node)[0]
       : await recoverFromMember({ folder, root, from: members.from, knownKeys, isMoved }, run)
-  const obstacle = await resumeNode({ folder, old, isMoved, awaited }, run)
+  const obstacle = await resumeNode({ folder, old, isMoved }, run)
   onReport(
     obstacle === undefined
       ? 'The node has a new key and its roles. The old key is revoked.'

@@ -30,13 +30,7 @@ import { readRootKey, rootFileOf } from '../keys/root-key.ts'
 import { filesOf, readSettings } from '../settings.ts'
 import { askMembers, type MembersAnswer } from './ask-members.ts'
 import { recoverFromMember } from './from-other-member.ts'
-import {
-  type AwaitedBlocks,
-  heldGroups,
-  holdLostVotes,
-  holdVotes,
-  untilHoldsEnd,
-} from './held-votes.ts'
+import { heldGroups, holdLostVotes, holdVotes, untilHoldsEnd } from './held-votes.ts'
 import { readKnownMembers } from './known-members.ts'
 
 const POLL_MS = 500
@@ -66,7 +60,7 @@ export async function recoverOrganisation(
   const { folder } = request
   const isMoved = !existsSync(folder)
   const old = await (isMoved ? recoverFolder(request, parts) : recoverKey(request, parts))
-  return resumeNode({ folder, old, isMoved, awaited: new Map() }, parts)
+  return resumeNode({ folder, old, isMoved }, parts)
 }
 
 interface RecoveredNode {
@@ -74,12 +68,11 @@ interface RecoveredNode {
   /** The lost key, if the node starts with it. */
   readonly old: EcKeyPair | undefined
   readonly isMoved: boolean
-  readonly awaited: AwaitedBlocks
 }
 
 /** Starts a node that has a key again, and replaces an old one. Resolves as {@link recoverOrganisation} does. */
 export async function resumeNode(
-  { folder, old, isMoved, awaited }: RecoveredNode,
+  { folder, old, isMoved }: RecoveredNode,
   { clock, onProgress }: OrganisationParts,
 ): Promise<string | undefined> {
   const { isGuomi, furtherNodeOf, host, ports } = readSettings(folder)
@@ -92,7 +85,7 @@ export async function resumeNode(
   if (furtherNodeOf !== undefined)
     return 'a further node is replaced with "alliance remove-node" and "add-node"'
   // The next steps write to the log in group 1, which makes no block while its sealer is held.
-  await untilFetched(folder, new Map([...awaited].filter(([group]) => group === 1)), onProgress)
+  await untilFetched(folder, [1], onProgress)
   await untilInGroups(folder, undefined, onProgress)
   if (old === undefined) return undefined
   // The lost key may be stolen, so it is revoked.
@@ -137,10 +130,10 @@ async function fetchProgress(folder: string): Promise<string> {
   return ''
 }
 
-/** Waits until the running node has these blocks. Throws as {@link untilHoldsEnd} does. */
+/** Waits until the running node has fetched these groups, if it is their only sealer. Throws as {@link untilHoldsEnd} does. */
 export async function untilFetched(
   folder: string,
-  awaited: AwaitedBlocks,
+  groups: readonly number[],
   onProgress: (text: string) => void,
 ): Promise<void> {
   const client = clientOf(folder)
@@ -150,7 +143,7 @@ export async function untilFetched(
       .getBlockNumber()
       .catch(() => 0)
   try {
-    await untilHoldsEnd(folder, awaited, { heightOf, onProgress })
+    await untilHoldsEnd(folder, groups, { heightOf, onProgress })
   } finally {
     await client.close()
   }
