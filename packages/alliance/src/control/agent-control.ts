@@ -141,7 +141,9 @@ export class AgentControl implements AllianceControl {
     // A new invitation replaces a lost one.
     await this.#withdraw(name)
     const secret = newSecret(random)
-    const untilMs = clock.nowMs() + hours * HOUR_MS
+    // The log judges by the time of its blocks, which a wrong clock may have moved ahead for good.
+    const [nowMs, logMs] = [clock.nowMs(), this.#agent.entries.at(-1)?.timeMs ?? 0]
+    const untilMs = (logMs > nowMs + HOUR_MS ? logMs : nowMs) + hours * HOUR_MS
     const invitation = idOf(keysOfSecret({ suite, secret }).publicKey, suite)
     await this.#declare({
       kind: 'invite',
