@@ -11,6 +11,8 @@ import { Tidying } from './business/tidying.ts'
 import type { ServiceInit } from './host.ts'
 
 const PERIOD_MS = 2000
+/** Roles and labels change in group 1, without a block in the group that they concern. */
+const RECHECK_MS = 30_000
 
 /** Opens the account of the member in each new asset, so that it can be paid while no console of it runs. It also tidies its accounts. */
 export function accountOpener(init: ServiceInit, logger: Logger): Startable {
@@ -18,7 +20,13 @@ export function accountOpener(init: ServiceInit, logger: Logger): Startable {
   const node = localTransport({ url: init.nodeUrl, getToken: localTokenOf(init.nodeFolder) })
   const seen = new Map<
     number,
-    { height?: number; problem?: string; tidying?: Tidying; readonly done: Set<string> }
+    {
+      height?: number
+      dueMs: number
+      problem?: string
+      tidying?: Tidying
+      readonly done: Set<string>
+    }
   >()
   const mayWrite = (number: number) => async () =>
     (await connection.hostedGroups()).some((one) => one.number === number && one.mayWrite)
@@ -33,16 +41,20 @@ export function accountOpener(init: ServiceInit, logger: Logger): Startable {
       )
   }
   const look = async (number: number): Promise<void> => {
-    const state = seen.get(number) ?? { done: new Set() }
+    const state = seen.get(number) ?? { dueMs: 0, done: new Set<string>() }
     seen.set(number, state)
     try {
       const group = await connection.group(number)
       state.tidying ??= new Tidying(group)
-      if ((await group.client.getBlockNumber()) === state.height) return
+      const isDue = group.clock.nowMs() >= state.dueMs
+      if (!isDue && (await group.client.getBlockNumber()) === state.height) return
       const { indexedBlock } = await group.client.index.status()
+      // The members must be at least as new as the blocks.
+      connection.refresh()
       await prepareMember(group, state.done, mayWrite(number))
       await publishViewingKeys(group, state.done)
       state.height = indexedBlock
+      state.dueMs = group.clock.nowMs() + RECHECK_MS
     } catch (error) {
       const problem = `group ${number}: accounts in new assets are not opened yet: ${messageOf(error)}`
       const hasAnswered = state.height !== undefined || state.done.size > 0

@@ -43,7 +43,7 @@ const time = { ...quickTime, nowMs: () => systemClock.nowMs() + aheadMs }
 const later = (): number => (aheadMs += 61_000)
 
 beforeAll(async () => {
-  members = await startMembers(['bank', 'shop', 'rival', 'mill', 'farm'])
+  members = await startMembers(['bank', 'shop', 'rival', 'mill', 'farm', 'dock'])
   const open = (name: string) => members.open(name, { parts: { time } })
   ;[bank, shop, rival] = [open('bank'), open('shop'), open('rival')]
   await write(bank, 'createAsset', { name: 'cny', decimals: 2 })
@@ -95,6 +95,20 @@ describe('the name of a member', () => {
     await prepareMember(await groupOf('mill'), new Set(), async () => true)
     await pay('mill')
     await expectBalance(mill, 'eur', '1.00')
+  })
+
+  it('gets its label later, if the log could not store it', async () => {
+    const [init, done] = [members.initOf('dock'), new Set<string>()]
+    const host = { ...init.host }
+    host.register = async () => ({})
+    const connection = new Connection({ ...init, host, parts: { time } }, 'http')
+    onTestFinished(() => connection.close())
+    const prepare = async () => prepareMember(await connection.group(1), done, async () => true)
+    await expect(prepare()).rejects.toThrow('has not stored the label')
+    Object.assign(host, init.host)
+    later()
+    await prepare()
+    await pay('dock')
   })
 
   it('pays no account that only a former root key has labelled', async () => {

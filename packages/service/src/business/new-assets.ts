@@ -4,7 +4,7 @@
  */
 import { fromHex, messageOf } from '@bcos-ts/common'
 import { readAccount } from '@bcos-ts/privacy/internal'
-import { everyItem } from '@bcos-ts/sdk'
+import { everyItem, type SigningAccount } from '@bcos-ts/sdk'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
 import {
@@ -87,7 +87,8 @@ export async function createdAssets(group: Group): Promise<readonly AssetRef[]> 
 
 /**
  * Creates `main`, and opens it in new hidden assets. `done` has what earlier calls have prepared. A member that has labelled
- * accounts, and keeps all their keys elsewhere, gets no account. Throws `SERVICE_NOT_READY` while an opening is refused.
+ * accounts, and keeps all their keys elsewhere, gets no account. Throws `SERVICE_NOT_READY` while an opening is refused,
+ * or the log lacks the label.
  */
 export async function prepareMember(
   group: Group,
@@ -100,7 +101,18 @@ export async function prepareMember(
     return
   if (!(await mayWrite()) || (await keepsKeysElsewhere(group))) return
   const account = await group.writer(MAIN)
-  done.add('')
+  // The agent leaves the label out while group 1 has no quorum.
+  if (await group.parties.hasLabel(`0x${account.address}`)) done.add('')
+  await openIn(group, waiting, account, done)
+  if (!done.has('')) fail('SERVICE_NOT_READY', `group 1 has not stored the label ${MAIN} yet`)
+}
+
+async function openIn(
+  group: Group,
+  waiting: readonly AssetRef[],
+  account: SigningAccount,
+  done: Set<string>,
+): Promise<void> {
   const { refusals } = seenIn(group)
   for (const { id } of waiting) {
     const { pauseMs = PAUSE_MS_MIN / 2, atMs = -Infinity } = refusals.get(id) ?? {}

@@ -64,3 +64,16 @@ it('gives the console no new key while only the backup has "main"', async () => 
   await expect(keys.createAccount('main', standardSuite)).rejects.toThrow('main.pem is lost')
   expect((await keys.consoleFiles(standardSuite)).size).toBe(0)
 })
+
+it('takes the key of the console for "main" after an interruption between their files', async () => {
+  const folder = newFolder()
+  const open = (keepKey: () => Promise<void>) => {
+    const host: Partial<ServiceInit['host']> = { backUp: async () => [], keepKey }
+    return new Keys({ folder, host } as ServiceInit)
+  }
+  const [killed, keys] = [open(() => Promise.reject(new Error('killed'))), open(async () => {})]
+  await expect(killed.createAccount('main', standardSuite)).rejects.toThrow('killed')
+  await keys.createAccount('main', standardSuite)
+  const { address } = await keys.account('main', standardSuite)
+  expect([...(await keys.consoleFiles(standardSuite)).keys()]).toEqual([`0x${address}`])
+})

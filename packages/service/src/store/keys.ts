@@ -3,9 +3,10 @@
  * @module
  */
 import { hash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fromHex, messageOf, systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import {
   curveOf,
@@ -96,14 +97,24 @@ export class Keys {
     const lock = memberPath(this.#init.folder, 'mainAccountLock')
     return inPrivateFolder(lock, () =>
       withLock(lock, async () => {
-        // With this copy first, no other process can use the key before its backup.
-        if (source === undefined && !existsSync(file)) {
-          await this.#assertNotLost(file)
-          await this.createConsoleAccount(suite, key)
-        }
-        await this.#create(file, content)
+        const note = `${lock}.partial`
+        const isNew = source === undefined && !existsSync(file)
+        if (isNew) await this.#assertNotLost(file)
+        // With the copy of the console first, no other process can use the key before its backup.
+        await this.#create(file, isNew ? await this.#consoleCopy(note, suite, key) : content)
+        rmSync(note, { force: true })
       }),
     )
+  }
+
+  /** Resolves with the text of a key that the console has. `note` keeps its address, so that the next call after a kill takes the same key. */
+  async #consoleCopy(note: string, suite: CryptoSuite, key: EcKeyPair): Promise<string> {
+    const address = existsSync(note) ? await readText(note) : ''
+    const earlier = (await this.consoleFiles(suite)).get(address)
+    if (earlier !== undefined) return readText(earlier)
+    replaceFile(note, `0x${toHex(suite.address(key.publicKey))}`)
+    await this.createConsoleAccount(suite, key)
+    return privateKeyToPem(key)
   }
 
   /** Saves a key where the console finds it. Resolves with its address. */
