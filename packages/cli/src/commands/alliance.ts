@@ -357,10 +357,9 @@ function addAgent({ alliance, terminal, clock }: Parts): void {
         await opener?.start()
         const endChecks = repeatChecks(dirname(dirname(settings)), logger)
         await stopSignal(replaced.signal)
-        endChecks()
-        await opener?.stop()
-        await agent.stop()
         isReplaced = replaced.signal.aborted
+        endChecks()
+        await Promise.all([opener?.stop(), agent.stop()])
       }
     })
 }

@@ -19,7 +19,7 @@ import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
 import { extensionsSection, settingsOfAllianceGroup } from '../../build-chain/extensions.ts'
 import { type ChainIdUse, runningChainIds } from '../../extension/chain-ids.ts'
 import { pastFileOf } from '../group-past.ts'
-import { prepareNodeKeys, runScript, usePreparedKeys } from '../keys/next-node.ts'
+import { prepareNodeKeys, usePreparedKeys } from '../keys/next-node.ts'
 import { issueNodeCertificates } from '../keys/node-certificates.ts'
 import { prepareDocumentKey } from '../recover/backups.ts'
 import { releaseVotes } from '../recover/held-votes.ts'
@@ -30,6 +30,7 @@ import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
 import { forwardedSealers, heardSealers } from './forwarded-sealers.ts'
 import { hiddenAssetsOf } from './hidden-holdings.ts'
 import { writeNetworkFiles } from './network-files.ts'
+import { NodeRestart } from './node-restart.ts'
 
 /** Under load, the news of a peer's height is always some blocks old. */
 const NEAR_BLOCKS = 20
@@ -46,6 +47,7 @@ export interface FileNodeHostInit extends ChainRulesInit {
 /** The node of an organisation: its files, its file signals and its JSON-RPC. */
 export class FileNodeHost implements NodeHost {
   readonly rules: ChainRules
+  readonly restart: NodeRestart
   readonly #protections = new Map<
     number,
     BlockCache<Awaited<ReturnType<ChainRules['protectionOf']>>>
@@ -57,6 +59,7 @@ export class FileNodeHost implements NodeHost {
     this.rules = new ChainRules(init)
     this.#init = init
     this.#files = filesOf(init.folder)
+    this.restart = new NodeRestart(this.#files.node)
   }
 
   createLog(): Promise<string> {
@@ -191,13 +194,12 @@ export class FileNodeHost implements NodeHost {
 
   async replaceNode(): Promise<void> {
     const { folder, isGuomi } = this.#init
-    const { node } = this.#files
-    await runScript(join(node, 'stop.sh'))
-    usePreparedKeys(folder, { isGuomi })
-    await issueNodeCertificates(folder, { isGuomi, nowMs: systemClock.nowMs() })
-    await encryptNewKeys(this.#files.config)
-    releaseVotes(folder)
-    await runScript(join(node, 'start.sh'))
+    await this.restart.around(async () => {
+      usePreparedKeys(folder, { isGuomi })
+      await issueNodeCertificates(folder, { isGuomi, nowMs: systemClock.nowMs() })
+      await encryptNewKeys(this.#files.config)
+      releaseVotes(folder)
+    })
   }
 
   /** Makes the running node read files again. A stopped node reads them when it starts. */

@@ -135,7 +135,10 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   for (const { token } of [keys, nodeKeys]) token?.setDeadline?.(SIGNATURE_DEADLINE_MS)
   return {
     start: () => {},
-    stop: () => stopAll([{ start: () => {}, stop: () => host.close() }, ...all]),
+    stop: async () => {
+      await host.restart.cancel()
+      await stopAll([{ start: () => {}, stop: () => host.close() }, ...all])
+    },
   }
 }
 
