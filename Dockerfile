@@ -16,7 +16,7 @@ ENV PATH=/opt/bcos-ts/bin:$PATH
 ENV NODE_OPTIONS=--max-semi-space-size=8
 ENV MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=524288 MALLOC_TRIM_THRESHOLD_=1048576
 USER node
-# The folder of a node is mounted here.
+# The folder of a node or a member is mounted here, or the directory that contains `alliance`.
 WORKDIR /data
-ENTRYPOINT ["bcos-ts"]
-CMD ["start", "-c", "config.ini"]
+# Without a command, it runs what it finds there. The scripts of a plain node recognise its process by the word "start".
+ENTRYPOINT ["/bin/sh", "-c", "[ $# -gt 0 ] || if [ -f config.ini ]; then set -- start -c config.ini; elif [ -d agent ]; then set -- run .; else set -- run; fi; exec bcos-ts \"$@\"", "bcos-ts"]

@@ -2,9 +2,11 @@ import {
   installAutostart,
   planAutostart,
   removeAutostart,
+  startInBackground,
   thisMachine,
   watchOrganisation,
 } from '@bcos-ts/provision/internal/autostart'
+import { EXIT_OK } from '@bcos-ts/shell'
 import { Option } from 'commander'
 import { keepRelease } from '../own-program.ts'
 import { stopSignal } from '../stop-signal.ts'
@@ -22,7 +24,15 @@ export function addRun(context: CommandContext): void {
   context.program
     .command('run')
     .argument(...ORGANISATION_FOLDER)
-    .action((given: string) => runMember(requireOrganisation(given), context))
+    .option('--background', 'start the processes and return, without watching them')
+    .action(
+      context.action(async (given: string, { background }: { readonly background?: boolean }) => {
+        const folder = requireOrganisation(given)
+        if (background === true) return startInBackground(folder)
+        await runMember(folder, context)
+        return EXIT_OK
+      }),
+    )
 }
 
 async function runMember(

@@ -2,6 +2,7 @@
  * Starts an organisation with its machine. For the other packages of bcos-ts; it can change in any release.
  * @module
  */
+export { startInBackground } from './background.ts'
 export { findAutostart, findProgramSettings } from './find.ts'
 export { installAutostart, planAutostart, removeAutostart } from './install.ts'
 export {

@@ -126,12 +126,24 @@ function stopScript(): string {
   return stopProcessScript(NODE, { remark: 'Stops this node and waits until it has gone.' })
 }
 
+/** The `start_all.sh` of a member. */
+export function startMemberScript(): string {
+  return allScript(
+    'start',
+    `./${LAUNCHER} run --background .
+code=$?
+[ $code = 2 ] || exit $code
+echo " this release refuses that command, so the script starts the processes itself"
+`,
+  )
+}
+
 /** `start_all.sh` and `stop_all.sh`: run the same script of every node in parallel. */
-function allScript(verb: 'start' | 'stop'): string {
+function allScript(verb: 'start' | 'stop', first = ''): string {
   return `#!/bin/sh
 # Runs ${verb}.sh of every node in this folder, all at once.
 cd "$(dirname "$0")" || exit 1
-ids=
+${first}ids=
 for script in */${verb}.sh; do
     sh "$script" &
     ids="$ids $!"

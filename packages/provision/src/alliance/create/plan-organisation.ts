@@ -22,6 +22,7 @@ import {
   secretFile,
   within,
 } from '../../build-chain/planned-file.ts'
+import { startMemberScript } from '../../build-chain/scripts.ts'
 import { withTunnels } from '../agent/network-files.ts'
 import { keyTextOf, type TokenKeys } from '../keys/token-keys.ts'
 import { newViewingKeyFile } from '../keys/viewing-key.ts'
@@ -71,6 +72,8 @@ export async function planOrganisation(
   const section =
     origin.kind === 'founder' ? sectionOfFounder(origin, protection === 'closed', self) : ''
   const own = files.map(({ path, content, mode }) => {
+    if (path === `${host}/${MEMBER_FOLDER.startAll.path}`)
+      return programFile(MEMBER_FOLDER.startAll.path, startMemberScript())
     const whole = path.endsWith('.genesis')
       ? textOf(content) + section
       : withSettings(path, content)
