@@ -80,10 +80,47 @@ export function followRestoredLogins(folder: string): void {
 const isGone = (path: unknown): path is string =>
   typeof path === 'string' && isAbsolute(path) && !existsSync(path)
 
-function consoleOptionsOf(folder: string): Readonly<Record<string, unknown>> {
+/** The settings of the company login of the kept console, and the file of their secret. */
+export function oidcFiles(folder: string): readonly string[] {
+  const { oidc } = consoleOptionsOf(folder)
+  if (typeof oidc !== 'string') return []
+  const secret = secretPathOf(oidc, jsonIn(resolve(folder, oidc)))
+  return secret === undefined ? [oidc] : [oidc, secret]
+}
+
+function secretPathOf(oidc: string, { clientSecretFile }: Json): string | undefined {
+  if (typeof clientSecretFile !== 'string') return undefined
+  const path = clientSecretFile.trim()
+  return isAbsolute(path) ? path : join(dirname(oidc), path)
+}
+
+/** Lets the kept console find the files of its company login, if their folders were lost with the machine. */
+export function followRestoredOidc(folder: string, restored: ReadonlyMap<string, string>): void {
+  const before = consoleOptionsOf(folder)
+  const { oidc } = before
+  if (typeof oidc !== 'string') return
+  const placeOf = (path: string): string =>
+    (isGone(path) ? restored.get(path) : undefined) ?? resolve(folder, path)
+  const file = placeOf(oidc)
+  const settings = jsonIn(file)
+  const secret = secretPathOf(oidc, settings)
+  if (secret === undefined || ![oidc, secret].some((path) => isGone(path) && restored.has(path)))
+    return
+  const moved = resolve(memberPath(folder, 'keptConsole'), 'restored-oidc.json')
+  const clientSecretFile = relative(dirname(moved), placeOf(secret))
+  replaceFile(moved, `${JSON.stringify({ ...settings, clientSecretFile }, undefined, 2)}\n`, 0o600)
+  const options = { ...before, oidc: relative(folder, moved) }
+  writeMemberFile(folder, 'consoleSettings', `${JSON.stringify({ options }, undefined, 2)}\n`)
+}
+
+type Json = Readonly<Record<string, unknown>>
+
+const consoleOptionsOf = (folder: string): Json =>
+  recordOf(jsonIn(memberPath(folder, 'consoleSettings'))['options'])
+
+function jsonIn(file: string): Json {
   try {
-    const text = readFileSync(memberPath(folder, 'consoleSettings'), 'utf8')
-    return recordOf(recordOf(JSON.parse(text))['options'])
+    return recordOf(JSON.parse(textOfFile(readFileSync(file))))
   } catch {
     // The member keeps no console, or the start of that console reports the damaged file.
     return {}

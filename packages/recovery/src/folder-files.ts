@@ -17,7 +17,7 @@ import {
 } from '@bcos-ts/shell/internal'
 import type { FileEntry } from './backup-index.ts'
 import { outsidePaths, parseBackupSettings } from './backup-settings.ts'
-import { configuredFiles } from './configured-files.ts'
+import { configuredFiles, oidcFiles } from './configured-files.ts'
 
 const { agent, conf, config, guomiRootKey, nextKeys, nodeKeyCopy, rootKey } = MEMBER_FOLDER
 const { loginPlaces, serviceSecret, serviceSettings } = MEMBER_FOLDER
@@ -97,7 +97,13 @@ export function listFiles(folder: string): ReadonlyMap<string, Stats> {
       visit(path === '' ? name : `${path}/${name}`, depth + 1)
   }
   const configured = attempt(() => configuredFiles(folder).map(({ path }) => path)) ?? []
-  for (const path of ['', ...outsidePaths(folder), ...configured, ...loginsOf(folder).keys()])
+  for (const path of [
+    '',
+    ...outsidePaths(folder),
+    ...configured,
+    ...oidcFiles(folder),
+    ...loginsOf(folder).keys(),
+  ])
     visit(path, 0)
   return found
 }

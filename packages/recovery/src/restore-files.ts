@@ -11,7 +11,11 @@ import { OutputExistsError, writeNew } from '@bcos-ts/shell'
 import { MEMBER_FOLDER, memberPath, unwritable } from '@bcos-ts/shell/internal'
 import type { FileEntry } from './backup-index.ts'
 import { readBackupSettings, saveBackupSettings } from './backup-settings.ts'
-import { followRestoredFiles, followRestoredLogins } from './configured-files.ts'
+import {
+  followRestoredFiles,
+  followRestoredLogins,
+  followRestoredOidc,
+} from './configured-files.ts'
 import { isDamaged, isKey, isMissed, isNodeKey, isOutside } from './folder-files.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { withDestination } from './recovery-file.ts'
@@ -104,7 +108,9 @@ export async function restoreFiles(
     setAside(file)
     replaceFile(file, bytes, entry.mode)
   }
-  followRestoredFiles(folder, new Map(lost.map(({ entry, file }) => [entry.path, file])))
+  const restored = new Map(lost.map(({ entry, file }) => [entry.path, file]))
+  followRestoredFiles(folder, restored)
+  followRestoredOidc(folder, restored)
   followRestoredLogins(folder)
   const { destination, keys } = backup
   const settings = lost.some(({ entry }) => entry.path === MEMBER_FOLDER.backupSettings.path)

@@ -374,6 +374,24 @@ describe('the users and tokens of a web console beside the folder', () => {
     expect(member.read('web-console/alerts.json')).toBe('{"alerts":[]}')
   })
 
+  it('include the company login, if its folder is gone', async () => {
+    const place = `${member.machine}-oidc`
+    const oidc = join(place, 'oidc.json')
+    for (const one of [place, join(folder, 'web')]) mkdirSync(one)
+    writeFileSync(oidc, JSON.stringify({ clientId: 'bank', clientSecretFile: 'secret' }))
+    writeFileSync(join(place, 'secret'), 'of the bank')
+    member.write('web/settings.json', JSON.stringify({ options: { oidc } }))
+    await member.backUp()
+    for (const one of [place, member.machine]) rmSync(one, { recursive: true })
+    await member.recover()
+    const file: string = JSON.parse(member.read('web/settings.json')).options.oidc
+    const { clientId, clientSecretFile } = JSON.parse(member.read(file))
+    expect([clientId, member.read(join(dirname(file), clientSecretFile))]).toEqual([
+      'bank',
+      'of the bank',
+    ])
+  })
+
   it('are repaired, and so is the secret of the service', async () => {
     const secret = `${'ab'.repeat(32)}\n`
     member.write('keys/service.secret', secret)
