@@ -21,7 +21,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { withClaim } from '../src/archive/archive-claim.ts'
 import { assertMounted, markNewFolder } from '../src/archive/archive-mark.ts'
 import { indexFilesIn } from '../src/archive/index-files.ts'
-import { lacksUsualMount, missingMountOf } from '../src/archive/mount-table.ts'
+import { missingMountOf } from '../src/archive/mount-table.ts'
 import { openArchive } from '../src/archive/open-archive.ts'
 import { openPlace } from '../src/archive/open-place.ts'
 import { type Place, refusalOf } from '../src/archive/place.ts'
@@ -260,14 +260,6 @@ describe('the place of an archive', () => {
       undefined,
       undefined,
     ])
-  })
-
-  it('expects a disk below /mnt and /media', async () => {
-    const table = join(top, 'usual-mounts')
-    writeFileSync(table, 'a / ext4\nb /mnt/nas nfs\n')
-    const folders = ['/mnt/nas2', '/media/a/b', '/mnt/nas', '/mnt/nas/a', '/mnt2']
-    const found = await Promise.all(folders.map((one) => lacksUsualMount(one, table)))
-    expect(found).toEqual([true, true, false, false, false])
   })
 
   it('has one writer at a time, also if claims stay and the key of the node changes', async () => {

@@ -9,7 +9,6 @@ import { replaceFile } from '@bcos-ts/common/internal/files'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { archivesAmong } from '@bcos-ts/storage-crud/archive'
 import { Folder } from './folder.ts'
-import { lacksUsualMount } from './mount-table.ts'
 import { type Place, PlaceError, refusalOf } from './place.ts'
 
 const markOf = (groupId: number): string => `group${groupId}-is-archived-here`
@@ -57,7 +56,6 @@ export async function markNewFolder(
   { mayCreate }: { readonly mayCreate: boolean },
 ): Promise<void> {
   if (!(target instanceof Folder) || isNoted(target, group)) return
-  if (await lacksUsualMount(target.place)) await assertMounted(target, group.groupId, 0)
   await target.setUp(mayCreate).catch(adviseCreation(target))
   await target.put(markOf(group.groupId), EMPTY_BYTES).catch(adviseCreation(target))
   noteFolder(target, group)

@@ -25,13 +25,3 @@ export async function missingMountOf(
   }
   return undefined
 }
-
-/** Whether a folder lies where Linux keeps mount points, and no disk is mounted around it. It does not touch the folder. */
-export async function lacksUsualMount(
-  folder: string,
-  table = '/proc/self/mounts',
-): Promise<boolean> {
-  if (!/^\/(?:mnt|media)(?:\/|$)/.test(folder)) return false
-  const mounted = await pointsIn(table)
-  return mounted.length > 0 && !mounted.some((point) => `${folder}/`.startsWith(`${point}/`))
-}
