@@ -111,7 +111,7 @@ async function height() {
   return JSON.parse((await run(PAYER, `pay ${RECEIVERS[0]} 1 usd --json`)).stdout).block
 }
 
-async function measure(round) {
+async function measure(round, clock) {
   const rowOf = (_, at) =>
     `${RECEIVERS[at % RECEIVERS.length]},${100 + at}.25,usd,order ${round}-${at}`
   const rows = ['receiver,amount,asset,reference', ...Array.from({ length: payments }, rowOf)]
@@ -121,12 +121,12 @@ async function measure(round) {
     .filter(useOf)
     .map((pid) => [pid, useOf(pid)])
   const flags = options.profile ? ['--cpu-prof', `--cpu-prof-dir=${resolve(options.profile)}`] : []
-  const startMs = monotonicClock.nowMs()
+  const startMs = clock.nowMs()
   const paying = run(PAYER, `pay --list ${round}.csv --batch round-${round} --yes`, flags)
   let command
   const sampler = setInterval(() => (command = useOf(paying.child.pid) ?? command), 100)
   await paying.finally(() => clearInterval(sampler))
-  const seconds = (monotonicClock.nowMs() - startMs) / 1000
+  const seconds = (clock.nowMs() - startMs) / 1000
   const uses = [{ ...command, name: 'pay --list' }]
   for (const [pid, before] of servers) {
     const after = useOf(pid) ?? before
@@ -150,4 +150,4 @@ process.on('exit', () => {
 })
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(2))
 await setUp()
-for (let round = 1; round <= Number(options.rounds); round++) await measure(round)
+for (let round = 1; round <= Number(options.rounds); round++) await measure(round, monotonicClock)
