@@ -95,6 +95,7 @@ export {
   auditHiddenAsset,
   type BlockRange,
   type HiddenAudit,
+  type RecordMemory,
   type HiddenRecord,
 } from './hidden/records.ts'
 export {

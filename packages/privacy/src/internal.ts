@@ -9,7 +9,12 @@ export { countRecords, readRecord, type StoredRecord } from './hidden/records.ts
 export { discloseLogged } from './settlement/disclosure.ts'
 export { handSecret, takeSecret } from './settlement/handed-secret.ts'
 export { type KeyRing, readKeyChanges, readKeyRing } from './settlement/key-ring.ts'
-export { isLogOf, type LoggedPayment, paymentsIn } from './settlement/logged-payments.ts'
+export {
+  isLogOf,
+  type LoggedPayment,
+  nameOfListed,
+  paymentsIn,
+} from './settlement/logged-payments.ts'
 export {
   type OpenedReference,
   referenceKeyOf,

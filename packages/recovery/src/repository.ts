@@ -14,7 +14,7 @@ import {
 } from '@bcos-ts/common'
 import { curveOf, type EcKeyPair, generateAccountKey } from '@bcos-ts/crypto/key-file'
 import { sharedSecretOf } from '@bcos-ts/crypto/pkcs11'
-import { derive, hashOf, seal, unseal } from './algorithms.ts'
+import { derive, hashOf, seal, unseal } from '@bcos-ts/shell/internal/sealed'
 import type { BackupIndex, DocumentPage, GroupEntry, Part } from './backup-index.ts'
 import type { Destination } from './destination.ts'
 import { DamagedBackupError, DestinationError } from './errors.ts'

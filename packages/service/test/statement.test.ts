@@ -1,11 +1,14 @@
 // @module-tag system
+import { renameSync, rmSync } from 'node:fs'
 import { recordOf, systemClock, systemTimers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import {
+  auditHiddenAsset,
   createViewingKey,
   HIDDEN_ASSET_ADDRESS,
   HiddenWallet,
   publicViewingKey,
+  type RecordMemory,
   requireHiddenAuditor,
   verifyHiddenDisclosure,
 } from '@bcos-ts/privacy'
@@ -17,6 +20,7 @@ import {
   NativeContract,
   verifyEvidence,
 } from '@bcos-ts/sdk'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { parse } from 'csv-parse/sync'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { ServiceClient, Statement, StatementRequest } from '../src/internal.ts'
@@ -296,6 +300,54 @@ it('needs at most 1.5 times the requests for a day after ten times the payments'
     }
   }
   for (const at of [0, 1]) expect(costs[1]![at]).toBeLessThanOrEqual(1.5 * costs[0]![at]!)
+})
+
+it('reads a hidden payment once, and shows its amount only while it has the key', async () => {
+  const { folder } = members.initOf('regulator')
+  const key = memberPath(folder, 'viewingKey')
+  const list = async () =>
+    (await regulator.call('listPayments', { group, all: true, limit: 1 })).items[0]
+  const expectNoAmountWithoutKey = async () => {
+    renameSync(key, `${key}.away`)
+    expect(await list().finally(() => renameSync(`${key}.away`, key))).not.toHaveProperty('amount')
+  }
+  rmSync(memberPath(folder, 'readings'), { recursive: true })
+  await expectNoAmountWithoutKey()
+  const first = await list()
+  expect(first).toMatchObject({ amount: '1.00', smallestUnits: '100', reference: 'daily' })
+  await expectNoAmountWithoutKey()
+  withFault('getTransactionReceipt', () => null)
+  expect(await list()).toEqual(first)
+  // A restored chain can have another ciphertext in the same place.
+  withFault('findTransfers', (page) =>
+    JSON.parse(JSON.stringify(page).replace('"encryptedAmount":"0x0', '"encryptedAmount":"0x1')),
+  )
+  await expect(list()).rejects.toMatchObject({ code: 'SERVICE_NOT_FOUND' })
+})
+
+it('audits the same records with a memory, in any range of blocks', async () => {
+  const viewingKey = await new Keys(members.initOf('regulator')).firstViewingKey()
+  const kept = new Map<string, string>()
+  const memory: RecordMemory = async (_, name) => ({
+    text: kept.get(name),
+    keep: (text) => void kept.set(name, text),
+  })
+  const all = await auditHiddenAsset(voter, { asset: 'cny', viewingKey })
+  expect(all.length).toBeGreaterThan(64)
+  const blockAt = (at: number): number => all.at(at)!.blockNumber
+  for (const [first, last] of [
+    [0, -1],
+    [0, -1],
+    [1, 3],
+    [3, -2],
+    [-1, -1],
+    [3, 1],
+  ] as const) {
+    const [fromBlock, toBlock] = [blockAt(first), blockAt(last)]
+    expect(
+      await auditHiddenAsset(voter, { asset: 'cny', viewingKey, fromBlock, toBlock, memory }),
+    ).toEqual(all.filter(({ blockNumber }) => fromBlock <= blockNumber && blockNumber <= toBlock))
+  }
 })
 
 it('keeps references readable when the group requires another auditor', async () => {

@@ -56,6 +56,7 @@ export const MEMBER_FOLDER = {
   serviceAddress: { path: 'service/local/address.json', kind: 'derived', mode: 0o600 },
   mainAccountLock: { path: 'service/local/main.lock', kind: 'derived' },
   journal: { path: 'service/local/journal', kind: 'derived' },
+  readings: { path: 'service/local/readings', kind: 'derived' },
   uploads: { path: 'service/local/uploads', kind: 'derived' },
   pendingCommands: { path: 'service/local/commands', kind: 'derived' },
   acceptedAuditors: { path: 'service/local/auditors', kind: 'derived' },

@@ -26,16 +26,16 @@ import {
   AMOUNT,
   ASSET,
   BLOCKS,
-  blocksOf,
   contract,
   defaultAuditor,
   KEY_FILE,
   NEW_ASSET,
   payingWallet,
+  listingOf,
   readOnly,
   THEME,
-  viewingKeyIn,
   wallet,
+  walletWith,
   warnOfAuditor,
   warnOfNoCommittee,
 } from './hidden-shared.ts'
@@ -50,12 +50,9 @@ const ALL_NODES =
   'Update all nodes of the group first: a node of an older release would compute other results.'
 
 async function audit(session: Session, args: Arguments): Promise<Output> {
-  const viewingKey = await viewingKeyIn(session, args.get('viewingKeyFile'))
-  const range = await blocksOf(session, args)
+  const listing = await listingOf(session, args)
   const reader = await readOnly(session)
-  return session.whileShowing('reading the records', () =>
-    auditOutput(reader, { asset: args.get('asset'), viewingKey, ...range }),
-  )
+  return session.whileShowing('reading the records', () => auditOutput(reader, listing))
 }
 
 export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
@@ -193,8 +190,8 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     parameters: [ASSET, KEY_FILE, ...BLOCKS],
     example: 'listHiddenPayments gold viewing.pem',
     run: async (session, args) => {
-      const range = await blocksOf(session, args)
-      return historyOutput(await (await wallet(session, args)).history(range))
+      const { asset, viewingKey, ...range } = await listingOf(session, args)
+      return historyOutput(await (await walletWith(session, asset, viewingKey)).history(range))
     },
   },
   {

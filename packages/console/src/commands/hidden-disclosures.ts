@@ -28,10 +28,10 @@ import { historyOutput } from './hidden-records.ts'
 import {
   ASSET,
   BLOCKS,
-  blocksOf,
   fileOf,
   KEY_FILE,
   OUTPUT,
+  listingOf,
   readOnly,
   save,
   THEME,
@@ -129,8 +129,7 @@ export const HIDDEN_DISCLOSURE_COMMANDS: readonly ConsoleCommand[] = [
     parameters: [ASSET, AUDITOR_FILE, ...BLOCKS],
     example: 'listAuditedPayments cny auditor.pem',
     run: async (session, args) => {
-      const viewingKey = await viewingKeyIn(session, args.get('viewingKeyFile'))
-      const audit = { asset: args.get('asset'), viewingKey, ...(await blocksOf(session, args)) }
+      const audit = await listingOf(session, args)
       const records = await auditHiddenAsset(await readOnly(session), audit)
       return historyOutput(records.filter(({ kind }) => kind === 'payment'))
     },

@@ -14,6 +14,7 @@ import {
 } from '@bcos-ts/privacy'
 import type { NativeContract } from '@bcos-ts/sdk'
 import type { Output } from '../output.ts'
+import type { Listing } from './hidden-shared.ts'
 
 type Row = readonly (string | number)[]
 
@@ -77,10 +78,7 @@ function tableOf(head: readonly string[], rows: readonly Row[], warning?: string
 }
 
 /** The records, and before them what the transactions show of the time with version 1. */
-export async function auditOutput(
-  contract: NativeContract,
-  audit: Required<HiddenAudit>,
-): Promise<Output> {
+export async function auditOutput(contract: NativeContract, audit: Listing): Promise<Output> {
   const { asset, fromBlock, toBlock } = audit
   const { version, since } = await hiddenAssetVersion(contract, asset)
   if (version === 1) {

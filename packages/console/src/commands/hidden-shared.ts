@@ -2,11 +2,13 @@
  * Parameters, keys and clients of the commands for hidden assets.
  * @module
  */
-import { bareHex, fromHex, isHex, to0x } from '@bcos-ts/common'
+import { bareHex, fromHex, isBcosError, isHex, to0x } from '@bcos-ts/common'
 import {
   type BlockRange,
   HIDDEN_ASSET_ADDRESS,
+  type HiddenAudit,
   HiddenWallet,
+  type RecordMemory,
   requiredHiddenAuditors,
 } from '@bcos-ts/privacy'
 import { checkAuditor } from '@bcos-ts/privacy/internal'
@@ -21,11 +23,14 @@ import {
   type SigningAccount,
 } from '@bcos-ts/sdk'
 import { keyOfFile, openAccountFile, writeNew } from '@bcos-ts/shell'
+import { readingsOfUser } from '@bcos-ts/shell/internal/sealed'
 import type { Arguments } from '../arguments.ts'
 import { ConsoleStateError } from '../errors.ts'
 import { fields, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
+
+export type Listing = Required<HiddenAudit> & { readonly memory: RecordMemory }
 
 export const ASSET: Parameter = { name: 'asset', kind: 'asset', help: 'name of the asset' }
 export const NEW_ASSET: Parameter = { ...ASSET, kind: 'name' }
@@ -67,7 +72,14 @@ export async function wallet(
   file: string = args.get('viewingKeyFile'),
   asset: string = args.get('asset'),
 ): Promise<HiddenWallet<NativeResult>> {
-  const viewingKey = await viewingKeyIn(session, file)
+  return walletWith(session, asset, await viewingKeyIn(session, file))
+}
+
+export async function walletWith(
+  session: Session,
+  asset: string,
+  viewingKey: Uint8Array,
+): Promise<HiddenWallet<NativeResult>> {
   const [own, reader] = [await contract(session), await readOnly(session)]
   // A frozen account can make no call, but must still read and prove its payments.
   return new HiddenWallet({
@@ -130,6 +142,24 @@ export async function blocksOf(
 ): Promise<Required<BlockRange>> {
   const toBlock = args.optionalNumber('toBlock', await client.getBlockNumber())
   return { fromBlock: args.optionalNumber('fromBlock', 0), toBlock }
+}
+
+/** The asset, the key and the blocks of a command that lists records, and what that key has decrypted before. */
+export async function listingOf(session: Session, args: Arguments): Promise<Listing> {
+  const { client } = session
+  const viewingKey = await viewingKeyIn(session, args.get('viewingKeyFile'))
+  const readings = readingsOfUser((await client.suite()).name, client.groupId, viewingKey)
+  const memory: RecordMemory = async (block, records) => {
+    const hash = await client.getBlockHashByNumber(block).catch((error: unknown) => {
+      // A node can have the records of a block that it no longer has.
+      if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
+      throw error
+    })
+    if (hash === undefined) return undefined
+    const name = `records ${hash} ${records}`
+    return { text: readings.find(block, name), keep: (text) => readings.keep(block, name, text) }
+  }
+  return { asset: args.get('asset'), viewingKey, memory, ...(await blocksOf(session, args)) }
 }
 
 /** An auditor needs no account of their own. The account is new each time, so that nobody can have frozen it. */

@@ -13,6 +13,7 @@ import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
 import { PLACES } from './steps/places.ts'
+import { READINGS } from './steps/readings.ts'
 import { REDEMPTIONS } from './steps/redemptions.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
@@ -24,6 +25,7 @@ export const MOVES: Moves = {
   ...INVOICES,
   ...LISTS,
   ...PLACES,
+  ...READINGS,
   ...REDEMPTIONS,
   ...STAFF,
   ...COMPANY_LOGIN,

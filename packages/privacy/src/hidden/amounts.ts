@@ -94,12 +94,23 @@ export function opens(
   return point?.equals(times(VALUE, amount)) === true
 }
 
+const INVERSES = new WeakMap<Uint8Array, { readonly secret: bigint; readonly inverse: bigint }>()
+
+/** A list of payments inverts its key once. The caller may have written another key into the same bytes. */
+function inverseOf(viewingKey: Uint8Array): bigint {
+  const [secret, known] = [secretOf(viewingKey), INVERSES.get(viewingKey)]
+  if (known?.secret === secret) return known.inverse
+  const inverse = invertSecret(secret)
+  INVERSES.set(viewingKey, { secret, inverse })
+  return inverse
+}
+
 /** The multiples of the value point inside; one for each pair of points. */
 function valuesOf(
   encrypted: Uint8Array,
   viewingKey: Uint8Array,
 ): readonly CurvePoint[] | undefined {
-  const inverse = invertSecret(secretOf(viewingKey))
+  const inverse = inverseOf(viewingKey)
   const points = readPoints(encrypted)
   return points?.flatMap((point, i) => {
     const handle = points[i + 1]

@@ -25,6 +25,14 @@ it.each<[string, PrimeField<unknown>]>([
   },
 )
 
+it('misses no number between rounds of growing length', () => {
+  const search = new AmountSearch(wasmField(ORDER)!, { multiples: 2, reach: 200 })
+  const amounts = [65, 65 + 257, 65 + 257 + 401].flatMap((steps) =>
+    Array.from({ length: 16 }, (_, i) => 5 * steps - 10 + i),
+  )
+  expect(amounts.map((amount) => search.find(pointOf(amount), amount + 1))).toEqual(amounts)
+})
+
 it('finds the sum of the largest halves of many payments', { tags: 'long' }, () => {
   const limit = 30 * 2 ** 32
   const edges = [2 ** 10, 2 ** 20, 2 ** 21 + 1, 2 ** 22, 2 ** 32, 2 ** 35].flatMap((edge) => [

@@ -13,18 +13,20 @@ import { AT_INFINITY, Progression } from './progression.ts'
 
 /** Baby steps that are computed together, on each side of a centre. */
 const BABY_REACH = 1024
+/** Most amounts are small, so a search begins with a short round, and each further one is longer. */
+const [FIRST_REACH, GROWTH] = [32, 4]
 
 export interface SearchSize {
   /** Multiples of the value point in the table, a power of two. Each takes 16 bytes. */
   readonly multiples: number
-  /** Giant steps that are computed together, on each side of a centre. */
+  /** The most giant steps that are computed together, on each side of a centre. */
   readonly reach: number
 }
 
-/** One round covers the numbers below this. */
+/** The small table serves the numbers below this. */
 const USUAL = 2 ** 22
 const SMALL: SearchSize = { multiples: 2 ** 10, reach: 2 ** 10 }
-/** One round covers 2^35 numbers: the halves of eight payments. */
+/** A full round covers 2^35 numbers: the halves of eight payments. */
 const LARGE: SearchSize = { multiples: 2 ** 20, reach: 2 ** 13 }
 
 let field: PrimeField<unknown> | undefined
@@ -34,12 +36,13 @@ let large: AmountSearch<unknown> | undefined
 /** The number below `limit` whose multiple of the value point this is. The first large one computes a table of 16 MB. */
 export function findAmount(point: CurvePoint, limit: number): number | undefined {
   if (point.is0() && limit > 0) return 0
+  if (large !== undefined) return large.find(point, limit)
   const { ORDER } = secp256k1.Point.Fp
   field ??= wasmField(ORDER) ?? new Residues(ORDER)
   small ??= new AmountSearch(field, SMALL)
   const usual = small.find(point, Math.min(limit, USUAL))
   if (usual !== undefined || limit <= USUAL) return usual
-  large ??= new AmountSearch(field, LARGE)
+  large = new AmountSearch(field, LARGE)
   return large.find(point, limit)
 }
 
@@ -50,6 +53,7 @@ export class AmountSearch<T> {
   readonly #giantSteps: Progression<T>
   /** A hash table that is half full. A slot has the upper bits of a fingerprint, and its multiple or 0. */
   readonly #slots: Uint32Array
+  readonly #strides = new Map<number, CurvePoint>()
 
   constructor(numbers: PrimeField<T>, { multiples, reach }: SearchSize) {
     this.#multiples = multiples
@@ -67,14 +71,12 @@ export class AmountSearch<T> {
   }
 
   find(point: CurvePoint, limit: number): number | undefined {
-    const { reach } = this.#giantSteps
-    const length = (2 * reach + 1) * this.#step
-    const stride = times(VALUE, BigInt(length))
     const isAmount = (amount: number): boolean =>
       amount >= 0 && amount < limit && times(VALUE, BigInt(amount)).equals(point)
-    let centre = point.subtract(times(VALUE, BigInt(reach * this.#step)))
-    for (let first = 0; first < limit + this.#multiples; first += length) {
-      const fingerprints = this.#giantSteps.around(centre)
+    let reach = Math.min(FIRST_REACH, this.#giantSteps.reach)
+    let centre = point.subtract(this.#strideOf(reach))
+    for (let first = 0; first < limit + this.#multiples;) {
+      const fingerprints = this.#giantSteps.around(centre, reach)
       for (let i = 0; i < fingerprints.length; i++) {
         const distance = this.#multipleOf(fingerprints[i] ?? AT_INFINITY)
         if (distance === undefined) continue
@@ -82,9 +84,19 @@ export class AmountSearch<T> {
         const found = [near + distance, near - distance].find(isAmount)
         if (found !== undefined) return found
       }
-      centre = centre.subtract(stride)
+      const next = Math.min(GROWTH * reach, this.#giantSteps.reach)
+      centre = centre.subtract(this.#strideOf(reach + 1 + next))
+      first += fingerprints.length * this.#step
+      reach = next
     }
     return undefined
+  }
+
+  /** The point of so many giant steps. */
+  #strideOf(steps: number): CurvePoint {
+    const stride = this.#strides.get(steps) ?? times(VALUE, BigInt(steps * this.#step))
+    this.#strides.set(steps, stride)
+    return stride
   }
 
   #insert(fingerprint: number, multiple: number): void {

@@ -28,27 +28,25 @@ export class Progression<T> {
   }
 
   /** The fingerprints of the coordinates, at k + `reach`. Where k gives infinity, the entry of -k says so too. */
-  around(centre: CurvePoint): Float64Array {
-    const { reach } = this
+  around(centre: CurvePoint, reach: number = this.reach): Float64Array {
     const found = new Float64Array(2 * reach + 1).fill(AT_INFINITY)
     if (centre.is0()) {
-      for (const [i, { x }] of this.#offsets.entries()) {
+      for (const [i, { x }] of this.#offsets.slice(0, reach).entries()) {
         found[reach + i + 1] = found[reach - i - 1] = this.#field.fingerprint(x)
       }
     } else {
-      withScratch(this.#field, () => this.#addAll(centre, found))
+      withScratch(this.#field, () => this.#addAll(centre, reach, found))
     }
     return found
   }
 
-  #addAll(centre: CurvePoint, found: Float64Array): void {
-    const { reach } = this
+  #addAll(centre: CurvePoint, reach: number, found: Float64Array): void {
     const field = this.#field
     const affine = centre.toAffine()
     const [x, y] = [field.of(affine.x), field.of(affine.y)]
     found[reach] = field.fingerprint(x)
     let product = field.one
-    const terms = this.#offsets.map((offset) => {
+    const terms = this.#offsets.slice(0, reach).map((offset) => {
       const term = { offset, width: field.subtract(offset.x, x), before: product }
       if (!field.isZero(term.width)) product = field.multiply(product, term.width)
       return term

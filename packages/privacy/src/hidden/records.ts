@@ -17,6 +17,10 @@ import {
   readIfKnown,
 } from './contract.ts'
 
+/** So many records are kept together. */
+const PAGE = 64
+const AMOUNT_DIGITS = 20
+
 const FIELDS = ['uint256', 'address', 'address', 'bytes32', 'uint256', 'bytes']
 const RECORD_AT = { signature: 'recordAt(string,address,uint256)', outputs: FIELDS }
 /** The same with the keys and the offer, in a group with the extension `hidden_settlement`. */
@@ -41,6 +45,15 @@ export interface BlockRange {
   readonly toBlock?: number
 }
 
+/**
+ * Gives the place that keeps some decrypted records, the last of which is in this block. A place must belong to the name, to
+ * the hash of that block and to the viewing key. It must keep its text secret, and return it unchanged or not at all.
+ */
+export type RecordMemory = (
+  block: number,
+  name: string,
+) => Promise<{ readonly text: string | undefined; keep(text: string): void } | undefined>
+
 /** The asset and the blocks whose payments an auditor reads. */
 export interface HiddenAudit extends BlockRange {
   readonly asset: string
@@ -53,6 +66,7 @@ interface RecordList extends BlockRange {
   readonly asset: string
   readonly owner: string
   readonly count: bigint
+  readonly memory?: RecordMemory | undefined
 }
 
 /** A record, and for a payment the points that encrypt its amount. */
@@ -70,7 +84,13 @@ export interface StoredRecord {
  */
 export async function auditHiddenAsset(
   contract: HiddenAssetReader,
-  { asset, viewingKey, fromBlock = 0, toBlock = Infinity }: HiddenAudit,
+  {
+    asset,
+    viewingKey,
+    fromBlock = 0,
+    toBlock = Infinity,
+    memory,
+  }: HiddenAudit & { readonly memory?: RecordMemory },
 ): Promise<readonly HiddenRecord[]> {
   const keys = await readKeyRing(contract, { asset, owner: ZERO_ADDRESS, viewingKey })
   await assertVersion2(contract, asset)
@@ -80,11 +100,8 @@ export async function auditHiddenAsset(
   const records: HiddenRecord[] = []
   for (const owner of holders) {
     const { count } = await countRecords(contract, asset, owner)
-    for await (const stored of newestFirst(contract, { asset, owner, count, ...range }, keys)) {
-      // A payment is in the records of both parties.
-      if (stored.record.kind === 'payment' && stored.record.from !== owner) continue
-      records.push(opened(stored, keys, 'auditor'))
-    }
+    const list = { asset, owner, count, memory, ...range }
+    for await (const record of newestFirst(contract, list, keys, 'audit')) records.push(record)
   }
   return records.toReversed().toSorted((a, b) => a.blockNumber - b.blockNumber)
 }
@@ -117,8 +134,7 @@ export async function readOwnRecords(
   const owner = as === 'auditor' ? ZERO_ADDRESS : list.owner
   const keys = await readKeyRing(contract, { asset: list.asset, owner, viewingKey })
   const records: HiddenRecord[] = []
-  for await (const stored of newestFirst(contract, list, keys))
-    records.push(opened(stored, keys, as ?? roleOf(stored.record, owner)))
+  for await (const record of newestFirst(contract, list, keys, as ?? 'owner')) records.push(record)
   return records.toReversed()
 }
 
@@ -156,18 +172,66 @@ export async function countRecords(
   return { count: integerOf(count), payments: integerOf(payments) }
 }
 
+/** A payment is in the records of both parties, so an `audit` takes only that of the sender. */
 async function* newestFirst(
   contract: HiddenAssetReader,
-  { asset, owner, count, fromBlock = 0, toBlock = Infinity }: RecordList,
-  { hasSettlement }: KeyRing,
-): AsyncGenerator<StoredRecord> {
-  for (let index = count - 1n; index >= 0n; index--) {
-    const call = { ...(hasSettlement ? PAYMENT_AT : RECORD_AT), values: [asset, owner, index] }
-    const stored = storedRecordOf(asset, Number(index), await contract.read(call))
-    if (stored.record.blockNumber < fromBlock) return
-    if (stored.record.blockNumber <= toBlock) yield stored
+  { asset, owner, count, fromBlock = 0, toBlock = Infinity, memory }: RecordList,
+  keys: KeyRing,
+  view: 'owner' | 'auditor' | 'audit',
+): AsyncGenerator<HiddenRecord> {
+  const call = keys.hasSettlement ? PAYMENT_AT : RECORD_AT
+  const read = async (index: number): Promise<StoredRecord> =>
+    storedRecordOf(asset, index, await contract.read({ ...call, values: [asset, owner, index] }))
+  const open = (page: readonly StoredRecord[]): readonly HiddenRecord[] =>
+    page
+      .filter(
+        ({ record }) => view !== 'audit' || record.kind !== 'payment' || record.from === owner,
+      )
+      .map((one) => opened(one, keys, view === 'owner' ? roleOf(one.record, owner) : 'auditor'))
+  let end = await countUpTo(toBlock, Number(count), read)
+  const start = await countUpTo(fromBlock - 1, end, read)
+  while (end > start) {
+    const first = Math.max(start, PAGE * Math.floor((end - 1) / PAGE))
+    const page = [await read(end - 1)]
+    const name = [view, call.signature, owner, first, end, asset].join(' ')
+    const place = await memory?.(page[0]!.record.blockNumber, name)
+    if (place?.text === undefined) {
+      for (let index = end - 2; index >= first; index--) page.push(await read(index))
+      const records = open(page)
+      // An unreadable payment may become readable through a later link between keys.
+      if (records.every(({ amount }) => amount !== undefined)) place?.keep(textOf(records))
+      yield* records
+    } else {
+      yield* recordsIn(place.text)
+    }
+    end = first
   }
 }
+
+/** How many of the first `count` records are in this block or an earlier one. The search begins with the newest. */
+async function countUpTo(
+  block: number,
+  count: number,
+  read: (index: number) => Promise<StoredRecord>,
+): Promise<number> {
+  if (block === Infinity) return count
+  let [low, high] = [0, block < 0 ? 0 : count]
+  for (let step = 1; low < high; step *= 2) {
+    const index = Math.max(high - step, Math.floor((low + high) / 2))
+    if ((await read(index)).record.blockNumber <= block) low = index + 1
+    else high = index
+  }
+  return low
+}
+
+/** Its length does not depend on the amounts. */
+const textOf = (records: readonly HiddenRecord[]): string =>
+  JSON.stringify(records, (key, value) =>
+    key === 'amount' ? String(value).padStart(AMOUNT_DIGITS, '0') : value,
+  )
+
+const recordsIn = (text: string): readonly HiddenRecord[] =>
+  JSON.parse(text, (key, value) => (key === 'amount' ? BigInt(value) : value))
 
 /** One record of an account, with its amount still encrypted. */
 export async function readRecord(

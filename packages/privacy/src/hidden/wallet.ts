@@ -24,7 +24,7 @@ import { assertInvoice, type HiddenInvoice } from './invoice.ts'
 import { publicViewingKey } from './keys.ts'
 import { type Debit, type HiddenWalletInit, OwnAccount } from './own-account.ts'
 import { assertUsable } from './receiver.ts'
-import { type BlockRange, countRecords, type HiddenRecord } from './records.ts'
+import { type BlockRange, countRecords, type HiddenRecord, type RecordMemory } from './records.ts'
 
 /** What the owner of a viewing key can read. */
 export interface HiddenBalance {
@@ -104,7 +104,9 @@ export class HiddenWallet<TResult = unknown> {
   }
 
   /** The payments, issues and withdrawals of the account, oldest first. Throws `PRIVACY_OLD_RULES` for version 1. */
-  async history(range: BlockRange = {}): Promise<readonly HiddenRecord[]> {
+  async history(
+    range: BlockRange & { readonly memory?: RecordMemory } = {},
+  ): Promise<readonly HiddenRecord[]> {
     await assertVersion2(this.#own.contract, this.#own.asset)
     await this.#own.read()
     const { count } = await countRecords(this.#own.contract, this.#own.asset, this.#own.owner)

@@ -6,6 +6,7 @@
 import { bytesToBigInt, to0x } from '@bcos-ts/common'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { AMOUNTS_BYTES, AT, creditFor, pointsOf } from '@bcos-ts/protocol/internal/hidden'
+import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import { bytesAt, exactText } from '../hidden/audit.ts'
 import {
   bareAddress,
@@ -53,6 +54,12 @@ export function isLogOf(
     payment.to === listed.to &&
     to0x(creditFor(amounts, 'auditor')) === listed.encryptedAmount
   )
+}
+
+/** The name under which a reader keeps a listed payment. It has the ciphertext, so it fits no other amount on any chain. */
+export function nameOfListed(listed: IndexedTransfer): string {
+  const { blockNumber, time, transactionHash, logIndex, from, to, encryptedAmount } = listed
+  return [blockNumber, time, transactionHash, logIndex, from, to, encryptedAmount].join(' ')
 }
 
 function is(log: Log | undefined, kind: keyof typeof TOPICS): boolean {

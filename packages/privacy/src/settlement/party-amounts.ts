@@ -9,6 +9,8 @@ import { type HiddenAssetReader, type LoggedTransaction, readAccount } from '../
 import { type KeyRing, readKeyRing } from './key-ring.ts'
 import { isLogOf, type LoggedPayment, paymentsIn } from './logged-payments.ts'
 
+const RECEIPTS_AT_ONCE = 16
+
 interface Access {
   readonly viewingKey: Uint8Array
   readonly receiptOf: (hash: string) => Promise<LoggedTransaction | undefined>
@@ -35,8 +37,13 @@ export async function partyAmounts(
     return secret && readAmount(amounts, secret, reader)
   }
   const found = new Map<IndexedTransfer, bigint | undefined>()
-  for (const transfer of transfers) {
-    const receipt = await receiptOf(transfer.transactionHash)
+  let receipts: readonly (LoggedTransaction | undefined)[] = []
+  for (const [at, transfer] of transfers.entries()) {
+    if (at % RECEIPTS_AT_ONCE === 0)
+      receipts = await Promise.all(
+        transfers.slice(at, at + RECEIPTS_AT_ONCE).map((one) => receiptOf(one.transactionHash)),
+      )
+    const receipt = receipts[at % RECEIPTS_AT_ONCE]
     const logged =
       receipt &&
       paymentsIn(receipt).find((one) => isLogOf(one, { encryptedAmount: '', ...transfer }))

@@ -19,7 +19,7 @@ import { Sm2Point } from '@bcos-ts/crypto/sm2'
 import { AT, pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { fastKeccak256, ownPointSums } from '../curve/engine.ts'
-import { BASE, POINT_BYTES, pointBytes } from '../curve/points.ts'
+import { BASE, POINT_BYTES, pointBytes, readPoint, times } from '../curve/points.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import { exactText } from '../hidden/audit.ts'
 import { SLOT, sumOf } from '../hidden/generators.ts'
@@ -100,8 +100,7 @@ export class SealedReference {
   open(at: number, secretKey: Uint8Array, parties: ReferenceParties): OpenedReference | undefined {
     const slot = this.#from(at).subarray(0, SLOT_BYTES)
     try {
-      const point = curveOf(slot).fromBytes(slot.subarray(KEY_BYTES, -SEED_BYTES))
-      const shared = point.multiply(bytesToBigInt(secretKey)).toBytes()
+      const shared = sharedPointOf(slot, bytesToBigInt(secretKey))
       return this.openWithSeed(masked(slot.subarray(-SEED_BYTES), hashOf('mask', shared)), parties)
     } catch {
       // The bytes are no point.
@@ -137,6 +136,15 @@ export function referenceOfLogged(
   const isNamed = (at: number): boolean =>
     sealed?.readers[at] === referenceKeyOf(pointsOf(keys, at))
   return isNamed(AT.receiver) && isNamed(AT.auditor) ? sealed : undefined
+}
+
+/** The key of a reader is a lasting secret, so the time does not depend on it. Throws for a slot without a point. */
+function sharedPointOf(slot: Uint8Array, secret: bigint): Uint8Array {
+  const bytes = slot.subarray(KEY_BYTES, -SEED_BYTES)
+  if (curveOf(slot) === Sm2Point) return Sm2Point.fromBytes(bytes).multiply(secret).toBytes()
+  const point = readPoint(bytes)
+  if (point === undefined) throw new InvalidPrivacyInputError('reference', 'it has no point')
+  return pointBytes(times(point, secret))
 }
 
 function encrypt(

@@ -10,6 +10,7 @@ import {
   type HiddenAudit,
   type HiddenRecord,
   readHolders,
+  type RecordMemory,
 } from '../hidden/records.ts'
 import { type KeyRing, readKeyChanges, readKeyRing } from './key-ring.ts'
 import { amountOf, type HiddenOffer, offerIds, readOffer } from './read-offers.ts'
@@ -51,7 +52,7 @@ export interface HiddenReport {
 /** The records of `auditHiddenAsset` with deposits and settlements told apart, offers, changes of keys, and the reserve. */
 export async function reportHiddenAsset(
   contract: HiddenAssetReader,
-  audit: HiddenAudit & { readonly hasOnlyMovements?: boolean },
+  audit: HiddenAudit & { readonly hasOnlyMovements?: boolean; readonly memory?: RecordMemory },
 ): Promise<HiddenReport> {
   const { asset, fromBlock = 0 } = audit
   const keys = await readKeyRing(contract, { ...audit, owner: ZERO_ADDRESS })

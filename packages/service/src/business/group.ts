@@ -79,6 +79,11 @@ export class Group {
     return this.client.groupId
   }
 
+  /** The folder of the member. */
+  get folder(): string {
+    return this.#around.init.folder
+  }
+
   get clock(): Clock {
     return this.#around.clock
   }

@@ -7,6 +7,7 @@ import { fromHex } from '@bcos-ts/common'
 import {
   isLogOf,
   type LoggedPayment,
+  nameOfListed,
   paymentsIn,
   readAmount,
   type StoredRecord,
@@ -15,6 +16,8 @@ import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import type { IndexedTransfer, IndexPage } from '@bcos-ts/protocol/ports'
 import type { TransactionReceipt } from '@bcos-ts/sdk'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { Readings } from '@bcos-ts/shell/internal/sealed'
 import type { Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { Repayments } from '../invoices/repayments.ts'
@@ -42,6 +45,19 @@ interface Reader {
 type Encrypted = Pick<LoggedPayment, 'keys' | 'amounts'> & {
   readonly payment: Readonly<Record<'asset' | 'from' | 'to', string>>
 }
+
+/** What the keys of this member find in a transfer. */
+interface Content {
+  readonly units?: string | undefined
+  readonly offer?: string | undefined
+  readonly reference?: string | undefined
+  readonly problem?: Payment['referenceProblem']
+  /** Whether the reference is opened or absent. Any other one may become readable. */
+  readonly isComplete?: boolean
+}
+
+/** The digits of the largest hidden amount. */
+const UNITS_DIGITS = 20
 
 export const gapsOf = ({ gaps = [] }: IndexPage<unknown>): readonly string[] =>
   gaps.filter(({ kind }) => !OTHER_GAPS.has(kind)).map(({ reason }) => reason)
@@ -78,6 +94,7 @@ export class PaymentReader {
   readonly #scope: Scope
   readonly #repayments: Repayments
   readonly #store: ScopeWithOperations['store'] | undefined
+  #readings: Readings | undefined
 
   /** With the `store`, a payer also reads the references that have not left the member. */
   constructor(scope: Scope, store?: ScopeWithOperations['store']) {
@@ -110,7 +127,8 @@ export class PaymentReader {
     )
     if (asset !== undefined && to?.isOwn === true) names.pinReceived(asset)
     const { name = assetId, decimals = 0, issuer } = asset ?? {}
-    const { units, offer } = await this.#amountOf(transfer)
+    const content = await this.#contentOf(transfer, asset)
+    const { units, offer } = content
     return {
       kind: await this.#kindOf(transfer, offer),
       from,
@@ -119,10 +137,10 @@ export class PaymentReader {
       assetId,
       issuer,
       ...(units !== undefined && {
-        amount: amountText(units, { decimals }),
-        smallestUnits: String(units),
+        amount: amountText(BigInt(units), { decimals }),
+        smallestUnits: String(BigInt(units)),
       }),
-      ...(asset && (await this.#referenceOf(transfer, asset))),
+      ...(asset && this.#shownReference(transfer, content)),
       offer,
       transaction: transfer.transactionHash,
       block: transfer.blockNumber,
@@ -160,10 +178,38 @@ export class PaymentReader {
     return secret && readAmount(amounts, secret, 'auditor')
   }
 
-  async #referenceOf(transfer: IndexedTransfer, asset: KnownAsset) {
-    const { opened, problem } =
-      (await this.references.read(transfer, asset).catch(unlessOutage)) ?? {}
-    if (opened ?? problem) return { reference: opened?.text, referenceProblem: problem }
+  async #contentOf(transfer: IndexedTransfer, asset: KnownAsset | undefined): Promise<Content> {
+    if (transfer.isAmountHidden !== true)
+      return { units: transfer.amount, ...(await this.#referenceOf(transfer, asset)) }
+    const { folder, suite, number } = this.#scope.group
+    this.#readings ??= new Readings(
+      memberPath(folder, 'readings'),
+      suite.name,
+      number,
+      this.keys.owned.values(),
+    )
+    const name = `payment ${nameOfListed(transfer)}`
+    const kept: Content = JSON.parse(this.#readings.find(transfer.blockNumber, name) ?? '{}')
+    if (kept.isComplete === true) return kept
+    const isNew = kept.units === undefined
+    const { units, offer } = isNew ? await this.#amountOf(transfer) : kept
+    const content = { units, offer, ...(await this.#referenceOf(transfer, asset)) }
+    if (units !== undefined && (isNew || content.isComplete === true))
+      this.#readings.keep(transfer.blockNumber, name, JSON.stringify(content))
+    return content
+  }
+
+  async #referenceOf(transfer: IndexedTransfer, asset: KnownAsset | undefined): Promise<Content> {
+    const {
+      opened,
+      problem,
+      isAbsent = false,
+    } = (asset && (await this.references.read(transfer, asset).catch(unlessOutage))) ?? {}
+    return { reference: opened?.text, problem, isComplete: isAbsent || opened !== undefined }
+  }
+
+  #shownReference(transfer: IndexedTransfer, { reference, problem }: Content) {
+    if ((reference ?? problem) !== undefined) return { reference, referenceProblem: problem }
     const { transactionHash: hash, blockNumber: block, transactionIndex: index } = transfer
     const own = this.#store?.committedAt({ hash, block, index })
     return { reference: own?.terms.reference }
@@ -178,18 +224,17 @@ export class PaymentReader {
   }
 
   async #amountOf({
-    isAmountHidden,
-    amount,
     transactionHash,
     from,
     to,
     encryptedAmount = '',
-  }: IndexedTransfer) {
-    if (isAmountHidden !== true) return { units: amount, offer: undefined }
+  }: IndexedTransfer): Promise<Content> {
     const logged = paymentsIn(await receiptOf(this.#scope.group, transactionHash)).find((one) =>
       isLogOf(one, { from, to, encryptedAmount }),
     )
-    return { units: logged && (await this.unitsOf(logged)), offer: logged?.payment.offer }
+    const units = logged && (await this.unitsOf(logged))
+    // With leading zeros, the length of a kept entry does not depend on the amount.
+    return { units: units?.toString().padStart(UNITS_DIGITS, '0'), offer: logged?.payment.offer }
   }
 
   async #kindOf(transfer: IndexedTransfer, offer: string | undefined): Promise<Payment['kind']> {

@@ -120,6 +120,8 @@ type Transfer = Pick<IndexedTransfer, 'from' | 'to' | 'sender' | 'transactionHas
 
 interface Found {
   readonly opened?: OpenedReference
+  /** The transaction has no reference. */
+  readonly isAbsent?: boolean
   readonly problem?: Payment['referenceProblem']
 }
 
@@ -154,7 +156,7 @@ export class ReferenceReader {
     if (roles.length === 0 && this.#keys.owned.size === 0) return {}
     const transaction = await this.#group.client.getTransactionByHash(transfer.transactionHash)
     const sealed = transaction && SealedReference.of(transaction.extraData)
-    if (sealed === undefined) return {}
+    if (sealed === undefined) return { isAbsent: transaction !== undefined }
     const found = await this.#open(sealed, { from: sender, to }, roles, asset)
     if (found.problem === 'missingKey' && roles.length === 0) return {}
     const [, ofReceiver = '', ofAuditor] = sealed.readers

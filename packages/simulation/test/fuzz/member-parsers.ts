@@ -7,10 +7,10 @@ import { readFileSync } from 'node:fs'
 import { concatBytes, fromHex, fromUtf8, utf8 } from '@bcos-ts/common'
 import { guomiSuite, sha256, standardSuite } from '@bcos-ts/crypto'
 import { decodeInvitation, encodeInvitation } from '../../../alliance/src/invitation.ts'
-import { unseal } from '../../../recovery/src/algorithms.ts'
 import { parseRecoveryFile, recoveryText } from '../../../recovery/src/recovery-file.ts'
 import { readList } from '../../../service/src/commands/lists/file.ts'
 import { typedUnits } from '../../../service/src/commands/typed-amount.ts'
+import { unseal } from '../../../shell/src/sealed/algorithms.ts'
 import type { Parser } from './parsers.ts'
 
 const CNY = { name: 'cny', decimals: 2, isHidden: true }

@@ -9,10 +9,11 @@ import {
   HIDDEN_ASSET_ADDRESS,
   hiddenAssetDecimals,
 } from '@bcos-ts/privacy'
-import { partyAmounts } from '@bcos-ts/privacy/internal'
-import type { ChainIndex } from '@bcos-ts/protocol/ports'
+import { nameOfListed, partyAmounts } from '@bcos-ts/privacy/internal'
+import type { ChainIndex, IndexedTransfer } from '@bcos-ts/protocol/ports'
 import { type Client, generateAccount, NativeContract } from '@bcos-ts/sdk'
 import { withHiddenAmounts } from '@bcos-ts/sdk/audit'
+import { type Readings, readingsOfUser } from '@bcos-ts/shell/internal/sealed'
 
 /** No vote can have frozen a new account. */
 const contractOf = async (client: Client): Promise<NativeContract> =>
@@ -50,25 +51,54 @@ export function decimalsReader(
 
 /** The payments with the amounts that this key reads as auditor, payer or receiver. A gap tells of the others. */
 export function transfersFor(client: Client, viewingKey: Uint8Array): ChainIndex['transfers'] {
+  let readings: Readings | undefined
   return async (filter) => {
     const page = await client.index.transfers(filter)
     const hidden = page.items.filter((one) => one.encryptedAmount !== undefined)
     return withHiddenAmounts(
       async () => page,
-      async (listed) => {
-        const contract = await contractOf(client).catch(unlessUnanswered)
-        const assets = listed.map(({ asset }) => asset)
-        const earlier =
-          contract &&
-          (await earlierAuditorKeys(contract, assets, viewingKey).catch(unlessUnanswered))
-        const audited = auditedAmounts(listed, viewingKey, earlier)
-        const others = hidden.filter((_, at) => audited[at] === undefined)
-        const receiptOf = (hash: string) => client.getTransactionReceipt(hash)
-        const own =
-          contract &&
-          (await partyAmounts(contract, others, { viewingKey, receiptOf }).catch(unlessUnanswered))
-        return hidden.map((one, at) => audited[at] ?? own?.get(one))
+      async () => {
+        readings ??= readingsOfUser(
+          (await client.suite().catch(unlessUnanswered))?.name ?? 'standard',
+          client.groupId,
+          viewingKey,
+        )
+        const amounts = new Map<IndexedTransfer, bigint>()
+        for (const one of hidden) {
+          const kept = readings.find(one.blockNumber, nameOfListed(one))
+          if (kept !== undefined) amounts.set(one, BigInt(kept))
+        }
+        for (const [one, amount] of await decrypt(
+          client,
+          viewingKey,
+          hidden.filter((it) => !amounts.has(it)),
+        )) {
+          if (amount === undefined) continue
+          amounts.set(one, amount)
+          readings.keep(one.blockNumber, nameOfListed(one), String(amount))
+        }
+        return hidden.map((one) => amounts.get(one))
       },
     )(filter)
   }
+}
+
+async function decrypt(
+  client: Client,
+  viewingKey: Uint8Array,
+  hidden: readonly IndexedTransfer[],
+): Promise<ReadonlyMap<IndexedTransfer, bigint | undefined>> {
+  if (hidden.length === 0) return new Map()
+  const listed = hidden.map(({ asset = '', encryptedAmount = '' }) => ({ asset, encryptedAmount }))
+  const contract = await contractOf(client).catch(unlessUnanswered)
+  const assets = listed.map(({ asset }) => asset)
+  const earlier =
+    contract && (await earlierAuditorKeys(contract, assets, viewingKey).catch(unlessUnanswered))
+  const audited = auditedAmounts(listed, viewingKey, earlier)
+  const others = hidden.filter((_, at) => audited[at] === undefined)
+  const receiptOf = (hash: string) => client.getTransactionReceipt(hash)
+  const own =
+    contract &&
+    (await partyAmounts(contract, others, { viewingKey, receiptOf }).catch(unlessUnanswered))
+  return new Map(hidden.map((one, at) => [one, audited[at] ?? own?.get(one)]))
 }

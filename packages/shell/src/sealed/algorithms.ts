@@ -1,5 +1,5 @@
 /**
- * The hash and the cipher of recovery files and backups, in both suites (protocol/recovery §1).
+ * The hash and the cipher of recovery files, backups and readings, in both suites (protocol/recovery §1).
  * @module
  */
 import { createCipheriv, createDecipheriv, createHash, createHmac } from 'node:crypto'
