@@ -122,7 +122,7 @@ const KEY = 'regulator/keys/viewing.pem'
 const COMMANDS = [
   [`payments --limit ${options.payments} --json`, 'payments --limit 1 --json'],
   [
-    `index payments regulator -g business --viewing-key ${KEY} --csv`,
+    `index payments regulator -g business --viewing-key ${KEY} --json`,
     'index payments regulator -g business --limit 1',
   ],
   [

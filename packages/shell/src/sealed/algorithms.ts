@@ -16,6 +16,7 @@ const NONCE = new Uint8Array(12)
 let sm4Gcm: ReturnType<typeof nodeSm4Gcm> | undefined
 const sm4With = (key: Uint8Array) => (sm4Gcm ??= nodeSm4Gcm()).withKey(key.slice(0, SM4_KEY_BYTES))
 
+/** In hexadecimal digits. */
 export function hashOf(suite: SuiteName, bytes: Uint8Array): string {
   return createHash(HASHES[suite]).update(bytes).digest('hex')
 }
