@@ -14,6 +14,7 @@ import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
 import { PLACES } from './steps/places.ts'
+import { READINGS } from './steps/readings.ts'
 import { REDEMPTIONS } from './steps/redemptions.ts'
 import { SOLE_SEALER } from './steps/sole-sealer.ts'
 import { STAFF } from './steps/staff.ts'
@@ -27,6 +28,7 @@ export const MOVES: Moves = {
   ...LISTS,
   ...CHAINS,
   ...PLACES,
+  ...READINGS,
   ...REDEMPTIONS,
   ...STAFF,
   ...COMPANY_LOGIN,

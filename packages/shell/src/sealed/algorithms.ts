@@ -1,5 +1,5 @@
 /**
- * The hash and the cipher of recovery files and backups, in both suites (protocol/recovery §1).
+ * The hash and the cipher of recovery files, backups and readings, in both suites (protocol/recovery §1).
  * @module
  */
 import { createCipheriv, createDecipheriv, createHash, createHmac } from 'node:crypto'
@@ -16,6 +16,7 @@ const NONCE = new Uint8Array(12)
 let sm4Gcm: ReturnType<typeof nodeSm4Gcm> | undefined
 const sm4With = (key: Uint8Array) => (sm4Gcm ??= nodeSm4Gcm()).withKey(key.slice(0, SM4_KEY_BYTES))
 
+/** In hexadecimal digits. */
 export function hashOf(suite: SuiteName, bytes: Uint8Array): string {
   return createHash(HASHES[suite]).update(bytes).digest('hex')
 }
