@@ -3,6 +3,8 @@
  * @module
  */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { votesFolder } from '@bcos-ts/chain-data'
+import { SoleSealerFiles } from '@bcos-ts/chain-data/internal'
 import { type Clock, isBcosError, messageOf, monotonicClock } from '@bcos-ts/common'
 import { BEAT_MS, type DatabaseState, noteHeight } from '@bcos-ts/storage-crud/server'
 import { FeatureNotOfferedError } from './errors.ts'
@@ -11,11 +13,15 @@ import type { NodeFiles } from './node-files.ts'
 import { inspectDatabase } from './parts/database-storage.ts'
 
 const POLL_MS = 500
+/** A holder that was seen for this long has waited for its observers, and the rest of its lease has passed. */
+const SETTLED_MS = 30_000
 
 export interface SharedDatabase {
   readonly groupId: number
   readonly settingsFile: string
   readonly inspect: () => Promise<DatabaseState>
+  /** Is called when the database passes from a running process to this one, without an outage of its server. */
+  readonly onTakeOver: () => void
 }
 
 /**
@@ -42,13 +48,15 @@ export async function startAsStandby<T>(
 export function sharedDatabases(configFile: string): readonly SharedDatabase[] {
   const { registry } = readNodeFolder(configFile)
   return registry.ids().map((groupId) => {
-    const { config, settingsFile, dataFolder } = registry.read(groupId)
+    const { config, settingsFile, dataFolder, genesis } = registry.read(groupId)
     const { database } = config.storage
     if (database !== undefined)
       return {
         groupId,
         settingsFile,
         inspect: async () => noteHeight(dataFolder, await inspectDatabase(database)),
+        onTakeOver: () =>
+          new SoleSealerFiles(votesFolder(dataFolder, genesis.consensusType)).noteTakeOver(),
       }
     throw new FeatureNotOfferedError(settingsFile, {
       feature: 'standby',
@@ -56,6 +64,11 @@ export function sharedDatabases(configFile: string): readonly SharedDatabase[] {
       remedy: 'move them to a database server',
     })
   })
+}
+
+async function holderOf(databases: readonly SharedDatabase[]): Promise<string | undefined> {
+  const states = await Promise.all(databases.map(({ inspect }) => inspect()))
+  return states.find(({ holder }) => holder !== undefined)?.holder
 }
 
 /** Resolves when no process holds one of them, or when `signal` aborts. */
@@ -66,23 +79,25 @@ export async function waitForDatabases(
   clock: Clock = monotonicClock,
 ): Promise<void> {
   let reported = ''
+  let heldSinceMs = Infinity
   for (let notBeforeMs = 0; ; await sleep(POLL_MS)) {
     if (signal?.aborted === true) return
     let reason: string | undefined
     try {
-      const holder = (await Promise.all(databases.map(({ inspect }) => inspect()))).find(
-        (one) => one.holder !== undefined,
-      )?.holder
-      if (holder === undefined && clock.nowMs() >= notBeforeMs) return
+      const holder = await holderOf(databases)
+      if (holder === undefined && clock.nowMs() >= notBeforeMs) break
+      heldSinceMs = holder === undefined ? Infinity : Math.min(heldSinceMs, clock.nowMs())
       reason = holder && `${holder} uses the database`
     } catch (error) {
       if (!isBcosError(error, 'STORAGE_UNAVAILABLE')) throw error
       reason = messageOf(error)
+      heldSinceMs = Infinity
       // The holder could not extend its lease either, and may need to open its groups again.
       notBeforeMs = clock.nowMs() + 3 * BEAT_MS
     }
     if (reason !== undefined && reason !== reported) report((reported = reason))
   }
+  if (clock.nowMs() - heldSinceMs >= SETTLED_MS) for (const one of databases) one.onTakeOver()
 }
 
 export function withFixedGroups({ config, ...files }: NodeFiles): NodeFiles {

@@ -4,20 +4,26 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { systemClock } from '@bcos-ts/common'
 import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { SoleSealerNotes } from '@bcos-ts/ledger'
 
 const EXPLANATION =
   'This node was recovered. It seals again when it has the blocks of the other members.\n'
+/** The note of a take-over whose start has failed must not count for a later start. */
+const TAKE_OVER_MS = 30_000
 
 /** The notes of one group. A running node notices their changes. */
 export class SoleSealerFiles implements SoleSealerNotes {
   /** It exists from a recovery until the node has the blocks of the other members. */
   readonly recoveryFile: string
   readonly #folder: string
+  /** It lies outside the folder, because a recovery concludes from that folder that the node has its votes. */
+  readonly #takeOverFile: string
 
   constructor(votesFolder: string) {
     this.#folder = votesFolder
+    this.#takeOverFile = `${votesFolder}.taken-over`
     this.recoveryFile = join(votesFolder, 'blocks.awaited')
   }
 
@@ -43,6 +49,27 @@ export class SoleSealerFiles implements SoleSealerNotes {
       removeFile(this.recoveryFile)
     } catch {
       // The group reports a disk that refuses writes. The file then only repeats the wait at the next start.
+    }
+  }
+
+  /** Another process has run on the database until now, so the data are no old copy. */
+  noteTakeOver(): void {
+    try {
+      replaceFile(this.#takeOverFile, String(systemClock.nowMs()))
+    } catch {
+      // Without the note, the node only waits as after any start.
+    }
+  }
+
+  claimTakeOver(): boolean {
+    const file = this.#takeOverFile
+    try {
+      const ageMs = systemClock.nowMs() - Number(readFileSync(file, 'utf8'))
+      removeFile(file)
+      return Math.abs(ageMs) < TAKE_OVER_MS
+    } catch {
+      // An ordinary start has no such file.
+      return false
     }
   }
 

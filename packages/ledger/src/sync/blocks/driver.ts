@@ -145,7 +145,7 @@ export class BlockSyncDriver {
         return this.onMalformed(from, messageOf(error))
       }
     }
-    for (const candidate of candidates) this.#guard?.onBlock(candidate)
+    for (const candidate of candidates) this.#guard?.onBlock(candidate, this.#state)
     return this.submit({ type: 'blocks', from, blocks: candidates })
   }
 
@@ -168,7 +168,7 @@ export class BlockSyncDriver {
 
   status(): SyncStatus {
     const { peers, genesisHash } = this.#state
-    const known = credibleBlock(this.#state, this.#host.clock.nowMs())
+    const known = this.#credibleBlock(this.#host.clock.nowMs())
     const stopReason = this.#guard?.stopReason(this.#state)
     return {
       isSyncing: this.isSyncing(),
@@ -202,10 +202,14 @@ export class BlockSyncDriver {
   #behind(): number {
     const nowMs = this.#host.clock.nowMs()
     if (this.#lag.state !== this.#state || this.#lag.nowMs !== nowMs) {
-      const known = credibleBlock(this.#state, nowMs)
+      const known = this.#credibleBlock(nowMs)
       this.#lag = { state: this.#state, nowMs, blocks: known.number - this.#state.head.number }
     }
     return this.#lag.blocks
+  }
+
+  #credibleBlock(nowMs: number): ChainPoint {
+    return credibleBlock(this.#state, nowMs, this.#guard?.ignoresClaims(this.#state))
   }
 
   #isStalled(): boolean {

@@ -140,9 +140,14 @@ export function highest(found: readonly Source[], head: ChainPoint): ChainPoint 
 /**
  * The highest block that certainly exists. Up to f sealers may be malicious, so the lowest of the f + 1 highest claims
  * counts. A peer whose blocks were committed since this node fell behind counts alone. A single malicious node can
- * therefore neither stop consensus nor make this node refuse its clients.
+ * therefore neither stop consensus nor make this node refuse its clients. With `ignoresClaims`, the only sealer believes
+ * only peers whose blocks it has committed.
  */
-export function credibleBlock(state: BlockSyncState, nowMs: number): ChainPoint {
+export function credibleBlock(
+  state: BlockSyncState,
+  nowMs: number,
+  ignoresClaims = false,
+): ChainPoint {
   const { head, view } = state
   const ahead = sources(state, nowMs)
   const proven = highest(
@@ -152,7 +157,7 @@ export function credibleBlock(state: BlockSyncState, nowMs: number): ChainPoint 
   // An observer that has failed to send its blocks must not stop the only sealer again.
   if (view.sealers.length === 1 && view.sealers[0] === view.self)
     return highest(
-      ahead.filter(({ offences }) => offences === 0),
+      ahead.filter(({ offences }) => offences === 0 && !ignoresClaims),
       proven,
     )
   const sealers = new Set(view.sealers)

@@ -23,7 +23,7 @@ export interface ForkSearchHost {
 /** The first block of a peer that this node does not have. */
 export interface Fork extends ChainPoint {
   readonly peer: NodeId
-  /** The only sealer of that height has signed or sent it. */
+  /** The present only sealer has signed or sent it, and sealed alone at that height too. */
   readonly isProven: boolean
 }
 
@@ -62,7 +62,10 @@ export class ForkSearch {
     else this.#ask(peer, { same: 0, last: latest.number })
   }
 
-  onBlock({ from: peer, number, hash, bytes }: BlockCandidate): Fork | undefined {
+  onBlock(
+    { from: peer, number, hash, bytes }: BlockCandidate,
+    sealers: readonly NodeId[],
+  ): Fork | undefined {
     const { chain, suite } = this.#host
     const range = this.#ranges.get(peer)
     if (range === undefined || number !== middleOf(range)) return undefined
@@ -71,15 +74,23 @@ export class ForkSearch {
     if (block === undefined) return undefined
     if (chain.numberOf(hash) === number) this.#ask(peer, { ...range, same: number })
     else if (chain.numberOf(toHex(block.parentHash)) === number - 1)
-      return { peer, number, hash, isProven: this.#isOfSealer(block, peer) }
+      return { peer, number, hash, isProven: this.#isOfSealer(block, peer, sealers) }
     else this.#ask(peer, { ...range, last: number - 1 })
     return undefined
   }
 
-  #isOfSealer({ number, hash, signatures: [signed] }: SuccessorClaim, peer: NodeId): boolean {
+  /**
+   * A former sealer, or the thief of its key, can sign any number of old blocks. And a sealer that was not alone has sent the others
+   * its signatures of blocks that were never committed. So neither proves a fork.
+   */
+  #isOfSealer(
+    { number, hash, signatures: [signed] }: SuccessorClaim,
+    peer: NodeId,
+    sealers: readonly NodeId[],
+  ): boolean {
     const { chain, suite } = this.#host
     const [sealer, second] = chain.header(number)?.sealerList ?? []
-    if (sealer === undefined || second !== undefined) return false
+    if (sealer === undefined || second !== undefined || sealers.join() !== sealer) return false
     if (sealer === peer) return true
     return signed !== undefined && suite.verify(signed.signature, hash, fromHex(sealer))
   }

@@ -18,6 +18,8 @@ export interface SoleSealerNotes {
   reportedHeight(): number | undefined
   /** The node has the blocks of the other members. */
   endRecovery(): void
+  /** Whether this process has just got the database from another one that ran on it. It is true only once. */
+  claimTakeOver?(): boolean
   /** Whether the operator has given up the branch that begins with this block. */
   isAbandoned(hash: HashText): boolean
   /** The file with which the operator does that. */
@@ -33,7 +35,7 @@ export class SoleSealerGuard {
   readonly #host: Host
   readonly #notes: SoleSealerNotes
   readonly #search: ForkSearch
-  #rollCall: RollCall | undefined = new RollCall()
+  #rollCall: RollCall | undefined
   #progress = { height: -1, isAnswered: false, atMs: 0 }
   #fork: Fork | undefined
 
@@ -41,6 +43,13 @@ export class SoleSealerGuard {
     this.#host = host
     this.#notes = notes
     this.#search = new ForkSearch(host)
+    const isCurrent = notes.claimTakeOver?.() === true && notes.reportedHeight() === undefined
+    this.#rollCall = isCurrent ? undefined : new RollCall()
+  }
+
+  /** A peer could stop the sealer for ever with claims that it withdraws in time. A node without blocks does not know its members yet. */
+  ignoresClaims({ head }: BlockSyncState): boolean {
+    return this.#rollCall === undefined && head.number > 0
   }
 
   holdsSealing(state: BlockSyncState): boolean {
@@ -62,9 +71,9 @@ export class SoleSealerGuard {
     if (this.#rollCall !== undefined) this.#callRoll(this.#rollCall, state)
   }
 
-  onBlock(block: BlockCandidate): void {
+  onBlock(block: BlockCandidate, { view }: BlockSyncState): void {
     const { logger } = this.#host
-    const fork = unlessUnreadable(() => this.#search.onBlock(block))
+    const fork = unlessUnreadable(() => this.#search.onBlock(block, view.consensusNodes))
     if (fork === undefined) return
     if (!fork.isProven || this.#notes.isAbandoned(fork.hash)) {
       logger.warn('A peer is on another chain', { peer: fork.peer, fromBlock: fork.number })
