@@ -120,6 +120,15 @@ export class OperationStore {
     return last
   }
 
+  /** The next scans for transactions and for confirmations read all blocks after this one. */
+  async rewindScans(block: number): Promise<void> {
+    for (const name of ['scanned', 'confirmed/block/'])
+      for await (const [key, last] of this.#journal.entries(
+        below(`counter/${this.#group}/${name}`),
+      ))
+        if (Number(last) > block) void this.#journal.write([[key, String(block)]])
+  }
+
   /** Stores an operation, and the transaction that has just got its outcome. Resolves when that is durable. */
   save(record: OperationRecord, position?: Position): Promise<void> {
     const { id, payload } = record

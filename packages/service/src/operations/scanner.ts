@@ -4,7 +4,7 @@
  * Invariant: the journal has every transaction of the service up to the block `height`.
  * @module
  */
-import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
+import { bareHex, isBcosError, messageOf, type Timers } from '@bcos-ts/common'
 import { outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type MinedTransaction, ownershipOf, type TransactionReceipt } from '@bcos-ts/sdk'
 import { reasonOf } from '@bcos-ts/sdk/internal'
@@ -22,6 +22,7 @@ import {
   type OperationRecord,
   type RecordBase,
 } from './record.ts'
+import { SeenBlocks } from './seen-blocks.ts'
 import { Slices } from './slices.ts'
 import { type Outcome, step } from './step.ts'
 
@@ -61,6 +62,7 @@ const UNREADABLE: OnChainRequest = {
 }
 
 export class Scanner {
+  readonly seenBlocks: SeenBlocks
   readonly #parts: ScannerParts
   readonly #receipts = new Slices()
   #last:
@@ -70,8 +72,9 @@ export class Scanner {
   #next: Promise<number> | undefined
   #mayHaveUnread = true
 
-  constructor(parts: ScannerParts) {
+  constructor(parts: ScannerParts & { readonly timers: Timers }) {
     this.#parts = parts
+    this.seenBlocks = new SeenBlocks(parts.scope.group, parts.store, parts.timers)
   }
 
   /** Stores that an account signs for the service, before its first signature. */
@@ -157,6 +160,7 @@ export class Scanner {
         : await this.#outcomeOf(signed, receipt)
     const isAwaited = store.getUnfinished(signed.id)?.transaction === hash
     if (!isAwaited && store.knows({ hash, block, index })) return store.durable()
+    this.seenBlocks.note(receipt)
     // Only an operation that the runner drives already can return to its preparation.
     const next = step(store.get(signed.id), {
       type: 'committed',
@@ -252,6 +256,7 @@ export class Scanner {
       this.addSender(`0x${(await keys.account(name, suite)).address}`)
     const { senders, former } = settings.content
     const { indexedBlock: height, latestBlock } = await client.index.status()
+    await this.seenBlocks.follow()
     if (latestBlock - height > LAG_MAX)
       fail('SERVICE_UNAVAILABLE', `the index has reached block ${height} of ${latestBlock}`)
     this.#assertTakenOver(height)

@@ -23,7 +23,7 @@ const FILES = [
 /** The manual promises a backup within seconds of a change. */
 export const awaitBackup = (): Promise<void> => sleep(time, 6000)
 
-async function loseJournal({ home, office }: World): Promise<void> {
+export async function loseJournal({ home, office }: World): Promise<void> {
   await office.close()
   rmSync(join(home.folder, 'service/local'), { recursive: true, force: true })
   await office.open()

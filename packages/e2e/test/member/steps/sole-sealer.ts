@@ -10,6 +10,7 @@ import { demand } from '../orders.ts'
 import { Program } from '../programs.ts'
 import { time, within, wrongClock } from '../system.ts'
 import { move, type Moves, skip, type World } from '../world.ts'
+import { loseJournal } from './emergencies.ts'
 import { expectWork, reboot, YEAR_MS } from './unattended.ts'
 
 async function pay(world: World): Promise<void> {
@@ -43,6 +44,14 @@ async function startFromSnapshot(world: World): Promise<void> {
   await reboot(world)
 }
 
+/** The journal has an operation that the chain lacks. The operator then does what the error says. */
+async function expectStop(world: World, line: string): Promise<void> {
+  const { text } = await world.home.finish(new Program(`${line} -d ${world.home.folder}`))
+  if (!text.includes('move service/local/journal away'))
+    world.report('progress', 'the service does not notice that its blocks are gone', text)
+  await loseJournal(world)
+}
+
 const TERMS = {
   weights: { losses: 2 },
   shapes: ['lender'],
@@ -68,8 +77,11 @@ export const SOLE_SEALER: Moves = {
     ...TERMS,
     async take(world) {
       const { home, rival } = world
+      const create = 'asset create forked --decimals 0 --public -g business'
+      const line = `${create} --key fork-${world.model.unique()}`
       await startFromSnapshot(world)
-      await home.must('asset create forked --decimals 0 --public -g business', 30)
+      await expectStop(world, line)
+      await home.must(line, 30)
       await rival.start()
       await world.rivalOffice.open()
       const isReported = async (): Promise<boolean> =>
@@ -79,6 +91,7 @@ export const SOLE_SEALER: Moves = {
       rmSync(join(home.folder, 'node0/data/group2'), { recursive: true })
       await home.must(`recover ${home.recoveryFile} ${PASSPHRASE} --blocks-from-members`)
       await world.office.open()
+      await expectStop(world, line)
       await pay(world)
       await expectOneChain(world)
       await home.must('alliance backup')

@@ -1,0 +1,148 @@
+/**
+ * Notices that the node no longer has the blocks which the journal has seen: its data are an old copy, or a branch was abandoned.
+ * The journal would then report payments that are on no chain, and miss those of the other branch.
+ * @module
+ */
+import type { Timers } from '@bcos-ts/common'
+import type { TransactionReceipt } from '@bcos-ts/sdk'
+import { heightSoon } from '@bcos-ts/sdk/internal'
+import type { Operation } from '../api/types.ts'
+import type { Group } from '../business/group.ts'
+import { Cache } from '../cache.ts'
+import { problemOf, ServiceError } from '../errors.ts'
+import type { OperationStore } from './operation-store.ts'
+
+const NOTE = 'seenBlocks'
+const OWN_MAX = 100
+/** No node restarts with other data in this time. */
+const VALID_MS = 1000
+/** Each wait takes two seconds, and the peers of a restarted node dial every ten. */
+const WAITS = 8
+const REMEDY =
+  'save the output of "bcos-ts operations --all", stop the member, move service/local/journal away, and start the member. Then repeat the requests with their keys: only those that the chain lacks take effect'
+
+type Block = readonly [number: number, hash: string]
+
+interface Seen {
+  /** The latest block at the last scan. */
+  readonly head?: Block
+  /** Blocks with transactions of the service, ascending: the last one that a scan has compared, and those noted since. */
+  readonly own: readonly Block[]
+}
+
+export class SeenBlocks {
+  readonly #client: Group['client']
+  readonly #store: OperationStore
+  readonly #timers: Timers
+  readonly #comparisons: Cache<unknown>
+  #seen: Seen
+  #loss: ServiceError | undefined
+
+  constructor({ client, clock }: Group, store: OperationStore, timers: Timers) {
+    this.#client = client
+    this.#store = store
+    this.#timers = timers
+    this.#comparisons = new Cache(clock, VALID_MS)
+    this.#seen = JSON.parse(store.note(NOTE) ?? '{"own":[]}')
+  }
+
+  /** Call it before the outcome of a receipt is saved. */
+  note({ blockNumber, blockHash }: Pick<TransactionReceipt, 'blockNumber' | 'blockHash'>): void {
+    if (this.#seen.own.some(([, hash]) => hash === blockHash)) return
+    const own = [...this.#seen.own, [blockNumber, blockHash] as const]
+    this.#save({ ...this.#seen, own: own.toSorted(([a], [b]) => a - b).slice(-OWN_MAX) })
+  }
+
+  /** Call it before a stored outcome is reported. While the node does not answer, the last comparison counts. */
+  async assertNoneLost(): Promise<void> {
+    await this.#comparisons.get('', () => this.#compare().catch(() => {}))
+    if (this.#loss !== undefined) throw this.#loss
+  }
+
+  /** After a loss of blocks, an operation whose transaction the node lacks is shown without an outcome. */
+  async corrected(operations: readonly Operation[]): Promise<readonly Operation[]> {
+    if (this.#loss === undefined) return operations
+    const problem = problemOf(new ServiceError(this.#loss.code, 'the chain no longer has it'))
+    const undone = {
+      outcome: 'unknown',
+      state: 'sent',
+      block: undefined,
+      result: undefined,
+    } as const
+    const shown: Operation[] = []
+    for (const one of operations) {
+      const hash = one.block === undefined ? undefined : one.transaction
+      const isLost = hash !== undefined && !(await this.#client.getTransactionReceipt(hash))
+      shown.push(isLost ? { ...one, ...undone, problem } : one)
+    }
+    return shown
+  }
+
+  /**
+   * Call it before each scan. Replaced blocks without a transaction of the service are only scanned again. For other ones it throws
+   * `SERVICE_DAMAGED`, or `SERVICE_UNAVAILABLE` while the node may still fetch them.
+   */
+  async follow(): Promise<void> {
+    const { height, own: compared } = await this.#compare()
+    const [{ head }, hash] = [this.#seen, await this.#client.getBlockHashByNumber(height)]
+    if (head?.[1] === hash && compared.length <= 1) return
+    if (head === undefined) await this.#store.rewindScans(height)
+    else if (head[0] > height || !(await this.#has(head)))
+      await this.#store.rewindScans(compared.at(-1)?.[0] ?? 0)
+    // The hash of a block covers all earlier ones.
+    const covered = new Set(compared.slice(0, -1))
+    this.#save({ head: [height, hash], own: this.#seen.own.filter((one) => !covered.has(one)) })
+  }
+
+  async #compare(): Promise<{ readonly height: number; readonly own: readonly Block[] }> {
+    if (this.#seen.head === undefined) await this.#noteLastTransaction()
+    const { own } = this.#seen
+    const height = await this.#heightFrom(own.at(-1)?.[0] ?? 0)
+    const found = await Promise.all(own.map((one) => this.#has(one)))
+    const replaced = own[found.indexOf(false)]
+    if (replaced !== undefined) this.#refuseReplaced(replaced[0])
+    this.#loss = undefined
+    return { height, own }
+  }
+
+  /** A journal of 0.2.0 has no hashes of blocks. */
+  async #noteLastTransaction(): Promise<void> {
+    for await (const last of this.#store.positions('transaction', { reverse: true, limit: 1 })) {
+      await this.#heightFrom(last.block)
+      const { hash, transactions } = await this.#client.getBlockByNumber(last.block)
+      if (transactions[last.index] !== last.hash) this.#refuseReplaced(last.block)
+      this.note({ blockNumber: last.block, blockHash: hash })
+    }
+  }
+
+  /** The height of the node, which must reach this block. Only the first comparison that misses the block waits for it. */
+  async #heightFrom(block: number): Promise<number> {
+    const read = (): Promise<number> => this.#client.getBlockNumber()
+    let height = await read()
+    for (let waits = 0; height < block && this.#loss === undefined && waits < WAITS; waits++)
+      height = await heightSoon(block, read, this.#timers)
+    if (height >= block) return height
+    this.#loss = new ServiceError(
+      'SERVICE_UNAVAILABLE',
+      `the journal has an operation in block ${block}, but the chain of the node ends at block ${height}. Let the node fetch the rest from the other members. Only if those blocks are lost or abandoned, ${REMEDY}`,
+    )
+    throw this.#loss
+  }
+
+  #refuseReplaced(block: number): never {
+    this.#loss = new ServiceError(
+      'SERVICE_DAMAGED',
+      `the chain has another block ${block} than the journal, so operations that have succeeded may be undone. When all members are on one chain, ${REMEDY}`,
+    )
+    throw this.#loss
+  }
+
+  async #has([number, hash]: Block): Promise<boolean> {
+    return (await this.#client.getBlockHashByNumber(number)) === hash
+  }
+
+  #save(seen: Seen): void {
+    this.#seen = seen
+    this.#store.setNote(NOTE, JSON.stringify(seen))
+  }
+}
