@@ -122,6 +122,7 @@ export class Operations {
   /** Waits for the outcome, but not for people. With the `digest` of a request, it throws if the chain has another one for its key. */
   async outcome(id: string, waitSeconds: number, digest?: string): Promise<Operation> {
     const { store, timers } = this.#parts
+    if (this.#get(id).block !== undefined) await this.scanner.seenBlocks.assertNoneLost()
     if (this.#hasForeignEnding(this.#get(id))) await this.checkEndings([id], 'all')
     const first = this.#get(id)
     const cancels: (() => void)[] = []
@@ -295,7 +296,9 @@ export class Operations {
     const ids = found.map(([, { id }]) => id)
     if (gaps === undefined) await this.checkEndings(ids, 'rebuilt')
     return {
-      items: found.map(([, record]) => shownOperation(store.getUnfinished(record.id) ?? record)),
+      items: await this.scanner.seenBlocks.corrected(
+        found.map(([, record]) => shownOperation(store.getUnfinished(record.id) ?? record)),
+      ),
       next: found.length === limit ? found.at(-1)?.[0] : undefined,
       gaps,
     }
