@@ -1,6 +1,12 @@
 import type { ErrorGuide } from '@bcos-ts/common'
 
 const GUIDE = {
+  PRIVACY_FALSE_RECEIPT: {
+    cause: 'A node has reported that a hidden payment failed, and then a balance that contains it.',
+    evidence: 'Thrown to the program. The error passes `isOutcomeUnknown`.',
+    remedy:
+      'Do not repeat the payment. Ask a node that you trust for the receipt of `details.hash`.',
+  },
   PRIVACY_INVALID_INPUT: {
     cause:
       'A key, a ciphertext, a signature or a parameter text is damaged, belongs to another key or group, or has an unsupported size.',

@@ -72,6 +72,15 @@ export class HiddenRefusalError extends PrivacyError<
   }
 }
 
+/** A node has reported that a payment failed, and then a balance that contains it. */
+export class FalseReceiptError extends PrivacyError<'PRIVACY_FALSE_RECEIPT'> {
+  override readonly name = 'FalseReceiptError'
+  constructor(hash: unknown) {
+    const message = 'the balance contains a payment that the node calls failed; ask another node'
+    super('PRIVACY_FALSE_RECEIPT', message, { details: { hash, isOutcomeUnknown: true } })
+  }
+}
+
 /** An operation of several transactions has stopped before its last one. It can be repeated. */
 export class UnfinishedOperationError extends PrivacyError<
   'PRIVACY_UNFINISHED',

@@ -120,6 +120,7 @@ export { createPrivacyVerifier, type PrivacyVerifier, type RingClaim } from './v
 export { type Bn254Contracts, createBn254Contracts } from './snark/contracts.ts'
 export type { GroupClaim } from './group/verify.ts'
 export {
+  FalseReceiptError,
   HiddenRefusalError,
   InvalidPrivacyInputError,
   OldHiddenRulesError,

@@ -34,6 +34,7 @@ interface Basis {
 export interface Link {
   /** All that the proof assumes. */
   readonly assumptions: string
+  readonly before: Funds
   readonly after: Funds
   /** The first call begins the proof. It resolves with `undefined` if the payment cannot be proved. */
   prove(): Promise<ContractCall | undefined>
@@ -111,7 +112,7 @@ function linkOf(order: LinkOrder, { funds, receiver, auditor }: Basis): Omit<Lin
     return { signature: HiddenSignature.transfer, values }
   }
   let call: Promise<ContractCall | undefined> | undefined
-  return { after, prove: () => (call ??= prove().catch(() => undefined)) }
+  return { before: funds, after, prove: () => (call ??= prove().catch(() => undefined)) }
 }
 
 /** Amount and blinding factor belong to one payment, so they may use the quick engine. The key here is the public one. */

@@ -24,7 +24,7 @@ export type LinkOutcome = 'paid' | 'again' | 'left'
 /** A payment that is ready to become a link. */
 export interface LinkablePayment extends LinkOrder {
   /** Does all that precedes the sending, and resolves with the function that sends. Neither of them rejects. */
-  prepare(call: ContractCall): Promise<() => Promise<LinkOutcome>>
+  prepare(call: ContractCall, link: Link): Promise<() => Promise<LinkOutcome>>
 }
 
 /** Something that an account does. */
@@ -114,7 +114,7 @@ export class PaymentQueue {
     const ahead = mustCollect ? undefined : this.#proveAhead(plan)
     const proven = calls.includes(undefined) ? calls.slice(0, calls.indexOf(undefined)) : calls
     const senders = await Promise.all(
-      chain.map(async ({ payment }, at) => proven[at] && payment.prepare(proven[at])),
+      chain.map(async ({ payment, link }, at) => proven[at] && payment.prepare(proven[at], link)),
     )
     const outcomes = await Promise.all(
       chain.map(async ({ entry }, at) => {

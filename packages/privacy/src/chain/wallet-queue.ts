@@ -2,21 +2,25 @@
  * Gives the calls of one wallet their turns, and decides from the errors of the SDK which payments are proved again.
  * @module
  */
-import { isBcosError } from '@bcos-ts/common'
+import { type BcosError, isBcosError } from '@bcos-ts/common'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { UnfinishedOperationError } from '../errors.ts'
 import type { ContractCall } from '../hidden/contract.ts'
 import type { OwnAccount } from '../hidden/own-account.ts'
 import { assertUsable } from '../hidden/receiver.ts'
-import type { LinkOrder } from './chain-plan.ts'
+import { type Attempt, Attempts } from './attempts.ts'
+import type { Link, LinkOrder } from './chain-plan.ts'
 import { type LinkOutcome, PaymentQueue } from './payment-queue.ts'
 
 /** After so many chains in a row without any receipt, the waiting payments end. Otherwise each would wait for its own timeout. */
 const SILENT_CHAINS_MAX = 2
+/** A program's own `write` may never end, or wait for a later call of its wallet. Another order costs no money. */
+const TURN_MS = 60_000
 
 export class WalletQueue<TResult> {
   readonly #own: OwnAccount<TResult>
   readonly #queue = new PaymentQueue()
+  readonly #attempts = new Attempts()
   readonly #silentChains = new Set<object>()
   /** Ends the payments that were called before it was set. */
   #outage: Error | undefined
@@ -27,13 +31,13 @@ export class WalletQueue<TResult> {
 
   alone<T>(work: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      void this.#queue.add({ runAlone: () => work().then(resolve, reject) })
+      void this.#queue.add({ runAlone: () => turnOf(work().then(resolve, reject)) })
     })
   }
 
   /** `check` runs before each proof, and throws to refuse the payment. */
   pay(order: Omit<LinkOrder, 'own'>, check?: () => Promise<void>): Promise<TResult> {
-    const [own, earlierOutage] = [this.#own, this.#outage]
+    const [own, attempts, earlierOutage] = [this.#own, this.#attempts, this.#outage]
     const assertAllowed = async (): Promise<void> => {
       if (this.#outage !== undefined && this.#outage !== earlierOutage) throw this.#outage
       await check?.()
@@ -41,28 +45,48 @@ export class WalletQueue<TResult> {
     const payAlone = async (): Promise<TResult> => {
       await assertAllowed()
       await assertUsable(own.contract, order.to)
-      const values = await own.payment(order)
-      return this.#write({ signature: HiddenSignature.transfer, values }, order)
+      const before = await own.read()
+      attempts.assertUnpaid(order, before)
+      const onProved = (balance: Uint8Array): void =>
+        attempts.add({ order, before, after: { balance, counter: before.counter + 1n } })
+      const values = await own.payment({ ...order, onProved }, before)
+      try {
+        return await this.#write({ signature: HiddenSignature.transfer, values }, order)
+      } catch (error) {
+        // An earlier attempt that the node has withheld can be the cause.
+        if (hasFailedInBlock(error) && attempts.isRepeated(order))
+          attempts.assertUnpaid(order, await own.read().catch(() => before))
+        throw error
+      }
     }
-    return new Promise((resolve, reject) => {
-      const send = async (call: ContractCall, chain: object): Promise<LinkOutcome> => {
+    return new Promise<TResult>((resolve, reject) => {
+      const send = async (call: ContractCall, link: Link, chain: object): Promise<LinkOutcome> => {
+        const attempt: Attempt = { ...link, order }
+        let isSigned = false
         try {
+          // The checks of later links lead through this one, also if it is refused.
+          attempts.add(attempt)
+          attempts.assertUnpaid(order, link.before)
+          isSigned = true
           resolve(await this.#write(call, chain))
           return 'paid'
         } catch (error) {
-          if (hasFailedInBlock(error)) return 'again'
+          if (isSigned && hasFailedInBlock(error)) {
+            attempt.failure = error
+            return 'again'
+          }
           reject(error)
           return 'left'
         }
       }
       void this.#queue.add({
-        runAlone: () => payAlone().then(resolve, reject),
+        runAlone: () => turnOf(payAlone().then(resolve, reject)),
         asPayment: async (chain) => {
           await assertAllowed()
-          return { ...order, own, prepare: async (call) => () => send(call, chain) }
+          return { ...order, own, prepare: async (call, link) => () => send(call, link, chain) }
         },
       })
-    })
+    }).finally(() => attempts.end(order))
   }
 
   async #write(call: ContractCall, chain: object): Promise<TResult> {
@@ -84,6 +108,14 @@ export class WalletQueue<TResult> {
   }
 }
 
-/** The receipt shows that the transaction has used its nonce, and has met another state than its proof assumes. */
-const hasFailedInBlock = (error: unknown): boolean =>
+/** Resolves when the work has ended, or has had its time. */
+function turnOf(work: Promise<void>): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, TURN_MS)
+    void work.then(() => clearTimeout(timer)).then(resolve)
+  })
+}
+
+/** The receipt says that the transaction has used its nonce, and has met another state than its proof assumes. */
+const hasFailedInBlock = (error: unknown): error is BcosError =>
   isBcosError(error, 'SDK_TRANSACTION_FAILED') && error.message.includes('the proof is invalid')

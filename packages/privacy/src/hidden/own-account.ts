@@ -96,8 +96,11 @@ export class OwnAccount<TResult = unknown> {
   }
 
   /** The arguments of `transfer`, with which those of `offer` and `swap` begin. */
-  async payment(order: Omit<Debit, 'receiver'>): Promise<readonly AbiValue[]> {
-    const account = await this.read()
+  async payment(
+    order: Omit<Debit, 'receiver'>,
+    account?: AccountView,
+  ): Promise<readonly AbiValue[]> {
+    account ??= await this.read()
     const receiver = await readAccount(this.contract, this.asset, order.to)
     const taken = await this.take(account, { ...order, receiver: receiver.viewingKey })
     return [this.asset, this.owner, order.to, order.memo, ...taken]
@@ -117,7 +120,7 @@ export class OwnAccount<TResult = unknown> {
   /** The amounts, the proof and the note for the contract. */
   async take(
     account: AccountView,
-    order: Debit,
+    { onProved, ...order }: Debit,
   ): Promise<readonly [Uint8Array, Uint8Array, Uint8Array]> {
     assertAmount(order.amount)
     const auditor = await (order.isPublic === true
@@ -139,7 +142,9 @@ export class OwnAccount<TResult = unknown> {
       balanceAmount,
       context: this.contextOf(order, account.counter),
     })
-    const note = this.note(balanceAfter(statement), balanceAmount - order.amount)
+    const balance = balanceAfter(statement)
+    onProved?.(balance)
+    const note = this.note(balance, balanceAmount - order.amount)
     return [amountsOf(statement), proof, note]
   }
 
@@ -228,4 +233,6 @@ export interface Debit {
   readonly prefix?: Uint8Array
   readonly isPublic?: boolean
   readonly blinding?: Uint8Array
+  /** Gets the encrypted balance that the debit leaves. */
+  readonly onProved?: (balance: Uint8Array) => void
 }
