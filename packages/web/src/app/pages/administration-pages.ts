@@ -4,4 +4,5 @@
  */
 export { AlliancePage } from './alliance.tsx'
 export { PasswordPage } from './password.tsx'
+export { PerformancePage } from './performance.tsx'
 export { SettingsPage } from './settings.tsx'

@@ -54,7 +54,7 @@ const DeskPage = onDemand(async () => (await businessPages()).DeskPage)
 const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
 const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')).ProblemsPage)
 const PerformancePage = onDemand(
-  async () => (await import('../pages/performance.tsx')).PerformancePage,
+  async () => (await import('../pages/administration-pages.ts')).PerformancePage,
 )
 const PasswordPage = onDemand(
   async () => (await import('../pages/administration-pages.ts')).PasswordPage,
