@@ -75,7 +75,7 @@ export class HiddenRefusalError extends PrivacyError<
 /** A node has reported that a payment failed, and then a balance that contains it. */
 export class FalseReceiptError extends PrivacyError<'PRIVACY_FALSE_RECEIPT'> {
   override readonly name = 'FalseReceiptError'
-  constructor(hash: unknown) {
+  constructor(hash: ErrorDetails[string] = '') {
     const message = 'the balance contains a payment that the node calls failed; ask another node'
     super('PRIVACY_FALSE_RECEIPT', message, { details: { hash, isOutcomeUnknown: true } })
   }
