@@ -1,4 +1,5 @@
-import { devNull } from 'node:os'
+import { devNull, tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { HANG_MS } from './packages/common/src/testing/until.ts'
@@ -81,7 +82,12 @@ const projects: TestProjectInlineConfiguration[] = [
       name: 'packages',
       include: ['packages/*/{src,test}/**/*.test.ts'],
       exclude: [...excluded, REGISTRY, INSTALLATION],
-      env: { ...NO_PUBLIC_AUTHORITIES, BCOS_TS_SOLC_CACHE: findCompilerCache(import.meta.dirname) },
+      env: {
+        ...NO_PUBLIC_AUTHORITIES,
+        BCOS_TS_SOLC_CACHE: findCompilerCache(import.meta.dirname),
+        // Commands keep decrypted payments there. `scripts/test.mjs` removes the temporary folder of its run.
+        XDG_CACHE_HOME: join(tmpdir(), 'bcos-ts-test-cache'),
+      },
       globalSetup: [
         'packages/e2e/test/bundle/setup.ts',
         'packages/storage-sql/test/shared-servers.ts',

@@ -52,6 +52,7 @@ export class Shell {
       env: {
         PATH: path.join(delimiter),
         HOME: process.env['HOME'],
+        XDG_CACHE_HOME: process.env['XDG_CACHE_HOME'],
         BCOS_TS_SOLC_CACHE: process.env['BCOS_TS_SOLC_CACHE'],
         BCOS_TS_START_SECONDS: process.env['BCOS_TS_START_SECONDS'],
       },
