@@ -7,6 +7,7 @@ import { toHex } from '@bcos-ts/common'
 import { type DevNodeInit, startDevNode } from '@bcos-ts/node'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
+import { readBody, serveHttp } from '@bcos-ts/secure-link/http'
 import { expect, it, onTestFinished } from 'vitest'
 import { hiddenAssetsOf } from '../../provision/src/alliance/agent/hidden-holdings.ts'
 import { bcosTs } from './support.ts'
@@ -33,6 +34,7 @@ async function start(extensions: DevNodeInit['extensions'] & {}) {
   return { node, folder, as }
 }
 
+const wordOf = (value: number): string => value.toString(16).padStart(64, '0')
 const tokenIn = (text: string): string => /contract address: (\w+)/.exec(text)![1]!
 
 it('a successor recovers, issues, withdraws and takes over, and the payments can be proven', async () => {
@@ -94,6 +96,22 @@ it('a successor recovers, issues, withdraws and takes over, and the payments can
   const listed = () =>
     bcosTs(['index', 'payments', '--url', node.url, '--viewing-key', join(folder, 'auditor.pem')])
   await expect.poll(async () => (await listed()).out).toMatch(payment)
+
+  // A node that has lied about an older record does not change the audit through another node.
+  const liar = await serveHttp({ host: '127.0.0.1', port: 0 }, async ({ request, response }) => {
+    const body = (await readBody(request, 1e6)) ?? ''
+    const answer = await fetch(node.url, {
+      method: 'POST',
+      body,
+      headers: { 'content-type': 'application/json' },
+    })
+    response.end((await answer.text()).replaceAll(wordOf(900), wordOf(901)))
+  })
+  onTestFinished(() => liar.stop())
+  const audit = ['--state', join(folder, 'state'), '-c', `auditHidden cny ${folder}/auditor.pem`]
+  const auditAt = async (url: string) => (await bcosTs(['console', '--url', url, ...audit])).out
+  expect(await auditAt(`http://127.0.0.1:${liar.port}`)).toMatch(/\b901\b/)
+  expect(await auditAt(node.url)).toMatch(/\b900\b/)
 
   const pay = ({ address }: typeof old) =>
     as(bank.secretKey, 'collectHidden gold @bank.pem', `payHidden gold ${address} 1 @bank.pem`)

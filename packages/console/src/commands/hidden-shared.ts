@@ -156,7 +156,8 @@ export async function listingOf(session: Session, args: Arguments): Promise<List
       throw error
     })
     if (hash === undefined) return undefined
-    const name = `records ${hash} ${records}`
+    // No hash proves the answer to a call, so the records of one node must not stand for those of another.
+    const name = `records ${session.connection.endpoint} ${hash} ${records}`
     return { text: readings.find(block, name), keep: (text) => readings.keep(block, name, text) }
   }
   return { asset: args.get('asset'), viewingKey, memory, ...(await blocksOf(session, args)) }

@@ -3,6 +3,7 @@
  * that took effect, also those of contracts.
  * @module
  */
+import { toHex } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { POINT_BYTES } from '../curve/points.ts'
@@ -47,7 +48,7 @@ export interface BlockRange {
 
 /**
  * Gives the place that keeps some decrypted records, the last of which is in this block. A place must belong to the name, to
- * the hash of that block and to the viewing key. It must keep its text secret, and return it unchanged or not at all.
+ * the node, to the hash of that block and to the viewing key. It must keep its text secret, and return it unchanged or not at all.
  */
 export type RecordMemory = (
   block: number,
@@ -193,7 +194,8 @@ async function* newestFirst(
   while (end > start) {
     const first = Math.max(start, PAGE * Math.floor((end - 1) / PAGE))
     const page = [await read(end - 1)]
-    const name = [view, call.signature, owner, first, end, asset].join(' ')
+    const newest = textOf([page[0]!.record]) + toHex(page[0]!.amounts)
+    const name = [view, call.signature, owner, first, end, newest].join(' ')
     const place = await memory?.(page[0]!.record.blockNumber, name)
     if (place?.text === undefined) {
       for (let index = end - 2; index >= first; index--) page.push(await read(index))
