@@ -195,6 +195,8 @@ export class Service {
     if (journal === undefined) return undefined
     const connection = new Connection(init, 'websocket')
     try {
+      // An older journal has the running sums of hidden amounts without encryption.
+      await journal.erase(below('sums/'))
       const hasRun = await connection.keys.hasSecret()
       const settings = new Settings(init.folder, hasRun)
       if (!existsSync(settings.file)) {

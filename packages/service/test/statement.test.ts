@@ -26,6 +26,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { ServiceClient, Statement, StatementRequest } from '../src/internal.ts'
 import { statementFile, wholeStatement } from '../src/statements/files.ts'
 import { Period } from '../src/statements/period.ts'
+import { below, Journal } from '../src/store/journal.ts'
 import { Keys } from '../src/store/keys.ts'
 import { GROUP as group, startMembers } from './members.ts'
 import { write } from './support.ts'
@@ -302,6 +303,23 @@ it('needs at most 1.5 times the requests for a day after ten times the payments'
   for (const at of [0, 1]) expect(costs[1]![at]).toBeLessThanOrEqual(1.5 * costs[0]![at]!)
 })
 
+it('adds the records again when the blocks of its running sums are replaced', async () => {
+  const read = async () => {
+    requests = 0
+    const { opening } = await statementOf(regulator, {
+      asset: 'cny',
+      member: 'bank',
+      ...day(days.length + 1),
+    })
+    return { opening, requests }
+  }
+  const before = await read()
+  withFault('getBlockHashByNumber', () => `0x${'ab'.repeat(32)}`)
+  const after = await read()
+  expect(after.opening).toEqual(before.opening)
+  expect(after.requests).toBeGreaterThan(before.requests + 72)
+})
+
 it('reads a hidden payment once, and shows its amount only while it has the key', async () => {
   const { folder } = members.initOf('regulator')
   const key = memberPath(folder, 'viewingKey')
@@ -353,6 +371,12 @@ it('audits the same records with a memory, in any range of blocks', async () => 
 it('keeps references readable when the group requires another auditor', async () => {
   await requireHiddenAuditor(voter, publicViewingKey(createViewingKey()), { endsEarlierKeys: true })
   await Promise.all([shop, regulator].map((one) => one.gateway.close()))
+  const path = memberPath(members.initOf('regulator').folder, 'journal')
+  const journal = (await Journal.open(path, () => {}))!
+  const lengths = new Set<number>()
+  for await (const [, entry] of journal.entries(below('sealedSums/'))) lengths.add(entry.length)
+  await journal.close()
+  expect([...lengths], 'all running sums are encrypted to one length').toEqual([216])
   for (const reader of [open('shop'), open('regulator')])
     expect(linesOf(await statementOf(reader, { asset: 'usd', member: 'shop' }))[0]).toBe(
       'payment 25.00 0.00 =订单<17>',

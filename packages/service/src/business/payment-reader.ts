@@ -105,6 +105,17 @@ export class PaymentReader {
     this.references = new ReferenceReader(scope.group, this.keys)
   }
 
+  get readings(): Readings {
+    const { folder, suite, number } = this.#scope.group
+    const keys = this.keys.owned.values()
+    return (this.#readings ??= new Readings(
+      memberPath(folder, 'readings'),
+      suite.name,
+      number,
+      keys,
+    ))
+  }
+
   async showAll(transfers: readonly IndexedTransfer[]): Promise<readonly (Payment | undefined)[]> {
     const shown: (Payment | undefined)[] = []
     for (let at = 0; at < transfers.length; at += AT_ONCE)
@@ -181,21 +192,14 @@ export class PaymentReader {
   async #contentOf(transfer: IndexedTransfer, asset: KnownAsset | undefined): Promise<Content> {
     if (transfer.isAmountHidden !== true)
       return { units: transfer.amount, ...(await this.#referenceOf(transfer, asset)) }
-    const { folder, suite, number } = this.#scope.group
-    this.#readings ??= new Readings(
-      memberPath(folder, 'readings'),
-      suite.name,
-      number,
-      this.keys.owned.values(),
-    )
     const name = `payment ${nameOfListed(transfer)}`
-    const kept: Content = JSON.parse(this.#readings.find(transfer.blockNumber, name) ?? '{}')
+    const kept: Content = JSON.parse(this.readings.find(transfer.blockNumber, name) ?? '{}')
     if (kept.isComplete === true) return kept
     const isNew = kept.units === undefined
     const { units, offer } = isNew ? await this.#amountOf(transfer) : kept
     const content = { units, offer, ...(await this.#referenceOf(transfer, asset)) }
     if (units !== undefined && (isNew || content.isComplete === true))
-      this.#readings.keep(transfer.blockNumber, name, JSON.stringify(content))
+      this.readings.keep(transfer.blockNumber, name, JSON.stringify(content))
     return content
   }
 

@@ -24,7 +24,7 @@ const keptPrefixes = (group: number): readonly string[] => [
   `counter/${group}/scanned`,
   `counter/${group}/confirmed/`,
   `note/${group}/`,
-  `sums/${group}/`,
+  `sealedSums/${group}/`,
 ]
 
 async function withJournal(path: string, work: (journal: Journal) => Promise<void>): Promise<void> {

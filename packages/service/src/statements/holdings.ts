@@ -3,9 +3,9 @@
  * from receipts, so the two sources check each other.
  * @module
  */
-import { bareHex, bytesToBigInt, isBcosError, toHex } from '@bcos-ts/common'
+import { bareHex, bytesToBigInt, isBcosError } from '@bcos-ts/common'
 import { hiddenAssetVersion, HiddenWallet } from '@bcos-ts/privacy'
-import { countRecords, readAccount, readRecord, type StoredRecord } from '@bcos-ts/privacy/internal'
+import { countRecords, readAccount, readRecord } from '@bcos-ts/privacy/internal'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Freshness } from '../business/freshness.ts'
 import type { Group } from '../business/group.ts'
@@ -24,12 +24,15 @@ export interface Books {
   readonly asset: KnownAsset
 }
 
-/** The sum of the first `count` records of an account. `last` identifies the last of them. */
+/** The sum of the first `count` records of an account. */
 interface Checkpoint {
   readonly count: number
-  readonly sum: string
-  readonly last: string
+  readonly sum: bigint
 }
+
+const RECORDS_A_CHECKPOINT = 16
+/** With leading blanks, the length of a checkpoint does not depend on its sum. */
+const SUM_DIGITS = 24
 
 const balanceCall = (owner: string) => ({
   signature: 'balanceOf(address)',
@@ -140,42 +143,55 @@ async function hiddenBalance(
   }
 }
 
-const identityOf = ({ record, amounts }: StoredRecord): string =>
-  `${record.blockNumber} ${record.amount ?? toHex(amounts.subarray(0, 12))}`
+const prefixOf = ({ group, asset }: Books, owner: string): string =>
+  `sealedSums/${group.number}/${owner}/${encodeURIComponent(asset.id)}/`
 
-/** The contract keeps a record of each payment. The journal keeps their sum after each block, so each record is read once. */
+/** `block` has the last record of the sum. Its hash covers all earlier records, which a restored group may have replaced. */
+async function keepCheckpoint(
+  books: Books,
+  owner: string,
+  block: number,
+  { count, sum }: Checkpoint,
+): Promise<void> {
+  const key = prefixOf(books, owner) + padded(block)
+  const hash = await books.group.client.getBlockHashByNumber(block)
+  const text = [hash, count, String(sum).padStart(SUM_DIGITS)].join()
+  const entry = books.reader.readings.entryOf(key, text)
+  if (entry !== undefined) void books.journal.write([[key, entry]])
+}
+
+async function lastCheckpoint(books: Books, owner: string, block: number): Promise<Checkpoint> {
+  const { group, journal, reader } = books
+  const prefix = prefixOf(books, owner)
+  const range = { gt: prefix, lt: prefix + padded(block + 1), reverse: true }
+  for await (const [key, entry] of journal.entries(range)) {
+    const [hash, count, sum] = reader.readings.textOf(key, entry)?.split(',') ?? []
+    if (sum === undefined) continue
+    if (hash === (await group.client.getBlockHashByNumber(Number(key.slice(prefix.length)))))
+      return { count: Number(count), sum: BigInt(sum) }
+  }
+  return { count: 0, sum: 0n }
+}
+
+/** The contract keeps a record of each payment. The journal keeps their running sum, encrypted, so few records are read again. */
 async function sumOfRecords(books: Books, owner: string, block: number): Promise<bigint> {
-  const { group, journal, asset, reader } = books
+  const { group, asset, reader } = books
   const place = { asset: asset.id, owner }
   if ((await reader.keys.present(place)) === undefined) return 0n
   await assertRecorded(books, owner)
-  const prefix = `sums/${group.number}/${owner}/${encodeURIComponent(asset.id)}/`
-  const { count } = await countRecords(group.hidden, asset.id, owner)
-  let [index, sum] = [0, 0n]
-  for await (const [, text] of journal.entries({
-    gt: prefix,
-    lt: prefix + padded(block + 1),
-    reverse: true,
-    limit: 1,
-  })) {
-    const known: Checkpoint = JSON.parse(text)
-    // The group may have been restored from a backup since.
-    if (
-      known.count <= count &&
-      known.last === identityOf(await readRecord(group.hidden, place, known.count - 1))
-    )
-      [index, sum] = [known.count, BigInt(known.sum)]
-  }
-  for (; index < count; index++) {
-    const stored = await readRecord(group.hidden, place, index)
-    const { blockNumber } = stored.record
-    if (blockNumber > block) break
-    const units =
-      (await reader.unitsOfRecord(stored, owner)) ?? refuseUnreadable(asset, blockNumber)
+  const { count: all } = await countRecords(group.hidden, asset.id, owner)
+  let { count, sum } = await lastCheckpoint(books, owner, block)
+  let last: number | undefined
+  while (count < all) {
+    const stored = await readRecord(group.hidden, place, count)
+    if (stored.record.blockNumber > block) break
+    last = stored.record.blockNumber
+    const units = (await reader.unitsOfRecord(stored, owner)) ?? refuseUnreadable(asset, last)
     sum += units * signOf(stored.record, owner)
-    const checkpoint: Checkpoint = { count: index + 1, sum: String(sum), last: identityOf(stored) }
-    void journal.write([[prefix + padded(blockNumber), JSON.stringify(checkpoint)]])
+    if (++count % RECORDS_A_CHECKPOINT === 0)
+      await keepCheckpoint(books, owner, last, { count, sum })
   }
+  if (last !== undefined) await keepCheckpoint(books, owner, last, { count, sum })
   return sum
 }
 

@@ -115,6 +115,13 @@ export class Journal {
     }
   }
 
+  /** Removes keys that are no longer written, and rewrites the files that had their values. */
+  async erase({ gt, lt }: KeyRange): Promise<void> {
+    if ((await this.#db.keys({ gt, lt, limit: 1 }).all()).length === 0) return
+    await this.#db.clear({ gt, lt })
+    await this.#db.compactRange(gt, lt)
+  }
+
   async close(): Promise<void> {
     await this.#last.catch(() => {})
     await this.#db.close()

@@ -47,22 +47,33 @@ export class Readings {
   /** The text that was kept under this name, if it is intact. */
   find(block: number, name: string): string | undefined {
     const entry = this.#entriesAt(block).get(this.#labelOf(name))
+    return entry === undefined ? undefined : this.textOf(name, entry)
+  }
+
+  /** Opens a result of {@link entryOf}. */
+  textOf(name: string, entry: string): string | undefined {
     // Without a key, any program could have made the entry.
-    if (entry === undefined || !this.#hasKeys) return undefined
+    if (!this.#hasKeys) return undefined
     const bytes = new Uint8Array(Buffer.from(entry, 'base64'))
     const key = this.#keyOf(name, bytes.subarray(0, SALT_BYTES))
     const padded = unseal(this.#suite, key, bytes.subarray(SALT_BYTES))
     return padded && JSON.parse(fromUtf8(padded))
   }
 
-  /** The name must contain all on which the text depends, because a restored chain uses the number of a block again. */
-  keep(block: number, name: string, text: string): void {
-    if (!this.#hasKeys) return
+  /** Encrypts a text, also for a caller that stores it elsewhere. `undefined` without a key. */
+  entryOf(name: string, text: string): string | undefined {
+    if (!this.#hasKeys) return undefined
     const [plain, salt] = [utf8(JSON.stringify(text)), systemRandom.bytes(SALT_BYTES)]
     const padded = Buffer.alloc(PADDING_BYTES * Math.ceil(plain.length / PADDING_BYTES), ' ')
     padded.set(plain)
     const sealed = seal(this.#suite, this.#keyOf(name, salt), padded)
-    const [label, entry] = [this.#labelOf(name), Buffer.concat([salt, sealed]).toString('base64')]
+    return Buffer.concat([salt, sealed]).toString('base64')
+  }
+
+  /** The name must contain all on which the text depends, because a restored chain uses the number of a block again. */
+  keep(block: number, name: string, text: string): void {
+    const [label, entry] = [this.#labelOf(name), this.entryOf(name, text)]
+    if (entry === undefined) return
     this.#loaded.get(firstOf(block))?.set(label, entry)
     try {
       if (!this.#hasFolder) makeFolder(this.#folder, 0o700)
