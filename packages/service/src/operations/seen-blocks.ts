@@ -3,7 +3,7 @@
  * The journal would then report payments that are on no chain, and miss those of the other branch.
  * @module
  */
-import type { Timers } from '@bcos-ts/common'
+import { isBcosError, messageOf, type Timers } from '@bcos-ts/common'
 import type { TransactionReceipt } from '@bcos-ts/sdk'
 import { heightSoon } from '@bcos-ts/sdk/internal'
 import type { Operation } from '../api/types.ts'
@@ -36,6 +36,7 @@ export class SeenBlocks {
   readonly #timers: Timers
   readonly #comparisons: Cache<unknown>
   #seen: Seen
+  #needsLastTransaction: boolean
   #loss: ServiceError | undefined
 
   constructor({ client, clock }: Group, store: OperationStore, timers: Timers) {
@@ -44,6 +45,7 @@ export class SeenBlocks {
     this.#timers = timers
     this.#comparisons = new Cache(clock, VALID_MS)
     this.#seen = JSON.parse(store.note(NOTE) ?? '{"own":[]}')
+    this.#needsLastTransaction = this.#seen.own.length === 0
   }
 
   /** Call it before the outcome of a receipt is saved. */
@@ -59,10 +61,12 @@ export class SeenBlocks {
     if (this.#loss !== undefined) throw this.#loss
   }
 
-  /** After a loss of blocks, an operation whose transaction the node lacks is shown without an outcome. */
+  /** After a loss of blocks, an operation that the node does not confirm is shown without an outcome. */
   async corrected(operations: readonly Operation[]): Promise<readonly Operation[]> {
     if (this.#loss === undefined) return operations
-    const problem = problemOf(new ServiceError(this.#loss.code, 'the chain no longer has it'))
+    const problem = problemOf(
+      new ServiceError(this.#loss.code, 'the node does not confirm its block'),
+    )
     const undone = {
       outcome: 'unknown',
       state: 'sent',
@@ -70,9 +74,16 @@ export class SeenBlocks {
       result: undefined,
     } as const
     const shown: Operation[] = []
+    let isAnswering = true
     for (const one of operations) {
       const hash = one.block === undefined ? undefined : one.transaction
-      const isLost = hash !== undefined && !(await this.#client.getTransactionReceipt(hash))
+      // The remedy begins with this list, so it must also work without the node or its archive.
+      const receipt =
+        hash !== undefined && isAnswering
+          ? await this.#client.getTransactionReceipt(hash).catch(() => void (isAnswering = false))
+          : undefined
+      // Another branch can have the same transaction in another block, with another outcome.
+      const isLost = hash !== undefined && receipt?.blockNumber !== one.block
       shown.push(isLost ? { ...one, ...undone, problem } : one)
     }
     return shown
@@ -95,7 +106,8 @@ export class SeenBlocks {
   }
 
   async #compare(): Promise<{ readonly height: number; readonly own: readonly Block[] }> {
-    if (this.#seen.head === undefined) await this.#noteLastTransaction()
+    if (this.#needsLastTransaction) await this.#noteLastTransaction()
+    this.#needsLastTransaction = false
     const { own } = this.#seen
     const height = await this.#heightFrom(own.at(-1)?.[0] ?? 0)
     const found = await Promise.all(own.map((one) => this.#has(one)))
@@ -109,10 +121,23 @@ export class SeenBlocks {
   async #noteLastTransaction(): Promise<void> {
     for await (const last of this.#store.positions('transaction', { reverse: true, limit: 1 })) {
       await this.#heightFrom(last.block)
-      const { hash, transactions } = await this.#client.getBlockByNumber(last.block)
-      if (transactions[last.index] !== last.hash) this.#refuseReplaced(last.block)
-      this.note({ blockNumber: last.block, blockHash: hash })
+      const block = await this.#client
+        .getBlockByNumber(last.block)
+        .catch((error: unknown) => this.#unlessArchived(last.block, error))
+      if (block === undefined) return
+      if (block.transactions[last.index] !== last.hash) this.#refuseReplaced(last.block)
+      this.note({ blockNumber: last.block, blockHash: block.hash })
     }
+  }
+
+  /** An archive that fails or hangs must not stop payments. The node then still answers with the hash of the block. */
+  async #unlessArchived(block: number, error: unknown): Promise<undefined> {
+    if (isBcosError(error, 'SDK_RPC_ERROR') && !error.message.includes('archive')) throw error
+    await this.#client.getBlockHashByNumber(block)
+    process.emitWarning(
+      `The service continues without comparing its last operation with block ${block}: ${messageOf(error)}`,
+    )
+    return undefined
   }
 
   /** The height of the node, which must reach this block. Only the first comparison that misses the block waits for it. */
