@@ -125,6 +125,26 @@ it('gives a chat robot amounts only when that is chosen', async () => {
     ])
 })
 
+it('tells of replaced blocks, and delivers only the messages of the new ones', async () => {
+  const file = join(test.dataFolder, 'alerts.json')
+  await add('restored', { kinds: ['payment'] })
+  await add('events', { kinds: ['event'], contract: '', event: '' })
+  const stored = readFileSync(file, 'utf8')
+  await test.restart({ alertPeriodMs: 50 }, async () => {
+    // Both have read a branch up to block 9000, whose time is before the next payment.
+    const abandoned = stored.replaceAll(/("nextBlock":|ursor":")\d+/g, (_, name) => `${name}9001`)
+    writeFileSync(file, abandoned)
+    await payBack('12.25')
+  })
+  const id = expect.stringMatching(/-0-[\da-f]{12}$/)
+  await expect
+    .poll(() => ['restored', 'events'].map(messagesOf))
+    .toMatchObject([
+      [{ kind: 'gap' }, { id, details: { payment: { amount: '12.25' } } }],
+      [{ kind: 'gap' }, { id, kind: 'event' }],
+    ])
+})
+
 it('says so when the console has no service', async () => {
   await test.restart({ service: undefined })
   const refusal = expect.stringContaining('folder of the organisation')

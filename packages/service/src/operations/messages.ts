@@ -8,6 +8,7 @@ import { readOffer } from '@bcos-ts/privacy/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { everyItem } from '@bcos-ts/sdk'
+import { type Bookmark, bookmarkAfter, continueFrom } from '@bcos-ts/sdk/internal'
 import type { Message, Page, Party, Payment } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
@@ -203,18 +204,13 @@ async function* documents({ group }: Scope, { fromBlock, toBlock }: Blocks): Asy
   }
 }
 
-/** `height` is the block up to which the journal has all receipts. */
-export async function listMessages(
+/** The entries of whole blocks in their order, and the last of those blocks. */
+async function nextEntries(
   scope: Scope,
   store: OperationStore,
-  height: number,
-  cursor = '0.0',
-): Promise<Page<Message> & { readonly next: string }> {
-  if (cursor === 'now') return { items: [], next: `${height + 1}.${Math.max(store.lastEnded, 0)}` }
-  const [, first, ended] =
-    /^(\d{1,15})\.(\d{1,15})$/.exec(cursor) ??
-    fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
-  const blocks = { fromBlock: Number(first), toBlock: height }
+  range: Blocks,
+): Promise<{ readonly entries: readonly Entry[]; readonly toBlock: number }> {
+  const blocks = { ...range }
   const entries: Entry[] = []
   const sources = [
     () => receipts(store, blocks),
@@ -226,7 +222,7 @@ export async function listMessages(
     () => invoiceNews(scope, blocks, 'sale'),
     () => invoiceNews(scope, blocks, 'end'),
   ]
-  for (const source of blocks.fromBlock > height ? [] : sources) {
+  for (const source of range.fromBlock > range.toBlock ? [] : sources) {
     let count = 0
     for await (const entry of source()) {
       if (entry.block > blocks.toBlock) break
@@ -234,19 +230,45 @@ export async function listMessages(
       if (++count === PAGE) blocks.toBlock = entry.block
     }
   }
-  const items: (Message | undefined)[] = []
-  for (const { block, load } of entries.toSorted(
-    (a, b) => a.block - b.block || Math.sign(a.index - b.index) || 0,
-  ))
-    if (block <= blocks.toBlock) items.push(await load())
+  return {
+    entries: entries
+      .filter(({ block }) => block <= blocks.toBlock)
+      .toSorted((a, b) => a.block - b.block || Math.sign(a.index - b.index) || 0),
+    toBlock: blocks.toBlock,
+  }
+}
+
+const CURSOR = /^(\d{1,15})\.(\d{1,15})(?:_([\da-f]+-\d+-\d{1,15}))?$/
+
+const cursorOf = ({ nextBlock, stamp }: Bookmark, lastEnded: number): string =>
+  `${nextBlock}.${lastEnded}${stamp === undefined ? '' : `_${stamp}`}`
+
+/** `height` is the block up to which the journal has all receipts. */
+export async function listMessages(
+  scope: Scope,
+  store: OperationStore,
+  height: number,
+  cursor = '0.0',
+): Promise<Page<Message> & { readonly next: string }> {
+  const { client } = scope.group
+  if (cursor === 'now')
+    return { items: [], next: cursorOf(await bookmarkAfter(client, height), store.lastEnded) }
+  const [, first, ended, stamp] =
+    CURSOR.exec(cursor) ?? fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
+  const bookmark = { nextBlock: Number(first), stamp }
+  const { fromBlock, gap, idOf, after } = await continueFrom(client, bookmark)
+  const { entries, toBlock } = await nextEntries(scope, store, { fromBlock, toBlock: height })
+  const items: Message[] = []
+  for (const { block, load } of entries) {
+    const message = await load()
+    if (message !== undefined) items.push({ ...message, id: await idOf(message.id, block) })
+  }
   let lastEnded = Number(ended)
   for await (const [place, record] of store.list('ended', { gt: padded(lastEnded), limit: PAGE })) {
     lastEnded = Number(place)
     if (isFinished(record) && record.block === undefined)
       items.push(receiptOf(record, String(lastEnded)))
   }
-  return {
-    items: items.filter((one) => one !== undefined),
-    next: `${Math.max(blocks.fromBlock, blocks.toBlock + 1)}.${lastEnded}`,
-  }
+  const next = cursorOf(await after(toBlock), lastEnded)
+  return { items, next, ...(gap !== undefined && { gaps: [gap] }) }
 }

@@ -1,8 +1,7 @@
 /**
- * The days of a time zone, and the blocks that belong to them.
+ * The days of a time zone.
  * @module
  */
-import type { Client } from '@bcos-ts/sdk'
 import type { StatementRequest } from '../api/types.ts'
 import { fail } from '../errors.ts'
 
@@ -66,19 +65,4 @@ function offsetsOf(timeZone: string | undefined): Intl.DateTimeFormat {
     'SERVICE_INVALID_REQUEST',
     `timeZone: "${timeZone}" is no name such as Asia/Shanghai or UTC`,
   )
-}
-
-export const timeOfBlock = async (client: Client, block: number): Promise<number> =>
-  Number((await client.getBlockHeaderByNumber(block)).timestamp)
-
-/** The last block up to `highest` that is not later than this time, or 0. */
-export async function lastBlockAt(client: Client, ms: number, highest: number): Promise<number> {
-  let [low, high] = [0, highest]
-  // Most periods are recent, so the steps begin at the end and grow.
-  for (let step = 1; low < high; step *= 4) {
-    const probe = Math.max(high + 1 - step, Math.ceil((low + high) / 2))
-    if ((await timeOfBlock(client, probe)) <= ms) low = probe
-    else high = probe - 1
-  }
-  return low
 }

@@ -4,6 +4,7 @@
  */
 import { hash } from 'node:crypto'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import { lastBlockAt, timeOfBlock } from '@bcos-ts/sdk/internal'
 import type { Api, Holding, Movement, Statement } from '../api/types.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
@@ -19,7 +20,7 @@ import { fail } from '../errors.ts'
 import { findAccount } from './account.ts'
 import { balanceAt, type Books, refuseUnreadable } from './holdings.ts'
 import { type Blocks, type Lock, locksOf } from './locks.ts'
-import { lastBlockAt, Period, timeOfBlock } from './period.ts'
+import { Period } from './period.ts'
 
 /** The maximum number of payments in an answer that is not paged. */
 const PAYMENTS_MAX = 20_000

@@ -6,8 +6,8 @@ import { existsSync } from 'node:fs'
 import { recordOf } from '@bcos-ts/common'
 import { UnreadableFileError } from '@bcos-ts/shell'
 import { readJsonFile } from '../json-file.ts'
-import type { ChosenBusiness } from './business.ts'
-import type { ChosenEvent } from './events.ts'
+import type { BusinessPosition, ChosenBusiness } from './business.ts'
+import type { ChosenEvent, EventPosition } from './events.ts'
 import type { Language } from './texts.ts'
 import type { StateKind, Trouble } from './watcher.ts'
 import type { Message, Webhook } from './webhook.ts'
@@ -20,11 +20,7 @@ export interface AlertSettings extends Webhook {
   readonly business?: ChosenBusiness | undefined
 }
 
-export interface Alert extends AlertSettings {
-  /** The first block whose events are not among the messages yet. */
-  nextBlock: number
-  /** With `business`: the position in the messages of the service that follows the waiting ones. */
-  cursor?: string | undefined
+export interface Alert extends AlertSettings, EventPosition, BusinessPosition {
   /** The states whose beginning was noted. */
   open: Trouble[]
   waiting: Message[]

@@ -16,7 +16,7 @@ import { replacePrivateFile } from '../private-files.ts'
 import { type Alert, type AlertSettings, readAlerts } from './alert-file.ts'
 import { BUSINESS_KINDS, readBusiness } from './business.ts'
 import { chatBatch, ChatRateLimit } from './chat.ts'
-import { firstEventBlock, readEvents } from './events.ts'
+import { firstEventPosition, readEvents } from './events.ts'
 import { busyRobotText, testText, troubleText } from './texts.ts'
 import { type Trouble, type Troubles, Watcher, type WatcherInit } from './watcher.ts'
 import { deliver, type Message, type News, type Receiver } from './webhook.ts'
@@ -134,7 +134,8 @@ export class Alerts {
     const missing = kinds.find((kind) => !this.#watcher.kinds.includes(kind))
     if (missing !== undefined)
       throw new UsageError(missing, 'start the console with the folder of the organisation')
-    const nextBlock = event === undefined ? 0 : await firstEventBlock(this.#init.node, event)
+    const first =
+      event === undefined ? { nextBlock: 0 } : await firstEventPosition(this.#init.node, event)
     const start = business && (await readBusiness(this.#init.service(), business, settings))
     if (this.#alerts.size >= ALERTS_MAX)
       throw new UsageError(name, `there can be ${ALERTS_MAX} alerts`)
@@ -143,7 +144,7 @@ export class Alerts {
         name,
         'an alert has this name already, with other choices; change its receiver, or choose another name',
       )
-    const alert = { ...settings, nextBlock, cursor: start?.cursor, open: [], waiting: [] }
+    const alert = { ...settings, ...first, ...start?.position, open: [], waiting: [] }
     this.#alerts.set(alert, newProgress())
     await this.#save().catch((error: unknown) => {
       this.#alerts.delete(alert)
@@ -314,8 +315,8 @@ export class Alerts {
   async #noteEvents(alert: Alert, progress: Progress): Promise<boolean> {
     if (alert.event === undefined) return false
     try {
-      const { news, nextBlock, hasMore } = await readEvents(this.#init.node, alert.event, alert)
-      alert.nextBlock = nextBlock
+      const { news, position, hasMore } = await readEvents(this.#init.node, alert.event, alert)
+      Object.assign(alert, position)
       this.#note(alert, news)
       progress.eventProblem = undefined
       return hasMore
@@ -328,9 +329,9 @@ export class Alerts {
   async #noteBusiness(alert: Alert, progress: Progress): Promise<boolean> {
     if (alert.business === undefined) return false
     try {
-      const { news, cursor } = await readBusiness(this.#init.service(), alert.business, alert)
-      const hasMoved = cursor !== alert.cursor
-      alert.cursor = cursor
+      const { news, position } = await readBusiness(this.#init.service(), alert.business, alert)
+      const hasMoved = position.cursor !== alert.cursor
+      Object.assign(alert, position)
       this.#note(alert, news)
       progress.businessProblem = undefined
       return hasMoved

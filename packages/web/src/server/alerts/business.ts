@@ -5,6 +5,7 @@
 import type { Message, ServiceClient } from '@bcos-ts/service/internal'
 import { UsageError } from '@bcos-ts/shell'
 import { businessText } from './business-texts.ts'
+import { gapNews } from './gap.ts'
 import type { Language } from './texts.ts'
 import { DETAILS_LENGTH_MAX, type News, type Webhook } from './webhook.ts'
 
@@ -24,21 +25,29 @@ export interface ChosenBusiness {
   readonly showsAmounts: boolean
 }
 
-interface Reader extends Pick<Webhook, 'format'> {
+/** The position in the messages of the service that follows the waiting ones. */
+export interface BusinessPosition {
+  /** In the form of 0.2.0, to which a member can return. Without one, the reading starts now. */
+  cursor?: string | undefined
+  stampedCursor?: string | undefined
+}
+
+interface Reader extends Pick<Webhook, 'format'>, BusinessPosition {
   readonly language: Language
-  /** Without one, the reading starts now. */
-  readonly cursor?: string | undefined
 }
 
 /** Takes the next page. Throws `CLI_USAGE` without a service, and the errors of the service. */
 export async function readBusiness(
   service: ServiceClient | undefined,
   { group, kinds, showsAmounts }: ChosenBusiness,
-  { format, language, cursor = 'now' }: Reader,
-): Promise<{ news: readonly News[]; cursor: string }> {
+  { format, language, cursor = 'now', stampedCursor = '' }: Reader,
+): Promise<{ news: readonly News[]; position: BusinessPosition }> {
   if (service === undefined)
     throw new UsageError(kinds.join(', '), 'start the console with the folder of the organisation')
-  const { items, next } = await service.call('listMessages', { group: String(group), cursor })
+  // Release 0.2.0 moves only `cursor`.
+  const from = stampedCursor.startsWith(`${cursor}_`) ? stampedCursor : cursor
+  const page = await service.call('listMessages', { group: String(group), cursor: from })
+  const { items, next, gaps = [] } = page
   const news = items
     .filter(({ kind }) => kinds.includes(kind))
     .map((message): News => ({
@@ -48,7 +57,10 @@ export async function readBusiness(
       text: businessText(language, message, format === 'json' || showsAmounts),
       details: format === 'json' ? { group, ...detailsOf(message) } : {},
     }))
-  return { news, cursor: next }
+  return {
+    news: [...gapNews(gaps, group, from, language), ...news],
+    position: { cursor: next.split('_')[0], stampedCursor: next },
+  }
 }
 
 /** Only the values of a contract can be long. */

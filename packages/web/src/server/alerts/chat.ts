@@ -21,8 +21,9 @@ export interface ChatBatch {
   readonly text: string
 }
 
-/** A test counts as a state. */
-const isState = ({ kind, state }: Message): boolean => state !== 'once' || kind === 'test'
+/** A test and a gap count as states. */
+const isState = ({ kind, state }: Message): boolean =>
+  state !== 'once' || kind === 'test' || kind === 'gap'
 
 /** Joins the waiting states that fit. Without states, it joins all other messages, and counts those that do not fit. */
 export function chatBatch(waiting: readonly Message[], language: Language): ChatBatch {

@@ -3,7 +3,10 @@
  * @module
  */
 import type { ChainIndex, IndexedEvent } from '@bcos-ts/protocol/ports'
+import type { Client } from '@bcos-ts/sdk'
+import { type Bookmark, bookmarkAfter, continueFrom } from '@bcos-ts/sdk/internal'
 import type { NodeProxy } from '../node-proxy.ts'
+import { gapNews } from './gap.ts'
 import { eventText, type Language } from './texts.ts'
 import { DETAILS_LENGTH_MAX, type News } from './webhook.ts'
 
@@ -16,43 +19,62 @@ export interface ChosenEvent {
   readonly name: string
 }
 
-/** The block after the latest one. Throws the errors of the index, also for a filter that it refuses. */
-export function firstEventBlock(node: NodeProxy, chosen: ChosenEvent): Promise<number> {
-  return withIndex(node, chosen.group, async (index) => {
-    const { latestBlock } = await index.status()
-    await index.events({ ...filterOf(chosen), fromBlock: latestBlock + 1 })
-    return latestBlock + 1
+export interface EventPosition {
+  /** The first block whose events are not among the messages yet. */
+  nextBlock: number
+  /** It counts only if it has that block, because release 0.2.0 moves `nextBlock` alone. */
+  bookmark?: Bookmark
+}
+
+const positionOf = (bookmark: Bookmark): EventPosition => ({
+  nextBlock: bookmark.nextBlock,
+  bookmark,
+})
+
+/** The position after the latest block. Throws the errors of the index, also for a filter that it refuses. */
+export function firstEventPosition(node: NodeProxy, chosen: ChosenEvent): Promise<EventPosition> {
+  return withClient(node, chosen.group, async (client) => {
+    const { latestBlock } = await client.index.status()
+    await client.index.events({ ...filterOf(chosen), fromBlock: latestBlock + 1 })
+    return positionOf(await bookmarkAfter(client, latestBlock))
   })
 }
 
 /** Takes the events of whole blocks. */
-export async function readEvents(
+export function readEvents(
   node: NodeProxy,
   chosen: ChosenEvent,
-  { nextBlock, language }: { readonly nextBlock: number; readonly language: Language },
-): Promise<{ news: readonly News[]; nextBlock: number; hasMore: boolean }> {
+  { nextBlock, bookmark, language }: EventPosition & { readonly language: Language },
+): Promise<{ news: readonly News[]; position: EventPosition; hasMore: boolean }> {
   const { group } = chosen
-  const { events, ...rest } = await withIndex(node, group, (index) =>
-    nextEvents(index, chosen, nextBlock),
-  )
-  const news = events.map(shortened).map((event): News => ({
-    id: `${group}-${event.blockNumber}-${event.transactionIndex}-${event.logIndex}`,
-    kind: 'event',
-    state: 'once',
-    text: eventText(language, group, event),
-    details: { group, ...event },
-  }))
-  return { news, ...rest }
+  const from = bookmark?.nextBlock === nextBlock ? bookmark : { nextBlock }
+  return withClient(node, group, async (client) => {
+    const { fromBlock, gap, idOf, after } = await continueFrom(client, from)
+    if (fromBlock === Infinity) return { news: [], position: positionOf(from), hasMore: false }
+    const page = await nextEvents(client.index, chosen, fromBlock)
+    const news = gapNews([gap], group, String(bookmark?.stamp), language)
+    for (const event of page.events.map(shortened)) {
+      const { blockNumber: block, transactionIndex, logIndex } = event
+      news.push({
+        id: await idOf(`${group}-${block}-${transactionIndex}-${logIndex}`, block),
+        kind: 'event',
+        state: 'once',
+        text: eventText(language, group, event),
+        details: { group, ...event },
+      })
+    }
+    return { news, position: positionOf(await after(page.nextBlock - 1)), hasMore: page.hasMore }
+  })
 }
 
-async function withIndex<T>(
+async function withClient<T>(
   node: NodeProxy,
   groupId: number,
-  ask: (index: ChainIndex) => Promise<T>,
+  ask: (client: Client) => Promise<T>,
 ): Promise<T> {
   const client = node.client(groupId)
   try {
-    return await ask(client.index)
+    return await ask(client)
   } finally {
     await client.close()
   }

@@ -59,6 +59,13 @@ export function eventText(language: Language, group: number, event: IndexedEvent
   ])
 }
 
+export function replacedBlocksText(language: Language, group: number): string {
+  return pick(language, [
+    `Blocks of group ${group} were replaced. Earlier messages may be undone, and others may be missing. Compare your books with a statement.`,
+    `群组 ${group} 的部分区块已被替换。此前的消息可能已失效，也可能有消息缺失。请用对账单核对账目。`,
+  ])
+}
+
 export function testText(language: Language): string {
   return pick(language, ['This is a test.', '这是一条测试消息。'])
 }

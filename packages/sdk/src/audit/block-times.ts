@@ -1,0 +1,20 @@
+/**
+ * Finds blocks by their time.
+ * @module
+ */
+import type { Client } from '../client/client.ts'
+
+export const timeOfBlock = async (client: Client, block: number): Promise<number> =>
+  Number((await client.getBlockHeaderByNumber(block)).timestamp)
+
+/** The last block up to `highest` that is not later than this time, or 0. */
+export async function lastBlockAt(client: Client, ms: number, highest: number): Promise<number> {
+  let [low, high] = [0, highest]
+  // Most periods are recent, so the steps begin at the end and grow.
+  for (let step = 1; low < high; step *= 4) {
+    const probe = Math.max(high + 1 - step, Math.ceil((low + high) / 2))
+    if ((await timeOfBlock(client, probe)) <= ms) low = probe
+    else high = probe - 1
+  }
+  return low
+}
