@@ -4,6 +4,7 @@
  */
 import type { Client } from '../client/client.ts'
 
+/** In milliseconds. */
 export const timeOfBlock = async (client: Client, block: number): Promise<number> =>
   Number((await client.getBlockHeaderByNumber(block)).timestamp)
 

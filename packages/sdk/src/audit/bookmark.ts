@@ -9,9 +9,11 @@ import { lastBlockAt, timeOfBlock } from './block-times.ts'
 
 const HASH_DIGITS = 12
 
+/** The gap of the first page after blocks were replaced. */
 export const REPLACED_BLOCKS: string =
   'the chain has replaced blocks before this cursor, so earlier messages may be undone, and others may be missing. Compare your books with "bcos-ts statement"'
 
+/** What a reader stores between two pages. */
 export interface Bookmark {
   readonly nextBlock: number
   /** `HASH-TIME-REUSED`: the block before, and the highest number that a replaced block had. A bookmark of 0.2.0 has none. */
@@ -31,6 +33,7 @@ interface Continuation {
 const hashOf = async (client: Client, block: number): Promise<string> =>
   (await client.getBlockHashByNumber(block)).slice(-HASH_DIGITS)
 
+/** For a reader that needs nothing up to this block. */
 export async function bookmarkAfter(client: Client, block: number, reused = 0): Promise<Bookmark> {
   // The time of a genesis block can be any number.
   if (block < 1) return { nextBlock: 1, stamp: `0-0-${reused}` }
@@ -38,6 +41,7 @@ export async function bookmarkAfter(client: Client, block: number, reused = 0): 
   return { nextBlock: block + 1, stamp: `${hash.slice(-HASH_DIGITS)}-${timestamp}-${reused}` }
 }
 
+/** Compares a bookmark with the chain, and finds the first block of the next page. */
 export async function continueFrom(client: Client, bookmark: Bookmark): Promise<Continuation> {
   const { nextBlock, stamp } = bookmark
   const [last, height] = [nextBlock - 1, await client.getBlockNumber()]
