@@ -58,12 +58,13 @@ export interface NativePoints {
   multiply(point: Uint8Array, secret: Uint8Array): Uint8Array
 }
 
+/** Only the key agreement of libsecp256k1 multiplies in constant time. This "hash" makes it return the whole point. */
+const hashfn = (x: Uint8Array, y: Uint8Array): Uint8Array => concatBytes(Uint8Array.of(4), x, y)
+
 /** libsecp256k1; `undefined` on platforms without its binary. */
 export function nativePoints(): NativePoints | undefined {
   const native = loadBindings()
   if (native === undefined) return undefined
-  // Only the key agreement of libsecp256k1 multiplies in constant time. This "hash" makes it return the whole point.
-  const hashfn = (x: Uint8Array, y: Uint8Array): Uint8Array => concatBytes(Uint8Array.of(4), x, y)
   const points: NativePoints = {
     decompress: (point) => native.publicKeyConvert(point, false),
     multiply: (point, secret) => native.ecdh(point, secret, { hashfn }, new Uint8Array(65)),
