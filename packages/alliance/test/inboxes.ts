@@ -25,6 +25,7 @@ export function controlOf(
     get state() {
       return log.state
     },
+    entries: log.entries,
     self: one.id,
     phase: 'member',
     host,

@@ -30,10 +30,13 @@ const filesOf = (entry: string): string[] =>
   [...(entries.get(entry) ?? [])].filter((name) => name.endsWith('.ts')).toSorted()
 
 describe('entries of the package', () => {
-  it('are portable, but for ./node and ./pkcs11', () => {
+  it('are portable, but for those of Node.js', () => {
     for (const [entry, reached] of entries) {
       const isPlatform = [...reached].some((name) => name.startsWith('node:'))
-      expect([entry, isPlatform]).toEqual([entry, ['./node', './pkcs11'].includes(entry)])
+      expect([entry, isPlatform]).toEqual([
+        entry,
+        ['./node', './pkcs11', './internal/native-points'].includes(entry),
+      ])
     }
   })
 

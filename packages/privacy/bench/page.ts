@@ -20,7 +20,9 @@ export async function timeAll(
     if (new SignatureGroup(claim).verify(claim.signature, claim.message) !== isValid)
       throw new Error(`wrong result: ${name}`)
   }
-  const proofs = new TransferProofs(await loadWasmPointSums())
+  const proofs = new TransferProofs(
+    'document' in globalThis ? await loadWasmPointSums() : undefined,
+  )
   const order = transferOrder()
   const { gpk, param, members } = found(groups[0])
   const group = new SignatureGroup({ groupKey: gpk, parameters: param })
