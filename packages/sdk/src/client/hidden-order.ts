@@ -1,5 +1,5 @@
-import { bareHex, type Timers, toHex } from '@bcos-ts/common'
-import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
+import { type Timers, toHex } from '@bcos-ts/common'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 
 /** A step that hangs delays the next one by this time. Another order costs new proofs, but no money. */
 const TURN_MS = 1000
@@ -23,7 +23,7 @@ export class HiddenOrder {
     { to, data }: { readonly to?: string | undefined; readonly data: Uint8Array },
     step: () => Promise<T>,
   ): Promise<T> {
-    if (to === undefined || bareHex(to) !== HIDDEN_ASSET_ADDRESS) return step()
+    if (to === undefined || Number.parseInt(to, 16) !== NativeNumber.hiddenAsset) return step()
     const payer = toHex(data.subarray(PAYER_START, PAYER_END))
     const before = this.#last.get(payer) ?? Promise.resolve()
     const result = before.then(step)
