@@ -182,7 +182,7 @@ export type Action =
       readonly kind: 'payHidden'
       readonly by: 'alice' | 'bob'
       readonly amount: number
-      /** So many payments of this amount are made at once, as a chain. */
+      /** The number of concurrent payments of this amount, which form a chain. */
       readonly links?: number
       readonly through?: Party
       /** As in a {@link Deal}. */

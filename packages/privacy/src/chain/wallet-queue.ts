@@ -12,7 +12,7 @@ import { type Attempt, Attempts } from './attempts.ts'
 import type { Link, LinkOrder } from './chain-plan.ts'
 import { type LinkOutcome, PaymentQueue } from './payment-queue.ts'
 
-/** After so many chains in a row without any receipt, the waiting payments end. Otherwise each would wait for its own timeout. */
+/** The number of consecutive chains without a receipt after which queued payments fail. Otherwise each would wait for its own timeout. */
 const SILENT_CHAINS_MAX = 2
 /** A program's own `write` may never end, or wait for a later call of its wallet. Another order costs no money. */
 const TURN_MS = 60_000

@@ -92,7 +92,7 @@ export class AmountSearch<T> {
     return undefined
   }
 
-  /** The point of so many giant steps. */
+  /** The giant step multiplied by `steps`. */
   #strideOf(steps: number): CurvePoint {
     const stride = this.#strides.get(steps) ?? times(VALUE, BigInt(steps * this.#step))
     this.#strides.set(steps, stride)

@@ -154,7 +154,7 @@ class Prover {
     // This sum may use the slots of the keys, so it comes after their last use.
     const handle = pointFrom(restOfBalance(statement).subarray(POINT_BYTES))
     return [
-      // t times the key of the sender, from the table of the base point.
+      // t times the key of the sender, computed as a multiple of the base point.
       pointBytes(times(BASE, t * this.#secret)),
       this.#commit(v0, r0),
       this.#commit(v1, r1),

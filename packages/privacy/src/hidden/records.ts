@@ -18,7 +18,7 @@ import {
   readIfKnown,
 } from './contract.ts'
 
-/** So many records are kept together. */
+/** The number of records in one cached page. */
 const PAGE = 64
 const AMOUNT_DIGITS = 20
 

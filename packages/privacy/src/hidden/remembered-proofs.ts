@@ -1,6 +1,6 @@
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
-import { createPointSums, ownPointSums } from '../curve/engine.ts'
-import { readGenerators } from './generators.ts'
+import { createPointSums } from '../curve/engine.ts'
+import { ownGenerators } from './generators.ts'
 import { Verdicts } from './verdicts.ts'
 import { areValidTransfers } from './verify-batch.ts'
 import { isValidTransfer, type TransferClaim } from './verify.ts'
@@ -8,7 +8,6 @@ import { isValidTransfer, type TransferClaim } from './verify.ts'
 /** Verifies transfers, and answers from memory for those that were verified ahead. Both ways give the same verdict. */
 export class RememberedProofs {
   #verdicts: Verdicts | undefined
-  #generators: PointSums | undefined
   #ofProofs: PointSums | undefined
 
   constructor(shared?: SharedArrayBuffer) {
@@ -18,7 +17,7 @@ export class RememberedProofs {
   /** It remembers nothing, so that read-only calls cannot displace the verdicts of transactions. */
   verify(claim: TransferClaim): boolean {
     const verdicts = this.#verdicts
-    return verdicts?.get(verdicts.keyOf(claim)) ?? isValidTransfer(this.#sums(), claim)
+    return verdicts?.get(verdicts.keyOf(claim)) ?? isValidTransfer(ownGenerators(), claim)
   }
 
   /** Returns `false` if it has found a new invalid transfer. Then it has verified each transfer alone. */
@@ -30,7 +29,7 @@ export class RememberedProofs {
     const isBatchValid = unknown.length > 1 && this.#areValid(unknown.map(({ claim }) => claim))
     let areAllValid = true
     for (const { claim, key } of unknown) {
-      const isValid = isBatchValid || isValidTransfer(this.#sums(), claim)
+      const isValid = isBatchValid || isValidTransfer(ownGenerators(), claim)
       verdicts.set(key, isValid)
       areAllValid &&= isValid
     }
@@ -43,14 +42,6 @@ export class RememberedProofs {
 
   #areValid(claims: readonly TransferClaim[]): boolean {
     this.#ofProofs ??= createPointSums()
-    return areValidTransfers({ generators: this.#sums(), proofs: this.#ofProofs }, claims)
-  }
-
-  #sums(): PointSums {
-    if (this.#generators === undefined) {
-      this.#generators = ownPointSums()
-      readGenerators(this.#generators)
-    }
-    return this.#generators
+    return areValidTransfers({ generators: ownGenerators(), proofs: this.#ofProofs }, claims)
   }
 }

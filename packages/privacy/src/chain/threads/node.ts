@@ -12,7 +12,7 @@ import type { TransferClaim } from '../../hidden/verify.ts'
 import type { ProverThread } from './prover-thread.ts'
 
 const THREADS_MAX = 4
-/** A further thread is worth its start when so many proofs wait. */
+/** The queue length at which another worker thread starts. */
 const PROOFS_FOR_THREAD = 8
 const IDLE_MS = 30_000
 const YOUNG_MIB = 4
