@@ -1,6 +1,7 @@
 import { bytesToBigInt } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
+import { addressOfNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { EthereumContracts } from '@bcos-ts/protocol/ports'
 import {
   type EthereumContract,
@@ -73,7 +74,7 @@ const fromOne = (list: readonly EthereumContract[]): ReadonlyMap<number, Ethereu
 
 function byAddress(byNumber: ReadonlyMap<number, EthereumContract>): EthereumContracts {
   const known = new Map<Address, EthereumContract>(
-    Array.from(byNumber, ([number, one]) => [number.toString(16).padStart(40, '0'), one]),
+    Array.from(byNumber, ([number, one]) => [addressOfNumber(number), one]),
   )
   return {
     has: (address) => known.has(address),

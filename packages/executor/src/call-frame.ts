@@ -85,6 +85,9 @@ export class CallFrames implements VmHost {
   readonly substate: Substate = new Substate()
   readonly #world: World
   #nativeWorkMs = 0
+  /** All native calls of the transaction share these two functions. */
+  #onNativeLog: ((entry: LogEntry) => void) | undefined
+  #onNativeWork: ((ms: number) => boolean) | undefined
   /** The savepoints of open frames are then too high, so a failure can undo only a part of a native call. */
   #hasRefusedCreation = false
 
@@ -206,18 +209,10 @@ export class CallFrames implements VmHost {
       sender: message.sender,
       isDelegated: message.kind === 'delegatecall' || message.kind === 'callcode',
       isStatic: message.isStatic || this.#hasRefusedCreation,
-      emitLog: (entry) => {
-        this.emitLog(entry)
-        this.substate.note(settlementNoteOf(entry, this.#world.suite))
-      },
+      emitLog: (this.#onNativeLog ??= this.#emitNativeLog.bind(this)),
       noteWork: work?.countMs,
       noteCppCrash: work?.noteCppCrash,
-      mayWork: (ms) => {
-        this.#nativeWorkMs += ms
-        const isAllowed = this.#nativeWorkMs <= NATIVE_WORK_MAX_MS
-        if (isAllowed) work?.countMs(ms)
-        return isAllowed
-      },
+      mayWork: (this.#onNativeWork ??= this.#mayWork.bind(this)),
     })
     const answer = outcome.type === 'done' ? outcome.output : outcome.text
     // Throws again when the contract has caught the error of the limit.
@@ -233,6 +228,18 @@ export class CallFrames implements VmHost {
         : `OutOfGas when executing precompiled Contract, gasUsed: ${outcome.gas}, leftGas:${message.gas}`
     const output = errorOutput(text, this.#world)
     return { status: Status.precompiledError, gasLeft: message.gas, output }
+  }
+
+  #emitNativeLog(entry: LogEntry): void {
+    this.emitLog(entry)
+    this.substate.note(settlementNoteOf(entry, this.#world.suite))
+  }
+
+  #mayWork(ms: number): boolean {
+    this.#nativeWorkMs += ms
+    const isAllowed = this.#nativeWorkMs <= NATIVE_WORK_MAX_MS
+    if (isAllowed) this.#world.work?.countMs(ms)
+    return isAllowed
   }
 
   #activate(message: VmMessage, code: VmCode): Activation {
@@ -441,12 +448,13 @@ function withSpareGas(outcome: Outcome, message: VmMessage, result?: VmResult): 
 
 /** The result that the caller's code sees. */
 function nestedResult(outcome: Outcome): NestedResult {
+  const { status, gasLeft, output, spareGas, createdAddress } = outcome
+  const result = { isSuccess: status === Status.none, gasLeft, returnData: output }
+  if (spareGas === undefined && createdAddress === undefined) return result
   return {
-    isSuccess: outcome.status === Status.none,
-    gasLeft: outcome.gasLeft,
-    ...(outcome.spareGas !== undefined && { spareGas: outcome.spareGas }),
-    returnData: outcome.output,
-    ...(outcome.createdAddress !== undefined && { createdAddress: outcome.createdAddress }),
+    ...result,
+    ...(spareGas !== undefined && { spareGas }),
+    ...(createdAddress !== undefined && { createdAddress }),
   }
 }
 

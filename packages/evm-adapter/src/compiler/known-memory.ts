@@ -9,6 +9,18 @@ const WORD = 32
 export class KnownMemory {
   readonly #words = new Map<number, Value>()
   readonly #hashes: { readonly parts: readonly Value[]; readonly hash: Value }[] = []
+  /** The words that were loaded since the last write, with the expressions of their addresses. */
+  readonly #sources = new Map<Value, string>()
+
+  /** Records that the value was loaded from an address. */
+  keepSource(value: Value, at: string): void {
+    this.#sources.set(value, at)
+  }
+
+  /** The expression of an address that still has the value. */
+  sourceOf(value: Value): string | undefined {
+    return this.#sources.get(value)
+  }
 
   /** The word at an address, if known. */
   word(at: number): Value | undefined {
@@ -27,6 +39,7 @@ export class KnownMemory {
 
   /** An unknown value was written to this address. */
   forget(at: number, size: number): void {
+    this.#sources.clear()
     for (const place of this.#words.keys()) {
       if (place + WORD > at && place < at + size) this.#words.delete(place)
     }
@@ -34,6 +47,7 @@ export class KnownMemory {
 
   /** A value was written to an unknown address. */
   forgetAll(): void {
+    this.#sources.clear()
     this.#words.clear()
   }
 

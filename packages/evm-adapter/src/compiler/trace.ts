@@ -218,24 +218,34 @@ export class Trace {
     const known =
       typeof offset.constant === 'number' ? this.#memory.word(offset.constant) : undefined
     if (known !== undefined) return known
-    const value = this.#writer.now(wordValue(() => `M.loadWord(${at})`))
+    const value = this.#writer.hereIfUsed(`M.loadWord(${at})`)
     if (typeof offset.constant === 'number') this.#memory.store(offset.constant, value)
+    this.#memory.keepSource(value, at)
     return value
   }
 
   #store(offset: Value, value: Value): void {
-    const word = this.#writer.word(value)
     const at = this.#expanded(offset)
+    // Solidity copies strings word by word, and each word would become a bigint.
+    const source = value.name === undefined ? this.#memory.sourceOf(value) : undefined
     if (typeof offset.constant === 'number') {
       if (this.#memory.holds(offset.constant, value)) return
       this.#memory.store(offset.constant, value)
     } else {
       this.#memory.forgetAll()
     }
-    const { constant } = value
-    if (typeof constant === 'bigint' && BigInt.asUintN(224, constant) === 0n)
-      this.#writer.write(`M.storeSelector(${at}, ${BigInt.asIntN(32, constant >> 224n)})`)
-    else this.#writer.write(`M.storeWord(${at}, ${word})`)
+    if (source !== undefined) this.#writer.write(`M.move(${at}, ${source}, ${WORD})`)
+    else if (typeof value.constant === 'bigint') this.#storeConstant(at, value.constant)
+    else this.#writer.write(`M.storeWord(${at}, ${this.#writer.word(value)})`)
+  }
+
+  /** Most large constants are selectors and short strings, which end with zeros. */
+  #storeConstant(at: string, constant: bigint): void {
+    this.#writer.write(`M.storeWord(${at}, 0)`)
+    for (let offset = 0; offset < WORD; offset += 4) {
+      const limb = BigInt.asIntN(32, constant >> BigInt(8 * (WORD - 4 - offset)))
+      if (limb !== 0n) this.#writer.write(`M.storeLimb(${at} + ${offset}, ${limb})`)
+    }
   }
 
   /** Solidity hashes the key of a mapping once to read and again to write. */

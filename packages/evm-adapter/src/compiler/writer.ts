@@ -1,4 +1,4 @@
-import type { Value } from './value.ts'
+import { type Value, wordValue } from './value.ts'
 
 /** Generates JavaScript statements. Every used value gets a variable. */
 export class Writer {
@@ -41,6 +41,18 @@ export class Writer {
   now(value: Value): Value {
     this.use(value)
     return value
+  }
+
+  /** A word that is computed at this place, but only if later code uses it. */
+  hereIfUsed(expression: string): Value {
+    const line = this.#lines.push('') - 1
+    const name = `t${(this.#count += 1)}`
+    const statement = `const ${name} = ${expression}`
+    this.length += statement.length
+    return wordValue(() => {
+      this.#lines[line] = statement
+      return name
+    })
   }
 
   /** A block with its own variables. */

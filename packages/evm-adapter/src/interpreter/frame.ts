@@ -25,12 +25,6 @@ const REPORTED_GAS = 1_000_000
 /** Work of a write to storage. Most of its gas pays for space, not for time. */
 const WRITE_WORK = 800
 
-/** A call of the frame, and the function that processes its result. */
-interface PendingCall {
-  readonly message: VmMessage
-  readonly onReturn: (result: NestedResult) => void
-}
-
 export interface FrameInit {
   readonly program: Program
   readonly message: VmMessage
@@ -65,7 +59,9 @@ export class RunningFrame implements Frame, VmFrame {
   readonly callData: Uint8Array
   readonly #workspace: Workspace
   readonly #deadline: Deadline | undefined
-  #pending: PendingCall | undefined = undefined
+  /** The call for which the frame waits, and the function that processes its result. */
+  #pending: VmMessage | undefined = undefined
+  #onReturn: ((result: NestedResult) => void) | undefined = undefined
   /** Gas at the last report of work. */
   #reportedAt = 0
 
@@ -96,7 +92,7 @@ export class RunningFrame implements Frame, VmFrame {
       else interpret(this, segment)
     }
     this.#reportWork()
-    if (this.#pending !== undefined) return { type: 'call', message: this.#pending.message }
+    if (this.#pending !== undefined) return { type: 'call', message: this.#pending }
     assert(this.status !== undefined, 'a frame runs until it calls or ends')
     this.environment.workspaces.giveBack(this.#workspace)
     const keepsGas =
@@ -127,14 +123,14 @@ export class RunningFrame implements Frame, VmFrame {
 
   /** Suspends the frame. `onReturn` resumes it. */
   call(message: VmMessage, onReturn: (result: NestedResult) => void): void {
-    this.#pending = { message, onReturn }
+    this.#pending = message
+    this.#onReturn = onReturn
   }
 
   resume(result: NestedResult): void {
-    const pending = this.#pending
-    assert(pending !== undefined, 'only a frame that waits for a call is resumed')
+    assert(this.#pending !== undefined, 'only a frame that waits for a call is resumed')
     this.#pending = undefined
-    pending.onReturn(result)
+    this.#onReturn?.(result)
   }
 
   stop(status: VmStatus): void {

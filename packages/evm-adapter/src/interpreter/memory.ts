@@ -5,6 +5,8 @@ const WORD = 32
 const INITIAL_BYTES = 1024
 /** Larger memories are not reused for other frames. */
 const REUSED_BYTES_MAX = 64 * 1024
+/** Up to this length, a loop copies bytes faster than a view of them is made. */
+const LOOP_BYTES_MAX = 36
 
 /** Byte memory of one frame. Grows in words and is initially zero. */
 export class Memory {
@@ -47,10 +49,9 @@ export class Memory {
     storeWord(this.#view, at, value)
   }
 
-  /** Stores a word of four bytes and zeros, with which Solidity begins the data of each call. */
-  storeSelector(at: number, selector: number): void {
-    storeWord(this.#view, at, 0)
-    this.#view.setInt32(at, selector)
+  /** Stores four bytes. */
+  storeLimb(at: number, limb: number): void {
+    this.#view.setInt32(at, limb)
   }
 
   storeByte(at: number, value: number): void {
@@ -75,7 +76,8 @@ export class Memory {
   callData(at: number, length: number): Uint8Array {
     if (length === 0) return EMPTY_BYTES
     const data = allocBytes(length)
-    data.set(this.read(at, length))
+    if (length > LOOP_BYTES_MAX) data.set(this.read(at, length))
+    else for (let i = 0; i < length; i++) data[i] = this.#bytes[at + i]!
     return data
   }
 

@@ -33,5 +33,6 @@ export function checkKey(key: ByteText, refuse?: Refuse): void {
 
 /** Checks every field of a row. */
 export function checkValues(row: Entry, refuse?: Refuse): void {
+  if (row.capacity() <= VALUE_BYTES_MAX) return
   for (const [, value] of row.fields()) checkLength(value, VALUE_BYTES_MAX, refuse)
 }

@@ -2,6 +2,9 @@ import { accountTable } from '@bcos-ts/protocol'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 
+/** A name that is built anew must be hashed anew, and most writes in a row come from one contract. */
+let last = { sender: '', table: accountTable('') }
+
 /**
  * A contract that writes tables acts for the origin. The call fails when the contract's access list does not contain
  * the origin. Callers without an account table are not checked (protocol/native-contracts §8).
@@ -9,7 +12,8 @@ import { refuse } from '../framework/refusal.ts'
 export function checkCallerMayWrite(call: NativeFrame<unknown>): void {
   const { tables, rules, origin, sender } = call
   if (!rules.asksCallingContract) return
-  const account = tables.open(accountTable(sender))
+  if (sender !== last.sender) last = { sender, table: accountTable(sender) }
+  const account = tables.open(last.table)
   if (account === undefined || account.isAuthorized(origin)) return
   refuse(`Permission denied. ${origin} can't call contract ${sender}`)
 }

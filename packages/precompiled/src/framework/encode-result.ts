@@ -29,12 +29,13 @@ export function encodeResult(
   // A fast path for the most frequent case.
   if (typeof result === 'number' || typeof result === 'bigint') return encodeWord(result)
   const values = outputs.length === 1 ? [result] : asTuple(result)
-  return (
-    plainWords(outputs, values) ??
-    encodeAbi(
-      outputs.map(({ type }) => type),
-      outputs.map(({ type }, index) => toAbi(type, values[index])),
-    )
+  return plainWords(outputs, values) ?? abiWords(outputs, values)
+}
+
+function abiWords(outputs: NativeFunction['outputs'], values: readonly NativeResult[]): Uint8Array {
+  return encodeAbi(
+    outputs.map(({ type }) => type),
+    outputs.map(({ type }, index) => toAbi(type, values[index])),
   )
 }
 

@@ -1,32 +1,13 @@
 import type { Address } from '@bcos-ts/protocol'
 import { nativeAddress } from './address.ts'
-import type { FunctionTable, NativeObject, NativeObjects } from './declaration.ts'
+import type { NativeObject, NativeObjects } from './declaration.ts'
 import { refuse } from './refusal.ts'
 
-/** A callable object and its functions. */
-export interface CallTarget {
-  visit<TResult>(visitor: TargetVisitor<TResult>): TResult
-}
-
-type TargetVisitor<TResult> = <TSelf>(table: FunctionTable<TSelf>, self: TSelf) => TResult
-
-class Instance<TSelf> implements CallTarget {
-  readonly kind: NativeObject<TSelf>
-  readonly self: TSelf
-
-  constructor(kind: NativeObject<TSelf>, self: TSelf) {
-    this.kind = kind
-    this.self = self
-  }
-
-  visit<TResult>(visitor: TargetVisitor<TResult>): TResult {
-    return visitor(this.kind, this.self)
-  }
-}
-
-interface StoredInstance extends CallTarget {
+/** An object and its functions. `add` stores a kind only with an object of its type. */
+export interface Instance {
+  readonly address: Address
   readonly kind: NativeObject<never>
-  readonly self: unknown
+  readonly self: never
 }
 
 /** Address of the first object. */
@@ -41,7 +22,10 @@ const OBJECT_PREFIX = '0'.repeat(26)
 export class ObjectRegistry implements NativeObjects {
   /** Called before `get` refuses an address. A C++ node ends there. */
   onWrongKind: (() => void) | undefined
-  #instances: Map<Address, StoredInstance> | undefined
+  /** In the order of their addresses, with gaps for the objects of other threads. */
+  #instances: Instance[] | undefined
+  /** The address of the first of them, as a number. */
+  #first = 0
   #counter = COUNTER_START
   #isUsed = false
   #hasMissed = false
@@ -65,8 +49,10 @@ export class ObjectRegistry implements NativeObjects {
     this.#isUsed = true
     this.#counter += 1
     const address = nativeAddress(this.#counter)
-    this.#instances ??= new Map()
-    this.#instances.set(address, new Instance(kind, self))
+    if (this.#instances === undefined) this.#first = this.#counter
+    this.#instances ??= []
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only the functions of its kind get it
+    this.#instances[this.#counter - this.#first] = { address, kind, self: self as never }
     return address
   }
 
@@ -77,13 +63,11 @@ export class ObjectRegistry implements NativeObjects {
       this.onWrongKind?.()
       refuse()
     }
-    // `add` stores a kind only with objects of its type.
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-    return instance.self as TSelf
+    return instance.self
   }
 
-  find(address: Address): CallTarget | undefined {
-    const instance = this.#instances?.get(address)
+  find(address: Address): Instance | undefined {
+    const instance = this.#lookUp(address)
     if (instance !== undefined) return instance
     // Addresses of accounts and contracts practically never start like this.
     if (address < FIRST_OBJECT || !address.startsWith(OBJECT_PREFIX)) return undefined
@@ -101,8 +85,16 @@ export class ObjectRegistry implements NativeObjects {
     this.#isUsed = false
   }
 
-  #instanceAt(address: Address): StoredInstance | undefined {
-    const instance = this.#instances?.get(address)
+  #lookUp(address: Address): Instance | undefined {
+    if (this.#instances === undefined) return undefined
+    const index = lastDigitsOf(address) - this.#first
+    const instance =
+      index >= 0 && index < this.#instances.length ? this.#instances[index] : undefined
+    return instance?.address === address ? instance : undefined
+  }
+
+  #instanceAt(address: Address): Instance | undefined {
+    const instance = this.#lookUp(address)
     if (
       instance === undefined &&
       address >= FIRST_OBJECT &&
@@ -111,4 +103,14 @@ export class ObjectRegistry implements NativeObjects {
       this.#hasMissed = true
     return instance
   }
+}
+
+/** The last eight digits of an address as a number. No block can have 2^32 objects. */
+function lastDigitsOf(address: Address): number {
+  let number = 0
+  for (let at = 32; at < 40; at++) {
+    const code = address.charCodeAt(at)
+    number = (number << 4) | ((code & 15) + (code > 0x39 ? 9 : 0))
+  }
+  return number >>> 0
 }

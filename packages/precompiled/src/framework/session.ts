@@ -108,7 +108,7 @@ export class Session implements NativeSession {
   call(given: NativeCall): NativeOutcome {
     const input = bytesArgument(given.input, 'input')
     const call = input === given.input ? given : { ...given, input }
-    return this.#guard?.during(() => this.#call(call)) ?? this.#call(call)
+    return this.#guard?.during(this.#call.bind(this, call)) ?? this.#call(call)
   }
 
   #call(call: NativeCall): NativeOutcome {
@@ -167,8 +167,9 @@ export class Session implements NativeSession {
 
   #callObject(call: NativeCall): NativeOutcome {
     const instance = this.objects.find(call.address)
-    assert(instance !== undefined, `no native contract at ${call.address}: ask isNative first`)
-    return instance.visit((table, self) => this.#run(table, self, call))
+    if (instance === undefined)
+      assert(false, `no native contract at ${call.address}: ask isNative first`)
+    return this.#run(instance.kind, instance.self, call)
   }
 
   #run<TSelf>(table: FunctionTable<TSelf>, self: TSelf, call: NativeCall): NativeOutcome {

@@ -144,7 +144,8 @@ function splitParameters(text: string): string[] {
 
 function typeAndName(part: string): [type: string, name: string] {
   const [type = '', name = ''] = part.trim().split(/ +/)
-  return [type, name]
+  // Each call compares the types of its arguments, and the engine compares literals without reading them.
+  return [ELEMENTARY_TYPES.find((one) => one === type) ?? type, name]
 }
 
 function isElementary(type: string): type is ElementaryType {

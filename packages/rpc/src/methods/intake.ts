@@ -10,10 +10,13 @@ import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
 import { rawOf, type CompleteServices, type SubmissionRequest } from '../method.ts'
 
-/** Signatures that this thread recovers without a pause: a few milliseconds. */
-const INLINE_MAX = 128
-/** Transactions of a slice while other threads verify signatures. */
-const SHARED_MAX = 512
+/**
+ * Signatures of a slice that one thread recovers: a few milliseconds. With larger slices, all clients would get their
+ * answers at once, and the threads would be idle until their next requests.
+ */
+const SHARE_MAX = 128
+/** Transactions of a slice while many threads verify signatures. */
+const SLICE_MAX = 512
 /** A slice takes no further transaction after this many digits. */
 const DIGITS_MAX = 1_000_000
 
@@ -67,8 +70,9 @@ export class Intake {
   #sliceWithRoom(): Waiting[] {
     const open = this.#open
     if (open !== undefined && this.#openDigits < DIGITS_MAX) {
-      if (open.length < INLINE_MAX) return open
-      if (open.length < SHARED_MAX && this.#services.signatures?.isSharing === true) return open
+      if (open.length < SHARE_MAX) return open
+      const { isSharing = false, threads = 0 } = this.#services.signatures ?? {}
+      if (isSharing && open.length < Math.min(SLICE_MAX, SHARE_MAX * threads)) return open
     }
     const slice: Waiting[] = []
     this.#open = slice

@@ -29,6 +29,8 @@ export class Row implements Entry {
   committedId = 0
   #fields: ReadonlyMap<string, ByteText>
   #own: Map<string, ByteText> | undefined
+  /** Gas, work and limits each ask for it. */
+  #capacity: number | undefined
 
   constructor(init: {
     readonly id: number
@@ -68,6 +70,7 @@ export class Row implements Entry {
       this.#fields = this.#own
     }
     this.#own.set(field, value)
+    this.#capacity = undefined
   }
 
   /** A copy of all fields. */
@@ -78,6 +81,7 @@ export class Row implements Entry {
   /** Takes fields that nothing else changes any more. */
   restore(fields: ReadonlyMap<string, ByteText>): void {
     this.#fields = fields
+    this.#capacity = undefined
     this.#own = undefined
   }
 
@@ -90,7 +94,7 @@ export class Row implements Entry {
   }
 
   capacity(): number {
-    return capacityOf(this.#fields)
+    return (this.#capacity ??= capacityOf(this.#fields))
   }
 
   /**

@@ -53,18 +53,27 @@ interface CallOperands {
   readonly wantedGas: Word
   readonly target: Address
   readonly value: Word
-  readonly input: readonly [offset: Word, size: Word]
-  readonly output: readonly [offset: Word, size: Word]
+  readonly inputAt: Word
+  readonly inputSize: Word
+  readonly outputAt: Word
+  readonly outputSize: Word
 }
 
 function operands(frame: Frame, kind: CallKind): CallOperands {
-  const wantedGas = frame.pop()
-  const target = toAddress(frame.pop())
-  const value = kind === 'call' || kind === 'callcode' ? frame.pop() : 0
-  const input = [frame.pop(), frame.pop()] as const
-  const output = [frame.pop(), frame.pop()] as const
-  return { kind, wantedGas, target, value, input, output }
+  return {
+    kind,
+    wantedGas: frame.pop(),
+    target: toAddress(frame.pop()),
+    value: kind === 'call' || kind === 'callcode' ? frame.pop() : 0,
+    inputAt: frame.pop(),
+    inputSize: frame.pop(),
+    outputAt: frame.pop(),
+    outputSize: frame.pop(),
+  }
 }
+
+const expandFor = (frame: Frame, call: CallOperands): boolean =>
+  frame.expand(call.inputAt, call.inputSize) && frame.expand(call.outputAt, call.outputSize)
 
 /** CALL and CALLCODE. With a value they cost more and fail immediately, because no contract has a balance. */
 export const callWithValue =
@@ -72,7 +81,7 @@ export const callWithValue =
   (frame: Frame): void => {
     const call = operands(frame, kind)
     const { schedule } = frame.environment
-    if (!frame.expand(...call.input) || !frame.expand(...call.output)) return
+    if (!expandFor(frame, call)) return
     const hasValue = call.value !== 0
     if (kind === 'call' && hasValue && frame.message.isStatic) return frame.stop('staticViolation')
     const cost = hasValue ? priceOfValue(frame, kind, call.target) : 0
@@ -85,7 +94,7 @@ export const callWithValue =
       frame.message.depth >= DEPTH_MAX ||
       (hasValue && frame.host.getBalance(frame.message.recipient) < fromWord(call.value))
     const stipend = hasValue ? schedule.callStipend : 0
-    const passed = { ...forwarded, given: forwarded.given + stipend }
+    const passed = hasValue ? { ...forwarded, given: forwarded.given + stipend } : forwarded
     if (isRefused) {
       skipCall(frame, call, passed)
       frame.charge(-stipend)
@@ -109,7 +118,7 @@ export function staticcall(frame: Frame): void {
 }
 
 function callWithoutValue(frame: Frame, call: CallOperands): void {
-  if (!frame.expand(...call.input) || !frame.expand(...call.output)) return
+  if (!expandFor(frame, call)) return
   const forwarded = forward(frame, frame.gasHere(), call.wantedGas)
   // Keeps the return data of an earlier call, unlike CALL.
   if (frame.message.depth >= DEPTH_MAX) return skipCall(frame, call, forwarded)
@@ -126,18 +135,19 @@ function calleeOf(frame: Frame, call: CallOperands, forwarded: Forwarded): VmMes
   const { message } = frame
   const keepsRecipient = call.kind === 'callcode' || call.kind === 'delegatecall'
   const isDelegate = call.kind === 'delegatecall'
-  return {
+  const sentValue = call.value === 0 ? 0n : fromWord(call.value)
+  const callee = {
     kind: call.kind,
     isStatic: message.isStatic || call.kind === 'staticcall',
     depth: message.depth + 1,
     gas: forwarded.given,
-    ...(forwarded.spareGas !== undefined && { spareGas: forwarded.spareGas }),
     sender: isDelegate ? message.sender : message.recipient,
     recipient: keepsRecipient ? message.recipient : call.target,
     codeAddress: call.target,
-    value: isDelegate ? message.value : fromWord(call.value),
-    data: frame.memory.callData(Number(call.input[0]), Number(call.input[1])),
+    value: isDelegate ? message.value : sentValue,
+    data: frame.memory.callData(Number(call.inputAt), Number(call.inputSize)),
   }
+  return forwarded.spareGas === undefined ? callee : { ...callee, spareGas: forwarded.spareGas }
 }
 
 function enterCall(frame: Frame, call: CallOperands, forwarded: Forwarded): void {
@@ -145,8 +155,8 @@ function enterCall(frame: Frame, call: CallOperands, forwarded: Forwarded): void
   frame.call(calleeOf(frame, call, forwarded), (result) => {
     frame.returnData = result.returnData
     frame.push(result.isSuccess ? 1 : 0)
-    const length = Math.min(Number(call.output[1]), result.returnData.length)
-    frame.memory.write(Number(call.output[0]), length, { bytes: result.returnData, from: 0 })
+    const length = Math.min(Number(call.outputSize), result.returnData.length)
+    frame.memory.write(Number(call.outputAt), length, { bytes: result.returnData, from: 0 })
     payFor(frame, forwarded, result)
   })
 }
