@@ -2,6 +2,7 @@ import { EMPTY_BYTES, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { Chance } from './programs/generator.ts'
 import { emptyTables, World } from './world.ts'
 
 const CONTRACT = 'aa'.repeat(20)
@@ -49,14 +50,45 @@ describe('hot code', () => {
     for (let i = 0; i < 3; i++) expect(world.call(CONTRACT, EMPTY_BYTES)).toEqual(expected)
   })
 
-  it.each(['00000001', '7fffffff', 'a9059cbb', '0000000080'])(
-    'overwrites a whole word with the selector %s',
-    async (selector) => {
-      const word = selector.padEnd(64, '0')
+  it.each(['00000001', '7fffffff', 'a9059cbb', '0000000080', `${'ff00'.repeat(15)}0001`])(
+    'overwrites a whole word with a constant that begins with %s',
+    async (start) => {
+      const word = start.padEnd(64, '0')
       const world = await worldWith(`6000 19 6001 52 7f${word} 6001 52 6020 6001 f3`, 0)
       for (let i = 0; i < 3; i++) expect(toHex(world.call(CONTRACT, EMPTY_BYTES).output)).toBe(word)
     },
   )
+
+  it('copies the word that it has loaded, whatever was written in between', async () => {
+    const data = Uint8Array.from({ length: 160 }, (_, i) => i + 1)
+    for (let seed = 0; seed < 150; seed++) {
+      const chance = new Chance(seed)
+      // The compiler does not know a place that is computed from CALLVALUE.
+      const place = () =>
+        `60${chance.of(['00', '01', '1f', '20', '40'])} ${chance.of(['', '34 01'])}`
+      const [load, store] = [() => `${place()} 51`, () => `${place()} 52`]
+      const between = () =>
+        chance.of([
+          '',
+          `80 ${store()}`,
+          `${load()} ${store()}`,
+          `${load()} 90 ${store()}`,
+          `60ee ${place()} 53`,
+          `6005 6064 ${place()} 37`,
+          `80 6001 01 ${store()}`,
+          '610800 51 50',
+        ])
+      const copies = Array.from(
+        { length: 4 },
+        () => `${load()} ${between()} ${between()} ${store()}`,
+      )
+      const code = `36 6000 6000 37 ${copies.join(' ')} 36 6000 f3`
+      const world = await worldWith(code, 0)
+      const interpreted = world.call(CONTRACT, data)
+      expect(interpreted.status).toBe('success')
+      expect(world.call(CONTRACT, data), code).toEqual(interpreted)
+    }
+  })
 
   it('takes no name or text from a contract into its source', async () => {
     // Push data and call data that would end a string or a statement.

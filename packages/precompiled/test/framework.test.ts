@@ -242,6 +242,15 @@ describe('an object', () => {
     expect(calls.contract(bench, 'peek(address)', [`0x${second}`])).toBe('gold')
   })
 
+  it('is found among many, and only at its whole address', async () => {
+    const calls = await benchCalls()
+    const boxes = Array.from({ length: 300 }, () => calls.open(bench, 'box()'))
+    for (const box of boxes) calls.object([boxObject, box], 'put(string)', [box])
+    expect(boxes.map((box) => calls.object([boxObject, box], 'look()'))).toEqual(boxes)
+    for (const other of [0x1_0000, 0x1_0001 + boxes.length, 0x1_0001_0001, 0xffff_ffff])
+      expect(calls.block.session.isNative(nativeAddress(other))).toBe(false)
+  })
+
   it('lives for one block', async () => {
     const world = await new World({ extensions: [bench] }).start()
     const address = nativeAddress(0x10001)

@@ -86,7 +86,8 @@ export class ObjectRegistry implements NativeObjects {
   }
 
   #lookUp(address: Address): Instance | undefined {
-    if (this.#instances === undefined) return undefined
+    // A custom contract in JavaScript can pass any value.
+    if (this.#instances === undefined || typeof address !== 'string') return undefined
     const index = lastDigitsOf(address) - this.#first
     const instance =
       index >= 0 && index < this.#instances.length ? this.#instances[index] : undefined
