@@ -11,7 +11,7 @@ const key = Buffer.from(privacy.publicViewingKey(viewingKey)).toString('hex')
 const account = [key, '00'.repeat(66), '00'.repeat(132), 0, 0, '']
 const read = async ({ signature }) => (signature.startsWith('accountOf') ? account : ['', key, 0])
 const contract = { account: { address: '11'.repeat(20) }, read, write: async () => {} }
-const wallet = new privacy.HiddenWallet({ asset: 'cny', viewingKey, contract })
+const wallet = new privacy.HiddenWallet({ asset: 'cny', viewingKey, contract, hasQueue: true })
 Promise.all(Array.from({ length: 10 }, () => wallet.pay('22'.repeat(20), 0n))).then(() => console.log('proved'))`
 const COMMON_JS = `const privacy = require('@bcos-ts/privacy')${PROGRAM}`
 const cwd = import.meta.dirname

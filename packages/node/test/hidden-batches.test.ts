@@ -70,6 +70,7 @@ async function prepare(suite: CryptoSuite) {
   const spentTwice = await unsent(a, (own) => own().pay(c.address, 91n))
   const links: Transaction[] = []
   const chained = new HiddenWallet<unknown>({
+    hasQueue: true,
     contract: {
       ...group.client(f),
       write: async ({ signature, values }) =>

@@ -12,7 +12,7 @@ import {
 } from '@bcos-ts/privacy'
 import type { Receipt, Transaction } from '@bcos-ts/protocol'
 import { NativeAddress } from '@bcos-ts/protocol/abi'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { partyOf, suites } from './closed-chain.ts'
 import { HiddenGroup, REGULATOR_KEY } from './hidden-group.ts'
 
@@ -55,7 +55,12 @@ async function start(lead: Leader = (sent) => sent) {
       })
   }
   const contract = { ...group.client(payer), write }
-  const wallet = new HiddenWallet({ contract, asset: 'cny', viewingKey: payer.keys.secretKey })
+  const wallet = new HiddenWallet({
+    contract,
+    asset: 'cny',
+    viewingKey: payer.keys.secretKey,
+    hasQueue: true,
+  })
   const pay = (amounts: readonly number[]) =>
     Promise.all(
       amounts.map((amount) =>
@@ -222,20 +227,6 @@ it('pays all after one payment of another program has spoilt the chain', async (
   })
   await pay([1, 2, 4, 8])
   expect((await balance()).available).toBe(69n)
-})
-
-it('goes on when a write waits for another call of its wallet', async () => {
-  const { wallet, contract, pay, balance } = await start()
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-  onTestFinished(() => void vi.useRealTimers())
-  const { write } = contract
-  contract.write = async (call) => {
-    contract.write = write
-    await write(call)
-    await Promise.all([wallet.withdraw(2n), vi.advanceTimersByTimeAsync(60_000)])
-  }
-  expect(await pay([1])).toEqual(['paid'])
-  expect((await balance()).available).toBe(97n)
 })
 
 describe('in the middle of a chain', () => {

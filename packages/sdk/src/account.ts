@@ -60,7 +60,10 @@ export function accountOf(
     ...addressesOf(keys.publicKey, suite),
     publicKey: keys.publicKey,
     suite,
-    sign: (fields) => signTransaction(fields, keys, suite),
+    // The mark tells a `HiddenWallet` that signing waits for nothing.
+    sign: Object.assign((fields: TransactionFields) => signTransaction(fields, keys, suite), {
+      isOfSdk: true,
+    }),
   }
 }
 

@@ -134,6 +134,7 @@ export class HiddenAsset {
       asset: ASSET,
       viewingKey: this.#viewingKeys[owner],
       proofs,
+      hasQueue: true,
     })
   }
 }

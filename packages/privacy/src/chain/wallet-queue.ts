@@ -1,5 +1,7 @@
 /**
  * Gives the calls of one wallet their turns, and decides from the errors of the SDK which payments are proved again.
+ *
+ * A turn has no deadline. So by default, calls take turns only if no code of the program runs in their `write`.
  * @module
  */
 import { type BcosError, isBcosError } from '@bcos-ts/common'
@@ -14,30 +16,42 @@ import { type LinkOutcome, PaymentQueue } from './payment-queue.ts'
 
 /** The number of consecutive chains without a receipt after which queued payments fail. Otherwise each would wait for its own timeout. */
 const SILENT_CHAINS_MAX = 2
-/** A program's own `write` may never end, or wait for a later call of its wallet. Another order costs no money. */
-const TURN_MS = 60_000
+
+/** The methods through which `NativeContract` sends a transaction. */
+interface Sender {
+  readonly write: unknown
+  readonly writeAndDecode?: unknown
+  readonly account: { readonly address: string; readonly sign?: unknown }
+}
 
 export class WalletQueue<TResult> {
   readonly #own: OwnAccount<TResult>
+  readonly #hasQueue: boolean | undefined
   readonly #queue = new PaymentQueue()
   readonly #attempts = new Attempts()
   readonly #silentChains = new Set<object>()
   /** Ends the payments that were called before it was set. */
   #outage: Error | undefined
 
-  constructor(own: OwnAccount<TResult>) {
+  constructor(own: OwnAccount<TResult>, hasQueue: boolean | undefined) {
     this.#own = own
+    this.#hasQueue = hasQueue
   }
 
-  alone<T>(work: () => Promise<T>): Promise<T> {
+  /** `writer` is the queue of the wallet whose contract sends the transaction. */
+  alone<T>(work: () => Promise<T>, writer: WalletQueue<unknown> = this): Promise<T> {
+    if (!writer.#isOn()) return work()
     return new Promise((resolve, reject) => {
-      void this.#queue.add({ runAlone: () => turnOf(work().then(resolve, reject)) })
+      void this.#queue.add({ runAlone: () => work().then(resolve, reject) })
     })
   }
 
   /** `check` runs before each proof, and throws to refuse the payment. */
   pay(order: Omit<LinkOrder, 'own'>, check?: () => Promise<void>): Promise<TResult> {
-    const [own, attempts, earlierOutage] = [this.#own, this.#attempts, this.#outage]
+    const own = this.#own
+    const earlierOutage = this.#outage
+    // A payment outside the queue may never end, and would keep all later attempts in memory.
+    const attempts = this.#isOn() ? this.#attempts : new Attempts()
     const assertAllowed = async (): Promise<void> => {
       if (this.#outage !== undefined && this.#outage !== earlierOutage) throw this.#outage
       await check?.()
@@ -59,6 +73,7 @@ export class WalletQueue<TResult> {
         throw error
       }
     }
+    if (!this.#isOn()) return payAlone()
     return new Promise<TResult>((resolve, reject) => {
       const send = async (call: ContractCall, link: Link, chain: object): Promise<LinkOutcome> => {
         const attempt: Attempt = { ...link, order }
@@ -80,13 +95,20 @@ export class WalletQueue<TResult> {
         }
       }
       void this.#queue.add({
-        runAlone: () => turnOf(payAlone().then(resolve, reject)),
+        runAlone: () => payAlone().then(resolve, reject),
         asPayment: async (chain) => {
           await assertAllowed()
           return { ...order, own, prepare: async (call, link) => () => send(call, link, chain) }
         },
       })
     }).finally(() => attempts.end(order))
+  }
+
+  /** A program can replace a method at any time, so each call asks again. */
+  #isOn(): boolean {
+    const sender: Sender = this.#own.contract
+    const { write, writeAndDecode, account } = sender
+    return this.#hasQueue ?? [write, writeAndDecode, account.sign].every(isOfSdk)
   }
 
   async #write(call: ContractCall, chain: object): Promise<TResult> {
@@ -108,13 +130,8 @@ export class WalletQueue<TResult> {
   }
 }
 
-/** Resolves when the work has ended, or has had its time. */
-function turnOf(work: Promise<void>): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, TURN_MS)
-    void work.then(() => clearTimeout(timer)).then(resolve)
-  })
-}
+/** The SDK marks its own functions. Any other one may wait for a person, or for a later call of the wallet. */
+const isOfSdk = (method: unknown): boolean => 'isOfSdk' in Object(method)
 
 /** The receipt says that the transaction has used its nonce, and has met another state than its proof assumes. */
 const hasFailedInBlock = (error: unknown): error is BcosError =>

@@ -52,8 +52,14 @@ export interface HiddenWalletInit<TResult = unknown> {
    * to it. It throws `PRIVACY_REFUSED` instead, and can still withdraw. By default it uses the auditor that the asset has.
    */
   readonly auditor?: Uint8Array | undefined
-  /** Share them between wallets. */
+  /** Makes all proofs of the wallet, on the calling thread. Without it, Node.js proves many payments on worker threads. */
   readonly proofs?: TransferProofs
+  /**
+   * Whether changes of the balance wait for each other, so that concurrent payments share blocks. By default they do with an
+   * unchanged `NativeContract` whose account has its key in this process. Set it for your own `write` or signer, if that
+   * always ends and never waits for another call of this wallet.
+   */
+  readonly hasQueue?: boolean | undefined
 }
 
 /** An account as the holder of its viewing key sees it. */

@@ -39,8 +39,8 @@ export interface HiddenBalance {
 }
 
 /**
- * The account of one owner in one asset. Its payments, collections, withdrawals and offers run in the order of their calls.
- * When two wallets change one balance at the same time, an asset of version 2 refuses the later change, which can be repeated.
+ * The account of one owner in one asset. With a queue (see `hasQueue`), its changes of the balance run in the order of their calls.
+ * Of two other changes at the same time, an asset of version 2 refuses the later one, which can be repeated.
  */
 export class HiddenWallet<TResult = unknown> {
   readonly #own: OwnAccount<TResult>
@@ -48,7 +48,7 @@ export class HiddenWallet<TResult = unknown> {
 
   constructor(init: HiddenWalletInit<TResult>) {
     this.#own = new OwnAccount(init)
-    this.#queue = new WalletQueue(this.#own)
+    this.#queue = new WalletQueue(this.#own, init.hasQueue)
   }
 
   /** Registers the viewing key. Once for each account and asset. */
@@ -73,7 +73,7 @@ export class HiddenWallet<TResult = unknown> {
 
   /**
    * Pays an account. Only sender, receiver and auditor can read the amount. `memo` is public and has 32 bytes.
-   * Payments that are called without waiting for each other share blocks. Each has its own result or error.
+   * With a queue, payments that are called without waiting for each other share blocks. Each has its own result or error.
    */
   async pay(to: string, amount: bigint, memo: Uint8Array = new Uint8Array(32)): Promise<TResult> {
     return this.#queue.pay({ to, amount, memo: copyOfArgument(memo, 'memo', 32) })
@@ -199,7 +199,7 @@ export class HiddenWallet<TResult = unknown> {
     },
   ): Promise<TResult> {
     const terms = { amount, price: price.amount, payer: price.wallet.#own }
-    return price.wallet.#queue.alone(() => takeSwap(this.#own, id, terms))
+    return price.wallet.#queue.alone(() => takeSwap(this.#own, id, terms), this.#queue)
   }
 
   /** The offers that the account has made or got in these blocks, oldest first. */

@@ -4,7 +4,8 @@ import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 /** A step that hangs delays the next one by this time. Another order costs new proofs, but no money. */
 const TURN_MS = 1000
 /** The paying account is the second argument of a call. */
-const [PAYER_START, PAYER_END] = [48, 68]
+const PAYER_START = 48
+const PAYER_END = 68
 
 /**
  * Keeps the hidden payments of each account in their order, because each proof assumes the payment before it. Requests
@@ -37,7 +38,7 @@ export class HiddenOrder {
   #endOf(step: Promise<unknown>): Promise<void> {
     return new Promise((resolve) => {
       const cancel = this.#timers.after(TURN_MS, resolve)
-      void Promise.allSettled([step]).then(cancel).then(resolve)
+      void step.then(cancel, cancel).then(resolve)
     })
   }
 }

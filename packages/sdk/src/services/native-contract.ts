@@ -55,6 +55,12 @@ export class NativeContract {
   readonly account: SigningAccount
   readonly address: Address
 
+  static {
+    // A `HiddenWallet` queues its calls only behind marked methods, which always end. An override or a wrapper lacks the mark.
+    for (const name of ['write', 'writeAndDecode'] as const)
+      Object.assign(this.prototype[name], { isOfSdk: true })
+  }
+
   constructor({ client, account }: NativeUser, at: Address) {
     this.client = client
     this.account = account

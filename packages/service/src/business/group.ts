@@ -6,12 +6,7 @@ import { join } from 'node:path'
 import { bareHex, type Clock, concatBytes, isBcosError, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
-import {
-  HIDDEN_ASSET_ADDRESS,
-  HiddenWallet,
-  type HiddenWalletInit,
-  TransferProofs,
-} from '@bcos-ts/privacy'
+import { HIDDEN_ASSET_ADDRESS, HiddenWallet, type HiddenWalletInit } from '@bcos-ts/privacy'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import {
@@ -64,7 +59,6 @@ export class Group {
   readonly #around: Surroundings
   readonly #accounts: Cache<SigningAccount>
   readonly #registered: Cache<void>
-  #proofs: TransferProofs | undefined
 
   constructor(around: Surroundings, client: Client, suite: CryptoSuite) {
     this.#around = around
@@ -312,8 +306,7 @@ export class Group {
         },
       }
     }
-    const proofs = (this.#proofs ??= new TransferProofs())
-    return { contract: at(HIDDEN_ASSET_ADDRESS), asset, viewingKey, proofs }
+    return { contract: at(HIDDEN_ASSET_ADDRESS), asset, viewingKey }
   }
 
   /** The key of a name, or that of its last successor if the member has it. */

@@ -7,7 +7,7 @@ import { setImmediate } from 'node:timers/promises'
 import { messageOf } from '@bcos-ts/common'
 import { plannedCores, Thread } from '@bcos-ts/common/threads'
 import type { TransferOrder } from '../../hidden/prove.ts'
-import type { TransferProofs } from '../../hidden/transfer-proofs.ts'
+import { DEFAULT_PROVER, type TransferProofs } from '../../hidden/transfer-proofs.ts'
 import type { TransferClaim } from '../../hidden/verify.ts'
 import type { ProverThread } from './prover-thread.ts'
 
@@ -31,11 +31,12 @@ let lastTurn: Promise<void> = Promise.resolve()
 /** Whether threads are running. */
 export const hasProofThreads = (): boolean => provers.length > 0
 
-/** A few proofs are made on this thread with `proofs`, and so are all on one core. */
+/** A few proofs are made on this thread. So are all on one core, and all of a program's own `proofs`, which no thread can get. */
 export async function proveSoon(
   proofs: Pick<TransferProofs, 'prove'>,
   order: TransferOrder,
 ): Promise<TransferClaim> {
+  if (proofs !== DEFAULT_PROVER) return proveHere(proofs, order)
   try {
     const prover = nextProver()
     if (prover !== undefined) return await proveOn(prover, order)

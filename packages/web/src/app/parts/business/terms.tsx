@@ -1,9 +1,8 @@
 import type { Receivable, Terms } from '@bcos-ts/service/internal'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
-import { AuditorNotice } from '../auditor-notice.tsx'
 import { cut } from '../chain-lists.tsx'
-import { Facts } from '../layout.tsx'
+import { AuditorNotice, Facts } from '../layout.tsx'
 import { assetText, type BusinessText, useWords, type Words } from './words.ts'
 
 const ASSETS_MS = 30_000
