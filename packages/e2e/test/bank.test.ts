@@ -82,7 +82,7 @@ describe('the bank', () => {
 
   it.each([
     [14, ['payment token', 'proof']],
-    [34, ['payment hidden']],
+    [34, ['payment hidden', 'hidden link']],
     [42, ['payment bridged', 'relay']],
     [2079, ['key freezeAccount', 'key freeze', 'key grantWrite', 'key insert']],
   ])('keeps every promise with seed %i', { tags: 'system' }, expectNoFault)

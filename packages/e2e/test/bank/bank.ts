@@ -27,7 +27,7 @@ import { HiddenAsset } from './hidden.ts'
 import { claimInvoices } from './invoices.ts'
 import { auditSuccessors, claimHoldings } from './key-run.ts'
 import { Keys } from './keys.ts'
-import { Crossings } from './model.ts'
+import { Crossings, NOWHERE } from './model.ts'
 import { Network, type NetworkInit } from './network.ts'
 import {
   describe,
@@ -471,6 +471,13 @@ class Bank {
       for (const call of callsIn(books, this.#network.suite)) add(call)
     for (const { model, height, openedAt, undone, group } of Object.values(this.#books)) {
       for (const { asset, block } of model.payments) if (block > openedAt) add(`payment ${asset}`)
+      const hidden = model.payments.filter(
+        ({ asset, from }) => asset === 'hidden' && from !== NOWHERE,
+      )
+      add(
+        'hidden link',
+        hidden.length - new Set(hidden.map(({ from, block }) => `${from} ${block}`)).size,
+      )
       for (const cheat of this.#network.leaders[group.id].done) add(`cheat ${cheat}`)
       add('block', height)
       add('decision', model.decisions)

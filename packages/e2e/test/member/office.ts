@@ -3,10 +3,11 @@
  * @module
  */
 import { randomUUID } from 'node:crypto'
-import { writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { type IncomingMessage, request } from 'node:http'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { Violation } from '../bank/findings.ts'
 import { type Machine, SITE, type Trace } from './machine.ts'
 import type { Model, Name } from './model.ts'
@@ -65,6 +66,18 @@ export class Office {
 
   close(): Promise<void> {
     return stopServers(join(this.machine.disk, 'web'))
+  }
+
+  /** The console runs in this process, so it stops in order. Its journal then loses all that was written after this call. */
+  async kill(): Promise<void> {
+    const folder = memberPath(this.machine.folder, 'journal')
+    // With another file LOCK, the service would take the journal for a restored copy.
+    const files = () =>
+      readdirSync(folder).flatMap((name) => (name === 'LOCK' ? [] : join(folder, name)))
+    const written = new Map(files().map((file) => [file, readFileSync(file)]))
+    await this.close()
+    for (const file of files()) rmSync(file)
+    for (const [file, bytes] of written) writeFileSync(file, bytes, { mode: 0o600 })
   }
 
   /** A path without a leading slash begins with a group of the service. With a body, the request is a POST. */

@@ -1,5 +1,5 @@
 /**
- * Many hidden payments of one account are on their way together. The service ends meanwhile, and leaders reorder or omit them.
+ * Many hidden payments of one account are on their way together. The service is killed meanwhile, and leaders reorder or omit them.
  * @module
  */
 import { rmSync } from 'node:fs'
@@ -20,7 +20,8 @@ const isHidden = ({ to }: Transaction): boolean => to === HIDDEN_ASSET_ADDRESS
 const CHEATS = {
   none: (honest) => honest,
   reorder: (honest) => honest.toReversed(),
-  omit: (honest) => (honest.length > 1 ? honest.slice(1) : honest),
+  omit: (honest) =>
+    honest.length > 1 ? honest.filter((one) => one !== honest.find(isHidden)) : honest,
 } satisfies Record<string, Proposer>
 
 /** An asset in which the account has collected its money. */
@@ -76,12 +77,17 @@ export const CHAINS: Moves = {
           payment: { asset, from: 'home', to: 'rival', amount: model.unique() },
         }),
       )
+      let hasCheated = false
       try {
         await holdChain(world, orders)
-        if (loss !== 'nothing') await office.close()
+        if (loss !== 'nothing') await office.kill()
         if (loss === 'journal') rmSync(join(home.folder, 'service/local'), { recursive: true })
         if (loss !== 'nothing') await office.open()
-        leaders.propose = CHEATS[cheat]
+        leaders.propose = (honest) => {
+          const proposed = CHEATS[cheat](honest)
+          hasCheated ||= proposed.find(isHidden) !== honest.find(isHidden)
+          return proposed
+        }
         await receive(world, asset)
         // The browser logs in once, before it sends several requests at a time.
         await office.must('business/parties')
@@ -91,6 +97,8 @@ export const CHAINS: Moves = {
       } finally {
         leaders.propose = undefined
       }
+      if (cheat !== 'none' && !hasCheated)
+        world.report('progress', 'no leader has got a chain to change', cheat)
       const unpaid = orders.filter(({ isReported }) => isReported !== true).map(({ key }) => key)
       if (unpaid.length > 0)
         world.report('progress', 'a link of a chain stays unpaid', unpaid.join())
