@@ -153,6 +153,24 @@ it('reports each payment at a replaced height once, with a new id, and names the
   expect([ids.length, new Set([...old.ids, ...ids]).size]).toEqual([3, 5])
 })
 
+it('reads a cursor and the seen blocks in the form of 0.3.0', async () => {
+  await issue()
+  const { hash, timestamp } = await first.client.getBlockHeaderByNumber(1)
+  const same = await incomeOn(first, `2.0_${hash.slice(-12)}-${timestamp}-0`)
+  expect(same).toEqual({ ids: [expect.any(String)], next: expect.any(String) })
+  expect(await incomeOn(first, '2.0_0123456789ab-1600000000000-99')).toMatchObject({
+    ids: [expect.stringContaining(`${same.ids[0]}-`)],
+    gaps: [expect.stringContaining('has replaced blocks')],
+  })
+
+  const store = (seen: string) => () =>
+    changeJournal('note/1/seenBlocks', `{"head":[1,"${seen}"],"own":[[1,"${seen}"]]}`)
+  await restartOn(first, store(hash))
+  await issue()
+  await restartOn(first, store(`0x${'ab'.repeat(32)}`))
+  await expect(issue()).rejects.toMatchObject({ code: 'SERVICE_DAMAGED' })
+})
+
 it('erases the unencrypted sums of an older journal from its files', async () => {
   const sum = '918273645'
   const hasSum = () =>

@@ -1,6 +1,6 @@
 // @module-tag system
 import { renameSync, rmSync } from 'node:fs'
-import { recordOf, systemClock, systemTimers } from '@bcos-ts/common'
+import { recordOf, systemClock, systemTimers, to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import {
   auditHiddenAsset,
@@ -341,6 +341,30 @@ it('reads a hidden payment once, and shows its amount only while it has the key'
     JSON.parse(JSON.stringify(page).replace('"encryptedAmount":"0x0', '"encryptedAmount":"0x1')),
   )
   await expect(list()).rejects.toMatchObject({ code: 'SERVICE_NOT_FOUND' })
+})
+
+it('keeps no false answer about a reference', async () => {
+  const { transaction } = await write(bank, 'pay', {
+    to: 'shop',
+    amount: '1',
+    asset: 'cny',
+    reference: 'true',
+  })
+  const honest = (await client.getTransactionByHash(transaction!))!
+  const { readers } = SealedReference.of(honest.extraData)!
+  const forged = sealReference('false', { from: honest.from, to: addressOfShop }, readers)
+  const read = async () =>
+    (await shop.call('listPayments', { group, transaction })).items[0]?.reference
+  await refresh()
+  for (const [extraData, shown] of [
+    ['0x', undefined],
+    [to0x(forged), 'false'],
+  ]) {
+    withFault('getTransactionByHash', (answer) => ({ ...answer, extraData }))
+    expect(await read()).toBe(shown)
+  }
+  faults.clear()
+  expect(await read()).toBe('true')
 })
 
 it('audits the same records with a memory, in any range of blocks', async () => {

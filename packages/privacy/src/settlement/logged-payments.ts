@@ -59,7 +59,8 @@ export function isLogOf(
 /** The name under which a reader keeps a listed payment. It has the ciphertext, so it fits no other amount on any chain. */
 export function nameOfListed(listed: IndexedTransfer): string {
   const { blockNumber, time, transactionHash, logIndex, from, to, encryptedAmount } = listed
-  return [blockNumber, time, transactionHash, logIndex, from, to, encryptedAmount].join(' ')
+  const place = [blockNumber, time, transactionHash, logIndex]
+  return [...place, from, to, encryptedAmount, listed.sender, listed.asset].join(' ')
 }
 
 function is(log: Log | undefined, kind: keyof typeof TOPICS): boolean {

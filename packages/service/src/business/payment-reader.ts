@@ -52,7 +52,7 @@ interface Content {
   readonly offer?: string | undefined
   readonly reference?: string | undefined
   readonly problem?: Payment['referenceProblem']
-  /** Whether the reference is opened or absent. Any other one may become readable. */
+  /** The hash of the transaction proves its reference, and that it has no offer. Otherwise a list asks the node for both again. */
   readonly isComplete?: boolean
 }
 
@@ -195,21 +195,24 @@ export class PaymentReader {
     const name = `payment ${nameOfListed(transfer)}`
     const kept: Content = JSON.parse(this.readings.find(transfer.blockNumber, name) ?? '{}')
     if (kept.isComplete === true) return kept
-    const isNew = kept.units === undefined
-    const { units, offer } = isNew ? await this.#amountOf(transfer) : kept
-    const content = { units, offer, ...(await this.#referenceOf(transfer, asset)) }
-    if (units !== undefined && (isNew || content.isComplete === true))
+    const logged = await this.#logOf(transfer)
+    // With leading zeros, the length of a kept entry does not depend on the amount.
+    const units =
+      kept.units ?? (logged && (await this.unitsOf(logged)))?.toString().padStart(UNITS_DIGITS, '0')
+    const content = { units, ...(await this.#referenceOf(transfer, asset)) }
+    if (units !== undefined && (kept.units === undefined || content.isComplete === true))
       this.readings.keep(transfer.blockNumber, name, JSON.stringify(content))
-    return content
+    return content.isComplete === true ? content : { ...content, offer: logged?.payment.offer }
   }
 
   async #referenceOf(transfer: IndexedTransfer, asset: KnownAsset | undefined): Promise<Content> {
-    const {
-      opened,
+    const { opened, problem, isProven, isTransfer } =
+      (asset && (await this.references.read(transfer, asset).catch(unlessOutage))) ?? {}
+    return {
+      reference: opened?.text,
       problem,
-      isAbsent = false,
-    } = (asset && (await this.references.read(transfer, asset).catch(unlessOutage))) ?? {}
-    return { reference: opened?.text, problem, isComplete: isAbsent || opened !== undefined }
+      isComplete: isProven === true && isTransfer === true,
+    }
   }
 
   #shownReference(transfer: IndexedTransfer, { reference, problem }: Content) {
@@ -227,18 +230,15 @@ export class PaymentReader {
     )
   }
 
-  async #amountOf({
+  async #logOf({
     transactionHash,
     from,
     to,
     encryptedAmount = '',
-  }: IndexedTransfer): Promise<Content> {
-    const logged = paymentsIn(await receiptOf(this.#scope.group, transactionHash)).find((one) =>
+  }: IndexedTransfer): Promise<LoggedPayment | undefined> {
+    return paymentsIn(await receiptOf(this.#scope.group, transactionHash)).find((one) =>
       isLogOf(one, { from, to, encryptedAmount }),
     )
-    const units = logged && (await this.unitsOf(logged))
-    // With leading zeros, the length of a kept entry does not depend on the amount.
-    return { units: units?.toString().padStart(UNITS_DIGITS, '0'), offer: logged?.payment.offer }
   }
 
   async #kindOf(transfer: IndexedTransfer, offer: string | undefined): Promise<Payment['kind']> {

@@ -2,7 +2,7 @@
  * Attaches a reference to a payment, and reads it as payer, receiver or regulator (protocol/service §5).
  * @module
  */
-import { fromHex, LruMap, sleep } from '@bcos-ts/common'
+import { bareHex, equalBytes, fromHex, LruMap, sleep } from '@bcos-ts/common'
 import {
   type OpenedReference,
   type ReferenceParties,
@@ -11,7 +11,10 @@ import {
   sealReference,
 } from '@bcos-ts/privacy/internal'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { selectorOf } from '@bcos-ts/protocol/abi'
+import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import { transactionOf } from '@bcos-ts/sdk/internal'
 import type { Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import { unlessOutage } from '../errors.ts'
@@ -124,8 +127,10 @@ type Transfer = Pick<IndexedTransfer, 'from' | 'to' | 'sender' | 'transactionHas
 
 interface Found {
   readonly opened?: OpenedReference
-  /** The transaction has no reference. */
-  readonly isAbsent?: boolean
+  /** The hash of the transaction proves the opened reference, or that it has none. So the result can be kept. */
+  readonly isProven?: boolean
+  /** The transaction calls `transfer` of a hidden asset, and so settles no offer. */
+  readonly isTransfer?: boolean
   readonly problem?: Payment['referenceProblem']
 }
 
@@ -147,9 +152,9 @@ export class ReferenceReader {
     if (from !== sender && from !== NO_PARTY) return {}
     const known = OPENED.get(this.#group) ?? new LruMap<string, Found>(OPENED_MAX)
     OPENED.set(this.#group, known)
-    const key = `${transactionHash} ${to} ${assetIdOf(asset)}`
+    const key = `${transactionHash} ${sender} ${transfer.blockNumber} ${to} ${assetIdOf(asset)}`
     const found = known.get(key) ?? (await this.#find(transfer, asset))
-    if (found.opened !== undefined) known.set(key, found)
+    if (found.opened !== undefined && found.isProven === true) known.set(key, found)
     return found
   }
 
@@ -158,9 +163,17 @@ export class ReferenceReader {
     const [receivers, hiddenAsset] = await receiversOf(this.#group, asset, to)
     const roles = await this.#rolesAmong([sender, ...receivers], asset)
     if (roles.length === 0 && this.#keys.owned.size === 0) return {}
-    const transaction = await this.#group.client.getTransactionByHash(transfer.transactionHash)
-    const sealed = transaction && SealedReference.of(transaction.extraData)
-    if (sealed === undefined) return { isAbsent: transaction !== undefined }
+    const { client, suite } = this.#group
+    const transaction = await client.getTransactionByHash(transfer.transactionHash)
+    if (transaction === undefined) return {}
+    const facts = {
+      isProven: transactionOf(transaction, transfer.transactionHash, suite) !== undefined,
+      isTransfer:
+        bareHex(transaction.to) === HIDDEN_ASSET_ADDRESS &&
+        equalBytes(transaction.input.subarray(0, 4), selectorOf(HiddenSignature.transfer, suite)),
+    }
+    const sealed = SealedReference.of(transaction.extraData)
+    if (sealed === undefined) return facts
     const found = await this.#open(sealed, { from: sender, to }, roles, asset)
     if (found.problem === 'missingKey' && roles.length === 0) return {}
     const [, ofReceiver = '', ofAuditor] = sealed.readers
@@ -169,7 +182,8 @@ export class ReferenceReader {
     )
     const isForAll =
       fits.includes(true) && (await this.#keys.isOfAuditor(ofAuditor, block, hiddenIdOf(asset)))
-    return isForAll ? found : { problem: 'invalid' }
+    if (!isForAll) return { problem: 'invalid' }
+    return found.opened === undefined ? found : { ...found, ...facts }
   }
 
   /** The own ones of these addresses, and the zero address if this member is the present auditor. */

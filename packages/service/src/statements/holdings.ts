@@ -14,6 +14,7 @@ import type { PaymentReader } from '../business/payment-reader.ts'
 import { fail, unlessRefused } from '../errors.ts'
 import { type Journal, padded } from '../store/journal.ts'
 import { PastContract, unlessForgotten } from './past-state.ts'
+import { type Checkpoint, openSum, sealSum } from './sealed-sums.ts'
 
 /** What the parts of one statement share. */
 export interface Books {
@@ -24,15 +25,7 @@ export interface Books {
   readonly asset: KnownAsset
 }
 
-/** The sum of the first `count` records of an account. */
-interface Checkpoint {
-  readonly count: number
-  readonly sum: bigint
-}
-
 const RECORDS_A_CHECKPOINT = 16
-/** With leading blanks, the length of a checkpoint does not depend on its sum. */
-const SUM_DIGITS = 24
 
 const balanceCall = (owner: string) => ({
   signature: 'balanceOf(address)',
@@ -155,8 +148,7 @@ async function keepCheckpoint(
 ): Promise<void> {
   const key = prefixOf(books, owner) + padded(block)
   const hash = await books.group.client.getBlockHashByNumber(block)
-  const text = [hash, count, String(sum).padStart(SUM_DIGITS)].join()
-  const entry = books.reader.readings.entryOf(key, text)
+  const entry = sealSum(books.reader.readings, key, { hash, count, sum })
   if (entry !== undefined) void books.journal.write([[key, entry]])
 }
 
@@ -165,10 +157,10 @@ async function lastCheckpoint(books: Books, owner: string, block: number): Promi
   const prefix = prefixOf(books, owner)
   const range = { gt: prefix, lt: prefix + padded(block + 1), reverse: true }
   for await (const [key, entry] of journal.entries(range)) {
-    const [hash, count, sum] = reader.readings.textOf(key, entry)?.split(',') ?? []
-    if (sum === undefined) continue
-    if (hash === (await group.client.getBlockHashByNumber(Number(key.slice(prefix.length)))))
-      return { count: Number(count), sum: BigInt(sum) }
+    const kept = openSum(reader.readings, key, entry)
+    if (kept === undefined) continue
+    if (kept.hash === (await group.client.getBlockHashByNumber(Number(key.slice(prefix.length)))))
+      return kept
   }
   return { count: 0, sum: 0n }
 }
