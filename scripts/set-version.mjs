@@ -20,6 +20,9 @@ const before = manifestOf('cli').version
 if (run(join(ROOT, 'node_modules', '.bin', 'changeset'), ['version']) !== 0) process.exit(1)
 const { version } = manifestOf('cli')
 rewrite('package.json', (text) => text.replace(`"version": "${before}"`, `"version": "${version}"`))
+rewrite('deploy/helm/bcos-ts-member/Chart.yaml', (text) =>
+  text.replace(/^version: .*/m, `version: ${version}`),
+)
 rewrite('CHANGELOG.md', (text) =>
   text.replace(/^## /m, () => `## ${version}\n\n${entries.join('')}\n## `),
 )
