@@ -214,6 +214,8 @@ export async function restoreOperations(
       `Lost and restored: ${count} finished ${count === 1 ? 'operation' : 'operations'}. The service reads the others from the chain.`,
     )
   } catch (error) {
+    // With an empty journal, this release could repeat the payments of the newer one.
+    if (isBcosError(error, 'PROTOCOL_NEWER_DATA')) throw error
     onReport(
       `Left out: the journal, so the service reads all operations from the chain before it pays. ${messageOf(error)}`,
     )

@@ -133,6 +133,17 @@ it('takes nothing from a journal that has seen later blocks than the node gets',
   expect([await member.height(), keysIn(JOURNAL)]).toEqual([1, []])
 })
 
+it('neither opens nor leaves out the journal of a newer release', async () => {
+  const journal = (await Journal.open(JOURNAL, () => {}))!
+  await journal.write([['format', '2']])
+  await journal.close()
+  const refusal = { code: 'PROTOCOL_NEWER_DATA' }
+  await expect(Journal.open(JOURNAL, () => {})).rejects.toMatchObject(refusal)
+  await member.backUp()
+  rmSync(member.machine, { recursive: true })
+  await expect(member.recover()).rejects.toMatchObject(refusal)
+})
+
 it.each(['backup', 'machine'])('leaves out a journal that was damaged on the %s', async (where) => {
   await scanTo(1)
   if (where === 'machine') writeFileSync(logFile(), readFileSync(logFile()).fill(0, 25, 30))

@@ -340,7 +340,12 @@ export class Service {
       }
       await settings.noteGroups(hostedGroups)
       const scope = { group, names: new Names(group, settings) }
-      const store = await OperationStore.open(this.#journal, number, this.#connection.timeOfDay)
+      const store = await OperationStore.open(
+        this.#journal,
+        number,
+        this.#connection.timeOfDay,
+        () => settings.content.senders,
+      )
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
       const context = {
         ...scope,

@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/payments.ts'
 import { digestOf } from '../src/commands/pending-key.ts'
 import { commands, type Desk, type ServiceClient } from '../src/internal.ts'
+import { below } from '../src/store/journal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { runCommand } from './run-command.ts'
 import { write } from './support.ts'
@@ -58,6 +59,16 @@ async function shown(content: string | Uint8Array, options?: Options): Promise<s
     row.replaceAll(/[│ ]+/g, ' ').trim(),
   )
   return rows.join('; ') || text
+}
+
+/** Reads the scanned heights as the service of 0.2.0 does before it signs. */
+async function scanAsFormerRelease(): Promise<readonly bigint[]> {
+  await client.gateway.close()
+  const journal = new ClassicLevel(memberPath(folder, 'journal'))
+  const heights = await journal.values(below('counter/1/scanned/')).all()
+  await journal.close()
+  client = members.open('bank')
+  return heights.map(BigInt)
 }
 
 beforeAll(async () => {
@@ -233,6 +244,28 @@ describe('the identity of a list', { concurrent: false }, () => {
     await stops('february', february, {}, NEXT_MONTH)
     await pays(594, 'march', february, (await stops('march', february)).anew)
     await pays(0, 'february', february)
+  })
+
+  it('stops the service and the command of 0.2.0 only after rows that they would pay again', async () => {
+    expect(await scanAsFormerRelease()).not.toEqual([])
+    const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
+    const payAsFormerCommand = (batch: string, amount: string) => {
+      const key = `list-${digestOf([batch, 'shop', `${amount}00`, asset, '', undefined])}-1`
+      return write(client, 'pay', { to: 'shop', amount, asset }, key)
+    }
+    await pays(11, 'serial', 'Payment ID,to,amount\nZ1,shop,11', { batch: 'z' })
+    await pays(12, 'narrative', 'to,amount,Narrative\nshop,12,goods', { batch: 'z' })
+    await pays(14, 'columns', 'Payee;Value;Amount CNY\nshop;13;14', {
+      batch: 'z',
+      columns: 'receiver=A,amount=C',
+    })
+    for (const journal of ['original', 'rebuilt']) {
+      for (const amount of ['11', '12', '13'])
+        await expect(payAsFormerCommand('z', amount)).rejects.toThrow('an equal row')
+      expect(await payAsFormerCommand(journal, '11')).toMatchObject({ state: 'succeeded' })
+      await expect(scanAsFormerRelease()).rejects.toThrow('Install 0.3.0')
+      if (journal === 'original') rmSync(memberPath(folder, 'journal'), { recursive: true })
+    }
   })
 
   it('continues an interrupted list, also after a weekend, and not under a new name', async () => {

@@ -11,6 +11,7 @@ export interface ListPlace {
   readonly serial: string
   readonly period: string
   readonly isChosen?: boolean | undefined
+  readonly formerContents?: readonly string[] | undefined
 }
 
 export const ListPlace: z.ZodType<ListPlace> = named(
@@ -25,5 +26,11 @@ export const ListPlace: z.ZodType<ListPlace> = named(
     serial: z.string().describe('The serial number of the row, or an empty text.'),
     period: z.string().describe('A digest of the titles and of the unread cells in the row.'),
     isChosen: flag('The user has chosen the list with --continue.'),
+    formerContents: z
+      .array(z.string())
+      .optional()
+      .describe(
+        'The digests in the keys that release 0.2.0 would give the row, if those keys differ.',
+      ),
   }),
 )

@@ -7,9 +7,10 @@
 import { hash } from 'node:crypto'
 import type { Operation, Page, Terms } from '../api/types.ts'
 import type { ListQuery } from '../call.ts'
+import { fail } from '../errors.ts'
 import { below, type Change, type Journal, padded } from '../store/journal.ts'
 import { MAIN } from '../store/keys.ts'
-import { type OperationRecord, shownOperation } from './record.ts'
+import { isFinished, type OperationRecord, shownOperation } from './record.ts'
 
 /** Stands for the list of all rows that 0.2.0 has paid, which name none. */
 export const FORMER_LIST = 'former'
@@ -32,6 +33,8 @@ export function formOf(reference: string | undefined): string | undefined {
 
 /** A short number may only count the rows of its file, and change when they are sorted. */
 export const isLasting = (serial: string): boolean => !/^\d{0,5}$/.test(serial)
+
+export const isListKey = (key: string): boolean => /^list-[\da-f]{40}-/.test(key)
 
 export function hintsOf({ account = MAIN, to, amount, reference, list }: Terms): readonly string[] {
   const facts = [['row', to, amount, comparable(reference)]]
@@ -57,14 +60,31 @@ export class ListIndex {
 
   /** They must be written together with the operation. */
   changesOf({ id, kind, key, terms, timeMs }: OperationRecord): readonly Change[] {
-    if (kind !== 'pay' || !/^list-[\da-f]{40}-/.test(key)) return []
+    if (kind !== 'pay' || !isListKey(key)) return []
     const latest = `${padded(timeMs)} ${id}`
     return [
       [`${this.#prefix}row/${terms.list?.id ?? FORMER_LIST}/${id}`, id],
+      ...(terms.list?.formerContents ?? []).map((content): Change => [
+        `${this.#prefix}former/${content}/${id}`,
+        id,
+      ]),
       ...hintsOf(terms)
         .map((hint): Change => [`${this.#prefix}hint/${hint}`, latest])
         .filter(([place]) => (this.#journal.get(place) ?? '') < latest),
     ]
+  }
+
+  /** Takes a new key of `pay --list` of 0.2.0. Throws `SERVICE_REFUSED` if its row may be paid under another key. */
+  async assertNotRepeated(key: string): Promise<void> {
+    const range = below(`${this.#prefix}former/${key.split('-')[1]}/`)
+    for await (const [, id] of this.#journal.entries(range)) {
+      const record = this.#get(id)
+      if (record !== undefined && (record.state === 'succeeded' || !isFinished(record)))
+        fail(
+          'SERVICE_REFUSED',
+          'a newer release has already ordered an equal row, which this command of 0.2.0 cannot find; run the list with bcos-ts 0.3.0 or newer',
+        )
+    }
   }
 
   async find(query: ListQuery, idOf: (key: string) => string): Promise<Page<Operation>> {

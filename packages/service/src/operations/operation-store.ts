@@ -15,6 +15,15 @@ import { isFinished, type OperationRecord } from './record.ts'
 /** The block limit of a transaction is at most this far above the scanned height. */
 export const BLOCKS_AHEAD = 500
 
+/** Release 0.2.0 checks no format. It reads the scanned heights before it signs, and fails with this text if a height ends with it. */
+const FENCE =
+  ' (STOP: bcos-ts 0.3.0 has paid a list that this release would pay again. Install 0.3.0 or newer. The journal is intact: do not move or delete it.)'
+
+const numberIn = (counter = '0'): bigint => BigInt(counter.replace(FENCE, ''))
+
+/** The addresses of the accounts that sign for the service. */
+type Senders = () => readonly string[]
+
 /** Where a transaction is in the chain. */
 export interface Position {
   readonly hash: string
@@ -30,23 +39,31 @@ export class OperationStore {
   readonly #journal: Journal
   readonly #group: number
   readonly #clock: Clock
+  readonly #senders: Senders
   /** The operations whose outcome is unknown, the oldest first. */
   readonly #unfinished = new Map<string, OperationRecord>()
   readonly #ids = new IdFilter(() => this.#allIds())
   readonly #counts = new Map<string, number>()
   readonly #waiters = new Map<string, Set<Listener>>()
+  readonly #fenced = new Set<string>()
   #endedMs = 0
   #hasOwnBlock = false
 
-  private constructor(journal: Journal, group: number, clock: Clock) {
+  private constructor(journal: Journal, group: number, clock: Clock, senders: Senders) {
+    this.#senders = senders
     this.#journal = journal
     this.#group = group
     this.#clock = clock
     this.lists = new ListIndex(journal, group, (id) => this.get(id))
   }
 
-  static async open(journal: Journal, group: number, clock: Clock): Promise<OperationStore> {
-    const store = new OperationStore(journal, group, clock)
+  static async open(
+    journal: Journal,
+    group: number,
+    clock: Clock,
+    senders: Senders = () => [],
+  ): Promise<OperationStore> {
+    const store = new OperationStore(journal, group, clock, senders)
     for await (const [, id] of journal.entries(below(`unfinished/${group}/`))) {
       const record = store.get(id)
       if (record !== undefined) store.#note(record)
@@ -116,7 +133,7 @@ export class OperationStore {
     for await (const { block } of this.positions('transaction', { reverse: true, limit: 1 }))
       last = block
     for await (const [, height] of this.#journal.entries(below(`counter/${this.#group}/scanned`)))
-      last = Math.max(last, Number(height))
+      last = Math.max(last, Number(numberIn(height)))
     return last
   }
 
@@ -126,7 +143,7 @@ export class OperationStore {
       for await (const [key, last] of this.#journal.entries(
         below(`counter/${this.#group}/${name}`),
       ))
-        if (Number(last) > block) void this.#journal.write([[key, String(block)]])
+        if (numberIn(last) > block) this.#setNumber(key, block)
   }
 
   /** Stores an operation, and the transaction that has just got its outcome. Resolves when that is durable. */
@@ -139,6 +156,7 @@ export class OperationStore {
     const changes: Change[] = [
       ...this.#listed(record, before),
       ...this.lists.changesOf(record),
+      ...this.#fenceFor(record),
       [`list/${this.#place(record)}`, JSON.stringify(stored)],
     ]
     this.#count(before, -1n)
@@ -231,11 +249,11 @@ export class OperationStore {
 
   /** A number that is stored beside the operations. */
   counter(name: string): bigint {
-    return BigInt(this.#journal.get(`counter/${this.#group}/${name}`) ?? 0)
+    return numberIn(this.#journal.get(`counter/${this.#group}/${name}`))
   }
 
   setCounter(name: string, value: bigint | number): void {
-    void this.#journal.write([[`counter/${this.#group}/${name}`, String(value)]])
+    this.#setNumber(`counter/${this.#group}/${name}`, value)
   }
 
   /** A text that the service can work out again from the chain. */
@@ -250,6 +268,22 @@ export class OperationStore {
   /** The place of the latest operation in the list `ended`. */
   get lastEnded(): number {
     return this.#endedMs
+  }
+
+  #setNumber(key: string, value: bigint | number): void {
+    const fence = this.#journal.get(key)?.endsWith(FENCE) ? FENCE : ''
+    void this.#journal.write([[key, `${value}${fence}`]])
+  }
+
+  /** These changes stop the service of 0.2.0, if it would not find this row of a list. */
+  #fenceFor({ terms }: OperationRecord): readonly Change[] {
+    if (terms.list?.formerContents === undefined) return []
+    const senders = this.#senders().filter((sender) => !this.#fenced.has(sender))
+    return senders.map((sender) => {
+      this.#fenced.add(sender)
+      const name = `scanned/${sender}`
+      return [`counter/${this.#group}/${name}`, `${this.counter(name)}${FENCE}`]
+    })
   }
 
   #count(record: OperationRecord | undefined, sign: bigint): void {

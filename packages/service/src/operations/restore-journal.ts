@@ -39,7 +39,7 @@ async function withJournal(path: string, work: (journal: Journal) => Promise<voi
   }
 }
 
-/** Resolves with the number of operations. Throws `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`. */
+/** Resolves with the number of operations. Throws `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`. */
 export async function restoreJournal(request: JournalRestore): Promise<number> {
   let count = 0
   const onOperation = (): void => {

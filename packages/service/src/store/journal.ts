@@ -5,11 +5,14 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf, recordOf } from '@bcos-ts/common'
+import { NewerDataError } from '@bcos-ts/protocol'
 import { ClassicLevel } from 'classic-level'
 import { ServiceError } from '../errors.ts'
 import { makePrivateFolder } from './files.ts'
 
 const KEYS_AT_ONCE = 1000
+/** A release raises it in the same write as the first record that its predecessors would misread. Without the key `format`, it is 1. */
+const FORMAT = 1
 
 /** A value of `undefined` removes its key. */
 export type Change = readonly [key: string, value: string | undefined]
@@ -57,7 +60,7 @@ export class Journal {
     return this.write(id === undefined ? [] : [['original', id]])
   }
 
-  /** `undefined` while another service has it open. Throws `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`. */
+  /** `undefined` while another service has it open. Throws `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`. */
   static async open(
     folder: string,
     onFailure: (error: Error) => void,
@@ -66,8 +69,12 @@ export class Journal {
       makePrivateFolder(folder)
       const db = new ClassicLevel(folder, { maxOpenFiles: 100, cacheSize: 2 ** 21 })
       await db.open()
-      return new Journal(db, onFailure)
+      const format = Number(db.getSync('format') ?? 1)
+      if (format <= FORMAT) return new Journal(db, onFailure)
+      await db.close()
+      throw new NewerDataError(`the journal ${folder}`, format, FORMAT)
     } catch (error) {
+      if (error instanceof NewerDataError) throw error
       const cause = recordOf(error)['cause'] ?? error
       const { code } = recordOf(cause)
       if (code === 'LEVEL_LOCKED') return undefined

@@ -19,7 +19,15 @@ import {
   paymentsOfList,
   SAME_DAY_MS,
 } from './history.ts'
-import { contentIn, contentOf, isDifferent, isSure, keysOf, mayBeAnotherDebt } from './pairs.ts'
+import {
+  contentIn,
+  contentOf,
+  formerContentsOf,
+  isDifferent,
+  isSure,
+  keysOf,
+  mayBeAnotherDebt,
+} from './pairs.ts'
 import type { ListedPayment, ListOptions } from './payments.ts'
 import { linesText, paymentText, SHOWN_MAX } from './texts.ts'
 
@@ -78,10 +86,11 @@ export async function identify(
   const keys = keysOf(list.batch, rows, list.pairs)
   return rows.map((row, at) => {
     const [key = '', pair] = [keys[at], list.pairs.get(row)]
+    const formerContents = formerContentsOf([own.batch, list.batch], row, key)
     return {
       ...row,
       key,
-      list: placeOf(row, list),
+      list: { ...placeOf(row, list), ...(formerContents && { formerContents }) },
       operation: list.byKey.get(key),
       isDifferent:
         pair !== undefined && (isDifferent(row, pair) || mayBeAnotherDebt(row, pair, counts)),

@@ -60,6 +60,23 @@ export function possibleKeys(batch: string, rows: readonly ListedPayment[]): rea
   ])
 }
 
+/** The contents that 0.2.0 would give a row in these batches; `undefined` if it would find the row under this key. */
+export function formerContentsOf(
+  batches: readonly string[],
+  row: ListedPayment,
+  key: string,
+): readonly string[] | undefined {
+  const readings = row.formerPayments.map(({ request, units }) => ({
+    request: { ...row.request, ...request },
+    units,
+  }))
+  const contents = [...new Set(batches)].flatMap((batch) =>
+    [row, ...readings].map((one) => contentOf(batch, one, row.formerReference)),
+  )
+  const isFound = contents.every((content) => key.replace(/\d+$/, '') === `list-${content}-`)
+  return isFound ? undefined : [...new Set(contents)]
+}
+
 export function keysOf(batch: string, rows: readonly ListedPayment[], pairs: Pairs): string[] {
   const next = keyMaker(new Set(Array.from(pairs.values(), ({ operation }) => operation.key)))
   return rows.map((row) => pairs.get(row)?.operation.key ?? next(contentOf(batch, row), row.serial))

@@ -40,6 +40,8 @@ export interface ListedPayment extends Pick<ListRow, 'line' | 'serial' | 'former
   readonly period: string
   /** What 0.2.0 may have paid for this row, if it took other columns. */
   readonly formerReadings: readonly Pick<Requests['pay'], 'to' | 'amount' | 'reference'>[]
+  /** The same readings in the asset that 0.2.0 would pay. */
+  readonly formerPayments: readonly Pick<ListedPayment, 'request' | 'units'>[]
 }
 
 interface Known {
@@ -85,6 +87,7 @@ export async function paymentsOf(
         .toSorted()
         .join()
       const formerReference = row.formerReference.replaceAll(/\s+/g, ' ')
+      const formerAsset = known.assets.get(formerAssetOf(row, options.asset))
       payments.push({
         line: row.line,
         request: { to, ...requestMoney(units, asset), reference, ...signerOf(desk) },
@@ -93,7 +96,16 @@ export async function paymentsOf(
         serial: serialOf(row, serials, refuse),
         period: period && digestOf(period).slice(0, 8),
         formerReference,
-        formerReadings: formerReadingsOf(row.formerMoney, formerReference, known),
+        formerReadings: formerPaymentsOf(row, receivers, known.samples).map(({ request }) => ({
+          to: request.to,
+          amount: request.amount,
+          reference: formerReference,
+        })),
+        formerPayments: formerPaymentsOf(
+          row,
+          receivers,
+          typeof formerAsset === 'object' ? [formerAsset] : [],
+        ),
       })
     } catch (error) {
       if (!isBcosError(error, 'CLI_USAGE')) throw error
@@ -111,17 +123,20 @@ export async function paymentsOf(
   )
 }
 
-function formerReadingsOf(
-  [name = '', typed = '']: readonly string[],
-  reference: string,
-  { receivers, samples }: Known,
-): ListedPayment['formerReadings'] {
+const formerAssetOf = ({ formerMoney }: ListRow, usual = ''): string =>
+  formerMoney.length === 0 ? '' : (formerMoney[2] || usual).normalize('NFKC')
+
+function formerPaymentsOf(
+  { formerMoney: [name = '', typed = ''] }: ListRow,
+  receivers: Known['receivers'],
+  assets: readonly Asset[],
+): ListedPayment['formerPayments'] {
   const to = receivers.get(partyName(name))
   if (to === undefined) return []
   return readingsOf(withoutUnits(typed).trim()).flatMap((number) =>
-    samples.map((asset) => {
-      const { amount } = requestMoney(parseAmount(number, asset.decimals) ?? 0n, asset)
-      return { to, amount, reference }
+    assets.map((asset) => {
+      const units = parseAmount(number, asset.decimals) ?? 0n
+      return { request: { to, ...requestMoney(units, asset) }, units }
     }),
   )
 }
@@ -150,6 +165,7 @@ async function assetsOf(
   }
   const assets = new Map<string, Asset | string>()
   const names = new Set(rows.filter(({ damage }) => damage === undefined).map(({ asset }) => asset))
+  for (const row of rows) names.add(formerAssetOf(row, usual))
   for (const name of [...names].filter((one) => one !== '').slice(0, ASSETS_MAX))
     assets.set(name, await meaningOf(name))
   const hasOthers = rows.some(({ others, formerMoney }) => others.length + formerMoney.length > 0)
