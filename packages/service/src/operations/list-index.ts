@@ -34,7 +34,11 @@ export function formOf(reference: string | undefined): string | undefined {
 /** A short number may only count the rows of its file, and change when they are sorted. */
 export const isLasting = (serial: string): boolean => !/^\d{0,5}$/.test(serial)
 
-export const isListKey = (key: string): boolean => /^list-[\da-f]{40}-/.test(key)
+const isListKey = (key: string): boolean => /^list-[\da-f]{40}-/.test(key)
+
+/** `pay --list` of 0.2.0 names no list. */
+export const isFormerKey = (key: string, list: Terms['list']): boolean =>
+  list === undefined && isListKey(key)
 
 export function hintsOf({ account = MAIN, to, amount, reference, list }: Terms): readonly string[] {
   const facts = [['row', to, amount, comparable(reference)]]

@@ -19,7 +19,7 @@ import {
   lapsed,
 } from './decisions.ts'
 import { KeyedQueue } from './keyed-queue.ts'
-import { isListKey } from './list-index.ts'
+import { isFormerKey } from './list-index.ts'
 import { ACTIONS, type Ending, isFinished, type OperationRecord, shownOperation } from './record.ts'
 import { bareKey, digestOf, spellingsOf } from './request-identity.ts'
 import { Runner } from './runner.ts'
@@ -363,7 +363,7 @@ export class Operations {
     list,
   }: Submission): Promise<Resolved> {
     const { scope, store } = this.#parts
-    if (list === undefined && isListKey(key)) await store.lists.assertNotRepeated(key)
+    if (isFormerKey(key, list)) await store.lists.assertNotRepeated(key)
     const { account, reference, arguments: values, artifact } = recordOf(request)
     const checked = await ACTIONS[kind].check(request, scope)
     if (auditor !== undefined && checked.notice !== undefined && checked.auditor !== auditor)
