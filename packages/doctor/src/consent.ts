@@ -52,7 +52,7 @@ function problemOfRules(consent: ConsentView): Finding | undefined {
   return warning(
     CHECK,
     `in these groups, a vote alone can take the property of this organisation: ${groups.join(', ')}`,
-    `For each of them, a bank runs: bcos-ts extension propose consent -g ${groups[0]}`,
+    `For each of them, a bank runs: bcos-ts extension propose consent -g ${groups[0]} --folder alliance`,
   )
 }
 

@@ -12,7 +12,7 @@ import { commands, type Desk, type ServiceClient } from '../src/internal.ts'
 import { below } from '../src/store/journal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { runCommand } from './run-command.ts'
-import { write } from './support.ts'
+import { HoldingLink, quickTime, write } from './support.ts'
 
 type Options = Partial<ListOptions>
 const afterDays = (days: number) => ({
@@ -283,6 +283,29 @@ describe('the identity of a list', { concurrent: false }, () => {
     expect(await run('fees', list, {}, NEXT_MONTH)).toMatchObject({ exitCode: 2 })
     expect(await run('fees', list, {}, afterDays(3))).toMatchObject({ exitCode: 0 })
     expect(before - (await balance())).toBe(201)
+  })
+
+  it.each([
+    { added: 5, result: '2 paid, 2 not started', left: '8' },
+    { added: 4, result: '4 paid.', left: '0' },
+  ])('finishes begun rows before it checks the balance for two of $added', async (one) => {
+    const [asset, link] = [`scarce${one.added}`, new HoldingLink(members.nodeUrl)]
+    const payer = members.open('total', { parts: { transport: link, time: quickTime } })
+    await write(payer, 'createAsset', { name: asset, decimals: 0, isPublic: true })
+    await write(payer, 'issue', { asset, amount: '11' })
+    const [begun, options] = [`shop,1,,${asset}\nshop,2,,${asset}\n`, { asset, batch: asset }]
+    link.isHolding = true
+    await run(asset, begun, options, { client: payer, waitSeconds: 0 })
+    // The node gets the begun rows only after the command has read the balance.
+    const call = payer.call.bind(payer)
+    payer.call = (name, ...rest) =>
+      call(name, ...rest).finally(() => (link.isHolding &&= name !== 'listBalances'))
+    const all = begun + `shop,${one.added},,added\n`.repeat(2)
+    const { text } = await run(asset, all, options, { client: payer })
+    expect(text).toContain('is checked again after the rows that have begun')
+    expect(text).toContain(one.result)
+    expect((await call('listBalances', { group, asset })).items[0]?.amount).toBe(one.left)
+    await payer.gateway.close()
   })
 
   it('does not repeat a row that a spreadsheet has rewritten, with one choice or both', async () => {

@@ -228,6 +228,7 @@ export function integerOf(value: DecodedAbiValue | undefined): bigint {
 }
 
 export function bareAddress(address: string): string {
+  if (typeof address !== 'string') throw new InvalidPrivacyInputError('address', 'it is no text')
   return address.replace(/^0x/, '').toLowerCase()
 }
 

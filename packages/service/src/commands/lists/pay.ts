@@ -39,6 +39,12 @@ const STATUS_TEXTS: Readonly<Record<Status, string>> = {
   notStarted: 'not started',
 }
 
+const VERDICT_TEXTS = {
+  enough: 'suffices',
+  short: 'is too low',
+  uncertain: 'is checked again after the rows that have begun',
+} as const
+
 interface Row extends IdentifiedPayment {
   operation: Operation | undefined
   status: Status
@@ -58,12 +64,7 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
   for (const note of notes) terminal.say(safe(note))
   const open = rows.filter(isOpen)
   showRows(desk, open)
-  const lacks: string[] = []
-  for (const same of groupsOf(rows, ({ request }) => request.asset)) {
-    const { line, isShort } = await summaryOf(desk, same)
-    tell(line)
-    if (isShort) lacks.push(same[0].asset.name)
-  }
+  const { lacks, isUncertain } = await checkBalances(desk, rows, tell)
   sayIssuers(
     desk,
     open.map(({ asset }) => ({ ...asset, asset: asset.name })),
@@ -87,8 +88,34 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
       return EXIT_FAILURE
     }
   }
-  await payRows(desk, open, auditors)
+  // The rows that an earlier run has begun decide whether the balance suffices for the others.
+  const begun = isUncertain ? open.filter(isBegun) : []
+  const others = isUncertain ? open.filter((row) => !isBegun(row)) : open
+  await payRows(desk, begun, auditors)
+  if (begun.some(isBegun)) return report(desk, rows)
+  if (isUncertain && (await checkBalances(desk, others, tell)).lacks.length > 0) {
+    report(desk, rows)
+    return EXIT_FAILURE
+  }
+  await payRows(desk, others, auditors)
   return report(desk, rows)
+}
+
+/** Tells the sum and the balance of each asset. `lacks` names the assets whose balance is too low. */
+async function checkBalances(
+  desk: Desk,
+  rows: readonly Row[],
+  tell: (line: string) => void,
+): Promise<{ readonly lacks: readonly string[]; readonly isUncertain: boolean }> {
+  const lacks: string[] = []
+  let isUncertain = false
+  for (const same of groupsOf(rows, ({ request }) => request.asset)) {
+    const { line, verdict } = await summaryOf(desk, same)
+    tell(line)
+    if (verdict === 'short') lacks.push(same[0].asset.name)
+    if (verdict === 'uncertain') isUncertain = true
+  }
+  return { lacks, isUncertain }
 }
 
 /** Works on the items in their order, `count` at a time. After a failure, it starts no further one. */
@@ -145,6 +172,7 @@ function rowOf(payment: IdentifiedPayment): Row {
 }
 
 const isOpen = ({ status }: Row): boolean => status !== 'paidBefore' && status !== 'changed'
+const isBegun = ({ status }: Row): boolean => status === 'unknown'
 
 /** Shows the rows as they were read. A table of thousands of rows would take minutes, so a long list gets plain lines. */
 function showRows({ terminal, isJson }: Desk, rows: readonly Row[]): void {
@@ -193,11 +221,11 @@ function paidBeforeLines(rows: readonly Row[]): readonly string[] {
 async function summaryOf(
   { client, group, account = MAIN }: Desk,
   rows: readonly [Row, ...Row[]],
-): Promise<{ readonly line: string; readonly isShort: boolean }> {
+): Promise<{ readonly line: string; readonly verdict: keyof typeof VERDICT_TEXTS }> {
   const [{ asset, request }] = rows
   const open = rows.filter(isOpen)
   const all = `${counted(rows.length, 'payment')} of ${moneyOf(sumOf(rows), asset)} in all, ${rows.filter(({ status }) => status === 'paidBefore').length.toLocaleString('en')} paid before`
-  if (open.length === 0) return { line: `${all}.`, isShort: false }
+  if (open.length === 0) return { line: `${all}.`, verdict: 'enough' }
   const { items } = await client.call('listBalances', { group, asset: request.asset })
   const found = items.find((one) => one.account === account)
   if (found === undefined && account !== MAIN)
@@ -205,10 +233,12 @@ async function summaryOf(
   if (found?.problem !== undefined) fail('SERVICE_REFUSED', safe(found.problem))
   const balance = unitsOf(found?.amount ?? '0', asset)
   // The balance may already lack the payments that are on their way.
-  const isShort = balance < sumOf(open.filter(({ status }) => status !== 'unknown'))
+  const isShort = balance < sumOf(open.filter((row) => !isBegun(row)))
+  const doubt = isShort ? 'short' : 'uncertain'
+  const verdict = balance >= sumOf(open) ? 'enough' : doubt
   return {
-    line: `${all}. To pay: ${open.length.toLocaleString('en')} of ${moneyOf(sumOf(open), asset)}. The balance of ${moneyOf(balance, asset)} ${isShort ? 'is too low' : 'suffices'}.`,
-    isShort,
+    line: `${all}. To pay: ${open.length.toLocaleString('en')} of ${moneyOf(sumOf(open), asset)}. The balance of ${moneyOf(balance, asset)} ${VERDICT_TEXTS[verdict]}.`,
+    verdict,
   }
 }
 
