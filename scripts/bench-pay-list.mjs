@@ -16,6 +16,7 @@ import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs, promisify } from 'node:util'
 import { monotonicClock } from '../packages/common/dist/index.js'
+import { reportFigures } from './figures/report.mjs'
 import { ROOT } from './workspace.mjs'
 
 const MEMBERS = ['bank-a', 'bank-b', 'bank-c', 'bank-d']
@@ -133,6 +134,7 @@ async function measure(round, clock) {
     if (after.ms > before.ms) uses.push({ ...after, ms: after.ms - before.ms })
   }
   const blocks = (await height()) - firstBlock - 1
+  reportFigures({ perSecond: payments / seconds, memoryMiB: command.peakMiB })
   const each = (ms) => `${(ms / payments).toFixed(1).padStart(6)} ms a payment`
   console.log(
     `${payments} payments in ${seconds.toFixed(1)} s and ${blocks} blocks: ${(payments / seconds).toFixed(1)} a second`,

@@ -1,5 +1,5 @@
 // Measures the processor time of listing hidden payments for the first time, and again. It needs Linux and built checkouts:
-// node scripts/bench-read-payments.mjs [--checkout FOLDER] [--payments 1000] [--first-port PORT] [--keep FOLDER]
+// node scripts/bench-read-payments.mjs [--checkout FOLDER] [--payments 1000] [--rounds 1] [--first-port PORT] [--keep FOLDER]
 // This checkout runs a bank and a regulator, and `--checkout` runs the commands that read. With `--keep`, later runs read the same chain.
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import {
@@ -16,6 +16,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
+import { reportFigures } from './figures/report.mjs'
 import { ROOT } from './workspace.mjs'
 
 const TICKS_A_SECOND = 100
@@ -27,6 +28,7 @@ const { values: options } = parseArgs({
     checkout: { type: 'string', default: ROOT },
     payments: { type: 'string', default: '1000' },
     'first-port': { type: 'string', default: '13000' },
+    rounds: { type: 'string', default: '1' },
     keep: { type: 'string' },
   },
 })
@@ -114,18 +116,24 @@ const secondsOfAll = () =>
 function measure(line) {
   const before = secondsOfAll()
   const text = run(line, options.checkout)
-  return { text, seconds: (secondsOfAll() - before).toFixed(2) }
+  return { text, seconds: Number((secondsOfAll() - before).toFixed(2)) }
 }
 
 const KEY = 'regulator/keys/viewing.pem'
-/** Each command, and a form of it that shows the cost of its start. */
+/** The name of each command, the command, and a form of it that shows the cost of its start. */
 const COMMANDS = [
-  [`payments --limit ${options.payments} --json`, 'payments --limit 1 --json'],
   [
+    '`payments` of a member',
+    `payments --limit ${options.payments} --json`,
+    'payments --limit 1 --json',
+  ],
+  [
+    '`index payments` of a regulator',
     `index payments regulator -g business --viewing-key ${KEY} --json`,
     'index payments regulator -g business --limit 1',
   ],
   [
+    '`auditHidden` in the console',
     `console regulator -g business -c auditHidden usd ${KEY}`,
     'console regulator -g business -c getBlockNumber',
   ],
@@ -141,11 +149,16 @@ else await setUp()
 await runSoon('balance')
 for (const folder of [cache, join(site, 'alliance/service/local/readings')])
   rmSync(folder, { recursive: true, force: true })
-for (const [line, short] of COMMANDS) {
-  const [first, again, start] = [line, line, short].map(measure)
-  if (first.text !== again.text || !/101\.?25/.test(again.text))
-    throw new Error(`"${line}" does not list the same amounts twice`)
+for (const [name, line, short] of COMMANDS) {
+  const first = measure(line)
+  const repeated = Array.from({ length: Number(options.rounds) }, () => measure(line))
+  const start = measure(short)
+  if (repeated.some(({ text }) => text !== first.text) || !/101\.?25/.test(first.text))
+    throw new Error(`"${line}" does not list the same amounts each time`)
+  const times = repeated.map(({ seconds }) => seconds)
   console.log(
-    `${line}\n  first ${first.seconds} s, again ${again.seconds} s, start ${start.seconds} s`,
+    `${line}\n  first ${first.seconds} s, again ${times.join(', ')} s, start ${start.seconds} s`,
   )
+  for (const again of times)
+    reportFigures({ first: first.seconds, again, start: start.seconds }, name)
 }

@@ -1,7 +1,7 @@
 /**
  * Measures what a further node adds: two groups on one node, beside one group on each of two nodes. Each node has one core.
  *
- *     pnpm --filter @bcos-ts/e2e capacity [TRANSACTIONS OF EACH GROUP AND ROUND]
+ *     pnpm --filter @bcos-ts/e2e capacity [TRANSACTIONS OF EACH GROUP AND ROUND] [ROUNDS]
  *
  * It needs Linux, two cores and a build. The load generators share the cores of the nodes unless there are more.
  * @module
@@ -11,12 +11,14 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { monotonicClock, toHex, utf8 } from '@bcos-ts/common'
 import { sha256, standardSuite as suite } from '@bcos-ts/crypto'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
 import { startTwoNodes } from './alliance/two-nodes.ts'
 
 const TRANSACTIONS = Number(process.argv[2] ?? 20_000)
-const [ROUNDS, ACCOUNTS, MICROSECONDS_PER_TICK] = [3, 16, 10_000]
+const ROUNDS = Number(process.argv[3] ?? 3)
+const [ACCOUNTS, MICROSECONDS_PER_TICK] = [16, 10_000]
 const alliance = await TestAlliance.open()
 let runs = 0
 
@@ -77,6 +79,8 @@ try {
   const one = await measure(machine, pids, [urls[0], urls[0]])
   await machine.do('group', 'assign', 'bonds', further, '--small-group')
   const two = await measure(machine, pids, urls)
+  reportFigures(one, 'both on one node')
+  reportFigures(two, 'one on each of two nodes')
   for (const [name, unit] of [
     ['perSecond', 'tx/s'],
     ['microseconds', 'CPU µs of the busiest node for each transaction'],

@@ -2,9 +2,9 @@
  * Compares the speed of a chain with each database. All nodes share one server, or one MongoDB cluster of two shards,
  * on the same machine. Needs a build and Linux.
  *
- *     pnpm --filter @bcos-ts/e2e databases [transactions] [nodes] [leveldb,mysql,postgres,mongodb] [workload] [on,tables-off,off]
+ *     pnpm --filter @bcos-ts/e2e databases [transactions] [nodes] [leveldb,mysql,postgres,mongodb] [workload] [on,tables-off,off] [rounds]
  *
- * The last argument compares settings of the index.
+ * The fifth argument compares settings of the index.
  */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -13,12 +13,12 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { prepareChain, startNodes } from '@bcos-ts/provision'
 import { startDatabaseServer } from '@bcos-ts/testing/servers'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { Cluster } from '../../storage-mongodb/test/cluster.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 import { setKeys } from './node-files.ts'
 import { useDatabase } from './use-database.ts'
 
-const ROUNDS = 3
 const TYPES = ['leveldb', 'mysql', 'postgres', 'mongodb'] as const
 const [
   transactions = '15000',
@@ -26,6 +26,7 @@ const [
   chosen = TYPES.join(','),
   workload = 'transfer',
   indexes = 'on',
+  rounds = '3',
 ] = process.argv.slice(2)
 
 async function startServers(type: (typeof TYPES)[number]) {
@@ -84,6 +85,7 @@ async function measure(type: (typeof TYPES)[number], setting: string): Promise<s
     await promisify(execFile)(process.execPath, [COMMAND, 'bench', '--rpc', rpc, ...load])
     const [ofServers = 0, ofNodes = 0] = ticks().map((after, index) => after - before[index]!)
     const [, rate] = /"perSecond": ([\d.]+)/.exec(readFileSync(result, 'utf8')) ?? []
+    reportFigures({ perSecond: Number(rate), cpuSeconds: ofNodes / 100 }, `index ${setting}`)
     const share = Math.round((100 * ofServers) / (ofServers + ofNodes))
     return `${String(rate).padStart(6)} transactions/s; servers ${share} % of the time of nodes and servers; ${(ofServers + ofNodes) / 100} s of processor time`
   } finally {
@@ -93,7 +95,7 @@ async function measure(type: (typeof TYPES)[number], setting: string): Promise<s
   }
 }
 
-for (let round = 0; round < ROUNDS; round++) {
+for (let round = 0; round < Number(rounds); round++) {
   for (const type of TYPES.filter((one) => chosen.includes(one))) {
     for (const setting of round % 2 === 0 ? indexes.split(',') : indexes.split(',').toReversed()) {
       process.stdout.write(

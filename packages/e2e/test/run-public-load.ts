@@ -4,7 +4,7 @@
  *     pnpm --filter @bcos-ts/e2e public-load [leveldb|postgres] [seconds] [2.x|ethereum] [floods] [counts]
  *
  * `floods` is a list of `transactions`, `junk`, `calls`, `filters` and `subscriptions`. `counts` are the five of an earlier run, which saves the search for
- * the heaviest transactions. The exit code is 1 when a goal is missed.
+ * the heaviest transactions. The exit code is 3 when a goal is missed.
  */
 import { setMaxListeners } from 'node:events'
 import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -15,6 +15,7 @@ import { bigIntToBytes, concatBytes, messageOf, systemRandom, to0x } from '@bcos
 import { prepareChain, startNodes } from '@bcos-ts/provision'
 import { TokenFolder } from '@bcos-ts/rpc/internal'
 import { startDatabaseServer } from '@bcos-ts/testing/servers'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { call, DAG_TRANSFER } from '../../node/bench/workloads.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 import { logOf, setKeys } from './node-files.ts'
@@ -151,6 +152,7 @@ function report(name: string, times: readonly number[]): number {
   const sorted = times.toSorted((a, b) => a - b)
   const [half, most, all] = [0.5, 0.99, 1].map((part) => sorted[Math.ceil(part * times.length) - 1])
   say(`${times.length} ${name}: median ${half} ms, 99 % ${most} ms, longest ${all} ms`)
+  reportFigures({ medianMs: half, mostMs: most, longestMs: all }, name)
   return most!
 }
 
@@ -249,7 +251,7 @@ async function measure(counts: readonly number[]): Promise<boolean> {
     say(`${String(outcomes.get(key)).padStart(6)} ${key}`)
   const sealed = await nodes[0]!.client.request('getTotalTransactionCount')
   say(`chain: ${JSON.stringify(sealed)}`)
-  report('calls of the honest member', calls)
+  report('calls', calls)
   const slowMs = report('payments', receipts)
   report('payments after the first ten seconds', receipts.slice(50))
   const changes = viewChanges() - changesBefore
@@ -263,7 +265,7 @@ for (const [index, { folder }] of nodes.entries()) configure(folder, index)
 const watch = setInterval(watchMemory, 200)
 try {
   await startNodes(nodes)
-  process.exitCode = (await measure(await prepare())) ? 0 : 1
+  process.exitCode = (await measure(await prepare())) ? 0 : 3
 } finally {
   clearInterval(watch)
   await Promise.all(nodes.map((node) => node.stop()))

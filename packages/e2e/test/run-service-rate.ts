@@ -15,6 +15,7 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { TOKEN_ABIS } from '@bcos-ts/protocol/abi'
 import { Client, Contract, generateAccount, httpTransport, type Transport } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { TestAlliance } from './alliance/fixture.ts'
 import { GROUP, type Member, startMembers } from './service/members.ts'
 
@@ -123,6 +124,7 @@ try {
       rates[at]!.push(await rateOf(pay, Number(options.payments)))
   }
   for (const [at, name] of Object.keys(routes).entries()) {
+    reportFigures({ [name]: median(rates[at]!) })
     const ratio = median(rates[0]!.map((rate, round) => rate / rates[at]![round]!))
     stdout.write(
       `${name}: ${rates[at]!.map(Math.round).join(', ')} a second; the service reaches ${ratio.toFixed(2)} of it\n`,
@@ -132,6 +134,7 @@ try {
   stdout.write(
     `the web console with the service has used at most ${Math.round(Number(peak) / 1024)} MiB\n`,
   )
+  reportFigures({ memoryMiB: Number(peak) / 1024 })
   agent.destroy()
 } finally {
   await Promise.all(clients.map((client) => client.close()))

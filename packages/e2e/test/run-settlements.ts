@@ -33,6 +33,7 @@ import {
   NativeContract,
 } from '@bcos-ts/sdk'
 import { compileContract, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { startTestChain } from './chain-kit.ts'
 
 const SELL = 'sell(bytes32,address,uint256)'
@@ -147,8 +148,10 @@ try {
     const offering = await secondsOf(() => sales.map(({ offer }) => offer()))
     const settling = await secondsOf(() => sales.map(({ settle }) => settle()))
     const [offers, settlements, both] = [offering, settling, offering + settling].map((seconds) =>
-      (count / seconds).toFixed(1),
+      Number((count / seconds).toFixed(1)),
     )
+    // The first round warms the nodes up.
+    if (round > 1) reportFigures({ offers, settlements, sales: both })
     write(
       `round ${round}, per second: ${offers} offers, ${settlements} settlements, ${both} whole sales`,
     )

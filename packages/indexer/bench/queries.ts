@@ -9,6 +9,7 @@ import { performance } from 'node:perf_hooks'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { nodeBlockEngines } from '@bcos-ts/crypto/node'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { createIndexer, indexFolder } from '../src/index.ts'
 import { addressOf, busyBlock, LEDGER, START_MS, suite, TOKEN } from '../test/made-chain.ts'
 
@@ -46,7 +47,7 @@ const QUERIES: Readonly<Record<string, readonly [keyof ChainIndex, object]>> = {
   'transactions of a stranger': ['transactions', { address: stranger }],
   'failed ones of a contract: none': ['transactions', { contract: LEDGER, outcome: 'failed' }],
   'a period': ['transactions', week],
-  'a bank, above an amount, in a period': [
+  'payments of a bank, above an amount, in a period': [
     'transfers',
     { from: bank, minAmount: '900000', ...week },
   ],
@@ -61,6 +62,10 @@ const QUERIES: Readonly<Record<string, readonly [keyof ChainIndex, object]>> = {
   'balances of an account': ['balances', { holder: addressOf(5) }],
   'holders of a token': ['balances', { token: TOKEN }],
 }
+const REPORTED = new Set([
+  'transactions of an account',
+  'payments of a bank, above an amount, in a period',
+])
 
 /** Continues a search until it has 50 items or has ended. */
 async function fullPage(name: keyof ChainIndex, filter: object): Promise<string> {
@@ -91,11 +96,16 @@ try {
   )
   await index.start()
   await index.reached(height)
+  let slowestMs = 0
   for (const [name, [query, filter]] of Object.entries(QUERIES)) {
     const startMs = performance.now()
     const found = await fullPage(query, filter)
-    print(`${name}: ${Math.round(performance.now() - startMs)} ms, ${found}`)
+    const ms = Math.round(performance.now() - startMs)
+    print(`${name}: ${ms} ms, ${found}`)
+    if (REPORTED.has(name)) reportFigures({ ms }, name)
+    slowestMs = Math.max(slowestMs, ms)
   }
+  reportFigures({ ms: slowestMs }, `the slowest of ${Object.keys(QUERIES).length} queries`)
 } finally {
   await index.stop()
   rmSync(folder, { recursive: true })

@@ -11,6 +11,7 @@ import { join } from 'node:path'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { benchChain, suite } from './chain.ts'
 import { serialWorkloads, type Workload } from './workloads.ts'
 
@@ -65,6 +66,7 @@ async function measure(workload: Workload): Promise<void> {
     count += transactions.length
     for (const { status } of block.receipts) if (status !== 0) failed.add(status)
   }
+  if (failed.size === 0) reportFigures({ allUs: spent / count, historyUs: history / count })
   const trouble = failed.size === 0 ? '' : `  statuses ${[...failed].join(', ')}`
   const shown = (all: number): string => `${(all / count).toFixed(1).padStart(7)} µs`
   write(`${workload.name.padEnd(28)} ${shown(spent)} ${shown(history)}${trouble}`)

@@ -3,6 +3,7 @@
  *
  *     pnpm --filter @bcos-ts/node bench:import            1,000,000 transfers; needs a build
  *     pnpm --filter @bcos-ts/node bench:import 200000
+ *     pnpm --filter @bcos-ts/node bench:import 200000 --tenth-only
  *
  * The source has the keys and values of a C++ node in LevelDB's files, which have the same blocks as those of RocksDB.
  * Synchronising means decoding, recovering senders on all cores, executing and committing, without a network. It is measured
@@ -32,6 +33,7 @@ import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { entryOf } from '../../chain-data/test/former-files.ts'
 import { benchChain } from './chain.ts'
 import { addUsers, transferMaker } from './transfers.ts'
@@ -110,10 +112,12 @@ function measure(job: string, folder: string, count: number): Cost {
     `${job.padEnd(12)}${String(count).padStart(9)} transactions ${seconds.toFixed(1).padStart(7)} s ` +
       `${(count / seconds).toFixed(0).padStart(7)}/s  processor ${processorSeconds.toFixed(1)} s  peak ${megabytes} MB, from ${cost.loaded}\n`,
   )
+  if (job !== 'make')
+    reportFigures({ perSecond: count / seconds, growthMiB: megabytes - cost.loaded }, job)
   return cost
 }
 
-const [job = '1000000', given, givenCount] = argv.slice(2)
+const [job = '1000000', given, givenCount] = argv.slice(2).filter((word) => word !== '--tenth-only')
 if (given === undefined) {
   const count = Number(job)
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-import-speed-'))
@@ -122,9 +126,11 @@ if (given === undefined) {
     measure('make', small, count / 10)
     const synchronised = measure('synchronise', small, count / 10)
     measure('import', small, count / 10)
-    measure('make', large, count)
-    const ratio = (10 * synchronised.seconds) / measure('import', large, count).seconds
-    stdout.write(`${ratio.toFixed(1)} times as fast as synchronising\n`)
+    if (!argv.includes('--tenth-only')) {
+      measure('make', large, count)
+      const ratio = (10 * synchronised.seconds) / measure('import', large, count).seconds
+      stdout.write(`${ratio.toFixed(1)} times as fast as synchronising\n`)
+    }
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

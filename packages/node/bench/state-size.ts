@@ -13,6 +13,7 @@ import { toHex } from '@bcos-ts/common'
 import type { Transaction } from '@bcos-ts/protocol'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelReader, createLevelStorage } from '@bcos-ts/storage-crud/level'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { serveSnapshots } from '../../chain-data/src/snapshot/serve-snapshots.ts'
 import { benchChain } from './chain.ts'
 import {
@@ -95,6 +96,7 @@ const BENCHES: Readonly<Record<string, () => Promise<void>>> = {
       memoryMiB = Math.max(memoryMiB, ownMemoryMiB())
     }
     const kb = (writtenBytes() - bytes) / blocks / BLOCK / 1000
+    reportFigures({ cpuUs: cpuUs / blocks / BLOCK, kb, memoryMiB })
     write(
       `${(cpuUs / blocks / BLOCK).toFixed(0)} µs and ${kb.toFixed(1)} KB written for a transfer, ${memoryMiB.toFixed(0)} MiB`,
     )
@@ -110,6 +112,7 @@ const BENCHES: Readonly<Record<string, () => Promise<void>>> = {
     const cpuUs = await cpuUsOf(async () => ({ digest } = await served.write(head)))
     await served.close?.()
     rmSync(pieces, { recursive: true })
+    reportFigures({ cpuMs: cpuUs / 1000 })
     write(`${(cpuUs / rows).toFixed(1)} µs for a row of the snapshot ${digest.slice(0, 8)}`)
   },
   async list() {
@@ -130,7 +133,9 @@ const BENCHES: Readonly<Record<string, () => Promise<void>>> = {
     )
     const times: number[] = []
     while (times.length < 9) times.push(await cpuUsOf(() => native('1002', page)))
-    write(`${(times.toSorted((a, b) => a - b)[4]! / 1000).toFixed(0)} ms for a page of 20 rows`)
+    const cpuMs = times.toSorted((a, b) => a - b)[4]! / 1000
+    reportFigures({ cpuMs })
+    write(`${cpuMs.toFixed(0)} ms for a page of 20 rows`)
   },
 }
 

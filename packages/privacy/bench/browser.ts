@@ -1,6 +1,7 @@
-/** Prints how long Node.js and Chromium need for proofs and signatures: `pnpm --filter @bcos-ts/privacy browser`. */
+/** Prints how long Node.js and Chromium need for proofs and signatures: `pnpm --filter @bcos-ts/privacy browser [--node-only]`. */
 import { join } from 'node:path'
 import { build, defaultClientConditions } from 'vite'
+import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { timeAll } from './page.ts'
 
@@ -32,6 +33,8 @@ function print(platform: string, all: Awaited<ReturnType<typeof timeAll>>): void
   for (const [name, times] of Object.entries(all)) {
     const sorted = times.toSorted((one, other) => one - other)
     const [shortest = 0, median = 0] = [sorted[0], sorted[COUNT / 2]]
+    const [, step, proof] = /^(prove|verify) (?!a group signature)(.*)/.exec(name) ?? []
+    if (step !== undefined) reportFigures({ [`${step}Ms`]: median }, proof)
     process.stdout.write(
       `${platform}, ${name}: shortest ${shortest.toFixed(1)} ms, median ${median.toFixed(1)} ms\n`,
     )
@@ -39,6 +42,7 @@ function print(platform: string, all: Awaited<ReturnType<typeof timeAll>>): void
 }
 
 print(`Node.js ${process.versions.node}`, await timeAll(COUNT, processorMs))
+if (process.argv.includes('--node-only')) process.exit()
 const reason = whyNoBrowser()
 if (reason !== undefined) throw new Error(reason)
 const browser = await openBrowser()

@@ -1,0 +1,214 @@
+/** What `npm run figures` measures, in the order of the page. When you change a size, change its `method` too. */
+
+export interface Run {
+  /** A line for the shell. In `{300|4}`, the first text is for a measurement, and the second for `--smoke`. */
+  readonly command: string
+  /** The row of the table, unless the benchmark names its rows. */
+  readonly row?: string
+  /** The exit code of a benchmark that has measured everything, but missed a goal of its own. */
+  readonly missedGoalCode?: number
+}
+
+export interface Measurement {
+  /** The heading of the first column. */
+  readonly title: string
+  /** The other headings, by the keys that the benchmark gives to `reportFigures`. */
+  readonly columns: Readonly<Record<string, string>>
+  readonly runs: readonly Run[]
+  /** How often each command is started. @default 1 */
+  readonly rounds?: number
+  /** The text below the table. */
+  readonly method: string
+}
+
+export const commandOf = ({ command }: Run, isSmoke: boolean): string =>
+  command.replaceAll(/\{(.*?)\|(.*?)\}/g, isSmoke ? '$2' : '$1')
+
+const script = (folder: string, name: string, words: string): string =>
+  `npm run --silent --prefix packages/${folder} ${name} -- ${words}`
+
+const BENCH = 'node --import tsx scripts/figures/report-bench.ts'
+const THREADS = `${BENCH} -n 1 -t {40000|300} --warm-up {20000|0}`
+const START = 'node --import ./scripts/figures/report-exit.mjs'
+const PORTS = '--first-port 23000'
+
+export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
+  records: {
+    title: 'Solidity transfers between the rows of a table',
+    columns: { perSecond: 'tx/s', allUs: 'CPU µs of a transfer' },
+    runs: [{ row: 'one node', command: `${BENCH} -n 1 -w records -t {20000|100}` }],
+    rounds: 3,
+    method:
+      'Medians of three runs of `npx bcos-ts bench -n 1 -w records`, with 20,000 transfers after 10,000 that warm up.',
+  },
+  latency: {
+    title: 'ms until a pushed receipt',
+    columns: { p50: 'median', p99: '99 %' },
+    runs: [
+      {
+        row: 'four idle nodes',
+        command: `${BENCH} --channel -b 1 -c 1 --window 1 -t {200|5} --warm-up {20|0}`,
+      },
+    ],
+    method: 'One run of 200 native transfers over Channel, one at a time, after 20 that warm up.',
+  },
+  flood: {
+    title: 'ms that the honest member waits for',
+    columns: { medianMs: 'median', mostMs: '99 %', longestMs: 'longest' },
+    runs: [{ command: script('e2e', 'public-load', 'leveldb {40|11}'), missedGoalCode: 3 }],
+    method: 'One flood of 40 s with LevelDB, after the nodes have warmed up.',
+  },
+  threads: {
+    title: 'CPU µs of a transfer, by `BCOS_TS_CORES`',
+    columns: {
+      mainUs: 'main thread',
+      groupUs: 'thread of the group',
+      signaturesUs: 'signature threads',
+      allUs: 'all threads',
+      memoryMiB: 'MiB',
+      perSecond: 'tx/s',
+      onEightCores: 'tx/s **calculated** for 8 real cores',
+    },
+    runs: [
+      { row: '2', command: `BCOS_TS_CORES=2 ${THREADS}` },
+      { row: '8', command: `BCOS_TS_CORES=8 ${THREADS}` },
+      { row: '8, ERC-20', command: `BCOS_TS_CORES=8 ${THREADS} -w erc20` },
+    ],
+    method: 'Each row is one run of `npx bcos-ts bench -n 1 -t 40000 --warm-up 20000`.',
+  },
+  proofs: {
+    title: 'CPU ms for',
+    columns: { proveMs: 'proving', verifyMs: 'verifying' },
+    runs: [{ command: script('privacy', 'browser', '--node-only') }],
+    method: 'Medians of 20 proofs.',
+  },
+  'pay-list': {
+    title: 'hidden payments of one account',
+    columns: { perSecond: 'per second', memoryMiB: 'MiB of the command' },
+    runs: [
+      {
+        row: '`pay --list`',
+        command: `node scripts/bench-pay-list.mjs --payments {300|4} --rounds {3|1} ${PORTS}`,
+      },
+    ],
+    method: 'Medians of three lists of 300 payments, in an alliance of four members.',
+  },
+  listing: {
+    title: 'CPU seconds to list hidden payments',
+    columns: { first: 'the first time', again: 'again', start: 'start of the command alone' },
+    runs: [
+      {
+        command: `node scripts/bench-read-payments.mjs --payments {1000|4} --rounds {3|1} ${PORTS}`,
+      },
+    ],
+    method:
+      'Each command lists 1,000 payments, and the time includes the nodes. The column "again" has medians of three listings, and the others have single runs.',
+  },
+  settlements: {
+    title: 'per second',
+    columns: { offers: 'offers', settlements: 'settlements', sales: 'whole sales' },
+    runs: [
+      { row: 'four nodes', command: script('e2e', 'settlements', '--accounts {200|3} --rounds 2') },
+    ],
+    method: 'One round of 200 sales, after one that warms up. The proofs are made beforehand.',
+  },
+  service: {
+    title: 'public payments per second',
+    columns: {
+      service: 'service',
+      'SDK over WebSocket': 'SDK over WebSocket',
+      memoryMiB: 'MiB of the web console with the service',
+    },
+    runs: [
+      {
+        row: '500 at a time',
+        command: script('e2e', 'service-rate', '--payments {6000|20} --rounds 1 --no-http'),
+      },
+      {
+        row: '1,000 at a time, in batches of 100',
+        command: script(
+          'e2e',
+          'service-rate',
+          '--payments {6000|100} --rounds 1 --no-http --open 1000 --batch 100',
+        ),
+      },
+    ],
+    method: 'One round of 6,000 payments on one node, after 1,500 that warm up.',
+  },
+  start: {
+    title: 'program',
+    columns: { seconds: 'CPU seconds', memoryMiB: 'peak MiB' },
+    runs: [
+      { row: '`bcos-ts --help`', command: `${START} packages/cli/bin/bcos-ts.js --help` },
+      { row: "`import '@bcos-ts/node'`", command: `${START} packages/node/dist/index.js` },
+    ],
+    rounds: 3,
+    method: 'Medians of three runs.',
+  },
+  'large-state': {
+    title: 'to execute and store a transfer',
+    columns: { cpuUs: 'CPU µs of all threads', kb: 'KB written', memoryMiB: 'MiB' },
+    runs: [
+      {
+        row: '10³ balances',
+        command: script('node', 'bench:state', 'token 1000 --transfers {100000|1000}'),
+      },
+      {
+        row: '10⁷ balances',
+        command: script('node', 'bench:state', 'token {10000000|2000} --transfers {100000|1000}'),
+      },
+    ],
+    method: 'One round of 100,000 transfers in LevelDB, after 25,000 that warm up.',
+  },
+  'many-rows': {
+    title: 'work',
+    columns: { cpuMs: 'CPU ms' },
+    runs: [
+      {
+        row: 'a snapshot of 300,000 rows for new members',
+        command: script('node', 'bench:state', 'snapshot {300000|1000}'),
+      },
+      {
+        row: 'a page of 20 rows, when its key has 100,000 rows in the cache',
+        command: script('node', 'bench:state', 'list {100000|100}'),
+      },
+    ],
+    method: 'One snapshot, and the median of nine pages.',
+  },
+  'further-nodes': {
+    title: 'two groups',
+    columns: {
+      microseconds: 'CPU µs of the busiest node for each transaction',
+      perSecond: 'tx/s of both groups',
+    },
+    runs: [{ command: script('e2e', 'capacity', '{10000|50} 1') }],
+    method: 'One round of 10,000 transfers in each group, after one that warms up.',
+  },
+  index: {
+    title: 'ERC-20 transfers on one node',
+    columns: { perSecond: 'tx/s', cpuSeconds: 'CPU seconds, with the warm-up' },
+    runs: [{ command: script('e2e', 'databases', '{30000|100} 1 leveldb erc20 on,off 1') }],
+    method: 'One round of 30,000 transfers, after 10,000 that warm up.',
+  },
+  queries: {
+    title: 'query',
+    columns: { ms: 'ms until it has 50 items, or has searched everything' },
+    runs: [{ command: script('indexer', 'bench:queries', '{1|0.005}') }],
+    method:
+      'Each query runs once on 10⁶ made-up transactions, without encryption or a network. The bank has 100 accounts.',
+  },
+  history: {
+    title: 'CPU µs to execute and store',
+    columns: { allUs: 'in all', historyUs: 'of it for the history' },
+    runs: [
+      { row: 'an ERC-20 transfer', command: script('node', 'bench:execution', '{20|1} ERC-20') },
+    ],
+    method: 'One run of 20 blocks, after five that warm up.',
+  },
+  import: {
+    title: 'way',
+    columns: { perSecond: 'tx/s', growthMiB: 'growth of memory, MiB' },
+    runs: [{ command: script('node', 'bench:import', '{500000|30000} --tenth-only') }],
+    method: 'One run with 50,000 native transactions. Synchronising uses no network.',
+  },
+}

@@ -1,0 +1,53 @@
+/** The tables of the page about performance, and the marks around them. */
+import { join } from 'node:path'
+import type { Measurement } from './measurements.ts'
+
+export const ROOT = join(import.meta.dirname, '..', '..')
+export const PAGE = join(ROOT, 'docs', 'explanation', 'performance.md')
+
+const MARKED = /<!-- figures: (\S+) -->\n(.*?)<!-- end -->/gs
+
+/** What a benchmark has reported for one cell in one round. */
+export interface Figure {
+  readonly row: string
+  readonly column: string
+  readonly value: string
+}
+
+export const markedNames = (page: string): string[] =>
+  [...page.matchAll(MARKED)].map(([, name]) => name!)
+
+/** Replaces the text between the marks of a name. */
+export function withText(page: string, name: string, text: string): string {
+  if (!markedNames(page).includes(name))
+    throw new Error(`the page needs the marks <!-- figures: ${name} --> and <!-- end -->`)
+  return page.replaceAll(MARKED, (whole, found) =>
+    found === name ? `<!-- figures: ${name} -->\n\n${text}\n\n<!-- end -->` : whole,
+  )
+}
+
+function medianOf(figures: readonly Figure[], row: string, column: string): string {
+  const values = figures
+    .filter((one) => one.row === row && one.column === column)
+    .map(({ value }) => Number(value))
+  const median = values.toSorted((a, b) => a - b)[values.length >> 1]
+  if (median === undefined || values.some(Number.isNaN))
+    throw new Error(`the benchmark reported no "${column}" for "${row}"`)
+  return median.toLocaleString('en', { maximumSignificantDigits: median < 10 ? 2 : 3 })
+}
+
+/** Each cell is the median of its rounds. Throws when a cell has no figure. */
+export function tableOf(
+  { title, columns }: Pick<Measurement, 'title' | 'columns'>,
+  figures: readonly Figure[],
+): string {
+  const keys = Object.keys(columns)
+  const rows = [...new Set(figures.map(({ row }) => row))]
+  return [
+    [title, ...Object.values(columns)],
+    ['---', ...keys.map(() => '--:')],
+    ...rows.map((row) => [row].concat(keys.map((key) => medianOf(figures, row, key)))),
+  ]
+    .map((cells) => `| ${cells.join(' | ')} |`)
+    .join('\n')
+}
