@@ -53,10 +53,13 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     method: 'One run of 200 native transfers over Channel, one at a time, after 20 that warm up.',
   },
   flood: {
-    title: 'ms that the honest member waits for',
-    columns: { medianMs: 'median', mostMs: '99 %', longestMs: 'longest' },
-    runs: [{ command: script('e2e', 'public-load', 'leveldb {40|11}'), missedGoalCode: 3 }],
-    method: 'One flood of 40 s with LevelDB, after the nodes have warmed up.',
+    title: 'during the flood',
+    columns: { value: 'LevelDB' },
+    runs: [
+      { command: script('e2e', 'public-load', 'leveldb {40|11 2.x junk}'), missedGoalCode: 3 },
+    ],
+    method:
+      'One flood of 40 s, after the nodes have warmed up. The time of a payment ends with its receipt.',
   },
   threads: {
     title: 'CPU µs of a transfer, by `BCOS_TS_CORES`',

@@ -152,7 +152,8 @@ function report(name: string, times: readonly number[]): number {
   const sorted = times.toSorted((a, b) => a - b)
   const [half, most, all] = [0.5, 0.99, 1].map((part) => sorted[Math.ceil(part * times.length) - 1])
   say(`${times.length} ${name}: median ${half} ms, 99 % ${most} ms, longest ${all} ms`)
-  reportFigures({ medianMs: half, mostMs: most, longestMs: all }, name)
+  reportFigures({ value: half }, `${name}: median, ms`)
+  reportFigures({ value: most }, `${name}: 99 %, ms`)
   return most!
 }
 
@@ -251,13 +252,15 @@ async function measure(counts: readonly number[]): Promise<boolean> {
     say(`${String(outcomes.get(key)).padStart(6)} ${key}`)
   const sealed = await nodes[0]!.client.request('getTotalTransactionCount')
   say(`chain: ${JSON.stringify(sealed)}`)
-  report('calls', calls)
+  report('calls of the honest member', calls)
   const slowMs = report('payments', receipts)
   report('payments after the first ten seconds', receipts.slice(50))
   const changes = viewChanges() - changesBefore
   say(
     `timeouts of a view: ${changes}, and ${changesBefore} before the floods; peak memory: ${peaks.join(', ')} MiB`,
   )
+  reportFigures({ value: changes }, 'timeouts of a view')
+  reportFigures({ value: Math.max(...peaks) }, 'largest node, MiB')
   return slowMs <= GOAL.receiptMs && changes === 0 && Math.max(...peaks) <= GOAL.memoryMiB
 }
 
