@@ -209,7 +209,7 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     method: 'One run of 20 blocks, after five that warm up.',
   },
   import: {
-    title: 'way',
+    title: 'method',
     columns: { perSecond: 'tx/s', growthMiB: 'growth of memory, MiB' },
     runs: [{ command: script('node', 'bench:import', '{500000|30000} --tenth-only') }],
     method: 'One run with 50,000 native transactions. Synchronising uses no network.',

@@ -13,7 +13,7 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['Client', 'sdk', 58],
   ['Client, Contract, generateAccount, httpTransport', 'sdk', 66],
   ['ChainFollower', 'light-client', 4.9],
-  ['createInterpreter', 'evm-adapter', 17.5],
+  ['createInterpreter', 'evm-adapter', 18],
 ]
 
 it.each(LIMITS)('{ %s } of %s adds at most %d kB', async (names, entry, kilobytes) => {

@@ -60,6 +60,11 @@ it('pays many at once with another signer, if the program asks for a queue', asy
   expect(await spentBy(() => Promise.all([pay(wallet), pay(wallet)]))).toBe(2n)
 })
 
+it('names a receiver that is no text', async () => {
+  const [wallet, to] = [walletOf(), JSON.parse('null')]
+  await expect(wallet.pay(to, 1n)).rejects.toMatchObject({ code: 'PRIVACY_INVALID_INPUT' })
+})
+
 type Wait = () => Promise<unknown>
 const replacing = (name: 'write' | 'writeAndDecode') => (wait: Wait) =>
   Object.assign(contractOf(), {

@@ -2,6 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
+import { until } from '@bcos-ts/common/internal/testing'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { ClassicLevel } from 'classic-level'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
@@ -286,8 +287,8 @@ describe('the identity of a list', { concurrent: false }, () => {
   })
 
   it.each([
-    { added: 5, result: '2 paid, 2 not started', left: '8' },
-    { added: 4, result: '4 paid.', left: '0' },
+    { added: 5, seen: '11', result: '2 paid, 2 not started', left: '8' },
+    { added: 4, seen: '8', result: '4 paid.', left: '0' },
   ])('finishes begun rows before it checks the balance for two of $added', async (one) => {
     const [asset, link] = [`scarce${one.added}`, new HoldingLink(members.nodeUrl)]
     const payer = members.open('total', { parts: { transport: link, time: quickTime } })
@@ -296,15 +297,20 @@ describe('the identity of a list', { concurrent: false }, () => {
     const [begun, options] = [`shop,1,,${asset}\nshop,2,,${asset}\n`, { asset, batch: asset }]
     link.isHolding = true
     await run(asset, begun, options, { client: payer, waitSeconds: 0 })
-    // The node gets the begun rows only after the command has read the balance.
     const call = payer.call.bind(payer)
-    payer.call = (name, ...rest) =>
-      call(name, ...rest).finally(() => (link.isHolding &&= name !== 'listBalances'))
+    const left = async () => (await call('listBalances', { group, asset })).items[0]?.amount
+    // The begun rows take effect just after the command has read the balance, or just before.
+    payer.call = async (name, ...rest) => {
+      if (name !== 'listBalances' || !link.isHolding) return call(name, ...rest)
+      link.isHolding = one.seen === '11'
+      await until('the balance is the one to see', async () => (await left()) === one.seen)
+      return call(name, ...rest).finally(() => (link.isHolding = false))
+    }
     const all = begun + `shop,${one.added},,added\n`.repeat(2)
     const { text } = await run(asset, all, options, { client: payer })
     expect(text).toContain('is checked again after the rows that have begun')
     expect(text).toContain(one.result)
-    expect((await call('listBalances', { group, asset })).items[0]?.amount).toBe(one.left)
+    expect(await left()).toBe(one.left)
     await payer.gateway.close()
   })
 
