@@ -14,7 +14,8 @@ export type Word = number | bigint
 export const SAFE: number = Number.MAX_SAFE_INTEGER
 
 const SAFE_BIG = BigInt(SAFE)
-const MASK = 2n ** 256n - 1n
+const MODULUS = 2n ** 256n
+const MASK = MODULUS - 1n
 const BITS_OF_NUMBER = 53
 const LIMB = 2 ** 32
 
@@ -48,14 +49,17 @@ function signed(word: Word): bigint {
 
 export function add(a: Word, b: Word): Word {
   if (typeof a === 'number' && typeof b === 'number') {
-    const sum = a + b
-    if (sum <= SAFE) return sum
+    const small = a + b
+    if (small <= SAFE) return small
   }
-  return wrapWord(fromWord(a) + fromWord(b))
+  // This sum is above `SAFE`, so it is a word unless it overflows.
+  const sum = fromWord(a) + fromWord(b)
+  return sum < MODULUS ? sum : toWord(sum - MODULUS)
 }
 
 export function sub(a: Word, b: Word): Word {
-  if (typeof a === 'number' && typeof b === 'number' && a >= b) return a - b
+  if (typeof a === 'number' && typeof b === 'number')
+    return a >= b ? a - b : MODULUS - BigInt(b - a)
   return wrapWord(fromWord(a) - fromWord(b))
 }
 

@@ -9,3 +9,13 @@ export function nativeAddress(address: number): Address {
   }
   return addressOfNumber(address)
 }
+
+/** The last eight digits of an address as a number. They identify an object, because no block has 2^32 objects. */
+export function lastDigitsOf(address: Address): number {
+  let number = 0
+  for (let at = 32; at < 40; at++) {
+    const code = address.charCodeAt(at)
+    number = (number << 4) | ((code & 15) + (code > 0x39 ? 9 : 0))
+  }
+  return number >>> 0
+}

@@ -22,7 +22,7 @@ export class Dispatcher {
   /** The called function, or `undefined` for an unknown selector or too short call data. */
   find<TSelf>(table: FunctionTable<TSelf>, input: Uint8Array): NativeFunction<TSelf> | undefined {
     if (input.length < SELECTOR_BYTES) return undefined
-    const index = this.#indexesOf(table).get(selectorNumber(input))
+    const index = this.#indexesOf(table).get(keyOf(input))
     return index === undefined ? undefined : table.functions[index]
   }
 
@@ -36,10 +36,13 @@ export class Dispatcher {
   }
 }
 
+/** The engine finds a signed integer in a map without allocating it. */
+const keyOf = (bytes: Uint8Array): number => selectorNumber(bytes) | 0
+
 function indexBySelector<TSelf>(table: FunctionTable<TSelf>, suite: Suite): Map<number, number> {
   const indexes = new Map<number, number>()
   for (const [index, { selectorText }] of table.functions.entries()) {
-    const selector = selectorNumber(selectorOf(selectorText, suite))
+    const selector = keyOf(selectorOf(selectorText, suite))
     if (indexes.has(selector)) {
       throw new InvalidDeclarationError(
         table.name,

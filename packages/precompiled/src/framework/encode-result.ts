@@ -1,5 +1,6 @@
 import { allocBytes, bigIntToBytes, EMPTY_BYTES, textToBytes, writeHex } from '@bcos-ts/common'
 import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
+import { lastDigitsOf, nativeAddress } from './address.ts'
 import { CodeWord, type NativeFunction, type NativeResult } from './declaration.ts'
 import type { ResultValue } from './signature.ts'
 
@@ -7,15 +8,18 @@ const WORD = 32
 const ADDRESS_BYTES = 20
 /** The code of success, which most receipts share. */
 const ZERO_WORD = new Uint8Array(WORD)
+/** The number of rows that most writes change. */
+const ONE_WORD = bigIntToBytes(1n, WORD)
 const TRUE: ReadonlySet<NativeResult> = new Set([true, 'true', 1, 1n])
 
 /** A number as an output word: two's complement, modulo 2^256. */
 export function encodeWord(value: bigint | number): Uint8Array {
   if (value === 0) return ZERO_WORD
+  if (value === 1) return ONE_WORD
   const small = Number(value)
   if (small !== small >>> 0) return bigIntToBytes(BigInt(value), WORD)
   const word = new Uint8Array(WORD)
-  for (let at = WORD - 1, rest = small; rest !== 0; at--, rest >>>= 8) word[at] = rest
+  writeNumber(word, WORD, small)
   return word
 }
 
@@ -58,7 +62,15 @@ function plainWords(
 
 function writeAddress(words: Uint8Array, at: number, value: NativeResult): boolean {
   if (typeof value !== 'string' || value.length !== 2 * ADDRESS_BYTES) return false
-  return writeHex(words, at, value) === ADDRESS_BYTES
+  const number = lastDigitsOf(value)
+  if (nativeAddress(number) !== value) return writeHex(words, at, value) === ADDRESS_BYTES
+  writeNumber(words, at + ADDRESS_BYTES, number)
+  return true
+}
+
+/** Writes a number below 2^32 into the zeros before `end`. */
+function writeNumber(bytes: Uint8Array, end: number, number: number): void {
+  for (let at = end - 1, rest = number; rest !== 0; at--, rest >>>= 8) bytes[at] = rest
 }
 
 function asTuple(result: NativeResult): readonly NativeResult[] {

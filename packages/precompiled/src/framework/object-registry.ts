@@ -1,5 +1,5 @@
 import type { Address } from '@bcos-ts/protocol'
-import { nativeAddress } from './address.ts'
+import { lastDigitsOf, nativeAddress } from './address.ts'
 import type { NativeObject, NativeObjects } from './declaration.ts'
 import { refuse } from './refusal.ts'
 
@@ -26,6 +26,8 @@ export class ObjectRegistry implements NativeObjects {
   #instances: Instance[] | undefined
   /** The address of the first of them, as a number. */
   #first = 0
+  /** A call of Solidity asks for its object three times. */
+  #last: Instance | undefined
   #counter = COUNTER_START
   #isUsed = false
   #hasMissed = false
@@ -75,23 +77,29 @@ export class ObjectRegistry implements NativeObjects {
     return this.#instanceAt(address)
   }
 
+  /** Unlike `find`, it does not note the use of an address that has no object. */
+  has(address: Address): boolean {
+    return this.#lookUp(address) !== undefined
+  }
+
   skip(count: number): void {
     this.#counter += count
   }
 
   restartAfter(count: number): void {
     this.#counter = COUNTER_START + count
-    this.#instances = undefined
+    this.#instances = this.#last = undefined
     this.#isUsed = false
   }
 
   #lookUp(address: Address): Instance | undefined {
     // A custom contract in JavaScript can pass any value.
     if (this.#instances === undefined || typeof address !== 'string') return undefined
+    if (this.#last?.address === address) return this.#last
     const index = lastDigitsOf(address) - this.#first
     const instance =
       index >= 0 && index < this.#instances.length ? this.#instances[index] : undefined
-    return instance?.address === address ? instance : undefined
+    return instance?.address === address ? (this.#last = instance) : undefined
   }
 
   #instanceAt(address: Address): Instance | undefined {
@@ -104,14 +112,4 @@ export class ObjectRegistry implements NativeObjects {
       this.#hasMissed = true
     return instance
   }
-}
-
-/** The last eight digits of an address as a number. No block can have 2^32 objects. */
-function lastDigitsOf(address: Address): number {
-  let number = 0
-  for (let at = 32; at < 40; at++) {
-    const code = address.charCodeAt(at)
-    number = (number << 4) | ((code & 15) + (code > 0x39 ? 9 : 0))
-  }
-  return number >>> 0
 }

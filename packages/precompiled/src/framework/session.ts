@@ -76,6 +76,7 @@ export class Session implements NativeSession {
   }
 
   isNative(address: Address): boolean {
+    if (this.objects.has(address)) return true
     return this.#contractAt(address) !== undefined || this.objects.find(address) !== undefined
   }
 
@@ -113,7 +114,7 @@ export class Session implements NativeSession {
 
   #call(call: NativeCall): NativeOutcome {
     try {
-      const contract = this.#contractAt(call.address)
+      const contract = this.objects.has(call.address) ? undefined : this.#contractAt(call.address)
       return contract === undefined ? this.#callObject(call) : this.#run(contract, undefined, call)
     } catch (error) {
       return { type: 'failed', text: textOfFailure(error, this.#rules) }

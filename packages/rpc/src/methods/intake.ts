@@ -11,13 +11,13 @@ import type { GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
 import { rawOf, type CompleteServices, type SubmissionRequest } from '../method.ts'
 
 /**
- * Signatures of a slice that one thread recovers: a few milliseconds. With larger slices, all clients would get their
- * answers at once, and the threads would be idle until their next requests.
+ * Signatures that a thread recovers without a pause: a few milliseconds. The clients of one slice can send their next
+ * requests while another thread still works on the following slices.
  */
-const SHARE_MAX = 128
-/** Transactions of a slice while many threads verify signatures. */
-const SLICE_MAX = 512
-/** A slice takes no further transaction after this many digits. */
+const SLICE_MAX = 128
+/** Slices of one turn while other threads verify signatures. Otherwise a turn has one. */
+const SHARED_SLICES_MAX = 4
+/** A turn takes no further transaction after this many digits. */
 const DIGITS_MAX = 1_000_000
 
 /** Learns whether the pool has taken a transaction. */
@@ -35,12 +35,13 @@ interface Checked extends GroupSubmission {
   readonly waiting: Waiting
 }
 
-/** Prepares one slice of transactions in each turn of the event loop. They enter the pools in the order of arrival. */
+/** Prepares a few slices of transactions in each turn of the event loop. They enter the pools in the order of arrival. */
 export class Intake {
   readonly #services: CompleteServices
   /** The last slice, until its turn has come. */
   #open: Waiting[] | undefined
-  #openDigits = 0
+  #turnSlices = 0
+  #turnDigits = 0
   #lastTurn: Promise<unknown> = Promise.resolve()
   #passed: Promise<void> = Promise.resolve()
 
@@ -64,20 +65,24 @@ export class Intake {
     const { kind, content } = request
     kind.groupOf(request)
     this.#sliceWithRoom().push({ request, listener })
-    this.#openDigits += typeof content === 'string' ? content.length : 2 * content.length
+    this.#turnDigits += typeof content === 'string' ? content.length : 2 * content.length
   }
 
   #sliceWithRoom(): Waiting[] {
     const open = this.#open
-    if (open !== undefined && this.#openDigits < DIGITS_MAX) {
-      if (open.length < SHARE_MAX) return open
-      const { isSharing = false, threads = 0 } = this.#services.signatures ?? {}
-      if (isSharing && open.length < Math.min(SLICE_MAX, SHARE_MAX * threads)) return open
+    const hasRoom = open !== undefined && this.#turnDigits < DIGITS_MAX
+    if (hasRoom && open.length < SLICE_MAX) return open
+    const isSameTurn =
+      hasRoom &&
+      this.#turnSlices < SHARED_SLICES_MAX &&
+      this.#services.signatures?.isSharing === true
+    if (!isSameTurn) {
+      this.#turnSlices = this.#turnDigits = 0
+      this.#lastTurn = this.#lastTurn.then(() => setImmediate())
     }
     const slice: Waiting[] = []
     this.#open = slice
-    this.#openDigits = 0
-    this.#lastTurn = this.#lastTurn.then(() => setImmediate())
+    this.#turnSlices += 1
     // After a failure, each transaction is read alone and gets its own answer.
     const prepared = this.#lastTurn.then(() => this.#prepare(slice)).catch(() => [])
     this.#passed = this.#passed.then(async () => pass(slice, await prepared))

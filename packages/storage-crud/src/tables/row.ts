@@ -27,7 +27,10 @@ export class Row implements Entry {
   isEdited = false
   /** Id of a new row at commit. Each insertion assigns one, and the last remains. */
   committedId = 0
-  #fields: ReadonlyMap<string, ByteText>
+  /** Most entries of an update get one field, and all live as long as their block. A new row therefore starts without a map. */
+  #fields: ReadonlyMap<string, ByteText> | undefined
+  #onlyName: string | undefined
+  #onlyValue: ByteText = ''
   #own: Map<string, ByteText> | undefined
   /** Gas, work and limits each ask for it. */
   #capacity: number | undefined
@@ -39,12 +42,7 @@ export class Row implements Entry {
   }) {
     this.id = init.id
     this.replacesKey = init.replacesKey ?? false
-    if (init.fields === undefined) {
-      this.#own = new Map()
-      this.#fields = this.#own
-    } else {
-      this.#fields = init.fields
-    }
+    this.#fields = init.fields
   }
 
   static of(stored: StoredRow): Row {
@@ -54,7 +52,8 @@ export class Row implements Entry {
   }
 
   get(field: string): ByteText | undefined {
-    return this.#fields.get(field)
+    if (this.#fields !== undefined) return this.#fields.get(field)
+    return this.#onlyName !== undefined && field === this.#onlyName ? this.#onlyValue : undefined
   }
 
   set(field: string, value: ByteText): void {
@@ -65,17 +64,20 @@ export class Row implements Entry {
 
   /** Operations of tables on a row. */
   write(field: string, value: ByteText): void {
-    if (this.#own === undefined) {
-      this.#own = copyOf(this.#fields)
-      this.#fields = this.#own
+    if (this.#fields === undefined && this.#onlyName === undefined) {
+      this.#onlyName = field
+      this.#onlyValue = value
+      return
     }
+    const fields = this.#asMap()
+    this.#fields = this.#own ??= copyOf(fields)
     this.#own.set(field, value)
     this.#capacity = undefined
   }
 
   /** A copy of all fields. */
   snapshot(): ReadonlyMap<string, ByteText> {
-    return copyOf(this.#fields)
+    return copyOf(this.#asMap())
   }
 
   /** Takes fields that nothing else changes any more. */
@@ -86,14 +88,15 @@ export class Row implements Entry {
   }
 
   names(): Iterable<string> {
-    return this.#fields.keys()
+    return this.#fields?.keys() ?? (this.#onlyName === undefined ? [] : [this.#onlyName])
   }
 
   fields(): readonly (readonly [name: string, value: ByteText])[] {
-    return sortedFields(this.#fields)
+    return sortedFields(this.#asMap())
   }
 
   capacity(): number {
+    if (this.#fields === undefined) return (this.#onlyName ?? '').length + this.#onlyValue.length
     return (this.#capacity ??= capacityOf(this.#fields))
   }
 
@@ -102,8 +105,16 @@ export class Row implements Entry {
    * readable. The fields now belong to the storage, so a later write to this row changes a copy.
    */
   store(id: number, blockNumber: number): StoredRow {
+    const fields = this.#asMap()
     this.#own = undefined
-    return { id, blockNumber, isRemoved: this.isRemoved, fields: this.#fields }
+    return { id, blockNumber, isRemoved: this.isRemoved, fields }
+  }
+
+  #asMap(): ReadonlyMap<string, ByteText> {
+    if (this.#fields !== undefined) return this.#fields
+    this.#own = new Map()
+    if (this.#onlyName !== undefined) this.#own.set(this.#onlyName, this.#onlyValue)
+    return (this.#fields = this.#own)
   }
 }
 

@@ -8,14 +8,14 @@ import type { Frame } from '../machine.ts'
 import { fromWord, toWord, type Word, wordOfBytes } from '../words.ts'
 
 /** Solidity asks for the size of a contract's code before each call, so the same word comes twice. */
-let lastWord: bigint | undefined
+let lastWord: Word | undefined
 let lastAddress: Address = ''
 
 /** The address in the low 160 bits. */
 export function toAddress(word: Word): Address {
-  if (typeof word === 'number') return addressOfNumber(word)
   if (word === lastWord) return lastAddress
   lastWord = word
+  if (typeof word === 'number') return (lastAddress = addressOfNumber(word))
   return (lastAddress = BigInt.asUintN(160, word).toString(16).padStart(40, '0'))
 }
 
