@@ -190,8 +190,8 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   index: {
     title: 'ERC-20 transfers on one node',
     columns: { perSecond: 'tx/s', cpuSeconds: 'CPU seconds, with the warm-up' },
-    runs: [{ command: script('e2e', 'databases', '{30000|100} 1 leveldb erc20 on,off 1') }],
-    method: 'One round of 30,000 transfers, after 10,000 that warm up.',
+    runs: [{ command: script('e2e', 'databases', '{30000|100} 1 leveldb erc20 on,off {3|1}') }],
+    method: 'Medians of three rounds of 30,000 transfers, each after 10,000 that warm up.',
   },
   queries: {
     title: 'query',
