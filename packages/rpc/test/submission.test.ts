@@ -300,6 +300,29 @@ describe('single submissions', () => {
     expect(service.pool.submitted.map(({ hashText }) => hashText)).toEqual(hashes)
   })
 
+  it('get their answers while other threads still verify later ones, and keep their order', async () => {
+    const all = Array.from({ length: 520 }, (_, i) => signed(i))
+    const inline = inlineSignatureBatches(suite)
+    const finish: (() => void)[] = []
+    const signatures: SignatureBatches = {
+      ...inline,
+      isSharing: true,
+      recover: (batch) =>
+        new Promise((resolve) => finish.push(() => resolve(inline.recover(batch)))),
+    }
+    const service = new TestService()
+    const rpc = rpcOf(service, { signatures })
+    const answers = all.map((one) => ask(rpc, 'sendRawTransaction', [1, to0x(one.raw)]))
+    await eventually(() => expect(finish).toHaveLength(5))
+    finish.shift()!()
+    expect((await answers[0])?.result).toBe(`0x${all[0]!.hashText}`)
+    for (const one of finish.toReversed()) one()
+    await Promise.all(answers)
+    expect(service.pool.submitted.map((one) => one.hashText)).toEqual(
+      all.map((one) => one.hashText),
+    )
+  })
+
   it.each([
     ['java-sdk', 'ab'.repeat(64), true],
     ['go-sdk', 'ab'.repeat(64), false],
