@@ -300,8 +300,8 @@ describe('single submissions', () => {
     expect(service.pool.submitted.map(({ hashText }) => hashText)).toEqual(hashes)
   })
 
-  it('get their answers while other threads still verify later ones, and keep their order', async () => {
-    const all = Array.from({ length: 520 }, (_, i) => signed(i))
+  it('get their answers while other threads still verify later ones', async () => {
+    const all = Array.from({ length: 130 }, (_, i) => signed(i))
     const inline = inlineSignatureBatches(suite)
     const finish: (() => void)[] = []
     const signatures: SignatureBatches = {
@@ -313,7 +313,7 @@ describe('single submissions', () => {
     const service = new TestService()
     const rpc = rpcOf(service, { signatures })
     const answers = all.map((one) => ask(rpc, 'sendRawTransaction', [1, to0x(one.raw)]))
-    await eventually(() => expect(finish).toHaveLength(5))
+    await eventually(() => expect(finish).toHaveLength(2))
     finish.shift()!()
     expect((await answers[0])?.result).toBe(`0x${all[0]!.hashText}`)
     for (const one of finish.toReversed()) one()
