@@ -131,6 +131,22 @@ describe('the bank', () => {
     })
   })
 
+  it('pays each row of a list once beside other commands', { tags: 'long' }, async () => {
+    // This seed has hidden assets and the national suite.
+    const plan = planOf(4013)
+    const steps = plan.steps.filter(
+      (one) => one.kind === 'service' && /list|restore/i.test(one.act),
+    )
+    const { findings, counts } = await runPlan({ ...plan, steps }, servers)
+    expect(findings).toEqual([])
+    expect(Object.fromEntries(counts)).toMatchObject({
+      'service hidden list former': 1,
+      'service list renamed': 1,
+      'service list renumbered': 1,
+      'service hidden list short': 1,
+    })
+  })
+
   it('finds the faults of a group without the extension ownership', { tags: 'long' }, async () => {
     const { findings } = await runPlan(withoutOwnership(planOf(2163)), servers)
     expect(findings.map(({ fault }) => fault)).toEqual(

@@ -20,6 +20,8 @@ export interface ServiceCall {
   readonly auditor?: string | undefined
   /** Only the command `pay --list` has it. */
   readonly list?: ListPlace | undefined
+  /** The run of `pay --list` that orders this row. The row is refused if that run is outdated. */
+  readonly run?: string | undefined
 }
 
 /** Asks for payments of lists: by their keys, by hints, or a page of one list. */
@@ -28,6 +30,10 @@ export interface ListQuery {
   readonly hints?: readonly string[]
   readonly list?: string
   readonly cursor?: string | undefined
+  /** The run of `pay --list` that relies on the answer. */
+  readonly run?: string
+  /** Only starts or ends that run. */
+  readonly event?: 'start' | 'end'
 }
 
 /** A vote that a user of the web console wants to cast for the member. */

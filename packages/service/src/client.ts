@@ -25,7 +25,7 @@ export class ServiceClient {
     input: Api[TName][0],
     options: Pick<
       ServiceCall,
-      'key' | 'upload' | 'knownActors' | 'isReset' | 'auditor' | 'list'
+      'key' | 'upload' | 'knownActors' | 'isReset' | 'auditor' | 'list' | 'run'
     > = {},
   ): Promise<Api[TName][1]> {
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the service answers with the type of the route

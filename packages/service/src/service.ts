@@ -235,6 +235,7 @@ export class Service {
 
   async #findListed(number: number, wanted: ListQuery): Promise<unknown> {
     const { group, operations, store } = await this.#contextOf(number)
+    if (wanted.event !== undefined) return store.lists.runs[wanted.event](wanted.run ?? '')
     if (this.#guards.areUnchecked) await this.#guards.check(group)
     await operations.scanner.height()
     const find = () => store.lists.find(wanted, (key) => operations.idOf(key))
@@ -296,6 +297,7 @@ export class Service {
       isReset: call.isReset,
       auditor: call.auditor,
       list: call.list,
+      run: call.run,
       key: call.key ?? '',
       request: Object(request),
       isRetry: retry === true,

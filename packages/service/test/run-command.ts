@@ -1,7 +1,7 @@
 import { PassThrough, Writable } from 'node:stream'
 import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
 import { exitCodeOf, Terminal } from '@bcos-ts/shell'
-import { commands, type Desk } from '../src/internal.ts'
+import { commands, type Desk, ServiceClient, LOCAL_ACTOR } from '../src/internal.ts'
 
 /** Runs a command of a member. With `isLost`, its terminal is gone. */
 export async function runCommand(
@@ -34,4 +34,23 @@ export async function runCommand(
     return exitCodeOf(error)
   })
   return { exitCode: exitCode ?? 0, text }
+}
+
+/** A client that orders `count` payments, and holds back all further ones until `meanwhile` has run. */
+export function interruptedAfter(
+  count: number,
+  client: ServiceClient,
+  meanwhile: () => Promise<unknown>,
+): ServiceClient {
+  const interrupted = new ServiceClient(client.gateway, LOCAL_ACTOR)
+  const first: Promise<unknown>[] = []
+  let interruption: Promise<unknown> | undefined
+  interrupted.call = async (name, ...rest) => {
+    if (name === 'pay' && first.length === count)
+      await (interruption ??= Promise.allSettled(first).then(meanwhile))
+    const answer = client.call(name, ...rest)
+    if (name === 'pay' && first.length < count) first.push(answer)
+    return answer
+  }
+  return interrupted
 }

@@ -349,7 +349,8 @@ class Bank {
     const { act, group } = step
     this.#service ??= new ServiceSteps(this.#partsOf(group))
     this.#note(`service ${await this.#service.take(step)}`, true)
-    if (act !== 'order' && act !== 'repeat') await this.#approvals?.maintain(act)
+    if (act === 'restart' || act === 'backup' || act === 'restore')
+      await this.#approvals?.maintain(act)
   }
 
   async #useApprovals(step: Step & { readonly kind: 'approval' }): Promise<void> {

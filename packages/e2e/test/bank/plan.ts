@@ -115,7 +115,9 @@ export interface TableAction {
  */
 export interface ServiceAction {
   readonly kind: 'service'
-  readonly act: 'order' | 'repeat' | 'restart' | 'backup' | 'restore'
+  readonly act: 'order' | 'repeat' | 'restart' | 'backup' | 'restore' | 'list' | 'shortList'
+  /** The command that pays the same debts while the list is being paid. */
+  readonly rival?: 'former' | 'renamed' | 'renumbered'
   readonly isHidden?: boolean
   /** The step ends when the transaction has left the service, and not with its receipt. */
   readonly isInterrupted?: boolean

@@ -9,6 +9,7 @@ import { type Api, type Operation, operationOf } from '@bcos-ts/service/internal
 import { Prng } from '@bcos-ts/testing/simulator'
 import type { Books } from './books.ts'
 import type { Message } from './group.ts'
+import { ListCommands } from './lists.ts'
 import { MemberService } from './member-service.ts'
 import type { Network, NetworkInit } from './network.ts'
 import { GROUP_IDS, type Plan, type ServiceAction, type Step } from './plan.ts'
@@ -26,6 +27,13 @@ const LATE_ORIGINAL: readonly ServiceAction[] = [
   { kind: 'service', act: 'order', answer: 'held', isInterrupted: true },
   { kind: 'service', act: 'restore' },
   { kind: 'service', act: 'repeat' },
+]
+
+const LISTS: readonly ServiceAction[] = [
+  { kind: 'service', act: 'list', rival: 'former', isHidden: true },
+  { kind: 'service', act: 'list', rival: 'renamed' },
+  { kind: 'service', act: 'list', rival: 'renumbered' },
+  { kind: 'service', act: 'shortList', isHidden: true },
 ]
 
 /** Seeds from 4000 on get the steps, in a group with hidden assets if they have one. */
@@ -65,6 +73,7 @@ export function withService(plan: Plan): Plan {
     const story = LATE_ORIGINAL.map((step) => Object.assign({ group }, count === 0 ? step : draw()))
     steps.splice(random.below(steps.length + 1), 0, ...story)
   }
+  for (const action of LISTS) steps.splice(random.below(steps.length + 1), 0, { ...action, group })
   return { seed, features, steps }
 }
 
@@ -83,6 +92,8 @@ export class ServiceSteps {
   readonly #init: ServiceParts
   readonly #group: string
   readonly #orders: Order[] = []
+  /** The rows of lists. Only their commands repeat them. */
+  readonly #rows: Order[] = []
   /** Transactions that a node has kept back. It can still propose them. */
   readonly #held = new Set<string>()
   readonly #service: MemberService
@@ -113,6 +124,7 @@ export class ServiceSteps {
   async take(step: ServiceAction): Promise<string> {
     const { act } = step
     if (act === 'order') return this.#order(step)
+    if (act === 'list' || act === 'shortList') return this.#list(step)
     if (act === 'repeat') {
       this.#answer = undefined
       const orders = this.#orders.slice(-REPEATED)
@@ -133,7 +145,8 @@ export class ServiceSteps {
     for (const order of this.#orders) await this.#finish(() => this.#pay(order, 1))
     await this.#release()
     await books.update()
-    for (const { request, message } of this.#orders) {
+    const all = [...this.#orders, ...this.#rows]
+    for (const { request, message } of all) {
       const isIts = ({ call, receipt }: Books['entries'][number]) =>
         receipt.status === 0 && message !== undefined && equalBytes(call.input, message.data)
       const count = books.entries.filter(isIts).length
@@ -144,7 +157,7 @@ export class ServiceSteps {
           `${request.amount}: ${count} times`,
         )
     }
-    const hidden = this.#orders
+    const hidden = all
       .filter(({ message }) => message === undefined)
       .reduce((sum, { request }) => sum + Number(request.amount), 0)
     const { items = [] } = this.#hasAsset
@@ -172,17 +185,23 @@ export class ServiceSteps {
     return this.#service.stop()
   }
 
-  async #order({
-    isHidden: wanted = false,
-    isInterrupted = false,
-    answer,
-    cheat,
-  }: ServiceAction): Promise<string> {
-    const { books, network, features } = this.#init
+  async #list({ isHidden = false, rival }: ServiceAction): Promise<string> {
+    await this.take({ kind: 'service', act: 'repeat' })
+    const rows: Order[] = []
+    while (rows.length < 3) rows.push(await this.#newOrder(this.#rows, isHidden))
+    const requests = rows.map(({ request }) => request)
+    const list = new ListCommands(this.#init, this.#service.client(), requests)
+    if (rival !== undefined) await list.payBeside(rival)
+    else await list.resumeWithTooMuch((isHeld) => void (this.#answer = isHeld ? 'held' : undefined))
+    return `${rows[0]?.message === undefined ? 'hidden ' : ''}list ${rival ?? 'short'}`
+  }
+
+  async #newOrder(among: Order[], wanted: boolean): Promise<Order> {
+    const { books, features } = this.#init
     const { group } = books
     const isHidden = wanted && features.groups[group.id].hasHidden
     if (isHidden && !this.#hasAsset) await this.#createAsset()
-    const amount = FIRST_AMOUNT + this.#orders.length
+    const amount = FIRST_AMOUNT + this.#orders.length + this.#rows.length
     const message = isHidden
       ? undefined
       : await group.encode({ do: 'pay', asset: 'token', to: 'bob', amount }, group)
@@ -191,17 +210,28 @@ export class ServiceSteps {
       request: { group: this.#group, to, asset, amount: String(amount), retry: true },
       message,
     }
+    among.push(order)
+    return order
+  }
+
+  async #order({
+    isHidden = false,
+    isInterrupted = false,
+    answer,
+    cheat,
+  }: ServiceAction): Promise<string> {
+    const { books, network } = this.#init
+    const order = await this.#newOrder(this.#orders, isHidden)
     const sent = this.#sent
-    this.#orders.push(order)
     this.#answer = answer
-    if (cheat !== undefined) network.leaders[group.id].cheat = cheat
+    if (cheat !== undefined) network.leaders[books.group.id].cheat = cheat
     await this.#finish(async () => {
       const operation = await this.#pay(order, isInterrupted ? 0 : 1)
       return isInterrupted && operation !== undefined && this.#sent > sent
         ? { state: 'succeeded' }
         : operation
     })
-    return isHidden ? 'hidden order' : 'order'
+    return order.message === undefined ? 'hidden order' : 'order'
   }
 
   async #createAsset(): Promise<void> {

@@ -78,14 +78,14 @@ export async function follow(
 /** Sends a write with its key, and follows it. */
 export function submit<TKind extends Kind>(
   desk: WaitingDesk,
-  write: Pick<ServiceCall, 'key' | 'upload' | 'auditor' | 'list'> & {
+  write: Pick<ServiceCall, 'key' | 'upload' | 'auditor' | 'list' | 'run'> & {
     readonly kind: TKind
     readonly request: Requests[TKind]
     readonly isRetry: boolean
   },
   onWaiting: (operation: Operation) => void,
 ): Promise<Operation> {
-  const { kind, request, isRetry, ...options } = write
+  const { kind, request, isRetry, run, ...options } = write
   const input: Requests[Kind] = request
   return follow(
     desk,
@@ -93,7 +93,7 @@ export function submit<TKind extends Kind>(
       desk.client.call<Kind>(
         kind,
         { group: desk.group, ...input, ...timing, retry: isRetry && isFirst },
-        options,
+        isFirst ? { ...options, run } : options,
       ),
     onWaiting,
   )

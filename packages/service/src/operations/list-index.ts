@@ -5,11 +5,14 @@
  * @module
  */
 import { hash } from 'node:crypto'
+import type { Clock } from '@bcos-ts/common'
 import type { Operation, Page, Terms } from '../api/types.ts'
 import type { ListQuery } from '../call.ts'
 import { fail } from '../errors.ts'
 import { below, type Change, type Journal, padded } from '../store/journal.ts'
 import { MAIN } from '../store/keys.ts'
+import { KeyedQueue } from './keyed-queue.ts'
+import { ListRuns } from './list-runs.ts'
 import { isFinished, type OperationRecord, shownOperation } from './record.ts'
 
 /** Stands for the list of all rows that 0.2.0 has paid, which name none. */
@@ -34,11 +37,8 @@ export function formOf(reference: string | undefined): string | undefined {
 /** A short number may only count the rows of its file, and change when they are sorted. */
 export const isLasting = (serial: string): boolean => !/^\d{0,5}$/.test(serial)
 
-const isListKey = (key: string): boolean => /^list-[\da-f]{40}-/.test(key)
-
-/** `pay --list` of 0.2.0 names no list. */
-export const isFormerKey = (key: string, list: Terms['list']): boolean =>
-  list === undefined && isListKey(key)
+export const isListRow = ({ kind, key }: Pick<OperationRecord, 'kind' | 'key'>): boolean =>
+  kind === 'pay' && /^list-[\da-f]{40}-/.test(key)
 
 export function hintsOf({ account = MAIN, to, amount, reference, list }: Terms): readonly string[] {
   const facts = [['row', to, amount, comparable(reference)]]
@@ -49,13 +49,32 @@ export function hintsOf({ account = MAIN, to, amount, reference, list }: Terms):
   return facts.map((one) => hash('sha256', JSON.stringify([account, one])).slice(0, 24))
 }
 
+interface OrderedRow extends Pick<OperationRecord, 'id' | 'key'> {
+  readonly list: Terms['list']
+  readonly run: string | undefined
+}
+
+const mayPay = (record: OperationRecord | undefined): record is OperationRecord =>
+  record !== undefined && (record.state === 'succeeded' || !isFinished(record))
+
+const sourceOf = (list: Terms['list']): string => `${list?.id} ${list?.edition} ${list?.file}`
+
 export class ListIndex {
+  readonly runs: ListRuns
+  readonly #admissions = new KeyedQueue()
   readonly #journal: Journal
   readonly #group: number
   readonly #prefix: string
   readonly #get: (id: string) => OperationRecord | undefined
+  #isComplete = false
 
-  constructor(journal: Journal, group: number, get: (id: string) => OperationRecord | undefined) {
+  constructor(
+    journal: Journal,
+    group: number,
+    clock: Clock,
+    get: (id: string) => OperationRecord | undefined,
+  ) {
+    this.runs = new ListRuns(clock)
     this.#journal = journal
     this.#group = group
     this.#prefix = `listed/${group}/`
@@ -64,7 +83,7 @@ export class ListIndex {
 
   /** They must be written together with the operation. */
   changesOf({ id, kind, key, terms, timeMs }: OperationRecord): readonly Change[] {
-    if (kind !== 'pay' || !isListKey(key)) return []
+    if (!isListRow({ kind, key })) return []
     const latest = `${padded(timeMs)} ${id}`
     return [
       [`${this.#prefix}row/${terms.list?.id ?? FORMER_LIST}/${id}`, id],
@@ -78,12 +97,42 @@ export class ListIndex {
     ]
   }
 
+  /** Throws `SERVICE_REFUSED` for an outdated run, unless the row is already ordered from the same file. */
+  assertCurrent({ id, list, run }: OrderedRow): void {
+    if (run === undefined) return
+    const known = this.#get(id)
+    if (!mayPay(known) || sourceOf(known.terms.list) !== sourceOf(list))
+      this.runs.assertCurrent(run)
+  }
+
+  /**
+   * Checks a row against those of other commands, and calls `accept` before any other row is checked. `accept` must make the
+   * operation visible before it returns. `newTerms` gives `undefined` if `accept` would start nothing. Throws `SERVICE_REFUSED`.
+   */
+  async admit(
+    row: OrderedRow,
+    newTerms: () => Terms | undefined,
+    accept: () => Promise<void>,
+  ): Promise<void> {
+    const { key, run } = row
+    const { durable } = await this.#admissions.run('', 1, async () => {
+      this.assertCurrent(row)
+      const terms = newTerms()
+      if (terms !== undefined) {
+        // `pay --list` of 0.2.0 names no list.
+        if (terms.list === undefined) await this.#assertNotRepeated(key)
+        this.runs.noteWrites(run, [key, terms.list?.id ?? FORMER_LIST, ...hintsOf(terms)])
+      }
+      return { durable: accept() }
+    })
+    await durable
+  }
+
   /** Takes a new key of `pay --list` of 0.2.0. Throws `SERVICE_REFUSED` if its row may be paid under another key. */
-  async assertNotRepeated(key: string): Promise<void> {
+  async #assertNotRepeated(key: string): Promise<void> {
     const range = below(`${this.#prefix}former/${key.split('-')[1]}/`)
     for await (const [, id] of this.#journal.entries(range)) {
-      const record = this.#get(id)
-      if (record !== undefined && (record.state === 'succeeded' || !isFinished(record)))
+      if (mayPay(this.#get(id)))
         fail(
           'SERVICE_REFUSED',
           'a newer release has already ordered an equal row, which this command of 0.2.0 cannot find; run the list with bcos-ts 0.3.0 or newer',
@@ -92,8 +141,9 @@ export class ListIndex {
   }
 
   async find(query: ListQuery, idOf: (key: string) => string): Promise<Page<Operation>> {
-    await this.#addFormerRows()
-    const { keys = [], hints = [], list, cursor = '' } = query
+    if (!this.#isComplete) await this.#addFormerRows()
+    const { keys = [], hints = [], list, cursor = '', run = '' } = query
+    this.runs.noteReads(run, keys.concat(hints, list ?? []))
     const ids = hints.flatMap(
       (hint) => this.#journal.get(`${this.#prefix}hint/${hint}`)?.split(' ')[1] ?? [],
     )
@@ -116,12 +166,15 @@ export class ListIndex {
     return { items: records.map(shownOperation), next: hasMore ? ids.at(-1) : undefined }
   }
 
-  /** A journal of 0.2.0 has no index, so it is read once. */
+  /** 0.2.0 keeps no index, and can have used the journal before any start. So each operation is read here once. */
   async #addFormerRows(): Promise<void> {
-    const complete = `${this.#prefix}complete`
-    if (this.#journal.get(complete) !== undefined) return
-    for await (const [, text] of this.#journal.entries(below(`list/${this.#group}/`)))
-      void this.#journal.write(this.changesOf(JSON.parse(text)))
-    await this.#journal.write([[complete, '1']])
+    const [cursor, { gt, lt }] = [`${this.#prefix}cursor`, below(`list/${this.#group}/`)]
+    let last = this.#journal.get(cursor) ?? gt
+    for await (const [place, text] of this.#journal.entries({ gt: last, lt })) {
+      last = place
+      if (text.includes('"list-')) void this.#journal.write(this.changesOf(JSON.parse(text)))
+    }
+    await this.#journal.write([[cursor, last]])
+    this.#isComplete = true
   }
 }

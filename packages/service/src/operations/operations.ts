@@ -19,7 +19,7 @@ import {
   lapsed,
 } from './decisions.ts'
 import { KeyedQueue } from './keyed-queue.ts'
-import { isFormerKey } from './list-index.ts'
+import { isListRow } from './list-index.ts'
 import { ACTIONS, type Ending, isFinished, type OperationRecord, shownOperation } from './record.ts'
 import { bareKey, digestOf, spellingsOf } from './request-identity.ts'
 import { Runner } from './runner.ts'
@@ -42,6 +42,7 @@ export interface Submission {
   readonly isReset?: true | undefined
   readonly auditor?: string | undefined
   readonly list?: Operation['terms']['list']
+  readonly run?: string | undefined
   readonly upload?: { readonly file: string; readonly digest: string } | undefined
   readonly knownActors?: readonly Actor[] | undefined
 }
@@ -90,9 +91,10 @@ export class Operations {
   /** It starts nothing. Throws `SERVICE_KEY_REUSED`, and the error of a wrong request. */
   async check(submission: Submission): Promise<CheckedSubmission> {
     const { store } = this.#parts
-    const { kind, key, request, upload } = submission
+    const { kind, key, request, upload, list, run } = submission
     const digest = digestOf(kind, request, upload?.digest)
     let id = this.idOf(key)
+    store.lists.assertCurrent({ id, key, list, run })
     const isNeeded = (): boolean => this.#isNeeded(store.get(id), digest, submission.isRetry)
     const height = isNeeded() ? this.scanner.height() : undefined
     if (height instanceof Promise) {
@@ -114,7 +116,10 @@ export class Operations {
     }
     const start = async (): Promise<void> => {
       await this.#slices.enter()
-      await (kind === 'setApprovalRule' ? this.#ruleChanges.run('', 1, accept) : accept())
+      if (isListRow(submission)) {
+        const newTerms = () => (isNeeded() ? checked?.terms : undefined)
+        await store.lists.admit({ id, key, list, run }, newTerms, accept)
+      } else await (kind === 'setApprovalRule' ? this.#ruleChanges.run('', 1, accept) : accept())
       await store.durable()
     }
     return { id, digest, start }
@@ -354,7 +359,6 @@ export class Operations {
 
   async #resolve({
     kind,
-    key,
     request,
     upload,
     knownActors = [],
@@ -362,8 +366,7 @@ export class Operations {
     auditor,
     list,
   }: Submission): Promise<Resolved> {
-    const { scope, store } = this.#parts
-    if (isFormerKey(key, list)) await store.lists.assertNotRepeated(key)
+    const { scope } = this.#parts
     const { account, reference, arguments: values, artifact } = recordOf(request)
     const checked = await ACTIONS[kind].check(request, scope)
     if (auditor !== undefined && checked.notice !== undefined && checked.auditor !== auditor)

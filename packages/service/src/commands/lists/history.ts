@@ -13,6 +13,11 @@ import type { ListedPayment } from './payments.ts'
 /** Runs within this time belong to one working day. It is shorter than the time between two daily lists. */
 export const SAME_DAY_MS: number = 12 * 3_600_000
 
+export interface ListDesk extends Desk {
+  /** The service notes what this run reads. */
+  readonly run: string
+}
+
 export type ListName = Pick<ListPlace, 'id' | 'batch'>
 
 /** A list, compared with the file. */
@@ -29,18 +34,18 @@ export const mayPay = ({ state, outcome }: Operation): boolean =>
 export const isFormer = ({ terms }: Operation): boolean => terms.list === undefined
 const timeOf = ({ time }: Operation): number => Date.parse(time)
 
-async function findAll(desk: Desk, by: 'keys' | 'hints', texts: readonly string[]) {
+async function findAll(desk: ListDesk, by: 'keys' | 'hints', texts: readonly string[]) {
   const found: Operation[] = []
   for (const left = [...new Set(texts)]; left.length > 0;) {
-    const query = { [by]: left.splice(0, LISTED_AT_ONCE) }
+    const query = { [by]: left.splice(0, LISTED_AT_ONCE), run: desk.run }
     found.push(...(await desk.client.findListed(desk.group, query)).items)
   }
   return found
 }
 
-export async function paymentsOfList(desk: Desk, list: string): Promise<readonly Operation[]> {
+export async function paymentsOfList(desk: ListDesk, list: string): Promise<readonly Operation[]> {
   const { items } = await readPages(Infinity, ({ cursor }) =>
-    desk.client.findListed(desk.group, { list, cursor }),
+    desk.client.findListed(desk.group, { list, cursor, run: desk.run }),
   )
   // Another list can have repeated a payment that was without effect.
   return items.filter(({ terms }) => (terms.list?.id ?? FORMER_LIST) === list)
@@ -49,12 +54,16 @@ export async function paymentsOfList(desk: Desk, list: string): Promise<readonly
 export class ListHistory {
   /** The latest payments that share a receiver with its amount, a serial number or the name with the file. */
   readonly hinted: readonly Operation[]
-  readonly #desk: Desk
+  readonly #desk: ListDesk
   readonly #rows: readonly ListedPayment[]
   readonly #rowOfEachAsset: readonly ListedPayment[]
   readonly #byBatch = new Map<string, readonly Operation[]>()
 
-  private constructor(desk: Desk, rows: readonly ListedPayment[], hinted: readonly Operation[]) {
+  private constructor(
+    desk: ListDesk,
+    rows: readonly ListedPayment[],
+    hinted: readonly Operation[],
+  ) {
     this.#desk = desk
     this.#rows = rows
     this.#rowOfEachAsset = [...new Map(rows.map((row) => [row.request.asset, row])).values()]
@@ -62,7 +71,7 @@ export class ListHistory {
   }
 
   static async open(
-    desk: Desk,
+    desk: ListDesk,
     rows: readonly ListedPayment[],
     placeOf: (row: ListedPayment) => ListPlace,
   ): Promise<ListHistory> {

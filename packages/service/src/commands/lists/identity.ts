@@ -13,6 +13,7 @@ import { digestOf } from '../pending-key.ts'
 import {
   type Comparison,
   isFormer,
+  type ListDesk,
   ListHistory,
   type ListName,
   mayPay,
@@ -45,7 +46,7 @@ export interface IdentifiedPayment extends ListedPayment {
 }
 
 interface Run extends Pick<ListPlace, 'file' | 'edition'> {
-  readonly desk: Desk
+  readonly desk: ListDesk
   readonly options: ListOptions
   readonly rows: readonly ListedPayment[]
   readonly history: ListHistory
@@ -58,7 +59,7 @@ const idOf = (desk: Desk, name: unknown): string => shortDigest([name, signerOf(
 
 /** Throws `CLI_USAGE` with the choices, if the file could be an earlier list or a new one. */
 export async function identify(
-  desk: Desk,
+  desk: ListDesk,
   rows: readonly ListedPayment[],
   options: ListOptions,
 ): Promise<readonly IdentifiedPayment[]> {
@@ -81,7 +82,8 @@ export async function identify(
   if (repeated.length > 0)
     throw new UsageError(options.file, `nothing was paid. ${serialAdvice(repeated)}`)
   assertNotShifted(run, list)
-  await assertNotMisread(run, list)
+  if (lastAccepted(run, list) === undefined) await assertNotMisread(run, list)
+  else assertNotContinuedByFormer(run, list)
   const counts = { rows: rows.length, payments: list.operations.length }
   const keys = keysOf(list.batch, rows, list.pairs)
   return rows.map((row, at) => {
@@ -183,37 +185,50 @@ const wordsOf = (name: string): string => ` ${name} `.replaceAll(/[^\p{L}\p{N}]+
 /** The same name, or one with further words, such as "a (1)" and "Copy of a". */
 const isCopyOf = (file: string, original: string | undefined): boolean =>
   original !== undefined && wordsOf(file).includes(wordsOf(original))
-/** The list has a payment from exactly this file, so the user has already answered all questions about it. */
-const isAccepted = ({ file, edition }: Run, { operations, id }: Comparison): boolean =>
-  operations.some(
+/** The latest payment of the list from exactly this file. Before it, the user has answered all questions about the file. */
+const lastAccepted = (
+  { file, edition }: Run,
+  { operations, id }: Comparison,
+): Operation | undefined =>
+  operations.findLast(
     ({ terms: { list } }) => list?.id === id && list.file === file && list.edition === edition,
   )
+
+/** A filter for the payments that the answers of the user do not cover. */
+function unseenBy(run: Run, list: Comparison): (one: Operation) => boolean {
+  const acceptedTime = lastAccepted(run, list)?.time ?? ''
+  return ({ time }) => time >= acceptedTime
+}
+
 /** The user has taken the name that {@link freeBatch} has offered for these rows. */
 const isDeclaredNew = ({ own, edition }: Run): boolean =>
   new RegExp(String.raw`^\d{4}-\d\d-\d\d-${edition.slice(0, 4)}-\d+$`).test(own.batch)
 
 /** Equal rows in two files of one list can be two debts, unless they have one serial number. */
-const sharesRows = (run: Run, list: Comparison): boolean =>
-  !isAccepted(run, list) &&
-  [...list.pairs].some(
+function sharesRows(run: Run, list: Comparison): boolean {
+  const isUnseen = unseenBy(run, list)
+  return [...list.pairs].some(
     ([{ serial }, { operation }]) =>
-      !isLasting(serial) && (operation.terms.list?.file ?? run.file) !== run.file,
+      isUnseen(operation) &&
+      !isLasting(serial) &&
+      (operation.terms.list?.file ?? run.file) !== run.file,
   )
+}
 
 const rowIn = ({ to, amount, reference }: Terms): string =>
   [to, amount, comparable(reference)].join()
 
-/** The terms of the latest payments outside the list, by {@link rowIn}. */
-const paidElsewhere = ({ history }: Run, { byKey }: Comparison): ReadonlyMap<string, Terms> =>
+/** The terms of the latest unseen payments outside the list, by {@link rowIn}. */
+const paidElsewhere = (run: Run, list: Comparison): ReadonlyMap<string, Terms> =>
   new Map(
-    history.hinted
-      .filter((one) => mayPay(one) && !byKey.has(one.key))
+    run.history.hinted
+      .filter(unseenBy(run, list))
+      .filter((one) => mayPay(one) && !list.byKey.has(one.key))
       .map(({ terms }) => [rowIn(terms), terms]),
   )
 
 /** A row that was added to a list may come from another list, which has paid it. */
 function assertNoneCopied(run: Run, list: Comparison): void {
-  if (isAccepted(run, list)) return
   const paid = paidElsewhere(run, list)
   const copied = run.rows.filter((row) => {
     const terms = paid.get(rowIn(row.request))
@@ -232,7 +247,7 @@ function assertNoneCopied(run: Run, list: Comparison): void {
 
 /** A new name for an interrupted list would pay its first rows again. */
 async function assertNoneInterrupted(run: Run, list: Comparison): Promise<void> {
-  if (isAccepted(run, list) || isDeclaredNew(run)) return
+  if (lastAccepted(run, list) !== undefined || isDeclaredNew(run)) return
   const { desk, history, file, edition, rows } = run
   const unnamed = { id: idOf(desk, [file, edition]), batch: '' }
   const names = new Map(
@@ -261,7 +276,7 @@ function mayResume(run: Run, list: Comparison): boolean {
 
 /** No key leads to a payment that 0.2.0 has made from other columns of a row. */
 async function assertNotMisread(run: Run, list: Comparison): Promise<void> {
-  if (isAccepted(run, list) || isDeclaredNew(run)) return
+  if (isDeclaredNew(run)) return
   const paid = run.history.hinted.filter(mayPay)
   const former = new Set(paid.filter(isFormer).map(({ terms }) => rowIn(terms)))
   const right = new Set(paid.map(({ terms }) => `${rowIn(terms)} ${terms.asset}`))
@@ -275,6 +290,29 @@ async function assertNotMisread(run: Run, list: Comparison): Promise<void> {
     throw new UsageError(
       run.options.file,
       `nothing was paid, because release 0.2.0 may have paid ${linesText(misread)} with the receiver, amount or asset of another column. Check those payments, remove their rows, and settle the difference separately. If all rows are new debts, use --batch ${await freeBatch(run)}`,
+    )
+}
+
+/** A command of 0.2.0 can have paid the rest of a begun list, from other columns or in another batch. */
+function assertNotContinuedByFormer(run: Run, list: Comparison): void {
+  const paired = new Set(Array.from(list.pairs.values(), ({ operation }) => operation.key))
+  const paid = new Set(
+    run.history.hinted
+      .filter(unseenBy(run, list))
+      .filter((one) => isFormer(one) && mayPay(one) && !paired.has(one.key))
+      .map(({ terms }) => rowIn(terms)),
+  )
+  const repeated = run.rows.filter(
+    (row) =>
+      !list.pairs.has(row) &&
+      [{ ...row.request, reference: row.formerReference }, ...row.formerReadings].some((one) =>
+        paid.has(rowIn(one)),
+      ),
+  )
+  if (repeated.length > 0)
+    throw new UsageError(
+      run.options.file,
+      `nothing was paid, because a command of release 0.2.0 may have paid ${linesText(repeated)} since this list began. Check those payments, and remove these rows. Pay what is still owed for them in a new list`,
     )
 }
 

@@ -2,42 +2,28 @@
  * Pays a list: says what it will do, asks, pays the rows that are not paid yet, and reports each of the others.
  * @module
  */
-import { recordOf } from '@bcos-ts/common'
-import { askYesNo, EXIT_FAILURE, EXIT_OK, isTty, tableOf, UsageError } from '@bcos-ts/shell'
-import type { Asset, Operation, Problem } from '../../api/types.ts'
-import { amountText, moneyText, unitsOf } from '../../business/amounts.ts'
+import { randomUUID } from 'node:crypto'
+import { messageOf, sleep } from '@bcos-ts/common'
+import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell'
+import type { Problem } from '../../api/types.ts'
+import { unitsOf } from '../../business/amounts.ts'
 import { fail, problemOf } from '../../errors.ts'
+import { OUTDATED } from '../../operations/list-runs.ts'
 import { MAIN } from '../../store/keys.ts'
 import { acceptedAuditor } from '../auditor.ts'
-import { counted, type Desk, safe, sayIssuers, show, timeText } from '../desk.ts'
-import { EXIT_UNFINISHED, isWaiting, submit } from '../perform.ts'
-import { type IdentifiedPayment, identify } from './identity.ts'
+import { counted, type Desk, safe, sayIssuers } from '../desk.ts'
+import { isWaiting, submit } from '../perform.ts'
+import type { ListDesk } from './history.ts'
+import { identify } from './identity.ts'
 import { type ListOptions, paymentsOf } from './payments.ts'
-import { linesText, paymentText, rangesOf, SHOWN_MAX } from './texts.ts'
+import { moneyOf, paidBeforeLines, report, showRows } from './report.ts'
+import { groupsOf, isBegun, isOpen, type Row, rowOf, statusOf } from './rows.ts'
 
 /** One chain of hidden payments is sent while the next is proved. An interruption leaves this many unfinished. */
 const IN_FLIGHT = { public: 200, hidden: 64 }
-const TABLE_ROWS_MAX = 100
 const PROGRESS_MS = { terminal: 200, log: 10_000 }
-
-type Status =
-  | 'paid'
-  | 'paidBefore'
-  | 'changed'
-  | 'awaitingApproval'
-  | 'unknown'
-  | 'noEffect'
-  | 'notStarted'
-
-const STATUS_TEXTS: Readonly<Record<Status, string>> = {
-  paid: 'paid',
-  paidBefore: 'paid before',
-  changed: 'changed after its payment was ordered',
-  awaitingApproval: 'awaiting a second person',
-  unknown: 'with an unknown outcome',
-  noEffect: 'without effect',
-  notStarted: 'not started',
-}
+/** The backoff between two runs of one command. */
+const PAUSE_MS = { first: 500, longest: 16_000 }
 
 const VERDICT_TEXTS = {
   enough: 'suffices',
@@ -45,73 +31,113 @@ const VERDICT_TEXTS = {
   uncertain: 'is checked again after the rows that have begun',
 } as const
 
-interface Row extends IdentifiedPayment {
-  operation: Operation | undefined
-  status: Status
-  problem: Problem | undefined
+/** What a command keeps from one run to the next. */
+interface Command {
+  readonly options: ListOptions
+  readonly list: Awaited<ReturnType<typeof paymentsOf>>
+  readonly auditors: Map<string, string>
+  /** The keys that it has ordered. It does not order one again that has had no effect. */
+  readonly ordered: Set<string>
+  /** The rows of the latest run that the user has agreed to. */
+  rows: readonly Row[]
 }
 
 /** Resolves with the exit code. Throws `CLI_USAGE` for a wrong row, and `SERVICE_REFUSED` for a balance that is too low. */
 export async function payList(desk: Desk, options: ListOptions): Promise<number> {
-  const { terminal, isJson } = desk
-  const tell = (line: string): void => {
-    terminal.clearStatus()
-    terminal[isJson ? 'say' : 'print'](safe(line))
+  const { client, group, terminal, timers } = desk
+  const list = await paymentsOf(desk, options)
+  const command: Command = { options, list, auditors: new Map(), ordered: new Set(), rows: [] }
+  for (let pauseMs = PAUSE_MS.first; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS.longest)) {
+    const run = randomUUID()
+    try {
+      await client.findListed(group, { run, event: 'start' })
+      const exitCode = await runOnce({ ...desk, run }, command)
+      if (exitCode !== 'outdated') return exitCode
+    } catch (error) {
+      if (command.ordered.size === 0) throw error
+      terminal.say(safe(messageOf(error).replace('nothing was paid', 'nothing more was paid')))
+      return report(desk, command.rows)
+    } finally {
+      // The service also forgets an idle run by itself.
+      await client.findListed(group, { run, event: 'end' }).catch(() => {})
+    }
+    terminal.status('Another command may have ordered similar rows. Comparing the list again …')
+    await sleep(timers, pauseMs)
   }
-  const { payments, notes } = await paymentsOf(desk, options)
-  const rows = (await identify(desk, payments, options)).map(rowOf)
-  for (const line of paidBeforeLines(rows)) tell(line)
-  for (const note of notes) terminal.say(safe(note))
+}
+
+/** Compares the rows with the earlier payments, and pays the open ones. It asks only if a row is open that the user has not agreed to. */
+async function runOnce(desk: ListDesk, command: Command): Promise<number | 'outdated'> {
+  const { options, list, auditors, ordered } = command
+  const { terminal } = desk
+  const rows = (await identify(desk, list.payments, options)).map((one) => rowOf(one, ordered))
   const open = rows.filter(isOpen)
-  showRows(desk, open)
-  const { lacks, isUncertain } = await checkBalances(desk, rows, tell)
+  const isNew = (row: Row, at: number): boolean => row.status !== command.rows[at]?.status
+  for (const line of paidBeforeLines(rows.filter(isNew))) tell(desk, line)
+  if (command.rows.length === 0) for (const note of list.notes) terminal.say(safe(note))
+  const agreed = new Set(command.rows.filter(isOpen).map(({ line }) => line))
+  const added = open.filter(({ line }) => !agreed.has(line))
+  showRows(desk, added)
+  const { lacks, isUncertain } = await checkBalances(desk, rows)
   sayIssuers(
     desk,
-    open.map(({ asset }) => ({ ...asset, asset: asset.name })),
+    added.map(({ asset }) => ({ ...asset, asset: asset.name })),
   )
   if (lacks.length > 0)
     fail(
       'SERVICE_REFUSED',
       `nothing was paid, because the balance of ${lacks.join(' and ')} is too low`,
     )
-  const auditors = new Map<string, string>()
-  for (const asset of new Set(open.map(({ request }) => request.asset)))
+  for (const asset of new Set(added.map(({ request }) => request.asset)))
     auditors.set(asset, await acceptedAuditor(desk, asset))
-  if (open.length > 0 && !options.isAgreed) {
-    if (!isTty(terminal.input))
-      throw new UsageError(
-        '--yes',
-        'nothing was paid; there is no terminal to ask, so add this option',
-      )
-    if (!(await askYesNo(terminal, `Pay ${counted(open.length, 'row')}?`))) {
-      terminal.say('Nothing was paid.')
-      return EXIT_FAILURE
-    }
+  if (added.length > 0 && !options.isAgreed && !(await askToPay(desk, open.length))) {
+    if (ordered.size > 0) return report(desk, rows)
+    terminal.say('Nothing was paid.')
+    return EXIT_FAILURE
   }
+  command.rows = rows
+  return payAgreed(desk, command, isUncertain)
+}
+
+async function payAgreed(
+  desk: ListDesk,
+  command: Command,
+  isUncertain: boolean,
+): Promise<number | 'outdated'> {
+  const { rows, ordered } = command
+  const due = rows.filter((row) => isOpen(row) && !ordered.has(row.key))
   // The rows that an earlier run has begun decide whether the balance suffices for the others.
-  const begun = isUncertain ? open.filter(isBegun) : []
-  const others = isUncertain ? open.filter((row) => !isBegun(row)) : open
-  await payRows(desk, begun, auditors)
+  const begun = isUncertain ? due.filter(isBegun) : []
+  const others = isUncertain ? due.filter((row) => !isBegun(row)) : due
+  if ((await payRows(desk, begun, command)).isOutdated) return 'outdated'
   if (begun.some(isBegun)) return report(desk, rows)
-  if (isUncertain && (await checkBalances(desk, others, tell)).lacks.length > 0) {
+  if (isUncertain && (await checkBalances(desk, others)).lacks.length > 0) {
     report(desk, rows)
     return EXIT_FAILURE
   }
-  await payRows(desk, others, auditors)
-  return report(desk, rows)
+  return (await payRows(desk, others, command)).isOutdated ? 'outdated' : report(desk, rows)
+}
+
+function tell({ terminal, isJson }: Desk, line: string): void {
+  terminal.clearStatus()
+  terminal[isJson ? 'say' : 'print'](safe(line))
+}
+
+function askToPay({ terminal }: Desk, count: number): Promise<boolean> {
+  if (isTty(terminal.input)) return askYesNo(terminal, `Pay ${counted(count, 'row')}?`)
+  throw new UsageError('--yes', 'nothing was paid; there is no terminal to ask, so add this option')
 }
 
 /** Tells the sum and the balance of each asset. `lacks` names the assets whose balance is too low. */
 async function checkBalances(
   desk: Desk,
   rows: readonly Row[],
-  tell: (line: string) => void,
 ): Promise<{ readonly lacks: readonly string[]; readonly isUncertain: boolean }> {
   const lacks: string[] = []
   let isUncertain = false
   for (const same of groupsOf(rows, ({ request }) => request.asset)) {
     const { line, verdict } = await summaryOf(desk, same)
-    tell(line)
+    tell(desk, line)
     if (verdict === 'short') lacks.push(same[0].asset.name)
     if (verdict === 'uncertain') isUncertain = true
   }
@@ -135,19 +161,6 @@ async function inTurns<T>(
   await Promise.all(Array.from({ length: count }, worker))
 }
 
-function groupsOf(
-  rows: readonly Row[],
-  nameOf: (row: Row) => string,
-): readonly (readonly [Row, ...Row[]])[] {
-  const groups = new Map<string, [Row, ...Row[]]>()
-  for (const row of rows) {
-    const group = groups.get(nameOf(row))
-    if (group === undefined) groups.set(nameOf(row), [row])
-    else group.push(row)
-  }
-  return [...groups.values()]
-}
-
 /** Shows progress, but not more often than a person or a log needs it. */
 function meterOf({ terminal, clock }: Desk): (text: () => string) => void {
   const periodMs = isTty(terminal.errors) ? PROGRESS_MS.terminal : PROGRESS_MS.log
@@ -159,63 +172,7 @@ function meterOf({ terminal, clock }: Desk): (text: () => string) => void {
   }
 }
 
-function statusOf({ state, outcome }: Operation): Status {
-  if (state === 'succeeded') return 'paid'
-  if (state === 'awaitingApproval') return state
-  return outcome === 'unknown' ? 'unknown' : 'noEffect'
-}
-
-function rowOf(payment: IdentifiedPayment): Row {
-  const found = payment.operation === undefined ? 'notStarted' : statusOf(payment.operation)
-  const status = found === 'paid' ? 'paidBefore' : found
-  return { ...payment, status: payment.isDifferent ? 'changed' : status, problem: undefined }
-}
-
-const isOpen = ({ status }: Row): boolean => status !== 'paidBefore' && status !== 'changed'
-const isBegun = ({ status }: Row): boolean => status === 'unknown'
-
-/** Shows the rows as they were read. A table of thousands of rows would take minutes, so a long list gets plain lines. */
-function showRows({ terminal, isJson }: Desk, rows: readonly Row[]): void {
-  if (rows.length === 0) return
-  const head = ['line', 'receiver', 'amount', 'reference']
-  if (rows.some(({ serial }) => serial !== '')) head.push('serial number')
-  const cells = rows.map(({ line, request, units, asset, serial }) =>
-    [String(line), request.to, moneyOf(units, asset), request.reference ?? '', serial.toUpperCase()]
-      .slice(0, head.length)
-      .map(safe),
-  )
-  terminal[isJson ? 'say' : 'print'](
-    rows.length > TABLE_ROWS_MAX
-      ? [head, ...cells].map((one) => one.join('  ')).join('\n')
-      : tableOf(terminal, head, cells),
-  )
-}
-
-const moneyOf = (units: bigint, asset: Asset): string =>
-  moneyText(amountText(units, asset), asset.name)
-
 const sumOf = (rows: readonly Row[]): bigint => rows.reduce((sum, { units }) => sum + units, 0n)
-
-const rowText = ({ line, units, asset, request }: Row): string =>
-  `Line ${line}, ${moneyOf(units, asset)} to ${request.to}`
-
-function paidBeforeLines(rows: readonly Row[]): readonly string[] {
-  const paid = rows.filter(({ status }) => status === 'paidBefore')
-  const timeOf = ({ operation }: Row): string => timeText(operation?.time ?? '')
-  const dayOf = (row: Row): string => timeOf(row).slice(0, 10)
-  const lines =
-    paid.length <= SHOWN_MAX
-      ? paid.map((row) => `${rowText(row)}, was paid on ${timeOf(row)}.`)
-      : groupsOf(paid, dayOf).map((same) => `Paid on ${dayOf(same[0])}: lines ${rangesOf(same)}.`)
-  const changed = rows.flatMap((row) =>
-    row.status === 'changed' && row.operation !== undefined
-      ? `${rowText(row)}${row.request.reference ? ` for "${row.request.reference}"` : ''}, is left out: it was ordered as ${paymentText(row.operation)}. If it is the same debt, restore the row, and settle any difference separately. If it is another debt, pay it in a new list.`
-      : [],
-  )
-  const advice =
-    'These rows are not paid again. If some are new debts, put only those into another file, and pay it with --batch and a new name.'
-  return [...lines, ...(paid.length > 0 ? [advice] : []), ...changed]
-}
 
 /** Count, sum and balance for the rows of one asset. */
 async function summaryOf(
@@ -244,16 +201,16 @@ async function summaryOf(
 
 /** After an unknown outcome, such as in an outage, it starts no further row. */
 async function payRows(
-  desk: Desk,
+  desk: ListDesk,
   rows: readonly Row[],
-  auditors: ReadonlyMap<string, string>,
-): Promise<void> {
+  { auditors, ordered }: Command,
+): Promise<{ readonly isOutdated: boolean }> {
   const meter = meterOf(desk)
-  const run = { done: 0, isStopped: false }
+  const progress = { done: 0, isStopped: false, isOutdated: false }
   const showProgress = (problem?: Problem): void =>
     meter(
       () =>
-        `${run.done.toLocaleString('en')} of ${counted(rows.length, 'row')} done${problem === undefined ? '' : `: ${problem.message}`} …`,
+        `${progress.done.toLocaleString('en')} of ${counted(rows.length, 'row')} done${problem === undefined ? '' : `: ${problem.message}`} …`,
     )
   const count = rows.some(({ asset }) => asset.isHidden) ? IN_FLIGHT.hidden : IN_FLIGHT.public
   // A row waits behind the earlier ones, so each of their outcomes gives it new time.
@@ -263,7 +220,7 @@ async function payRows(
       if (other.line > line) waiting.set(other, desk.clock.nowMs())
   }
   await inTurns(rows, count, async (row) => {
-    if (run.isStopped) return
+    if (progress.isStopped || progress.isOutdated) return
     if (row.asset.isHidden) waiting.set(row, -Infinity)
     const patient = { ...desk, lastProgressMs: () => waiting.get(row) ?? -Infinity }
     const { key, list, operation: known } = row
@@ -276,63 +233,29 @@ async function payRows(
         kind: 'pay',
         key,
         list,
+        run: desk.run,
         request,
         auditor,
         isRetry: known !== undefined,
       } as const
       const operation = await submit(patient, write, ({ problem }) => showProgress(problem))
       Object.assign(row, { operation, status: statusOf(operation), problem: operation.problem })
-      if (isWaiting(operation)) run.isStopped = true
+      ordered.add(key)
+      if (isWaiting(operation)) progress.isStopped = true
       else noteOutcome(row)
     } catch (error) {
+      if (messageOf(error) === OUTDATED) {
+        progress.isOutdated = true
+        return
+      }
       row.problem = problemOf(error)
       const isRefused = /INVALID_REQUEST|NOT_FOUND|REFUSED|BUSY/.test(row.problem.code)
       row.status = isRefused ? 'noEffect' : 'unknown'
-      if (!isRefused) run.isStopped = true
+      if (!isRefused) progress.isStopped = true
     }
     waiting.delete(row)
-    run.done += 1
+    progress.done += 1
     showProgress()
   })
-}
-
-function report(desk: Desk, rows: readonly Row[]): number {
-  const { terminal } = desk
-  const left = rows.filter(({ status }) => status !== 'paid' && status !== 'paidBefore')
-  const reasonOf = ({ status, problem }: Row): string =>
-    STATUS_TEXTS[status] + (problem === undefined ? '' : ` (${problem.message})`)
-  for (const same of groupsOf(left, reasonOf).slice(0, SHOWN_MAX)) {
-    const place = same.length === 1 ? rowText(same[0]) : `Lines ${rangesOf(same)}`
-    terminal.say(safe(`${place}: ${reasonOf(same[0])}.`))
-  }
-  const unread = rows.filter(({ operation }) => recordOf(operation?.result)['isReferencePrivate'])
-  if (unread.length > 0)
-    terminal.say(
-      `The reference has not reached the receiver of ${linesText(unread)}, for which no key is known.`,
-    )
-  const counts = Object.entries(STATUS_TEXTS).flatMap(([name, text]) => {
-    const count = rows.filter(({ status }) => status === name).length
-    return count === 0 && name !== 'paid' ? [] : [`${count.toLocaleString('en')} ${text}`]
-  })
-  const advice = left.some(isOpen)
-    ? ' Run the same command again to continue; no row is paid twice.'
-    : ''
-  show(desk, `${counted(rows.length, 'row')}: ${counts.join(', ')}.${advice}`, {
-    list: rows[0]?.list.id,
-    items: rows.map(({ line, serial, status, key, request, asset, operation, problem }) => ({
-      line,
-      serial: serial || undefined,
-      status,
-      ...request,
-      asset: asset.name,
-      key,
-      time: operation?.time,
-      transaction: operation?.transaction,
-      problem,
-    })),
-  })
-  if (left.length === 0) return EXIT_OK
-  return left.every(({ status }) => status === 'noEffect' || status === 'changed')
-    ? EXIT_FAILURE
-    : EXIT_UNFINISHED
+  return { isOutdated: progress.isOutdated && !progress.isStopped }
 }

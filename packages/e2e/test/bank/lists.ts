@@ -1,0 +1,108 @@
+/**
+ * Clerks who pay one list of debts with `pay --list`. The books of the service check that each debt is paid once.
+ * @module
+ */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import {
+  type Api,
+  commands,
+  type Desk,
+  LOCAL_ACTOR,
+  ServiceClient,
+} from '@bcos-ts/service/internal'
+import { digestOf } from '../../../service/src/commands/pending-key.ts'
+import { interruptedAfter, runCommand } from '../../../service/test/run-command.ts'
+import type { NetworkInit } from './network.ts'
+import type { ServiceAction } from './plan.ts'
+import { until } from './time.ts'
+
+type Row = Api['pay'][0]
+
+interface Command extends Partial<Pick<Desk, 'client' | 'waitSeconds'>> {
+  /** It begins the serial numbers of the file. */
+  readonly prefix?: string
+  readonly batch?: string
+  readonly continued?: string | undefined
+  readonly rows?: readonly Row[]
+}
+
+export class ListCommands {
+  readonly #init: NetworkInit
+  readonly #client: ServiceClient
+  readonly #rows: readonly Row[]
+  readonly #batch: string
+
+  constructor(init: NetworkInit, client: ServiceClient, rows: readonly Row[]) {
+    this.#init = init
+    this.#client = client
+    this.#rows = rows
+    this.#batch = `list${rows[0]?.amount}`
+  }
+
+  /** The rival runs after the command has decided which rows are open. */
+  async payBeside(rival: NonNullable<ServiceAction['rival']>): Promise<void> {
+    let last: Command = rival === 'renamed' ? { batch: `${this.#batch}b` } : {}
+    const client = interruptedAfter(rival === 'renamed' ? 0 : 1, this.#client, async () => {
+      if (rival === 'former') return this.#payAsFormerCommand()
+      if (rival === 'renumbered') {
+        const { text } = await this.#run({ prefix: 'B' })
+        last = { prefix: 'B', continued: /--continue (\w+)/.exec(text)?.[1] }
+      }
+      return this.#run(last)
+    })
+    await this.#run({ client })
+    await this.#finish(last)
+  }
+
+  /** Adds two rows to an interrupted list. The balance covers them only as long as the begun rows are held back. */
+  async resumeWithTooMuch(hold: (isHeld: boolean) => void): Promise<void> {
+    const row = this.#rows[0]!
+    const { items } = await this.#client.call('listBalances', {
+      group: row.group,
+      asset: row.asset,
+    })
+    const half = { ...row, amount: String(Math.floor(Number(items[0]?.amount) / 2)) }
+    hold(true)
+    await this.#run({ waitSeconds: 0 })
+    const client = new ServiceClient(this.#client.gateway, LOCAL_ACTOR)
+    client.call = (name, ...rest) =>
+      this.#client.call(name, ...rest).finally(() => name === 'listBalances' && hold(false))
+    const { text } = await this.#run({ client, rows: [...this.#rows, half, half] })
+    if (text.includes('suffices'))
+      this.#init.report('once', 'a resumed list calls too low a balance sufficient', text)
+    hold(false)
+    await this.#finish({})
+  }
+
+  #finish(command: Command): Promise<void> {
+    return until(
+      this.#init.time,
+      'a list is paid',
+      async () => (await this.#run(command)).exitCode === 0,
+    )
+  }
+
+  #run({ prefix = 'A', batch = this.#batch, continued, rows = this.#rows, ...desk }: Command) {
+    const { folder, time } = this.#init
+    const file = join(folder, `${this.#batch}${prefix}.csv`)
+    const lines = rows.map(({ to, amount }, at) => `${prefix}${at}${this.#batch},${to},${amount}`)
+    writeFileSync(file, ['Payment ID,to,amount', ...lines].join('\n'))
+    const options = { file, asset: rows[0]?.asset, batch, continued, isAgreed: true }
+    const parts = { client: this.#client, folder, clock: time, timers: time, ...desk }
+    return runCommand((opened) => commands.payList(opened, options), parts)
+  }
+
+  /** The keys of 0.2.0 ignore serial numbers. Its command continues after a refused row. */
+  async #payAsFormerCommand(): Promise<void> {
+    for (const row of this.#rows) {
+      const { decimals } = await this.#client.call('getAsset', {
+        group: row.group,
+        asset: row.asset,
+      })
+      const units = row.amount + '0'.repeat(decimals)
+      const key = `list-${digestOf([this.#batch, row.to, units, row.asset, '', undefined])}-1`
+      await this.#client.call('pay', row, { key }).catch(() => {})
+    }
+  }
+}
