@@ -33,10 +33,8 @@ const write = (line: string): void => void process.stdout.write(`${line}\n`)
 for (const flags of [HEAP_GROWTH, YOUNG_ALONE, STAY_YOUNG, LESS_INLINING]) setFlagsFromString(flags)
 
 const BLOCKS_DEFAULT = 40
-/** Until costs are learned, and the thread has started and compiled its code. */
+/** Until costs are learned, both row caches are filled, and the thread has started and compiled its code. */
 const WARM_UP = 60
-/** Both chains run on this thread, so the serial one finds its code compiled. */
-const SERIAL_WARM_UP = 3
 const WARM_UP_PAUSE_MS = 10
 
 const blocks = Number(process.argv[2] ?? BLOCKS_DEFAULT)
@@ -76,7 +74,7 @@ async function compare(workload: Workload, folder: string): Promise<void> {
   await workload.prepare(serial)
   await workload.prepare(lanes)
   for (let i = 0; i < WARM_UP; i++) {
-    if (i < SERIAL_WARM_UP) await serial.mine(workload.block(serial, i))
+    await serial.mine(workload.block(serial, i))
     await lanes.mine(workload.block(lanes, i))
     await new Promise((resolve) => setTimeout(resolve, WARM_UP_PAUSE_MS))
   }
