@@ -1,4 +1,4 @@
-import { recordOf } from '@bcos-ts/common'
+import { messageOf, recordOf } from '@bcos-ts/common'
 import type { OpenDocument } from '@bcos-ts/sdk'
 import { checked } from './api/http.ts'
 import { ROUTES } from './api/routes.ts'
@@ -37,7 +37,16 @@ export class ServiceClient {
 
   /** `group` is the number of the group. */
   async findListed(group: string, query: ListQuery): Promise<Api['listOperations'][1]> {
-    return Object(await this.gateway.send({ name: 'findListed', group: Number(group), query }))
+    try {
+      return Object(await this.gateway.send({ name: 'findListed', group: Number(group), query }))
+    } catch (error) {
+      // The service of 0.2.0 takes this call for a route, and fails with this text.
+      if (!messageOf(error).includes("property 'group' of 'input'")) throw error
+      return fail(
+        'SERVICE_REFUSED',
+        'nothing was paid, because a program of release 0.2.0 runs the service of this member. End the commands of 0.2.0, and restart the member with this release',
+      )
+    }
   }
 
   readDocument(input: Api['readDocument'][0]): Promise<OpenDocument> {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/payments.ts'
 import { digestOf } from '../src/commands/pending-key.ts'
-import { commands, type ServiceClient } from '../src/internal.ts'
+import { commands, ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { interruptedAfter, runCommand } from './run-command.ts'
 import { write } from './support.ts'
@@ -76,7 +76,7 @@ describe('a list beside another command', { concurrent: false }, () => {
     const by = interruptedAfter(1, client, () => payAsFormerCommand('c', [31, 33]))
     const { exitCode, text } = await run('c', list, options, by)
     expect([exitCode, before - (await balance())]).toEqual([3, 32 + 33])
-    expect(text).toMatch(/nothing more was paid.*may have paid line 3 .*1 paid, 1 not started/s)
+    expect(text).toMatch(/nothing more was paid.*may have paid line 3 .*1 paid, 1 not ordered/s)
     expect(await run('c', list, options)).toMatchObject({ exitCode: 2 })
   })
 
@@ -122,9 +122,45 @@ describe('a list beside another command', { concurrent: false }, () => {
     },
   )
 
-  it('is not disturbed by a list that has nothing in common with it', async () => {
-    const by = interruptedAfter(1, client, () => run('urgent', 'shop,71'))
-    const { text } = await run('long', 'shop,72\nshop,73', {}, by)
+  it.each([0, 1])(
+    'asks despite its name if another list pays an equal row after %i',
+    async (count) => {
+      const [batch, before] = [`j${count}`, await balance()]
+      const list = `shop,65,,${batch}\nshop,66,,${batch}`
+      const by = interruptedAfter(count, client, () =>
+        run(`urgent ${batch}`, `shop,66,,${batch}`, { batch: `urgent${batch}` }),
+      )
+      const { text } = await run(batch, list, { batch }, by)
+      expect(text).not.toContain('Run the same command again')
+      if (count > 0) expect(await run(batch, list, { batch })).toMatchObject({ exitCode: 2 })
+      expect(before - (await balance())).toBe(66 + 65 * count)
+      const continued = /--continue (\w+)/.exec(text)?.[1]
+      expect(await run(batch, list, { batch, continued })).toMatchObject({ exitCode: 0 })
+    },
+  )
+
+  it('does not take the payment of another invoice in its batch for its own', async () => {
+    const { text: first } = await run('k', 'shop,67,,K', { batch: 'k' }).then(() =>
+      run('k copy', 'shop,67,,K'),
+    )
+    const options = { continued: /--continue (\w+)/.exec(first)?.[1] }
+    const list = 'shop,67,,K\nshop,68,,invoice A'
+    const by = interruptedAfter(0, client, () => run('other', 'shop,68,,invoice B', { batch: 'k' }))
+    const text = expect.stringContaining('invoice B')
+    expect(await run('k', list, options, by)).toEqual({ exitCode: 2, text })
+    expect(await run('k', list, options)).toEqual({ exitCode: 1, text })
+  })
+
+  it('stops if another file of its batch pays an open row with a corrected amount', async () => {
+    const before = await balance()
+    const by = interruptedAfter(1, client, () => run('corrected', 'shop,76,,L2', { batch: 'l' }))
+    const { exitCode } = await run('l', 'shop,74,,L1\nshop,75,,L2', { batch: 'l' }, by)
+    expect([exitCode, before - (await balance())]).toEqual([3, 74 + 76])
+  })
+
+  it('is not disturbed by other invoices of its batch and receiver', async () => {
+    const by = interruptedAfter(1, client, () => run('urgent', 'shop,71,,M1', { batch: 'm' }))
+    const { text } = await run('long', 'shop,72,,M2\nshop,73,,M3', { batch: 'm' }, by)
     expect(text).toContain('2 rows: 2 paid.')
     expect(text).not.toContain('again')
   })
@@ -147,5 +183,31 @@ describe('a list beside another command', { concurrent: false }, () => {
     client = link
     expect(text).toContain('2 rows: 2 paid.')
     expect(before - (await balance())).toBe(183)
+  })
+})
+
+describe('a list beside its declined duplicate', { concurrent: false }, () => {
+  const anna = { name: 'anna', credential: 'password', isPerson: true }
+  const decide = async (name: 'approveOperation' | 'declineOperation'): Promise<void> => {
+    const { items } = await client.call('listOperations', { group, unfinished: true })
+    await new ServiceClient(client.gateway, anna).call(
+      name,
+      { group, id: items.at(-1)!.id },
+      { key: name },
+    )
+  }
+
+  it('is recognised while it awaits approval, and when it is paid', async () => {
+    const rule = { group, people: ['anna', '(commands)'], limits: [] }
+    await client.call('setApprovalRule', rule, { key: 'rule', knownActors: [anna] })
+    await run('n', 'shop,510', { batch: 'n' })
+    const { text } = await run('n', 'shop,510', { batch: 'twice' })
+    await run('n', 'shop,510', { batch: /--batch (\S+)/.exec(text)?.[1] })
+    await decide('declineOperation')
+    await run('n', 'shop,510')
+    expect((await client.call('listOperations', { group, unfinished: true })).items).toHaveLength(1)
+    await decide('approveOperation')
+    await run('n', 'shop,510', { batch: 'n' })
+    expect((await run('n', 'shop,510')).text).toContain('0 paid, 1 paid before')
   })
 })

@@ -2,6 +2,7 @@
  * Finds the payments of `pay --list` in the journal. The index comes only from the operations, so a scan of the chain restores it.
  *
  * A *hint* is a digest of something that two files can have in common. It leads to the latest payment that has it.
+ * If that one has had no effect, it also leads to the latest paid one and to an unfinished one.
  * @module
  */
 import { hash } from 'node:crypto'
@@ -40,13 +41,28 @@ export const isLasting = (serial: string): boolean => !/^\d{0,5}$/.test(serial)
 export const isListRow = ({ kind, key }: Pick<OperationRecord, 'kind' | 'key'>): boolean =>
   kind === 'pay' && /^list-[\da-f]{40}-/.test(key)
 
+const digestsOf = (account: string, facts: readonly unknown[]): readonly string[] =>
+  facts.map((one) => hash('sha256', JSON.stringify([account, one])).slice(0, 24))
+
+/** What a row keeps when its amount is corrected. These hints count only within one list, and are not stored. */
+export const weakHintsOf = ({ account = MAIN, to, reference, list }: Terms): readonly string[] =>
+  digestsOf(account, [
+    ['reference', to, comparable(reference)],
+    ...(list?.serial && !isLasting(list.serial) ? [['number', to, list.serial]] : []),
+  ])
+
 export function hintsOf({ account = MAIN, to, amount, reference, list }: Terms): readonly string[] {
   const facts = [['row', to, amount, comparable(reference)]]
   // This hint finds a row whose reference has changed, as a date does in a spreadsheet.
   facts.push(['date', to, amount])
   if (list !== undefined) facts.push(['file', list.file], ['edition', list.edition])
   if (isLasting(list?.serial ?? '')) facts.push(['serial', list?.serial])
-  return facts.map((one) => hash('sha256', JSON.stringify([account, one])).slice(0, 24))
+  return digestsOf(account, facts)
+}
+
+interface Records {
+  get(id: string): OperationRecord | undefined
+  unfinished(): readonly OperationRecord[]
 }
 
 interface OrderedRow extends Pick<OperationRecord, 'id' | 'key'> {
@@ -54,7 +70,7 @@ interface OrderedRow extends Pick<OperationRecord, 'id' | 'key'> {
   readonly run: string | undefined
 }
 
-const mayPay = (record: OperationRecord | undefined): record is OperationRecord =>
+const mayPay = (record: OperationRecord | undefined): boolean =>
   record !== undefined && (record.state === 'succeeded' || !isFinished(record))
 
 const sourceOf = (list: Terms['list']): string => `${list?.id} ${list?.edition} ${list?.file}`
@@ -65,26 +81,22 @@ export class ListIndex {
   readonly #journal: Journal
   readonly #group: number
   readonly #prefix: string
-  readonly #get: (id: string) => OperationRecord | undefined
+  readonly #records: Records
   #isComplete = false
 
-  constructor(
-    journal: Journal,
-    group: number,
-    clock: Clock,
-    get: (id: string) => OperationRecord | undefined,
-  ) {
+  constructor(journal: Journal, group: number, clock: Clock, records: Records) {
     this.runs = new ListRuns(clock)
     this.#journal = journal
     this.#group = group
     this.#prefix = `listed/${group}/`
-    this.#get = get
+    this.#records = records
   }
 
   /** They must be written together with the operation. */
-  changesOf({ id, kind, key, terms, timeMs }: OperationRecord): readonly Change[] {
+  changesOf({ id, kind, key, terms, timeMs, state }: OperationRecord): readonly Change[] {
     if (!isListRow({ kind, key })) return []
     const latest = `${padded(timeMs)} ${id}`
+    const indexes = state === 'succeeded' ? ['hint', 'paid'] : ['hint']
     return [
       [`${this.#prefix}row/${terms.list?.id ?? FORMER_LIST}/${id}`, id],
       ...(terms.list?.formerContents ?? []).map((content): Change => [
@@ -92,7 +104,9 @@ export class ListIndex {
         id,
       ]),
       ...hintsOf(terms)
-        .map((hint): Change => [`${this.#prefix}hint/${hint}`, latest])
+        .flatMap((hint) =>
+          indexes.map((name): Change => [`${this.#prefix}${name}/${hint}`, latest]),
+        )
         .filter(([place]) => (this.#journal.get(place) ?? '') < latest),
     ]
   }
@@ -100,8 +114,8 @@ export class ListIndex {
   /** Throws `SERVICE_REFUSED` for an outdated run, unless the row is already ordered from the same file. */
   assertCurrent({ id, list, run }: OrderedRow): void {
     if (run === undefined) return
-    const known = this.#get(id)
-    if (!mayPay(known) || sourceOf(known.terms.list) !== sourceOf(list))
+    const known = this.#records.get(id)
+    if (!mayPay(known) || sourceOf(known?.terms.list) !== sourceOf(list))
       this.runs.assertCurrent(run)
   }
 
@@ -121,7 +135,10 @@ export class ListIndex {
       if (terms !== undefined) {
         // `pay --list` of 0.2.0 names no list.
         if (terms.list === undefined) await this.#assertNotRepeated(key)
-        this.runs.noteWrites(run, [key, terms.list?.id ?? FORMER_LIST, ...hintsOf(terms)])
+        this.runs.noteWrite(run, (reads) => {
+          const weak = reads.has(terms.list?.id ?? FORMER_LIST) ? weakHintsOf(terms) : []
+          return [key, ...hintsOf(terms), ...weak].some((one) => reads.has(one))
+        })
       }
       return { durable: accept() }
     })
@@ -132,7 +149,7 @@ export class ListIndex {
   async #assertNotRepeated(key: string): Promise<void> {
     const range = below(`${this.#prefix}former/${key.split('-')[1]}/`)
     for await (const [, id] of this.#journal.entries(range)) {
-      if (mayPay(this.#get(id)))
+      if (mayPay(this.#records.get(id)))
         fail(
           'SERVICE_REFUSED',
           'a newer release has already ordered an equal row, which this command of 0.2.0 cannot find; run the list with bcos-ts 0.3.0 or newer',
@@ -144,9 +161,7 @@ export class ListIndex {
     if (!this.#isComplete) await this.#addFormerRows()
     const { keys = [], hints = [], list, cursor = '', run = '' } = query
     this.runs.noteReads(run, keys.concat(hints, list ?? []))
-    const ids = hints.flatMap(
-      (hint) => this.#journal.get(`${this.#prefix}hint/${hint}`)?.split(' ')[1] ?? [],
-    )
+    const ids: string[] = []
     const { gt, lt } = below(`${this.#prefix}row/${list}/`)
     if (list !== undefined)
       for await (const [, id] of this.#journal.entries({
@@ -155,15 +170,36 @@ export class ListIndex {
         limit: LISTED_AT_ONCE,
       }))
         ids.push(id)
-    const records = ids.flatMap((id) => this.#get(id) ?? [])
+    const records = [...this.#hinted(hints), ...ids.flatMap((id) => this.#records.get(id) ?? [])]
     for (const key of keys) {
-      const record = this.#get(idOf(key))
+      const record = this.#records.get(idOf(key))
       // An operation whose viewing key is missing does not know its own key.
       if (record !== undefined) records.push({ ...record, key })
     }
     await this.#journal.write([])
     const hasMore = list !== undefined && ids.length === LISTED_AT_ONCE
     return { items: records.map(shownOperation), next: hasMore ? ids.at(-1) : undefined }
+  }
+
+  #hinted(hints: readonly string[]): readonly OperationRecord[] {
+    const latestIn = (name: string, hint: string): OperationRecord | undefined => {
+      const id = this.#journal.get(`${this.#prefix}${name}/${hint}`)?.split(' ')[1]
+      return id === undefined ? undefined : this.#records.get(id)
+    }
+    let unfinished: ReadonlyMap<string, OperationRecord> | undefined
+    return hints.flatMap((hint) => {
+      const latest = latestIn('hint', hint)
+      if (latest === undefined || mayPay(latest)) return latest ?? []
+      unfinished ??= new Map(
+        this.#records
+          .unfinished()
+          .filter(isListRow)
+          .flatMap((one) => hintsOf(one.terms).map((its) => [its, one])),
+      )
+      return [unfinished.get(hint), latestIn('paid', hint), latest].filter(
+        (one) => one !== undefined,
+      )
+    })
   }
 
   /** 0.2.0 keeps no index, and can have used the journal before any start. So each operation is read here once. */

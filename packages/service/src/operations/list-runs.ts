@@ -39,9 +39,9 @@ export class ListRuns {
   }
 
   /** A command of 0.2.0 has no run. */
-  noteWrites(run: string | undefined, writes: readonly string[]): void {
+  noteWrite(run: string | undefined, affects: (reads: ReadonlySet<string>) => boolean): void {
     for (const [other, { reads }] of this.#current)
-      if (other !== run && writes.some((one) => reads.has(one))) this.end(other)
+      if (other !== run && affects(reads)) this.end(other)
   }
 
   /** Throws `SERVICE_REFUSED`. */

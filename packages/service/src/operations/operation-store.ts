@@ -54,7 +54,7 @@ export class OperationStore {
     this.#journal = journal
     this.#group = group
     this.#clock = clock
-    this.lists = new ListIndex(journal, group, clock, (id) => this.get(id))
+    this.lists = new ListIndex(journal, group, clock, this)
   }
 
   static async open(

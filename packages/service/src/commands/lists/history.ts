@@ -5,7 +5,7 @@
 import { parseAmount } from '@bcos-ts/sdk'
 import type { ListPlace } from '../../api/list-place.ts'
 import type { Operation } from '../../api/types.ts'
-import { FORMER_LIST, hintsOf, LISTED_AT_ONCE } from '../../operations/list-index.ts'
+import { FORMER_LIST, hintsOf, LISTED_AT_ONCE, weakHintsOf } from '../../operations/list-index.ts'
 import { type Desk, partyName, readPages } from '../desk.ts'
 import { contentIn, contentOf, type Pairs, pairsOf, possibleKeys } from './pairs.ts'
 import type { ListedPayment } from './payments.ts'
@@ -16,6 +16,8 @@ export const SAME_DAY_MS: number = 12 * 3_600_000
 export interface ListDesk extends Desk {
   /** The service notes what this run reads. */
   readonly run: string
+  /** The ids of the hinted payments in the first run of the command. That run fills them in. */
+  readonly firstRun: { ids?: ReadonlySet<string> }
 }
 
 export type ListName = Pick<ListPlace, 'id' | 'batch'>
@@ -54,6 +56,8 @@ export async function paymentsOfList(desk: ListDesk, list: string): Promise<read
 export class ListHistory {
   /** The latest payments that share a receiver with its amount, a serial number or the name with the file. */
   readonly hinted: readonly Operation[]
+  /** Those of them that were ordered while the command was running or waiting for its user. */
+  readonly concurrent: readonly Operation[]
   readonly #desk: ListDesk
   readonly #rows: readonly ListedPayment[]
   readonly #rowOfEachAsset: readonly ListedPayment[]
@@ -68,6 +72,8 @@ export class ListHistory {
     this.#rows = rows
     this.#rowOfEachAsset = [...new Map(rows.map((row) => [row.request.asset, row])).values()]
     this.hinted = hinted
+    const known = (desk.firstRun.ids ??= new Set(hinted.map(({ id }) => id)))
+    this.concurrent = hinted.filter(({ id }) => !known.has(id))
   }
 
   static async open(
@@ -78,6 +84,7 @@ export class ListHistory {
     const hints = rows.flatMap((row) =>
       hintsOf({ ...row.request, list: placeOf(row) }).concat(
         hintsOf({ ...row.request, reference: row.formerReference }),
+        weakHintsOf({ ...row.request, list: placeOf(row) }),
         ...row.formerReadings.map((one) => hintsOf({ ...row.request, ...one })),
       ),
     )

@@ -6,10 +6,10 @@ import { parse } from 'node:path'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { UsageError } from '@bcos-ts/shell'
 import type { ListPlace } from '../../api/list-place.ts'
-import type { Operation, Terms } from '../../api/types.ts'
-import { comparable, isLasting } from '../../operations/list-index.ts'
-import { type Desk, safe, signerOf, timeText } from '../desk.ts'
-import { digestOf } from '../pending-key.ts'
+import type { Operation } from '../../api/types.ts'
+import { isLasting } from '../../operations/list-index.ts'
+import { safe, signerOf, timeText } from '../desk.ts'
+import { assertNoFormerBatch, assertNotContinuedByFormer, assertNotMisread } from './former.ts'
 import {
   type Comparison,
   isFormer,
@@ -30,6 +30,16 @@ import {
   mayBeAnotherDebt,
 } from './pairs.ts'
 import type { ListedPayment, ListOptions } from './payments.ts'
+import {
+  freeBatch,
+  idOf,
+  isDeclaredNew,
+  lastAccepted,
+  rowIn,
+  type Run,
+  shortDigest,
+  unseenBy,
+} from './run.ts'
 import { linesText, paymentText, SHOWN_MAX } from './texts.ts'
 
 const COMPARED_MAX = 4
@@ -44,18 +54,6 @@ export interface IdentifiedPayment extends ListedPayment {
   /** The operation of this row pays another receiver, amount or asset, or may belong to another debt. */
   readonly isDifferent: boolean
 }
-
-interface Run extends Pick<ListPlace, 'file' | 'edition'> {
-  readonly desk: ListDesk
-  readonly options: ListOptions
-  readonly rows: readonly ListedPayment[]
-  readonly history: ListHistory
-  /** The list of `--batch`, or the one that this file would begin. */
-  readonly own: ListName
-}
-
-const shortDigest = (value: unknown): string => digestOf(value).slice(0, 12)
-const idOf = (desk: Desk, name: unknown): string => shortDigest([name, signerOf(desk).account])
 
 /** Throws `CLI_USAGE` with the choices, if the file could be an earlier list or a new one. */
 export async function identify(
@@ -82,9 +80,10 @@ export async function identify(
   if (repeated.length > 0)
     throw new UsageError(options.file, `nothing was paid. ${serialAdvice(repeated)}`)
   assertNotShifted(run, list)
+  assertNoneCopied(run, list, history.concurrent)
   if (lastAccepted(run, list) === undefined) await assertNotMisread(run, list)
   else assertNotContinuedByFormer(run, list)
-  const counts = { rows: rows.length, payments: list.operations.length }
+  const facts = { file, rows: rows.length, payments: list.operations.length }
   const keys = keysOf(list.batch, rows, list.pairs)
   return rows.map((row, at) => {
     const [key = '', pair] = [keys[at], list.pairs.get(row)]
@@ -95,7 +94,7 @@ export async function identify(
       list: { ...placeOf(row, list), ...(formerContents && { formerContents }) },
       operation: list.byKey.get(key),
       isDifferent:
-        pair !== undefined && (isDifferent(row, pair) || mayBeAnotherDebt(row, pair, counts)),
+        pair !== undefined && (isDifferent(row, pair) || mayBeAnotherDebt(row, pair, facts)),
     }
   })
 }
@@ -114,12 +113,22 @@ async function chooseList(run: Run): Promise<Comparison> {
   if (options.continued === undefined && own.batch === '') return recognise(run)
   const list = await history.compare(await nameOf(run, options.continued ?? own.id))
   await assertNoOtherChoice(run, list)
-  if (options.continued !== undefined) return list
+  if (options.continued !== undefined)
+    return isOvertaken(run, list) ? askToChoose(run, list, []) : list
   if (!isIntact(run, list) || sharesRows(run, list)) return askToChoose(run, list, [])
   await assertNoneInterrupted(run, list)
-  if (list.pairs.size > 0 && run.rows.length > (lastPlaceOf(list)?.rows ?? Infinity))
-    assertNoneCopied(run, list)
+  const hasGrown = list.pairs.size > 0 && run.rows.length > (lastPlaceOf(list)?.rows ?? Infinity)
+  if (hasGrown || lastAccepted(run, list) !== undefined) assertNoneCopied(run, list)
   return list
+}
+
+/** `--continue` does not cover a row that another file has paid since the command began. */
+function isOvertaken({ history, file, edition }: Run, { pairs }: Comparison): boolean {
+  const paired = new Set(Array.from(pairs.values(), ({ operation }) => operation.id))
+  return history.concurrent.some(
+    ({ id, terms: { list } }) =>
+      list && paired.has(id) && (list.file !== file || list.edition !== edition),
+  )
 }
 
 async function nameOf({ desk, own }: Run, id: string): Promise<ListName> {
@@ -185,25 +194,6 @@ const wordsOf = (name: string): string => ` ${name} `.replaceAll(/[^\p{L}\p{N}]+
 /** The same name, or one with further words, such as "a (1)" and "Copy of a". */
 const isCopyOf = (file: string, original: string | undefined): boolean =>
   original !== undefined && wordsOf(file).includes(wordsOf(original))
-/** The latest payment of the list from exactly this file. Before it, the user has answered all questions about the file. */
-const lastAccepted = (
-  { file, edition }: Run,
-  { operations, id }: Comparison,
-): Operation | undefined =>
-  operations.findLast(
-    ({ terms: { list } }) => list?.id === id && list.file === file && list.edition === edition,
-  )
-
-/** A filter for the payments that the answers of the user do not cover. */
-function unseenBy(run: Run, list: Comparison): (one: Operation) => boolean {
-  const acceptedTime = lastAccepted(run, list)?.time ?? ''
-  return ({ time }) => time >= acceptedTime
-}
-
-/** The user has taken the name that {@link freeBatch} has offered for these rows. */
-const isDeclaredNew = ({ own, edition }: Run): boolean =>
-  new RegExp(String.raw`^\d{4}-\d\d-\d\d-${edition.slice(0, 4)}-\d+$`).test(own.batch)
-
 /** Equal rows in two files of one list can be two debts, unless they have one serial number. */
 function sharesRows(run: Run, list: Comparison): boolean {
   const isUnseen = unseenBy(run, list)
@@ -215,21 +205,17 @@ function sharesRows(run: Run, list: Comparison): boolean {
   )
 }
 
-const rowIn = ({ to, amount, reference }: Terms): string =>
-  [to, amount, comparable(reference)].join()
-
-/** The terms of the latest unseen payments outside the list, by {@link rowIn}. */
-const paidElsewhere = (run: Run, list: Comparison): ReadonlyMap<string, Terms> =>
-  new Map(
-    run.history.hinted
-      .filter(unseenBy(run, list))
+/** Stops if one of these payments belongs to another list, and equals an open row. */
+function assertNoneCopied(
+  run: Run,
+  list: Comparison,
+  payments: readonly Operation[] = run.history.hinted.filter(unseenBy(run, list)),
+): void {
+  const paid = new Map(
+    payments
       .filter((one) => mayPay(one) && !list.byKey.has(one.key))
       .map(({ terms }) => [rowIn(terms), terms]),
   )
-
-/** A row that was added to a list may come from another list, which has paid it. */
-function assertNoneCopied(run: Run, list: Comparison): void {
-  const paid = paidElsewhere(run, list)
   const copied = run.rows.filter((row) => {
     const terms = paid.get(rowIn(row.request))
     return (
@@ -272,48 +258,6 @@ function mayResume(run: Run, list: Comparison): boolean {
   if (!isUnfinished(list) && list.operations.length >= last.rows) return false
   const hasSame = sureCount(list) > 0 || renumberedCount(list) > 0
   return isRecent(run, list) ? hasAll || hasSame : hasAll && hasSame
-}
-
-/** No key leads to a payment that 0.2.0 has made from other columns of a row. */
-async function assertNotMisread(run: Run, list: Comparison): Promise<void> {
-  if (isDeclaredNew(run)) return
-  const paid = run.history.hinted.filter(mayPay)
-  const former = new Set(paid.filter(isFormer).map(({ terms }) => rowIn(terms)))
-  const right = new Set(paid.map(({ terms }) => `${rowIn(terms)} ${terms.asset}`))
-  const misread = run.rows.filter(
-    (row) =>
-      !list.pairs.has(row) &&
-      row.formerReadings.some((one) => former.has(rowIn(one))) &&
-      !right.has(`${rowIn(row.request)} ${row.asset.name}`),
-  )
-  if (misread.length > 0)
-    throw new UsageError(
-      run.options.file,
-      `nothing was paid, because release 0.2.0 may have paid ${linesText(misread)} with the receiver, amount or asset of another column. Check those payments, remove their rows, and settle the difference separately. If all rows are new debts, use --batch ${await freeBatch(run)}`,
-    )
-}
-
-/** A command of 0.2.0 can have paid the rest of a begun list, from other columns or in another batch. */
-function assertNotContinuedByFormer(run: Run, list: Comparison): void {
-  const paired = new Set(Array.from(list.pairs.values(), ({ operation }) => operation.key))
-  const paid = new Set(
-    run.history.hinted
-      .filter(unseenBy(run, list))
-      .filter((one) => isFormer(one) && mayPay(one) && !paired.has(one.key))
-      .map(({ terms }) => rowIn(terms)),
-  )
-  const repeated = run.rows.filter(
-    (row) =>
-      !list.pairs.has(row) &&
-      [{ ...row.request, reference: row.formerReference }, ...row.formerReadings].some((one) =>
-        paid.has(rowIn(one)),
-      ),
-  )
-  if (repeated.length > 0)
-    throw new UsageError(
-      run.options.file,
-      `nothing was paid, because a command of release 0.2.0 may have paid ${linesText(repeated)} since this list began. Check those payments, and remove these rows. Pay what is still owed for them in a new list`,
-    )
 }
 
 /** At least half of the file, or of the list, differs only in its serial numbers. */
@@ -396,35 +340,6 @@ async function assertNoOtherChoice(run: Run, list: Comparison): Promise<void> {
       options.file,
       `nothing was paid, because this file has already paid ${linesText(paid)} in another list. To finish that list, use only --continue ${other.id}. For a new list, remove what is paid; if all rows are new debts, rename the file`,
     )
-}
-
-/** The name of a batch of 0.2.0 is not stored, so only the user can give it. */
-async function assertNoFormerBatch(run: Run): Promise<void> {
-  const { history, rows, options } = run
-  const paid = new Set(
-    history.hinted
-      .filter((one) => isFormer(one) && mayPay(one))
-      .map(({ terms }) =>
-        [terms.to, terms.amount, terms.asset, comparable(terms.reference)].join(),
-      ),
-  )
-  const equal = rows.filter(({ request, asset, formerReference }) =>
-    paid.has([request.to, request.amount, asset.name, comparable(formerReference)].join()),
-  )
-  if (equal.length > 0)
-    throw new UsageError(
-      options.file,
-      `nothing was paid, because an earlier batch has the same payments as ${linesText(equal)}. If this is a new list, add --batch ${await freeBatch(run)}. If it is the same list, add that option with the name that the list had`,
-    )
-}
-
-async function freeBatch({ desk, edition }: Run): Promise<string> {
-  const day = new Date(desk.clock.nowMs()).toISOString().slice(0, 10)
-  for (let count = 1; ; count++) {
-    const name = `${day}-${edition.slice(0, 4)}-${count}`
-    const { items } = await desk.client.findListed(desk.group, { list: idOf(desk, name) })
-    if (items.length === 0) return name
-  }
 }
 
 function originOf({ terms: { list }, time }: Operation): string {

@@ -95,17 +95,17 @@ export function isDifferent(row: ListedPayment, { operation, likeness }: Pair): 
 export const isSure = ({ likeness }: Pair): boolean =>
   likeness !== 'similar' && likeness !== 'renumbered'
 
-/** The user may have deleted the paid row, so that another debt with the same amount has paired with its payment. */
+/** Another debt with the same amount can pair with the payment of another file, or of a row that the user has deleted. */
 export function mayBeAnotherDebt(
   row: ListedPayment,
   pair: Pair,
-  counts: Readonly<Record<'rows' | 'payments', number>>,
+  { file, ...counts }: { readonly file: string; readonly rows: number; readonly payments: number },
 ): boolean {
   const { list } = pair.operation.terms
   if (isSure(pair) || list === undefined) return false
   const isShorter = counts.rows < list.rows
   if (pair.likeness === 'renumbered') return isShorter && counts.payments < list.rows
-  return isShorter || (isLasting(row.serial) && isLasting(list.serial))
+  return isShorter || list.file !== file || (isLasting(row.serial) && isLasting(list.serial))
 }
 
 /** What is compared of a row or a payment. A payment of 0.2.0 has only `formerContent`, and no `content`. */

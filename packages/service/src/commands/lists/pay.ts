@@ -47,16 +47,16 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
   const { client, group, terminal, timers } = desk
   const list = await paymentsOf(desk, options)
   const command: Command = { options, list, auditors: new Map(), ordered: new Set(), rows: [] }
+  const firstRun = {}
   for (let pauseMs = PAUSE_MS.first; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS.longest)) {
     const run = randomUUID()
     try {
       await client.findListed(group, { run, event: 'start' })
-      const exitCode = await runOnce({ ...desk, run }, command)
+      const exitCode = await runOnce({ ...desk, run, firstRun }, command)
       if (exitCode !== 'outdated') return exitCode
     } catch (error) {
       if (command.ordered.size === 0) throw error
-      terminal.say(safe(messageOf(error).replace('nothing was paid', 'nothing more was paid')))
-      return report(desk, command.rows)
+      return reportStop(desk, command, error)
     } finally {
       // The service also forgets an idle run by itself.
       await client.findListed(group, { run, event: 'end' }).catch(() => {})
@@ -64,6 +64,13 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
     terminal.status('Another command may have ordered similar rows. Comparing the list again …')
     await sleep(timers, pauseMs)
   }
+}
+
+/** For an error after the command has ordered rows. What it knows of the other rows may be outdated. */
+function reportStop(desk: Desk, { rows, ordered }: Command, error: unknown): number {
+  desk.terminal.say(safe(messageOf(error).replace('nothing was paid', 'nothing more was paid')))
+  for (const row of rows) if (isOpen(row) && !ordered.has(row.key)) row.status = 'unchecked'
+  return report(desk, rows)
 }
 
 /** Compares the rows with the earlier payments, and pays the open ones. It asks only if a row is open that the user has not agreed to. */

@@ -21,6 +21,7 @@ const STATUS_TEXTS: Readonly<Record<Status, string>> = {
   unknown: 'with an unknown outcome',
   noEffect: 'without effect',
   notStarted: 'not started',
+  unchecked: 'not ordered by this command, but possibly by another one',
 }
 
 /** Shows the rows as they were read. A table of thousands of rows would take minutes, so a long list gets plain lines. */
@@ -83,9 +84,10 @@ export function report(desk: Desk, rows: readonly Row[]): number {
     const count = rows.filter(({ status }) => status === name).length
     return count === 0 && name !== 'paid' ? [] : [`${count.toLocaleString('en')} ${text}`]
   })
-  const advice = left.some(isOpen)
-    ? ' Run the same command again to continue; no row is paid twice.'
-    : ''
+  const advice =
+    left.some(isOpen) && left.every(({ status }) => status !== 'unchecked')
+      ? ' Run the same command again to continue; no row is paid twice.'
+      : ''
   show(desk, `${counted(rows.length, 'row')}: ${counts.join(', ')}.${advice}`, {
     list: rows[0]?.list.id,
     items: rows.map(({ line, serial, status, key, request, asset, operation, problem }) => ({

@@ -13,6 +13,7 @@ export type Status =
   | 'unknown'
   | 'noEffect'
   | 'notStarted'
+  | 'unchecked'
 
 export interface Row extends IdentifiedPayment {
   operation: Operation | undefined
