@@ -46,9 +46,9 @@ export function addEncrypt({ program, terminal }: CommandContext): void {
       terminal.print(
         `The data and the private keys in ${nodeFolderOf(folder)} are encrypted. The node needs its key manager at every start.`,
       )
-      if (isOrganisation(folder))
+      if (isOrganisation(join(nodeFolderOf(folder), '..')))
         terminal.say(
-          'The agent needs it too. The keys of the organisation and of its SDK stay unencrypted.',
+          'The agent needs it too. The keys of the organisation, of its accounts and of its SDK stay unencrypted, as does the journal of payments. Keep the folder of the organisation on an encrypted volume.',
         )
       const registry = groupRegistryOf(files)
       for (const groupId of registry.ids()) {
