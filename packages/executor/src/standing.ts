@@ -113,14 +113,15 @@ export class Standings {
   }
 
   /** No vote pays a fee. */
-  #isVote(sender: Address, { to, data }: Transaction): boolean {
+  #isVote(sender: Address, transaction: Transaction): boolean {
+    const { to } = transaction
     const { native } = this.#world
     if (this.#closed !== undefined) {
       if (native.gate?.isAdministrative(to) !== true) return false
       return this.#membersOf(this.#closed, sender, 'vote').length > 0
     }
     if (to === undefined || !this.#committee.has(sender)) return false
-    return native.administers(to, data, () => false)
+    return native.administers(to, transaction.data, () => false)
   }
 
   #feeOf(transaction: Transaction, origin: Address, reserved: bigint): bigint | ImportResult {

@@ -28,7 +28,8 @@ export class Disputes {
 
   /** Whether another sealer has lately said that the group has C++ members. */
   get hasCppMembers(): boolean {
-    return this.#clock.nowMs() < this.#cppUntilMs
+    // Each transaction asks, so the clock is read only after a report.
+    return this.#cppUntilMs !== -Infinity && this.#clock.nowMs() < this.#cppUntilMs
   }
 
   note(hash: HashText, hazard: Hazard): void {

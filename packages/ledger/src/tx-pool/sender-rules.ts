@@ -24,7 +24,7 @@ export function standingOf(
   sender: Address,
   reserved: bigint,
 ): SenderStanding | ImportResult {
-  if (rules.hasCppMembers?.() === true && isShortCall(transaction)) return TOO_SHORT
+  if (isShortCall(transaction) && rules.hasCppMembers?.() === true) return TOO_SHORT
   try {
     return rules.standingOf?.(transaction, sender, reserved) ?? UNKNOWN
   } catch (error) {

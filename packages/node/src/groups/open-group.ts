@@ -168,9 +168,10 @@ function questionsOfPool(
   executor: ReturnType<typeof completeExecutor>,
   group: () => Group,
 ): Pick<TxPoolComponents, 'standingOf' | 'hasCppMembers' | 'cppSealers' | 'isBehind'> {
+  let sync: ReturnType<typeof completeSync> | undefined
   return {
     standingOf: executor.standingOf.bind(executor),
-    hasCppMembers: () => completeSync(group().sync).hasCppMembers(),
+    hasCppMembers: () => (sync ??= completeSync(group().sync)).hasCppMembers(),
     cppSealers: () => cppSealersOf(group().sync),
     isBehind: () => {
       const { peers, knownHighestNumber } = group().sync.status()
