@@ -444,6 +444,8 @@ describe('the identity of a list', { concurrent: false }, () => {
   })
 
   it('does not repeat what 0.2.0 has paid, which read fewer columns and kept no index', async () => {
+    await client.gateway.close()
+    client = members.open('bank')
     const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
     for (const [batch, amount] of [
       ['', '61'],

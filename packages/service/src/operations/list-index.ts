@@ -97,7 +97,9 @@ export class ListIndex {
     if (!isListRow({ kind, key })) return []
     const latest = `${padded(timeMs)} ${id}`
     const indexes = state === 'succeeded' ? ['hint', 'paid'] : ['hint']
+    const cursor: Change = [`${this.#prefix}cursor`, `list/${this.#group}/${padded(timeMs)}`]
     return [
+      ...(this.#isComplete ? [cursor] : []),
       [`${this.#prefix}row/${terms.list?.id ?? FORMER_LIST}/${id}`, id],
       ...(terms.list?.formerContents ?? []).map((content): Change => [
         `${this.#prefix}former/${content}/${id}`,
@@ -202,7 +204,7 @@ export class ListIndex {
     })
   }
 
-  /** 0.2.0 keeps no index, and can have used the journal before any start. So each operation is read here once. */
+  /** 0.2.0 keeps no index, and can have used the journal before any start. So this reads the operations since the last indexed one. */
   async #addFormerRows(): Promise<void> {
     const [cursor, { gt, lt }] = [`${this.#prefix}cursor`, below(`list/${this.#group}/`)]
     let last = this.#journal.get(cursor) ?? gt
