@@ -231,13 +231,17 @@ async function run(setup: Setup): Promise<void> {
 }
 
 describe('a node with', () => {
+  // The tier `long` has each choice at least once, and the tier `platform` adds the other pairs.
+  const covered = new Set<string>()
   for (const setup of coveringSetups()) {
+    const hasNewChoice = setup.some((choice) => !covered.has(choice))
+    for (const choice of setup) covered.add(choice)
     const system = systemOf(setup)
     const missing = system && whyNoServer(system)
     const note = missing === undefined ? '' : ` (skipped: ${missing})`
     it.skipIf(missing !== undefined)(
       `${setup.join(', ')} runs, and so do its commands${note}`,
-      { tags: 'long' },
+      { tags: hasNewChoice ? 'long' : 'platform' },
       () => run(setup),
     )
   }

@@ -269,7 +269,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
 
   it.each(SYSTEMS)(
     'keep one with a slow server of %s up to date',
-    { tags: 'long' },
+    { tags: 'platform' },
     async (system) => {
       const index = SYSTEMS.indexOf(system)
       const node = chain.nodes[index]!

@@ -211,7 +211,7 @@ describe.skipIf(reason !== undefined)(`engines with a server${note}`, () => {
     })
   })
 
-  describe('beside LevelDB', () => {
+  describe('beside LevelDB', { tags: 'platform' }, () => {
     const nodeOf = (engine: Engine): NodeProcess => chain.nodes[1 + ENGINES.indexOf(engine)]!
     const digestOf = (node: NodeProcess, height: number): string | undefined =>
       new RegExp(`Snapshot for new members complete.*number=${height}\\b.*digest=(\\w+)`).exec(

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag platform
 /** Four nodes under load. The first keeps its data on the shards of a MongoDB cluster, in which everything fails once. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -45,7 +45,8 @@ const pem = (name: string): string => readFileSync(join(certificates, name), 'ut
 for (const [name, system, release] of SERVERS) {
   const reason = release === undefined ? whyNoDatabaseServer(system) : whyNoMysqlRelease(release)
   const note = reason === undefined ? '' : ` (skipped: ${reason})`
-  describe.skipIf(reason !== undefined)(`${name}${note}`, () => {
+  const options = { tags: release === undefined ? 'long' : 'platform' }
+  describe.skipIf(reason !== undefined)(`${name}${note}`, options, () => {
     let databases: TestDatabases
     beforeAll(async () => {
       const files = {

@@ -22,7 +22,7 @@ describe.concurrent('guides', () => {
   const releases = process.env['BCOS_TS_NODE_RELEASES']
   it.skipIf(releases === undefined)(
     `follows ${ETHEREUM}${releases === undefined ? ' (skipped: BCOS_TS_NODE_RELEASES names no folder with releases of Node.js; .ci/run downloads them)' : ''}`,
-    IN_ORDER,
+    { ...IN_ORDER, tags: 'platform' },
     async (test) => {
       const reader = await Reader.during(test)
       const programs = `${releases}/22/bin:${reader.shell.root}/token/node_modules/.bin`

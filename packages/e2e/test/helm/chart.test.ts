@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag platform
 import { systemClock, toHex, utf8 } from '@bcos-ts/common'
 import { eventually } from '@bcos-ts/common/internal/testing'
 import { reservePorts } from '@bcos-ts/testing/servers'
