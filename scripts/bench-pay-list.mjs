@@ -151,5 +151,6 @@ process.on('exit', () => {
   rmSync(site, { recursive: true, force: true, maxRetries: 5 })
 })
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(2))
+console.error('Setting up four members, which can take two minutes …')
 await setUp()
 for (let round = 1; round <= Number(options.rounds); round++) await measure(round, monotonicClock)

@@ -135,7 +135,7 @@ describe('the bank', () => {
     // This seed has hidden assets and the national suite.
     const plan = planOf(4013)
     const steps = plan.steps.filter(
-      (one) => one.kind === 'service' && /list|restore/i.test(one.act),
+      (one) => (one.kind === 'service' || one.kind === 'approval') && /list|restore/i.test(one.act),
     )
     const { findings, counts } = await runPlan({ ...plan, steps }, servers)
     expect(findings).toEqual([])
@@ -143,7 +143,10 @@ describe('the bank', () => {
       'service hidden list former': 1,
       'service list renamed': 1,
       'service list renumbered': 1,
-      'service hidden list short': 1,
+      'service list urgent': 1,
+      'service hidden shortList': 1,
+      'service hidden changedList': 1,
+      'approval duplicate list': 1,
     })
   })
 

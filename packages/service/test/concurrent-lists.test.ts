@@ -186,6 +186,75 @@ describe('a list beside another command', { concurrent: false }, () => {
   })
 })
 
+describe('a changed file that continues its list', { concurrent: false }, () => {
+  let count = 0
+  /** Pays the first edition, and resolves with a function that continues the list. `@` stands for digits that no other list has. */
+  async function begin(first: string) {
+    const digits = String(20 + count++)
+    const batch = `changed${digits}`
+    const pay = (content: string, continued?: string) =>
+      run(batch, content.replaceAll('@', digits), { batch, continued })
+    await pay(first)
+    const [latest] = (await client.call('listOperations', { group })).items
+    return async (content: string) => {
+      const before = await balance()
+      const { exitCode, text } = await pay(content, latest?.terms.list?.id)
+      const leftOut = Array.from(text.matchAll(/Line (\d).*is left out/g), ([, line]) => line)
+      return {
+        exitCode,
+        leftOut: leftOut.join(),
+        paid: String(before - (await balance())).replace(digits, '@'),
+      }
+    }
+  }
+  const header = 'Payment ID,to,amount,memo\n'
+
+  it.each([
+    ['another invoice', 'shop,@0,,invoice A', 'shop,@0,,invoice B', '1'],
+    ['a longer number', 'shop,@0,,999', 'shop,@0,,1000', '1'],
+    ['the next month', 'shop,@0,,2027-03', 'shop,@0,,Apr-27', '1'],
+    ['two references', 'shop,@0,,invoce A', 'shop,@0,,invoice B\nshop,@0,,invoice A', '1,2'],
+    ['an amount and a number', 'shop,@0,,99', 'shop,@0,,100\nshop,@1,,99', '1,2'],
+    ['two amounts', 'shop,@0\nshop,@1', 'shop,@0\nshop,@9\nshop,@2', '2,3'],
+    [
+      'one new serial number',
+      `${header}P1,shop,@0,a\nP2,shop,@1,b`,
+      `${header}P1,shop,@0,a\nQ2,shop,@1,b`,
+      '3',
+    ],
+  ])('does not guess about %s in the place of a paid row', async (_, first, second, leftOut) => {
+    expect(await (await begin(first))(second)).toEqual({ exitCode: 1, leftOut, paid: '0' })
+  })
+
+  it('pays unrelated rows at once, and the other invoice when the paid row is back', async () => {
+    const next = await begin('shop,@0,,C')
+    const others = 'shop,@0,,D\nshop,@1,,E'
+    expect(await next(others)).toEqual({ exitCode: 1, leftOut: '1', paid: '@1' })
+    expect(await next(`${others}\nshop,@0,,C`)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+  })
+
+  it.each([
+    ['2027-03', 'Mär 27'],
+    ['2027-01', '01/01/2027'],
+    ['2027-03-05', '2027年3月5日'],
+    ['1-2', '2-Jan'],
+    ['2027.10', '2027.1'],
+  ])('knows %s as %s beside another month', async (typed, saved) => {
+    const next = await begin(`shop,@0,,${typed}`)
+    const result = await next(`shop,@0,,Dec-26\nshop,@0,,${saved}`)
+    expect(result).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+    const [latest] = (await client.call('listOperations', { group })).items
+    expect(latest?.terms.reference).toBe('Dec-26')
+  })
+
+  it('takes no payment of another file in its batch for a corrected amount', async () => {
+    await run('wages', 'shop,901', { batch: 'p' })
+    await run('goods', 'shop,902', { batch: 'p' })
+    const { text } = await run('goods', 'shop,902\nshop,903', { batch: 'p' })
+    expect(text).toContain('2 rows: 1 paid, 1 paid before.')
+  })
+})
+
 describe('a list beside its declined duplicate', { concurrent: false }, () => {
   const anna = { name: 'anna', credential: 'password', isPerson: true }
   const decide = async (name: 'approveOperation' | 'declineOperation'): Promise<void> => {
@@ -193,7 +262,7 @@ describe('a list beside its declined duplicate', { concurrent: false }, () => {
     await new ServiceClient(client.gateway, anna).call(
       name,
       { group, id: items.at(-1)!.id },
-      { key: name },
+      { key: name + items.at(-1)!.id },
     )
   }
 
@@ -209,5 +278,19 @@ describe('a list beside its declined duplicate', { concurrent: false }, () => {
     await decide('approveOperation')
     await run('n', 'shop,510', { batch: 'n' })
     expect((await run('n', 'shop,510')).text).toContain('0 paid, 1 paid before')
+  })
+
+  it('stops if another command retries that duplicate meanwhile', async () => {
+    const duplicate = () => run('urgent o', 'shop,520,,O', { batch: 'urgent-o' })
+    await duplicate()
+    await decide('declineOperation')
+    const by = interruptedAfter(0, client, async () => {
+      await duplicate()
+      await decide('approveOperation')
+      await duplicate()
+    })
+    const { text } = await run('o', 'shop,520,,O', { batch: 'o' }, by)
+    expect(text).toContain('nothing was paid')
+    expect((await client.call('listOperations', { group, unfinished: true })).items).toEqual([])
   })
 })

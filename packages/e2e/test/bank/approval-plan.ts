@@ -34,6 +34,8 @@ export type ApprovalAction = { readonly kind: 'approval' } & (
   /** `retry` repeats the request with the option of that name. */
   | { readonly act: 'repeat' | 'retry'; readonly which: number }
   | { readonly act: 'nextDay' }
+  /** A list is requested twice, and one of the two requests is declined. */
+  | { readonly act: 'duplicateList' }
 )
 
 type Story = readonly (ApprovalAction | ServiceAction)[]
@@ -119,6 +121,8 @@ const CHANGE_OF_THE_RULE: Story = [
   pay('above'),
 ]
 
+const DUPLICATE_LIST: Story = [{ kind, act: 'duplicateList' }]
+
 const lossOf = (lost: VitalFile): Story => [
   NEXT_DAY,
   pay('small'),
@@ -161,7 +165,7 @@ export function withApprovals(plan: Plan): Plan {
   const random = new Prng(plan.seed + 6)
   const drawn = Array.from({ length: DRAWN_STORIES }, () => drawStory(random))
   const steps: Step[] = [...plan.steps]
-  for (const story of [...STORIES, ...drawn]) {
+  for (const story of [...STORIES, ...drawn, DUPLICATE_LIST]) {
     const places = steps.flatMap((step, at) =>
       step.kind === 'service' || step.kind === kind ? [] : at + 1,
     )

@@ -4,12 +4,13 @@
  * @module
  */
 import { join } from 'node:path'
-import { isBcosError } from '@bcos-ts/common'
+import { type Clock, isBcosError, type Timers } from '@bcos-ts/common'
 import type { Actor } from '@bcos-ts/service'
 import type { Operation } from '@bcos-ts/service/internal'
 import { ApprovalModel, LISTED, perDayOf, type Request, SMALL } from './approval-model.ts'
 import type { ApprovalAction, Caller } from './approval-plan.ts'
 import { Violation } from './findings.ts'
+import { ListCommands } from './lists.ts'
 import { type Maintenance, MemberService, type VitalFile } from './member-service.ts'
 import type { ServiceParts } from './service.ts'
 import { until } from './time.ts'
@@ -36,6 +37,7 @@ export class ApprovalSteps {
   readonly #parts: ServiceParts
   readonly #model = new ApprovalModel()
   readonly #service: MemberService
+  readonly #time: Clock & Timers
   readonly #group: string
   readonly #requests: Request[] = []
   readonly #ids = new Map<Request, string>()
@@ -49,16 +51,17 @@ export class ApprovalSteps {
     this.#parts = parts
     this.#group = String(group.id)
     this.#clockShiftMs = -(time.nowMs() % DAY_MS)
+    this.#time = {
+      nowMs: () => time.nowMs() + this.#clockShiftMs,
+      after: (delayMs, run) => time.after(delayMs, run),
+    }
     this.#service = new MemberService({
       folder: join(folder, 'bob'),
       group: group.id,
       self: 'bob',
       members: { bob: { main: group.address('bob') }, alice: { main: group.address('alice') } },
       keys: { main: network.keysOf('bob').secretKey },
-      time: {
-        nowMs: () => time.nowMs() + this.#clockShiftMs,
-        after: (delayMs, run) => time.after(delayMs, run),
-      },
+      time: this.#time,
       connect: () => network.transport(),
     })
   }
@@ -71,6 +74,7 @@ export class ApprovalSteps {
       return 'next day'
     }
     await this.#prepare()
+    if (step.act === 'duplicateList') return this.#requestListTwice()
     const request = 'which' in step ? this.#chosen(step.which) : await this.#newRequest(step)
     if (request === undefined) return 'nothing'
     const lost = step.act === 'pay' ? step.lost : undefined
@@ -111,6 +115,25 @@ export class ApprovalSteps {
     if (this.#hasRule) return
     await this.#setRule({ key: 'first-rule', by: 'ann', amount: this.#model.limit }, false)
     this.#hasRule = true
+  }
+
+  async #requestListTwice(): Promise<string> {
+    const { group } = this.#parts.books
+    const amount = this.#model.amountOf('above')
+    await group.encode({ do: 'pay', asset: 'token', to: 'alice', amount }, group)
+    const row = { group: this.#group, to: 'alice', asset: this.#asset, amount: String(amount) }
+    const decide = async (key: string, act: 'approve' | 'decline'): Promise<void> => {
+      const request: Request = { key, what: 'payment', by: 'ann', amount }
+      this.#model.submit(request, false)
+      this.#ids.set(request, (await this.#operationOf(request))?.id ?? '')
+      await this.#decide(request, { kind: 'approval', act, by: 'bo', which: 0 })
+    }
+    const list = new ListCommands(this.#parts, this.#service.client(ACTORS.ann), [row], this.#time)
+    await list.payBesideDeclinedDuplicate(async (original, duplicate) => {
+      await decide(duplicate, 'decline')
+      await decide(original, 'approve')
+    })
+    return 'duplicate list'
   }
 
   #chosen(which: number): Request | undefined {

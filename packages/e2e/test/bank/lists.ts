@@ -19,21 +19,31 @@ import { until } from './time.ts'
 
 type Row = Api['pay'][0]
 
-interface Command extends Partial<Pick<Desk, 'client' | 'waitSeconds'>> {
-  /** It begins the serial numbers of the file. */
+interface Command extends Partial<Pick<Desk, 'client' | 'waitSeconds' | 'isJson'>> {
+  /** It ends the name of the file, and begins its serial numbers. Rows with references have no serial numbers. */
   readonly prefix?: string
   readonly batch?: string
   readonly continued?: string | undefined
   readonly rows?: readonly Row[]
 }
 
+const offeredListIn = (text: string): string | undefined => /--continue (\w+)/.exec(text)?.[1]
+
 export class ListCommands {
   readonly #init: NetworkInit
   readonly #client: ServiceClient
   readonly #rows: readonly Row[]
   readonly #batch: string
+  /** That of the service. */
+  readonly #clock: Desk['clock']
 
-  constructor(init: NetworkInit, client: ServiceClient, rows: readonly Row[]) {
+  constructor(
+    init: NetworkInit,
+    client: ServiceClient,
+    rows: readonly Row[],
+    clock: Desk['clock'] = init.time,
+  ) {
+    this.#clock = clock
     this.#init = init
     this.#client = client
     this.#rows = rows
@@ -41,18 +51,55 @@ export class ListCommands {
   }
 
   /** The rival runs after the command has decided which rows are open. */
-  async payBeside(rival: NonNullable<ServiceAction['rival']>): Promise<void> {
+  async payBeside(rival: Exclude<ServiceAction['rival'], 'urgent' | undefined>): Promise<void> {
     let last: Command = rival === 'renamed' ? { batch: `${this.#batch}b` } : {}
     const client = interruptedAfter(rival === 'renamed' ? 0 : 1, this.#client, async () => {
       if (rival === 'former') return this.#payAsFormerCommand()
       if (rival === 'renumbered') {
         const { text } = await this.#run({ prefix: 'B' })
-        last = { prefix: 'B', continued: /--continue (\w+)/.exec(text)?.[1] }
+        last = { prefix: 'B', continued: offeredListIn(text) }
       }
       return this.#run(last)
     })
     await this.#run({ client })
     await this.#finish(last)
+  }
+
+  /** Another clerk pays the last row in a list of its own. The first clerk then removes that row. */
+  async payBesideUrgentRow(): Promise<void> {
+    const rows = this.#invoices('A')
+    const urgent = { prefix: 'B', batch: `${this.#batch}b`, rows: rows.slice(-1) }
+    await this.#run({ rows, client: interruptedAfter(1, this.#client, () => this.#finish(urgent)) })
+    await this.#run({ rows })
+    await this.#finish({ rows: rows.slice(0, -1) })
+  }
+
+  /** Two invoices have the amount of a paid one, which their file lacks. Neither may be paid, or be called paid. */
+  async continueWithOtherInvoices(): Promise<void> {
+    const paid = this.#invoices('A')
+    await this.#finish({ rows: paid })
+    const rows = [this.#invoices('B')[0]!, this.#invoices('C')[0]!, ...paid.slice(1)]
+    for (const prefix of ['A', 'B']) {
+      const continued = offeredListIn((await this.#run({ prefix, rows })).text)
+      const { exitCode, text } = await this.#run({ prefix, rows, continued })
+      if (exitCode !== 1)
+        this.#init.report('once', 'a list takes the payment of another invoice for a row', text)
+    }
+  }
+
+  /** Under an approval rule, the clerk requests the list twice. `decide` gets the idempotency keys of both requests. */
+  async payBesideDeclinedDuplicate(
+    decide: (original: string, duplicate: string) => Promise<void>,
+  ): Promise<void> {
+    const rows = this.#invoices('A')
+    const request = async (batch = this.#batch): Promise<string> =>
+      /list-[\da-f]{40}-\d+/.exec((await this.#run({ rows, batch, isJson: true })).text)?.[0] ?? ''
+    const original = await request()
+    const stopped = await this.#run({ rows, batch: `${this.#batch}b` })
+    await decide(original, await request(/--batch (\S+)/.exec(stopped.text)?.[1]))
+    const { text } = await this.#run({ rows, batch: '' })
+    if (!text.includes('0 paid, 1 paid before'))
+      this.#init.report('once', 'a declined duplicate hides the payment of a list', text)
   }
 
   /** Adds two rows to an interrupted list. The balance covers them only as long as the begun rows are held back. */
@@ -75,6 +122,10 @@ export class ListCommands {
     await this.#finish({})
   }
 
+  #invoices(series: string): readonly Row[] {
+    return this.#rows.map((row) => ({ ...row, reference: `invoice ${series}${row.amount}` }))
+  }
+
   #finish(command: Command): Promise<void> {
     return until(
       this.#init.time,
@@ -86,10 +137,13 @@ export class ListCommands {
   #run({ prefix = 'A', batch = this.#batch, continued, rows = this.#rows, ...desk }: Command) {
     const { folder, time } = this.#init
     const file = join(folder, `${this.#batch}${prefix}.csv`)
-    const lines = rows.map(({ to, amount }, at) => `${prefix}${at}${this.#batch},${to},${amount}`)
-    writeFileSync(file, ['Payment ID,to,amount', ...lines].join('\n'))
+    const lines = rows.map(({ to, amount, reference }, at) =>
+      [reference ?? `${prefix}${at}${this.#batch}`, to, amount].join(),
+    )
+    const first = rows[0]?.reference === undefined ? 'Payment ID' : 'reference'
+    writeFileSync(file, [`${first},to,amount`, ...lines].join('\n'))
     const options = { file, asset: rows[0]?.asset, batch, continued, isAgreed: true }
-    const parts = { client: this.#client, folder, clock: time, timers: time, ...desk }
+    const parts = { client: this.#client, folder, clock: this.#clock, timers: time, ...desk }
     return runCommand((opened) => commands.payList(opened, options), parts)
   }
 

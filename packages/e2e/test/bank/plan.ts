@@ -115,9 +115,17 @@ export interface TableAction {
  */
 export interface ServiceAction {
   readonly kind: 'service'
-  readonly act: 'order' | 'repeat' | 'restart' | 'backup' | 'restore' | 'list' | 'shortList'
+  readonly act:
+    | 'order'
+    | 'repeat'
+    | 'restart'
+    | 'backup'
+    | 'restore'
+    | 'list'
+    | 'shortList'
+    | 'changedList'
   /** The command that pays the same debts while the list is being paid. */
-  readonly rival?: 'former' | 'renamed' | 'renumbered'
+  readonly rival?: 'former' | 'renamed' | 'renumbered' | 'urgent'
   readonly isHidden?: boolean
   /** The step ends when the transaction has left the service, and not with its receipt. */
   readonly isInterrupted?: boolean

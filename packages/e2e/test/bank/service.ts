@@ -34,6 +34,8 @@ const LISTS: readonly ServiceAction[] = [
   { kind: 'service', act: 'list', rival: 'renamed' },
   { kind: 'service', act: 'list', rival: 'renumbered' },
   { kind: 'service', act: 'shortList', isHidden: true },
+  { kind: 'service', act: 'list', rival: 'urgent' },
+  { kind: 'service', act: 'changedList', isHidden: true },
 ]
 
 /** Seeds from 4000 on get the steps, in a group with hidden assets if they have one. */
@@ -124,7 +126,7 @@ export class ServiceSteps {
   async take(step: ServiceAction): Promise<string> {
     const { act } = step
     if (act === 'order') return this.#order(step)
-    if (act === 'list' || act === 'shortList') return this.#list(step)
+    if (act === 'list' || act === 'shortList' || act === 'changedList') return this.#list(step)
     if (act === 'repeat') {
       this.#answer = undefined
       const orders = this.#orders.slice(-REPEATED)
@@ -185,15 +187,17 @@ export class ServiceSteps {
     return this.#service.stop()
   }
 
-  async #list({ isHidden = false, rival }: ServiceAction): Promise<string> {
+  async #list({ act, isHidden = false, rival }: ServiceAction): Promise<string> {
     await this.take({ kind: 'service', act: 'repeat' })
     const rows: Order[] = []
     while (rows.length < 3) rows.push(await this.#newOrder(this.#rows, isHidden))
     const requests = rows.map(({ request }) => request)
     const list = new ListCommands(this.#init, this.#service.client(), requests)
-    if (rival !== undefined) await list.payBeside(rival)
+    if (act === 'changedList') await list.continueWithOtherInvoices()
+    else if (rival === 'urgent') await list.payBesideUrgentRow()
+    else if (rival !== undefined) await list.payBeside(rival)
     else await list.resumeWithTooMuch((isHeld) => void (this.#answer = isHeld ? 'held' : undefined))
-    return `${rows[0]?.message === undefined ? 'hidden ' : ''}list ${rival ?? 'short'}`
+    return `${rows[0]?.message === undefined ? 'hidden ' : ''}${rival === undefined ? act : `list ${rival}`}`
   }
 
   async #newOrder(among: Order[], wanted: boolean): Promise<Order> {

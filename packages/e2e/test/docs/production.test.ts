@@ -97,7 +97,12 @@ async function encryptBank(members: GuideMembers): Promise<Job> {
   )
   await keyManager.printed(/127\.0\.0\.1:\d+/)
   const encrypt = 'bcos-ts encrypt alliance --key-manager 127.0.0.1:20000'
-  await members.type('bank-b', `sh alliance/stop_all.sh && ${encrypt} && sh alliance/start_all.sh`)
+  expect(
+    await members.type(
+      'bank-b',
+      `sh alliance/stop_all.sh && ${encrypt} 2>&1 && sh alliance/start_all.sh`,
+    ),
+  ).toContain('on an encrypted volume')
   await members.agree()
   expect(await members.type('bank-b', 'bcos-ts alliance backup')).toContain(
     'is written and read back',

@@ -14,12 +14,11 @@ import { below, type Change, type Journal, padded } from '../store/journal.ts'
 import { MAIN } from '../store/keys.ts'
 import { KeyedQueue } from './keyed-queue.ts'
 import { ListRuns } from './list-runs.ts'
-import { isFinished, type OperationRecord, shownOperation } from './record.ts'
+import { mayTakeEffect, type OperationRecord, shownOperation } from './record.ts'
 
 /** Stands for the list of all rows that 0.2.0 has paid, which name none. */
 export const FORMER_LIST = 'former'
 export const LISTED_AT_ONCE = 500
-const MONTH = /(?:jan|feb|ma[riy]|mrz|apr|ju[nl]|aug|sep|o[ck]t|nov|de[cz])[a-z]{0,6}/g
 
 /** A spreadsheet drops the zeros before a number, an encoding drops accents, and people change the case and the width of letters. */
 export const comparable = (reference = ''): string =>
@@ -28,12 +27,6 @@ export const comparable = (reference = ''): string =>
     .toLowerCase()
     .replaceAll(/ |[\u0300-\u036F]/g, '')
     .replace(/^0+(?=\d+$)/, '')
-
-/** The form of a date or a number, such as `M-99` for `Mar-27`. A spreadsheet can save such a reference in another form. */
-export function formOf(reference: string | undefined): string | undefined {
-  const form = comparable(reference).replaceAll(MONTH, 'M').replaceAll(/\d/g, '9')
-  return form.includes('9') && /^[9M年月日.,/:%+-]+$/.test(form) ? form : undefined
-}
 
 /** A short number may only count the rows of its file, and change when they are sorted. */
 export const isLasting = (serial: string): boolean => !/^\d{0,5}$/.test(serial)
@@ -69,9 +62,6 @@ interface OrderedRow extends Pick<OperationRecord, 'id' | 'key'> {
   readonly list: Terms['list']
   readonly run: string | undefined
 }
-
-const mayPay = (record: OperationRecord | undefined): boolean =>
-  record !== undefined && (record.state === 'succeeded' || !isFinished(record))
 
 const sourceOf = (list: Terms['list']): string => `${list?.id} ${list?.edition} ${list?.file}`
 
@@ -117,7 +107,7 @@ export class ListIndex {
   assertCurrent({ id, list, run }: OrderedRow): void {
     if (run === undefined) return
     const known = this.#records.get(id)
-    if (!mayPay(known) || sourceOf(known?.terms.list) !== sourceOf(list))
+    if (!mayTakeEffect(known) || sourceOf(known?.terms.list) !== sourceOf(list))
       this.runs.assertCurrent(run)
   }
 
@@ -137,10 +127,13 @@ export class ListIndex {
       if (terms !== undefined) {
         // `pay --list` of 0.2.0 names no list.
         if (terms.list === undefined) await this.#assertNotRepeated(key)
-        this.runs.noteWrite(run, (reads) => {
-          const weak = reads.has(terms.list?.id ?? FORMER_LIST) ? weakHintsOf(terms) : []
-          return [key, ...hintsOf(terms), ...weak].some((one) => reads.has(one))
-        })
+        const [hints, weakHints] = [[key, ...hintsOf(terms)], weakHintsOf(terms)]
+        this.runs.noteWrite(
+          run,
+          (reads) =>
+            hints.some((one) => reads.has(one)) ||
+            (reads.has(terms.list?.id ?? FORMER_LIST) && weakHints.some((one) => reads.has(one))),
+        )
       }
       return { durable: accept() }
     })
@@ -151,7 +144,7 @@ export class ListIndex {
   async #assertNotRepeated(key: string): Promise<void> {
     const range = below(`${this.#prefix}former/${key.split('-')[1]}/`)
     for await (const [, id] of this.#journal.entries(range)) {
-      if (mayPay(this.#records.get(id)))
+      if (mayTakeEffect(this.#records.get(id)))
         fail(
           'SERVICE_REFUSED',
           'a newer release has already ordered an equal row, which this command of 0.2.0 cannot find; run the list with bcos-ts 0.3.0 or newer',
@@ -191,7 +184,7 @@ export class ListIndex {
     let unfinished: ReadonlyMap<string, OperationRecord> | undefined
     return hints.flatMap((hint) => {
       const latest = latestIn('hint', hint)
-      if (latest === undefined || mayPay(latest)) return latest ?? []
+      if (latest === undefined || mayTakeEffect(latest)) return latest ?? []
       unfinished ??= new Map(
         this.#records
           .unfinished()

@@ -20,7 +20,14 @@ import {
 } from './decisions.ts'
 import { KeyedQueue } from './keyed-queue.ts'
 import { isListRow } from './list-index.ts'
-import { ACTIONS, type Ending, isFinished, type OperationRecord, shownOperation } from './record.ts'
+import {
+  ACTIONS,
+  type Ending,
+  isFinished,
+  mayTakeEffect,
+  type OperationRecord,
+  shownOperation,
+} from './record.ts'
 import { bareKey, digestOf, spellingsOf } from './request-identity.ts'
 import { Runner } from './runner.ts'
 import { Scanner, type ScannerParts } from './scanner.ts'
@@ -256,8 +263,7 @@ export class Operations {
     const group = scope.group.number
     const ids = spellingsOf(key).flatMap((one) => marks.idsOf(group, one))
     const known = ids.flatMap((id) => store.get(id) ?? [])
-    const effective = known.find((one) => one.state === 'succeeded' || !isFinished(one))
-    return (effective ?? known[0])?.id ?? marks.idOf(group, bareKey(key))
+    return (known.find(mayTakeEffect) ?? known[0])?.id ?? marks.idOf(group, bareKey(key))
   }
 
   async list({

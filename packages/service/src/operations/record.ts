@@ -139,6 +139,10 @@ const OUTCOMES: Readonly<Record<State, Operation['outcome']>> = {
 
 export const isFinished = ({ state }: OperationRecord): boolean => OUTCOMES[state] !== 'unknown'
 
+/** It has had its effect, or can still have it. */
+export const mayTakeEffect = (record: OperationRecord | undefined): boolean =>
+  record !== undefined && (record.state === 'succeeded' || !isFinished(record))
+
 /** It changes with everything that an approval agrees to. */
 export function versionOf({ id, digest, terms, rule }: OperationRecord): string {
   return hash('sha256', JSON.stringify([id, digest, terms, rule])).slice(0, 32)

@@ -7,7 +7,7 @@ import type { ListPlace } from '../../api/list-place.ts'
 import type { Operation } from '../../api/types.ts'
 import { FORMER_LIST, hintsOf, LISTED_AT_ONCE, weakHintsOf } from '../../operations/list-index.ts'
 import { type Desk, partyName, readPages } from '../desk.ts'
-import { contentIn, contentOf, type Pairs, pairsOf, possibleKeys } from './pairs.ts'
+import { contentIn, contentOf, type Pairing, pairingOf, possibleKeys } from './pairs.ts'
 import type { ListedPayment } from './payments.ts'
 
 /** Runs within this time belong to one working day. It is shorter than the time between two daily lists. */
@@ -16,17 +16,16 @@ export const SAME_DAY_MS: number = 12 * 3_600_000
 export interface ListDesk extends Desk {
   /** The service notes what this run reads. */
   readonly run: string
-  /** The ids of the hinted payments in the first run of the command. That run fills them in. */
+  /** The ids of the hinted payments that were paid or unfinished in the first run of the command. That run fills them in. */
   readonly firstRun: { ids?: ReadonlySet<string> }
 }
 
 export type ListName = Pick<ListPlace, 'id' | 'batch'>
 
 /** A list, compared with the file. */
-export interface Comparison extends ListName {
+export interface Comparison extends ListName, Pairing {
   /** What is paid or may still be paid, the oldest first. It includes the payments of other lists that have the key of a row. */
   readonly operations: readonly Operation[]
-  readonly pairs: Pairs
   /** Also those without effect. */
   readonly byKey: ReadonlyMap<string | undefined, Operation>
 }
@@ -56,7 +55,7 @@ export async function paymentsOfList(desk: ListDesk, list: string): Promise<read
 export class ListHistory {
   /** The latest payments that share a receiver with its amount, a serial number or the name with the file. */
   readonly hinted: readonly Operation[]
-  /** Those of them that were ordered while the command was running or waiting for its user. */
+  /** Those of them that were ordered, or retried, while the command was running or waiting for its user. */
   readonly concurrent: readonly Operation[]
   readonly #desk: ListDesk
   readonly #rows: readonly ListedPayment[]
@@ -72,8 +71,9 @@ export class ListHistory {
     this.#rows = rows
     this.#rowOfEachAsset = [...new Map(rows.map((row) => [row.request.asset, row])).values()]
     this.hinted = hinted
-    const known = (desk.firstRun.ids ??= new Set(hinted.map(({ id }) => id)))
-    this.concurrent = hinted.filter(({ id }) => !known.has(id))
+    const paying = hinted.filter(mayPay)
+    const known = (desk.firstRun.ids ??= new Set(paying.map(({ id }) => id)))
+    this.concurrent = paying.filter(({ id }) => !known.has(id))
   }
 
   static async open(
@@ -107,7 +107,7 @@ export class ListHistory {
     const all = [...(await this.#inBatch(batch)), ...(await paymentsOfList(this.#desk, id))]
     const byKey = new Map(all.map((one) => [one.key, one]))
     const operations = [...byKey.values()].filter(mayPay).toSorted((a, b) => timeOf(a) - timeOf(b))
-    return { id, batch, byKey, operations, pairs: pairsOf(batch, this.#rows, operations) }
+    return { id, batch, byKey, operations, ...pairingOf(batch, this.#rows, operations) }
   }
 
   /** A payment of 0.2.0 shows its batch only through its key. */

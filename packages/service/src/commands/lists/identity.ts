@@ -20,15 +20,7 @@ import {
   paymentsOfList,
   SAME_DAY_MS,
 } from './history.ts'
-import {
-  contentIn,
-  contentOf,
-  formerContentsOf,
-  isDifferent,
-  isSure,
-  keysOf,
-  mayBeAnotherDebt,
-} from './pairs.ts'
+import { contentIn, contentOf, formerContentsOf, isDifferent, isSure, keysOf } from './pairs.ts'
 import type { ListedPayment, ListOptions } from './payments.ts'
 import {
   freeBatch,
@@ -51,8 +43,10 @@ export interface IdentifiedPayment extends ListedPayment {
   readonly key: string
   readonly list: ListPlace
   readonly operation: Operation | undefined
-  /** The operation of this row pays another receiver, amount or asset, or may belong to another debt. */
+  /** The operation of this row pays another receiver, amount or asset. */
   readonly isDifferent: boolean
+  /** A payment that may belong to this row, or to another debt. */
+  readonly possiblePayment: Operation | undefined
 }
 
 /** Throws `CLI_USAGE` with the choices, if the file could be an earlier list or a new one. */
@@ -83,7 +77,6 @@ export async function identify(
   assertNoneCopied(run, list, history.concurrent)
   if (lastAccepted(run, list) === undefined) await assertNotMisread(run, list)
   else assertNotContinuedByFormer(run, list)
-  const facts = { file, rows: rows.length, payments: list.operations.length }
   const keys = keysOf(list.batch, rows, list.pairs)
   return rows.map((row, at) => {
     const [key = '', pair] = [keys[at], list.pairs.get(row)]
@@ -93,8 +86,8 @@ export async function identify(
       key,
       list: { ...placeOf(row, list), ...(formerContents && { formerContents }) },
       operation: list.byKey.get(key),
-      isDifferent:
-        pair !== undefined && (isDifferent(row, pair) || mayBeAnotherDebt(row, pair, facts)),
+      isDifferent: pair !== undefined && isDifferent(row, pair),
+      possiblePayment: list.ambiguous.get(row),
     }
   })
 }
@@ -381,7 +374,7 @@ async function askToChoose(
       .map((one) => `The file lacks ${paymentText(one)}, which is in ${originOf(one)}.`),
     elsewhere.length > 0
       ? `If the file joins several earlier lists, run each of them alone: a further list has ${linesText(elsewhere)}.`
-      : `If it is the same list, add --continue ${list.id} to pay ${linesText(open)} and to repeat no earlier payment.`,
+      : `If it is the same list, add --continue ${list.id} to pay ${linesText(open.filter((row) => !list.ambiguous.has(row)))} and to repeat no earlier payment.`,
     `If it is a new list, ${own.batch === '' ? 'add' : 'change its name to'} --batch ${await freeBatch(run)} to pay every row as a new debt${paired.length === 0 ? '' : `, also ${linesText(paired)}`}.`,
   ]
   const repeated = withPaidSerial(run)

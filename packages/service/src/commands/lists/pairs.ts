@@ -7,11 +7,12 @@
  */
 import type { Operation, Terms } from '../../api/types.ts'
 import { shortNameIn } from '../../business/names.ts'
-import { comparable, formOf, isLasting } from '../../operations/list-index.ts'
+import { comparable, isLasting } from '../../operations/list-index.ts'
 import { bareAsset } from '../../operations/request-identity.ts'
 import { partyName } from '../desk.ts'
 import { digestOf } from '../pending-key.ts'
 import type { ListedPayment } from './payments.ts'
+import { formOf, numbersIn } from './references.ts'
 
 /**
  * How a row relates to its earlier payment. A `moved` row has another number, date or title. A `rewritten` row has the same
@@ -20,12 +21,19 @@ import type { ListedPayment } from './payments.ts'
  */
 type Likeness = 'equal' | 'moved' | 'rewritten' | 'similar' | 'renumbered'
 
-export interface Pair {
+interface Pair {
   readonly operation: Operation
   readonly likeness: Likeness
 }
 
-export type Pairs = ReadonlyMap<ListedPayment, Pair>
+type Pairs = ReadonlyMap<ListedPayment, Pair>
+
+export interface Pairing {
+  /** Each payment belongs to at most one row. */
+  readonly pairs: Pairs
+  /** The rows that may be a changed form of a payment, or another debt. One payment can make several rows ambiguous. */
+  readonly ambiguous: ReadonlyMap<ListedPayment, Operation>
+}
 
 export function contentOf(
   batch: string,
@@ -95,19 +103,6 @@ export function isDifferent(row: ListedPayment, { operation, likeness }: Pair): 
 export const isSure = ({ likeness }: Pair): boolean =>
   likeness !== 'similar' && likeness !== 'renumbered'
 
-/** Another debt with the same amount can pair with the payment of another file, or of a row that the user has deleted. */
-export function mayBeAnotherDebt(
-  row: ListedPayment,
-  pair: Pair,
-  { file, ...counts }: { readonly file: string; readonly rows: number; readonly payments: number },
-): boolean {
-  const { list } = pair.operation.terms
-  if (isSure(pair) || list === undefined) return false
-  const isShorter = counts.rows < list.rows
-  if (pair.likeness === 'renumbered') return isShorter && counts.payments < list.rows
-  return isShorter || list.file !== file || (isLasting(row.serial) && isLasting(list.serial))
-}
-
 /** What is compared of a row or a payment. A payment of 0.2.0 has only `formerContent`, and no `content`. */
 interface Facts {
   readonly content: string
@@ -118,6 +113,7 @@ interface Facts {
   readonly money: string
   readonly reference: string
   readonly form: string | undefined
+  readonly numbers: string
   /** The file has kept serial numbers of the file that made this payment. */
   readonly keepsSerial?: boolean
 }
@@ -126,7 +122,7 @@ interface Pass {
   readonly likeness: Likeness
   /** What both sides must have in common. Without a text, a side takes no part. */
   readonly by: (facts: Facts) => string | false | undefined
-  /** It says too little unless other rows have paired. */
+  /** It says too little unless other rows have paired with payments of the same file. */
   readonly isWeak?: true
   readonly fits?: (row: Facts, paid: Facts) => boolean
 }
@@ -135,6 +131,8 @@ const maySwap = (row: Facts, paid: Facts): boolean =>
   !isLasting(row.serial) || !isLasting(paid.serial)
 const mayBeRenumbered = (row: Facts, paid: Facts): boolean =>
   maySwap(row, paid) || !paid.keepsSerial
+const mayBeReformatted = (row: Facts, paid: Facts): boolean =>
+  row.form !== paid.form && maySwap(row, paid)
 
 /** The surest pairs come first. */
 const passesOf = (isCounted: boolean): readonly Pass[] => [
@@ -147,29 +145,33 @@ const passesOf = (isCounted: boolean): readonly Pass[] => [
   { likeness: 'renumbered', by: ({ content }) => content, fits: mayBeRenumbered },
   {
     likeness: 'rewritten',
-    by: ({ form, money }) => form && money,
-    fits: (row, paid) => row.form !== paid.form && maySwap(row, paid),
+    by: ({ form, money, numbers }) => form && `${money} ${numbers}`,
+    fits: mayBeReformatted,
   },
+]
+
+/** These come last. Another debt can fit them as well as the changed row of a payment. */
+const AMBIGUOUS_PASSES: readonly Pass[] = [
+  { likeness: 'rewritten', by: ({ form, money }) => form && money, fits: mayBeReformatted },
   {
     likeness: 'similar',
     by: ({ content, to, reference }) => content && reference && `${to} ${reference}`,
-    fits: mayBeRenumbered,
   },
-  { likeness: 'similar', by: ({ content, money }) => content && money, fits: mayBeRenumbered },
+  { likeness: 'similar', by: ({ content, money }) => content && money },
   { likeness: 'similar', by: ({ to, serial }) => serial && `${to} ${serial}` },
   {
     likeness: 'similar',
     by: ({ content, to, reference }) => content && !reference && to,
-    fits: mayBeRenumbered,
     isWeak: true,
   },
 ]
 
-const sharedFacts = (terms: Terms): Pick<Facts, 'to' | 'money' | 'reference' | 'form'> => ({
+const sharedFacts = (terms: Terms) => ({
   to: partyName(terms.to ?? ''),
   money: moneyIn(terms),
   reference: comparable(terms.reference),
   form: formOf(terms.reference),
+  numbers: numbersIn(terms.reference),
 })
 
 /** An accounting program can give all rows new serial numbers in each export. These editions have not been numbered again. */
@@ -189,54 +191,83 @@ function factsOf(operation: Operation, kept: ReadonlySet<unknown>): Facts {
   return { ...sharedFacts(operation.terms), ...own, keepsSerial: kept.has(list?.edition) }
 }
 
-/** Payments of one kind fit the same rows, so a row is compared with only one of each kind. */
-function shelvesOf(paid: ReadonlyMap<Operation, Facts>, { by }: Pass) {
-  const shelves = new Map<unknown, Map<string, { facts: Facts; operations: Operation[] }>>()
+/** The result gives payments that fit a row. Payments of one kind fit the same rows, so it tries only one of each kind. */
+function indexOf(paid: Iterable<[Operation, Facts]>, { by, fits }: Pass) {
+  const index = new Map<unknown, Map<string, { facts: Facts; operations: Operation[] }>>()
   for (const [operation, facts] of paid) {
     const [name, kind] = [
       by(facts),
       `${isLasting(facts.serial)} ${facts.form} ${facts.keepsSerial}`,
     ]
     if (!name) continue
-    const kinds = shelves.get(name) ?? new Map<string, { facts: Facts; operations: Operation[] }>()
+    const kinds = index.get(name) ?? new Map<string, { facts: Facts; operations: Operation[] }>()
     const same = kinds.get(kind) ?? { facts, operations: [] }
     same.operations.push(operation)
-    shelves.set(name, kinds.set(kind, same))
+    index.set(name, kinds.set(kind, same))
   }
-  return shelves
+  return (row: Facts): Operation[] =>
+    [...(index.get(by(row))?.values() ?? [])].find(
+      ({ facts, operations }) => operations.length > 0 && fits?.(row, facts) !== false,
+    )?.operations ?? []
 }
 
-/** Each payment belongs to at most one row. */
-export function pairsOf(
+/** The files of the paired payments, and those that the user has called the same list. */
+function relatedFiles(pairs: Pairs, operations: readonly Operation[]): ReadonlySet<unknown> {
+  const paired = Array.from(pairs.values(), ({ operation }) => operation)
+  const chosen = pairs.size === 0 ? [] : operations.filter(({ terms }) => terms.list?.isChosen)
+  return new Set([...paired, ...chosen].map(({ terms }) => terms.list?.file))
+}
+
+const factsOfRow = (batch: string, row: ListedPayment): Facts => ({
+  ...sharedFacts({ ...row.request, asset: row.asset.name }),
+  content: contentOf(batch, row),
+  formerContent: contentOf(batch, row, row.formerReference),
+  serial: row.serial,
+  period: row.period,
+})
+
+export function pairingOf(
   batch: string,
   rows: readonly ListedPayment[],
   operations: readonly Operation[],
-): Pairs {
+): Pairing {
   const pairs = new Map<ListedPayment, Pair>()
-  if (operations.length === 0) return pairs
+  const ambiguous = new Map<ListedPayment, Operation>()
+  if (operations.length === 0) return { pairs, ambiguous }
   const kept = keptEditions(rows, operations)
   const paid = new Map(operations.map((one) => [one, factsOf(one, kept)]))
-  const open = new Map<ListedPayment, Facts>()
-  for (const row of rows)
-    open.set(row, {
-      ...sharedFacts({ ...row.request, asset: row.asset.name }),
-      content: contentOf(batch, row),
-      formerContent: contentOf(batch, row, row.formerReference),
-      serial: row.serial,
-      period: row.period,
-    })
-  for (const pass of passesOf(rows.every(({ serial }, at) => serial === String(at + 1)))) {
-    if (pass.isWeak && pairs.size === 0) continue
-    const shelves = shelvesOf(paid, pass)
+  const open = new Map(rows.map((row) => [row, factsOfRow(batch, row)]))
+  const pairBy = (pass: Pass, payments: Iterable<[Operation, Facts]>): void => {
+    const fitting = indexOf(payments, pass)
     for (const [row, facts] of open) {
-      const operation = [...(shelves.get(pass.by(facts))?.values() ?? [])]
-        .find((kind) => kind.operations.length > 0 && pass.fits?.(facts, kind.facts) !== false)
-        ?.operations.shift()
+      const operation = fitting(facts).shift()
       if (operation === undefined) continue
       pairs.set(row, { operation, likeness: pass.likeness })
       open.delete(row)
       paid.delete(operation)
     }
   }
-  return pairs
+  for (const pass of passesOf(rows.every(({ serial }, at) => serial === String(at + 1))))
+    pairBy(pass, paid)
+  const withoutRow = new Map(paid)
+  for (const pass of AMBIGUOUS_PASSES) {
+    const files = pass.isWeak && relatedFiles(pairs, operations)
+    const payments = [...withoutRow].filter(([{ terms }]) => files?.has(terms.list?.file) !== false)
+    pairBy(
+      pass,
+      payments.filter(([one]) => paid.has(one)),
+    )
+    const fitting = indexOf(payments, pass)
+    for (const [row, facts] of open) {
+      const [operation] = fitting(facts)
+      if (operation !== undefined) ambiguous.set(row, operation)
+    }
+  }
+  for (const [row, { operation, likeness }] of pairs) {
+    // A shorter export of an unfinished list may have only the unpaid ones among its equal rows.
+    const isRest = Math.max(rows.length, operations.length) < (operation.terms.list?.rows ?? 0)
+    if (withoutRow.has(operation) || (likeness === 'renumbered' && isRest))
+      ambiguous.set(row, operation)
+  }
+  return { pairs, ambiguous }
 }

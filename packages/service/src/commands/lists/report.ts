@@ -16,7 +16,7 @@ const TABLE_ROWS_MAX = 100
 const STATUS_TEXTS: Readonly<Record<Status, string>> = {
   paid: 'paid',
   paidBefore: 'paid before',
-  changed: 'changed after its payment was ordered',
+  changed: 'left out as a possible change of an ordered payment',
   awaitingApproval: 'awaiting a second person',
   unknown: 'with an unknown outcome',
   noEffect: 'without effect',
@@ -56,14 +56,21 @@ export function paidBeforeLines(rows: readonly Row[]): readonly string[] {
     paid.length <= SHOWN_MAX
       ? paid.map((row) => `${rowText(row)}, was paid on ${timeOf(row)}.`)
       : groupsOf(paid, dayOf).map((same) => `Paid on ${dayOf(same[0])}: lines ${rangesOf(same)}.`)
-  const changed = rows.flatMap((row) =>
-    row.status === 'changed' && row.operation !== undefined
-      ? `${rowText(row)}${row.request.reference ? ` for "${row.request.reference}"` : ''}, is left out: it was ordered as ${paymentText(row.operation)}. If it is the same debt, restore the row, and settle any difference separately. If it is another debt, pay it in a new list.`
-      : [],
-  )
   const advice =
     'These rows are not paid again. If some are new debts, put only those into another file, and pay it with --batch and a new name.'
-  return [...lines, ...(paid.length > 0 ? [advice] : []), ...changed]
+  return [...lines, ...(paid.length > 0 ? [advice] : []), ...leftOutLines(rows)]
+}
+
+function leftOutLines(rows: readonly Row[]): readonly string[] {
+  const lines = rows.flatMap((row) => {
+    const { status, request, operation, possiblePayment } = row
+    const payment = possiblePayment ?? operation
+    if (status !== 'changed' || payment === undefined) return []
+    return `${rowText(row)}${request.reference ? ` for "${request.reference}"` : ''}, is left out: it ${possiblePayment ? 'may have been' : 'was'} ordered as ${paymentText(payment)}.`
+  })
+  const advice =
+    'The file has no unchanged row for such a payment. If you have changed or removed its row, undo that, run the same command again, and settle any difference separately. Pay a row in a new list only if it is none of these payments.'
+  return lines.length === 0 ? [] : [...lines, advice]
 }
 
 export function report(desk: Desk, rows: readonly Row[]): number {

@@ -28,11 +28,11 @@ export function statusOf({ state, outcome }: Operation): Status {
 }
 
 export function rowOf(payment: IdentifiedPayment, ordered: ReadonlySet<string>): Row {
-  const { operation, isDifferent, key } = payment
+  const { operation, isDifferent, possiblePayment, key } = payment
   const found = operation === undefined ? 'notStarted' : statusOf(operation)
   const status = found === 'paid' && !ordered.has(key) ? 'paidBefore' : found
   const problem = ordered.has(key) ? operation?.problem : undefined
-  return { ...payment, status: isDifferent ? 'changed' : status, problem }
+  return { ...payment, status: isDifferent || possiblePayment ? 'changed' : status, problem }
 }
 
 export const isOpen = ({ status }: Row): boolean =>
