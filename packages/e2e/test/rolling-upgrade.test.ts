@@ -2,7 +2,7 @@
 /** A drill for releases: an alliance of 0.2.0 is upgraded, killed and started again, member by member, while it pays. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { sleep, systemTimers } from '@bcos-ts/common'
@@ -72,6 +72,13 @@ class Member {
       if ((status !== 202 && status < 500) || !existsSync(this.#folder)) throw new Error(text)
       await sleep(systemTimers, 500)
     }
+  }
+
+  /** Runs the command of this release while the earlier one runs the service. */
+  payListTooEarly(): Promise<unknown> {
+    writeFileSync(join(this.machine.folder, 'list.csv'), 'supplier,5,cny')
+    const words = [COMMAND, 'pay', '--list', 'list.csv', '--yes']
+    return promisify(execFile)(process.execPath, words, { cwd: this.machine.folder })
   }
 
   async upgrade(): Promise<void> {
@@ -154,6 +161,9 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
     const alliance = await TestAlliance.open()
     onTestFinished(() => alliance.dispose().then(() => receiver.stop()))
     const members = await found(alliance, `http://127.0.0.1:${receiver.port}`)
+    await expect(members[0]!.payListTooEarly()).rejects.toThrow(
+      'restart the member with this release',
+    )
     const expected: string[] = []
     const load = { rounds: 0, isOn: true }
     // Each member pays the next one, so a round changes no balance.
