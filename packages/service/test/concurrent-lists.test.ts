@@ -189,12 +189,16 @@ describe('a list beside another command', { concurrent: false }, () => {
 describe('a changed file that continues its list', { concurrent: false }, () => {
   let count = 0
   /** Pays the first edition, and resolves with a function that continues the list. `@` stands for digits that no other list has. */
-  async function begin(first: string) {
+  async function begin(first: string, paidRows = Infinity) {
     const digits = String(20 + count++)
     const batch = `changed${digits}`
-    const pay = (content: string, continued?: string) =>
-      run(batch, content.replaceAll('@', digits), { batch, continued })
-    await pay(first)
+    const pay = (content: string, continued?: string, by = client) =>
+      run(batch, content.replaceAll('@', digits), { batch, continued }, by)
+    await pay(
+      first,
+      undefined,
+      interruptedAfter(paidRows, client, () => Promise.reject(new Error('killed'))),
+    )
     const [latest] = (await client.call('listOperations', { group })).items
     return async (content: string) => {
       const before = await balance()
@@ -208,6 +212,7 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     }
   }
   const header = 'Payment ID,to,amount,memo\n'
+  const orders = 'to,amount,memo,PO Number,Value Date\n'
 
   it.each([
     ['another invoice', 'shop,@0,,invoice A', 'shop,@0,,invoice B', '1'],
@@ -215,6 +220,12 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     ['the next month', 'shop,@0,,2027-03', 'shop,@0,,Apr-27', '1'],
     ['two references', 'shop,@0,,invoce A', 'shop,@0,,invoice B\nshop,@0,,invoice A', '1,2'],
     ['an amount and a number', 'shop,@0,,99', 'shop,@0,,100\nshop,@1,,99', '1,2'],
+    ['another day', 'shop,@0,,2027/1/12', 'shop,@0,,2027/12/1', '1'],
+    ['an amount with a rewritten date', 'shop,@0,,2027-03', 'shop,@1,,Mar-27', '1'],
+    ['the only amount', 'shop,@0', 'shop,@1', '1'],
+    ['a reused serial number', `${header}R1,shop,@0,a`, `${header}R1,shop,@0,b`, '2'],
+    ['a shifted correction', `${header}S1,shop,@0,a`, `${header}S1,shop,@1,b\nS2,shop,@2,a`, '2,3'],
+    ['another order', `${orders}shop,@0,goods,PO-1,`, `${orders}shop,@0,goods,PO-2,`, '2'],
     ['two amounts', 'shop,@0\nshop,@1', 'shop,@0\nshop,@9\nshop,@2', '2,3'],
     [
       'one new serial number',
@@ -237,6 +248,7 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     ['2027-03', 'Mär 27'],
     ['2027-01', '01/01/2027'],
     ['2027-03-05', '2027年3月5日'],
+    ['2027/03/05', '2027/3/5'],
     ['1-2', '2-Jan'],
     ['2027.10', '2027.1'],
   ])('knows %s as %s beside another month', async (typed, saved) => {
@@ -245,6 +257,43 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     expect(result).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
     const [latest] = (await client.call('listOperations', { group })).items
     expect(latest?.terms.reference).toBe('Dec-26')
+  })
+
+  it('tells orders apart when their dates have changed', async () => {
+    const next = await begin(`${orders}shop,@0,goods,PO-1,2027-01-05`)
+    const later = `${orders}shop,@0,goods,PO-2,2027-01-06\nshop,@0,goods,PO-1,2027-01-06`
+    expect(await next(later)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+    expect(await next(later)).toEqual({ exitCode: 0, leftOut: '', paid: '0' })
+  })
+
+  it('pays the rest of a list without its paid rows, but does not guess about an equal row', async () => {
+    const next = await begin('shop,@0\nshop,@1', 1)
+    expect(await next('shop,@1')).toEqual({ exitCode: 0, leftOut: '', paid: '@1' })
+    const all = 'shop,@0,,F\nshop,@0,,F\nshop,@1,,G'
+    const twins = await begin(all, 1)
+    expect(await twins('shop,@0,,F\nshop,@1,,G')).toEqual({ exitCode: 1, leftOut: '1', paid: '@1' })
+    expect(await twins(all)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+  })
+
+  it('needs a confirmation for each row that another list has paid', async () => {
+    await run('q', 'shop,911,,Q1', { batch: 'q' })
+    await run('r', 'shop,912,,Q2\nshop,913,,Q3', { batch: 'r' })
+    const pay = async (content: string, continued?: string) => {
+      const { exitCode, text } = await run('q', content, { batch: 'q', continued })
+      return { exitCode, text, offer: /--continue (\w+)/.exec(text)?.[1] }
+    }
+    const stop = { exitCode: 2, text: expect.stringContaining('most recently the list "r"') }
+    const [plain, confirmed] = [await pay('shop,914,,Q4'), await pay('shop,912,,Q2')]
+    expect(confirmed).toMatchObject(stop)
+    expect(await pay('shop,912,,Q2', plain.offer)).toMatchObject(stop)
+    expect(await pay('shop,912,,Q2\nshop,913,,Q3', confirmed.offer)).toMatchObject(stop)
+    expect(await pay('shop,912,,Q2', confirmed.offer)).toMatchObject({ exitCode: 0 })
+  })
+
+  it('asks about new serial numbers with rewritten dates', async () => {
+    await run('export-1', `${header}T1,shop,921,2027-08`)
+    expect(await run('export-2', `${header}T2,shop,921,Aug-27`)).toMatchObject({ exitCode: 2 })
+    expect(await run('export-3', `${header}T3,shop,921,Sep-27`)).toMatchObject({ exitCode: 0 })
   })
 
   it('takes no payment of another file in its batch for a corrected amount', async () => {

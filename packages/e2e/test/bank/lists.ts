@@ -65,13 +65,15 @@ export class ListCommands {
     await this.#finish(last)
   }
 
-  /** Another clerk pays the last row in a list of its own. The first clerk then removes that row. */
+  /** Another clerk pays the last row in a list of its own. The first clerk then removes that row, and later adds it again. */
   async payBesideUrgentRow(): Promise<void> {
     const rows = this.#invoices('A')
     const urgent = { prefix: 'B', batch: `${this.#batch}b`, rows: rows.slice(-1) }
     await this.#run({ rows, client: interruptedAfter(1, this.#client, () => this.#finish(urgent)) })
     await this.#run({ rows })
     await this.#finish({ rows: rows.slice(0, -1) })
+    const continued = offeredListIn((await this.#run({ rows: rows.slice(0, 1) })).text)
+    await this.#run({ rows, continued })
   }
 
   /** Two invoices have the amount of a paid one, which their file lacks. Neither may be paid, or be called paid. */

@@ -10,6 +10,8 @@ export interface ListPlace {
   readonly rows: number
   readonly serial: string
   readonly period: string
+  readonly details?: string | undefined
+  readonly copies?: number | undefined
   readonly isChosen?: boolean | undefined
   readonly formerContents?: readonly string[] | undefined
 }
@@ -25,6 +27,8 @@ export const ListPlace: z.ZodType<ListPlace> = named(
     rows: z.int().describe('How many rows the file had.'),
     serial: z.string().describe('The serial number of the row, or an empty text.'),
     period: z.string().describe('A digest of the titles and of the unread cells in the row.'),
+    details: z.string().optional().describe('A digest of the unread cells that are no dates.'),
+    copies: z.int().optional().describe('How often the file had this row, if more than once.'),
     isChosen: flag('The user has chosen the list with --continue.'),
     formerContents: z
       .array(z.string())

@@ -28,7 +28,7 @@ import {
   skipAdvice,
   titleCells,
 } from './totals.ts'
-import { isAmount, plain, TOTAL, unitsIn } from './words.ts'
+import { TOTAL, isAmount, isDate, plain, unitsIn } from './words.ts'
 
 const ROWS_MAX = 20_000
 const REMARKS_MAX = 1000
@@ -57,6 +57,8 @@ export interface ListRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly formerMoney: readonly string[]
   /** The cells that are not read. Any of them can tell a debt from an equal one. */
   readonly occasion: readonly string[]
+  /** Those of them that are no dates. A new export can change the dates of a debt. */
+  readonly details: readonly string[]
   /** The number format of the amount, if it is a number in a workbook. */
   readonly format: string | undefined
   /** The cells that are not read, and must not name another receiver or currency. */
@@ -290,6 +292,9 @@ function rowOf(line: Line, table: Table): ListRow {
     formerReference: cells[table.formerReference] ?? '',
     formerMoney: table.formerMoney.map((index) => cells[index] ?? ''),
     occasion: table.unread.flatMap((index) => cells[index] || []),
+    details: table.unread
+      .map((index) => (roles[index] === 'date' ? '' : (cells[index] ?? '')))
+      .filter((cell) => !isDate(cell)),
     format: facts?.[at.get('amount') ?? -1]?.format,
     others: cells.flatMap((cell, index) =>
       cell !== '' && (roles[index] === 'unknown' || roles[index] === 'detail')

@@ -7,7 +7,14 @@ import type { ListPlace } from '../../api/list-place.ts'
 import type { Operation } from '../../api/types.ts'
 import { FORMER_LIST, hintsOf, LISTED_AT_ONCE, weakHintsOf } from '../../operations/list-index.ts'
 import { type Desk, partyName, readPages } from '../desk.ts'
-import { contentIn, contentOf, type Pairing, pairingOf, possibleKeys } from './pairs.ts'
+import {
+  type ComparedFile,
+  contentIn,
+  contentOf,
+  type Pairing,
+  pairingOf,
+  possibleKeys,
+} from './pairs.ts'
 import type { ListedPayment } from './payments.ts'
 
 /** Runs within this time belong to one working day. It is shorter than the time between two daily lists. */
@@ -58,18 +65,14 @@ export class ListHistory {
   /** Those of them that were ordered, or retried, while the command was running or waiting for its user. */
   readonly concurrent: readonly Operation[]
   readonly #desk: ListDesk
-  readonly #rows: readonly ListedPayment[]
+  readonly #file: ComparedFile
   readonly #rowOfEachAsset: readonly ListedPayment[]
   readonly #byBatch = new Map<string, readonly Operation[]>()
 
-  private constructor(
-    desk: ListDesk,
-    rows: readonly ListedPayment[],
-    hinted: readonly Operation[],
-  ) {
+  private constructor(desk: ListDesk, file: ComparedFile, hinted: readonly Operation[]) {
     this.#desk = desk
-    this.#rows = rows
-    this.#rowOfEachAsset = [...new Map(rows.map((row) => [row.request.asset, row])).values()]
+    this.#file = file
+    this.#rowOfEachAsset = [...new Map(file.rows.map((row) => [row.request.asset, row])).values()]
     this.hinted = hinted
     const paying = hinted.filter(mayPay)
     const known = (desk.firstRun.ids ??= new Set(paying.map(({ id }) => id)))
@@ -78,26 +81,27 @@ export class ListHistory {
 
   static async open(
     desk: ListDesk,
-    rows: readonly ListedPayment[],
+    file: ComparedFile,
     placeOf: (row: ListedPayment) => ListPlace,
   ): Promise<ListHistory> {
-    const hints = rows.flatMap((row) =>
+    const hints = file.rows.flatMap((row) =>
       hintsOf({ ...row.request, list: placeOf(row) }).concat(
         hintsOf({ ...row.request, reference: row.formerReference }),
         weakHintsOf({ ...row.request, list: placeOf(row) }),
         ...row.formerReadings.map((one) => hintsOf({ ...row.request, ...one })),
       ),
     )
-    return new ListHistory(desk, rows, await findAll(desk, 'hints', hints))
+    return new ListHistory(desk, file, await findAll(desk, 'hints', hints))
   }
 
   /** The lists that the file may continue, the likeliest first. */
-  async candidates(file: string): Promise<readonly ListName[]> {
+  async candidates(): Promise<readonly ListName[]> {
+    const { name, rows } = this.#file
     const found = new Map<string, ListName & { readonly weight: number }>()
     for (const { terms } of [...this.hinted, ...(await this.#inBatch(''))]) {
       if (terms.list === undefined) continue
       const { id, batch } = terms.list
-      const before = found.get(id)?.weight ?? (terms.list.file === file ? 4 * this.#rows.length : 0)
+      const before = found.get(id)?.weight ?? (terms.list.file === name ? 4 * rows.length : 0)
       found.set(id, { id, batch, weight: before + 1 })
     }
     return [...found.values()].toSorted((a, b) => b.weight - a.weight)
@@ -107,7 +111,7 @@ export class ListHistory {
     const all = [...(await this.#inBatch(batch)), ...(await paymentsOfList(this.#desk, id))]
     const byKey = new Map(all.map((one) => [one.key, one]))
     const operations = [...byKey.values()].filter(mayPay).toSorted((a, b) => timeOf(a) - timeOf(b))
-    return { id, batch, byKey, operations, ...pairingOf(batch, this.#rows, operations) }
+    return { id, batch, byKey, operations, ...pairingOf(batch, this.#file, operations) }
   }
 
   /** A payment of 0.2.0 shows its batch only through its key. */
@@ -124,7 +128,7 @@ export class ListHistory {
   async #inBatch(batch: string): Promise<readonly Operation[]> {
     const known = this.#byBatch.get(batch)
     if (known !== undefined) return known
-    const found = await findAll(this.#desk, 'keys', possibleKeys(batch, this.#rows))
+    const found = await findAll(this.#desk, 'keys', possibleKeys(batch, this.#file.rows))
     const lastMs = [...found, ...this.hinted]
       .filter((one) => isFormer(one) && this.isInBatch(batch, one))
       .reduce((last, one) => Math.max(last, timeOf(one)), 0)

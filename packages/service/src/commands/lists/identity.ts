@@ -8,7 +8,8 @@ import { UsageError } from '@bcos-ts/shell'
 import type { ListPlace } from '../../api/list-place.ts'
 import type { Operation } from '../../api/types.ts'
 import { isLasting } from '../../operations/list-index.ts'
-import { safe, signerOf, timeText } from '../desk.ts'
+import { safe, signerOf } from '../desk.ts'
+import { adviceOnPaidElsewhere, assertNonePaidElsewhere } from './elsewhere.ts'
 import { assertNoFormerBatch, assertNotContinuedByFormer, assertNotMisread } from './former.ts'
 import {
   type Comparison,
@@ -20,19 +21,27 @@ import {
   paymentsOfList,
   SAME_DAY_MS,
 } from './history.ts'
-import { contentIn, contentOf, formerContentsOf, isDifferent, isSure, keysOf } from './pairs.ts'
+import {
+  contentIn,
+  contentOf,
+  copiesOf,
+  formerContentsOf,
+  isDifferent,
+  isSure,
+  keysOf,
+} from './pairs.ts'
 import type { ListedPayment, ListOptions } from './payments.ts'
 import {
   freeBatch,
+  ID_LENGTH,
   idOf,
   isDeclaredNew,
   lastAccepted,
-  rowIn,
   type Run,
   shortDigest,
   unseenBy,
 } from './run.ts'
-import { linesText, paymentText, SHOWN_MAX } from './texts.ts'
+import { linesText, originOf, paymentText, SHOWN_MAX } from './texts.ts'
 
 const COMPARED_MAX = 4
 /** An interrupted list can wait for a long weekend. After that, its file could be the list of the next week. */
@@ -63,18 +72,27 @@ export async function identify(
   const named = foldedName(options.batch ?? '')
   const own = { id: idOf(desk, named || [file, edition]), batch: named }
   const shared = { file, edition, rows: rows.length, ...(options.continued && { isChosen: true }) }
-  const placeOf = (
-    { serial, period }: ListedPayment,
-    { id, batch }: ListName = own,
-  ): ListPlace => ({ id, batch, ...shared, serial, period })
-  const history = await ListHistory.open(desk, rows, placeOf)
+  const copies = copiesOf(rows)
+  const placeOf = (row: ListedPayment, { id, batch }: ListName = own): ListPlace => {
+    const [{ serial, period, details }, count] = [row, copies.get(row)]
+    return {
+      id,
+      batch,
+      ...shared,
+      serial,
+      period,
+      details,
+      copies: count === 1 ? undefined : count,
+    }
+  }
+  const history = await ListHistory.open(desk, { name: file, rows, copies }, placeOf)
   const run = { desk, options, rows, history, own, file, edition }
   const list = await chooseList(run)
   const repeated = withPaidSerial(run).filter((row) => !list.pairs.has(row))
   if (repeated.length > 0)
     throw new UsageError(options.file, `nothing was paid. ${serialAdvice(repeated)}`)
   assertNotShifted(run, list)
-  assertNoneCopied(run, list, history.concurrent)
+  assertNonePaidElsewhere(run, list, history.concurrent)
   if (lastAccepted(run, list) === undefined) await assertNotMisread(run, list)
   else assertNotContinuedByFormer(run, list)
   const keys = keysOf(list.batch, rows, list.pairs)
@@ -104,14 +122,19 @@ const serialAdvice = (rows: readonly ListedPayment[]): string =>
 async function chooseList(run: Run): Promise<Comparison> {
   const { history, own, options } = run
   if (options.continued === undefined && own.batch === '') return recognise(run)
-  const list = await history.compare(await nameOf(run, options.continued ?? own.id))
+  const list = await history.compare(
+    await nameOf(run, options.continued?.slice(0, ID_LENGTH) ?? own.id),
+  )
   await assertNoOtherChoice(run, list)
-  if (options.continued !== undefined)
-    return isOvertaken(run, list) ? askToChoose(run, list, []) : list
+  if (options.continued !== undefined) {
+    if (isOvertaken(run, list)) return askToChoose(run, list, [])
+    assertNonePaidElsewhere(run, list)
+    return list
+  }
   if (!isIntact(run, list) || sharesRows(run, list)) return askToChoose(run, list, [])
   await assertNoneInterrupted(run, list)
   const hasGrown = list.pairs.size > 0 && run.rows.length > (lastPlaceOf(list)?.rows ?? Infinity)
-  if (hasGrown || lastAccepted(run, list) !== undefined) assertNoneCopied(run, list)
+  if (hasGrown || lastAccepted(run, list) !== undefined) assertNonePaidElsewhere(run, list)
   return list
 }
 
@@ -147,7 +170,7 @@ async function nameOf({ desk, own }: Run, id: string): Promise<ListName> {
 async function recognise(run: Run): Promise<Comparison> {
   const { history, own, file } = run
   const related: Comparison[] = []
-  for (const name of await history.candidates(file)) {
+  for (const name of await history.candidates()) {
     const list = await history.compare(name)
     if (isRelated(run, list) && related.push(list) === COMPARED_MAX) break
   }
@@ -162,7 +185,7 @@ async function recognise(run: Run): Promise<Comparison> {
   )
   if (best.pairs.size > 0) {
     if (!isSameList(run, best) || sharesRows(run, best)) return askToChoose(run, best, others)
-    assertNoneCopied(run, best)
+    assertNonePaidElsewhere(run, best)
     return best
   }
   await assertNoFormerBatch(run)
@@ -196,32 +219,6 @@ function sharesRows(run: Run, list: Comparison): boolean {
       !isLasting(serial) &&
       (operation.terms.list?.file ?? run.file) !== run.file,
   )
-}
-
-/** Stops if one of these payments belongs to another list, and equals an open row. */
-function assertNoneCopied(
-  run: Run,
-  list: Comparison,
-  payments: readonly Operation[] = run.history.hinted.filter(unseenBy(run, list)),
-): void {
-  const paid = new Map(
-    payments
-      .filter((one) => mayPay(one) && !list.byKey.has(one.key))
-      .map(({ terms }) => [rowIn(terms), terms]),
-  )
-  const copied = run.rows.filter((row) => {
-    const terms = paid.get(rowIn(row.request))
-    return (
-      terms !== undefined &&
-      !list.pairs.has(row) &&
-      !(isLasting(row.serial) && isLasting(terms.list?.serial ?? ''))
-    )
-  })
-  if (copied.length > 0)
-    throw new UsageError(
-      run.options.file,
-      `nothing was paid, because another list has the same payments as ${linesText(copied)}. Remove the rows that are paid. If they are new debts, add --continue ${list.id} to pay them in this list`,
-    )
 }
 
 /** A new name for an interrupted list would pay its first rows again. */
@@ -335,11 +332,6 @@ async function assertNoOtherChoice(run: Run, list: Comparison): Promise<void> {
     )
 }
 
-function originOf({ terms: { list }, time }: Operation): string {
-  const name = list === undefined ? 'a list' : `the list "${list.batch || list.file}"`
-  return `${name} of ${timeText(time)}`
-}
-
 const LIKENESS_TEXTS = {
   equal: 'equals',
   moved: 'differs only in a title or a further column from',
@@ -361,6 +353,10 @@ async function askToChoose(
   const elsewhere = open.filter((row) =>
     others.some(({ pairs }) => /equal|moved|renumbered/.test(pairs.get(row)?.likeness ?? '')),
   )
+  const due = open.filter((row) => !list.ambiguous.has(row))
+  const sameList =
+    adviceOnPaidElsewhere(run, list) ??
+    `add --continue ${list.id} to pay ${linesText(due)} and to repeat no earlier payment`
   const lines = [
     // The least certain pairs are the last ones, and the user must see those.
     ...[...list.pairs]
@@ -374,7 +370,7 @@ async function askToChoose(
       .map((one) => `The file lacks ${paymentText(one)}, which is in ${originOf(one)}.`),
     elsewhere.length > 0
       ? `If the file joins several earlier lists, run each of them alone: a further list has ${linesText(elsewhere)}.`
-      : `If it is the same list, add --continue ${list.id} to pay ${linesText(open.filter((row) => !list.ambiguous.has(row)))} and to repeat no earlier payment.`,
+      : `If it is the same list, ${sameList}.`,
     `If it is a new list, ${own.batch === '' ? 'add' : 'change its name to'} --batch ${await freeBatch(run)} to pay every row as a new debt${paired.length === 0 ? '' : `, also ${linesText(paired)}`}.`,
   ]
   const repeated = withPaidSerial(run)

@@ -11,15 +11,17 @@ import { comparable, isLasting } from '../../operations/list-index.ts'
 import { bareAsset } from '../../operations/request-identity.ts'
 import { partyName } from '../desk.ts'
 import { digestOf } from '../pending-key.ts'
+import { groupsOf } from './groups.ts'
+import {
+  AMBIGUOUS_PASSES,
+  type Facts,
+  kindOf,
+  type Likeness,
+  type Pass,
+  passesOf,
+} from './passes.ts'
 import type { ListedPayment } from './payments.ts'
-import { formOf, numbersIn } from './references.ts'
-
-/**
- * How a row relates to its earlier payment. A `moved` row has another number, date or title. A `rewritten` row has the same
- * lasting serial number, or its reference in another form. A `similar` row has another reference, serial number or amount.
- * A `renumbered` row has another lasting serial number, in a file that has none of the paid ones.
- */
-type Likeness = 'equal' | 'moved' | 'rewritten' | 'similar' | 'renumbered'
+import { formOf, meaningOf } from './references.ts'
 
 interface Pair {
   readonly operation: Operation
@@ -27,6 +29,13 @@ interface Pair {
 }
 
 type Pairs = ReadonlyMap<ListedPayment, Pair>
+
+export interface ComparedFile {
+  readonly name: string
+  readonly rows: readonly ListedPayment[]
+  /** From {@link copiesOf}. */
+  readonly copies: ReadonlyMap<ListedPayment, number>
+}
 
 export interface Pairing {
   /** Each payment belongs to at most one row. */
@@ -103,75 +112,11 @@ export function isDifferent(row: ListedPayment, { operation, likeness }: Pair): 
 export const isSure = ({ likeness }: Pair): boolean =>
   likeness !== 'similar' && likeness !== 'renumbered'
 
-/** What is compared of a row or a payment. A payment of 0.2.0 has only `formerContent`, and no `content`. */
-interface Facts {
-  readonly content: string
-  readonly formerContent: string
-  readonly serial: string
-  readonly period: string
-  readonly to: string
-  readonly money: string
-  readonly reference: string
-  readonly form: string | undefined
-  readonly numbers: string
-  /** The file has kept serial numbers of the file that made this payment. */
-  readonly keepsSerial?: boolean
-}
-
-interface Pass {
-  readonly likeness: Likeness
-  /** What both sides must have in common. Without a text, a side takes no part. */
-  readonly by: (facts: Facts) => string | false | undefined
-  /** It says too little unless other rows have paired with payments of the same file. */
-  readonly isWeak?: true
-  readonly fits?: (row: Facts, paid: Facts) => boolean
-}
-
-const maySwap = (row: Facts, paid: Facts): boolean =>
-  !isLasting(row.serial) || !isLasting(paid.serial)
-const mayBeRenumbered = (row: Facts, paid: Facts): boolean =>
-  maySwap(row, paid) || !paid.keepsSerial
-const mayBeReformatted = (row: Facts, paid: Facts): boolean =>
-  row.form !== paid.form && maySwap(row, paid)
-
-/** The surest pairs come first. */
-const passesOf = (isCounted: boolean): readonly Pass[] => [
-  { likeness: 'equal', by: ({ content, serial, period }) => `${content} ${serial} ${period}` },
-  { likeness: 'moved', by: ({ content, serial }) => isLasting(serial) && `${content} ${serial}` },
-  { likeness: 'rewritten', by: ({ serial }) => isLasting(serial) && serial },
-  { likeness: 'equal', by: ({ content, period }) => isCounted && `${content} ${period}` },
-  { likeness: 'equal', by: ({ formerContent }) => formerContent },
-  { likeness: 'moved', by: (one) => one.content || one.formerContent, fits: maySwap },
-  { likeness: 'renumbered', by: ({ content }) => content, fits: mayBeRenumbered },
-  {
-    likeness: 'rewritten',
-    by: ({ form, money, numbers }) => form && `${money} ${numbers}`,
-    fits: mayBeReformatted,
-  },
-]
-
-/** These come last. Another debt can fit them as well as the changed row of a payment. */
-const AMBIGUOUS_PASSES: readonly Pass[] = [
-  { likeness: 'rewritten', by: ({ form, money }) => form && money, fits: mayBeReformatted },
-  {
-    likeness: 'similar',
-    by: ({ content, to, reference }) => content && reference && `${to} ${reference}`,
-  },
-  { likeness: 'similar', by: ({ content, money }) => content && money },
-  { likeness: 'similar', by: ({ to, serial }) => serial && `${to} ${serial}` },
-  {
-    likeness: 'similar',
-    by: ({ content, to, reference }) => content && !reference && to,
-    isWeak: true,
-  },
-]
-
 const sharedFacts = (terms: Terms) => ({
   to: partyName(terms.to ?? ''),
   money: moneyIn(terms),
-  reference: comparable(terms.reference),
+  reference: meaningOf(terms.reference),
   form: formOf(terms.reference),
-  numbers: numbersIn(terms.reference),
 })
 
 /** An accounting program can give all rows new serial numbers in each export. These editions have not been numbered again. */
@@ -188,17 +133,19 @@ function factsOf(operation: Operation, kept: ReadonlySet<unknown>): Facts {
     list === undefined
       ? { content: '', formerContent: content, serial: '', period: '' }
       : { content, formerContent: '', serial: list.serial, period: list.period }
-  return { ...sharedFacts(operation.terms), ...own, keepsSerial: kept.has(list?.edition) }
+  return {
+    ...sharedFacts(operation.terms),
+    ...own,
+    details: list?.details,
+    keepsSerial: kept.has(list?.edition),
+  }
 }
 
 /** The result gives payments that fit a row. Payments of one kind fit the same rows, so it tries only one of each kind. */
 function indexOf(paid: Iterable<[Operation, Facts]>, { by, fits }: Pass) {
   const index = new Map<unknown, Map<string, { facts: Facts; operations: Operation[] }>>()
   for (const [operation, facts] of paid) {
-    const [name, kind] = [
-      by(facts),
-      `${isLasting(facts.serial)} ${facts.form} ${facts.keepsSerial}`,
-    ]
+    const [name, kind] = [by(facts), kindOf(facts)]
     if (!name) continue
     const kinds = index.get(name) ?? new Map<string, { facts: Facts; operations: Operation[] }>()
     const same = kinds.get(kind) ?? { facts, operations: [] }
@@ -211,11 +158,35 @@ function indexOf(paid: Iterable<[Operation, Facts]>, { by, fits }: Pass) {
     )?.operations ?? []
 }
 
-/** The files of the paired payments, and those that the user has called the same list. */
-function relatedFiles(pairs: Pairs, operations: readonly Operation[]): ReadonlySet<unknown> {
+/** A filter for the payments from earlier editions of the file. */
+function fromEditionsOf({ name, rows }: ComparedFile, pairs: Pairs, all: readonly Operation[]) {
   const paired = Array.from(pairs.values(), ({ operation }) => operation)
-  const chosen = pairs.size === 0 ? [] : operations.filter(({ terms }) => terms.list?.isChosen)
-  return new Set([...paired, ...chosen].map(({ terms }) => terms.list?.file))
+  const chosen = all.filter(({ terms }) => terms.list?.isChosen)
+  const files = new Set([...paired, ...chosen].map(({ terms }) => terms.list?.file))
+  // A shorter file without any paid row is the rest of its list.
+  return ({ terms: { list } }: Operation): boolean =>
+    pairs.size === 0
+      ? list?.file === name && list.rows <= rows.length
+      : files.has(list?.file) || list?.file === name
+}
+
+/** How many rows equal each row. */
+export function copiesOf(rows: readonly ListedPayment[]): ReadonlyMap<ListedPayment, number> {
+  const groups = groupsOf(rows, (row) =>
+    isLasting(row.serial) ? row.serial : `${contentOf('', row)} ${row.period}`,
+  )
+  return new Map(groups.flatMap((same) => same.map((row) => [row, same.length])))
+}
+
+/** A shortened file of an unfinished list may have kept only the unpaid ones among its equal rows. */
+function possiblyUnpaid({ rows, copies }: ComparedFile, pairs: Pairs, all: readonly Operation[]) {
+  const paid = new Map(groupsOf(all, contentIn).map((same) => [contentIn(same[0]), same.length]))
+  return [...pairs].filter(([row, { likeness, operation }]) => {
+    const { rows: length = 0, copies: before = 1 } = operation.terms.list ?? {}
+    if (rows.length >= length) return false
+    if (likeness === 'renumbered') return all.length < length
+    return Math.max(copies.get(row) ?? 1, paid.get(contentIn(operation)) ?? 1) < before
+  })
 }
 
 const factsOfRow = (batch: string, row: ListedPayment): Facts => ({
@@ -224,13 +195,15 @@ const factsOfRow = (batch: string, row: ListedPayment): Facts => ({
   formerContent: contentOf(batch, row, row.formerReference),
   serial: row.serial,
   period: row.period,
+  details: row.details,
 })
 
 export function pairingOf(
   batch: string,
-  rows: readonly ListedPayment[],
+  file: ComparedFile,
   operations: readonly Operation[],
 ): Pairing {
+  const { rows } = file
   const pairs = new Map<ListedPayment, Pair>()
   const ambiguous = new Map<ListedPayment, Operation>()
   if (operations.length === 0) return { pairs, ambiguous }
@@ -248,26 +221,22 @@ export function pairingOf(
     }
   }
   for (const pass of passesOf(rows.every(({ serial }, at) => serial === String(at + 1))))
-    pairBy(pass, paid)
+    if (paid.size > 0) pairBy(pass, paid)
   const withoutRow = new Map(paid)
-  for (const pass of AMBIGUOUS_PASSES) {
-    const files = pass.isWeak && relatedFiles(pairs, operations)
-    const payments = [...withoutRow].filter(([{ terms }]) => files?.has(terms.list?.file) !== false)
-    pairBy(
-      pass,
-      payments.filter(([one]) => paid.has(one)),
-    )
+  for (const pass of paid.size === 0 ? [] : AMBIGUOUS_PASSES) {
+    const counts = pass.isWeak ? fromEditionsOf(file, pairs, operations) : () => true
+    const payments = [...withoutRow].filter(([one]) => counts(one))
+    const unpaired = payments.filter(([one]) => paid.has(one))
+    // A pair makes the file resemble the list, and a weak pass alone must not.
+    if (!pass.isWeak || pairs.size > 0) pairBy(pass, unpaired)
     const fitting = indexOf(payments, pass)
     for (const [row, facts] of open) {
       const [operation] = fitting(facts)
       if (operation !== undefined) ambiguous.set(row, operation)
     }
   }
-  for (const [row, { operation, likeness }] of pairs) {
-    // A shorter export of an unfinished list may have only the unpaid ones among its equal rows.
-    const isRest = Math.max(rows.length, operations.length) < (operation.terms.list?.rows ?? 0)
-    if (withoutRow.has(operation) || (likeness === 'renumbered' && isRest))
-      ambiguous.set(row, operation)
-  }
+  const guessed = [...pairs].filter(([, { operation }]) => withoutRow.has(operation))
+  for (const [row, { operation }] of [...guessed, ...possiblyUnpaid(file, pairs, operations)])
+    ambiguous.set(row, operation)
   return { pairs, ambiguous }
 }

@@ -13,11 +13,12 @@ import { MAIN } from '../../store/keys.ts'
 import { acceptedAuditor } from '../auditor.ts'
 import { counted, type Desk, safe, sayIssuers } from '../desk.ts'
 import { isWaiting, submit } from '../perform.ts'
+import { groupsOf } from './groups.ts'
 import type { ListDesk } from './history.ts'
 import { identify } from './identity.ts'
 import { type ListOptions, paymentsOf } from './payments.ts'
 import { moneyOf, paidBeforeLines, report, showRows } from './report.ts'
-import { groupsOf, isBegun, isOpen, type Row, rowOf, statusOf } from './rows.ts'
+import { isBegun, isOpen, type Row, rowOf, statusOf } from './rows.ts'
 
 /** One chain of hidden payments is sent while the next is proved. An interruption leaves this many unfinished. */
 const IN_FLIGHT = { public: 200, hidden: 64 }

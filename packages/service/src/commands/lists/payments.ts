@@ -38,10 +38,22 @@ export interface ListedPayment extends Pick<ListRow, 'line' | 'serial' | 'former
   readonly units: bigint
   /** A digest of the titles and of the row's unread cells, or an empty text. */
   readonly period: string
+  /** A digest of the unread cells that are no dates. */
+  readonly details: string | undefined
   /** What 0.2.0 may have paid for this row, if it took other columns. */
   readonly formerReadings: readonly Pick<Requests['pay'], 'to' | 'amount' | 'reference'>[]
   /** The same readings in the asset that 0.2.0 would pay. */
   readonly formerPayments: readonly Pick<ListedPayment, 'request' | 'units'>[]
+}
+
+/** It ignores order and punctuation, and is empty for empty cells. */
+function digestOfCells(cells: readonly string[]): string {
+  const text = cells
+    .map((cell) => comparable(cell).replaceAll(/[^\p{L}\p{N}]/gu, ''))
+    .filter((cell) => cell !== '')
+    .toSorted()
+    .join()
+  return text && digestOf(text).slice(0, 8)
 }
 
 interface Known {
@@ -81,11 +93,6 @@ export async function paymentsOf(
     }
     try {
       const { to, asset, units, reference } = checkRow(row, known, options.decimalMark, refuse)
-      const period = [...row.occasion, list.title]
-        .map((text) => comparable(text).replaceAll(/[^\p{L}\p{N}]/gu, ''))
-        .filter((text) => text !== '')
-        .toSorted()
-        .join()
       const formerReference = row.formerReference.replaceAll(/\s+/g, ' ')
       const formerAsset = known.assets.get(formerAssetOf(row, options.asset))
       payments.push({
@@ -94,7 +101,8 @@ export async function paymentsOf(
         asset,
         units,
         serial: serialOf(row, serials, refuse),
-        period: period && digestOf(period).slice(0, 8),
+        period: digestOfCells([...row.occasion, list.title]),
+        details: digestOfCells(row.details) || undefined,
         formerReference,
         formerReadings: formerPaymentsOf(row, receivers, known.samples).map(({ request }) => ({
           to: request.to,

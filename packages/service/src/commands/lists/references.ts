@@ -8,22 +8,23 @@ const MONTH_PATTERNS = 'jan feb mar|mrz apr ma[iy] jun jul aug sep o[ck]t nov de
 const MONTHS = MONTH_PATTERNS.map((one) => new RegExp(`^(?:${one})`))
 const MONTH = new RegExp(`(?:${MONTH_PATTERNS.join('|')})[a-z]{0,6}`, 'g')
 
-/** The form of a date or a number, such as `M-99` for `Mar-27`. Other texts have none. */
+/** The form of a date or a number: its order, separators and length. Other texts have none. */
 export function formOf(reference: string | undefined): string | undefined {
   const form = comparable(reference).replaceAll(MONTH, 'M').replaceAll(/\d/g, '9')
-  return form.includes('9') && /^[9M年月日.,/:%+-]+$/.test(form) ? form : undefined
+  if (!form.includes('9') || !/^[9M年月日.,/:%+-]+$/.test(form)) return undefined
+  return `${form.replaceAll('99', '9')} ${form.length}`
 }
 
-/** The numbers that a date or a number keeps in its usual forms, in a fixed order. */
-export function numbersIn(reference: string | undefined): string {
-  const numbers = Array.from(
-    comparable(reference)
-      .replace(/^(\d+[.,]\d*[1-9])0+$/, '$1')
-      .replaceAll(MONTH, (name) => ` ${MONTHS.findIndex((month) => month.test(name)) + 1} `)
-      .matchAll(/[1-9]\d*/g),
-    String,
-  )
-  if (numbers.length < 2) return numbers.join()
+/** What a reference keeps in its usual forms. For a date, these are its numbers in a fixed order. */
+export function meaningOf(reference: string | undefined): string {
+  const text = comparable(reference)
+  if (formOf(reference) === undefined) return text
+  const isDecimal = /^\d+[.,](?!20\d\d$)\d+$/.test(text)
+  if (isDecimal) return text.replace(',', '.').replace(/\.?0+$/, '')
+  const numbers = text
+    .replaceAll(MONTH, (name) => ` ${MONTHS.findIndex((month) => month.test(name)) + 1} `)
+    .match(/[1-9]\d*/g)
+  if (numbers === null || numbers.length < 2) return text
   const sorted = numbers.map((one) => one.replace(/^20(?=\d\d$)/, '')).toSorted()
   // A spreadsheet gives a month its first day.
   return sorted.slice(sorted.length === 3 && sorted[0] === '1' ? 1 : 0).join()

@@ -8,7 +8,8 @@ import type { Asset } from '../../api/types.ts'
 import { amountText, moneyText } from '../../business/amounts.ts'
 import { counted, type Desk, safe, show, timeText } from '../desk.ts'
 import { EXIT_UNFINISHED } from '../perform.ts'
-import { groupsOf, isOpen, type Row, type Status } from './rows.ts'
+import { groupsOf } from './groups.ts'
+import { isOpen, type Row, type Status } from './rows.ts'
 import { linesText, paymentText, rangesOf, SHOWN_MAX } from './texts.ts'
 
 const TABLE_ROWS_MAX = 100
@@ -69,7 +70,7 @@ function leftOutLines(rows: readonly Row[]): readonly string[] {
     return `${rowText(row)}${request.reference ? ` for "${request.reference}"` : ''}, is left out: it ${possiblePayment ? 'may have been' : 'was'} ordered as ${paymentText(payment)}.`
   })
   const advice =
-    'The file has no unchanged row for such a payment. If you have changed or removed its row, undo that, run the same command again, and settle any difference separately. Pay a row in a new list only if it is none of these payments.'
+    'If you have changed or removed a paid row, undo that, run the same command again, and settle any difference separately. Move a row to a new list only if it is none of these payments.'
   return lines.length === 0 ? [] : [...lines, advice]
 }
 

@@ -38,16 +38,3 @@ export function rowOf(payment: IdentifiedPayment, ordered: ReadonlySet<string>):
 export const isOpen = ({ status }: Row): boolean =>
   !['paid', 'paidBefore', 'changed'].includes(status)
 export const isBegun = ({ status }: Row): boolean => status === 'unknown'
-
-export function groupsOf(
-  rows: readonly Row[],
-  nameOf: (row: Row) => string,
-): readonly (readonly [Row, ...Row[]])[] {
-  const groups = new Map<string, [Row, ...Row[]]>()
-  for (const row of rows) {
-    const group = groups.get(nameOf(row))
-    if (group === undefined) groups.set(nameOf(row), [row])
-    else group.push(row)
-  }
-  return [...groups.values()]
-}

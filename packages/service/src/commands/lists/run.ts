@@ -19,7 +19,8 @@ export interface Run extends Pick<ListPlace, 'file' | 'edition'> {
   readonly own: ListName
 }
 
-export const shortDigest = (value: unknown): string => digestOf(value).slice(0, 12)
+export const ID_LENGTH = 12
+export const shortDigest = (value: unknown): string => digestOf(value).slice(0, ID_LENGTH)
 export const idOf = (desk: Desk, name: unknown): string =>
   shortDigest([name, signerOf(desk).account])
 

@@ -4,6 +4,7 @@
  */
 import type { Operation } from '../../api/types.ts'
 import { moneyText } from '../../business/amounts.ts'
+import { timeText } from '../desk.ts'
 
 export const SHOWN_MAX = 20
 
@@ -26,3 +27,8 @@ export const paymentText = ({ terms: { amount, asset, to, reference }, text }: O
   to === undefined
     ? text
     : `${moneyText(amount, asset)} to ${to}${reference === undefined ? '' : ` for "${reference}"`}`
+
+export function originOf({ terms: { list }, time }: Operation): string {
+  const name = list === undefined ? 'a list' : `the list "${list.batch || list.file}"`
+  return `${name} of ${timeText(time)}`
+}
