@@ -43,13 +43,15 @@ export function interruptedAfter(
   meanwhile: () => Promise<unknown>,
 ): ServiceClient {
   const interrupted = new ServiceClient(client.gateway, LOCAL_ACTOR)
-  const first: Promise<unknown>[] = []
+  // A command repeats a request with its key until the payment has an outcome.
+  const first = new Map<unknown, Promise<unknown>>()
   let interruption: Promise<unknown> | undefined
   interrupted.call = async (name, ...rest) => {
-    if (name === 'pay' && first.length === count)
-      await (interruption ??= Promise.allSettled(first).then(meanwhile))
+    const key = rest[1]?.key
+    if (name === 'pay' && first.size === count && !first.has(key))
+      await (interruption ??= Promise.allSettled(first.values()).then(meanwhile))
     const answer = client.call(name, ...rest)
-    if (name === 'pay' && first.length < count) first.push(answer)
+    if (name === 'pay' && first.size < count) first.set(key, answer)
     return answer
   }
   return interrupted

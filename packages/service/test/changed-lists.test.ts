@@ -1,0 +1,211 @@
+// @module-tag system
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { ListOptions } from '../src/commands/lists/payments.ts'
+import { commands, type ServiceClient } from '../src/internal.ts'
+import { GROUP as group, type Members, startMembers } from './members.ts'
+import { interruptedAfter, runCommand } from './run-command.ts'
+import { write } from './support.ts'
+
+let members: Members
+let client: ServiceClient
+
+function run(name: string, content: string, options?: Partial<ListOptions>, by = client) {
+  const { folder } = members.initOf('bank')
+  const file = join(folder, name)
+  writeFileSync(file, content)
+  const all = { file, asset: 'cny', batch: undefined, isAgreed: true, ...options }
+  return runCommand((desk) => commands.payList(desk, all), { client: by, folder })
+}
+
+const balance = async (): Promise<number> =>
+  Number((await client.call('listBalances', { group, asset: 'cny' })).items[0]?.amount)
+
+beforeAll(async () => {
+  members = await startMembers(['bank', 'shop'])
+  client = members.open('bank')
+  await write(members.open('shop'), 'openAccount', { name: 'main' })
+  await write(client, 'createAsset', { name: 'cny', decimals: 0, isPublic: true })
+  await write(client, 'issue', { asset: 'cny', amount: '1000000' })
+})
+afterAll(() => members.stop())
+
+const killedAfter = (rows: number): ServiceClient =>
+  interruptedAfter(rows, client, () => Promise.reject(new Error('killed')))
+
+describe('a changed file that continues its list', { concurrent: false }, () => {
+  let count = 0
+  /** Pays the first edition, and resolves with a function that continues the list. `@` stands for digits that no other list has. */
+  async function begin(first: string, paidRows = Infinity) {
+    const digits = String(20 + count++)
+    const batch = `changed${digits}`
+    const pay = (content: string, continued?: string, by = client) =>
+      run(batch, content.replaceAll('@', digits), { batch, continued }, by)
+    await pay(first, undefined, killedAfter(paidRows))
+    const [latest] = (await client.call('listOperations', { group })).items
+    return async (content: string) => {
+      const before = await balance()
+      const { exitCode, text } = await pay(content, latest?.terms.list?.id)
+      const leftOut = Array.from(text.matchAll(/Line (\d).*is left out/g), ([, line]) => line)
+      return {
+        exitCode,
+        leftOut: leftOut.join(),
+        paid: String(before - (await balance())).replace(digits, '@'),
+      }
+    }
+  }
+  const header = 'Payment ID,to,amount,memo\n'
+  const orders = 'to,amount,memo,PO Number,Value Date\n'
+
+  it.each([
+    ['another invoice', 'shop,@0,,invoice A', 'shop,@0,,invoice B', '1'],
+    ['a longer number', 'shop,@0,,999', 'shop,@0,,1000', '1'],
+    ['the next month', 'shop,@0,,2027-03', 'shop,@0,,Apr-27', '1'],
+    ['two references', 'shop,@0,,invoce A', 'shop,@0,,invoice B\nshop,@0,,invoice A', '1,2'],
+    ['an amount and a number', 'shop,@0,,99', 'shop,@0,,100\nshop,@1,,99', '1,2'],
+    ['another day', 'shop,@0,,2027/1/12', 'shop,@0,,2027/12/1', '1'],
+    ['an amount with a rewritten date', 'shop,@0,,2027-03', 'shop,@1,,Mar-27', '1'],
+    ['the only amount', 'shop,@0', 'shop,@1', '1'],
+    ['a reused serial number', `${header}R1,shop,@0,a`, `${header}R1,shop,@0,b`, '2'],
+    ['a shifted correction', `${header}S1,shop,@0,a`, `${header}S1,shop,@1,b\nS2,shop,@2,a`, '2,3'],
+    ['another order', `${orders}shop,@0,goods,PO-1,`, `${orders}shop,@0,goods,PO-2,`, '2'],
+    ['two amounts', 'shop,@0\nshop,@1', 'shop,@0\nshop,@9\nshop,@2', '2,3'],
+    [
+      'one new serial number',
+      `${header}P1,shop,@0,a\nP2,shop,@1,b`,
+      `${header}P1,shop,@0,a\nQ2,shop,@1,b`,
+      '3',
+    ],
+  ])('does not guess about %s in the place of a paid row', async (_, first, second, leftOut) => {
+    expect(await (await begin(first))(second)).toEqual({ exitCode: 1, leftOut, paid: '0' })
+  })
+
+  it('pays unrelated rows at once, and the other invoice when the paid row is back', async () => {
+    const next = await begin('shop,@0,,C')
+    const others = 'shop,@0,,D\nshop,@1,,E'
+    expect(await next(others)).toEqual({ exitCode: 1, leftOut: '1', paid: '@1' })
+    expect(await next(`${others}\nshop,@0,,C`)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+  })
+
+  it.each([
+    ['2027-03', 'Mär 27'],
+    ['2027-01', '01/01/2027'],
+    ['2027-03-05', '2027年3月5日'],
+    ['2027/03/05', '2027/3/5'],
+    ['1-2', '2-Jan'],
+    ['2027.10', '2027.1'],
+  ])('knows %s as %s beside another month', async (typed, saved) => {
+    const next = await begin(`shop,@0,,${typed}`)
+    const result = await next(`shop,@0,,Dec-26\nshop,@0,,${saved}`)
+    expect(result).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+    const [latest] = (await client.call('listOperations', { group })).items
+    expect(latest?.terms.reference).toBe('Dec-26')
+  })
+
+  it('tells orders apart when their dates have changed', async () => {
+    const next = await begin(`${orders}shop,@0,goods,PO-1,2027-01-05`)
+    const later = `${orders}shop,@0,goods,PO-2,2027-01-06\nshop,@0,goods,PO-1,2027-01-06`
+    expect(await next(later)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+    expect(await next(later)).toEqual({ exitCode: 0, leftOut: '', paid: '0' })
+  })
+
+  it('pays the rest of a list without its paid rows, but does not guess about an equal row', async () => {
+    const next = await begin('shop,@0\nshop,@1', 1)
+    expect(await next('shop,@1')).toEqual({ exitCode: 0, leftOut: '', paid: '@1' })
+    const all = 'shop,@0,,F\nshop,@0,,F\nshop,@1,,G'
+    const twins = await begin(all, 1)
+    expect(await twins('shop,@0,,F\nshop,@1,,G')).toEqual({ exitCode: 1, leftOut: '1', paid: '@1' })
+    expect(await twins(all)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+  })
+
+  it('needs a confirmation for each row that another list has paid', async () => {
+    await run('q', 'shop,911,,Q1', { batch: 'q' })
+    await run('r', 'shop,912,,Q2\nshop,913,,Q3', { batch: 'r' })
+    const pay = async (content: string, continued?: string) => {
+      const { exitCode, text } = await run('q', content, { batch: 'q', continued })
+      return { exitCode, text, offer: /--continue (\w+)/.exec(text)?.[1] }
+    }
+    const stop = { exitCode: 2, text: expect.stringContaining('most recently the list "r"') }
+    const [plain, confirmed] = [await pay('shop,914,,Q4'), await pay('shop,912,,Q2')]
+    expect(confirmed).toMatchObject(stop)
+    expect(await pay('shop,912,,Q2', plain.offer)).toMatchObject(stop)
+    expect(await pay('shop,912,,Q2\nshop,913,,Q3', confirmed.offer)).toMatchObject(stop)
+    expect(await pay('shop,912,,Q2', confirmed.offer)).toMatchObject({ exitCode: 0 })
+  })
+
+  it('asks about new serial numbers with rewritten dates', async () => {
+    await run('export-1', `${header}T1,shop,921,2027-08`)
+    expect(await run('export-2', `${header}T2,shop,921,Aug-27`)).toMatchObject({ exitCode: 2 })
+    expect(await run('export-3', `${header}T3,shop,921,Sep-27`)).toMatchObject({ exitCode: 0 })
+  })
+
+  it('takes no payment of another file in its batch for a corrected amount', async () => {
+    await run('wages', 'shop,901', { batch: 'p' })
+    await run('goods', 'shop,902', { batch: 'p' })
+    const { text } = await run('goods', 'shop,902\nshop,903', { batch: 'p' })
+    expect(text).toContain('2 rows: 1 paid, 1 paid before.')
+  })
+})
+
+const HARMLESS_EDITS = ['sort', 'add', 'new serials', 'rewrite months', 'new dates']
+const EDITS = [...HARMLESS_EDITS, 'count again', 'correct', 'remove']
+const LAYOUTS = ['invoice', 'month', 'order'].flatMap((name) =>
+  ['no', 'short', 'lasting'].map((serials) => ({ name, serials })),
+)
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul']
+/** The debts have the numbers 0 to 6. Those below this one are paid. */
+const PAID = 4
+
+/** Also gives the debt of each row. */
+function editedFile(layout: number, edits: readonly string[]) {
+  const [{ name, serials }, has] = [LAYOUTS[layout]!, (edit: string) => edits.includes(edit)]
+  const debts = [...(has('add') ? [6] : []), ...(has('remove') ? [] : [0]), 1, 2, 3, 4, 5]
+  if (has('sort')) debts.reverse()
+  const amounts = [1, 1, has('correct') ? 4 : 2, 3, 1, 4, 1]
+  const rows = debts.map((debt, at) => {
+    const number = 1 + (has('count again') ? at : debt)
+    const month = has('rewrite months') ? `${MONTHS[debt]}-27` : `2027-0${debt + 1}`
+    return [
+      { short: number, lasting: `${has('new serials') ? 'V' : 'U'}${layout}${number}` }[serials] ??
+        [],
+      `shop,10${layout}${amounts[debt]}`,
+      { invoice: `INV-${debt},`, month: `${month},`, order: `goods,PO-${debt}` }[name],
+      has('new dates') ? '2027-01-06' : '2027-01-05',
+    ]
+      .flat()
+      .join()
+  })
+  const header = `${serials === 'no' ? '' : 'serial,'}to,amount,memo,PO Number,Value Date`
+  return { debts, content: [header, ...rows].join('\n') }
+}
+
+describe('an interrupted list after any combination of edits', { concurrent: false }, () => {
+  it.each(LAYOUTS)('confuses no $name in a file with $serials serial numbers', async (one) => {
+    const layout = LAYOUTS.indexOf(one)
+    const batch = `edited${layout}`
+    await run(batch, editedFile(layout, []).content, { batch }, killedAfter(PAID))
+    const [latest] = (await client.call('listOperations', { group })).items
+    const options = { continued: latest?.terms.list?.id, isAgreed: false }
+    const seen = new Set<string>()
+    for (let bits = 0; bits < 2 ** EDITS.length; bits++) {
+      const edits = EDITS.filter((_, at) => (bits >> at) % 2 === 1)
+      const { debts, content } = editedFile(layout, edits)
+      if (seen.has(content)) continue
+      seen.add(content)
+      const { text } = await run(batch, content, options)
+      const debtsIn = (pattern: RegExp) =>
+        Array.from(text.matchAll(pattern), ([, line]) => debts[Number(line) - 2]!)
+      const [due, paid] = [debtsIn(/^│ (\d)/gm), debtsIn(/Line (\d).*was paid on/g)]
+      const isHarmless = edits.every((edit) => HARMLESS_EDITS.includes(edit))
+      expect(
+        {
+          repeated: due.filter((debt) => debt < PAID),
+          skipped: paid.filter((debt) => debt >= PAID),
+          isRefused: isHarmless && due.length + paid.length < debts.length,
+        },
+        `${edits.join()}\n${text}`,
+      ).toEqual({ repeated: [], skipped: [], isRefused: false })
+    }
+  })
+})
