@@ -119,6 +119,12 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     expect(await twins(all)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
   })
 
+  it('does not guess about an equal row if new rows replace the paid ones', async () => {
+    const next = await begin('shop,@1,,H\nshop,@0,,I\nshop,@0,,I', 2)
+    const result = await next('shop,@0,,I\nshop,@2,,J\nshop,@3,,K')
+    expect(result).toMatchObject({ exitCode: 1, leftOut: '1' })
+  })
+
   it('needs a confirmation for each row that another list has paid', async () => {
     await run('q', 'shop,911,,Q1', { batch: 'q' })
     await run('r', 'shop,912,,Q2\nshop,913,,Q3', { batch: 'r' })

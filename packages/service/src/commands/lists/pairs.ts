@@ -145,8 +145,9 @@ function factsOf(operation: Operation, kept: ReadonlySet<unknown>): Facts {
 function indexOf(paid: Iterable<[Operation, Facts]>, { by, fits }: Pass) {
   const index = new Map<unknown, Map<string, { facts: Facts; operations: Operation[] }>>()
   for (const [operation, facts] of paid) {
-    const [name, kind] = [by(facts), kindOf(facts)]
+    const name = by(facts)
     if (!name) continue
+    const kind = kindOf(facts)
     const kinds = index.get(name) ?? new Map<string, { facts: Facts; operations: Operation[] }>()
     const same = kinds.get(kind) ?? { facts, operations: [] }
     same.operations.push(operation)
@@ -178,14 +179,14 @@ export function copiesOf(rows: readonly ListedPayment[]): ReadonlyMap<ListedPaym
   return new Map(groups.flatMap((same) => same.map((row) => [row, same.length])))
 }
 
-/** A shortened file of an unfinished list may have kept only the unpaid ones among its equal rows. */
+/** A user who removes rows from an unfinished list may keep only the unpaid ones among its equal rows. */
 function possiblyUnpaid({ rows, copies }: ComparedFile, pairs: Pairs, all: readonly Operation[]) {
   const paid = new Map(groupsOf(all, contentIn).map((same) => [contentIn(same[0]), same.length]))
   return [...pairs].filter(([row, { likeness, operation }]) => {
     const { rows: length = 0, copies: before = 1 } = operation.terms.list ?? {}
-    if (rows.length >= length) return false
-    if (likeness === 'renumbered') return all.length < length
-    return Math.max(copies.get(row) ?? 1, paid.get(contentIn(operation)) ?? 1) < before
+    if (likeness === 'renumbered') return Math.max(rows.length, all.length) < length
+    const lacksRows = rows.length < length || pairs.size < all.length
+    return lacksRows && Math.max(copies.get(row) ?? 1, paid.get(contentIn(operation)) ?? 1) < before
   })
 }
 

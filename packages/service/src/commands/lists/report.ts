@@ -70,7 +70,7 @@ function leftOutLines(rows: readonly Row[]): readonly string[] {
     return `${rowText(row)}${request.reference ? ` for "${request.reference}"` : ''}, is left out: it ${possiblePayment ? 'may have been' : 'was'} ordered as ${paymentText(payment)}.`
   })
   const advice =
-    'If you have changed or removed a paid row, undo that, run the same command again, and settle any difference separately. Move a row to a new list only if it is none of these payments.'
+    'If you have changed or removed a paid row, undo that, run the same command again, and settle any difference separately. Do not restore a duplicate that is not owed. Move a row to a new list only if it is none of these payments.'
   return lines.length === 0 ? [] : [...lines, advice]
 }
 
