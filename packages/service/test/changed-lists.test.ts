@@ -125,6 +125,42 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     expect(result).toMatchObject({ exitCode: 1, leftOut: '1' })
   })
 
+  it.each([
+    ['Month', '2027-01', '2027-02'],
+    ['Invoice No', '20270101', '20270102'],
+    ['Invoice No', 'INV-1', ''],
+  ])(
+    'does not take the removed row with the %s %s for that with "%s"',
+    async (name, paid, open) => {
+      const [head, row] = [`to,amount,memo,${name}\n`, `shop,@0,rent,${open}`]
+      const next = await begin(`${head}shop,@0,rent,${paid}\n${row}`, 1)
+      expect(await next(head + row)).toEqual({ exitCode: 1, leftOut: '2', paid: '0' })
+    },
+  )
+
+  it('does not take the rest of a list with new rows for a renumbered one', async () => {
+    const next = await begin(`${header}W1,shop,@1,H\nW2,shop,@0,I\nW3,shop,@0,I`, 2)
+    const rest = `${header}W3,shop,@0,I\nW4,shop,@2,J\nW5,shop,@3,K`
+    expect(await next(rest)).toMatchObject({ exitCode: 1, leftOut: '2' })
+    expect(await next(rest)).toEqual({ exitCode: 1, leftOut: '2', paid: '0' })
+  })
+
+  it('tells the day from the month after a year', async () => {
+    const next = await begin('shop,@0,,2027-03-04')
+    expect(await next('shop,@0,,2027/4/3\nshop,@0,,2027/3/4')).toMatchObject({ exitCode: 0 })
+    const [latest] = (await client.call('listOperations', { group })).items
+    expect(latest?.terms.reference).toBe('2027/4/3')
+  })
+
+  it('stops at a row that another list has paid meanwhile, also after a correction', async () => {
+    const list = 'shop,931,,A\nshop,932,,2027-03\nshop,933,,C'
+    await run('s', list, { batch: 's' }, killedAfter(1))
+    await run('urgent', 'shop,932,,Mar-27', { batch: 'urgent' })
+    const stop = { exitCode: 2, text: expect.stringContaining('check line 2') }
+    for (const content of [list, list.replace('933', '934')])
+      expect(await run('s', content, { batch: 's' })).toEqual(stop)
+  })
+
   it('needs a confirmation for each row that another list has paid', async () => {
     await run('q', 'shop,911,,Q1', { batch: 'q' })
     await run('r', 'shop,912,,Q2\nshop,913,,Q3', { batch: 'r' })

@@ -71,6 +71,7 @@ export class ListCommands {
     const urgent = { prefix: 'B', batch: `${this.#batch}b`, rows: rows.slice(-1) }
     await this.#run({ rows, client: interruptedAfter(1, this.#client, () => this.#finish(urgent)) })
     await this.#run({ rows })
+    await this.#run({ rows: rows.filter((_, at) => at !== 1) })
     await this.#finish({ rows: rows.slice(0, -1) })
     const continued = offeredListIn((await this.#run({ rows: rows.slice(0, 1) })).text)
     await this.#run({ rows, continued })

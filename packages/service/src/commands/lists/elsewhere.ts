@@ -3,12 +3,16 @@
  * @module
  */
 import { UsageError } from '@bcos-ts/shell'
-import type { Operation } from '../../api/types.ts'
+import type { Operation, Terms } from '../../api/types.ts'
 import { isLasting } from '../../operations/list-index.ts'
 import { safe } from '../desk.ts'
 import { type Comparison, mayPay } from './history.ts'
-import { rowIn, type Run, shortDigest, unseenBy } from './run.ts'
+import { meaningOf } from './references.ts'
+import { type Run, shortDigest, unseenBy } from './run.ts'
 import { linesText, originOf } from './texts.ts'
+
+const debtIn = ({ to, amount, reference }: Terms): string =>
+  [to, amount, meaningOf(reference)].join()
 
 /** `undefined` if there are no such rows, or if the user has confirmed them. */
 export function adviceOnPaidElsewhere(
@@ -19,17 +23,17 @@ export function adviceOnPaidElsewhere(
   const others = payments
     .filter((one) => mayPay(one) && !list.byKey.has(one.key))
     .toSorted((a, b) => Date.parse(a.time) - Date.parse(b.time))
-  const paid = new Map(others.map((one) => [rowIn(one.terms), one]))
+  const paid = new Map(others.map((one) => [debtIn(one.terms), one]))
   const rows = run.rows.filter((row) => {
-    const { terms } = paid.get(rowIn(row.request)) ?? {}
+    const { terms } = paid.get(debtIn(row.request)) ?? {}
     return (
       terms !== undefined &&
       !list.pairs.has(row) &&
       !(isLasting(row.serial) && isLasting(terms.list?.serial ?? ''))
     )
   })
-  const contents = new Set(rows.map(({ request }) => rowIn(request)))
-  const latest = others.findLast(({ terms }) => contents.has(rowIn(terms)))
+  const contents = new Set(rows.map(({ request }) => debtIn(request)))
+  const latest = others.findLast(({ terms }) => contents.has(debtIn(terms)))
   if (latest === undefined) return undefined
   // It does not cover a later change of the file, or a later payment.
   const confirmation = list.id + shortDigest([run.edition, latest.time]).slice(0, 6)

@@ -57,7 +57,7 @@ export interface ListRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly formerMoney: readonly string[]
   /** The cells that are not read. Any of them can tell a debt from an equal one. */
   readonly occasion: readonly string[]
-  /** Those of them that are no dates. A new export can change the dates of a debt. */
+  /** Those of them that are no dates. A new export can change the dates of a debt. Bare digits may be a number. */
   readonly details: readonly string[]
   /** The number format of the amount, if it is a number in a workbook. */
   readonly format: string | undefined
@@ -294,7 +294,7 @@ function rowOf(line: Line, table: Table): ListRow {
     occasion: table.unread.flatMap((index) => cells[index] || []),
     details: table.unread
       .map((index) => (roles[index] === 'date' ? '' : (cells[index] ?? '')))
-      .filter((cell) => !isDate(cell)),
+      .filter((cell) => !isDate(cell) || /^\d+$/.test(cell)),
     format: facts?.[at.get('amount') ?? -1]?.format,
     others: cells.flatMap((cell, index) =>
       cell !== '' && (roles[index] === 'unknown' || roles[index] === 'detail')

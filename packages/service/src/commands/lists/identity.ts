@@ -133,9 +133,16 @@ async function chooseList(run: Run): Promise<Comparison> {
   }
   if (!isIntact(run, list) || sharesRows(run, list)) return askToChoose(run, list, [])
   await assertNoneInterrupted(run, list)
-  const hasGrown = list.pairs.size > 0 && run.rows.length > (lastPlaceOf(list)?.rows ?? Infinity)
-  if (hasGrown || lastAccepted(run, list) !== undefined) assertNonePaidElsewhere(run, list)
+  assertNonePaidElsewhere(run, list, uncoveredByName(run, list))
   return list
+}
+
+/** The name of a list declares its rows to be new debts. That covers neither added rows nor later payments of other lists. */
+function uncoveredByName(run: Run, list: Comparison): readonly Operation[] {
+  if (list.pairs.size === 0) return []
+  const hasGrown = run.rows.length > (lastPlaceOf(list)?.rows ?? Infinity)
+  const since = hasGrown ? '' : (list.operations[0]?.time ?? '')
+  return run.history.hinted.filter(unseenBy(run, list)).filter(({ time }) => time >= since)
 }
 
 /** `--continue` does not cover a row that another file has paid since the command began. */

@@ -5,6 +5,7 @@
  * exclude each other even if neither knows of the other. Any change to `contentOf` or `comparable` would pay existing lists twice.
  * @module
  */
+import type { ListPlace } from '../../api/list-place.ts'
 import type { Operation, Terms } from '../../api/types.ts'
 import { shortNameIn } from '../../business/names.ts'
 import { comparable, isLasting } from '../../operations/list-index.ts'
@@ -21,7 +22,7 @@ import {
   passesOf,
 } from './passes.ts'
 import type { ListedPayment } from './payments.ts'
-import { formOf, meaningOf } from './references.ts'
+import { formOf, meaningOf, monthOf } from './references.ts'
 
 interface Pair {
   readonly operation: Operation
@@ -117,6 +118,7 @@ const sharedFacts = (terms: Terms) => ({
   money: moneyIn(terms),
   reference: meaningOf(terms.reference),
   form: formOf(terms.reference),
+  month: monthOf(terms.reference),
 })
 
 /** An accounting program can give all rows new serial numbers in each export. These editions have not been numbered again. */
@@ -179,14 +181,32 @@ export function copiesOf(rows: readonly ListedPayment[]): ReadonlyMap<ListedPaym
   return new Map(groups.flatMap((same) => same.map((row) => [row, same.length])))
 }
 
+const countsBy = (all: readonly Operation[], nameOf: (one: Operation) => string) =>
+  new Map(groupsOf(all, nameOf).map((same) => [nameOf(same[0]), same.length]))
+const fileOf = ({ terms }: Operation): string => terms.list?.file ?? ''
+
+/** Whether a row and its payment differ in cells that could tell two such rows apart. */
+function mayBeAnotherRow(row: ListedPayment, likeness: Likeness, paid: ListPlace): boolean {
+  if (likeness === 'renumbered') return true
+  return row.period !== paid.period && !(isLasting(row.serial) && row.serial === paid.serial)
+}
+
 /** A user who removes rows from an unfinished list may keep only the unpaid ones among its equal rows. */
 function possiblyUnpaid({ rows, copies }: ComparedFile, pairs: Pairs, all: readonly Operation[]) {
-  const paid = new Map(groupsOf(all, contentIn).map((same) => [contentIn(same[0]), same.length]))
+  const [ofContent, ofFile] = [countsBy(all, contentIn), countsBy(all, fileOf)]
+  const ofEdition = countsBy(all, ({ terms }) => terms.list?.edition ?? '')
+  const pairedOfFile = countsBy(
+    Array.from(pairs.values(), ({ operation }) => operation),
+    fileOf,
+  )
   return [...pairs].filter(([row, { likeness, operation }]) => {
-    const { rows: length = 0, copies: before = 1 } = operation.terms.list ?? {}
-    if (likeness === 'renumbered') return Math.max(rows.length, all.length) < length
-    const lacksRows = rows.length < length || pairs.size < all.length
-    return lacksRows && Math.max(copies.get(row) ?? 1, paid.get(contentIn(operation)) ?? 1) < before
+    const { list } = operation.terms
+    if (list === undefined) return false
+    if (rows.length >= list.rows && pairedOfFile.get(list.file) === ofFile.get(list.file))
+      return false
+    if (mayBeAnotherRow(row, likeness, list)) return (ofEdition.get(list.edition) ?? 0) < list.rows
+    const count = Math.max(copies.get(row) ?? 1, ofContent.get(contentIn(operation)) ?? 1)
+    return count < (list.copies ?? 1)
   })
 }
 

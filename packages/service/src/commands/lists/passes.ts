@@ -23,6 +23,7 @@ export interface Facts {
   /** It is equal for the usual forms of one date or number. */
   readonly reference: string
   readonly form: string | undefined
+  readonly month: string | undefined
   /** The file has kept serial numbers of the file that made this payment. */
   readonly keepsSerial?: boolean
 }
@@ -37,8 +38,8 @@ export interface Pass {
   readonly fits?: (row: Facts, paid: Facts) => boolean
 }
 
-export const kindOf = ({ serial, form, keepsSerial, details }: Facts): string =>
-  `${isLasting(serial)} ${form} ${keepsSerial} ${details === undefined}`
+export const kindOf = ({ serial, form, month, keepsSerial, details }: Facts): string =>
+  `${isLasting(serial)} ${form} ${month} ${keepsSerial} ${details === undefined}`
 
 const maySwap = (row: Facts, paid: Facts): boolean =>
   !isLasting(row.serial) || !isLasting(paid.serial)
@@ -46,6 +47,8 @@ const mayBeRenumbered = (row: Facts, paid: Facts): boolean =>
   maySwap(row, paid) || !paid.keepsSerial
 const mayBeReformatted = (row: Facts, paid: Facts): boolean =>
   row.form !== paid.form && maySwap(row, paid)
+const mayBeSameValue = (row: Facts, paid: Facts): boolean =>
+  row.form !== paid.form && (!row.month || !paid.month || row.month === paid.month)
 const bySameValue: Pass['by'] = ({ form, money, reference }) => form && `${money} ${reference}`
 
 const BY_SERIAL: readonly Pass[] = [
@@ -59,11 +62,15 @@ const BY_SERIAL: readonly Pass[] = [
 const BY_CONTENT: readonly Pass[] = [
   { likeness: 'moved', by: (one) => one.content || one.formerContent, fits: maySwap },
   { likeness: 'renumbered', by: ({ content }) => content, fits: mayBeRenumbered },
-  { likeness: 'rewritten', by: bySameValue, fits: mayBeReformatted },
+  {
+    likeness: 'rewritten',
+    by: bySameValue,
+    fits: (row, paid) => mayBeSameValue(row, paid) && maySwap(row, paid),
+  },
   {
     likeness: 'renumbered',
     by: bySameValue,
-    fits: (row, paid) => row.form !== paid.form && mayBeRenumbered(row, paid),
+    fits: (row, paid) => mayBeSameValue(row, paid) && mayBeRenumbered(row, paid),
   },
 ]
 

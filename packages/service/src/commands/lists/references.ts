@@ -29,3 +29,7 @@ export function meaningOf(reference: string | undefined): string {
   // A spreadsheet gives a month its first day.
   return sorted.slice(sorted.length === 3 && sorted[0] === '1' ? 1 : 0).join()
 }
+
+/** Only a date that begins with its year shows which of its numbers is the month. */
+export const monthOf = (reference: string | undefined): string | undefined =>
+  /^20\d\d[-/.年]0?(\d\d?)[-/.月]\d\d?日?$/.exec(comparable(reference))?.[1]

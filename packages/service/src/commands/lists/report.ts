@@ -67,10 +67,14 @@ function leftOutLines(rows: readonly Row[]): readonly string[] {
     const { status, request, operation, possiblePayment } = row
     const payment = possiblePayment ?? operation
     if (status !== 'changed' || payment === undefined) return []
-    return `${rowText(row)}${request.reference ? ` for "${request.reference}"` : ''}, is left out: it ${possiblePayment ? 'may have been' : 'was'} ordered as ${paymentText(payment)}.`
+    const cells =
+      (payment.terms.list?.period ?? row.period) === row.period
+        ? ''
+        : ', with another title or further column'
+    return `${rowText(row)}${request.reference ? ` for "${request.reference}"` : ''}, is left out: it ${possiblePayment ? 'may have been' : 'was'} ordered as ${paymentText(payment)}${cells}.`
   })
   const advice =
-    'If you have changed or removed a paid row, undo that, run the same command again, and settle any difference separately. Do not restore a duplicate that is not owed. Move a row to a new list only if it is none of these payments.'
+    'If you have changed or removed a paid row, undo that, run the same command again, and settle any difference separately. Do not restore an unpaid row that is not owed. A row that is exactly such a payment needs nothing more. Move a row to a new list only if it is none of these payments.'
   return lines.length === 0 ? [] : [...lines, advice]
 }
 
