@@ -1,5 +1,4 @@
 // @module-tag long
-/** @module-tag long */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,7 +9,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { BUILT_COMMAND, testPorts } from './chain-kit.ts'
 import { setKeys } from './node-files.ts'
 
-/** The aim is 10 KB. Code allocates more until it is compiled, which takes longer on a busy machine. */
+/** The aim is 10 KB. */
 const BYTES_MAX = 12_500
 const TRANSACTIONS = 10_000
 /** Each collection of each thread prints the bytes since its last one. Small spaces leave few of them uncounted. */
@@ -20,6 +19,9 @@ const outputOf = (folder: string): string => readFileSync(join(folder, 'nohup.ou
 
 /** A scavenge during incremental marking reports the whole heap as allocated, so that marking is off. */
 const EXACT_COUNT = '--no-incremental-marking'
+
+/** Code allocates more until it is fully optimised. In the background, that would take longer on a busy machine. */
+const OPTIMISE_AT_ONCE = ['--no-maglev', '--no-concurrent-recompilation']
 
 function allocatedBytes(folder: string): number {
   const lines = outputOf(folder).matchAll(/\ballocated\W+(\d+)/g)
@@ -34,7 +36,7 @@ it('allocates few bytes for a native transfer over Channel, on all threads toget
     command: BUILT_COMMAND,
     nodeCount: 1,
     options: { ports: await testPorts(1) },
-    nodeFlags: [...NODE_FLAGS, EXACT_COUNT, '--trace-protector-invalidation'],
+    nodeFlags: [...NODE_FLAGS, ...OPTIMISE_AT_ONCE, EXACT_COUNT, '--trace-protector-invalidation'],
     print: () => {},
   })
   const node = nodes[0]!
