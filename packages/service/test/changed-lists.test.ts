@@ -66,6 +66,7 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     ['an amount and a number', 'shop,@0,,99', 'shop,@0,,100\nshop,@1,,99', '1,2'],
     ['another day', 'shop,@0,,2027/1/12', 'shop,@0,,2027/12/1', '1'],
     ['an amount with a rewritten date', 'shop,@0,,2027-03', 'shop,@1,,Mar-27', '1'],
+    ['an amount in a shorter file', 'shop,@0\nshop,@1,,X', 'shop,@5', '1'],
     ['the only amount', 'shop,@0', 'shop,@1', '1'],
     ['a reused serial number', `${header}R1,shop,@0,a`, `${header}R1,shop,@0,b`, '2'],
     ['a shifted correction', `${header}S1,shop,@0,a`, `${header}S1,shop,@1,b\nS2,shop,@2,a`, '2,3'],
@@ -111,8 +112,8 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
   })
 
   it('pays the rest of a list without its paid rows, but does not guess about an equal row', async () => {
-    const next = await begin('shop,@0\nshop,@1', 1)
-    expect(await next('shop,@1')).toEqual({ exitCode: 0, leftOut: '', paid: '@1' })
+    const next = await begin('shop,@0,,D\nshop,@1,,E', 1)
+    expect(await next('shop,@1,,E')).toEqual({ exitCode: 0, leftOut: '', paid: '@1' })
     const all = 'shop,@0,,F\nshop,@0,,F\nshop,@1,,G'
     const twins = await begin(all, 1)
     expect(await twins('shop,@0,,F\nshop,@1,,G')).toEqual({ exitCode: 1, leftOut: '1', paid: '@1' })

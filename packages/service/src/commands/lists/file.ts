@@ -28,7 +28,7 @@ import {
   skipAdvice,
   titleCells,
 } from './totals.ts'
-import { TOTAL, isAmount, isDate, plain, unitsIn } from './words.ts'
+import { isAmount, isDate, plain, TOTAL, unitsIn } from './words.ts'
 
 const ROWS_MAX = 20_000
 const REMARKS_MAX = 1000

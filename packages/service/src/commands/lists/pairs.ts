@@ -162,15 +162,12 @@ function indexOf(paid: Iterable<[Operation, Facts]>, { by, fits }: Pass) {
 }
 
 /** A filter for the payments from earlier editions of the file. */
-function fromEditionsOf({ name, rows }: ComparedFile, pairs: Pairs, all: readonly Operation[]) {
+function fromEditionsOf({ name }: ComparedFile, pairs: Pairs, all: readonly Operation[]) {
   const paired = Array.from(pairs.values(), ({ operation }) => operation)
   const chosen = all.filter(({ terms }) => terms.list?.isChosen)
   const files = new Set([...paired, ...chosen].map(({ terms }) => terms.list?.file))
-  // A shorter file without any paid row is the rest of its list.
   return ({ terms: { list } }: Operation): boolean =>
-    pairs.size === 0
-      ? list?.file === name && list.rows <= rows.length
-      : files.has(list?.file) || list?.file === name
+    list?.file === name || (pairs.size > 0 && files.has(list?.file))
 }
 
 /** How many rows equal each row. */
