@@ -1,6 +1,7 @@
 // @module-tag system
-import { writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/payments.ts'
 import { commands, type ServiceClient } from '../src/internal.ts'
@@ -160,6 +161,28 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     const stop = { exitCode: 2, text: expect.stringContaining('check line 2') }
     for (const content of [list, list.replace('933', '934')])
       expect(await run('s', content, { batch: 's' })).toEqual(stop)
+  })
+
+  it('does not guess about a replaced row, also after the loss of the journal', async () => {
+    const twins = await begin('shop,@0,,L\nshop,@0,,L', 1)
+    const order = await begin(`${orders}shop,@0,goods,PO-1,`)
+    await client.gateway.close()
+    rmSync(memberPath(members.initOf('bank').folder, 'journal'), { recursive: true })
+    client = members.open('bank')
+    expect(await twins('shop,@0,,L\nshop,@1,,M')).toEqual({ exitCode: 1, leftOut: '1', paid: '@1' })
+    expect(await order(`${orders}shop,@0,goods,PO-2,`)).toEqual({
+      exitCode: 1,
+      leftOut: '2',
+      paid: '0',
+    })
+  })
+
+  it('asks whether a wholly different row stands for a missing payment', async () => {
+    await run('t', 'shop,941,,N', { batch: 't' })
+    expect(await run('t', 'shop,942,,O', { batch: 't' })).toEqual({
+      exitCode: 2,
+      text: expect.stringMatching(/lacks 941 cny.*to pay line 1. First make sure/s),
+    })
   })
 
   it('needs a confirmation for each row that another list has paid', async () => {

@@ -361,9 +361,14 @@ async function askToChoose(
     others.some(({ pairs }) => /equal|moved|renumbered/.test(pairs.get(row)?.likeness ?? '')),
   )
   const due = open.filter((row) => !list.ambiguous.has(row))
+  const missing = missingIn(run, list)
+  const condition =
+    missing.length > 0 && due.length > 0
+      ? '. First make sure that none of these rows is a changed form of a payment that the file lacks'
+      : ' and to repeat no earlier payment'
   const sameList =
     adviceOnPaidElsewhere(run, list) ??
-    `add --continue ${list.id} to pay ${linesText(due)} and to repeat no earlier payment`
+    `add --continue ${list.id} to pay ${linesText(due)}${condition}`
   const lines = [
     // The least certain pairs are the last ones, and the user must see those.
     ...[...list.pairs]
@@ -372,7 +377,7 @@ async function askToChoose(
         ([{ line }, { operation, likeness }]) =>
           `Line ${line} ${LIKENESS_TEXTS[likeness]} ${paymentText(operation)} in ${originOf(operation)}.`,
       ),
-    ...missingIn(run, list)
+    ...missing
       .slice(0, SHOWN_MAX)
       .map((one) => `The file lacks ${paymentText(one)}, which is in ${originOf(one)}.`),
     elsewhere.length > 0

@@ -188,7 +188,7 @@ function mayBeAnotherRow(row: ListedPayment, likeness: Likeness, paid: ListPlace
   return row.period !== paid.period && !(isLasting(row.serial) && row.serial === paid.serial)
 }
 
-/** A user who removes rows from an unfinished list may keep only the unpaid ones among its equal rows. */
+/** A user who removes or replaces rows of an unfinished list may keep only the unpaid ones among its equal rows. */
 function possiblyUnpaid({ rows, copies }: ComparedFile, pairs: Pairs, all: readonly Operation[]) {
   const [ofContent, ofFile] = [countsBy(all, contentIn), countsBy(all, fileOf)]
   const ofEdition = countsBy(all, ({ terms }) => terms.list?.edition ?? '')
@@ -199,11 +199,12 @@ function possiblyUnpaid({ rows, copies }: ComparedFile, pairs: Pairs, all: reado
   return [...pairs].filter(([row, { likeness, operation }]) => {
     const { list } = operation.terms
     if (list === undefined) return false
-    if (rows.length >= list.rows && pairedOfFile.get(list.file) === ofFile.get(list.file))
-      return false
-    if (mayBeAnotherRow(row, likeness, list)) return (ofEdition.get(list.edition) ?? 0) < list.rows
     const count = Math.max(copies.get(row) ?? 1, ofContent.get(contentIn(operation)) ?? 1)
-    return count < (list.copies ?? 1)
+    if (count < (list.copies ?? 1)) return true
+    const lacksRows =
+      rows.length < list.rows || pairedOfFile.get(list.file) !== ofFile.get(list.file)
+    const isUnfinished = (ofEdition.get(list.edition) ?? 0) < list.rows
+    return lacksRows && isUnfinished && mayBeAnotherRow(row, likeness, list)
   })
 }
 
