@@ -79,6 +79,14 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     ],
     method: 'Each row is one run of `npx bcos-ts bench -n 1 -t 40000 --warm-up 20000`.',
   },
+  allocation: {
+    title: 'a native transfer over Channel',
+    columns: { kb: 'KB allocated on all threads' },
+    runs: [
+      { row: 'one node', command: script('e2e', 'allocation', '{10000|1000}'), missedGoalCode: 3 },
+    ],
+    method: 'One run of 10,000 transfers, after 20,000 that warm up. The limit is 12.5 KB.',
+  },
   proofs: {
     title: 'CPU ms for',
     columns: { proveMs: 'proving', verifyMs: 'verifying' },
