@@ -5,10 +5,10 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 import { HANG_MS } from './packages/common/src/testing/until.ts'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
 import { findCompilerCache } from './scripts/test-run/compiler-cache.ts'
-import { RecordedPasses } from './scripts/test-run/recorded-passes.ts'
-import { SlowestFirst, timeRecorder } from './scripts/test-run/slowest-first.ts'
+import { selectFiles } from './scripts/test-run/selection.ts'
+import { SlowestFirst } from './scripts/test-run/slowest-first.ts'
 import { SummaryReporter } from './scripts/test-run/summary-reporter.ts'
-import { findOtherFiles, findPlatformFiles, tierGuard } from './scripts/test-run/tiers.ts'
+import { tierGuard } from './scripts/test-run/tiers.ts'
 
 /** The tiers of a run of `scripts/test.mjs`, with commas between them. It builds first, and tests the built code. */
 const run = process.env['BCOS_TS_TEST_RUN']
@@ -16,23 +16,9 @@ const run = process.env['BCOS_TS_TEST_RUN']
 const isBuilt = run !== undefined
 const conditions = [...(isBuilt ? [] : ['@bcos-ts/source']), ...defaultServerConditions]
 
-const recordedPasses = new RecordedPasses(import.meta.dirname)
-const isSelective = run === 'long' && process.env['BCOS_TS_ALL'] !== '1'
-const leftOut = isSelective ? recordedPasses.unchanged() : []
-const notRun = [
-  ...leftOut.map(
-    (file) => `the long tests of ${file}, whose inputs are unchanged (--all runs them)`,
-  ),
-  ...(isSelective ? findPlatformFiles(import.meta.dirname) : []).map(
-    (file) => `the platform tests of ${file} (.ci/run platform runs them)`,
-  ),
-]
 const tiers = run?.split(',') ?? ['quick', 'system']
-const excluded = [
-  '**/node_modules/**',
-  ...leftOut,
-  ...(isBuilt ? findOtherFiles(import.meta.dirname, tiers) : []),
-]
+const selection = isBuilt ? selectFiles(import.meta.dirname, tiers) : undefined
+const excluded = ['**/node_modules/**', ...(selection?.leftOut ?? [])]
 
 const REGISTRY = 'packages/e2e/test/docs/registry.test.ts'
 const INSTALLATION = 'packages/e2e/test/docs/installation.test.ts'
@@ -91,8 +77,12 @@ const projects: TestProjectInlineConfiguration[] = [
       globalSetup: [
         'packages/e2e/test/bundle/setup.ts',
         'packages/storage-sql/test/shared-servers.ts',
+        'scripts/test-run/alliance-lock.ts',
       ],
-      setupFiles: isBuilt ? ['packages/node/test/bundled-threads.ts'] : [],
+      setupFiles: [
+        ...(isBuilt ? ['packages/node/test/bundled-threads.ts'] : []),
+        'scripts/test-run/wait-for-alliance-lock.ts',
+      ],
       benchmark: { include: ['packages/*/{src,bench}/**/*.bench.ts'] },
     },
   },
@@ -121,6 +111,7 @@ export default defineConfig({
         description: 'Needs other programs or many processes, or takes many seconds.',
       },
       { name: 'long', description: 'Repeats a feature at length.' },
+      { name: 'essential', description: 'Is long, and runs in the gate all the same.' },
       {
         name: 'platform',
         description: 'Installs the product, or runs it on another platform.',
@@ -129,11 +120,11 @@ export default defineConfig({
     ],
     reporters: [
       'default',
-      recordedPasses,
-      timeRecorder,
+      ...(selection?.recorders ?? []),
       tierGuard,
-      new SummaryReporter(tiers, notRun),
+      new SummaryReporter(tiers, selection?.passedEarlier),
     ],
+    passWithNoTests: selection?.mayBeEmpty ?? false,
     server: { deps: { external: [BUILT_FILES] } },
     // A worker loads the packages once for all its files, so a test must undo what it changes in its process.
     isolate: false,

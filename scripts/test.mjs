@@ -1,40 +1,59 @@
 // `npm test`: installs what is missing, builds, checks, and runs the quick tier of the tests. It ends with its time.
-//   --system, --long, --platform  run that tier instead, without the checks
-//   --all           with --long: also the tests with a recorded pass
+//   --system, --essential, --long, --platform  run that tier instead, without the checks
+//   --subject=NAME  runs only the files of a subject of test-run/subjects.json
+//   --record-passes notes each file that passes
+//   --continue      leaves out the noted files, unless a source has changed
 //   --checks        runs the checks and no test
 //   --no-checks     runs the tests and no check
 //   --no-build      tests what is built, as turbo does for one package
 //   --record-times  writes the seconds of the slow files into test-run/slow-files.json
-// Other arguments go to vitest, and leave out the checks. Named files run their quick and their system tests.
+// Other arguments go to vitest, and leave out the checks. Named files run their quick and their system tests,
+// and with --long their long and their essential tests.
 import '../packages/cli/bin/node-version.js'
-import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
+import { chmodSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { ensureBuilt, pnpm, ROOT, run } from './workspace.mjs'
 
 const OWN_FLAGS = new Set([
   '--system',
+  '--essential',
   '--long',
   '--platform',
   '--no-build',
   '--record-times',
-  '--all',
+  '--record-passes',
+  '--continue',
   '--checks',
   '--no-checks',
 ])
 /** The tests of each tier, as `tierOf` of test-run/tiers.ts defines them. */
 const FILTERS = {
-  quick: '(!system && !long && !platform)',
-  system: '(system && !long && !platform)',
-  long: '(long && !platform)',
+  quick: '(!system && !long && !essential && !platform)',
+  system: '(system && !long && !essential && !platform)',
+  essential: '(essential && !platform)',
+  long: '(long && !essential && !platform)',
   platform: 'platform',
 }
 
+const SUBJECT = '--subject='
+/** A named file also runs its tests of the neighbouring tier. */
+const NEIGHBOURS = { quick: 'system', long: 'essential' }
+
 const has = (flag) => process.argv.includes(flag)
-const args = process.argv.slice(2).filter((arg) => !OWN_FLAGS.has(arg))
+const args = process.argv.slice(2).filter((arg) => !OWN_FLAGS.has(arg) && !arg.startsWith(SUBJECT))
+const subject = process.argv.find((arg) => arg.startsWith(SUBJECT))?.slice(SUBJECT.length)
+const isRecordingPasses = has('--record-passes') || has('--continue')
+const isRecording = isRecordingPasses || has('--record-times')
 const namesFiles = args.some((arg) => !arg.startsWith('-'))
-const tier = ['platform', 'long', 'system'].find((one) => has(`--${one}`)) ?? 'quick'
-const tiers = tier === 'quick' && namesFiles ? ['quick', 'system'] : [tier]
+const tier = ['platform', 'essential', 'long', 'system'].find((one) => has(`--${one}`)) ?? 'quick'
+const tiers = namesFiles && !isRecording && tier in NEIGHBOURS ? [tier, NEIGHBOURS[tier]] : [tier]
+
+const subjects = JSON.parse(readFileSync(join(ROOT, 'scripts/test-run/subjects.json'), 'utf8'))
+if (subject !== undefined && !Object.hasOwn(subjects, subject)) {
+  console.error(`There is no subject "${subject}". Choose ${Object.keys(subjects).join(', ')}.`)
+  process.exit(2)
+}
 
 /** Runs vitest with one temporary folder, so that nothing is left of a failed test. */
 function runTests() {
@@ -44,8 +63,9 @@ function runTests() {
   chmodSync(folder, 0o1777)
   const env = {
     BCOS_TS_TEST_RUN: tiers.join(),
-    BCOS_TS_ALL: has('--all') || namesFiles ? '1' : '',
-    BCOS_TS_RECORD_TIMES: has('--record-times') ? '1' : '',
+    BCOS_TS_SUBJECT: subject,
+    BCOS_TS_PASSES: isRecordingPasses ? (has('--continue') ? 'continue' : 'record') : undefined,
+    BCOS_TS_RECORD_TIMES: has('--record-times') ? '1' : undefined,
     BCOS_TS_SOLC_CACHE: process.env['BCOS_TS_SOLC_CACHE'] ?? mkdtempSync(join(folder, 'solc-')),
     [process.platform === 'win32' ? 'TEMP' : 'TMPDIR']: folder,
     // Starting it through pnpm would take seconds.

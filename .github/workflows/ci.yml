@@ -4,7 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # Nightly, by hand and for a release, all tests run: also the tier platform, and those with a recorded pass.
+  # Nightly, by hand and for a release, the tier platform runs too.
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
@@ -53,10 +53,10 @@ jobs:
         part:
           - system --shard=1/2
           - system --shard=2/2
-          - long --shard=1/4
-          - long --shard=2/4
-          - long --shard=3/4
-          - long --shard=4/4
+          - essential
+          - long --shard=1/3
+          - long --shard=2/3
+          - long --shard=3/3
           - platform
         exclude:
           - { all: false, part: platform }
@@ -91,7 +91,7 @@ jobs:
           folder="$(mktemp -d)"
           curl --fail --silent --show-error --location "$URL" | tar -xz -C "$folder"
           echo "BCOS_TS_ETHEREUM_TESTS=$folder" >> "$GITHUB_ENV"
-      - run: .ci/run ${{ matrix.part }} ${{ matrix.all && '--all' || '' }}
+      - run: .ci/run ${{ matrix.part }}
 
   cores:
     name: speed by cores

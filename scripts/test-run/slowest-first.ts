@@ -1,16 +1,9 @@
-import { readFileSync, writeFileSync } from 'node:fs'
 import { relative } from 'node:path'
-import { BaseSequencer, type Reporter, type TestModule, type TestSpecification } from 'vitest/node'
-import { secondsOfFiles } from './summary-reporter.ts'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { runsAlliance } from './alliance-lock.ts'
+import { recordedSecondsOf } from './recorded-times.ts'
 
-const RECORD = new URL('slow-files.json', import.meta.url)
-const ALLIANCE = /\b(?:TestAlliance|createMachines|GuideMembers|SUPPLY_CHAIN)\b|demo --alliance/
-const SLOW_SECONDS = 5
-const tier = process.env['BCOS_TS_TEST_RUN'] ?? 'quick'
-
-/** The seconds of the slow files of each tier. A missing or stale line only costs time. */
-const readRecord = (): Record<string, Record<string, number>> =>
-  JSON.parse(readFileSync(RECORD, 'utf8'))
+const tiers = (process.env['BCOS_TS_TEST_RUN'] ?? 'quick').split(',')
 
 /**
  * Starts the slowest files first, so that no core waits for one of them at the end. In a fresh clone Vitest goes by size,
@@ -18,7 +11,7 @@ const readRecord = (): Record<string, Record<string, number>> =>
  */
 export class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const slow = readRecord()[tier] ?? {}
+    const slow: Record<string, number> = Object.assign({}, ...tiers.map(recordedSecondsOf))
     const seconds = ({ moduleId }: TestSpecification): number =>
       slow[relative(this.ctx.config.root, moduleId).replaceAll('\\', '/')] ?? 1
     // A change of project replaces a worker, so the files of a project stay together.
@@ -26,10 +19,9 @@ export class SlowestFirst extends BaseSequencer {
     // oxlint-disable-next-line unicorn/no-array-sort -- a method of the sequencer
     const bySize = await super.sort(files)
     const slowestFirst = bySize.toSorted((a, b) => seconds(b) - seconds(a))
-    // Idle members need processor time too, so several alliances at once leave little of it for their tests. The files of
-    // each kind are therefore spread over the whole run.
+    // Alliances run one at a time. The files of each kind are spread over the whole run, so that few workers wait for the lock.
     const starts = [true, false].flatMap((kind) => {
-      const ofKind = slowestFirst.filter((file) => runsAlliance(file) === kind)
+      const ofKind = slowestFirst.filter((file) => runsAlliance(file.moduleId) === kind)
       const total = ofKind.reduce((sum, file) => sum + seconds(file), 0)
       let elapsed = 0
       return ofKind.map((file) => {
@@ -43,16 +35,3 @@ export class SlowestFirst extends BaseSequencer {
       .map(({ file }) => file)
   }
 }
-
-const runsAlliance = ({ moduleId }: TestSpecification): boolean =>
-  ALLIANCE.test(readFileSync(moduleId, 'utf8'))
-
-/** With `--record-times`, a run replaces the record of its tier. */
-export const timeRecorder = {
-  onTestRunEnd(modules: readonly TestModule[]): void {
-    if (process.env['BCOS_TS_RECORD_TIMES'] !== '1') return
-    const slow = secondsOfFiles(modules).filter(([, seconds]) => seconds >= SLOW_SECONDS)
-    const record = { ...readRecord(), [tier]: Object.fromEntries(slow) }
-    writeFileSync(RECORD, `${JSON.stringify(record, null, 2)}\n`)
-  },
-} satisfies Reporter

@@ -9,7 +9,7 @@ const VITEST = join(import.meta.dirname, '..', '..', 'node_modules', 'vitest', '
 const CONFIG = `
 import { SummaryReporter } from ${JSON.stringify(join(import.meta.dirname, 'summary-reporter.ts'))}
 const tags = [{ name: 'long' }, { name: 'processor' }]
-export default { test: { globals: true, tags, reporters: [new SummaryReporter(['quick'], ['b.test.js'])] } }`
+export default { test: { globals: true, tags, reporters: [new SummaryReporter(['quick'])] } }`
 const TESTS = `
 it('runs', () => {})
 it('belongs to the other run', { tags: 'long' }, () => {})
@@ -47,7 +47,6 @@ it.each([
     a.test.js
   install a browser (1 skipped)
     a.test.js
-Not run: b.test.js
 `)
   expect([status, read('counts')]).toEqual([wanted.status, wanted.counts])
 })

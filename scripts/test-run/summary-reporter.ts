@@ -14,12 +14,15 @@ const CAUSE_LENGTH_MAX = 800
  */
 export class SummaryReporter implements Reporter {
   readonly #tiers: readonly string[]
-  readonly #notRun: readonly string[]
+  readonly #passedEarlier: number
 
-  /** The tests of other tiers do not count as skipped, because they belong to another run. */
-  constructor(tiers: readonly string[], notRun: readonly string[] = []) {
+  /**
+   * The tests of other tiers do not count as skipped, because they belong to another run. `passedEarlier` is the number of
+   * tests that a continued run leaves out.
+   */
+  constructor(tiers: readonly string[], passedEarlier = 0) {
     this.#tiers = tiers
-    this.#notRun = notRun
+    this.#passedEarlier = passedEarlier
   }
 
   onTestRunEnd(modules: readonly TestModule[]): void {
@@ -29,7 +32,8 @@ export class SummaryReporter implements Reporter {
     const withState = (state: string) => tests.filter((test) => test.result().state === state)
     const skipped = withState('skipped')
     console.log(`${listSlowest(modules)}\n${listOf(skipped)}`)
-    for (const what of this.#notRun) console.log(`Not run: ${what}`)
+    if (this.#passedEarlier > 0)
+      console.log(`Passed in an earlier run with the same sources: ${this.#passedEarlier} tests.`)
     const isStrict = process.env['BCOS_TS_NO_SKIPS'] === '1'
     const refused = isStrict ? skipped.filter((test) => !maySkip(test)).length : 0
     if (refused > 0) {
@@ -45,10 +49,8 @@ export class SummaryReporter implements Reporter {
     }
     const counts = process.env['BCOS_TS_COUNTS']
     if (counts === undefined) return
-    appendFileSync(
-      counts,
-      `${withState('passed').length} ${withState('failed').length + refused}\n`,
-    )
+    const passed = withState('passed').length + this.#passedEarlier
+    appendFileSync(counts, `${passed} ${withState('failed').length + refused}\n`)
   }
 }
 

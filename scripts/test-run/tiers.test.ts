@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { findOtherFiles } from './tiers.ts'
+import { findFilesOfTiers, listTestFiles } from './tiers.ts'
 
 const VITEST = join(import.meta.dirname, '..', '..', 'node_modules', 'vitest', 'vitest.mjs')
 const CONFIG = `
@@ -32,7 +32,9 @@ it('leaves out the files without the tag, and fails for one that hides it', () =
   const hidden = `${folder}/hidden.test.ts`
   writeFileSync(join(cwd, '.gitignore'), '')
   const leftOutBy = (...tiers: string[]) =>
-    findOtherFiles(cwd, tiers).map((file) => basename(file, '.test.ts'))
+    listTestFiles(cwd)
+      .filter((file) => !findFilesOfTiers(cwd, tiers).includes(file))
+      .map((file) => basename(file, '.test.ts'))
   expect(leftOutBy('quick')).toEqual(['system', 'whole'])
   expect(leftOutBy('system')).toEqual(['helped', 'hidden', 'short', 'tagged', 'whole'])
   expect(leftOutBy('long')).toEqual(['hidden', 'mixed', 'short'])
@@ -41,6 +43,6 @@ it('leaves out the files without the tag, and fails for one that hides it', () =
   const args = [VITEST, 'run', '--tags-filter=!long']
   expect(spawnSync(process.execPath, args, { cwd, env: {}, encoding: 'utf8' })).toMatchObject({
     status: 1,
-    stdout: `The long tests of ${hidden} would never run: write 'long' in it.\n`,
+    stdout: `The long tests of ${hidden} would never run: write tags: 'long' in it.\n`,
   })
 })

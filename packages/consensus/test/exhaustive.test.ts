@@ -13,7 +13,7 @@ describe('the shipping step in a symbolic group of four, one of which lies', () 
   for (const [index, sizes] of runs.entries()) {
     const { heights, views, liar } = sizes
     // The other runs repeat the second one with another liar.
-    const options = { tags: index < 2 ? [] : ['long'] }
+    const options = { tags: index < 2 ? [] : ['essential'] }
     it(
       `heights ${heights}, views ${views}, sealer ${liar} lies: no state breaks an invariant`,
       options,

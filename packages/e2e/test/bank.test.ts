@@ -116,9 +116,9 @@ describe('the bank', () => {
         'approval loss of service/settings.json',
       ],
     ],
-  ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)
+  ])('keeps every promise with the further seed %i', { tags: 'essential' }, expectNoFault)
 
-  it('confirms an invoice once, and signs no theft as a vote', { tags: 'long' }, async () => {
+  it('confirms an invoice once, and signs no theft as a vote', { tags: 'essential' }, async () => {
     const plan = planOf(4010)
     const steps = plan.steps.filter(({ kind }) => kind === 'invoices' || kind === 'agentVote')
     const features = { ...plan.features, hasBridge: false }
@@ -131,7 +131,7 @@ describe('the bank', () => {
     })
   })
 
-  it('pays each row of a list once beside other commands', { tags: 'long' }, async () => {
+  it('pays each row of a list once beside other commands', { tags: 'essential' }, async () => {
     // This seed has hidden assets and the national suite.
     const plan = planOf(4013)
     const steps = plan.steps.filter(
@@ -150,28 +150,32 @@ describe('the bank', () => {
     })
   })
 
-  it('finds the faults of a group without the extension ownership', { tags: 'long' }, async () => {
-    const { findings } = await runPlan(withoutOwnership(planOf(2163)), servers)
-    expect(findings.map(({ fault }) => fault)).toEqual(
-      expect.arrayContaining([
-        'a payment by own key succeeds although the key is retired',
-        'a payment by delegation succeeds although the key is retired',
-        'a payment by successor is refused',
-        'a replaced root key pays after another member has registered it',
-      ]),
-    )
-  })
+  it(
+    'finds the faults of a group without the extension ownership',
+    { tags: 'essential' },
+    async () => {
+      const { findings } = await runPlan(withoutOwnership(planOf(2163)), servers)
+      expect(findings.map(({ fault }) => fault)).toEqual(
+        expect.arrayContaining([
+          'a payment by own key succeeds although the key is retired',
+          'a payment by delegation succeeds although the key is retired',
+          'a payment by successor is refused',
+          'a replaced root key pays after another member has registered it',
+        ]),
+      )
+    },
+  )
 
   const noServer = whyNoDatabaseServer('postgres')
   it.skipIf(noServer !== undefined)(
     `keeps every promise when a standby takes over${noServer === undefined ? '' : ` (skipped: ${noServer})`}`,
-    { tags: 'long' },
+    { tags: 'essential' },
     () => expectNoFault(84, ['node standby']),
   )
 
   it(
     'relays the messages behind one that needs too much work, although nodes pause the relay',
-    { tags: 'long' },
+    { tags: 'essential' },
     async () => {
       const send = { kind: 'send', by: ['bob'], via: 'sdk' } as const
       const message = (to: 'puppet' | 'clone'): Step => ({
@@ -192,27 +196,31 @@ describe('the bank', () => {
     },
   )
 
-  it('finds a rule that is switched off, and shrinks its steps', { tags: 'long' }, async () => {
-    const { features, steps } = planOf(12)
-    const grant = { do: 'grant', right: 'operator', value: 'alice' } as const
-    const send = { kind: 'send', group: 1, via: 'sdk' } as const
-    const faulty: readonly Step[] = [
-      {
-        ...send,
-        by: ['bob'],
-        call: { do: 'setHook', on: 'puppet', program: [{ op: 'call', call: grant }] },
-      },
-      { ...send, by: ['member0'], call: { do: 'pay', asset: 'coin', to: 'puppet', amount: 1 } },
-    ]
+  it(
+    'finds a rule that is switched off, and shrinks its steps',
+    { tags: 'essential' },
+    async () => {
+      const { features, steps } = planOf(12)
+      const grant = { do: 'grant', right: 'operator', value: 'alice' } as const
+      const send = { kind: 'send', group: 1, via: 'sdk' } as const
+      const faulty: readonly Step[] = [
+        {
+          ...send,
+          by: ['bob'],
+          call: { do: 'setHook', on: 'puppet', program: [{ op: 'call', call: grant }] },
+        },
+        { ...send, by: ['member0'], call: { do: 'pay', asset: 'coin', to: 'puppet', amount: 1 } },
+      ]
 
-    const plan: Plan = {
-      seed: 0,
-      features: { ...features, isOlder: true, setting: 'refuse_indirect_administration=false' },
-      steps: [steps[0]!, faulty[0]!, { kind: 'retry', group: 2 }, faulty[1]!],
-    }
-    const shows = async (one: Plan): Promise<boolean> =>
-      (await runPlan(one, servers)).findings.some(({ rule }) => rule === 'rights')
+      const plan: Plan = {
+        seed: 0,
+        features: { ...features, isOlder: true, setting: 'refuse_indirect_administration=false' },
+        steps: [steps[0]!, faulty[0]!, { kind: 'retry', group: 2 }, faulty[1]!],
+      }
+      const shows = async (one: Plan): Promise<boolean> =>
+        (await runPlan(one, servers)).findings.some(({ rule }) => rule === 'rights')
 
-    expect((await shrink(plan, shows)).steps).toEqual(faulty)
-  })
+      expect((await shrink(plan, shows)).steps).toEqual(faulty)
+    },
+  )
 })

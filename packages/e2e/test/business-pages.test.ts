@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag essential
 /**
  * Clerks finance an invoice in a real browser, in an alliance of real processes. Nobody types an address.
  * `BCOS_TS_SCREENSHOTS=FOLDER` also writes a picture of each page, in both sizes and languages.

@@ -25,7 +25,7 @@ describe('whole members', () => {
     expect([...toured, ...NOT_IN_TOUR].toSorted()).toEqual(steps.toSorted())
   })
 
-  it('keep their money through cheats and emergencies', { tags: 'long' }, async () => {
+  it('keep their money through cheats and emergencies', { tags: 'essential' }, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'member-plan-'))
     const [file, features] = [join(folder, 'plan.json'), { shape: 'supplier', suite: 'standard' }]
     writeFileSync(file, JSON.stringify({ seed: 0, features, steps: TOUR }))

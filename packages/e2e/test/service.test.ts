@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag essential
 /** The service of a member in real processes: 1,000 payments through crashes, and the loss of a machine. */
 import { createHmac } from 'node:crypto'
 import { renameSync } from 'node:fs'

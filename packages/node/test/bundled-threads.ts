@@ -15,7 +15,7 @@ const MANY_THREADS = /\/(?:e2e|web)\/test\/|\/storage-sql\/test\/(?!same-rows)|\
 const command = process.env['BCOS_TS_TEST_COMMAND']
 
 function findProgram(entry: string | URL, folder: string): string | URL {
-  const isLong = process.env['BCOS_TS_TEST_RUN'] === 'long'
+  const isLong = /long|essential/.test(process.env['BCOS_TS_TEST_RUN'] ?? '')
   if (isLong && !MANY_THREADS.test(expect.getState().testPath ?? '')) return entry
   const name = BUILT_PROGRAM.exec(String(entry))?.[1]
   const starter = join(folder, `${name}.cjs`)

@@ -3,5 +3,5 @@ import { describe } from 'vitest'
 import { testSeeds } from './seed-chunks.ts'
 
 describe('rPBFT: whoever works and whoever fails, blocks stay agreed, valid, durable, rotate when due, and go on', () => {
-  testSeeds(160, { isRotating: true })
+  testSeeds({ count: 160, tags: 'long' }, { isRotating: true })
 })

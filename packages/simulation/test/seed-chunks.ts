@@ -23,10 +23,13 @@ export async function failuresOf(
   return report.failures
 }
 
-/** Tests the seeds from 1 in chunks. All but the first chunk are long tests. */
-export function testSeeds(count: number, options: Options = {}): void {
+/** Tests the seeds from 1 in chunks. All but the first chunk get the tag. */
+export function testSeeds(
+  { count, tags }: { count: number; tags: string },
+  options: Options = {},
+): void {
   for (let first = 1; first <= count; first += CHUNK) {
-    it(`seeds from ${first}, ${CHUNK} of them`, { tags: first === 1 ? [] : 'long' }, async () => {
+    it(`seeds from ${first}, ${CHUNK} of them`, { tags: first === 1 ? [] : tags }, async () => {
       expect(await failuresOf(first, CHUNK, options)).toEqual([])
     })
   }

@@ -4,7 +4,7 @@ import { simulate } from '../src/simulation.ts'
 import { failuresOf, testSeeds } from './seed-chunks.ts'
 
 describe('crashes, bad links, torn records and a liar: blocks stay agreed, valid, durable, and go on', () => {
-  testSeeds(320)
+  testSeeds({ count: 320, tags: 'essential' })
 
   it('the same with blocks that are too large to be sent again and again', async () => {
     expect(await failuresOf(1, 10, { dataBytes: 70_000 })).toEqual([])

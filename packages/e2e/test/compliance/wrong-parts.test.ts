@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag essential
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
@@ -24,7 +24,7 @@ const FINDINGS: Readonly<Record<string, string>> = {
 
 it(
   'each compliance suite fails for a part with a deliberate mistake',
-  { tags: 'long' },
+  { tags: 'essential' },
   async () => {
     const report = await new Promise<string>((resolve) => {
       const command = [VITEST, 'run', '--reporter=json']

@@ -110,10 +110,7 @@ async function encryptBank(members: GuideMembers): Promise<Job> {
   return keyManager
 }
 
-describe.each([
-  ['standard', ''],
-  ['national and encrypted', '--guomi'],
-])('three banks and their regulator, %s', { timeout: LONG_MS }, (_, flags) => {
+function testMembers(flags: string): void {
   let members: GuideMembers
   let paid = 2500
 
@@ -221,4 +218,9 @@ describe.each([
     expect(audit).toMatch(/ 2500 [^]* 77 /)
     expect(readFileSync(members.path('authority', 'invoice.txt'), 'utf8')).toBe('Invoice 7731')
   })
+}
+
+describe('three banks and their regulator', { timeout: LONG_MS }, () => {
+  describe('standard', { tags: 'essential' }, () => testMembers(''))
+  describe('national and encrypted', () => testMembers('--guomi'))
 })

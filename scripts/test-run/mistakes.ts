@@ -1,0 +1,109 @@
+/**
+ * Mistakes in storage, recovery and the service that the gate must find. `npm run test:mistakes` plants them one at a time.
+ * The tests of consensus and the bank test plant their own.
+ * @module
+ */
+
+export interface Mistake {
+  readonly name: string
+  readonly file: string
+  /** A text that the file has exactly once. */
+  readonly correct: string
+  readonly wrong: string
+  /** A file whose quick or system tests fail. */
+  readonly foundBy: string
+}
+
+export const MISTAKES: readonly Mistake[] = [
+  {
+    name: 'storage: a damaged value is returned',
+    file: 'packages/storage-crud/src/bytes/checked-store.ts',
+    correct: 'if (value[1 + i] !== ((check >>> (8 * i)) & 0xff)) {',
+    wrong: 'if (check === -0.5) {',
+    foundBy: 'packages/storage-crud/test/damage.test.ts',
+  },
+  {
+    name: 'storage: a block is not synced to disk',
+    file: 'packages/storage-crud/src/bytes/level-store.ts',
+    correct: 'chain.write({ sync: true })',
+    wrong: 'chain.write({ sync: false })',
+    foundBy: 'packages/storage-crud/test/level.test.ts',
+  },
+  {
+    name: 'storage: a block overwrites the records of a failed one',
+    file: 'packages/storage-crud/src/block-files/block-writer.ts',
+    correct: 'if (this.#failure !== undefined) throw this.#failure',
+    wrong: '',
+    foundBy: 'packages/storage-crud/test/block-files.test.ts',
+  },
+  {
+    name: 'storage: a replaced process still writes to a database server',
+    file: 'packages/storage-crud/src/sql/lease.ts',
+    correct: 'if (Number(token) !== this.#token) {',
+    wrong: 'if (Number.isNaN(Number(token))) {',
+    foundBy: 'packages/storage-sql/test/failover.test.ts',
+  },
+  {
+    name: 'recovery: pruning removes parts that a backup needs',
+    file: 'packages/recovery/src/prune.ts',
+    correct: 'else if (isKept) survey.needed.add(name)',
+    wrong: 'else survey.needed[isKept ? "add" : "delete"](name)',
+    foundBy: 'packages/recovery/test/backups.test.ts',
+  },
+  {
+    name: 'recovery: an older backup brings back older guards',
+    file: 'packages/recovery/src/guards.ts',
+    correct: 'if (index.number === latest.number) return { backup, stale: [] }',
+    wrong: 'if (index.number <= latest.number) return { backup, stale: [] }',
+    foundBy: 'packages/recovery/test/state.test.ts',
+  },
+  {
+    name: 'recovery: a restored file destroys the one in its place',
+    file: 'packages/recovery/src/restore-files.ts',
+    correct: '    setAside(file)\n',
+    wrong: '',
+    foundBy: 'packages/recovery/test/losses.test.ts',
+  },
+  {
+    name: "recovery: a thief's password is valid after a take-over",
+    file: 'packages/recovery/src/guards.ts',
+    correct: 'hasUsers ? await renewal.renewUsers(text) : text',
+    wrong: 'text',
+    foundBy: 'packages/recovery/test/state.test.ts',
+  },
+  {
+    name: 'service: one person approves twice',
+    file: 'packages/service/src/operations/approval.ts',
+    correct: 'new Set(signers.filter((one) => isListed(rule, one)).map(({ name }) => name)).size',
+    wrong: 'signers.filter((one) => isListed(rule, one)).length',
+    foundBy: 'packages/service/test/approval.test.ts',
+  },
+  {
+    name: 'service: the limit of a day ignores earlier payments',
+    file: 'packages/service/src/operations/approval.ts',
+    correct: 'store.counter(counted.counter) + units',
+    wrong: 'units',
+    foundBy: 'packages/service/test/approval.test.ts',
+  },
+  {
+    name: 'service: an operation ends although its signed bytes can still be committed',
+    file: 'packages/service/src/operations/step.ts',
+    correct: 'return signedUntil === undefined || OFF_CHAIN.has(before.kind)',
+    wrong: 'return signedUntil !== -1',
+    foundBy: 'packages/service/src/operations/step.test.ts',
+  },
+  {
+    name: 'service: a used idempotency key accepts another request',
+    file: 'packages/service/src/operations/request-identity.ts',
+    correct: 'JSON.stringify([kind, request, uploadDigest], sorted)',
+    wrong: 'JSON.stringify([kind, { ...request, amount: undefined }, uploadDigest], sorted)',
+    foundBy: 'packages/service/test/once.test.ts',
+  },
+  {
+    name: 'service: the journal is not synced to disk',
+    file: 'packages/service/src/store/journal.ts',
+    correct: 'batch.write({ sync: true })',
+    wrong: 'batch.write({ sync: false })',
+    foundBy: 'packages/service/test/once.test.ts',
+  },
+]
