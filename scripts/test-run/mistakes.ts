@@ -19,7 +19,7 @@ export const MISTAKES: readonly Mistake[] = [
     name: 'storage: a damaged value is returned',
     file: 'packages/storage-crud/src/bytes/checked-store.ts',
     correct: 'if (value[1 + i] !== ((check >>> (8 * i)) & 0xff)) {',
-    wrong: 'if (check === -0.5) {',
+    wrong: 'if (check < 0 && check > 0) {',
     foundBy: 'packages/storage-crud/test/damage.test.ts',
   },
   {
@@ -27,7 +27,7 @@ export const MISTAKES: readonly Mistake[] = [
     file: 'packages/storage-crud/src/bytes/level-store.ts',
     correct: 'chain.write({ sync: true })',
     wrong: 'chain.write({ sync: false })',
-    foundBy: 'packages/storage-crud/test/level.test.ts',
+    foundBy: 'packages/cli/test/power-failure.test.ts',
   },
   {
     name: 'storage: a block overwrites the records of a failed one',
@@ -41,7 +41,7 @@ export const MISTAKES: readonly Mistake[] = [
     file: 'packages/storage-crud/src/sql/lease.ts',
     correct: 'if (Number(token) !== this.#token) {',
     wrong: 'if (Number.isNaN(Number(token))) {',
-    foundBy: 'packages/storage-sql/test/failover.test.ts',
+    foundBy: 'packages/storage-sql/test/outage.test.ts',
   },
   {
     name: 'recovery: pruning removes parts that a backup needs',
@@ -89,7 +89,7 @@ export const MISTAKES: readonly Mistake[] = [
     name: 'service: an operation ends although its signed bytes can still be committed',
     file: 'packages/service/src/operations/step.ts',
     correct: 'return signedUntil === undefined || OFF_CHAIN.has(before.kind)',
-    wrong: 'return signedUntil !== -1',
+    wrong: 'return signedUntil === undefined || signedUntil >= 0',
     foundBy: 'packages/service/src/operations/step.test.ts',
   },
   {
@@ -104,6 +104,6 @@ export const MISTAKES: readonly Mistake[] = [
     file: 'packages/service/src/store/journal.ts',
     correct: 'batch.write({ sync: true })',
     wrong: 'batch.write({ sync: false })',
-    foundBy: 'packages/service/test/once.test.ts',
+    foundBy: 'packages/cli/test/power-failure.test.ts',
   },
 ]

@@ -4,7 +4,8 @@ import { chownSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } 
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { setWebPassword } from '@bcos-ts/web'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
+import { hasRocksDb, rocksDbNote } from '../../storage-crud/test/rocks-library.ts'
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'bcos-power-')))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -33,6 +34,30 @@ for (const step of steps) {
   process.chdir('.')
 }`
 
+const JOURNAL = new URL('../../service/dist/store/journal.js', import.meta.url)
+/** After the start, its steps write a small block, a large block and a record of the service. */
+const WRITES = `
+import { randomBytes } from 'node:crypto'
+import { mkdirSync } from 'node:fs'
+import { SystemTableName } from '@bcos-ts/protocol'
+import { createLevelStorage } from '@bcos-ts/storage-crud/level'
+import { Journal } from '${JOURNAL.href}'
+const [, folder, library] = process.argv
+mkdirSync(folder)
+const storage = createLevelStorage({ path: folder + '/block', library })
+await storage.start()
+const journal = await Journal.open(folder + '/journal', () => {})
+process.chdir('.')
+for (const [blockNumber, size] of [100, 40_000].entries()) {
+  const fields = new Map([['value', randomBytes(size).toString('latin1')]])
+  const rows = [{ id: blockNumber + 1, blockNumber, isRemoved: false, fields }]
+  await storage.commit({ blockNumber, writes: [{ table: SystemTableName.hashToBlock, key: 'hash' + size, rows }] })
+  process.chdir('.')
+}
+await journal.write([['key', 'value']])
+process.chdir('.')
+await Promise.all([storage.stop(), journal.close()])`
+
 /** The files and folders that these system calls change, and do not sync afterwards. */
 function unsyncedAfter(calls: string): readonly string[] {
   const unsynced = new Set<string>()
@@ -47,21 +72,62 @@ function unsyncedAfter(calls: string): readonly string[] {
   return [...unsynced]
 }
 
-it.skipIf(!hasStrace)(
-  `a change of tokens, users or accounts is on disk when it returns${hasStrace ? '' : ' (skipped: apt-get install strace)'}`,
+/** The logs and block files that these system calls write, by extension, each with whether its last write is synced. */
+function writtenBy(calls: string, syncedDescriptors: ReadonlySet<string>): Record<string, boolean> {
+  const written: Record<string, boolean> = {}
+  for (const [, call = '', descriptor = '', path = ''] of calls.matchAll(
+    /\b(\w+)\((\d+<(.*?)>)/g,
+  )) {
+    const name = /\.(?:log|blocks)$/.exec(path)?.[0]
+    if (name !== undefined)
+      written[name] = call.includes('sync') || syncedDescriptors.has(descriptor)
+  }
+  return written
+}
+
+/** The system calls of each step of a program. */
+function traceSteps(program: string, calls: string, ...args: readonly string[]): string[] {
+  const trace = join(folder, 'trace')
+  const node = [process.execPath, '--input-type=module', '--eval', program, ...args]
+  const { status, stderr } = spawnSync(
+    'strace',
+    ['-fyz', '--seccomp-bpf', '-e', `trace=/^(${calls}|chdir)`, '-o', trace, ...node],
+    { cwd: import.meta.dirname },
+  )
+  expect(status, String(stderr)).toBe(0)
+  return readFileSync(trace, 'utf8').split('chdir(".")').slice(0, -1)
+}
+
+describe.skipIf(!hasStrace)(
+  `after a power failure${hasStrace ? '' : ' (skipped: apt-get install strace)'}`,
   () => {
-    const trace = join(folder, 'trace')
-    const calls = 'trace=/^(open|rename|link|unlink|mkdir|fsync|chdir)'
-    const node = [process.execPath, '--input-type=module', '--eval', PROGRAM, folder]
-    const { status, stderr } = spawnSync(
-      'strace',
-      ['-fyz', '--seccomp-bpf', '-e', calls, '-o', trace, ...node],
-      { cwd: import.meta.dirname },
-    )
-    expect(status, String(stderr)).toBe(0)
-    const steps = readFileSync(trace, 'utf8').split('chdir(".")').slice(0, -1)
-    expect(steps.filter((step) => step.includes(folder))).toHaveLength(8)
-    expect(steps.map(unsyncedAfter)).toEqual(steps.map(() => []))
+    it('a change of tokens, users or accounts is on disk when it returns', () => {
+      const steps = traceSteps(PROGRAM, 'open|rename|link|unlink|mkdir|fsync', folder)
+      expect(steps.filter((step) => step.includes(folder))).toHaveLength(8)
+      expect(steps.map(unsyncedAfter)).toEqual(steps.map(() => []))
+    })
+
+    for (const library of ['leveldb', 'rocksdb']) {
+      const isMissing = library === 'rocksdb' && !hasRocksDb
+      it.skipIf(isMissing)(
+        `a block in ${library}, and a record of the service, are on disk when their write returns${isMissing ? rocksDbNote : ''}`,
+        () => {
+          const steps = traceSteps(
+            WRITES,
+            'open|p?write|f(data)?sync',
+            join(folder, library),
+            library,
+          )
+          const opened = steps.join('').matchAll(/O_SYNC.* = (\d+<.*>)/g)
+          const synced = new Set(Array.from(opened, ([, descriptor = '']) => descriptor))
+          expect(steps.slice(1).map((step) => writtenBy(step, synced))).toEqual([
+            { '.log': true },
+            { '.log': true, '.blocks': true },
+            { '.log': true },
+          ])
+        },
+      )
+    }
   },
 )
 

@@ -32,6 +32,8 @@ import {
   type LevelStorageInit,
 } from '@bcos-ts/storage-crud/level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { blockFileStore } from '../src/block-files/block-file-store.ts'
+import { StorageWriteError } from '../src/errors.ts'
 
 const { standard: suite } = await createNodeSuites()
 
@@ -321,6 +323,31 @@ it.skipIf(deviceNote !== '')(
     expectBlocks(storage, upTo(5))
   },
 )
+
+it('overwrites no block whose batch has reached the disk although its write has failed', async () => {
+  const database = checkedStore(createLevelByteStore({ path }))
+  const failsAfterWriting: typeof database = {
+    ...database,
+    async write(batch) {
+      await database.write(batch)
+      throw new StorageWriteError(path, 'the sync has failed', undefined)
+    },
+    // LevelDB shows such a batch only after its next start.
+    get: () => undefined,
+  }
+  const storage = createByteTables(blockFileStore(failsAfterWriting, { path }))
+  opened.push(storage)
+  await storage.start()
+  const failed = { code: 'STORAGE_WRITE_FAILED' }
+  await expect(storage.commit({ blockNumber: 0, writes: [blockOf(0)] })).rejects.toMatchObject(
+    failed,
+  )
+  const written = readFileSync(join(path, '000001.blocks'))
+  await expect(storage.commit({ blockNumber: 0, writes: [blockOf(1)] })).rejects.toMatchObject(
+    failed,
+  )
+  expect(readFileSync(join(path, '000001.blocks'))).toEqual(written)
+})
 
 describe('formats', () => {
   it('2, with large blocks in the database, opens and continues as 5', async () => {
