@@ -99,6 +99,8 @@ describe('a backup', () => {
       clock.advance(DAY_MS)
       member.write('notes.txt', `day ${day}`)
       await member.backUp()
+      // The next backup would write again what pruning has wrongly removed.
+      expect((await newest()).damaged).toEqual([])
     }
     expect(member.stored().filter((file) => /backups.\d+$/.test(file))).toHaveLength(10)
     expect(findings()).toContain('warning missing or damaged on this machine: cert/ca.key')
