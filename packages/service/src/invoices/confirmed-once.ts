@@ -4,6 +4,7 @@
  * @module
  */
 import { createHash, hash } from 'node:crypto'
+import { KeyedQueue } from '@bcos-ts/common/internal'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Terms } from '../api/types.ts'
 import type { Step, StoredOperation } from '../business/action.ts'
@@ -11,7 +12,6 @@ import { findContent, findDocument, isOwnDocument } from '../business/documents.
 import type { Group } from '../business/group.ts'
 import { memberOf } from '../business/parties.ts'
 import { fail, unlessOutage } from '../errors.ts'
-import { KeyedQueue } from '../operations/keyed-queue.ts'
 import { padded } from '../store/journal.ts'
 import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
 import { findTerms } from './sealed-terms.ts'

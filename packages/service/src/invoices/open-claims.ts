@@ -4,12 +4,11 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { until } from '@bcos-ts/common/internal'
+import { KeyedQueue, until } from '@bcos-ts/common/internal'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Scope } from '../business/action.ts'
 import type { Group } from '../business/group.ts'
 import { ServiceError } from '../errors.ts'
-import { KeyedQueue } from '../operations/keyed-queue.ts'
 import { claimCount, findClaim, invoiceContracts, isOpenFor } from './claims.ts'
 
 const NOTE = 'open-claims-v1'

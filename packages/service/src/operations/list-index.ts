@@ -7,12 +7,12 @@
  */
 import { hash } from 'node:crypto'
 import type { Clock } from '@bcos-ts/common'
+import { KeyedQueue } from '@bcos-ts/common/internal'
 import type { Operation, Page, Terms } from '../api/types.ts'
 import type { ListQuery } from '../call.ts'
 import { fail } from '../errors.ts'
 import { below, type Change, type Journal, padded } from '../store/journal.ts'
 import { MAIN } from '../store/keys.ts'
-import { KeyedQueue } from './keyed-queue.ts'
 import { ListRuns } from './list-runs.ts'
 import { mayTakeEffect, type OperationRecord, shownOperation } from './record.ts'
 

@@ -3,6 +3,7 @@
  * @module
  */
 import { messageOf, recordOf, sleep, type Timers } from '@bcos-ts/common'
+import { KeyedQueue } from '@bcos-ts/common/internal'
 import type { Kind, Operation, Page, Requests } from '../api/types.ts'
 import type { Payload } from '../business/action.ts'
 import type { Vote } from '../call.ts'
@@ -18,7 +19,6 @@ import {
   isStillApproved,
   lapsed,
 } from './decisions.ts'
-import { KeyedQueue } from './keyed-queue.ts'
 import { isListRow } from './list-index.ts'
 import {
   ACTIONS,

@@ -18,6 +18,7 @@ import {
   type Timers,
   to0x,
 } from '@bcos-ts/common'
+import { KeyedQueue } from '@bcos-ts/common/internal'
 import {
   type LinkablePayment,
   type LinkOutcome,
@@ -30,7 +31,6 @@ import type { Action, Plan, Step } from '../business/action.ts'
 import { planLink } from '../business/chained-payments.ts'
 import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
-import { KeyedQueue } from './keyed-queue.ts'
 import { BLOCKS_AHEAD } from './operation-store.ts'
 import {
   ACTIONS,

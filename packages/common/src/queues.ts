@@ -17,3 +17,19 @@ export class KeyedQueue {
     }
   }
 }
+
+/** Runs one task at a time, in the order of their arrival. A failure stops no later task, and no task starts before `run` has returned. */
+export class SerialQueue {
+  #last: Promise<unknown> = Promise.resolve()
+
+  run<T>(task: () => Promise<T>): Promise<T> {
+    const result = this.#last.then(task)
+    this.#last = result.catch(() => {})
+    return result
+  }
+
+  /** Resolves when the tasks that have arrived so far have ended, also by a failure. */
+  async settled(): Promise<void> {
+    await this.#last
+  }
+}
