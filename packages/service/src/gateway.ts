@@ -8,6 +8,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { every, isBcosError, recordOf, sleep, systemTimers } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { replaceFileAsync } from '@bcos-ts/common/internal/files'
 import { Thread } from '@bcos-ts/common/threads'
 import { DOCUMENT_BYTES_MAX } from '@bcos-ts/protocol/internal/documents'
@@ -49,7 +50,8 @@ export class ServiceGateway {
   readonly #init: ServiceInit
   readonly #hasThread: boolean
   #service: Promise<RunningService> | undefined
-  #closing: Promise<unknown> = Promise.resolve()
+  /** A service opens only after the one before it has closed. */
+  readonly #changes = new SerialQueue()
   #isRemote = false
   #isClosed = false
   #stopWatching: (() => void) | undefined
@@ -77,7 +79,7 @@ export class ServiceGateway {
     this.#isClosed = true
     this.#stopWatching?.()
     this.#drop(this.#service)
-    await this.#closing
+    await this.#changes.settled()
   }
 
   async send(call: AnyCall): Promise<unknown> {
@@ -158,7 +160,7 @@ export class ServiceGateway {
       return Promise.resolve().then(() => fail('SERVICE_UNAVAILABLE', 'the service has stopped'))
     if (this.#service !== undefined) return this.#service
     const drop = (): void => this.#drop(opening)
-    const opening = this.#closing.then(async () => {
+    const opening = this.#changes.run(async () => {
       this.#isRemote = false
       const own = this.#hasThread
         ? await this.#openThread(drop)
@@ -173,7 +175,7 @@ export class ServiceGateway {
   #drop(service: Promise<RunningService> | undefined): void {
     if (service === undefined || service !== this.#service) return
     this.#service = undefined
-    this.#closing = service.then((one) => one.close()).catch(() => {})
+    this.#changes.run(async () => (await service).close()).catch(() => {})
   }
 
   async #openThread(onFailure: () => void): Promise<RunningService | undefined> {

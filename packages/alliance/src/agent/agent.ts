@@ -13,6 +13,7 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { consentDigest, encodeMandate } from '@bcos-ts/protocol/internal/groups'
 import type { GroupStatus } from '../control/chain-view.ts'
 import type { Phase } from '../control/view.ts'
@@ -55,7 +56,8 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   #memory: AgentMemory
   #phase: Phase
   #problem: string | undefined
-  #publishing: Promise<unknown> = Promise.resolve()
+  /** Statements of an organisation are valid in their order only, so they are written one after the other. */
+  readonly #statements = new SerialQueue()
   #isOn = false
   #replacingSinceMs: number | undefined
 
@@ -171,7 +173,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     }
     const obstacle = obstacleTo(this.state, content)
     if (obstacle !== undefined) throw new RefusedError(obstacle)
-    await this.#inTurn(async () => this.#publish(this.#sign(content)))
+    await this.#statements.run(async () => this.#publish(this.#sign(content)))
   }
 
   /**
@@ -195,7 +197,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   }
 
   async publish(statement: Uint8Array): Promise<void> {
-    await this.#inTurn(async () => this.#publish(statement))
+    await this.#statements.run(async () => this.#publish(statement))
   }
 
   async #run(): Promise<void> {
@@ -428,13 +430,6 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     while (!this.#outcomes.has(id)) await this.#read()
     const outcome = this.#outcomes.get(id)
     if (outcome !== undefined) throw new RefusedError(outcome)
-  }
-
-  /** Statements of an organisation are valid in their order only, so they are written one after the other. */
-  #inTurn(run: () => Promise<void>): Promise<void> {
-    const turn = this.#publishing.then(run)
-    this.#publishing = turn.catch(() => {})
-    return turn
   }
 
   async #read(): Promise<void> {

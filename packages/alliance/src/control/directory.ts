@@ -4,6 +4,7 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import type { GroupRules } from '../agent/ports.ts'
 import type { HistoryEvent } from '../log/history.ts'
@@ -54,7 +55,7 @@ export class Directory {
   readonly #source: Source
   readonly #groups = new Map<number, Registrations>()
   readonly #admittedMs = new Map<string, number>()
-  #reading: Promise<unknown> = Promise.resolve()
+  readonly #readings = new SerialQueue()
 
   constructor(source: Source) {
     this.#source = source
@@ -67,11 +68,9 @@ export class Directory {
       number === undefined ? [] : [{ number, name, protection }],
     )
     const closed = groups.filter(({ protection }) => protection === 'closed')
-    const reading = this.#reading.then(() =>
+    await this.#readings.run(() =>
       Promise.all(closed.map(({ number }) => this.#readGroup(state, number))),
     )
-    this.#reading = reading.catch(() => {})
-    await reading
     const accounts = await this.#accountsByMember(state)
     const all = everyMember(state)
     // An organisation that has joined again under its name is listed once.

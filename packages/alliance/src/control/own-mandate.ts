@@ -2,6 +2,7 @@
  * Keeps the mandate of an organisation, and the list of its nodes, in the log.
  * @module
  */
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { decodeMandates, encodeMandate, encodeNodeList } from '@bcos-ts/protocol/internal/groups'
 import type { AllianceAgent } from '../agent/agent.ts'
 import { rulesOf } from '../agent/ports.ts'
@@ -18,7 +19,8 @@ import { memberIdOf, type OwnState } from './find-by-name.ts'
 export class OwnMandate {
   readonly #agent: AllianceAgent
   readonly #declare: (content: Content) => Promise<void>
-  #stating: Promise<unknown> = Promise.resolve()
+  /** A command and the regular call take turns, because each text has the next number. */
+  readonly #turns = new SerialQueue()
 
   constructor(agent: AllianceAgent, declare: (content: Content) => Promise<void>) {
     this.#agent = agent
@@ -36,7 +38,7 @@ export class OwnMandate {
 
   /** States the first mandate, asks for the key of a new recovery file, and lists new nodes. */
   keep(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.run(async () => {
       if (!this.isDue) return
       await this.#state('mandate', this.#dueMandate())
       await this.#state('nodes', nextNodeList(this.#agent))
@@ -45,7 +47,7 @@ export class OwnMandate {
 
   /** See `AllianceControl.proposeMandate`. */
   propose(name: string | undefined): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.run(async () => {
       const { state, self } = this.#agent
       if (!this.#isAdopted()) {
         throw new RefusedError(
@@ -105,13 +107,6 @@ export class OwnMandate {
 
   async #state(kind: 'mandate' | 'nodes', text: string | undefined): Promise<void> {
     if (text !== undefined) await this.#declare({ kind, ...this.#agent.signText(text) })
-  }
-
-  /** A command and the regular call take turns, because each text has the next number. */
-  #inTurn(run: () => Promise<void>): Promise<void> {
-    const turn = this.#stating.then(run)
-    this.#stating = turn.catch(() => {})
-    return turn
   }
 }
 

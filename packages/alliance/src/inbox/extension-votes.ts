@@ -4,6 +4,7 @@
  * @module
  */
 import { messageOf } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { decodeExtensionProposal } from '@bcos-ts/protocol'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import type { OwnState } from '../control/find-by-name.ts'
@@ -33,7 +34,7 @@ export class ExtensionVotes {
   /** The ids of the proposals that are on or have lapsed. */
   readonly #over = new Set<string>()
   #failure = ''
-  #sending: Promise<unknown> = Promise.resolve()
+  readonly #turns = new SerialQueue()
 
   constructor(init: ExtensionVotesInit) {
     this.#init = init
@@ -102,9 +103,7 @@ export class ExtensionVotes {
 
   /** A command and the regular call take turns, so that nothing is signed or sent twice. */
   #advance(id: string): Promise<InboxOutcome> {
-    const turn = this.#sending.then(() => this.#advanceNow(id))
-    this.#sending = turn.catch(() => {})
-    return turn
+    return this.#turns.run(() => this.#advanceNow(id))
   }
 
   async #advanceNow(id: string): Promise<InboxOutcome> {

@@ -6,6 +6,7 @@ import { hash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fromHex, messageOf, systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import {
@@ -43,7 +44,7 @@ export class Keys {
   readonly #signers = new Map<string, { readonly text: string; readonly account: SigningAccount }>()
   /** The new files whose backup has not ended. Nothing uses or lists them, and no other key waits for them. */
   readonly #unsaved = new Map<string, Promise<unknown>>()
-  #creating: Promise<unknown> = Promise.resolve()
+  readonly #creations = new SerialQueue()
 
   constructor(init: ServiceInit) {
     this.#init = init
@@ -193,11 +194,11 @@ export class Keys {
       fail('SERVICE_DAMAGED', `${file} is lost, and the backup has it`)
   }
 
-  /** It never replaces a file, also when another process writes one at the same time. */
+  /** Never replaces a file, also when another process writes one at the same time. */
   #create(file: string, content: string | Uint8Array): Promise<void> {
     const path = resolve(file)
     if (existsSync(file) && !this.#unsaved.has(path)) return Promise.resolve()
-    const created = this.#creating.then(async () => {
+    return this.#creations.run(async () => {
       if (existsSync(file)) return undefined
       await this.#assertNotLost(file)
       if (!createDurably(file, content)) return undefined
@@ -205,8 +206,6 @@ export class Keys {
       this.#unsaved.set(path, kept)
       return kept
     })
-    this.#creating = created.catch(() => {})
-    return created
   }
 
   #savedIn(folder: string): readonly string[] {

@@ -8,6 +8,7 @@ import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
 import type { Clock } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { membersOf } from './input.ts'
@@ -50,7 +51,7 @@ export class ActionLog {
   readonly #file: string | undefined
   readonly #clock: Clock
   #memory = Buffer.alloc(0)
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #writes = new SerialQueue()
   #batch: Batch | undefined
 
   /** Without a file, the newest actions are kept in memory. */
@@ -73,17 +74,16 @@ export class ActionLog {
 
   #nextBatch(): Batch {
     const lines: string[] = []
-    const written = this.#turn.then(() => {
+    const written = this.#writes.run(() => {
       this.#batch = undefined
       return this.#append(lines.join(''))
     })
-    this.#turn = written.catch(() => {})
     return { lines, written }
   }
 
   /** The actions that end before a position; by default the newest. */
   async read(before: number = Infinity): Promise<ActionPage> {
-    await this.#turn
+    await this.#writes.settled()
     const { start, bytes } = await this.#bytesBefore(before)
     // The first line may have begun earlier. If it fills the page, it is damaged.
     const first = start === 0 ? 0 : bytes.subarray(0, -1).indexOf(LINE_FEED) + 1

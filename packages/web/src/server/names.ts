@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import type { AllianceDirectory, NamedOrganisation } from '@bcos-ts/alliance'
 import type { CompleteControl } from '@bcos-ts/alliance/internal'
 import { isBcosError, recordOf } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { UsageError } from '@bcos-ts/shell'
 import type { DeclaredRoute, Route } from './caller.ts'
@@ -35,7 +36,7 @@ export async function nameRoutes(
   const file = folder && join(folder, 'names.json')
   let own = await readNames(file)
   let agreed: AllianceDirectory = { groups: [], organisations: [] }
-  let writing = Promise.resolve()
+  const writes = new SerialQueue()
   const read: Route = async (exchange) => {
     let problem: string | undefined
     try {
@@ -64,11 +65,9 @@ export async function nameRoutes(
         label: checked(input.text('label')),
         organisation: checked(input.text('organisation')),
       }
-      await caller.act('setName', { subject, ...name }, () => {
-        const done = writing.then(() => write(subject, name))
-        writing = done.catch(() => {})
-        return done
-      })
+      await caller.act('setName', { subject, ...name }, () =>
+        writes.run(() => write(subject, name)),
+      )
       sendJson(exchange, 200, {})
     })
   return [

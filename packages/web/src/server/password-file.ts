@@ -5,6 +5,7 @@
  */
 import { scrypt, timingSafeEqual } from 'node:crypto'
 import { fromHex, isHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { readText, systemCodeOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
 import { CachedFile } from './cached-file.ts'
 import { replacePrivateFile } from './private-files.ts'
@@ -145,7 +146,7 @@ export class PasswordFile {
   readonly #random: RandomSource
   readonly #entries: CachedFile<readonly Entry[]>
   #checks = 0
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #changes = new SerialQueue()
 
   constructor(file: string, random: RandomSource) {
     this.#file = file
@@ -172,17 +173,11 @@ export class PasswordFile {
   }
 
   set(change: UserChange): Promise<void> {
-    return this.#inTurn(() => setUser(this.#file, change, this.#random))
+    return this.#changes.run(() => setUser(this.#file, change, this.#random))
   }
 
   remove(name: string): Promise<void> {
-    return this.#inTurn(() => removeWebUser(this.#file, name))
-  }
-
-  #inTurn(change: () => Promise<void>): Promise<void> {
-    const changed = this.#turn.then(change)
-    this.#turn = changed.catch(() => {})
-    return changed
+    return this.#changes.run(() => removeWebUser(this.#file, name))
   }
 
   /** `busy` when too many checks run at the same time. */

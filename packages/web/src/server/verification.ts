@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { type Clock, isBcosError, LruMap, messageOf, toHex } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import {
   CompilerThread,
   readPublishedContract,
@@ -27,7 +28,7 @@ export class SourceVerifier {
   readonly #kept = new LruMap<string, Kept>(KEPT_MAX)
   readonly #thread = new CompilerThread(() => {})
   readonly #clock: Clock
-  #last: Promise<unknown> = Promise.resolve()
+  readonly #compilations = new SerialQueue()
   #waiting = 0
   #isStopped = false
 
@@ -74,14 +75,13 @@ export class SourceVerifier {
     if (known !== undefined && this.#clock.nowMs() < known.untilMs) return known.result
     if (this.#waiting === WAITING_MAX) return undefined
     this.#waiting += 1
-    const result = this.#last.then(async () => {
+    const result = this.#compilations.run(async () => {
       const found = await this.#compile(request)
       if (found.match === 'unchecked') kept.untilMs = this.#clock.nowMs() + RETRY_MS
       return found
     })
     const kept: Kept = { result, untilMs: Infinity }
     this.#kept.set(key, kept)
-    this.#last = result
     return result
   }
 

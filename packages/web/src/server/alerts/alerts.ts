@@ -10,6 +10,7 @@ import {
   type Timers,
   toHex,
 } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import type { ServiceClient } from '@bcos-ts/service/internal'
 import { UsageError } from '@bcos-ts/shell'
 import { replacePrivateFile } from '../private-files.ts'
@@ -58,7 +59,7 @@ export class Alerts {
   readonly #rateLimit: ChatRateLimit
   readonly #alerts = new Map<Alert, Progress>()
   readonly #stopped = new AbortController()
-  #saved: Promise<unknown> = Promise.resolve()
+  readonly #writes = new SerialQueue()
   #isChanged = false
   #saves = 0
   #saveProblem: string | undefined
@@ -90,7 +91,7 @@ export class Alerts {
 
   async stop(): Promise<void> {
     // A failure only repeats messages after the next start.
-    const saved = this.#alerts.size > 0 ? this.#save().catch(() => {}) : this.#saved
+    const saved = this.#alerts.size > 0 ? this.#save().catch(() => {}) : this.#writes.settled()
     this.#stopped.abort()
     await saved
   }
@@ -374,11 +375,9 @@ export class Alerts {
   async #save(): Promise<void> {
     const { file } = this.#init
     if (file === undefined || this.#stopped.signal.aborted) return
-    const saved = this.#saved.then(() =>
+    await this.#writes.run(() =>
       replacePrivateFile(file, JSON.stringify({ alerts: [...this.#alerts.keys()] })),
     )
-    this.#saved = saved.catch(() => {})
-    await saved
   }
 }
 

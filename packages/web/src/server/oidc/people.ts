@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { recordOf } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { UnreadableFileError } from '@bcos-ts/shell'
 import { readJsonFile } from '../json-file.ts'
 import { replacePrivateFile } from '../private-files.ts'
@@ -24,7 +25,7 @@ interface Person {
 export class People {
   readonly #file: string
   #all: readonly Person[]
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #admissions = new SerialQueue()
 
   private constructor(file: string, all: readonly Person[]) {
     this.#file = file
@@ -44,7 +45,7 @@ export class People {
 
   /** Resolves when the name is on the disk. Throws `CLI_FILE_UNWRITABLE`. */
   admit(claims: Claims, role: WebRole): Promise<WebUser> {
-    const admitted = this.#turn.then(async () => {
+    return this.#admissions.run(async () => {
       const { iss, sub } = claims
       const known = this.#all.find((one) => one.iss === iss && one.sub === sub)
       if (known?.role === role) return userOf(known)
@@ -54,8 +55,6 @@ export class People {
       this.#all = all
       return userOf(person)
     })
-    this.#turn = admitted.catch(() => {})
-    return admitted
   }
 
   /** The requests and approvals of a person whom the provider gives no role any more stop counting. */
