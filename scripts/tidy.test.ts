@@ -193,6 +193,9 @@ const isPure = (name: string, from: string): boolean =>
 const LINES_MAX = 500
 const READ_KEY = /\.(?:boolean|integer|countOrAll|decimal|text|oneOf|required)\('[\w.]+'/g
 const ERROR_CODE = /'[A-Z]+(?:_[A-Z]+)+'/g
+/** A variable, cache, queue or empty collection at the top level of a module. */
+const MODULE_STATE =
+  /^(?:export )?(?:let |const \w+(?:: [^=]+)? =\s+new (?:WeakMap|WeakSet|LruMap|Cache|\w+Queue|(?:Map|Set)(?:<.*>)?\(\)))/m
 const IMPORT = /^(?:import|export)\s+(type\s)?[^'"]*?from\s+'([^']+)'/gm
 
 /**
@@ -338,6 +341,13 @@ describe('the repository', () => {
       readFileSync(join(PACKAGES, file), 'utf8').includes("'node:worker_threads'"),
     )
     expect(starters).toEqual(name === 'common' ? [join('common', 'src', 'threads.ts')] : [])
+  })
+
+  it('keeps the state of the service in its objects, and none in a module', () => {
+    const keepers = sourcesOf('service').filter((file) =>
+      MODULE_STATE.test(readFileSync(join(PACKAGES, file), 'utf8')),
+    )
+    expect(keepers).toEqual([])
   })
 
   it.each(names)('%s declares exactly the packages it may build on', (name) => {

@@ -11,6 +11,7 @@ import { everyItem } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Party } from '../api/types.ts'
 import { unlessOutage, unlessRefused } from '../errors.ts'
+import type { AssetRef } from './group-memory.ts'
 import type { Group } from './group.ts'
 import { isAddress, memberOf } from './parties.ts'
 import { shippedAssetAt } from './shipped-assets.ts'
@@ -18,20 +19,14 @@ import { inputOf } from './shipped.ts'
 import { textsIn } from './texts-in.ts'
 
 const HIDDEN = 'hidden:'
-/** It has no invisible character and no letter of another alphabet, and does not look like an address. */
+/** A plain name has no invisible character and no letter of another alphabet, and does not look like an address. */
 const PLAIN = /^(?!0x)[\w.\u4000-\u9FFF-]+$/i
 /** The hidden assets among which other spellings of a name are searched, the oldest first. */
 const SEARCHED_MAX = 5000
 
-/** `id` is the exact name of a hidden asset on the chain, or the address of a token. */
-export interface AssetRef {
-  readonly id: string
-  readonly isHidden: boolean
-}
-
 export interface Claim extends AssetRef {
   readonly by: Party
-  /** Its entry among the hidden assets. A public asset of the service has one too. */
+  /** The entry of the asset among the hidden ones. A public asset of the service has one too. */
   readonly entry?: string
   /** The block in which a token without an entry was published. */
   readonly block?: number

@@ -11,9 +11,6 @@ import { moneyOf } from './money.ts'
 import { ReaderKeys } from './reader-keys.ts'
 import { sharedReferenceOf, withReference } from './references.ts'
 
-/** The links of a chain read each key once. */
-const KEYS = new WeakMap<object, ReaderKeys>()
-
 /** The order for the proof, and the plan for the proven call. Resolves with `undefined` if the payment cannot be a link. */
 export async function planLink(
   step: Step,
@@ -22,8 +19,9 @@ export async function planLink(
   const { group, terms, account } = step
   const { asset, units } = await moneyOf(step, terms)
   if (!asset.isHidden) return undefined
-  const keys = KEYS.get(chain) ?? new ReaderKeys(group)
-  KEYS.set(chain, keys)
+  const { keysOfChains } = group.references
+  const keys = keysOfChains.get(chain) ?? new ReaderKeys(group)
+  keysOfChains.set(chain, keys)
   const ownKey = await keys.present({ asset: asset.id, owner: `0x${account.address}` })
   const viewingKey = keys.owned.get(ownKey?.slice(2) ?? '')
   if (viewingKey === undefined) return undefined

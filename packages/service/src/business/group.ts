@@ -25,6 +25,13 @@ import { Cache } from '../cache.ts'
 import { fail, unlessRefused } from '../errors.ts'
 import type { NamedMember, ServiceInit } from '../host.ts'
 import { type Keys, MAIN } from '../store/keys.ts'
+import {
+  InvoiceMemory,
+  NewAssets,
+  ReferenceMemory,
+  type SeenOffers,
+  ShippedContracts,
+} from './group-memory.ts'
 import { Parties } from './parties.ts'
 
 const VALID_MS = 2000
@@ -56,6 +63,12 @@ export class Group {
   readonly parties: Parties
   /** Reads the hidden assets. Its account is new, so that no vote has frozen it. */
   readonly hidden: NativeContract
+  readonly newAssets: NewAssets = new NewAssets()
+  readonly shipped: ShippedContracts = new ShippedContracts()
+  /** What each account has received in each hidden asset. */
+  readonly seenOffers: Map<string, SeenOffers> = new Map()
+  readonly references: ReferenceMemory
+  readonly invoices: InvoiceMemory = new InvoiceMemory()
   readonly #around: Surroundings
   readonly #accounts: Cache<SigningAccount>
   readonly #registered: Cache<void>
@@ -70,6 +83,7 @@ export class Group {
       HIDDEN_ASSET_ADDRESS,
     )
     this.parties = new Parties(around, this.hidden)
+    this.references = new ReferenceMemory(around.clock)
     this.#accounts = new Cache(around.clock, VALID_MS)
     this.#registered = new Cache(around.clock, REGISTERED_MS)
   }
@@ -290,7 +304,8 @@ export class Group {
     viewingKey: Uint8Array,
   ): HiddenWalletInit<Unsigned> {
     const at = (address: string) => {
-      const [reader, sender] = [this.hidden.at(address), this.contract(account, address)]
+      const reader = this.hidden.at(address)
+      const sender = this.contract(account, address)
       return {
         account,
         at,

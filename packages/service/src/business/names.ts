@@ -15,7 +15,6 @@ import { padded } from '../store/journal.ts'
 import type { Pin, Settings } from '../store/settings.ts'
 import {
   assetIdOf,
-  type AssetRef,
   type Claim,
   claimedName,
   claimsOf,
@@ -29,6 +28,7 @@ import {
   publishedName,
   sourceOf,
 } from './asset-claims.ts'
+import type { AssetRef } from './group-memory.ts'
 import type { Group } from './group.ts'
 import { isAddress, memberOf, partyText } from './parties.ts'
 

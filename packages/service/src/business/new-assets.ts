@@ -7,13 +7,8 @@ import { readAccount } from '@bcos-ts/privacy/internal'
 import { everyItem, type SigningAccount } from '@bcos-ts/sdk'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
-import {
-  type AssetRef,
-  claimedName,
-  claimOfEntry,
-  hiddenAssetsOf,
-  issuerOf,
-} from './asset-claims.ts'
+import { claimedName, claimOfEntry, hiddenAssetsOf, issuerOf } from './asset-claims.ts'
+import type { AssetRef } from './group-memory.ts'
 import type { Group } from './group.ts'
 import { memberOf } from './parties.ts'
 import { firstSharedBlock } from './shipped.ts'
@@ -22,37 +17,12 @@ import { textsIn } from './texts-in.ts'
 /** Each hidden asset costs every member a transaction, so each creator has a share. A public one costs only a line in a list. */
 const SHARES = { hidden: 20, public: 200 }
 /** A refused opening can cost a transaction, so its pause doubles from the first of these times to the second. */
-const [PAUSE_MS_MIN, PAUSE_MS_MAX] = [2000, 600_000]
-
-interface Seen {
-  nextBlock: number
-  /** The entry that the first public asset has among the hidden ones. */
-  publicEntry?: string | undefined
-  /** By their ids. */
-  readonly assets: Map<string, AssetRef>
-  readonly counts: Map<string, number>
-  readonly refusals: Map<
-    string,
-    { readonly pauseMs: number; readonly atMs: number; readonly text: string }
-  >
-}
-
-const SEEN = new WeakMap<Group, Seen>()
-
-function seenIn(group: Group): Seen {
-  const seen: Seen = SEEN.get(group) ?? {
-    nextBlock: 0,
-    assets: new Map(),
-    counts: new Map(),
-    refusals: new Map(),
-  }
-  SEEN.set(group, seen)
-  return seen
-}
+const PAUSE_MS_MIN = 2000
+const PAUSE_MS_MAX = 600_000
 
 /** The first assets of each member. Any contract can log the event, so it counts only for an asset of its own signer. */
 export async function createdAssets(group: Group): Promise<readonly AssetRef[]> {
-  const seen = seenIn(group)
+  const seen = group.newAssets
   const { index } = group.client
   const { indexedBlock: toBlock } = await index.status()
   const filter = {
@@ -76,13 +46,13 @@ export async function createdAssets(group: Group): Promise<readonly AssetRef[]> 
     // The unnamed keys of a member have one share together, and cannot use up that of the member.
     const share = `${kind} ${by.registeredBy === undefined ? memberOf(by) : `keys of ${by.registeredBy}`}`
     const count = seen.counts.get(share) ?? 0
-    if (by.address !== sender || seen.assets.has(id) || count >= SHARES[kind]) continue
+    if (by.address !== sender || seen.byId.has(id) || count >= SHARES[kind]) continue
     seen.counts.set(share, count + 1)
-    seen.assets.set(id, { id, isHidden })
+    seen.byId.set(id, { id, isHidden })
     if (!isHidden) seen.publicEntry ??= entry
   }
   seen.nextBlock = Math.max(seen.nextBlock, toBlock + 1)
-  return [...seen.assets.values()]
+  return [...seen.byId.values()]
 }
 
 /**
@@ -113,7 +83,7 @@ async function openIn(
   account: SigningAccount,
   done: Set<string>,
 ): Promise<void> {
-  const { refusals } = seenIn(group)
+  const { refusals } = group.newAssets
   for (const { id } of waiting) {
     const { pauseMs = PAUSE_MS_MIN / 2, atMs = -Infinity } = refusals.get(id) ?? {}
     if (group.clock.nowMs() < atMs + pauseMs) continue
@@ -138,7 +108,7 @@ async function openIn(
 
 /** An HSM only signs, so its account needs a viewing key to read references. Without hidden assets, the entry of a public one takes it. */
 export async function publishViewingKeys(group: Group, done: Set<string>): Promise<void> {
-  const { publicEntry } = seenIn(group)
+  const { publicEntry } = group.newAssets
   if (publicEntry === undefined) return
   for (const name of group.accountNames().filter((one) => !done.has(`key of ${one}`))) {
     const account = await group.present(name).catch(unlessOutage)

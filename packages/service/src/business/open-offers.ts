@@ -5,14 +5,6 @@
 import { findSettlementAccount, readOffer, type StoredOffer } from '@bcos-ts/privacy/internal'
 import type { Group } from './group.ts'
 
-/** How many offers an account had at its last list, and which received ones had not ended or expired. */
-interface Seen {
-  readonly count: number
-  readonly ids: readonly string[]
-}
-
-const SEEN = new WeakMap<Group, Map<string, Seen>>()
-
 async function readAll(group: Group, ids: Iterable<string> = []): Promise<StoredOffer[]> {
   const offers: StoredOffer[] = []
   for (const id of ids) offers.push(await readOffer(group.hidden, id))
@@ -58,9 +50,7 @@ export async function receivedOffers(
   asset: string,
   address: string,
 ): Promise<readonly StoredOffer[]> {
-  const seen = SEEN.get(group) ?? new Map<string, Seen>()
-  SEEN.set(group, seen)
-  const last = seen.get(`${address} ${asset}`)
+  const last = group.seenOffers.get(`${address} ${asset}`)
   const count = (await findSettlementAccount(group.hidden, asset, address))?.offers ?? 0
   // A restored node can have fewer offers than before.
   const known = last !== undefined && last.count <= count ? last : { count: 0, ids: [] }
@@ -71,7 +61,7 @@ export async function receivedOffers(
   const offers = (await readAll(group, ids)).filter(
     ({ offer }) => offer.to === `0x${address}` && ['open', 'void'].includes(offer.state),
   )
-  seen.set(`${address} ${asset}`, { count, ids: offers.map(({ offer }) => offer.id) })
+  group.seenOffers.set(`${address} ${asset}`, { count, ids: offers.map(({ offer }) => offer.id) })
   return offers
     .filter(({ offer }) => offer.state === 'open')
     .toSorted((a, b) => b.offer.blockNumber - a.offer.blockNumber)

@@ -4,7 +4,8 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { bytesToBigInt, fromHex, fromUtf8, to0x } from '@bcos-ts/common'
+import { bytesToBigInt, type Clock, fromHex, fromUtf8, to0x } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
 import { requiredHiddenAuditors } from '@bcos-ts/privacy'
 import {
   bytesAt,
@@ -17,11 +18,11 @@ import {
 } from '@bcos-ts/privacy/internal'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { pointsOf } from '@bcos-ts/protocol/internal/hidden'
-import { everyItem } from '@bcos-ts/sdk'
+import { type Client, everyItem, type NativeCall, type NativeContract } from '@bcos-ts/sdk'
 import { transactionOf } from '@bcos-ts/sdk/internal'
 import { Cache } from '../cache.ts'
 import { unlessRefused } from '../errors.ts'
-import type { Group } from './group.ts'
+import type { Keys } from '../store/keys.ts'
 
 /** A transaction can enter a block so long after it was signed. */
 const VALID_BLOCKS = 1000
@@ -32,16 +33,31 @@ export interface KeyPlace {
   readonly owner: string
 }
 
-/** It reads everything once, so an instance serves one request. */
+/** The parts of a group from which keys are read. */
+interface KeySource {
+  readonly client: Client
+  readonly suite: CryptoSuite
+  readonly clock: Clock
+  readonly keys: Keys
+  readonly hidden: NativeContract
+  read(
+    address: string,
+    signature: string,
+    output: string,
+    ...values: NativeCall['values']
+  ): Promise<string>
+}
+
+/** An instance reads everything once, so it serves one request. */
 export class ReaderKeys {
-  readonly #group: Group
+  readonly #group: KeySource
   readonly #texts: Cache<string | undefined>
   readonly #changes: Cache<Awaited<ReturnType<typeof readKeyChanges>>>
   readonly #rings: Cache<readonly KeyRing[]>
   #owned: ReadonlyMap<string, Uint8Array> | undefined
   #requirements: ReturnType<typeof requirementsOf> | undefined
 
-  constructor(group: Group) {
+  constructor(group: KeySource) {
     this.#group = group
     this.#texts = new Cache(group.clock, Infinity)
     this.#changes = new Cache(group.clock, Infinity)
@@ -171,7 +187,7 @@ export class ReaderKeys {
   }
 }
 
-function callsOfHidden({ client, hidden }: Group, filter: { readonly method: string }) {
+function callsOfHidden({ client, hidden }: KeySource, filter: { readonly method: string }) {
   return everyItem(client.index.transactions, {
     ...filter,
     contract: `0x${hidden.address}`,
@@ -182,7 +198,7 @@ function callsOfHidden({ client, hidden }: Group, filter: { readonly method: str
 
 /** The auditor that the group has required at its start, and after each deciding vote. */
 async function requirementsOf(
-  group: Group,
+  group: KeySource,
 ): Promise<readonly { readonly block: number; readonly key: string | undefined }[]> {
   const [mark = new Uint8Array()] = (await group.client.getBlockHeaderByNumber(0)).extraData
   const [, first] = /required_auditor\W([\da-f]{66})/.exec(fromUtf8(mark)) ?? []

@@ -2,9 +2,8 @@
  * Attaches a reference to a payment, and reads it as payer, receiver or regulator (protocol/service §5).
  * @module
  */
-import { bareHex, equalBytes, fromHex, LruMap, sleep } from '@bcos-ts/common'
+import { bareHex, equalBytes, fromHex, sleep } from '@bcos-ts/common'
 import {
-  type OpenedReference,
   type ReferenceParties,
   referenceKeyOf,
   SealedReference,
@@ -15,11 +14,12 @@ import { selectorOf } from '@bcos-ts/protocol/abi'
 import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import { transactionOf } from '@bcos-ts/sdk/internal'
-import type { Payment, Terms } from '../api/types.ts'
+import type { Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import { unlessOutage } from '../errors.ts'
 import type { Plan, Step } from './action.ts'
 import { assetIdOf } from './asset-claims.ts'
+import type { FoundReference } from './group-memory.ts'
 import type { Group } from './group.ts'
 import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
@@ -30,15 +30,8 @@ import { lineOf } from './successors.ts'
 /** The payer of an issue, and the receiver of a redemption. */
 export const NO_PARTY: string = `0x${ZERO_ADDRESS}`
 
-/** A stream of public payments reads the keys once in this time. */
-const KEYS_VALID_MS = 1000
-/** Pages ask for the same payments every few seconds, so opened references stay in memory. */
-const OPENED = new WeakMap<Group, LruMap<string, Found>>()
-const OPENED_MAX = 2000
-const RECENT_KEYS = new WeakMap<Group, Cache<ReaderKeys>>()
-/** A service waits only once for the key of a receiver, because some accounts never sign. */
-const WAITS = new WeakMap<Group, Cache<void>>()
-const [KEY_TRIES, KEY_PAUSE_MS] = [20, 250]
+const KEY_TRIES = 20
+const KEY_PAUSE_MS = 250
 
 /** A request that 0.2.0 has stored lacks this term. Its author was promised a private note, so that stays one. */
 export const referenceTerms = ({ reference }: Pick<Terms, 'reference'>): Terms =>
@@ -71,18 +64,13 @@ async function receiversOf(
 
 const hiddenIdOf = ({ id, isHidden }: KnownAsset): string | undefined => (isHidden ? id : undefined)
 
-function recentKeysOf(group: Group): Promise<ReaderKeys> {
-  const cache = RECENT_KEYS.get(group) ?? new Cache(group.clock, KEYS_VALID_MS)
-  RECENT_KEYS.set(group, cache)
-  return cache.get('', async () => new ReaderKeys(group))
-}
+const recentKeysOf = (group: Group): Promise<ReaderKeys> =>
+  group.references.recentKeys.get('', async () => new ReaderKeys(group))
 
 /** In a new group, an account has its name a moment before its first transaction shows its key. */
 async function latestKeyOf(group: Group, address: string, hiddenAsset: string | undefined) {
   const find = () => new ReaderKeys(group).ofAccount(address, hiddenAsset)
-  const waits = WAITS.get(group) ?? new Cache(group.clock, Infinity)
-  WAITS.set(group, waits)
-  await waits.get(address, async () => {
+  await group.references.waits.get(address, async () => {
     if (!(await group.parties.hasLabel(address))) return
     for (let tries = 0; tries < KEY_TRIES && (await find()) === undefined; tries++)
       await sleep(group.client.timers, KEY_PAUSE_MS)
@@ -125,15 +113,6 @@ export async function withReference(
 
 type Transfer = Pick<IndexedTransfer, 'from' | 'to' | 'sender' | 'transactionHash' | 'blockNumber'>
 
-interface Found {
-  readonly opened?: OpenedReference
-  /** The hash of the transaction proves the opened reference, or that it has none. So the result can be kept. */
-  readonly isProven?: boolean
-  /** The transaction calls `transfer` of a hidden asset, and so settles no offer. */
-  readonly isTransfer?: boolean
-  readonly problem?: Payment['referenceProblem']
-}
-
 /** Reads the references of one request. */
 export class ReferenceReader {
   readonly #group: Group
@@ -146,19 +125,18 @@ export class ReferenceReader {
     this.#secrets = new Cache(group.clock, Infinity)
   }
 
-  /** It finds nothing for a member that is no reader. Only the payer or the issuer can give a payment its reference. */
-  async read(transfer: Transfer, asset: KnownAsset): Promise<Found> {
+  /** Finds nothing for a member that is no reader. Only the payer or the issuer can give a payment its reference. */
+  async read(transfer: Transfer, asset: KnownAsset): Promise<FoundReference> {
     const { from, to, sender, transactionHash } = transfer
     if (from !== sender && from !== NO_PARTY) return {}
-    const known = OPENED.get(this.#group) ?? new LruMap<string, Found>(OPENED_MAX)
-    OPENED.set(this.#group, known)
+    const known = this.#group.references.opened
     const key = `${transactionHash} ${sender} ${transfer.blockNumber} ${to} ${assetIdOf(asset)}`
     const found = known.get(key) ?? (await this.#find(transfer, asset))
     if (found.opened !== undefined && found.isProven === true) known.set(key, found)
     return found
   }
 
-  async #find(transfer: Transfer, asset: KnownAsset): Promise<Found> {
+  async #find(transfer: Transfer, asset: KnownAsset): Promise<FoundReference> {
     const { to, sender, blockNumber: block } = transfer
     const [receivers, hiddenAsset] = await receiversOf(this.#group, asset, to)
     const roles = await this.#rolesAmong([sender, ...receivers], asset)
@@ -199,7 +177,7 @@ export class ReferenceReader {
     parties: ReferenceParties,
     roles: readonly string[],
     asset: KnownAsset,
-  ): Promise<Found> {
+  ): Promise<FoundReference> {
     for (const [at, key] of sealed.readers.entries()) {
       let secret = this.#keys.owned.get(key.slice(2))
       for (const owner of roles)
@@ -217,7 +195,8 @@ export class ReferenceReader {
 
   /** A viewing key that the owner has replaced, or its signing key. */
   async #secretOf(key: string, owner: string, paid: KnownAsset): Promise<Uint8Array | undefined> {
-    const [group, keys] = [this.#group, this.#keys]
+    const group = this.#group
+    const keys = this.#keys
     const isAuditor = owner === ZERO_ADDRESS
     if (!isAuditor && key === (await keys.signingKeyOf(owner)))
       return group.keys.secretKeyAt(owner, group.suite)

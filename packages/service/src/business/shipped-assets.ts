@@ -2,24 +2,18 @@
  * Recognises the contracts of `asset create` by the code that has created them.
  * @module
  */
-import { LruMap } from '@bcos-ts/common'
+import type { AssetContract } from './group-memory.ts'
 import type { Group } from './group.ts'
 import { creationOf, inputOf } from './shipped.ts'
 
-const NAMES = ['HiddenIssuer', 'PublicAsset', 'RedeemableAsset'] as const
-const CACHED_MAX = 10_000
-
-type AssetContract = (typeof NAMES)[number]
-
-const FOUND = new WeakMap<Group, LruMap<string, { readonly name: AssetContract | undefined }>>()
+const NAMES: readonly AssetContract[] = ['HiddenIssuer', 'PublicAsset', 'RedeemableAsset']
 
 /** `undefined` for any other address. */
 export async function shippedAssetAt(
   group: Group,
   address: string,
 ): Promise<AssetContract | undefined> {
-  const known = FOUND.get(group) ?? new LruMap(CACHED_MAX)
-  FOUND.set(group, known)
+  const known = group.shipped.assets
   const found = known.get(address)
   if (found !== undefined) return found.name
   const { creation } = await group.client.index.address({ address })

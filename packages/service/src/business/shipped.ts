@@ -10,21 +10,12 @@ import type { ChainPosition } from '@bcos-ts/protocol/ports'
 import { everyItem, registerContract, type SigningAccount } from '@bcos-ts/sdk'
 import { heightSoon } from '@bcos-ts/sdk/internal'
 import { fail } from '../errors.ts'
+import type { AssetContract, SharedName } from './group-memory.ts'
 import type { Group } from './group.ts'
 import { SHIPPED } from './shipped-data.ts'
 import { textsIn } from './texts-in.ts'
 
-/** One of each serves a whole group. */
-type SharedName = 'Receivables' | 'HiddenNftSale' | 'InvoiceBook'
-type ShippedName =
-  | SharedName
-  | 'HiddenIssuer'
-  | 'PublicAsset'
-  | 'RedeemableAsset'
-  | 'SharedContractMaker'
-
-/** The address of a shared contract, or the block from which the search for it goes on. */
-const FOUND = new WeakMap<Group, Map<SharedName, string | number>>()
+type ShippedName = SharedName | AssetContract | 'SharedContractMaker'
 
 export const abiOf = (name: ShippedName): readonly AbiItem[] =>
   JSON.parse(SHIPPED[`${name} abi`] ?? '[]')
@@ -90,8 +81,7 @@ export async function findShared(
   name: SharedName,
   block?: number,
 ): Promise<string | undefined> {
-  const known = FOUND.get(group) ?? new Map<SharedName, string | number>()
-  FOUND.set(group, known)
+  const known = group.shipped.shared
   const found = known.get(name)
   if (typeof found === 'string') return found
   if (name === 'InvoiceBook' && (await findShared(group, 'Receivables', block)) === undefined)

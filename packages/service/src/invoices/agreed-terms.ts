@@ -8,11 +8,12 @@ import type { Scope } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { isSameAsset } from '../business/asset-claims.ts'
 import { findContent, findDocument, isOwnDocument } from '../business/documents.ts'
+import type { OpenedTerms } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
 import { checkMoney, moneyOf } from '../business/money.ts'
 import { fail, ServiceError, unlessOutage } from '../errors.ts'
 import type { Claim } from './claims.ts'
-import { findTerms, type OpenedTerms } from './sealed-terms.ts'
+import { findTerms } from './sealed-terms.ts'
 
 const DELIVERY_MS = 20_000
 

@@ -4,25 +4,16 @@
  * @module
  */
 import { createHash, hash } from 'node:crypto'
-import { KeyedQueue } from '@bcos-ts/common/internal'
 import { everyItem } from '@bcos-ts/sdk'
-import type { Terms } from '../api/types.ts'
 import type { Step, StoredOperation } from '../business/action.ts'
 import { findContent, findDocument, isOwnDocument } from '../business/documents.ts'
+import type { InvoiceIdentity } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
 import { memberOf } from '../business/parties.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
 import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
 import { findTerms } from './sealed-terms.ts'
-
-/** `to` is the creditor. */
-type Identity = Pick<Terms, 'document' | 'to' | 'invoiceNumber'> & {
-  readonly digest?: string | undefined
-}
-
-/** The confirmations that have passed the check and may not be signed yet, by their receivables. */
-const PLANNED = new WeakMap<Group, { plans: Map<number, Identity>; turns: KeyedQueue }>()
 
 /** Pairs: a Cyrillic, Greek or other character, and the one for which a reader can take it. */
 const PAIRS = 'АAВBЕEЗ3КKМMНHОOРPСCТTУYХXЅSІIЈJԚQԜWҺHҮYӀIԀDѴVΑAΒBΕEΖZΗHΙIΚKΜMΝNΟOΡPΤTΥYΧXͿJϜFØO〇0'
@@ -46,7 +37,12 @@ export const foldedNumber = (text: string): string =>
     .replaceAll(/(?<!\d)-|-(?!\d)/g, '')
 
 /** The names of its entries in the journal, each with the words for an invoice that has it too. */
-function entriesOf({ document, digest, to = '', invoiceNumber }: Identity): Map<string, string> {
+function entriesOf({
+  document,
+  digest,
+  to = '',
+  invoiceNumber,
+}: InvoiceIdentity): Map<string, string> {
   const number = invoiceNumber && `${to.split('/')[0]} ${foldedNumber(invoiceNumber)}`
   const all = [
     [document, 'the same invoice'],
@@ -72,16 +68,16 @@ async function digestOf(group: Group, document: string): Promise<string | undefi
 
 /** Resolves with the digest of the content, which the operation must keep as its result. Throws `SERVICE_REFUSED` and `SERVICE_NOT_READY`. */
 export async function assertFirstConfirmation(step: Step, claim: Claim): Promise<string> {
-  const [{ group, store, terms }, { number, document }] = [step, claim]
+  const { group, store, terms } = step
+  const { number, document } = claim
   const digest =
     (await digestOf(group, document)) ??
     fail('SERVICE_NOT_READY', `this member does not have the invoice of receivable ${number}`)
   const identity = { ...terms, document, digest }
-  const planned = PLANNED.get(group) ?? { plans: new Map(), turns: new KeyedQueue() }
-  PLANNED.set(group, planned)
-  await planned.turns.run('', 1, async () => {
+  const { confirmationChecks, plannedConfirmations } = group.invoices
+  await confirmationChecks.run(async () => {
     // In this order, a confirmation of another account is either still unfinished, or in the list.
-    assertNoneUnderWay(step, identity, planned.plans)
+    assertNoneUnderWay(step, identity, plannedConfirmations)
     await followChain(step)
     await readMissing(step, terms.to?.split('/')[0] ?? '')
     for (const [entry, words] of entriesOf(identity)) {
@@ -89,18 +85,18 @@ export async function assertFirstConfirmation(step: Step, claim: Claim): Promise
       if (other !== 0n)
         fail('SERVICE_REFUSED', `this member has confirmed receivable ${other} for ${words}`)
     }
-    planned.plans.set(number, identity)
+    plannedConfirmations.set(number, identity)
   })
   return digest
 }
 
-const identityIn = ({ terms, result }: StoredOperation): Identity | undefined =>
+const identityIn = ({ terms, result }: StoredOperation): InvoiceIdentity | undefined =>
   result?.digest === undefined ? undefined : { ...terms, digest: result.digest }
 
 function assertNoneUnderWay(
   { store, terms }: Step,
-  own: Identity,
-  plans: Map<number, Identity>,
+  own: InvoiceIdentity,
+  plans: Map<number, InvoiceIdentity>,
 ): void {
   const running = store.unfinished().filter(({ kind }) => kind === 'confirmReceivable')
   for (const number of plans.keys())
@@ -135,7 +131,7 @@ async function followChain(step: Step): Promise<void> {
   }
 }
 
-function add({ store }: Step, number: number, identity: Identity): void {
+function add({ store }: Step, number: number, identity: InvoiceIdentity): void {
   for (const entry of entriesOf(identity).keys()) store.setCounter(entry, number)
 }
 
@@ -161,7 +157,8 @@ async function addConfirmation(step: Step, number: number, block: number): Promi
 
 /** Resolves with the creditor if the document is erased, or if the node still has to fetch it, as after a recovery. */
 async function addFromDocument(step: Step, claim: Claim): Promise<string | undefined> {
-  const [{ group, store }, { number, document }] = [step, claim]
+  const { group, store } = step
+  const { number, document } = claim
   const record = await findDocument(group, document).catch(unlessOutage)
   if (record === undefined) return undefined
   const to = memberOf(await group.parties.ofAddress(record.sender))
@@ -176,7 +173,8 @@ async function addFromDocument(step: Step, claim: Claim): Promise<string | undef
 /** Only a person can say that a document will not come back. If it does, its content counts again. */
 async function readMissing(step: Step, creditor: string): Promise<void> {
   const { group, store, terms } = step
-  const [list, lost] = [`confirmed/missing/${creditor}`, `confirmed/lost/${creditor}`]
+  const list = `confirmed/missing/${creditor}`
+  const lost = `confirmed/lost/${creditor}`
   const missing = new Set<number>()
   for (let at = store.counter(list); at > 0n; at--) {
     const claim = await claimOf(group, Number(store.counter(`${list}/${at}`)))

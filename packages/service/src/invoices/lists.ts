@@ -2,7 +2,6 @@
  * Shows and lists receivables. A list of open ones reads only those of this member.
  * @module
  */
-import { LruMap } from '@bcos-ts/common'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Page, Receivable, ReceivableFilter } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
@@ -12,13 +11,10 @@ import type { Group } from '../business/group.ts'
 import { unlessOutage } from '../errors.ts'
 import { type Claim, claimCount, claimOf, CONFIRMED, findClaim, isOpenFor } from './claims.ts'
 import { ownOpenClaims, type ScopeWithNotes } from './open-claims.ts'
-import { findTerms, type OpenedTerms } from './sealed-terms.ts'
+import { findTerms } from './sealed-terms.ts'
 
 /** A page ends after this many claims, even if it is not full. */
 const READS_MAX = 500
-const OPENED_MAX = 20_000
-/** Terms never change, and opening them takes milliseconds. */
-const OPENED = new WeakMap<Group, LruMap<string, OpenedTerms>>()
 
 /** Throws `SERVICE_NOT_FOUND`. */
 export async function getReceivable(scope: Scope, number: number): Promise<Receivable> {
@@ -26,7 +22,8 @@ export async function getReceivable(scope: Scope, number: number): Promise<Recei
 }
 
 export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable> {
-  const [{ group }, { number, document }] = [scope, claim]
+  const { group } = scope
+  const { number, document } = claim
   const record = await findDocument(group, document).catch(unlessOutage)
   const debtor = await group.parties.ofAddress(claim.debtor, () => confirmedAt(group, claim))
   // An unnamed key cannot make a debt of the member that has registered it.
@@ -46,8 +43,7 @@ export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable
 }
 
 async function shownTerms({ group, names }: Scope, claim: Claim) {
-  const opened = OPENED.get(group) ?? new LruMap<string, OpenedTerms>(OPENED_MAX)
-  OPENED.set(group, opened)
+  const opened = group.invoices.terms
   const terms = opened.get(String(claim.number)) ?? (await findTerms(group, claim))
   if (terms === undefined) return undefined
   opened.set(String(claim.number), terms)
@@ -105,7 +101,8 @@ export async function listReceivables(
 ): Promise<Page<Receivable>> {
   const items: Receivable[] = []
   const undated: number[] = []
-  let [reads, next] = [0, 0]
+  let reads = 0
+  let next = 0
   for await (const [before, claim] of search(scope, filter.before, filter)) {
     const one = claim && (await shownClaim(scope, claim))
     if (one !== undefined && isWanted(one, filter)) {

@@ -4,7 +4,7 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { KeyedQueue, until } from '@bcos-ts/common/internal'
+import { until } from '@bcos-ts/common/internal'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Scope } from '../business/action.ts'
 import type { Group } from '../business/group.ts'
@@ -14,7 +14,6 @@ import { claimCount, findClaim, invoiceContracts, isOpenFor } from './claims.ts'
 const NOTE = 'open-claims-v1'
 const AT_ONCE = 200
 const INDEX_WAIT_MS = 10_000
-const TURNS = new WeakMap<Group, KeyedQueue>()
 
 export interface ScopeWithNotes extends Scope {
   readonly store: {
@@ -37,9 +36,7 @@ interface Progress {
 
 /** Throws `SERVICE_UNAVAILABLE` while the index is behind. */
 export function ownOpenClaims(scope: ScopeWithNotes): Promise<OpenClaims> {
-  const turns = TURNS.get(scope.group) ?? new KeyedQueue()
-  TURNS.set(scope.group, turns)
-  return turns.run('', 1, () => follow(scope))
+  return scope.group.invoices.openClaimUpdates.run(() => follow(scope))
 }
 
 async function follow({ group, store }: ScopeWithNotes): Promise<OpenClaims> {
@@ -65,7 +62,8 @@ async function follow({ group, store }: ScopeWithNotes): Promise<OpenClaims> {
     save()
   }
   for (const last = await claimCount(group); count < last; save()) {
-    const [first, length] = [count + 1, Math.min(AT_ONCE, last - count)]
+    const first = count + 1
+    const length = Math.min(AT_ONCE, last - count)
     const numbers = Array.from({ length }, (_, at) => first + at)
     await update(group, open, accounts, numbers)
     count += length

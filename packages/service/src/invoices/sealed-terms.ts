@@ -12,6 +12,7 @@ import { z } from 'zod'
 import { dueDate, invoiceNumber } from '../api/fields.ts'
 import { hiddenNameIn } from '../business/asset-claims.ts'
 import { findContent } from '../business/documents.ts'
+import type { OpenedTerms } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
 import { unlessRefused } from '../errors.ts'
 import type { Claim } from './claims.ts'
@@ -24,17 +25,7 @@ const [PADDED_BYTES, UNITS_DIGITS] = [256, 78]
 /** A dishonest creditor can have sealed anything. */
 const STORED = z.tuple([invoiceNumber, z.string().regex(/^\d{78}$/), z.string(), dueDate])
 
-interface InvoiceTerms {
-  readonly invoiceNumber: string
-  readonly units: bigint
-  readonly assetId: string
-  readonly dueDate: string
-}
-
-/** Terms that match the commitment on the chain. */
-export interface OpenedTerms extends InvoiceTerms {
-  readonly key: Uint8Array
-}
+type InvoiceTerms = Omit<OpenedTerms, 'key'>
 
 const derived = (key: Uint8Array, purpose: string): Buffer =>
   createHmac('sha256', key).update(`bcos-ts invoice v1 ${purpose}`).digest()
@@ -42,7 +33,7 @@ const derived = (key: Uint8Array, purpose: string): Buffer =>
 const keyOf = (salt: string, sealed: Uint8Array): Buffer =>
   derived(fromHex(salt), to0x(sealed.subarray(0, IV_BYTES)))
 
-/** It hides the amount in the commitment. */
+/** The blinding hides the amount in the commitment. */
 export const blindingOf = ({ key }: OpenedTerms): Uint8Array => derived(key, 'blinding')
 
 function debtOf({ suite }: Pick<Group, 'suite'>, terms: OpenedTerms): string {

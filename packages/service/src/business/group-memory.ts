@@ -1,0 +1,106 @@
+/**
+ * What the service remembers of a group between two requests. A restart forgets all of it.
+ * @module
+ */
+import { type Clock, LruMap } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
+import type { OpenedReference } from '@bcos-ts/privacy/internal'
+import type { Payment, Terms } from '../api/types.ts'
+import { Cache } from '../cache.ts'
+import type { ReaderKeys } from './reader-keys.ts'
+
+const ASSET_CONTRACTS_MAX = 10_000
+const REFERENCES_MAX = 2000
+const TERMS_MAX = 20_000
+const KEYS_VALID_MS = 1000
+
+/** `id` is the exact name of a hidden asset on the chain, or the address of a token. */
+export interface AssetRef {
+  readonly id: string
+  readonly isHidden: boolean
+}
+
+export type AssetContract = 'HiddenIssuer' | 'PublicAsset' | 'RedeemableAsset'
+/** One contract of each name serves a whole group. */
+export type SharedName = 'Receivables' | 'HiddenNftSale' | 'InvoiceBook'
+
+/** How many offers an account had at its last list, and which received ones had not ended or expired. */
+export interface SeenOffers {
+  readonly count: number
+  readonly ids: readonly string[]
+}
+
+export interface FoundReference {
+  readonly opened?: OpenedReference
+  /** The hash of the transaction proves the opened reference, or that it has none. So the result can be kept. */
+  readonly isProven?: boolean
+  /** The transaction calls `transfer` of a hidden asset, and so settles no offer. */
+  readonly isTransfer?: boolean
+  readonly problem?: Payment['referenceProblem']
+}
+
+/** What makes two invoices the same. `to` is the creditor. */
+export type InvoiceIdentity = Pick<Terms, 'document' | 'to' | 'invoiceNumber'> & {
+  readonly digest?: string | undefined
+}
+
+/** Terms of an invoice that match the commitment on the chain. */
+export interface OpenedTerms {
+  readonly invoiceNumber: string
+  readonly units: bigint
+  readonly assetId: string
+  readonly dueDate: string
+  readonly key: Uint8Array
+}
+
+/** The assets that members have created before `nextBlock`. */
+export class NewAssets {
+  nextBlock = 0
+  /** The entry that the first public asset has among the hidden ones. */
+  publicEntry: string | undefined
+  readonly byId: Map<string, AssetRef> = new Map()
+  /** How many assets count against each share. */
+  readonly counts: Map<string, number> = new Map()
+  /** The last refused opening of an account, by the id of the asset. */
+  readonly refusals: Map<
+    string,
+    { readonly pauseMs: number; readonly atMs: number; readonly text: string }
+  > = new Map()
+}
+
+/** The contracts that the service of any member has deployed. */
+export class ShippedContracts {
+  /** The address of a shared contract, or the block from which the search for it goes on. */
+  readonly shared: Map<SharedName, string | number> = new Map()
+  /** The code that has created a contract, by its address. Foreign code has no name. */
+  readonly assets: LruMap<string, { readonly name: AssetContract | undefined }> = new LruMap(
+    ASSET_CONTRACTS_MAX,
+  )
+}
+
+export class ReferenceMemory {
+  /** Pages ask for the same payments every few seconds, so opened references stay in memory. */
+  readonly opened: LruMap<string, FoundReference> = new LruMap(REFERENCES_MAX)
+  /** The links of a chain of hidden payments read each key once. */
+  readonly keysOfChains: WeakMap<object, ReaderKeys> = new WeakMap()
+  /** A stream of public payments reads the keys once a second. */
+  readonly recentKeys: Cache<ReaderKeys>
+  /** A service waits only once for the key of a receiver, because some accounts never sign. */
+  readonly waits: Cache<void>
+
+  constructor(clock: Clock) {
+    this.recentKeys = new Cache(clock, KEYS_VALID_MS)
+    this.waits = new Cache(clock, Infinity)
+  }
+}
+
+export class InvoiceMemory {
+  /** The confirmations that have passed the check for a copy and may not be signed yet, by their receivables. */
+  readonly plannedConfirmations: Map<number, InvoiceIdentity> = new Map()
+  /** Checks for a copy take turns, so that each sees the confirmations that the earlier ones have planned. */
+  readonly confirmationChecks: SerialQueue = new SerialQueue()
+  /** Each update of the open claims goes on from the note that the one before it has stored. */
+  readonly openClaimUpdates: SerialQueue = new SerialQueue()
+  /** Terms never change, and opening them takes milliseconds. */
+  readonly terms: LruMap<string, OpenedTerms> = new LruMap(TERMS_MAX)
+}
