@@ -11,6 +11,7 @@ import { isBcosError, messageOf } from './errors.ts'
 export type ErrorReason =
   | 'callCancelled'
   | 'invalidCursor'
+  | 'invalidProof'
   | 'noSuchFunction'
   | 'senderPaused'
   | 'tooManyRequests'
@@ -23,6 +24,7 @@ const TEXTS: ReadonlyMap<ErrorReason, { readonly text: RegExp; readonly code?: s
   /* @__PURE__ */ new Map([
     ['callCancelled', { text: /the call (?:was cancelled|needs more)/ }],
     ['invalidCursor', { text: /the condition "cursor"/ }],
+    ['invalidProof', { text: /the proof is invalid/, code: 'SDK_TRANSACTION_FAILED' }],
     ['noSuchFunction', { text: /no such function/, code: 'SDK_CALL_FAILED' }],
     ['senderPaused', { text: /SenderPaused/, code: 'SDK_TRANSACTION_REFUSED' }],
     ['tooManyRequests', { text: /status 429/, code: 'SDK_NO_CONNECTION' }],
@@ -44,4 +46,31 @@ export function hasReason(error: unknown, reason: ErrorReason): boolean {
   if (code !== undefined && !isBcosError(error, code)) return false
   const isNamed = isBcosError(error) && error.details['reason'] === reason
   return isNamed || text?.test(messageOf(error)) === true
+}
+
+/** The reasons that no error names in its details. */
+type Wording =
+  | 'aboutArchive'
+  | 'archiveUnreadable'
+  | 'listOutdated'
+  | 'noSuchAsset'
+  | 'retiredSender'
+  | 'unknownServiceCall'
+  | 'unregisteredSender'
+
+/** These are apart from `TEXTS`, which every bundle for a browser contains. */
+const WORDINGS: Readonly<Record<Wording, RegExp>> = {
+  aboutArchive: /archive/,
+  archiveUnreadable: /the archive cannot be read/,
+  listOutdated: /^the list must be compared with the earlier payments again$/,
+  noSuchAsset: /has no asset/,
+  retiredSender: /\bretired\b/,
+  /** The service of 0.2.0 takes every call for a route, and fails with this text. */
+  unknownServiceCall: /property 'group' of 'input'/,
+  unregisteredSender: /This group is closed\. .* account register 0x/,
+}
+
+/** Whether an error, or a text alone, has the wording of this reason. */
+export function hasWording(error: unknown, reason: Wording): boolean {
+  return WORDINGS[reason].test(messageOf(error))
 }

@@ -3,6 +3,7 @@
  * @module
  */
 import { isBcosError, messageOf, to0x } from '@bcos-ts/common'
+import { hasWording } from '@bcos-ts/common/internal'
 import { isOutcomeUnknown } from '@bcos-ts/sdk'
 import { reportError, systemCodeOf, type Terminal } from '@bcos-ts/shell'
 import { type Output, toJson } from './output.ts'
@@ -31,8 +32,7 @@ export function textReporter(
       const isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
       if (!isRefused) terminal.say(`to find out: getTransactionReceipt ${hash}`)
       // A retired key can sign no replacement.
-      if (error.raw === undefined || (typeof reason === 'string' && /\bretired\b/.test(reason)))
-        return
+      if (error.raw === undefined || hasWording(reason, 'retiredSender')) return
       // A pool that has dropped a transaction refuses the same bytes.
       const command = isRefused ? 'replace' : 'resend'
       terminal.say(

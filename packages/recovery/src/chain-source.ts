@@ -5,6 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { backupStream, downloadBackup, hasDatabase, readData } from '@bcos-ts/chain-data'
 import { bareHex, isBcosError, toHex, whenLoaded } from '@bcos-ts/common'
+import { hasWording } from '@bcos-ts/common/internal'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { archiveOf, type NodeFiles, type NodeFolder } from '@bcos-ts/node'
@@ -12,7 +13,6 @@ import { Client } from '@bcos-ts/sdk'
 import { nodeTransport, ProbeFailedError } from '@bcos-ts/shell'
 import { localTokenOf, tokenFileOf } from '@bcos-ts/shell/internal'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
-import { isArchiveFailure } from '@bcos-ts/storage-crud/internal/maintenance'
 
 /** The last block of a group, and the hash of an earlier one if the node has it. */
 export interface ChainHead {
@@ -71,7 +71,7 @@ export function chainSourceOf(
         return true
       } catch (error) {
         if (!isBcosError(error)) throw error
-        return !isArchiveFailure(error)
+        return !hasWording(error, 'archiveUnreadable')
       }
     },
     open: (groupId, since) => {

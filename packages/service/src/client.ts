@@ -1,4 +1,5 @@
-import { messageOf, recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common'
+import { hasWording } from '@bcos-ts/common/internal'
 import type { OpenDocument } from '@bcos-ts/sdk'
 import { checked } from './api/http.ts'
 import { ROUTES } from './api/routes.ts'
@@ -40,8 +41,7 @@ export class ServiceClient {
     try {
       return Object(await this.gateway.send({ name: 'findListed', group: Number(group), query }))
     } catch (error) {
-      // The service of 0.2.0 takes this call for a route, and fails with this text.
-      if (!messageOf(error).includes("property 'group' of 'input'")) throw error
+      if (!hasWording(error, 'unknownServiceCall')) throw error
       return fail(
         'SERVICE_REFUSED',
         'nothing was paid, because a program of release 0.2.0 runs the service of this member. End the commands of 0.2.0, and restart the member with this release',

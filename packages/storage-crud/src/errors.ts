@@ -232,11 +232,6 @@ export class InvalidBackupError extends StorageError<
   }
 }
 
-const ARCHIVE_FAILURE = 'the archive cannot be read'
-
-/** Whether an error tells of an {@link ArchiveError}. JSON-RPC passes on only its message. */
-export const isArchiveFailure = ({ message }: Error): boolean => message.includes(ARCHIVE_FAILURE)
-
 /** An archived block cannot be read. */
 export class ArchiveError extends StorageError<
   'STORAGE_ARCHIVE',
@@ -245,7 +240,7 @@ export class ArchiveError extends StorageError<
   constructor(place: string, reason: string, cause?: unknown) {
     super(
       'STORAGE_ARCHIVE',
-      `${ARCHIVE_FAILURE} (${place}): ${reason}; check storage.archive in group.N.ini and the access to it, and replace any missing or damaged file`,
+      `the archive cannot be read (${place}): ${reason}; check storage.archive in group.N.ini and the access to it, and replace any missing or damaged file`,
       { details: { place, reason }, cause },
     )
   }

@@ -5,6 +5,7 @@
  * @module
  */
 import { type BcosError, isBcosError } from '@bcos-ts/common'
+import { hasReason } from '@bcos-ts/common/internal'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { UnfinishedOperationError } from '../errors.ts'
 import type { ContractCall } from '../hidden/contract.ts'
@@ -134,5 +135,4 @@ export class WalletQueue<TResult> {
 const isOfSdk = (method: unknown): boolean => 'isOfSdk' in Object(method)
 
 /** The receipt says that the transaction has used its nonce, and has met another state than its proof assumes. */
-const hasFailedInBlock = (error: unknown): error is BcosError =>
-  isBcosError(error, 'SDK_TRANSACTION_FAILED') && error.message.includes('the proof is invalid')
+const hasFailedInBlock = (error: unknown): error is BcosError => hasReason(error, 'invalidProof')

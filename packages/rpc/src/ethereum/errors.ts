@@ -1,3 +1,4 @@
+import { hasWording } from '@bcos-ts/common/internal'
 import { RpcError } from '../errors.ts'
 
 /** A call has reverted. Clients decode `data`. */
@@ -30,7 +31,7 @@ export const EXTENSION_REMEDY =
 
 /** Tools often have an address without a group, and reach one in which their account is not registered. */
 export function withGroupHint(reason: string): string {
-  return /This group is closed\. .* account register 0x/.test(reason)
+  return hasWording(reason, 'unregisteredSender')
     ? `${reason}. If it is registered, name its group in the address of the node, such as /eth/2`
     : reason
 }

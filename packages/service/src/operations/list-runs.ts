@@ -8,8 +8,8 @@
 import type { Clock } from '@bcos-ts/common'
 import { fail } from '../errors.ts'
 
-/** The message of the refusal, by which the command recognises it. */
-export const OUTDATED = 'the list must be compared with the earlier payments again'
+/** Commands recognise this text as the reason `listOutdated`. */
+const OUTDATED = 'the list must be compared with the earlier payments again'
 /** A killed command does not end its run. */
 const IDLE_MS = 600_000
 

@@ -4,6 +4,7 @@
  * @module
  */
 import { isBcosError, messageOf, type Timers } from '@bcos-ts/common'
+import { hasWording } from '@bcos-ts/common/internal'
 import type { TransactionReceipt } from '@bcos-ts/sdk'
 import { heightSoon } from '@bcos-ts/sdk/internal'
 import type { Operation } from '../api/types.ts'
@@ -132,7 +133,7 @@ export class SeenBlocks {
 
   /** An archive that fails or hangs must not stop payments. The node then still answers with the hash of the block. */
   async #unlessArchived(block: number, error: unknown): Promise<undefined> {
-    if (isBcosError(error, 'SDK_RPC_ERROR') && !error.message.includes('archive')) throw error
+    if (isBcosError(error, 'SDK_RPC_ERROR') && !hasWording(error, 'aboutArchive')) throw error
     await this.#client.getBlockHashByNumber(block)
     process.emitWarning(
       `The service continues without comparing its last operation with block ${block}: ${messageOf(error)}`,

@@ -4,11 +4,11 @@
  */
 import { randomUUID } from 'node:crypto'
 import { messageOf, sleep } from '@bcos-ts/common'
+import { hasWording } from '@bcos-ts/common/internal'
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell'
 import type { Problem } from '../../api/types.ts'
 import { unitsOf } from '../../business/amounts.ts'
 import { fail, problemOf } from '../../errors.ts'
-import { OUTDATED } from '../../operations/list-runs.ts'
 import { MAIN } from '../../store/keys.ts'
 import { acceptedAuditor } from '../auditor.ts'
 import { counted, type Desk, safe, sayIssuers } from '../desk.ts'
@@ -252,7 +252,7 @@ async function payRows(
       if (isWaiting(operation)) progress.isStopped = true
       else noteOutcome(row)
     } catch (error) {
-      if (messageOf(error) === OUTDATED) {
+      if (hasWording(error, 'listOutdated')) {
         progress.isOutdated = true
         return
       }

@@ -3,6 +3,7 @@
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
+import { hasWording } from '@bcos-ts/common/internal'
 import { parseAmount } from '@bcos-ts/sdk'
 import { UsageError } from '@bcos-ts/shell'
 import type { Asset, Party, Requests } from '../../api/types.ts'
@@ -169,7 +170,7 @@ async function assetsOf(
     const found = (await Promise.all(codesOf(name).map(find))).filter(
       (one) => typeof one !== 'string',
     )
-    return (found.length === 1 && exact.includes('has no asset') && found[0]) || exact
+    return (found.length === 1 && hasWording(exact, 'noSuchAsset') && found[0]) || exact
   }
   const assets = new Map<string, Asset | string>()
   const names = new Set(rows.filter(({ damage }) => damage === undefined).map(({ asset }) => asset))
