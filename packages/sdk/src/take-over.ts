@@ -34,7 +34,7 @@ export type Move = {
   readonly token: string
   readonly tokenId?: string
   readonly amount: string
-  /** With it, nothing has moved: the allowance of this account has ended. */
+  /** Set when this entry reports an ended allowance instead of a transfer. */
   readonly spender?: string
   readonly problem?: string
 }

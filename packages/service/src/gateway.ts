@@ -45,7 +45,7 @@ const assertSize = (size: number): void => {
   if (size > DOCUMENT_BYTES_MAX) fail('SERVICE_TOO_LARGE', 'a document can have 1 GiB')
 }
 
-/** It opens the service at the first call, and takes it over when the process that runs it ends. */
+/** Opens the service at the first call, and takes it over when the process that runs it ends. */
 export class ServiceGateway {
   readonly #init: ServiceInit
   readonly #hasThread: boolean

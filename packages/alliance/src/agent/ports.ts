@@ -94,7 +94,7 @@ export interface NodeHost {
   prepareNode(): Promise<string>
   /** Restarts the node with the prepared key and a new certificate. Can be repeated after a failure. */
   replaceNode(): Promise<void>
-  /** Without it, the organisation can take part only in open groups. */
+  /** An organisation without rules can take part only in open groups. */
   readonly rules?: GroupRules
 }
 

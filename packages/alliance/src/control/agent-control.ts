@@ -50,7 +50,7 @@ export interface AgentControlInit {
   readonly suite: CryptoSuite
   readonly clock: Clock
   readonly random: RandomSource
-  /** Without it, the inbox has only the items of the log. */
+  /** An inbox without these parts has only the items of the log. */
   readonly inbox?: InboxParts
   /** For a further node, which cannot write to the log: how its signatures get there. */
   readonly handIn?: ((note: Content) => Promise<void>) | undefined

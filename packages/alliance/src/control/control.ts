@@ -156,7 +156,7 @@ export interface AllianceControl {
     readonly name: string
     readonly sealers: readonly string[]
     readonly observers: readonly string[]
-    /** With it, the group starts with the extension `ethereum`. */
+    /** Set when the group starts with the extension `ethereum`. */
     readonly ethereumChainId?: number | undefined
     readonly hasHiddenTransfers?: boolean | undefined
     /** Further extensions. Those that they need are added. */

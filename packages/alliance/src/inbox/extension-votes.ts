@@ -21,7 +21,7 @@ import type { ExtensionSwitch, Pending } from './ports.ts'
 export type ExtensionRequest = Omit<ExtensionsProposed, 'kind' | 'signatures'>
 
 export interface ExtensionVotesInit {
-  /** Its state is read again at each use. */
+  /** The state of the agent is read again at each use. */
   readonly agent: OwnState
   readonly nodeId: string
   readonly chain: ExtensionSwitch

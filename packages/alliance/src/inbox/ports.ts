@@ -89,6 +89,6 @@ export interface Pending extends Omit<InboxItem, 'id' | 'text'> {
   readonly isAnswered?: boolean
   /** An item of the log resolves with nothing, because the log then shows the outcome. */
   readonly approve: (words: string) => Promise<InboxOutcome | void>
-  /** Without it, declining only hides the item from this organisation. */
+  /** Absent when declining only hides the item from this organisation. */
   readonly decline?: (() => Promise<void>) | undefined
 }

@@ -159,7 +159,7 @@ export interface Left {
 
 /** The extensions with which a group starts, as statements name them. `extensionsOf` turns them into one set. */
 export interface GroupExtensionFields {
-  /** With it, the group starts with the extension `ethereum`. Earlier releases ignore it. */
+  /** Set when the group starts with the extension `ethereum`. Earlier releases ignore it. */
   readonly ethereumChainId?: number
   readonly hasHiddenTransfers?: boolean
   readonly privateExtensions?: readonly PrivateExtension[]
@@ -179,7 +179,7 @@ export interface GroupProposed extends GroupExtensionFields {
   readonly witnesses?: readonly string[]
   /** Only the first group can name organisations that are not members yet. */
   readonly expected?: readonly Expected[]
-  /** With it, the group keeps documents for these days, and its first regulator audits every hidden asset. */
+  /** The days for which the group keeps documents. If they are set, its first regulator audits every hidden asset. */
   readonly documentDays?: number
 }
 

@@ -18,7 +18,7 @@ export interface NetworkPlan {
   readonly revokedIds: readonly string[]
   /** P2P addresses. */
   readonly peers: readonly Pick<Place, 'host' | 'port'>[]
-  /** Without it, the node forwards as it did before. */
+  /** Absent when the node forwards as it did before. */
   readonly forwarding?: ForwardingPlan
 }
 

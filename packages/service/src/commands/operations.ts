@@ -115,7 +115,7 @@ export async function declineOperation(desk: Desk, number: string): Promise<numb
 }
 
 interface RuleReset {
-  /** Without them, the rule keeps its people. An empty list removes it. */
+  /** The new people of the rule; by default it keeps its present ones. An empty list removes the rule. */
   readonly people: readonly string[] | undefined
   readonly knownActors: readonly Actor[] | undefined
   readonly log: (action: string, details: Readonly<Record<string, unknown>>) => Promise<void>

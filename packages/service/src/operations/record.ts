@@ -65,7 +65,7 @@ interface StateMembers {
   readonly signers: readonly Actor[]
   /** The new approval rule. */
   readonly rule?: StoredRule | undefined
-  /** With it, the transaction is a cancellation: it only uses up the nonce, and then the operation ends in this way. */
+  /** Set when the transaction is a cancellation: it only uses up the nonce, and then the operation ends in this way. */
   readonly ending?: Ending | undefined
   /** The signed bytes in Base64. */
   readonly raw: string

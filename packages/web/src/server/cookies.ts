@@ -5,7 +5,7 @@ type Kind = 'web' | 'oidc'
 
 interface CookieOptions {
   readonly sameSite?: 'Strict' | 'Lax'
-  /** Without it, the cookie ends with the browser. */
+  /** The lifetime of the cookie. By default it ends with the browser. */
   readonly seconds?: number
   /** By default, whether the page that asks has HTTPS. */
   readonly isSecure?: boolean

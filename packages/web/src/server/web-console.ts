@@ -75,9 +75,9 @@ export interface WebConsoleInit {
   readonly dataFolder?: string | undefined
   /** Folder in which the console keeps an index itself, for a node without one. */
   readonly indexFolder?: string | undefined
-  /** With it, the keys that browsers create are backed up by the organisation. */
+  /** Lets the organisation back up the keys that browsers create. */
   readonly keyBackups?: KeyBackups | undefined
-  /** With it, operators see the state of the backups, and can make one. */
+  /** Lets operators see the state of the backups, and make one. */
   readonly backups?: MemberBackups | undefined
   /** The member whose service the console runs. It is called again until it returns one. */
   readonly service?: (() => ServiceInit | undefined) | undefined

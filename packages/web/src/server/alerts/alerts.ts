@@ -46,7 +46,7 @@ interface Progress {
 }
 
 export interface AlertsInit extends WatcherInit {
-  /** Without one, alerts end with the console. */
+  /** Alerts without a file end with the console. */
   readonly file: string | undefined
   readonly service: () => ServiceClient | undefined
   readonly clock: Clock
