@@ -11,7 +11,7 @@ import { Machine, type MachineName, ROOT, SITE, type Trace } from './machine.ts'
 import { type Program, stopServers } from './programs.ts'
 import { time, within } from './system.ts'
 
-export type ShapeName = 'lender' | 'supplier' | 'pair' | 'guide'
+export type ShapeName = 'lender' | 'supplier' | 'pair' | 'guide' | 'trade'
 
 interface Shape {
   /** The first one founds the alliance. */
@@ -29,6 +29,7 @@ export const SHAPES: Readonly<Record<ShapeName, Shape>> = {
     others: ['authority'],
     flags: '--invite ally,home --regulator authority',
   },
+  trade: { banks: ['bank'], others: ['buyer', 'supplier'], flags: '--participants buyer,supplier' },
 }
 
 export interface Features {
@@ -67,9 +68,9 @@ export async function admit(
     throw new Violation('access', 'an invited member cannot join', joining.text)
 }
 
-/** Only the honest member ever needs its backups. */
+/** Only these members ever need their backups. */
 const backupsOf = ({ name, backups }: Machine): string =>
-  name === 'home' || name === 'spare' ? backups : ''
+  ['home', 'spare', 'bank', 'supplier'].includes(name) ? backups : ''
 
 async function found({ shape, suite }: Features, machines: readonly Machine[]): Promise<void> {
   const { banks, flags } = SHAPES[shape]
@@ -80,7 +81,8 @@ async function found({ shape, suite }: Features, machines: readonly Machine[]): 
   const said = await founder.must(`alliance create ${founder.name} ${flags} ${own}`)
   for (const [at, invitation] of invitationsIn(said).entries()) {
     const machine = others[at]!
-    await admit(machine, { name: machine.name, invitation }, machines.slice(0, at === 0 ? 1 : 2))
+    const approvers = machines.slice(0, Math.min(at + 1, banks.length, 2))
+    await admit(machine, { name: machine.name, invitation }, approvers)
   }
   for (const bank of machines.slice(1, banks.length)) await bank.must('group accept business', 30)
   for (const one of machines) await one.must('asset list', 60)
@@ -88,13 +90,19 @@ async function found({ shape, suite }: Features, machines: readonly Machine[]): 
   await sleep(time, 10_000)
 }
 
+/** Stops all programs, and removes the files of all machines. */
+export async function clearSite(): Promise<void> {
+  await stopServers(SITE)
+  process.chdir(ROOT)
+  rmSync(SITE, { recursive: true, force: true })
+}
+
 /** Starts the nodes and agents of an alliance that has neither assets nor users. */
 export async function startAlliance(features: Features, trace: Trace): Promise<void> {
   const { banks, others } = SHAPES[features.shape]
   const machines = [...banks, ...others].map((name) => new Machine(name, trace))
   const original = join(ROOT, `${features.shape}-${features.suite}`)
-  process.chdir(ROOT)
-  rmSync(SITE, { recursive: true, force: true })
+  await clearSite()
   if (existsSync(original)) cpSync(original, SITE, { recursive: true })
   else {
     await found(features, machines)

@@ -16,7 +16,9 @@ import { lastWords, Program, runScript, scriptsDone, stopServers } from './progr
 import { time, within } from './system.ts'
 
 /** `home` is the honest member with staff. `spare` is its second machine, and the last two belong to `rival`. */
-const NAMES = ['home', 'rival', 'ally', 'authority', 'spare', 'puppet', 'impostor'] as const
+const IN_PLANS = ['home', 'rival', 'ally', 'authority', 'spare', 'puppet', 'impostor'] as const
+const IN_SCENES = ['bank', 'buyer', 'supplier'] as const
+const NAMES = [...IN_PLANS, ...IN_SCENES] as const
 export type MachineName = (typeof NAMES)[number]
 const PORTS_EACH = 5
 const FIRST_PORT = Number(
@@ -67,7 +69,7 @@ export class Machine {
   begin(line: string): Program {
     mkdirSync(this.disk, { recursive: true })
     process.chdir(this.disk)
-    const hasFolder = /^(?:web|add-node)\b/.test(line)
+    const hasFolder = /^(?:web|add-node|console)\b/.test(line)
     return new Program(hasFolder ? line : `${line} -d ${this.folder}`)
   }
 

@@ -20,6 +20,8 @@ export interface Answer<T> {
 }
 
 type Headers = Readonly<Record<string, string>>
+/** An object is sent as JSON, and a text as it is. */
+type Body = object | string
 
 export class Office {
   machine: Machine
@@ -81,7 +83,7 @@ export class Office {
   }
 
   /** A path without a leading slash begins with a group of the service. With a body, the request is a POST. */
-  async ask<T>(name: Name, path: string, body?: object, key?: string): Promise<Answer<T>> {
+  async ask<T>(name: Name, path: string, body?: Body, key?: string): Promise<Answer<T>> {
     const headers = { ...(await this.#credentialsOf(name)), 'idempotency-key': key ?? randomUUID() }
     const response = await this.#send(
       path[0] === '/' ? path : `/api/v1/groups/${path}`,
@@ -111,11 +113,12 @@ export class Office {
     return { cookie: this.#cookies.get(password)! }
   }
 
-  #send(path: string, own: Headers, body: object | undefined): Promise<IncomingMessage> {
+  #send(path: string, own: Headers, body: Body | undefined): Promise<IncomingMessage> {
     const headers = { ...own, 'content-type': 'application/json', connection: 'close' }
     const [url, method] = [`http://127.0.0.1:${this.machine.webPort}${path}`, body ? 'POST' : 'GET']
+    const content = typeof body === 'string' ? body : JSON.stringify(body)
     return new Promise((resolve, reject) => {
-      request(url, { method, headers }, resolve).on('error', reject).end(JSON.stringify(body))
+      request(url, { method, headers }, resolve).on('error', reject).end(content)
     })
   }
 }

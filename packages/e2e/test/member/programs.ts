@@ -16,6 +16,8 @@ import { replace, Task, time } from './system.ts'
 export class Program extends Task {
   /** All that it has printed. */
   text = ''
+  /** The same text, for each of its two streams. */
+  readonly printed = { output: '', errors: '' }
   code: number | undefined
 
   /** Words are separated by spaces, unless they stand in double quotes. */
@@ -27,13 +29,19 @@ export class Program extends Task {
 
   async #main(): Promise<void> {
     const words = [...this.line.matchAll(/"([^"]*)"|[^ ]+/g)].map(([all, inner]) => inner ?? all)
-    const output = new Writable({
-      write: (piece, _, done) => {
-        this.text += String(piece)
-        done()
-      },
-    })
-    const streams = { input: Readable.from([]), output, errors: output }
+    const streamOf = (name: keyof Program['printed']) =>
+      new Writable({
+        write: (piece, _, done) => {
+          this.text += String(piece)
+          this.printed[name] += String(piece)
+          done()
+        },
+      })
+    const streams = {
+      input: Readable.from([]),
+      output: streamOf('output'),
+      errors: streamOf('errors'),
+    }
     this.code = await main(words, new Terminal({ ...streams, hasColors: false }))
     this.end()
   }
