@@ -3,6 +3,8 @@
  *
  *     pnpm --filter @bcos-ts/e2e members --seeds 100 --no-shrink    fresh seeds
  *     pnpm --filter @bcos-ts/e2e members --seed 42 --trace          one seed, with each command and request
+ *
+ * With `--scenes`, it plays the scenes that `member-business.test.ts` asks for.
  */
 import { register } from 'node:module'
 import { runSeeds } from './bank/run-seeds.ts'
@@ -24,4 +26,5 @@ register(`data:text/javascript,${encodeURIComponent(hook)}`)
 
 const { planOf } = await import('./member/plan.ts')
 const { runPlan } = await import('./member/run.ts')
-process.exit(await runSeeds({ planOf, run: runPlan, shrink: withFewerSteps }))
+if (process.argv.includes('--scenes')) (await import('./member/scenes/serve.ts')).serveScenes()
+else process.exit(await runSeeds({ planOf, run: runPlan, shrink: withFewerSteps }))

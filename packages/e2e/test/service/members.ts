@@ -13,7 +13,7 @@ import type { Machine } from '../alliance/machines.ts'
 
 export const GROUP = 2
 /** A stalled console closes an idle connection before it reads the next request from it. */
-export const NO_KEEP_ALIVE = { Connection: 'close' } as const
+const NO_KEEP_ALIVE = { Connection: 'close' } as const
 
 export interface Answer {
   readonly status: number
