@@ -22,6 +22,8 @@ export class MockBucket {
   versions: Set<string> | undefined
   hasOssRanges = false
   isLocked: (key: string) => boolean = () => false
+  /** The answer to a change of a locked file. */
+  lock: Answer = refuse(409, 'FileImmutable')
   isCold: (key: string) => boolean = () => false
   fault: (method: string, key: string, query: URLSearchParams) => Answer | 'hang' | false = () =>
     false
@@ -54,7 +56,7 @@ export class MockBucket {
     const fault = this.fault(method, key, query)
     if (fault !== false) return fault
     if (method === 'GET') return key === '' ? this.#list(query) : this.#read(key, headers.range)
-    if (this.objects.has(key) && this.isLocked(key)) return refuse(409, 'FileImmutable')
+    if (this.objects.has(key) && this.isLocked(key)) return this.lock
     if (method === 'PUT') this.objects.set(key, sent)
     else if (query.has('versionId')) this.versions?.delete(key)
     else if (this.objects.delete(key) && this.versions?.add(key))

@@ -37,7 +37,7 @@ export interface Place extends ArchiveBucket {
 /**
  * - `absent`: the root does not exist.
  * - `cold`: the file is in a storage class that cannot be read.
- * - `denied`: a right is missing, or the file is locked against change.
+ * - `denied`: the place refuses the request, as for wrong credentials, a missing right or a lock against change.
  * - `broken`: the place reports a fault of its own.
  */
 export type Refusal = 'absent' | 'cold' | 'denied' | 'broken'

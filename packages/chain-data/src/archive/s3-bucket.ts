@@ -20,8 +20,8 @@ import {
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { failedWrite } from '../target-folder.ts'
 import {
-  onRefusal,
   type Place,
+  refusalOf,
   type Removal,
   unlessStored,
   type Upload,
@@ -121,11 +121,16 @@ export class S3Bucket implements Place {
       .catch(unlessStored(this, name, body))
   }
 
-  remove(name: string): Promise<Removal> {
-    return this.#delete(name).then(
-      ({ headers }) => (headers.get('x-amz-delete-marker') === 'true' ? 'hidden' : 'removed'),
-      onRefusal('denied', 'locked'),
-    )
+  /** A file is locked if the bucket refuses to remove it, but answers a reader. Wrong credentials fail at both. */
+  async remove(name: string): Promise<Removal> {
+    try {
+      const { headers } = await this.#delete(name)
+      return headers.get('x-amz-delete-marker') === 'true' ? 'hidden' : 'removed'
+    } catch (error) {
+      if (refusalOf(error) !== 'denied') throw error
+      await this.names(name)
+      return 'locked'
+    }
   }
 
   async removeVersions(name: string): Promise<Removal> {

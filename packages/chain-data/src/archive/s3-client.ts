@@ -39,14 +39,7 @@ const TEMPORARY_CODES: ReadonlySet<string> = new Set([
 ])
 /** Of Alibaba OSS and Tencent COS. */
 const NEEDS_HOST_STYLE = /^(?:SecondLevel|PathStyle)DomainForbidden$/
-/** `FileImmutable` is the answer of Alibaba OSS under a retention policy. */
-const REFUSALS: ReadonlyMap<string | undefined, Refusal> = new Map([
-  ['InvalidObjectState', 'cold'],
-  ['AccessDenied', 'denied'],
-  ['FileImmutable', 'denied'],
-  ['KMS.DisabledException', 'denied'],
-  ['InternalError', 'broken'],
-])
+const COLD = 'InvalidObjectState'
 /** The code of an answer that has more than `bytesMax` bytes. */
 export const TOO_LARGE = 'too large'
 
@@ -82,6 +75,7 @@ interface Failure {
   readonly isTemporary: boolean
   readonly isTimeout?: boolean
   readonly code?: string
+  readonly refusal?: Refusal | undefined
   readonly retryAfterMs?: number
   readonly cause?: unknown
 }
@@ -117,14 +111,14 @@ export class S3Client {
     for (let attempt = 1, timeouts = 0; ; attempt++) {
       const outcome = await this.#attempt(request)
       if ('bytes' in outcome) return outcome
-      const { reason, isTemporary, code, retryAfterMs = 0, cause } = outcome
+      const { reason, isTemporary, code, refusal, retryAfterMs = 0, cause } = outcome
       if (code !== undefined && isAccepted(request, code, attempt))
         return { headers: new Headers(), bytes: new Uint8Array(), code }
       this.#parts.countFailure(1)
       if (outcome.isTimeout === true && request.role === 'reader') timeouts++
       if (!isTemporary || timeouts === READER_TIMEOUTS_MAX || attempt === ATTEMPTS[request.role]) {
         const count = attempt === 1 ? '' : `, after ${attempt} attempts`
-        throw new PlaceError(this.#address.place, `${reason}${count}`, REFUSALS.get(code), cause)
+        throw new PlaceError(this.#address.place, `${reason}${count}`, refusal, cause)
       }
       const half = Math.min(PAUSE_FIRST_MS * 2 ** (attempt - 1), PAUSE_MAX_MS) / 2
       const pauseMs = half + randomBelow(systemRandom, half)
@@ -214,7 +208,7 @@ async function bodyOf(response: Response, bytesMax = Infinity): Promise<Uint8Arr
 }
 
 function hintFor(code: string): string {
-  if (REFUSALS.get(code) === 'cold') return '; restore the file from cold storage'
+  if (code === COLD) return '; restore the file from cold storage'
   return NEEDS_HOST_STYLE.test(code) ? '; write the address as https://BUCKET.SERVER/FOLDER' : ''
 }
 
@@ -224,13 +218,22 @@ const hasResult = (xml: string, element: string): boolean =>
 function failureOf({ ok, status, headers }: Response, text: string): Failure {
   const code = textsOf(text, 'Code').find((one) => /^[\w.]+$/.test(one)) ?? ''
   const isCut = ok && code === ''
+  const isTemporary = isCut || TEMPORARY_STATUSES.has(status) || TEMPORARY_CODES.has(code)
   return {
     reason:
       `the server answered ${status} ${isCut ? 'without a result' : code}`.trim() + hintFor(code),
-    isTemporary: isCut || TEMPORARY_STATUSES.has(status) || TEMPORARY_CODES.has(code),
+    isTemporary,
     code,
+    refusal: refusalFor(status, code, isTemporary),
     retryAfterMs: Number(headers.get('retry-after')) * 1000 || 0,
   }
+}
+
+/** Each provider has its own status and code for a lock, so every lasting refusal of a request may be one. */
+function refusalFor(status: number, code: string, isTemporary: boolean): Refusal | undefined {
+  if (code === COLD) return 'cold'
+  if (code === 'InternalError') return 'broken'
+  return !isTemporary && status >= 400 && status < 500 && status !== 404 ? 'denied' : undefined
 }
 
 function isAccepted(
