@@ -23,6 +23,7 @@ import {
 import { Option } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import { organisationOf } from '../member-options.ts'
+import { maintenanceNote } from '../node-maintenance.ts'
 import type { CommandContext } from './context.ts'
 
 interface DoctorOptions {
@@ -68,6 +69,9 @@ export function addDoctor({ program, terminal, clock, timers, action }: CommandC
               ? await examineFolder(folder, relay, clock, timers)
               : await examineSdk(sdk, parseEndpointText(connect, '--connect'), clock)
           if (organisation === undefined) return report(terminal, findings)
+          terminal.print(`${buildInfo().gitBranch} on Node.js ${process.versions.node}`)
+          const note = maintenanceNote(process.versions.node, clock.nowMs())
+          if (production === true && note !== undefined) terminal.print(note)
           const isReady = await reportMember(terminal, organisation, findings, clock)
           return production === true && !isReady ? EXIT_FAILURE : exitCodeFor(findings)
         },
@@ -113,7 +117,6 @@ async function reportMember(
   findings: readonly Finding[],
   clock: Clock,
 ): Promise<boolean> {
-  terminal.print(`${buildInfo().gitBranch} on Node.js ${process.versions.node}`)
   printFindings(terminal, findings)
   const conditions = await examineConditions(folder, { clock, program: MAIN_FILE })
   try {
