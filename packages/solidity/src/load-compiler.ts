@@ -3,14 +3,7 @@
  * @module
  */
 import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { HIDDEN } from './sm3-compiler.ts'
-
-interface Solc {
-  compile(input: string): string
-  /** For releases before 0.5, whose `compile` function has another meaning. */
-  compileStandardWrapper?(input: string): string
-}
+import { HIDDEN, standardJsonOf } from './sm3-compiler.ts'
 
 /** None of these changes an output. A release that lacks the text runs as it is. */
 export const SHORTCUTS: readonly (readonly [from: string, to: string])[] = [
@@ -34,11 +27,9 @@ export function readProgram(file: string): string {
   return SHORTCUTS.reduce((text, [from, to]) => text.replace(from, to), readFileSync(file, 'utf8'))
 }
 
-/** The compiler behind the wrapper of its package. The result takes and returns standard JSON. */
+/** Starts a compiler's `soljson.js`. The result takes and returns standard JSON. */
 export function loadCompiler(file: string): (input: string) => string {
   // oxlint-disable-next-line typescript/no-implied-eval -- the text is the installed compiler
   const start = new Function(HIDDEN, `${readProgram(file)}\nreturn Module`)
-  const wrap: (program: unknown) => Solc = createRequire(file)('./wrapper.js')
-  const solc = wrap(start())
-  return (input) => solc.compileStandardWrapper?.(input) ?? solc.compile(input)
+  return standardJsonOf(start())
 }

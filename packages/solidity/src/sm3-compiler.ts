@@ -54,7 +54,11 @@ export function loadSm3Compiler(
   const edited = edits.reduce((text, [from, to]) => text.replace(from, to), plain)
   // oxlint-disable-next-line typescript/no-implied-eval -- the text is the installed compiler
   const start = new Function(`hashInto, redirect, ${HIDDEN}`, `${edited}\nreturn Module`)
-  const solidity: Solidity = start(hashInto, redirect)
+  return standardJsonOf(start(hashInto, redirect))
+}
+
+/** The function of a started program that takes and returns standard JSON. */
+export function standardJsonOf(solidity: Solidity): (input: string) => string {
   const name = solidity._solidity_compile === undefined ? 'compileStandard' : 'solidity_compile'
   const compile = solidity.cwrap(name, 'string', ['string', 'number', 'number'])
   return (input) => {
