@@ -4,10 +4,7 @@ ARG BASE=node:24-bookworm-slim
 FROM ${BASE} AS build
 WORKDIR /source
 COPY . .
-RUN npm run pack -- /archives cli
-# Keys in an HSM need koffi, which nobody can add to a running container.
-RUN npm install --global --ignore-scripts --prefix /opt/bcos-ts /archives/bcos-ts-cli-*.tgz \
-    "koffi@$(sed -n 's/^  koffi: \([0-9.][0-9.]*\).*/\1/p' pnpm-workspace.yaml)"
+RUN node scripts/install-command.mjs /opt/bcos-ts
 
 FROM ${BASE}
 COPY --from=build /opt/bcos-ts /opt/bcos-ts

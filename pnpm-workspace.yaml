@@ -36,6 +36,7 @@ catalog:
   viem: 2.58.13
   vite: 8.3.8
   vitest: 4.1.12
+  yaml: 2.9.1
   # run time
   '@codemirror/commands': 6.11.2
   '@codemirror/language': 6.13.1

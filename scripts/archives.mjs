@@ -1,10 +1,9 @@
-// Writes the archives of packages, for a folder or for a registry.
-import { execFile } from 'node:child_process'
+// Gives packages the form in which users get them: as archives, for a folder or for a registry, or as an installed command.
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
-import { copyPackage, manifestOf, PACKAGES, ROOT, SCOPE } from './workspace.mjs'
+import { isCompiler, lockedPackages } from './locked-packages.mjs'
+import { copyPackage, manifestOf, neighboursOf, PACKAGES, ROOT, run, SCOPE } from './workspace.mjs'
 
 const workspace = readFileSync(join(ROOT, 'pnpm-workspace.yaml'), 'utf8')
 const [catalogText] = /^catalog:\r?\n(?:(?: .*)?\r?\n)*/m.exec(workspace)
@@ -31,11 +30,35 @@ function specifierOf(dependency, specifier, link) {
 }
 
 /**
- * A package by the name of its folder. `link` returns the specifier for the manifest of a sibling.
+ * Names every package that the command needs, also through others, with its version of the lock file. npm 12 reads no lock file
+ * of a dependency, but it takes these versions for the ranges of the others.
+ */
+function pinDependencies(manifest) {
+  for (const [name, locked] of lockedPackages(['cli', ...neighboursOf('cli')])) {
+    // The package that needs such a binary names its exact version.
+    if (locked.isForSomeSystems) continue
+    const list = locked.isOptional ? 'optionalDependencies' : 'dependencies'
+    manifest[list] = { ...manifest[list], [name]: locked.specifier }
+  }
+}
+
+/** The programs of the compilers, without their command lines and all that those need. */
+function copyCompilers(folder) {
+  const { dependencies, peerDependencies } = manifestOf('solidity')
+  for (const name of Object.keys({ ...dependencies, ...peerDependencies }).filter(isCompiler))
+    for (const file of ['soljson.js', 'LICENSE'])
+      cpSync(join(PACKAGES, 'solidity', 'node_modules', name, file), join(folder, name, file))
+  // The programs are no ES modules.
+  writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n')
+}
+
+/**
+ * A package by the name of its folder. `link` returns the specifier for the manifest of a sibling. By default it is the exact
+ * version, because siblings use each other's internal entries.
  * Optional peers are left out, because pnpm would copy a package for each set of peers. Node.js finds them when the project
  * or another package has installed them. Those of `KEPT_PEERS` stay.
  */
-export function packageToPack(name, link) {
+export function packageToPack(name, link = ({ version }) => version) {
   const {
     devDependencies: _,
     scripts: __,
@@ -48,9 +71,18 @@ export function packageToPack(name, link) {
     else if (optional) delete peers[peer]
   for (const list of [manifest.dependencies, manifest.optionalDependencies, peers]) {
     for (const [one, specifier] of Object.entries(list ?? {}))
-      list[one] = specifierOf(one, specifier, link)
+      if (isCompiler(one)) delete list[one]
+      else list[one] = specifierOf(one, specifier, link)
   }
-  return { manifest, copy: (folder) => copyPackage(name, folder) }
+  if (name === 'cli') pinDependencies(manifest)
+  if (name === 'solidity') manifest.files.unshift('compilers')
+  return {
+    manifest,
+    copy(folder) {
+      copyPackage(name, folder)
+      if (name === 'solidity') copyCompilers(join(folder, 'compilers'))
+    },
+  }
 }
 
 /** The package `bcos-ts`, which `npx bcos-ts` fetches. It only starts `@bcos-ts/cli`. */
@@ -74,20 +106,40 @@ export function aliasToPack() {
   }
 }
 
-export async function writeArchives(packages, output) {
-  const work = mkdtempSync(join(tmpdir(), 'bcos-ts-pack-'))
-  const write = async ({ manifest, copy }, index) => {
-    const folder = join(work, String(index))
-    copy(join(folder, 'package'))
-    writeFileSync(join(folder, 'package', 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
-    // GNU tar takes the drive of a Windows path for a host. The tar of macOS would add files with attributes.
-    const options = { cwd: folder, env: { ...process.env, COPYFILE_DISABLE: '1' } }
-    await promisify(execFile)('tar', ['-czf', 'package.tgz', 'package'], options)
-    cpSync(join(folder, 'package.tgz'), join(output, archiveOf(manifest)))
+/** Writes the result of `packageToPack` or `aliasToPack` into a folder. */
+export function writePackage({ manifest, copy }, folder) {
+  copy(folder)
+  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
+}
+
+/** Fills the `node_modules` of the command from this checkout, without links. `peers` are optional peers to include. */
+export function copyModulesOfCommand(modules, peers = []) {
+  const names = [...neighboursOf('cli')]
+  for (const name of names) writePackage(packageToPack(name), join(modules, SCOPE, name))
+  for (const [name, { folder, isOptional }] of lockedPackages(['cli', ...names], peers)) {
+    if (folder === undefined && isOptional) continue
+    if (folder === undefined) throw new Error(`${name} is not installed: run "pnpm install"`)
+    // pnpm keeps only its scripts for commands there.
+    const filter = (path) => path !== join(folder, 'node_modules')
+    cpSync(folder, join(modules, name), { recursive: true, filter })
   }
+}
+
+/** npm writes the archives, because its registry refuses other forms, such as entries for folders. */
+export function writeArchives(packages, output) {
+  if (packages.length === 0) return
+  const work = mkdtempSync(join(tmpdir(), 'bcos-ts-pack-'))
   try {
     mkdirSync(output, { recursive: true })
-    await Promise.all(packages.map(write))
+    const folders = packages.map((one, index) => {
+      writePackage(one, join(work, String(index)))
+      return `./${index}`
+    })
+    // npm would keep a copy of each archive in the user's cache.
+    const flags = [`--pack-destination=${output}`, '--cache=cache', '--loglevel=error']
+    const options = { cwd: work, stdio: ['ignore', 'ignore', 'inherit'] }
+    if (run('npm', ['pack', ...folders, ...flags], options) !== 0)
+      throw new Error('npm could not write the archives; the lines above say why')
   } finally {
     rmSync(work, { recursive: true, force: true })
   }

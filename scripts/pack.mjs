@@ -21,7 +21,7 @@ if (values['no-build'] !== true) ensureBuilt()
 const names = new Set(chosen.length === 0 ? publicPackages() : chosen)
 for (const name of chosen) neighboursOf(name, names)
 const link = (manifest) => `../${basename(output)}/${archiveOf(manifest)}`
-await writeArchives(
+writeArchives(
   [...names].map((name) => packageToPack(name, link)),
   output,
 )

@@ -2,9 +2,7 @@
 // for `npm install git+…` it builds the command, together with all that it needs.
 import {
   chmodSync,
-  cpSync,
   existsSync,
-  lstatSync,
   mkdirSync,
   renameSync,
   rmSync,
@@ -12,7 +10,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, join } from 'node:path'
-import { copyPackage, ensureBuilt, neighboursOf, PACKAGES, pnpm, SCOPE } from './workspace.mjs'
+import { copyModulesOfCommand } from './archives.mjs'
+import { ensureBuilt, PACKAGES } from './workspace.mjs'
 
 const ROOT = join(import.meta.dirname, '..')
 const COMMAND = join(PACKAGES, 'cli')
@@ -31,14 +30,6 @@ function linkCommand() {
   }
 }
 
-/** A folder without its links and without the notes of pnpm. */
-function copyFiles(from, to) {
-  cpSync(from, to, {
-    recursive: true,
-    filter: (file) => !lstatSync(file).isSymbolicLink() && !basename(file).startsWith('.'),
-  })
-}
-
 /**
  * npm packs `files` of package.json next, and leaves out links. So the dependencies of the built command become real
  * folders beside it, in the versions of the lock file.
@@ -49,27 +40,9 @@ function makeInstallable() {
   // npm sets it for clones, and pnpm would load the binaries of every platform.
   delete process.env.npm_config_force
   ensureBuilt()
-  rmSync(join(ROOT, 'node_modules'), { recursive: true })
-  const code = pnpm([
-    '--filter',
-    '@bcos-ts/cli...',
-    '--config.node-linker=hoisted',
-    'install',
-    '--prod',
-    '--frozen-lockfile',
-  ])
-  if (code !== 0) process.exit(code)
   const modules = join(ROOT, '.modules')
-  copyFiles(join(ROOT, 'node_modules'), modules)
-  for (const name of neighboursOf('cli')) {
-    const [from, to] = [join(PACKAGES, name, 'node_modules'), join(modules, SCOPE, name)]
-    copyPackage(name, to)
-    if (existsSync(from)) copyFiles(from, join(to, 'node_modules'))
-  }
-  // Versions of the command that differ from those of other packages. Its code finds them first.
-  const own = join(COMMAND, 'node_modules')
-  if (existsSync(own)) copyFiles(own, join(COMMAND, 'dist', 'node_modules'))
-  rmSync(own, { recursive: true, force: true })
+  copyModulesOfCommand(modules)
+  rmSync(join(COMMAND, 'node_modules'), { recursive: true })
   renameSync(modules, join(COMMAND, 'node_modules'))
   writeFileSync(done, '')
 }

@@ -47,13 +47,12 @@ function publish(manifest, folder) {
 if (values['no-build'] !== true) ensureBuilt()
 // A package has more neighbours than each of its dependencies, so it is published after them.
 const names = publicPackages().toSorted((a, b) => neighboursOf(a).size - neighboursOf(b).size)
-// Exact versions, because siblings use each other's internal entries.
-const all = [...names.map((name) => packageToPack(name, ({ version }) => version)), aliasToPack()]
+const all = [...names.map((name) => packageToPack(name)), aliasToPack()]
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-publish-'))
 try {
   const published = await Promise.all(all.map(({ manifest }) => isPublished(manifest)))
   const missing = all.filter((_, index) => !published[index])
-  await writeArchives(missing, folder)
+  writeArchives(missing, folder)
   for (const { manifest } of missing) publish(manifest, folder)
   console.log(`Published ${missing.length} of ${all.length} packages to ${registry}`)
 } catch (error) {

@@ -39,13 +39,11 @@ export async function installArchives(
     const { dependencies = {} } = JSON.parse(readFileSync(join(target, 'package.json'), 'utf8'))
     for (const other of Object.keys(dependencies)) {
       const link = join(modules, other)
-      if (other.startsWith(SCOPE) || existsSync(link)) continue
+      const own = join(ROOT, 'packages', name, 'node_modules', other)
+      // The command also names the dependencies of others, which find them in the checkout.
+      if (other.startsWith(SCOPE) || existsSync(link) || !existsSync(own)) continue
       mkdirSync(dirname(link), { recursive: true })
-      symlinkSync(
-        realpathSync(join(ROOT, 'packages', name, 'node_modules', other)),
-        link,
-        'junction',
-      )
+      symlinkSync(realpathSync(own), link, 'junction')
     }
   }
   return modules

@@ -86,9 +86,9 @@ const GUIDE = {
   },
   CLI_SOLIDITY_NOT_INSTALLED: {
     cause:
-      'The contract needs a compiler before 0.8. These are optional packages of `@bcos-ts/solidity`.',
+      'The folder `compilers` of `@bcos-ts/solidity` lacks the compiler, as after bundling the package.',
     evidence: 'The message names the version and its package.',
-    remedy: 'Run the `npm install` command of the message, or allow Solidity 0.8 in the pragma.',
+    remedy: 'Install `@bcos-ts/solidity` again, or run the `npm install` command of the message.',
   },
   CONSOLE_UNKNOWN_COMMAND: {
     cause: 'The console has no command of that name.',

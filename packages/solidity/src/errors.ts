@@ -37,7 +37,7 @@ export class NoCompilerError extends CliError<
   }
 }
 
-/** The sources need a compiler whose optional package is missing. */
+/** The sources need a compiler that the installation lacks. */
 export class MissingCompilerError extends CliError<
   'CLI_SOLIDITY_NOT_INSTALLED',
   { readonly version: string; readonly packageName: string }

@@ -2,7 +2,10 @@
  * Runs the installed compilers in Node.js. Each has several megabytes and is loaded when needed.
  * @module
  */
+import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import type { CompilerRun } from './compile-steps.ts'
 import type { CompilerChoice, CompilerPackage } from './compilers.ts'
 import { MissingCompilerError } from './errors.ts'
@@ -40,6 +43,10 @@ export function compilerFile({ version, packageName }: CompilerChoice): string {
 }
 
 function resolveFile(compiler: CompilerPackage, refusal?: string): string {
+  // The published package has the compilers as files. A checkout has them as packages.
+  const folder = fileURLToPath(new URL('../compilers', import.meta.url))
+  const shipped = join(folder, compiler.packageName, 'soljson.js')
+  if (existsSync(shipped)) return shipped
   try {
     return createRequire(import.meta.url).resolve(`${compiler.packageName}/soljson.js`)
   } catch (error) {

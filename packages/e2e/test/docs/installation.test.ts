@@ -6,6 +6,7 @@
 import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, it } from 'vitest'
+import { untestedPackages } from '../untested-packages.ts'
 import { blocksOf, commandsOf, ROOT } from './blocks.ts'
 import { guide, QUICK_GUIDES } from './pages.ts'
 import { Reader } from './reader.ts'
@@ -91,6 +92,8 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
   ] as const)('gets a working command: %s', async ([name, install], test) => {
     await project(name)
     await run(name, install)
+    const ofGit = modulesOf(`${name}/node_modules/bcos-ts-monorepo/packages/cli`)
+    test.expect([modulesOf(name), ofGit].flatMap(untestedPackages)).toEqual([])
     const reader = await Reader.during(test, modulesOf(name))
     await reader.type('bcos-ts build-chain -l 127.0.0.1:4 -o demo-chain -p 30300,20200,8545')
     test.expect(await reader.type('bcos-ts demo --once')).toContain('same hash on all nodes')
@@ -131,6 +134,7 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
     // Another prefix would also change the place of the machine's settings.
     const place = '--prefix global --globalconfig "$(npm config get globalconfig)"'
     await run('server', `${installGlobal} ${place}`)
+    test.expect(untestedPackages(modulesOf('server/global/lib'))).toEqual([])
     test
       .expect(await run('server', 'global/bin/bcos-ts build-chain -l 127.0.0.1:1 && ls nodes'))
       .toContain('127.0.0.1')

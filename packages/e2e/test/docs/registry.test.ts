@@ -9,6 +9,7 @@ import {
   loadFailures,
   typeErrors,
 } from '../../../../scripts/api/installed.ts'
+import { untestedPackages } from '../untested-packages.ts'
 import { ROOT } from './blocks.ts'
 import { type LocalRegistry, startRegistry } from './local-registry.ts'
 import { Shell } from './shell.ts'
@@ -57,13 +58,15 @@ describe('a registry', { timeout: TIMEOUT_MS }, () => {
     await expect(refused).rejects.toThrow('Nothing was published. Name the registry')
   })
 
-  it('serves `npx bcos-ts demo --once`, without test libraries', async () => {
+  it('serves `npx bcos-ts demo --once`, with the tested dependencies and without test libraries', async () => {
     // The answer to the question of npx whether to install.
     const output = await run('demo', 'npm_config_yes=true npx bcos-ts demo --once')
     expect(output).toContain('same hash on all nodes')
     const installed = await run('.', 'ls cache/_npx/*/node_modules')
     expect(installed).toMatch(/^bcos-ts$/m)
     expect(installed).not.toMatch(/^(?:fast-check|vitest)$/m)
+    const modules = await run('.', 'echo cache/_npx/*/node_modules')
+    expect(untestedPackages(join(shell.root, modules.trim()))).toEqual([])
   })
 
   it.concurrent.for(EXAMPLES)('serves the packages of the example %s', async (name, test) => {
