@@ -10,6 +10,7 @@ import {
   examineSdk,
   type Finding,
 } from '@bcos-ts/doctor'
+import { maintenanceNote } from '@bcos-ts/doctor/internal'
 import { buildInfo } from '@bcos-ts/node/build-info'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
@@ -23,7 +24,6 @@ import {
 import { Option } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import { organisationOf } from '../member-options.ts'
-import { maintenanceNote } from '../node-maintenance.ts'
 import type { CommandContext } from './context.ts'
 
 interface DoctorOptions {
