@@ -72,10 +72,10 @@ export const MISTAKES: readonly Mistake[] = [
     foundBy: 'packages/recovery/test/backups.test.ts',
   },
   {
-    name: 'service: one person approves twice',
+    name: 'service: a password that an administrator has set approves',
     file: 'packages/service/src/operations/approval.ts',
-    correct: 'new Set(signers.filter((one) => isListed(rule, one)).map(({ name }) => name)).size',
-    wrong: 'signers.filter((one) => isListed(rule, one)).length',
+    correct: 'one.name === name && one.credential === credential',
+    wrong: 'one.name === name',
     foundBy: 'packages/service/test/approval.test.ts',
   },
   {

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag essential
 /** The business rules of whole members. The member test replaces the clock of its process, so a child plays the scenes of `member/scenes`. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { on, once } from 'node:events'
