@@ -221,6 +221,10 @@ function testMembers(flags: string): void {
 }
 
 describe('three banks and their regulator', { timeout: LONG_MS }, () => {
-  describe('standard', { tags: 'essential' }, () => testMembers(''))
-  describe('national and encrypted', () => testMembers('--guomi'))
+  describe('standard', { tags: 'essential' }, () => {
+    testMembers('')
+  })
+  describe('national and encrypted', () => {
+    testMembers('--guomi')
+  })
 })
