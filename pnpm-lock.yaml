@@ -256,7 +256,6 @@ catalogs:
 overrides:
   solc@0.4.25>yargs: '-'
   solc@0.5.2>yargs: '-'
-  msgpackr>msgpackr-extract: '-'
   ethers>@types/node: '-'
 
 importers:
@@ -509,9 +508,6 @@ importers:
       '@bcos-ts/solidity':
         specifier: workspace:^
         version: link:../solidity
-      solc-0.6:
-        specifier: 'catalog:'
-        version: solc@0.6.10
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -643,9 +639,6 @@ importers:
       mongodb:
         specifier: 'catalog:'
         version: 7.10.1
-      solc-0.6:
-        specifier: 'catalog:'
-        version: solc@0.6.10
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -711,15 +704,6 @@ importers:
       '@bcos-ts/solidity':
         specifier: workspace:^
         version: link:../solidity
-      solc-0.4:
-        specifier: 'catalog:'
-        version: solc@0.4.25
-      solc-0.5:
-        specifier: 'catalog:'
-        version: solc@0.5.2
-      solc-0.6:
-        specifier: 'catalog:'
-        version: solc@0.6.10
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -1801,6 +1785,15 @@ importers:
       semver:
         specifier: 'catalog:'
         version: 7.7.3
+      solc-0.4:
+        specifier: 'catalog:'
+        version: solc@0.4.25
+      solc-0.5:
+        specifier: 'catalog:'
+        version: solc@0.5.2
+      solc-0.6:
+        specifier: 'catalog:'
+        version: solc@0.6.10
       solc-latest:
         specifier: 'catalog:'
         version: solc@0.8.39
@@ -1814,15 +1807,6 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
-      solc-0.4:
-        specifier: 'catalog:'
-        version: solc@0.4.25
-      solc-0.5:
-        specifier: 'catalog:'
-        version: solc@0.5.2
-      solc-0.6:
-        specifier: 'catalog:'
-        version: solc@0.6.10
 
   packages/storage-crud:
     dependencies:
@@ -2022,15 +2006,6 @@ importers:
       openid-client:
         specifier: 'catalog:'
         version: 6.9.1
-      solc-0.4:
-        specifier: 'catalog:'
-        version: solc@0.4.25
-      solc-0.5:
-        specifier: 'catalog:'
-        version: solc@0.5.2
-      solc-0.6:
-        specifier: 'catalog:'
-        version: solc@0.6.10
     devDependencies:
       '@bcos-ts/node':
         specifier: workspace:^
@@ -2670,6 +2645,36 @@ packages:
 
   '@mongodb-js/saslprep@1.6.6':
     resolution: {integrity: sha512-8YBBSPM/akRk9Rw8UKWfI4v9vLsNVWq+93+Wp6eI4VW8gORXvht99dVQtAk7O5pX0YIxEMfXXi4XLIrJal7h6g==}
+
+  '@msgpackr-extract/msgpackr-extract-darwin-arm64@3.0.7':
+    resolution: {integrity: sha512-2zPHLn+MuGJ6GP/5jDrwa9Jy0CI+D3Ibpvopf5SFfmc1G9gdofR4uB7YrJAAp4vodn/7iDOciyv8bgkRPLw7cA==}
+    cpu: [arm64]
+    os: [darwin]
+
+  '@msgpackr-extract/msgpackr-extract-darwin-x64@3.0.7':
+    resolution: {integrity: sha512-of1miwFfEdgs5nythewsEoocfpbjzUf8PC996YDe3kAyv0ZJiMJs5NXlYhE6IdjxfNEPqUXj/BYBnpD8kRdfeQ==}
+    cpu: [x64]
+    os: [darwin]
+
+  '@msgpackr-extract/msgpackr-extract-linux-arm64@3.0.7':
+    resolution: {integrity: sha512-jcRydYARTW0gX5idJhxV7m3KkRUD7KtZLYFF1ZY18HrPqpGY0TCqPUTJCwka2kVfVOwfKs3ZmlPSmQb4S6xj7w==}
+    cpu: [arm64]
+    os: [linux]
+
+  '@msgpackr-extract/msgpackr-extract-linux-arm@3.0.7':
+    resolution: {integrity: sha512-aDPbiEkFHs3H68705JKxJ15IT41wFdvDhba1pL8ygfdoshboL5dsXtiu76/CqhLWYneE+9hwBE+0abqNOiQ4Bw==}
+    cpu: [arm]
+    os: [linux]
+
+  '@msgpackr-extract/msgpackr-extract-linux-x64@3.0.7':
+    resolution: {integrity: sha512-A9xOmARctmUvHrBj5GGzGAigsZFnqE4kld5oprX3PyPbkVALV4jwBc17gPZrhSOvnXQc81hE9K7S2hDUCgialA==}
+    cpu: [x64]
+    os: [linux]
+
+  '@msgpackr-extract/msgpackr-extract-win32-x64@3.0.7':
+    resolution: {integrity: sha512-PRBiOqK4mcR0rvm6nybO7pSOYRR2Zza0+43UK2IvbVGelzMqZViiZJmOWGuWOX678QKESO6YrHx36z43nSS6iQ==}
+    cpu: [x64]
+    os: [win32]
 
   '@napi-rs/wasm-runtime@1.2.6':
     resolution: {integrity: sha512-mRyDmEw9/fCDXCGfL1sbgIw/GUK0PVxRW4YwgPN61F3LQ+fSyoBFarJVzgGyhF6kRzEQZ0FejDqm4WLXSeqQmw==}
@@ -4377,6 +4382,10 @@ packages:
   ms@2.1.3:
     resolution: {integrity: sha512-6FlzubTLZG3J2a/NVCAleEhjzq5oxgHyaCU9yYXvcLsvoVaHJq/s5xXI6/XXP6tz7R9xAOtHnSO/tXtF3WRTlA==}
 
+  msgpackr-extract@3.0.7:
+    resolution: {integrity: sha512-/dOQboWnkR1cjm88XyH/cGSivECGgyQu3814+bNUAq5wACQC8Ya/CViB9WApvWJ5Hya/JJQQmUeBFOZj8MLjGA==}
+    hasBin: true
+
   msgpackr@2.1.4:
     resolution: {integrity: sha512-TvP18sX5U3MXoHHSUZen/FagaNTEJObyb8OlnJcNbqN6Ux/oCwYJrHhCOzi31bItyW/Efz1IDnRDKQ23j4ZuvA==}
 
@@ -4403,6 +4412,10 @@ packages:
 
   node-addon-api@5.1.0:
     resolution: {integrity: sha512-eh0GgfEkpnoWDq+VY8OyvYhFEzBk6jIYbRKdIlyTiAXIVJ8PyBaKb0rp7oDtoddbdoHWhq8wwr+XZ81F1rpNdA==}
+
+  node-gyp-build-optional-packages@5.2.2:
+    resolution: {integrity: sha512-s+w+rBWnpTMwSFbaE0UXsRlg7hU4FjekKU4eyAih5T8nJuNZT1nNsskXpxmeqSK9UzkBl6UgRlnKc8hz8IEqOw==}
+    hasBin: true
 
   node-gyp-build@4.8.4:
     resolution: {integrity: sha512-LA4ZjwlnUblHVgq0oBF3Jl/6h/Nvs5fzBLwdEF4nuxnFdsfajde4WfxtJr3CaiH+F6ewcIB/q4jQ4UzPyid+CQ==}
@@ -5674,6 +5687,24 @@ snapshots:
   '@mongodb-js/saslprep@1.6.6':
     dependencies:
       sparse-bitfield: 3.0.3
+
+  '@msgpackr-extract/msgpackr-extract-darwin-arm64@3.0.7':
+    optional: true
+
+  '@msgpackr-extract/msgpackr-extract-darwin-x64@3.0.7':
+    optional: true
+
+  '@msgpackr-extract/msgpackr-extract-linux-arm64@3.0.7':
+    optional: true
+
+  '@msgpackr-extract/msgpackr-extract-linux-arm@3.0.7':
+    optional: true
+
+  '@msgpackr-extract/msgpackr-extract-linux-x64@3.0.7':
+    optional: true
+
+  '@msgpackr-extract/msgpackr-extract-win32-x64@3.0.7':
+    optional: true
 
   '@napi-rs/wasm-runtime@1.2.6(@emnapi/core@2.0.0-beta.2)(@emnapi/runtime@2.0.0-beta.2)':
     dependencies:
@@ -7007,7 +7038,21 @@ snapshots:
 
   ms@2.1.3: {}
 
+  msgpackr-extract@3.0.7:
+    dependencies:
+      node-gyp-build-optional-packages: 5.2.2
+    optionalDependencies:
+      '@msgpackr-extract/msgpackr-extract-darwin-arm64': 3.0.7
+      '@msgpackr-extract/msgpackr-extract-darwin-x64': 3.0.7
+      '@msgpackr-extract/msgpackr-extract-linux-arm': 3.0.7
+      '@msgpackr-extract/msgpackr-extract-linux-arm64': 3.0.7
+      '@msgpackr-extract/msgpackr-extract-linux-x64': 3.0.7
+      '@msgpackr-extract/msgpackr-extract-win32-x64': 3.0.7
+    optional: true
+
   msgpackr@2.1.4:
+    optionalDependencies:
+      msgpackr-extract: 3.0.7
     optional: true
 
   mysql2@3.26.6(@types/node@20.19.25):
@@ -7029,6 +7074,11 @@ snapshots:
   negotiator@0.6.5: {}
 
   node-addon-api@5.1.0: {}
+
+  node-gyp-build-optional-packages@5.2.2:
+    dependencies:
+      detect-libc: 2.1.2
+    optional: true
 
   node-gyp-build@4.8.4: {}
 

@@ -116,6 +116,7 @@ allowBuilds:
   secp256k1: false
   esbuild: false
   koffi: false
+  msgpackr-extract: false
   # Of the old Solidity compiler, which also runs without it.
   keccak: false
 
@@ -123,8 +124,6 @@ allowBuilds:
 overrides:
   'solc@0.4.25>yargs': '-'
   'solc@0.5.2>yargs': '-'
-  # RocksDB gets bytes from us, so its encoder needs no native code.
-  'msgpackr>msgpackr-extract': '-'
   # Its types of a newer Node.js would replace ours.
   'ethers>@types/node': '-'
 

@@ -44,8 +44,7 @@ function pinDependencies(manifest) {
 
 /** The programs of the compilers, without their command lines and all that those need. */
 function copyCompilers(folder) {
-  const { dependencies, peerDependencies } = manifestOf('solidity')
-  for (const name of Object.keys({ ...dependencies, ...peerDependencies }).filter(isCompiler))
+  for (const name of Object.keys(manifestOf('solidity').dependencies).filter(isCompiler))
     for (const file of ['soljson.js', 'LICENSE'])
       cpSync(join(PACKAGES, 'solidity', 'node_modules', name, file), join(folder, name, file))
   // The programs are no ES modules.

@@ -56,14 +56,14 @@ export function lockedPackages(names, peers = []) {
         `pnpm-lock.yaml has ${name} ${known.specifier} and ${specifier}, and users can get only one. Run "pnpm dedupe", or add an override`,
       )
     if (known !== undefined && (isOptional || !known.isOptional)) return
-    const { os, cpu, peerDependencies = {} } = packages[id]
+    const { os, cpu, peerDependenciesMeta = {} } = packages[id]
     const folder = installedFolder(modules, name)
     found.set(name, { specifier, isOptional, isForSomeSystems: Boolean(os ?? cpu), folder })
     // pnpm links the dependencies of a package beside it.
     const beside = folder && join(folder, id.startsWith('@') ? '../..' : '..')
     const { dependencies, optionalDependencies = {} } = snapshots[idWithPeers]
     for (const [one, its] of Object.entries({ ...dependencies, ...optionalDependencies }))
-      if (!(one in peerDependencies))
+      if (peerDependenciesMeta[one]?.optional !== true)
         add(one, its, beside, isOptional || one in optionalDependencies)
   }
 

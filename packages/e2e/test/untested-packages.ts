@@ -3,9 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 const LOCK = readFileSync(new URL('../../../pnpm-lock.yaml', import.meta.url), 'utf8')
-/** Our own packages, and those that no manifest of ours can decide: see `docs/guides/install.md`. */
-const EXCEPTIONS =
-  /^(?:@bcos-ts\/.*|bcos-ts(?:-monorepo)?|@types\/node|undici-types|@?msgpackr-extract.*|node-gyp-build-optional-packages|detect-libc)@/
+const OWN_PACKAGE = /^(?:@bcos-ts\/.*|bcos-ts(?:-monorepo)?)@/
 
 /** The packages in a `node_modules`, also the nested ones, as `NAME@VERSION`. */
 export function installedPackages(modules: string): readonly string[] {
@@ -25,5 +23,5 @@ export const isLocked = (release: string): boolean =>
 /** The packages in a `node_modules` that the lock file lacks, and the command lines of compilers. */
 export const untestedPackages = (modules: string): readonly string[] =>
   installedPackages(modules).filter(
-    (one) => one.startsWith('solc@') || !(isLocked(one) || EXCEPTIONS.test(one)),
+    (one) => one.startsWith('solc@') || !(isLocked(one) || OWN_PACKAGE.test(one)),
   )
