@@ -13,7 +13,8 @@ import {
 } from 'node:fs'
 import { constants, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { describeMachine, killBenchmarks, watchOtherPrograms } from './machine.ts'
+import { killProcessesOf } from '../processes.mjs'
+import { describeMachine, watchOtherPrograms } from './machine.ts'
 import { commandOf, MEASUREMENTS, type Run } from './measurements.ts'
 import { type Figure, PAGE, ROOT, tableOf, withText } from './page.ts'
 
@@ -69,7 +70,7 @@ async function figuresOf(run: Run, log: string): Promise<Figure[]> {
   })
   closeSync(output)
   const [code, signal] = await once(child, 'exit')
-  killBenchmarks(folder)
+  killProcessesOf(folder)
   if (child.killed) throw new Error(`the benchmark took more than ${RUN_MINUTES_MAX} minutes`)
   if (code !== 0 && code !== run.missedGoalCode)
     throw new Error(`the benchmark ended with ${signal ?? `exit code ${code}`}`)
@@ -113,7 +114,7 @@ async function measure(name: string): Promise<void> {
 }
 
 process.on('exit', () => {
-  killBenchmarks(folder)
+  killProcessesOf(folder)
   rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
 })
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
