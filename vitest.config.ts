@@ -119,12 +119,15 @@ export default defineConfig({
       { name: 'processor', description: 'Needs a feature of the processor.' },
     ],
     reporters: [
-      'default',
+      // Without a file to run, the default reporter would list all files that are left out.
+      ...(selection?.isEmpty === true ? [] : ['default']),
       ...(selection?.recorders ?? []),
       tierGuard,
       new SummaryReporter(tiers, selection?.passedEarlier),
     ],
-    passWithNoTests: selection?.mayBeEmpty ?? false,
+    passWithNoTests: selection?.isEmpty ?? false,
+    // The gate may allow skips, but never those that `it.only` causes.
+    ...(process.env['BCOS_TS_NO_SKIPS'] === '1' && { allowOnly: false }),
     server: { deps: { external: [BUILT_FILES] } },
     // A worker loads the packages once for all its files, so a test must undo what it changes in its process.
     isolate: false,

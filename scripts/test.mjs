@@ -13,6 +13,7 @@ import '../packages/cli/bin/node-version.js'
 import { chmodSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
+import { killProcessesOf } from './processes.mjs'
 import { ensureBuilt, pnpm, ROOT, run } from './workspace.mjs'
 
 const OWN_FLAGS = new Set([
@@ -50,13 +51,20 @@ const tier = ['platform', 'essential', 'long', 'system'].find((one) => has(`--${
 const tiers = namesFiles && !isRecording && tier in NEIGHBOURS ? [tier, NEIGHBOURS[tier]] : [tier]
 
 const subjects = JSON.parse(readFileSync(join(ROOT, 'scripts/test-run/subjects.json'), 'utf8'))
-if (subject !== undefined && !Object.hasOwn(subjects, subject)) {
-  console.error(`There is no subject "${subject}". Choose ${Object.keys(subjects).join(', ')}.`)
+if (args.includes('--subject') || (subject !== undefined && !Object.hasOwn(subjects, subject)))
+  refuse(`Write --subject=NAME, with one of these names: ${Object.keys(subjects).join(', ')}.`)
+if ((has('--continue') || subject !== undefined) && args.length > 0)
+  refuse(`--continue and --subject choose the files themselves. Leave out: ${args.join(' ')}`)
+
+function refuse(reason) {
+  console.error(reason)
   process.exit(2)
 }
 
-/** Runs vitest with one temporary folder, so that nothing is left of a failed test. */
+/** Runs vitest with one temporary folder, so that nothing is left of a failed or interrupted test. */
 function runTests() {
+  // A pass is recorded for the present sources, which may have changed during the checks.
+  if (isRecordingPasses) ensureBuilt()
   // On macOS the temporary folder is behind a link, and tests compare paths.
   const folder = mkdtempSync(join(realpathSync.native(tmpdir()), 'bcos-'))
   // Database servers run as other users.
@@ -74,7 +82,10 @@ function runTests() {
     ...(['quick', 'system'].includes(tier) && { NODE_EXTRA_CA_CERTS: undefined }),
   }
   const filter = `--tags-filter=${tiers.map((one) => FILTERS[one]).join(' || ')}`
+  // Ctrl-C ends vitest, and this process lives on to clean up.
+  process.on('SIGINT', () => {})
   const code = run('vitest', ['run', ...args, filter], { env })
+  killProcessesOf(folder)
   rmSync(folder, { recursive: true, force: true, maxRetries: 20 })
   return code
 }

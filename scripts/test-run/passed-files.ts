@@ -3,43 +3,56 @@
  * @module
  */
 import { createHash } from 'node:crypto'
-import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
+import {
+  appendFileSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  readlinkSync,
+} from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Reporter, TestModule, Vitest } from 'vitest/node'
 import { listSourceFiles } from '../source-files.ts'
-import { tierOf } from './tiers.ts'
+import { hiddenTiersOf, tierOf } from './tiers.ts'
 
 /** Each line is the digest of a file's inputs, and then the number of its passed tests, or "failed". */
 const JOURNAL = 'node_modules/.cache/passed-test-files'
 const LINE = /^([0-9a-f]{64}) (\d+|failed)$/gm
 
-/** Test files do not import each other, so the correction of one keeps the passes of the others. */
-function digestOfSources(root: string): string {
-  const hash = createHash('sha256')
-  for (const file of listSourceFiles(root)) {
-    hash.update(`${file}\0`)
-    if (!file.endsWith('.test.ts')) hash.update(readFileSync(join(root, file)))
-  }
+/** Only the tests in `scripts` read these files. So the correction of one test keeps the passes of the packages. */
+const isAboutTests = (file: string): boolean =>
+  file.endsWith('.test.ts') || file.endsWith('/slow-files.json')
+
+function digestOf(root: string, files: readonly string[], ...more: readonly string[]): string {
+  const hash = createHash('sha256').update(JSON.stringify([files, more]))
+  for (const path of files.map((file) => join(root, file)))
+    hash.update(lstatSync(path).isFile() ? readFileSync(path) : readlinkSync(path)).update('\0')
   return hash.digest('hex')
 }
 
-/** Knows which files of one tier have passed with the present sources and Node.js. As a reporter, it records each file at its end. */
+/** Knows which files of one tier have passed with the present sources, seed and Node.js. As a reporter, it records each file at its end. */
 export class PassedFiles implements Reporter {
-  readonly #root: string
   readonly #tier: string
   readonly #journal: string
-  readonly #sources: string
   /** The digests are made before the run, because a file may be edited while it runs. */
   readonly #digests: ReadonlyMap<string, string>
   #vitest: Vitest | undefined
 
   /** `files` are those of the tier, relative to the root. */
   constructor(root: string, tier: string, files: readonly string[]) {
-    this.#root = root
     this.#tier = tier
     this.#journal = join(root, JOURNAL)
-    this.#sources = digestOfSources(root)
-    this.#digests = new Map(files.map((file) => [file, this.#digestOf(file)]))
+    const all = listSourceFiles(root)
+    const sources = all.filter((file) => !isAboutTests(file))
+    const run = digestOf(root, sources, tier, process.version, process.env['BCOS_TS_SEED'] ?? '')
+    const tests = digestOf(root, all.filter(isAboutTests))
+    this.#digests = new Map(
+      files.map((file) => [
+        file,
+        digestOf(root, [file], run, file.startsWith('scripts/') ? tests : ''),
+      ]),
+    )
   }
 
   /** The files whose last run has passed, each with the number of its tests. */
@@ -71,6 +84,7 @@ export class PassedFiles implements Reporter {
     // An unhandled error belongs to no file, so no file passes after it.
     const hasPassed =
       isComplete &&
+      hiddenTiersOf(module).length === 0 &&
       module.state() !== 'failed' &&
       this.#vitest?.state.getUnhandledErrors().length === 0
     this.#record(module, hasPassed ? passed.length : 'failed')
@@ -87,12 +101,5 @@ export class PassedFiles implements Reporter {
 
   #record({ relativeModuleId }: TestModule, result: number | 'failed'): void {
     appendFileSync(this.#journal, `${this.#digests.get(relativeModuleId)} ${result}\n`)
-  }
-
-  #digestOf(file: string): string {
-    return createHash('sha256')
-      .update([this.#sources, process.version, this.#tier, file, ''].join('\0'))
-      .update(readFileSync(join(this.#root, file)))
-      .digest('hex')
   }
 }

@@ -13,8 +13,8 @@ interface Selection {
   readonly leftOut: readonly string[]
   /** The number of tests that a continued run has passed. */
   readonly passedEarlier: number
-  /** Whether the run may find no file: a subject can lack a tier, and a continued run can be complete. */
-  readonly mayBeEmpty: boolean
+  /** Whether no file is left to run: a subject can lack a tier, and a continued run can be complete. */
+  readonly isEmpty: boolean
   readonly recorders: readonly Reporter[]
 }
 
@@ -31,7 +31,7 @@ export function selectFiles(root: string, tiers: readonly string[]): Selection {
   return {
     leftOut: listTestFiles(root).filter((file) => !toRun.has(file)),
     passedEarlier: [...passed.values()].reduce((sum, count) => sum + count, 0),
-    mayBeEmpty: subject !== undefined || passed.size > 0,
+    isEmpty: toRun.size === 0,
     recorders: [
       ...(journal === undefined ? [] : [journal]),
       ...(BCOS_TS_RECORD_TIMES === undefined ? [] : [timeRecorder(tier)]),

@@ -49,14 +49,19 @@ export const listTestFiles = (root: string): string[] =>
 export const findFilesOfTiers = (root: string, tiers: readonly string[]): string[] =>
   listTestFiles(root).filter((file) => tiers.some((tier) => isLoadedBy(tier, join(root, file))))
 
+/** The tiers that a loaded file has tests of, although they would not load it. */
+export function hiddenTiersOf({ children, moduleId }: TestModule): string[] {
+  const tiers = new Set(Array.from(children.allTests(), ({ tags }) => tierOf(tags)))
+  return [...tiers].filter((tier) => !isLoadedBy(tier, moduleId))
+}
+
 /** Some tier loads every file. That run fails if the file has a test that its own tier would not find. */
 export const tierGuard = {
   onTestRunEnd(modules: readonly TestModule[]): void {
-    for (const { children, moduleId, relativeModuleId } of modules) {
-      for (const tier of new Set(Array.from(children.allTests(), ({ tags }) => tierOf(tags)))) {
-        if (isLoadedBy(tier, moduleId)) continue
+    for (const module of modules) {
+      for (const tier of hiddenTiersOf(module)) {
         console.log(
-          `The ${tier} tests of ${relativeModuleId} would never run: write tags: '${tier}' in it.`,
+          `The ${tier} tests of ${module.relativeModuleId} would never run: write tags: '${tier}' in it.`,
         )
         process.exitCode = 1
       }
