@@ -7,9 +7,9 @@ import { hasSubject, SUBJECTS } from './subjects.ts'
 import { DEFERRED_TIERS, findFilesOfTiers, GATE_TIERS } from './tiers.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..')
-/** Three files run at a time, so 180 recorded seconds are one minute of the gate. */
+/** Three files run at a time, so 180 recorded seconds are one minute. The rest of the 35 is for installations, checks and a slower machine. */
 const ESSENTIAL_SECONDS_MAX = 1700
-const GATE_SECONDS_MAX = 5200
+const GATE_SECONDS_MAX = 4500
 const OVER_BUDGET = 'the gate exceeds its budget: make tests faster, or give some the tag long'
 
 const sumOf = (tiers: readonly string[]): number =>

@@ -9,7 +9,7 @@ import { SM3_WASM } from '../src/wasm/binaries/sm3.ts'
 const PACKAGE = fileURLToPath(new URL('..', import.meta.url))
 const bytesOf = (base64: string): number => atob(base64).length
 
-it('embeds what the sources compile to', { tags: 'long' }, () => {
+it('embeds what the sources compile to', { tags: 'essential' }, () => {
   const check = spawnSync(process.execPath, ['scripts/build-wasm.mjs', '--check'], {
     cwd: PACKAGE,
     encoding: 'utf8',

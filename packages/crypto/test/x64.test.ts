@@ -54,7 +54,7 @@ it('has a binary of the present sources', () => {
   expect(check(PACKAGE, '--check-digest')).toMatchObject({ stderr: '', status: 0 })
 })
 
-describe.skipIf(WITHOUT_SAME_GCC)(`a new build${WITHOUT_SAME_GCC}`, { tags: 'long' }, () => {
+describe.skipIf(WITHOUT_SAME_GCC)(`a new build${WITHOUT_SAME_GCC}`, { tags: 'essential' }, () => {
   it('equals the committed binary byte for byte', () => {
     expect(check(PACKAGE, '--check')).toMatchObject({ stderr: '', status: 0 })
   })
