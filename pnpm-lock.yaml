@@ -411,9 +411,6 @@ importers:
       '@bcos-ts/solidity':
         specifier: workspace:^
         version: link:../../packages/solidity
-      solc-0.6:
-        specifier: 'catalog:'
-        version: solc@0.6.10
 
   examples/11-replicated-log:
     dependencies:
