@@ -10,24 +10,33 @@ const GUIDE = {
   },
   CONSENSUS_INVALID_ORDERER: {
     cause:
-      'A program gave `createOrderer` a position that is no member, a key twice, a hash of another length than 32 bytes, an async function where the answer is needed at once, or the store of another log.',
-    evidence: '`createOrderer` or `start` throws this error. Its message says which.',
+      'A program gave `createOrderer` a position that is no member, a key twice, a hash of another length than 32 bytes, an async function where the answer is needed at once, a `sign` that does not belong to its key, or the store of another log. Or the member needs `snapshots`, or a store with `remove`.',
+    evidence:
+      '`createOrderer` or `start` throws this error, or `onFailure` gets it. Its message says which.',
     remedy:
-      'Give all members the same list of distinct keys and the same `name`, and each its own position and its own store.',
+      'Give all members the same list of founders, the same `name`, `protocol` and `snapshots`, and each its own key and its own store.',
   },
   CONSENSUS_VALUE_REFUSED: {
     cause:
-      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run, or the signal was already aborted.',
+      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run or was removed, or the signal was already aborted.',
     evidence: '`order` rejects at once. No member will deliver the value.',
     remedy: 'Correct the value, start the member, or wait for earlier values. Then order it again.',
   },
   CONSENSUS_OUTCOME_UNKNOWN: {
     cause:
-      'The time of `order` ran out, its signal was aborted, or the member stopped before it delivered the value. A timeout usually means that no quorum is connected.',
+      'The time of `order` ran out, its signal was aborted, or the member stopped or was removed before it delivered the value. A timeout usually means that no quorum is connected.',
     evidence:
-      '`order` rejects, and `details.reason` is `timeout`, `abort` or `stop`. The group may still deliver the value.',
+      '`order` rejects, and `details.reason` is `timeout`, `abort`, `stop` or `removal`. The group may still deliver the value.',
     remedy:
       'Order the value again only if that does no harm, or give it an id and let `deliver` skip an id that it has seen.',
+  },
+  CONSENSUS_STATE_DIFFERS: {
+    cause:
+      'The members of an orderer have saved different snapshots after the same values. `deliver` or `save` depends on the time, on chance or on the member, `load` has not restored everything, or the members run different programs.',
+    evidence:
+      'The member stops, and `onFailure` gets this error. `details.position` is the number of values in the snapshot. The log since the last signed snapshot is kept.',
+    remedy:
+      'Repair the program, then create a new orderer with the same store: it loads the last signed snapshot and delivers the log after it again.',
   },
   CONSENSUS_VOTES_CORRUPT: {
     cause:
@@ -38,11 +47,11 @@ const GUIDE = {
   },
   CONSENSUS_HOST_FAILED: {
     cause:
-      'The disk refused a vote or a block: it is full, read-only, or the database was closed while the node used it. In a program with `createOrderer`, the store failed or `deliver` threw.',
+      'The disk refused a vote or a block: it is full, read-only, or the database was closed while the node used it. In a program with `createOrderer`, the store failed, or `deliver`, `save` or `load` threw.',
     evidence:
       'A `fatal` line in the log, `consensus stopped at height …`; the node ends with exit code 1. An orderer passes the error to `onFailure`, or its `start` rejects with it. Its `cause` is the original exception.',
     remedy:
-      'Free the disk or repair the file system, then start the node: nothing that was acknowledged is lost. For an orderer, repair the store or `deliver`, then create a new orderer with the same store: it delivers the log again from position 0.',
+      'Free the disk or repair the file system, then start the node: nothing that was acknowledged is lost. For an orderer, repair the store or the program, then create a new orderer with the same store: it loads its snapshot and delivers the log after it again.',
   },
 }
 

@@ -70,13 +70,28 @@ export class ValueRefusedError extends ConsensusError<
 /** `order` has proposed its value, and no longer waits for it. */
 export class OutcomeUnknownError extends ConsensusError<
   'CONSENSUS_OUTCOME_UNKNOWN',
-  { readonly reason: 'timeout' | 'abort' | 'stop' }
+  { readonly reason: 'timeout' | 'abort' | 'stop' | 'removal' }
 > {
-  constructor(reason: 'timeout' | 'abort' | 'stop', cause?: unknown) {
+  constructor(reason: 'timeout' | 'abort' | 'stop' | 'removal', cause?: unknown) {
     super(
       'CONSENSUS_OUTCOME_UNKNOWN',
       `the wait for a value has ended (${reason}); the group may still deliver it`,
       { details: { reason }, cause },
+    )
+  }
+}
+
+/** So many members have signed other snapshots that no quorum can agree with this one. */
+export class StateDiffersError extends ConsensusError<
+  'CONSENSUS_STATE_DIFFERS',
+  { readonly position: number; readonly members: number }
+> {
+  constructor(position: number, members: number) {
+    super(
+      'CONSENSUS_STATE_DIFFERS',
+      `after ${position} values, the snapshot of this member differs from that of ${members} others; make deliver and save ` +
+        'depend on the values alone, and start it again',
+      { details: { position, members } },
     )
   }
 }

@@ -21,10 +21,15 @@ export {
 } from './errors.ts'
 export type {
   AwaitableOrderer,
+  MemberChangeResult,
+  MemberName,
   Orderer,
   OrdererInit,
+  OrdererSnapshots,
   OrdererStore,
   OrderOptions,
+  Replica,
+  ReplicaStatus,
 } from './ordering/init.ts'
 export { createOrderer } from './ordering/orderer.ts'
 export * from './pbft/index.ts'

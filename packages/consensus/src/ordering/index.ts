@@ -1,7 +1,18 @@
 /**
- * Orders byte strings among a fixed set of members with PBFT, without a chain.
+ * A replicated state machine: orders byte strings with PBFT or Raft, without a chain.
  * @module
  */
 export { InvalidOrdererError } from '../errors.ts'
-export type { AwaitableOrderer, Orderer, OrdererInit, OrdererStore, OrderOptions } from './init.ts'
+export type {
+  AwaitableOrderer,
+  MemberChangeResult,
+  MemberName,
+  Orderer,
+  OrdererInit,
+  OrdererSnapshots,
+  OrdererStore,
+  OrderOptions,
+  Replica,
+  ReplicaStatus,
+} from './init.ts'
 export { createOrderer } from './orderer.ts'

@@ -1,12 +1,28 @@
 import { concatBytes, Emitter } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { P2pMessage } from '@bcos-ts/protocol/ports'
-import { bindingOf } from '../pbft/binding.ts'
-import { decodeBody, decodeEnvelope } from '../pbft/codec.ts'
-import { PacketId, PbftPacketType } from '../pbft/messages.ts'
-import type { OrdererInit } from './init.ts'
-import { idOf, memberOf } from './suite.ts'
+import type { Context } from './context.ts'
+import type { MemberName, OrdererInit } from './init.ts'
 
+/** Types of messages beside those of the engine. A request for the next batch is also the heartbeat. */
+export const OrdererMessage = {
+  value: 0x10,
+  request: 0x11,
+  batch: 0x12,
+  change: 0x13,
+  snapshotVote: 0x14,
+  snapshotOffer: 0x15,
+  partRequest: 0x16,
+  part: 0x17,
+} as const
+
+/**
+ * A member that uses bundles sets this bit in the type of every message. Release 0.3.0 would deliver a bundle as one
+ * value, and it ignores such types.
+ */
+export const USES_BUNDLES = 0x80
+
+export const HEARTBEAT_MS = 500
 /** A member that is silent for so many heartbeats counts as disconnected. */
 const SILENT_BEATS_MAX = 4
 
@@ -19,26 +35,39 @@ interface LinkChange {
 
 /** The network of the engine, made of the user's `send`. The first byte of a message is its type. */
 export class Links {
-  readonly #init: OrdererInit
+  /** Set when this member, its log or another member needs bundles. It is never cleared. */
+  usesBundles: boolean
+  readonly #init: OrdererInit<MemberName>
+  readonly #context: Context
   /** Heartbeats of this member since the last message of each connected one. */
   readonly #silence = new Map<NodeId, number>()
   readonly #changes = new Emitter<LinkChange>()
   #handler: Handler | undefined
 
-  constructor(init: OrdererInit) {
+  constructor(init: OrdererInit<MemberName>, context: Context) {
     this.#init = init
+    this.#context = context
+    this.usesBundles = init.snapshots !== undefined || init.protocol === 'raft'
   }
 
-  /** Sends to one member, or to all others. */
-  post(to: number | 'all', type: number, payload: Uint8Array): void {
-    const { members, self } = this.#init
-    const message = concatBytes(Uint8Array.of(type), payload)
-    const targets = to === 'all' ? [...members.keys()] : [to]
-    for (const member of targets) if (member !== self) this.#init.send(member, message)
+  /** Sends to those of these members that are not this one. */
+  post(to: Iterable<NodeId>, type: number, payload: Uint8Array): void {
+    const { keyring, self } = this.#context
+    const message = this.#messageOf(type, payload)
+    for (const id of to) {
+      const member = id === self ? undefined : keyring.get(id)
+      if (member === undefined) continue
+      this.#init.send(typeof this.#init.self === 'number' ? member.position : member.key, message)
+    }
   }
 
-  noteMessage(from: number): void {
-    const nodeId = idOf(from)
+  /** Answers a sender, whose key this member need not know. */
+  reply(to: MemberName, type: number, payload: Uint8Array): void {
+    this.#init.send(to, this.#messageOf(type, payload))
+  }
+
+  noteMessage(nodeId: NodeId, type: number): void {
+    if (type >= USES_BUNDLES) this.usesBundles = true
     const isNew = !this.#silence.has(nodeId)
     this.#silence.set(nodeId, 0)
     if (isNew) this.#changes.emit({ nodeId, isConnected: true })
@@ -54,21 +83,25 @@ export class Links {
   }
 
   /** Passes a packet to the engine. Throws a typed error for malformed bytes. */
-  dispatch(packetType: number, payload: Uint8Array, from: number): void {
-    if (isUnboundVote(packetType, payload)) return
-    this.#handler?.({ protocolId: 0, packetType, payload }, idOf(from))
+  dispatch(packetType: number, payload: Uint8Array, from: NodeId): void {
+    if (!this.#context.protocol.admits(packetType, payload)) return
+    this.#handler?.({ protocolId: 0, packetType, payload }, from)
+  }
+
+  connected(): NodeId[] {
+    return [...this.#silence.keys()]
   }
 
   isConnected(nodeId: NodeId): boolean {
     return this.#silence.has(nodeId)
   }
 
-  send(to: NodeId, { packetType, payload }: P2pMessage): void {
-    this.post(memberOf(to), packetType, payload)
+  send(to: NodeId, message: P2pMessage): void {
+    this.multicast([to], message)
   }
 
-  multicast(to: readonly NodeId[], message: P2pMessage): void {
-    for (const nodeId of to) this.send(nodeId, message)
+  multicast(to: readonly NodeId[], { packetType, payload }: P2pMessage): void {
+    this.post(to, packetType, payload)
   }
 
   register(_: number, handler: Handler): () => void {
@@ -79,12 +112,8 @@ export class Links {
   onConnection(listener: (change: LinkChange) => void): () => void {
     return this.#changes.on(listener)
   }
-}
 
-/** The engine counts such votes for C++ nodes. Here one would leave a batch without the proof that late members need. */
-function isUnboundVote(packetType: number, payload: Uint8Array): boolean {
-  if (packetType > PbftPacketType.prepareWithHashes) return false
-  const { packetId, data } = decodeEnvelope(payload)
-  const isVote = packetId === PacketId.sign || packetId === PacketId.commit
-  return isVote && bindingOf(decodeBody(data).timestamp) === undefined
+  #messageOf(type: number, payload: Uint8Array): Uint8Array {
+    return concatBytes(Uint8Array.of(this.usesBundles ? type | USES_BUNDLES : type), payload)
+  }
 }

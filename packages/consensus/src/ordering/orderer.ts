@@ -1,323 +1,380 @@
+import { every, isBcosError, systemRandom, toHex } from '@bcos-ts/common'
+import { copyOfArgument, InvalidArgumentError, SerialQueue } from '@bcos-ts/common/internal'
+import { decodeTransaction, type NodeId } from '@bcos-ts/protocol'
+import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 import {
-  every,
-  isBcosError,
-  silentLogger,
-  systemClock,
-  systemRandom,
-  systemTimers,
-  toHex,
-} from '@bcos-ts/common'
-import { bytesArgument, copyOfArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
-import {
-  decodeList,
-  decodeTransaction,
-  encodeInteger,
-  encodeList,
-  hashHeader,
-  type Transaction,
-  ZERO_HASH,
-} from '@bcos-ts/protocol'
-import { type ConsensusEngine, type CryptoSuite, NO_TABLES } from '@bcos-ts/protocol/ports'
-import { createPbftEngine } from '../driver/engine.ts'
-import type { PbftHost } from '../driver/host.ts'
-import { HostFailedError, InvalidOrdererError, ValueRefusedError } from '../errors.ts'
-import { AwaitedValues } from './awaited-values.ts'
-import { BatchLog, type ProvenBatch } from './batch-log.ts'
-import type { AwaitableOrderer, OrdererInit, OrdererStore, OrderOptions } from './init.ts'
-import { Links } from './links.ts'
-import { idOf, isYes, NO_KEYS, suiteOf } from './suite.ts'
-import { encodeValue, ValuePool } from './value-pool.ts'
-
-/** Types of messages beside those of PBFT. A request for the next batch is also the heartbeat. */
-export const OrdererMessage = { value: 0x10, request: 0x11, batch: 0x12 } as const
-
-const HEARTBEAT_MS = 500
-const BATCH_MS = 50
-const NONCE_BYTES = 16
-
-/** A member catches up beside the engine, which never has to wait for that. */
-const IN_SYNC: PbftHost['sync'] = {
-  isSyncing: () => false,
-  isFarBehind: () => false,
-  status: () => ({
-    isSyncing: false,
-    knownHighestNumber: 0,
-    knownLatestHash: ZERO_HASH,
-    peers: [],
-  }),
-  hasten: () => {},
-}
+  ConsensusError,
+  HostFailedError,
+  OutcomeUnknownError,
+  ValueRefusedError,
+} from '../errors.ts'
+import { Application } from './application.ts'
+import { AwaitedValues, type Settle } from './awaited-values.ts'
+import { BatchLog, type Submission } from './batch-log.ts'
+import { Bundles, encodeVote, KEY_BYTES_MAX, type MemberVote, VALUE_BYTES_MAX } from './bundle.ts'
+import { CatchUp } from './catch-up.ts'
+import { type Context, contextOf } from './context.ts'
+import { createEngine } from './engine-host.ts'
+import type {
+  MemberChangeResult,
+  MemberName,
+  OrdererInit,
+  OrderOptions,
+  Replica,
+  ReplicaStatus,
+} from './init.ts'
+import { isYes } from './keyring.ts'
+import { HEARTBEAT_MS, Links, OrdererMessage, USES_BUNDLES } from './links.ts'
+import { countVotes, hasBundles, type LogState } from './log-state.ts'
+import { MemberHistory } from './member-history.ts'
+import { Outbox } from './outbox.ts'
+import { Snapshots } from './snapshots.ts'
+import { ValuePool } from './value-pool.ts'
 
 /**
- * Orders arbitrary values among fixed members, with the PBFT of the chain and any signature scheme. Throws
- * `CONSENSUS_INVALID_ORDERER`.
+ * One member of a replicated state machine. It orders any values with the PBFT or the Raft of the chain, and with any
+ * signature scheme. Throws `CONSENSUS_INVALID_ORDERER`.
  */
-export function createOrderer(init: OrdererInit): AwaitableOrderer {
-  const { self } = init
-  const members = init.members.map(copyKey)
-  for (const name of ['hash', 'sign', 'verify', 'isValid'] as const) {
-    if (init[name]?.constructor.name === 'AsyncFunction')
-      throw new InvalidOrdererError(`its function ${name} is async`)
-  }
-  if (!Number.isInteger(self) || members[self] === undefined)
-    throw new InvalidOrdererError(`there is no member ${self}`)
-  if (new Set(members.map((key) => toHex(key))).size < members.length) {
-    throw new InvalidOrdererError('two members have the same key')
-  }
-  if (init.hash(ZERO_HASH).length !== ZERO_HASH.length) {
-    throw new InvalidOrdererError('its hash does not have 32 bytes')
-  }
-  return new PbftOrderer(init, members)
+export function createOrderer(init: OrdererInit<Uint8Array>): Replica<Uint8Array>
+export function createOrderer(init: OrdererInit): Replica
+export function createOrderer(init: OrdererInit<MemberName>): Replica<MemberName> {
+  return new Member(init, contextOf(init))
 }
 
-/** A Buffer stays a Buffer, because `verify` gets the key back. */
-function copyKey(key: Uint8Array): Uint8Array {
-  return Uint8Array.prototype.slice.call(bytesArgument(key, 'the key of a member'))
+/** The time from a call of `start` to the next call of `stop`. */
+interface Run {
+  readonly started: Promise<void>
+  /** Defined when the stored log has been delivered. */
+  stopHeartbeat?: () => void
 }
 
-class PbftOrderer implements AwaitableOrderer {
-  readonly #init: OrdererInit
-  readonly #suite: CryptoSuite
-  readonly #pool: ValuePool
+/** Connects the parts of a member, and starts and stops them. */
+class Member implements Replica<MemberName> {
+  readonly #init: OrdererInit<MemberName>
+  readonly #context: Context
+  readonly #application: Application
+  readonly #history: MemberHistory
   readonly #log: BatchLog
   readonly #links: Links
+  readonly #pool: ValuePool
+  readonly #outbox: Outbox
+  readonly #snapshots: Snapshots
+  readonly #catchUp: CatchUp
   readonly #engine: ConsensusEngine
   readonly #awaited: AwaitedValues
-  #delivered = 0
-  /** The latest call of `stop`, until it has ended. */
-  #stopping: Promise<void> | undefined
-  #stops = 0
-  #isCatchingUp = false
+  /** The writes of one run must end before the next run reads its records. */
+  readonly #lifecycle = new SerialQueue()
+  readonly #tasks = new Set<Promise<void>>()
+  #run: Run | undefined
+  #isFlushDue = false
   #failure: Error | undefined
-  /** Defined while this member runs. */
-  #stopHeartbeat: (() => void) | undefined
 
-  constructor(init: OrdererInit, members: readonly Uint8Array[]) {
-    const { store = memoryStore(), batchMs = BATCH_MS } = init
-    const suite = suiteOf(init, members)
+  constructor(init: OrdererInit<MemberName>, context: Context) {
     this.#init = init
-    this.#suite = suite
-    this.#pool = new ValuePool((value) => isYes(init.isValid?.(new Uint8Array(value)) ?? true))
-    this.#awaited = new AwaitedValues(init.timers ?? systemTimers)
-    this.#log = new BatchLog({
-      ...init,
-      members,
-      suite,
-      store,
-      onBatch: (batch) => this.#deliver(batch),
+    this.#context = context
+    const onFailure = (error: Error): void => this.#fail(error)
+    const background = (action: string, task: () => Promise<void>): void =>
+      void this.#attempt(action, task)
+    const bundles = new Bundles(context)
+    const history = (this.#history = new MemberHistory(context))
+    const links = (this.#links = new Links(init, context))
+    const onBatch = (submissions: readonly Submission[], before: LogState): Promise<void> =>
+      this.#onBatch(submissions, before)
+    const log = (this.#log = new BatchLog({ context, bundles, history, onBatch }))
+    const state = (): LogState => log.state
+    const application = new Application({ init, head: () => log.head, onFailure })
+    const isValid = (value: Uint8Array): boolean => this.#isValid(value)
+    const pool = (this.#pool = new ValuePool({ keyring: context.keyring, bundles, state, isValid }))
+    const parts = { context, log, history, links, background, onFailure }
+    const random = init.random ?? systemRandom
+    this.#application = application
+    this.#awaited = new AwaitedValues(context.timers)
+    this.#outbox = new Outbox({ context, bundles, links, pool, random, state })
+    this.#snapshots = new Snapshots({
+      ...parts,
+      application,
+      options: init.snapshots,
+      onInstalled: () => {
+        this.#onAdvanced([])
+        this.#engine.onBlockCommitted()
+        this.#catchUp.requestFromAll()
+      },
     })
-    this.#links = new Links(init)
-    this.#engine = createPbftEngine(this.#host(store), { minBlockGenerationMs: batchMs })
+    this.#catchUp = new CatchUp({
+      ...parts,
+      snapshots: this.#snapshots,
+      onBatch: () => this.#engine.onBlockCommitted(),
+      onChange: () => this.#checkRemoval(),
+    })
+    this.#engine = createEngine(init, {
+      ...parts,
+      pool,
+      commit: (batch) => this.#attempt('storing a batch', () => log.append(batch)),
+    })
   }
 
   async start(): Promise<void> {
-    // The writes of the last run must end before its records are read.
-    const stops = this.#stops
-    if (this.#stopping !== undefined) await this.#stopping
-    if (stops !== this.#stops && this.#failure === undefined) return
     // A part of a batch may not have been delivered.
     if (this.#failure !== undefined) throw this.#failure
-    if (this.#stopHeartbeat !== undefined) return
-    this.#replay()
-    this.#stopHeartbeat = every(this.#init.timers ?? systemTimers, HEARTBEAT_MS, () => {
-      this.#links.noteHeartbeat()
-      this.#requestNext('all')
-    })
+    const run: Run = (this.#run ??= { started: this.#lifecycle.run(() => this.#start(run)) })
     try {
-      await this.#engine.start()
+      await run.started
     } catch (error) {
-      await this.stop()
+      if (this.#run === run) await this.stop()
       throw error
     }
-    this.#requestNext('all')
   }
 
-  #replay(): void {
-    const delivered = this.#delivered
+  async #start(run: Run): Promise<void> {
+    if (this.#run === run) await this.#readStore()
+    if (this.#failure !== undefined) throw this.#failure
+    if (this.#run !== run) return
+    run.stopHeartbeat = every(this.#context.timers, HEARTBEAT_MS, () => this.#onHeartbeat())
+    await this.#engine.start()
+    if (this.#run !== run) return
+    this.#catchUp.requestFromAll()
+    this.#flushSoon()
+  }
+
+  async #readStore(): Promise<void> {
     try {
-      this.#log.replay()
+      this.#history.open()
+      await this.#snapshots.open()
+      this.#onAdvanced([])
+      await this.#log.replay()
     } catch (error) {
       // The application has got only a part of the log.
-      if (this.#delivered > delivered) {
-        this.#failure ??= new HostFailedError(
-          'delivering the stored log',
-          this.#log.head().number,
-          error,
-        )
+      if (this.#application.isStarted) {
+        this.#failure ??= this.#failureOf('delivering the stored log', error)
       }
       throw this.#failure ?? error
     }
   }
 
   async stop(): Promise<void> {
-    const stops = ++this.#stops
-    await (this.#stopping = this.#stop())
-    if (stops === this.#stops) this.#stopping = undefined
-  }
-
-  async #stop(): Promise<void> {
-    this.#stopHeartbeat?.()
-    this.#stopHeartbeat = undefined
-    await this.#engine.stop()
-    await this.#log.idle()
-    this.#awaited.stop(this.#failure)
+    this.#run?.stopHeartbeat?.()
+    this.#run = undefined
+    const stopped = this.#engine.stop()
+    const waiting = this.#awaited.take()
+    await this.#lifecycle.run(async () => {
+      await stopped
+      await this.#log.idle()
+      while (this.#tasks.size > 0) await Promise.all(this.#tasks)
+      for (const settle of waiting) settle(new OutcomeUnknownError('stop', this.#failure))
+    })
   }
 
   submit(value: Uint8Array): boolean {
-    return this.#propose(this.#transactionOf(value))
+    return this.#propose(copyOfArgument(value, 'value'), false, undefined) === undefined
   }
 
   async order(value: Uint8Array, options: OrderOptions = {}): Promise<number> {
-    const transaction = this.#transactionOf(value)
-    if (this.#stopHeartbeat === undefined)
-      throw new ValueRefusedError('this member does not run', this.#failure)
-    const position = this.#awaited.add(transaction.hashText, options)
-    try {
-      if (!this.#propose(transaction))
-        throw new ValueRefusedError('it is invalid or too long, or too many values are waiting')
-    } catch (error) {
-      this.#awaited.settle(
-        transaction.hashText,
-        error instanceof Error ? error : new Error(String(error)),
-      )
+    return this.#order(copyOfArgument(value, 'value'), false, options)
+  }
+
+  async addMember(publicKey: Uint8Array, options: OrderOptions = {}): Promise<MemberChangeResult> {
+    return this.#vote({ key: keyArgument(publicKey), shouldBeMember: true }, options)
+  }
+
+  async removeMember(
+    publicKey: Uint8Array,
+    options: OrderOptions = {},
+  ): Promise<MemberChangeResult> {
+    const key = keyArgument(publicKey)
+    const { members } = this.#log.state
+    if (members.size === 1 && members.has(this.#context.keyring.idOf(key))) {
+      throw new ValueRefusedError('the last member cannot be removed')
     }
-    return position
+    return this.#vote({ key, shouldBeMember: false }, options)
   }
 
-  #transactionOf(value: Uint8Array): Transaction {
-    const nonce = (this.#init.random ?? systemRandom).bytes(NONCE_BYTES)
-    return decodeTransaction(encodeValue(bytesArgument(value, 'value'), nonce), this.#suite)
+  status(): ReplicaStatus {
+    const { self } = this.#context
+    const { position, members } = this.#log.state
+    const isRemoved = this.#history.isRemoved(self)
+    return {
+      position,
+      ...this.#snapshots.status(),
+      isMember: members.has(self) && !isRemoved,
+      members: [...members].map(([id, { key }]) => ({
+        publicKey: new Uint8Array(key),
+        isConnected: id === self || this.#links.isConnected(id),
+      })),
+    }
   }
 
-  #propose(transaction: Transaction): boolean {
-    if (this.#failure !== undefined || !this.#pool.add(transaction, this.#init.self)) return false
-    // If this is lost, this member proposes the value when it leads.
-    this.#links.post('all', OrdererMessage.value, transaction.raw)
-    return true
-  }
-
-  receive(bytes: Uint8Array, from: number): void {
+  receive(bytes: Uint8Array, sender: MemberName): void {
     // Parts of the message are kept, and a socket may use its buffer again.
     const message = copyOfArgument(bytes, 'message')
-    if (typeof from !== 'number')
-      throw new InvalidArgumentError('from', 'must be the position of a member')
-    const { members, self } = this.#init
-    const [type] = message
-    const isOfMember = members[from] !== undefined && from !== self
-    if (this.#stopHeartbeat === undefined || type === undefined || !isOfMember) return
-    this.#links.noteMessage(from)
+    const from = this.#senderArgument(sender)
+    const id = this.#context.keyring.find(from)?.id
+    const [marked] = message
+    if (!this.#isReady || marked === undefined || id === this.#context.self) return
+    const type = marked & ~USES_BUNDLES
+    const payload = message.subarray(1)
     try {
-      this.#handle(type, message.subarray(1), from)
+      if (type === OrdererMessage.change) {
+        this.#catchUp.onChange(payload, from)
+      } else if (id !== undefined && this.#catchUp.isPeer(id)) {
+        this.#links.noteMessage(id, marked)
+        this.#handle(type, payload, id)
+      } else if (type === OrdererMessage.request) {
+        if (id === undefined) this.#catchUp.onRequestOfStranger(payload, from)
+        else this.#catchUp.onRequest(payload, id)
+      }
     } catch (error) {
       if (!isBcosError(error)) throw error
     }
   }
 
-  #handle(type: number, payload: Uint8Array, from: number): void {
-    if (type === OrdererMessage.value) {
-      this.#pool.add(decodeTransaction(payload, this.#suite), from)
-    } else if (type === OrdererMessage.request) {
-      const record = this.#log.record(decodeList(payload).number(0))
-      if (record !== undefined) this.#links.post(from, OrdererMessage.batch, record)
-    } else if (type === OrdererMessage.batch) {
-      const batch = this.#isCatchingUp ? undefined : this.#log.verify(payload)
-      if (batch !== undefined) void this.#catchUp(batch, from)
-    } else {
-      this.#links.dispatch(type, payload, from)
+  get #isReady(): boolean {
+    return this.#run?.stopHeartbeat !== undefined
+  }
+
+  #senderArgument(from: MemberName): MemberName {
+    if (typeof this.#init.self !== 'number') return copyOfArgument(from, 'from')
+    if (typeof from === 'number') return from
+    throw new InvalidArgumentError('from', 'must be the position of a member, as self is')
+  }
+
+  #handle(type: number, payload: Uint8Array, from: NodeId): void {
+    const isRemoved = this.#history.isRemoved(from)
+    switch (type) {
+      case OrdererMessage.value:
+        return this.#pool.add(decodeTransaction(payload, this.#context.keyring.suite), from)
+      case OrdererMessage.request:
+        return this.#catchUp.onRequest(payload, from)
+      case OrdererMessage.batch:
+        return this.#catchUp.onBatch(payload, from)
+      case OrdererMessage.snapshotVote:
+        return this.#snapshots.onVote(payload, from)
+      case OrdererMessage.snapshotOffer:
+        return this.#snapshots.onOffer(payload)
+      case OrdererMessage.partRequest:
+        return isRemoved ? undefined : this.#snapshots.onPartRequest(payload, from)
+      case OrdererMessage.part:
+        return this.#snapshots.onPart(payload, from)
+      default:
+        return this.#links.dispatch(type, payload, from)
     }
   }
 
-  #requestNext(to: number | 'all'): void {
-    if (this.#stopHeartbeat === undefined) return
-    const next = encodeInteger(this.#log.head().number + 1)
-    this.#links.post(to, OrdererMessage.request, encodeList([next]))
+  #onHeartbeat(): void {
+    this.#links.noteHeartbeat()
+    this.#snapshots.onHeartbeat()
+    this.#catchUp.requestFromAll()
+    this.#outbox.onHeartbeat()
   }
 
-  async #catchUp(batch: ProvenBatch, from: number): Promise<void> {
-    this.#isCatchingUp = true
-    await this.#commit(batch)
-    this.#isCatchingUp = false
-    this.#engine.onBlockCommitted()
-    this.#requestNext(from)
-  }
-
-  async #commit(batch: ProvenBatch): Promise<void> {
+  async #vote(vote: MemberVote, options: OrderOptions): Promise<MemberChangeResult> {
+    const { keyring, protocol, self } = this.#context
+    const id = keyring.idOf(vote.key)
     try {
-      await this.#log.append(batch)
+      await this.#order(encodeVote(vote), true, options)
     } catch (error) {
-      const { number } = batch.block.header
-      this.#fail(this.#failure ?? new HostFailedError('storing a batch', number, error))
+      // A member may learn of its removal without the batch that has its vote.
+      if (vote.shouldBeMember || id !== self || !this.#history.isRemoved(self)) throw error
+      return { isDone: true, missingVotes: 0 }
+    }
+    const { members } = this.#log.state
+    if (members.has(id) === vote.shouldBeMember) return { isDone: true, missingVotes: 0 }
+    const votes = countVotes(members).get(toHex(vote.key)) ?? 0
+    return {
+      isDone: false,
+      missingVotes: Math.max(1, protocol.votesForChange(members.size) - votes),
     }
   }
 
-  #deliver(batch: readonly Transaction[]): void {
+  #order(bytes: Uint8Array, isVote: boolean, options: OrderOptions): Promise<number> {
+    if (this.#run === undefined)
+      throw new ValueRefusedError('this member does not run', this.#failure)
+    return this.#awaited.wait(options, (settle) => {
+      const refusal = this.#propose(bytes, isVote, settle)
+      if (refusal !== undefined) throw new ValueRefusedError(refusal)
+    })
+  }
+
+  /** Returns the reason for a refusal. */
+  #propose(bytes: Uint8Array, isVote: boolean, settle: Settle | undefined): string | undefined {
+    if (this.#failure !== undefined) return 'this member has failed'
+    if (this.#history.isRemoved(this.#context.self)) return 'this member has been removed'
+    if (bytes.length > VALUE_BYTES_MAX) return 'it is longer than 1 MiB'
+    if (!isVote && !this.#isValid(bytes)) return 'isValid refuses it'
+    if (!this.#outbox.add({ bytes, isVote, settle })) return 'too many values are waiting'
+    if (isVote) this.#links.usesBundles = true
+    this.#flushSoon()
+    return undefined
+  }
+
+  #isValid(value: Uint8Array): boolean {
+    return isYes(this.#init.isValid?.(new Uint8Array(value)) ?? true)
+  }
+
+  /** The values that the program submits in one turn of the event loop share a bundle. */
+  #flushSoon(): void {
+    if (this.#isFlushDue || !this.#isReady) return
+    this.#isFlushDue = true
+    this.#context.timers.after(0, () => {
+      this.#isFlushDue = false
+      if (this.#isReady) void this.#attempt('sending values', async () => this.#outbox.flush())
+    })
+  }
+
+  async #onBatch(submissions: readonly Submission[], before: LogState): Promise<void> {
     // No value may follow one that was not delivered.
     if (this.#failure !== undefined) throw this.#failure
-    for (const { hashText } of batch) this.#pool.markOrdered(hashText)
-    for (const { data, hashText } of batch) {
-      const position = this.#delivered++
-      try {
-        const result: unknown = this.#init.deliver(new Uint8Array(data), position)
-        if (result instanceof Promise)
-          result.catch((error: unknown) => this.#fail(this.#failureAt(position, error)))
-      } catch (error) {
-        throw (this.#failure = this.#failureAt(position, error))
-      }
-      this.#awaited.settle(hashText, position)
+    let { position } = before
+    for (const { id, values } of submissions) {
+      const own = this.#outbox.take(id)
+      values.forEach((value, i) => {
+        this.#application.deliver(value, position)
+        own[i]?.settle?.(position)
+        position++
+      })
+      for (const vote of own.slice(values.length)) vote.settle?.(position)
     }
+    this.#onAdvanced(submissions)
+    await this.#snapshots.afterBatch(before)
   }
 
-  #failureAt(position: number, error: unknown): Error {
-    const action = `delivering the value at position ${position}`
-    return new HostFailedError(action, this.#log.head().number, error)
+  #onAdvanced(submissions: readonly Submission[]): void {
+    if (hasBundles(this.#log.state)) this.#links.usesBundles = true
+    this.#pool.update(submissions)
+    this.#outbox.update()
+    this.#checkRemoval()
+    this.#flushSoon()
+  }
+
+  #checkRemoval(): void {
+    if (this.#history.isRemoved(this.#context.self)) this.#outbox.abandon()
+  }
+
+  /** Runs a task that `stop` waits for. Its failure stops this member. */
+  #attempt(action: string, task: () => Promise<void>): Promise<void> {
+    const attempt: Promise<void> = task()
+      .catch((error: unknown) => this.#fail(this.#failureOf(action, error)))
+      .finally(() => this.#tasks.delete(attempt))
+    this.#tasks.add(attempt)
+    return attempt
+  }
+
+  #failureOf(action: string, error: unknown): Error {
+    return error instanceof ConsensusError
+      ? error
+      : new HostFailedError(action, this.#log.head, error)
   }
 
   #fail(failure: Error): void {
+    if (this.#failure !== undefined) return
     this.#failure = failure
     void this.stop()
     if (this.#init.onFailure === undefined) void Promise.reject(failure)
     else this.#init.onFailure(failure)
   }
-
-  #host(store: OrdererStore): PbftHost {
-    const { self, clock = systemClock, timers = systemTimers, logger = silentLogger } = this.#init
-    const log = this.#log
-    const suite = this.#suite
-    return {
-      groupId: 1,
-      self: idOf(self),
-      keys: NO_KEYS,
-      suite,
-      clock,
-      // The timestamp of a batch is then its number, and no clocks have to agree.
-      blockClock: { nowMs: () => 0 },
-      timers,
-      logger,
-      chain: {
-        head: () => log.head(),
-        headHash: () => log.headHash(),
-        membership: () => log.membership(),
-        systemConfig: () => log.systemConfig(),
-        block: (number) => log.block(number),
-        commitProof: () => log.commitProof(),
-        commit: ({ block, hash }, _, proof) => this.#commit({ block, hash, proof }),
-      },
-      executor: {
-        execute: (block) => ({ block, hash: hashHeader(block.header, suite), tables: NO_TABLES }),
-      },
-      pool: this.#pool,
-      network: this.#links,
-      sync: IN_SYNC,
-      votes: {
-        persist: (record) => store.put('votes', record),
-        restore: () => [store.get('votes')].filter((record) => record !== undefined),
-      },
-      onFailure: (error) => this.#fail(error),
-    }
-  }
 }
 
-function memoryStore(): OrdererStore {
-  const values = new Map<string, Uint8Array>()
-  return { get: (key) => values.get(key), put: async (key, value) => void values.set(key, value) }
+function keyArgument(publicKey: Uint8Array): Uint8Array {
+  const key = copyOfArgument(publicKey, 'publicKey')
+  if (key.length > 0 && key.length <= KEY_BYTES_MAX) return key
+  throw new InvalidArgumentError('publicKey', `must have 1 to ${KEY_BYTES_MAX} bytes`)
 }

@@ -1,65 +1,80 @@
-import { bytesToBigInt, Emitter, EMPTY_BYTES } from '@bcos-ts/common'
-import { encodeSigned, type HashText, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
+import { Emitter, fromHex, isBcosError } from '@bcos-ts/common'
+import { type HashText, type NodeId, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
-import { NO_SIGNATURE } from './suite.ts'
+import type { Submission } from './batch-log.ts'
+import {
+  type Bundle,
+  BUNDLE_BYTES_MAX,
+  type Bundles,
+  costOf,
+  isBundle,
+  KEY_BYTES_MAX,
+  VALUE_BYTES_MAX,
+} from './bundle.ts'
+import type { Keyring } from './keyring.ts'
+import { hasBundles, type LogState } from './log-state.ts'
+import { PlainPool } from './plain-pool.ts'
 
-const VALUE_BYTES_MAX = 1 << 20
-/** More than a waiting value needs beside its own bytes, in its encoding and in memory. */
-const OVERHEAD_BYTES = 512
-const MEMBER_BYTES_MAX = 32 << 20
+/** A member sends its next bundle when it has committed the last one, which this member may not have yet. */
+const SEQUENCES_AHEAD = 2
+/** Room for the signature of a bundle and for its encoding. */
+const ENVELOPE_BYTES_MAX = 1 << 17
 
-const ZEROS = { gasPrice: 0n, gas: 0n, blockLimit: 0n, value: 0n, chainId: 0n, groupId: 0n }
-
-/** PBFT orders transactions, so a value is the data of one. The nonce distinguishes equal values. */
-export function encodeValue(data: Uint8Array, nonce: Uint8Array): Uint8Array {
-  const fields = { ...ZEROS, nonce: bytesToBigInt(nonce), to: undefined, extraData: EMPTY_BYTES }
-  return encodeSigned({ ...fields, data }, NO_SIGNATURE)
+export interface ValuePoolInit {
+  readonly keyring: Keyring
+  readonly bundles: Bundles
+  readonly state: () => LogState
+  readonly isValid: (value: Uint8Array) => boolean
 }
 
-const costOf = ({ raw }: Transaction): number => raw.length + OVERHEAD_BYTES
-
-/** The values that wait for a batch, with a limit for each member that sends them. */
+/** The transactions that wait for a batch, in the form of the engine's pool. */
 export class ValuePool {
-  readonly #isValid: (value: Uint8Array) => boolean
-  readonly #waiting = new Map<HashText, { transaction: Transaction; from: number }>()
-  readonly #bytesOfMember = new Map<number, number>()
-  readonly #ordered = new Set<HashText>()
+  readonly #init: ValuePoolInit
+  /** Waiting bundles by author and sequence number, in the order of their arrival. */
+  readonly #waiting = new Map<string, Transaction>()
+  readonly #valid = new WeakSet<Transaction>()
   readonly #added = new Emitter<Transaction>()
+  /** `undefined` once the log has a bundle. */
+  #plain: PlainPool | undefined
 
-  constructor(isValid: (value: Uint8Array) => boolean) {
-    this.#isValid = isValid
+  constructor(init: ValuePoolInit) {
+    this.#init = init
+    this.#plain = new PlainPool(init.isValid)
   }
 
-  add(transaction: Transaction, from: number): boolean {
-    const bytes = (this.#bytesOfMember.get(from) ?? 0) + costOf(transaction)
-    if (bytes > MEMBER_BYTES_MAX || this.#waiting.has(transaction.hashText)) return false
-    if (!this.#mayOrder(transaction)) return false
-    this.#bytesOfMember.set(from, bytes)
-    this.#waiting.set(transaction.hashText, { transaction, from })
-    this.#added.emit(transaction)
-    return true
+  /** Ignores a transaction that cannot be ordered. Throws a typed error for a malformed bundle. */
+  add(transaction: Transaction, from: NodeId): void {
+    const isAdded = isBundle(transaction)
+      ? this.#addBundle(transaction, from)
+      : this.#plain?.add(transaction, from)
+    if (isAdded === true) this.#added.emit(transaction)
   }
 
-  markOrdered(hash: HashText): void {
-    this.#ordered.add(hash)
-    const { transaction, from = 0 } = this.#waiting.get(hash) ?? {}
-    if (transaction === undefined) return
-    this.#waiting.delete(hash)
-    this.#bytesOfMember.set(from, (this.#bytesOfMember.get(from) ?? 0) - costOf(transaction))
+  /** Drops what the log has made obsolete. Call it after each batch, and without submissions after a snapshot. */
+  update(submissions: readonly Submission[]): void {
+    if (hasBundles(this.#init.state())) this.#plain = undefined
+    for (const { id } of submissions) this.#plain?.markOrdered(id)
+    for (const [place, transaction] of this.#waiting) {
+      if (this.#distance(this.#init.bundles.read(transaction)) < 1) this.#waiting.delete(place)
+    }
   }
 
   get(hash: HashText): Transaction | undefined {
-    return this.#waiting.get(hash)?.transaction
+    return (
+      this.#plain?.get(hash) ?? [...this.#waiting.values()].find((one) => one.hashText === hash)
+    )
   }
 
   size(): number {
-    return this.#waiting.size
+    return this.#nextBundles().length || (this.#plain?.size ?? 0)
   }
 
+  /** A batch has bundles or plain values, never both. */
   fetch(limit: number): readonly Transaction[] {
+    const bundles = this.#nextBundles()
     const batch: Transaction[] = []
     let bytes = 0
-    for (const { transaction } of this.#waiting.values()) {
+    for (const transaction of bundles.length > 0 ? bundles : (this.#plain?.waiting() ?? [])) {
       bytes += transaction.raw.length
       if (batch.length === limit || bytes > SEALED_BYTES_MAX) break
       batch.push(transaction)
@@ -68,11 +83,14 @@ export class ValuePool {
   }
 
   checkProposal(batch: readonly Transaction[]): string | undefined {
-    const hashes = new Set(batch.map(({ hashText }) => hashText))
-    if (hashes.size < batch.length) return 'it repeats a value'
     const bytes = batch.reduce((sum, { raw }) => sum + raw.length, 0)
     if (bytes > SEALED_BYTES_MAX) return 'it is too large'
-    return batch.every((one) => this.#mayOrder(one)) ? undefined : 'a value is invalid or ordered'
+    try {
+      return batch.every(isBundle) ? this.#checkBundles(batch) : this.#checkPlain(batch)
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+      return error.message
+    }
   }
 
   onAdded(listener: (transaction: Transaction, from: undefined) => void): () => void {
@@ -87,8 +105,60 @@ export class ValuePool {
   /** Values are not executed, so none needs too much work. */
   dropForWork(): void {}
 
-  #mayOrder({ hashText, raw, data }: Transaction): boolean {
-    const isSmall = data.length <= VALUE_BYTES_MAX && raw.length <= data.length + OVERHEAD_BYTES
-    return isSmall && !this.#ordered.has(hashText) && this.#isValid(data)
+  #checkPlain(batch: readonly Transaction[]): string | undefined {
+    if (new Set(batch.map(({ hashText }) => hashText)).size < batch.length) {
+      return 'it repeats a value'
+    }
+    const isValid = batch.every((one) => this.#plain?.mayOrder(one) === true)
+    return isValid ? undefined : 'a value is invalid or ordered'
+  }
+
+  #checkBundles(batch: readonly Transaction[]): string | undefined {
+    const bundles = batch.map((one) => this.#init.bundles.read(one))
+    if (new Set(bundles.map(({ author }) => author)).size < batch.length) {
+      return 'it has two bundles of one member'
+    }
+    if (bundles.some((bundle) => this.#distance(bundle) !== 1)) {
+      return 'a bundle is not the next one of a member'
+    }
+    return batch.every((one) => this.#isValid(one)) ? undefined : 'a bundle is invalid'
+  }
+
+  #addBundle(transaction: Transaction, from: NodeId): boolean {
+    const bundle = this.#init.bundles.read(transaction)
+    const distance = this.#distance(bundle)
+    if (bundle.author !== from || distance < 1 || distance > SEQUENCES_AHEAD) return false
+    const place = `${from} ${bundle.sequence}`
+    if (this.#waiting.get(place)?.hashText === transaction.hashText) return false
+    if (!this.#isValid(transaction)) return false
+    this.#waiting.set(place, transaction)
+    return true
+  }
+
+  #nextBundles(): Transaction[] {
+    const { bundles } = this.#init
+    return [...this.#waiting.values()].filter((one) => this.#distance(bundles.read(one)) === 1)
+  }
+
+  /** It is 1 for the next bundle of a member, and less for one that can never be ordered. */
+  #distance({ author, sequence }: Bundle): number {
+    return sequence - (this.#init.state().members.get(author)?.sequence ?? Infinity)
+  }
+
+  #isValid(transaction: Transaction): boolean {
+    if (this.#valid.has(transaction)) return true
+    const { bundles, keyring, isValid } = this.#init
+    const { author, id, signature, values, votes } = bundles.read(transaction)
+    const cost = [...values, ...votes].reduce((sum, item) => sum + costOf(item), 0)
+    const isWithinLimits =
+      cost > 0 &&
+      cost <= BUNDLE_BYTES_MAX &&
+      transaction.raw.length <= cost + ENVELOPE_BYTES_MAX &&
+      values.every(({ length }) => length <= VALUE_BYTES_MAX) &&
+      votes.every(({ length }) => length > 1 && length <= 1 + KEY_BYTES_MAX)
+    if (!isWithinLimits || !keyring.verify(signature, fromHex(id), author)) return false
+    if (!values.every((value) => isValid(value))) return false
+    this.#valid.add(transaction)
+    return true
   }
 }

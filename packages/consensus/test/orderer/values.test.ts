@@ -17,8 +17,8 @@ import {
   encodeSignedFields,
   type OrdererInit,
   PacketId,
-} from '../src/index.ts'
-import { OrdererMessage } from '../src/ordering/orderer.ts'
+} from '../../src/index.ts'
+import { OrdererMessage } from '../../src/ordering/links.ts'
 
 const suite = createSimulatedSuite()
 const KEYS = [1, 2, 3, 4].map((byte) => suite.keyPair(new Uint8Array(32).fill(byte)))

@@ -1,0 +1,127 @@
+/**
+ * The two kinds of transactions in a batch.
+ *
+ * A bundle has the next values and votes of one member, with its signature and its next sequence number. One number for
+ * each member therefore keeps a bundle from being ordered twice. A plain value is the form of release 0.3.0: it has no
+ * author, so the hashes of all ordered ones must stay in memory. The first bundle of a log ends its plain values.
+ * @module
+ */
+import { bytesToBigInt, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
+import {
+  decodeList,
+  decodeTransaction,
+  encodeBytes,
+  encodeInteger,
+  encodeList,
+  encodeSigned,
+  type HashText,
+  type NodeId,
+  type RlpList,
+  type Transaction,
+} from '@bcos-ts/protocol'
+import type { Context } from './context.ts'
+import { NO_SIGNATURE } from './keyring.ts'
+
+export const VALUE_BYTES_MAX: number = 1 << 20
+export const KEY_BYTES_MAX = 8192
+/** More than a waiting value needs beside its own bytes, in its encoding and in memory. */
+export const OVERHEAD_BYTES = 512
+/** The limit for the {@link costOf} of the waiting values of one member. */
+export const MEMBER_BYTES_MAX: number = 32 << 20
+/** The limit for the {@link costOf} of the values and votes of a bundle. */
+export const BUNDLE_BYTES_MAX: number = 3.5 * VALUE_BYTES_MAX
+const BUNDLE_ITEMS_MAX = BUNDLE_BYTES_MAX / OVERHEAD_BYTES
+
+const ZEROS = { gasPrice: 0n, gas: 0n, value: 0n, chainId: 0n, groupId: 0n, extraData: EMPTY_BYTES }
+/** The block limit of a transaction tells its kind. */
+const Kind = { plain: 0n, bundle: 1n } as const
+
+export const costOf = (bytes: Uint8Array): number => bytes.length + OVERHEAD_BYTES
+
+export interface BundleContent {
+  readonly author: NodeId
+  readonly sequence: number
+  readonly values: readonly Uint8Array[]
+  /** Results of {@link encodeVote}. */
+  readonly votes: readonly Uint8Array[]
+}
+
+export interface Bundle extends BundleContent {
+  /** The signed digest. Unlike the hash of the transaction, only the author can change it. */
+  readonly id: HashText
+  readonly signature: Uint8Array
+}
+
+/** A member's wish that a key be a member, or no member. */
+export interface MemberVote {
+  readonly key: Uint8Array
+  readonly shouldBeMember: boolean
+}
+
+export const encodeVote = ({ key, shouldBeMember }: MemberVote): Uint8Array =>
+  Uint8Array.of(shouldBeMember ? 1 : 0, ...key)
+
+export const decodeVote = (vote: Uint8Array): MemberVote => ({
+  key: vote.subarray(1),
+  shouldBeMember: vote[0] === 1,
+})
+
+export const isBundle = ({ blockLimit }: Transaction): boolean => blockLimit === Kind.bundle
+
+/** Encodes and decodes the transactions of one log. */
+export class Bundles {
+  readonly #context: Context
+  readonly #decoded = new WeakMap<Transaction, Bundle>()
+
+  constructor(context: Context) {
+    this.#context = context
+  }
+
+  /** The nonce distinguishes equal values. */
+  plain(value: Uint8Array, nonce: Uint8Array): Transaction {
+    return this.#transactionOf(value, Kind.plain, bytesToBigInt(nonce))
+  }
+
+  /** The nonce distinguishes the bundle from an equal one that this member made before it lost its store. */
+  sign({ author, sequence, values, votes }: BundleContent, nonce: Uint8Array): Transaction {
+    const content = encodeList([
+      encodeBytes(fromHex(author)),
+      encodeInteger(sequence),
+      encodeBytes(nonce),
+      encodeList(values.map(encodeBytes)),
+      encodeList(votes.map(encodeBytes)),
+    ])
+    const signature = this.#context.keyring.sign(this.#digestOf(content))
+    return this.#transactionOf(encodeList([content, encodeBytes(signature)]), Kind.bundle, 0n)
+  }
+
+  /** Decodes once, and does not check the signature. Throws a typed error for malformed bytes. */
+  read(transaction: Transaction): Bundle {
+    const known = this.#decoded.get(transaction)
+    if (known !== undefined) return known
+    const signed = decodeList(transaction.data, 2)
+    const content = signed.list(0, 5)
+    const bundle = {
+      author: toHex(content.fixed(0, 64)),
+      sequence: content.number(1),
+      values: stringsOf(content.list(3, BUNDLE_ITEMS_MAX)),
+      votes: stringsOf(content.list(4, BUNDLE_ITEMS_MAX)),
+      id: toHex(this.#digestOf(signed.raw(0))),
+      signature: signed.bytes(1),
+    }
+    this.#decoded.set(transaction, bundle)
+    return bundle
+  }
+
+  #digestOf(content: Uint8Array): Uint8Array {
+    const { keyring, logId } = this.#context
+    return keyring.digest('bundle', logId, keyring.suite.hash(content))
+  }
+
+  #transactionOf(data: Uint8Array, blockLimit: bigint, nonce: bigint): Transaction {
+    const raw = encodeSigned({ ...ZEROS, blockLimit, nonce, to: undefined, data }, NO_SIGNATURE)
+    return decodeTransaction(raw, this.#context.keyring.suite)
+  }
+}
+
+export const stringsOf = (list: RlpList): Uint8Array[] => list.items.map((_, i) => list.bytes(i))

@@ -1,0 +1,146 @@
+import { equalBytes } from '@bcos-ts/common'
+import {
+  type BlockHeader,
+  decodeList,
+  encodeBytes,
+  encodeInteger,
+  encodeList,
+  type NodeId,
+} from '@bcos-ts/protocol'
+import { StateDiffersError } from '../errors.ts'
+import type { Context } from './context.ts'
+import { type Links, OrdererMessage } from './links.ts'
+import type { LogState } from './log-state.ts'
+import { type Certificate, type Manifest, manifestOf, snapshotDigest } from './snapshot.ts'
+
+/** By default, the log between two snapshots weighs at least this much, and four times the size of the last snapshot. */
+const WEIGHT_MIN: number = 16 << 20
+const WEIGHT_FOR_A_BYTE = 4
+/** After so many snapshots in a row without a quorum, a warning names the usual cause. */
+const UNSIGNED_MAX = 8
+
+/** A member's signature for the manifest with this hash: `[batch, hash, signature]`. */
+interface Vote {
+  readonly batch: number
+  readonly hash: Uint8Array
+  readonly signature: Uint8Array
+}
+
+/** A snapshot of this member that no quorum has signed yet. */
+interface Candidate {
+  readonly manifest: Manifest
+  readonly data: Uint8Array
+  readonly ownVote: Uint8Array
+  /** The verified votes for the same batch. */
+  readonly votes: Map<NodeId, Vote>
+}
+
+export interface CheckpointsInit {
+  readonly context: Context
+  readonly links: Links
+  readonly every: number | undefined
+  readonly onCertified: (certificate: Certificate, data: Uint8Array) => void
+  readonly onFailure: (error: Error) => void
+}
+
+/** Decides after which batches a snapshot is taken, and collects the signatures of a quorum for it. */
+export class Checkpoints {
+  readonly #init: CheckpointsInit
+  /** The last vote of each member for a batch that this member has not reached. */
+  readonly #early = new Map<NodeId, Vote>()
+  #candidate: Candidate | undefined
+  #lastSize = 0
+  #unsigned = 0
+
+  constructor(init: CheckpointsInit) {
+    this.#init = init
+  }
+
+  /** The default intervals are powers of two, so members that disagree about the last size still share some batches. */
+  isDue(before: LogState, after: LogState): boolean {
+    const { every } = this.#init
+    const weight = Math.max(WEIGHT_MIN, WEIGHT_FOR_A_BYTE * this.#lastSize)
+    const interval = every ?? 2 ** (weight - 1).toString(2).length
+    const countOf = (state: LogState): number =>
+      Math.floor((every === undefined ? state.weight : state.entries) / interval)
+    return countOf(after) > countOf(before)
+  }
+
+  /** Signs the state of the application after a batch, and tells the other members. */
+  async propose(data: Uint8Array, header: BlockHeader, state: LogState): Promise<void> {
+    const { context } = this.#init
+    const manifest = await manifestOf(data, { header, state }, context)
+    const { hash } = manifest
+    const batch = header.number
+    const signature = context.keyring.sign(snapshotDigest(batch, hash, context))
+    const ownVote = encodeList([encodeInteger(batch), encodeBytes(hash), encodeBytes(signature)])
+    this.#unsigned = this.#candidate === undefined ? 0 : this.#unsigned + 1
+    if (this.#unsigned === UNSIGNED_MAX) {
+      context.logger.warn(
+        'No quorum signs the snapshots of this member, so its log grows. Give all members the same snapshots.every',
+      )
+    }
+    this.#lastSize = data.length
+    this.#candidate = { manifest, data, ownVote, votes: new Map() }
+    this.sendVote()
+    this.#count(context.self, { batch, hash, signature })
+    for (const [id, vote] of this.#early) this.#count(id, vote)
+  }
+
+  /** A loaded snapshot replaces any earlier one of this member. */
+  onLoaded({ size }: Manifest): void {
+    this.#candidate = undefined
+    this.#lastSize = size
+  }
+
+  /** Repeats the vote of this member until a quorum has signed. */
+  sendVote(): void {
+    if (this.#candidate === undefined) return
+    const { manifest, ownVote } = this.#candidate
+    this.#init.links.post(manifest.state.members.keys(), OrdererMessage.snapshotVote, ownVote)
+  }
+
+  /** Returns the batch of the vote. Throws a typed error for malformed bytes. */
+  onVote(payload: Uint8Array, from: NodeId): number {
+    const items = decodeList(payload, 3)
+    const vote = { batch: items.number(0), hash: items.fixed(1, 32), signature: items.bytes(2) }
+    if (vote.batch >= (this.#early.get(from)?.batch ?? 0)) this.#early.set(from, vote)
+    this.#count(from, vote)
+    return vote.batch
+  }
+
+  /** The signatures in the certificate of a peer count as votes. */
+  onCertificate({ header, hash, signatures }: Certificate): void {
+    for (const [id, signature] of signatures)
+      this.#count(id, { batch: header.number, hash, signature })
+  }
+
+  #count(id: NodeId, vote: Vote): void {
+    const { context } = this.#init
+    const candidate = this.#candidate
+    if (candidate?.manifest.header.number !== vote.batch) return
+    const { manifest, votes } = candidate
+    if (!manifest.state.members.has(id) || votes.has(id)) return
+    const digest = snapshotDigest(vote.batch, vote.hash, context)
+    if (!context.keyring.verify(vote.signature, digest, id)) return
+    votes.set(id, vote)
+    this.#conclude(candidate)
+  }
+
+  #conclude({ manifest, data, votes }: Candidate): void {
+    const { context, onCertified, onFailure } = this.#init
+    const { members, position } = manifest.state
+    const quorum = context.protocol.quorum(members.size)
+    const equal = [...votes].filter(([, { hash }]) => equalBytes(hash, manifest.hash))
+    const differing = votes.size - equal.length
+    if (equal.length >= quorum) {
+      this.#candidate = undefined
+      const signatures = new Map(equal.map(([id, { signature }]) => [id, signature]))
+      onCertified({ ...manifest, signatures }, data)
+    } else if (differing > members.size - quorum) {
+      // More members differ than may be faulty, so the cause is not a cheating member.
+      this.#candidate = undefined
+      onFailure(new StateDiffersError(position, differing))
+    }
+  }
+}

@@ -1,0 +1,121 @@
+import { type Logger, silentLogger, systemTimers, type Timers, toHex, utf8 } from '@bcos-ts/common'
+import { bytesArgument, integerArgument } from '@bcos-ts/common/internal'
+import { type BlockHeader, hashHeader, type NodeId, ZERO_HASH } from '@bcos-ts/protocol'
+import { InvalidOrdererError } from '../errors.ts'
+import type { MemberName, OrdererInit, OrdererStore } from './init.ts'
+import { isYes, Keyring } from './keyring.ts'
+import { type Protocol, PROTOCOLS } from './protocols.ts'
+
+/** The checked options of a member, which all its parts share. */
+export interface Context {
+  readonly self: NodeId
+  readonly keyring: Keyring
+  readonly protocol: Protocol
+  /** The header before the first batch. It contains the name, the protocol and the founders of the log. */
+  readonly firstHeader: BlockHeader
+  /** The hash of {@link firstHeader}. Every signature depends on it. */
+  readonly logId: Uint8Array
+  readonly store: OrdererStore
+  readonly timers: Timers
+  readonly logger: Logger
+}
+
+/** Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
+export function contextOf(init: OrdererInit<MemberName>): Context {
+  const { protocol: protocolName = 'pbft', store = memoryStore() } = init
+  const founders = init.members.map(copyKey)
+  checkFunctions(init)
+  checkSnapshots(init, store)
+  if (!Object.hasOwn(PROTOCOLS, protocolName)) {
+    throw new InvalidOrdererError("its protocol is neither 'pbft' nor 'raft'")
+  }
+  if (new Set(founders.map((key) => toHex(key))).size < founders.length) {
+    throw new InvalidOrdererError('two members have the same key')
+  }
+  const protocol = PROTOCOLS[protocolName]
+  const keyring = new Keyring(init, founders)
+  const firstHeader = firstHeaderOf(protocol, [utf8(init.name ?? ''), ...founders])
+  return {
+    self: selfOf(init, keyring),
+    keyring,
+    protocol,
+    firstHeader,
+    logId: hashHeader(firstHeader, keyring.suite),
+    store,
+    timers: init.timers ?? systemTimers,
+    logger: init.logger ?? silentLogger,
+  }
+}
+
+/** A Buffer stays a Buffer, because `verify` gets the key back. */
+function copyKey(key: Uint8Array): Uint8Array {
+  return Uint8Array.prototype.slice.call(bytesArgument(key, 'the key of a member'))
+}
+
+function checkFunctions(init: OrdererInit<MemberName>): void {
+  for (const name of ['hash', 'sign', 'verify', 'isValid'] as const) {
+    if (init[name]?.constructor.name === 'AsyncFunction')
+      throw new InvalidOrdererError(`its function ${name} is async`)
+  }
+  if (init.hash(ZERO_HASH).length !== ZERO_HASH.length) {
+    throw new InvalidOrdererError('its hash does not have 32 bytes')
+  }
+}
+
+function checkSnapshots({ snapshots }: OrdererInit<MemberName>, store: OrdererStore): void {
+  if (snapshots === undefined) return
+  if (typeof snapshots?.save !== 'function' || typeof snapshots.load !== 'function') {
+    throw new InvalidOrdererError('its option snapshots needs the functions save and load')
+  }
+  if (snapshots.every !== undefined) integerArgument(snapshots.every, 'snapshots.every', 1)
+  if (store.remove === undefined) {
+    throw new InvalidOrdererError('its store needs a function remove to drop the log')
+  }
+}
+
+function selfOf(init: OrdererInit<MemberName>, keyring: Keyring): NodeId {
+  const { self } = init
+  if (!ArrayBuffer.isView(self)) {
+    const founder = typeof self === 'number' ? keyring.find(self) : undefined
+    if (founder !== undefined) return founder.id
+    throw new InvalidOrdererError(`there is no member ${self}; self is a position or a public key`)
+  }
+  if (keyring.founders.length === 0) throw new InvalidOrdererError('it has no founding members')
+  const key = copyKey(self)
+  const digest = keyring.suite.hash(utf8('bcos-ts/orderer/own-key'))
+  if (!isYes(init.verify(keyring.sign(digest), digest, key))) {
+    throw new InvalidOrdererError('verify refuses a signature of sign for the key in self')
+  }
+  return keyring.idOf(key)
+}
+
+function firstHeaderOf({ mark }: Protocol, extraData: readonly Uint8Array[]): BlockHeader {
+  return {
+    parentHash: ZERO_HASH,
+    stateRoot: ZERO_HASH,
+    transactionsRoot: ZERO_HASH,
+    receiptsRoot: ZERO_HASH,
+    dbHash: ZERO_HASH,
+    logBloom: new Uint8Array(256),
+    number: 0,
+    gasLimit: mark,
+    gasUsed: 0n,
+    timestamp: 0n,
+    extraData,
+    sealer: 0n,
+    sealerList: [],
+  }
+}
+
+function memoryStore(): OrdererStore {
+  const values = new Map<string, Uint8Array>()
+  return {
+    get: (key) => values.get(key),
+    put: async (key, value) => void values.set(key, value),
+    remove: async (keys) => keys.forEach((key) => values.delete(key)),
+  }
+}
+
+export function otherLog(): InvalidOrdererError {
+  return new InvalidOrdererError('its store belongs to other founders, another name or protocol')
+}

@@ -1,0 +1,76 @@
+import { systemClock, systemRandom } from '@bcos-ts/common'
+import { ZERO_HASH } from '@bcos-ts/protocol'
+import { type ConsensusEngine, NO_TABLES } from '@bcos-ts/protocol/ports'
+import type { PbftHost } from '../driver/host.ts'
+import type { RaftHost } from '../raft/host.ts'
+import type { BatchLog, ProvenBatch } from './batch-log.ts'
+import type { Context } from './context.ts'
+import type { MemberName, OrdererInit } from './init.ts'
+import { NO_KEYS } from './keyring.ts'
+import type { Links } from './links.ts'
+import type { ValuePool } from './value-pool.ts'
+
+const BATCH_MS = 50
+
+/** A member catches up beside the engine, which never has to wait for that. */
+const IN_SYNC: PbftHost['sync'] = {
+  isSyncing: () => false,
+  isFarBehind: () => false,
+  status: () => ({
+    isSyncing: false,
+    knownHighestNumber: 0,
+    knownLatestHash: ZERO_HASH,
+    peers: [],
+  }),
+  hasten: () => {},
+}
+
+export interface EngineParts {
+  readonly context: Context
+  readonly log: BatchLog
+  readonly pool: ValuePool
+  readonly links: Links
+  readonly commit: (batch: ProvenBatch) => Promise<void>
+  readonly onFailure: (error: Error) => void
+}
+
+/** The PBFT or Raft of a node, with the log as its chain. */
+export function createEngine(init: OrdererInit<MemberName>, parts: EngineParts): ConsensusEngine {
+  const { context, log } = parts
+  const { protocol, store } = context
+  const host: PbftHost & RaftHost = {
+    groupId: 1,
+    self: context.self,
+    keys: NO_KEYS,
+    suite: context.keyring.suite,
+    clock: init.clock ?? systemClock,
+    // The timestamp of a batch is then its number, and no clocks have to agree.
+    blockClock: { nowMs: () => 0 },
+    random: init.random ?? systemRandom,
+    timers: context.timers,
+    logger: context.logger,
+    chain: {
+      head: () => log.last.block.header,
+      headHash: () => log.last.hash,
+      membership() {
+        const sealers = [...log.state.members.keys()]
+        return { sealers, workingSealers: sealers, sealersInRowOrder: sealers, observers: [] }
+      },
+      systemConfig: () => undefined,
+      // The engine asks only for the last one.
+      block: (number) => (number === log.head ? log.last.block : undefined),
+      commitProof: () => log.last.proof,
+      commit: ({ block, hash }, _, proof) => parts.commit({ block, hash, proof }),
+    },
+    executor: { execute: (block) => ({ ...log.execute(block), tables: NO_TABLES }) },
+    pool: parts.pool,
+    network: parts.links,
+    sync: IN_SYNC,
+    votes: {
+      persist: (record) => store.put(protocol.votesKey, record),
+      restore: () => [store.get(protocol.votesKey)].filter((record) => record !== undefined),
+    },
+    onFailure: parts.onFailure,
+  }
+  return protocol.createEngine(host, { minBlockGenerationMs: init.batchMs ?? BATCH_MS })
+}

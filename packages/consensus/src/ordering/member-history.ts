@@ -1,0 +1,110 @@
+import { equalBytes } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
+import { decodeList, encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { stringsOf } from './bundle.ts'
+import { type Context, otherLog } from './context.ts'
+import type { LogState } from './log-state.ts'
+
+/** The members from the end of one batch on. */
+interface Epoch {
+  readonly batch: number
+  readonly members: readonly NodeId[]
+  /** The digest of the change that began it. */
+  readonly digest: Uint8Array
+}
+
+/** `[number of the change, batch, [key, …]]`, for the state after a batch that has changed the members. */
+export function encodeChange({ changes, members }: LogState, batch: number): Uint8Array {
+  const keys = [...members.values()].map(({ key }) => encodeBytes(key))
+  return encodeList([encodeInteger(changes), encodeInteger(batch), encodeList(keys)])
+}
+
+export function digestOfChange(change: Uint8Array, { keyring, logId }: Context): Uint8Array {
+  return keyring.digest('members', logId, change)
+}
+
+/**
+ * All changes of the members, each proven by the members before it. They outlive the log, so that a member that knows
+ * only the founders can tell whose signatures count for a snapshot. A record is `[change, proof]`.
+ */
+export class MemberHistory {
+  readonly #context: Context
+  readonly #writes = new SerialQueue()
+  readonly #epochs: Epoch[]
+  #latest: Epoch
+
+  constructor(context: Context) {
+    this.#context = context
+    const members = context.keyring.founders.map(({ id }) => id)
+    this.#latest = { batch: 0, members, digest: context.logId }
+    this.#epochs = [this.#latest]
+  }
+
+  /** The number of known changes. The history can be ahead of the log, but never behind it. */
+  get changes(): number {
+    return this.#epochs.length - 1
+  }
+
+  latest(): readonly NodeId[] {
+    return this.#latest.members
+  }
+
+  membersAfter(batch: number): readonly NodeId[] {
+    return this.#epochs.findLast((epoch) => epoch.batch <= batch)?.members ?? []
+  }
+
+  /** The number of changes that a member may learn: a removed member learns nothing after its removal. */
+  changesFor(id: NodeId): number {
+    const last = this.#epochs.findLastIndex(({ members }) => members.includes(id))
+    return Math.min(last + 1, this.changes)
+  }
+
+  isRemoved(id: NodeId): boolean {
+    return this.#context.keyring.get(id) !== undefined && !this.latest().includes(id)
+  }
+
+  /** Changes are numbered from 1. */
+  record(change: number): Uint8Array | undefined {
+    return this.#context.store.get(`members/${change}`)
+  }
+
+  /** Reads the stored changes. */
+  open(): void {
+    for (let record; (record = this.record(this.changes + 1));) {
+      if (!this.isNext(record)) throw otherLog()
+      this.#push(decodeList(record).raw(0))
+    }
+  }
+
+  /** Whether the record is the next change, and proven. Throws a typed error for malformed bytes. */
+  isNext(record: Uint8Array): boolean {
+    const { protocol, keyring } = this.#context
+    const items = decodeList(record, 2)
+    if (items.list(0).number(0) !== this.changes + 1) return false
+    const digest = digestOfChange(items.raw(0), this.#context)
+    return protocol.isChangeProven(items.bytes(1), digest, this.latest(), keyring)
+  }
+
+  /** Stores a proven change, unless it is known. Returns whether it was new. */
+  add(change: Uint8Array, proof: Uint8Array): Promise<boolean> {
+    return this.#writes.run(async () => {
+      const number = decodeList(change).number(0)
+      const known = this.#epochs[number]
+      if (known === undefined) {
+        await this.#context.store.put(`members/${number}`, encodeList([change, encodeBytes(proof)]))
+        this.#push(change)
+      } else if (!equalBytes(known.digest, digestOfChange(change, this.#context))) {
+        throw new Error(`two different changes of the members have the number ${number}`)
+      }
+      return known === undefined
+    })
+  }
+
+  #push(change: Uint8Array): void {
+    const items = decodeList(change)
+    const members = stringsOf(items.list(2)).map((key) => this.#context.keyring.add(key))
+    const digest = digestOfChange(change, this.#context)
+    this.#latest = { batch: items.number(1), members, digest }
+    this.#epochs.push(this.#latest)
+  }
+}

@@ -1,0 +1,105 @@
+/**
+ * Everything in which an orderer with PBFT differs from one with Raft.
+ * @module
+ */
+import { equalBytes, fromHex, toHex } from '@bcos-ts/common'
+import {
+  type BlockHeader,
+  decodeHeader,
+  decodeList,
+  encodeBytes,
+  encodeHeader,
+  encodeList,
+  hashHeader,
+  type NodeId,
+} from '@bcos-ts/protocol'
+import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
+import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
+import { committeeOf } from '../committee.ts'
+import { createPbftEngine } from '../driver/engine.ts'
+import type { PbftHost } from '../driver/host.ts'
+import { bindingOf } from '../pbft/binding.ts'
+import { decodeBody, decodeEnvelope } from '../pbft/codec.ts'
+import { provesCommit } from '../pbft/commit-proof.ts'
+import { PacketId, PbftPacketType } from '../pbft/messages.ts'
+import { createRaftEngine } from '../raft/engine.ts'
+import type { RaftHost, RaftOptions } from '../raft/host.ts'
+import { raftQuorum } from '../raft/step.ts'
+import type { Keyring } from './keyring.ts'
+
+/** The header of a batch, and what its engine has left as the proof of its commit. */
+export interface Commit {
+  readonly header: BlockHeader
+  readonly proof: Uint8Array
+}
+
+export interface Protocol {
+  /** The gas limit of the first header. It separates the logs of the two protocols. */
+  readonly mark: bigint
+  /** The key of the engine's votes in the store. */
+  readonly votesKey: string
+  /** How many of `n` members commit a batch or sign a snapshot. */
+  quorum(n: number): number
+  /** How many of `n` members add or remove one. */
+  votesForChange(n: number): number
+  createEngine(host: PbftHost & RaftHost, options: RaftOptions): ConsensusEngine
+  /** Whether the engine may see this packet. Throws a typed error for malformed bytes. */
+  admits(packetType: number, payload: Uint8Array): boolean
+  isCommitted(commit: Commit, members: readonly NodeId[], keyring: Keyring): boolean
+  /** Evidence of a batch that has changed the members. The receipts root of that batch is the digest of the change. */
+  proveChange(commit: Commit, self: NodeId, keyring: Keyring): Uint8Array
+  /** `members` are those before the change. Throws a typed error for malformed bytes. */
+  isChangeProven(
+    proof: Uint8Array,
+    digest: Uint8Array,
+    members: readonly NodeId[],
+    keyring: Keyring,
+  ): boolean
+}
+
+const pbft: Protocol = {
+  mark: 0n,
+  votesKey: 'votes',
+  quorum: quorumOf,
+  votesForChange: quorumOf,
+  createEngine: createPbftEngine,
+  // The engine counts votes without a binding, for C++ nodes. Here one would leave a batch without a proof.
+  admits(packetType, payload) {
+    if (packetType > PbftPacketType.prepareWithHashes) return true
+    const { packetId, data } = decodeEnvelope(payload)
+    const isVote = packetId === PacketId.sign || packetId === PacketId.commit
+    return !isVote || bindingOf(decodeBody(data).timestamp) !== undefined
+  },
+  isCommitted({ header, proof }, sealers, { suite }) {
+    const committee = committeeOf({ sealers, workingSealers: sealers }, '')
+    const place = { height: header.number, hash: toHex(hashHeader(header, suite)) }
+    return provesCommit(proof, place, { committee, suite })
+  },
+  proveChange: ({ header, proof }) => encodeList([encodeHeader(header), encodeBytes(proof)]),
+  isChangeProven(proof, digest, members, keyring) {
+    const items = decodeList(proof)
+    const header = decodeHeader(items.list(0))
+    if (!equalBytes(header.receiptsRoot, digest)) return false
+    return pbft.isCommitted({ header, proof: items.bytes(1) }, members, keyring)
+  },
+}
+
+/** Members do not cheat, so the word of one is enough. A change is signed, because a stranger may bring it. */
+const raft: Protocol = {
+  mark: 1n,
+  votesKey: 'raft-votes',
+  quorum: raftQuorum,
+  votesForChange: () => 1,
+  createEngine: createRaftEngine,
+  admits: () => true,
+  isCommitted: () => true,
+  proveChange: ({ header }, self, keyring) =>
+    encodeList([fromHex(self), keyring.sign(header.receiptsRoot)].map(encodeBytes)),
+  isChangeProven(proof, digest, members, keyring) {
+    const items = decodeList(proof)
+    const signer = toHex(items.bytes(0))
+    return members.includes(signer) && keyring.verify(items.bytes(1), digest, signer)
+  },
+}
+
+export const PROTOCOLS: Readonly<Record<'pbft' | 'raft', Protocol>> = { pbft, raft }
