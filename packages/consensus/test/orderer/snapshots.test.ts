@@ -78,6 +78,7 @@ describe.each(['pbft', 'raft'] as const)('snapshots with %s', (protocol) => {
     })
     group.cluster.crash(3)
     await group.order(0, 4)
+    await group.pass(4000)
     isSlow = true
     group.cluster.start(3)
     while (group.machine(3).count < group.log.length && group.log.length < 60) {
