@@ -1,7 +1,7 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
 import { detailsOfText } from '@bcos-ts/common/internal'
 import { resultCodeMessage, statusMessage, TransactionStatus } from '@bcos-ts/protocol'
-import type { ContractError } from './contract/contract-error.ts'
+import type { ContractError } from '@bcos-ts/protocol/internal/abi'
 import type { SdkErrorCode } from './error-guide.ts'
 import type { TransactionReceipt } from './receipt.ts'
 

@@ -72,17 +72,18 @@ export {
   type FunctionName,
   type FunctionResult,
   type FunctionResults,
-} from './contract/abi-types.ts'
+  type ArtifactCode,
+  type LinkReferences,
+  type ContractError,
+  decodeContractError,
+} from '@bcos-ts/protocol/internal/abi'
 export {
   type Artifact,
-  type ArtifactCode,
   artifactCode,
   type ArtifactCodeOptions,
-  type LinkReferences,
   readArtifact,
 } from './contract/artifact.ts'
 export type { CompiledContract, LibraryLink } from './contract/compiled-contract.ts'
-export { type ContractError, decodeContractError } from './contract/contract-error.ts'
 export { type DecodedInput, decodeInput } from './contract/decode-input.ts'
 export {
   Contract,

@@ -62,7 +62,11 @@ export function decodeEvent(
       one.anonymous !== true &&
       equalBytes(suite.hash(utf8(signatureOf(one))), first),
   )
-  if (item === undefined) return undefined
+  return item && decodeEventAs(item, log)
+}
+
+/** Reads a log as a known event. Throws {@link InvalidAbiError} for a log that does not fit. */
+export function decodeEventAs(item: AbiItem, log: Pick<LogEntry, 'topics' | 'data'>): DecodedEvent {
   const inputs = item.inputs ?? []
   const plain = decodeAbi(
     inputs.filter(({ indexed }) => indexed !== true),

@@ -1,7 +1,7 @@
 import { bareHex } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import { parseAbi } from '@bcos-ts/protocol/abi'
-import type { Abi, AnyAbi } from '../contract/abi-types.ts'
+import type { Abi, AnyAbi } from '@bcos-ts/protocol/internal/abi'
 import { Contract } from '../contract/contract.ts'
 import { NoRemoteAccountError, UnknownAddressError } from '../errors.ts'
 import { Cns } from '../services/cns.ts'

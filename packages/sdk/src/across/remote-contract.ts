@@ -1,12 +1,15 @@
 import { type Clock, fromHex, systemClock, to0x } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import { type DecodedAbiValue, decodeResult, encodeAbi, encodeCall } from '@bcos-ts/protocol/abi'
+import {
+  type AbiArgument,
+  type AnyAbi,
+  decodeContractError,
+  toAbiValues,
+} from '@bcos-ts/protocol/internal/abi'
 import { withUnknownOutcome } from '../client/unknown-outcome.ts'
-import type { AbiArgument, AnyAbi } from '../contract/abi-types.ts'
-import { decodeContractError } from '../contract/contract-error.ts'
 import { Contract } from '../contract/contract.ts'
 import { functionNamed } from '../contract/find-item.ts'
-import { toAbiValues } from '../contract/values.ts'
 import { NoAnswerError, RemoteCallFailedError } from '../errors.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import type { NativeUser } from '../services/native-contract.ts'

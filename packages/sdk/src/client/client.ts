@@ -14,9 +14,9 @@ import {
 import { copyOfArgument } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type Address, Transaction, TransactionStatus } from '@bcos-ts/protocol'
+import type { AnyAbi } from '@bcos-ts/protocol/internal/abi'
 import type { SigningAccount } from '../account.ts'
 import { AmopClient } from '../amop/amop-client.ts'
-import type { AnyAbi } from '../contract/abi-types.ts'
 import {
   CallFailedError,
   InvalidReplacementError,

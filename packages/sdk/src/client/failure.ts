@@ -1,7 +1,6 @@
 import { bareHex, bytesToBigInt, to0x } from '@bcos-ts/common'
 import { type Address, type CryptoSuite, statusMessage, TransactionStatus } from '@bcos-ts/protocol'
-import type { AnyAbi } from '../contract/abi-types.ts'
-import { decodeContractError } from '../contract/contract-error.ts'
+import { type AnyAbi, decodeContractError } from '@bcos-ts/protocol/internal/abi'
 import type { FailureReason } from '../errors.ts'
 
 const WORD = 32

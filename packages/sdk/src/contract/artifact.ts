@@ -2,24 +2,18 @@
  * Compiled contracts in the files of `bcos-ts compile`, Hardhat, Foundry, Remix and Truffle.
  * @module
  */
-import { bareHex, fromHex, isHex, messageOf, parseJsonText } from '@bcos-ts/common'
+import { messageOf, parseJsonText } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { parseAbi } from '@bcos-ts/protocol/abi'
+import {
+  type Abi,
+  type AnyAbi,
+  type ArtifactCode,
+  codeTextOf,
+  linkedCode,
+} from '@bcos-ts/protocol/internal/abi'
 import { addressOf } from '../address.ts'
 import { InvalidArtifactError } from '../errors.ts'
-import type { Abi, AnyAbi } from './abi-types.ts'
-
-/** Positions of the addresses of libraries in bytes, by source and name. */
-export type LinkReferences = Readonly<
-  Record<string, Readonly<Record<string, readonly { readonly start: number }[]>>>
->
-
-/** Code for one suite. */
-export interface ArtifactCode {
-  /** Hex text. Foundry has it in `object`. */
-  readonly bytecode: string | { readonly object: string; readonly linkReferences?: LinkReferences }
-  readonly linkReferences?: LinkReferences
-}
 
 /** A contract with its code for the standard suite. */
 export interface Artifact<TAbi extends AnyAbi = Abi> extends ArtifactCode {
@@ -55,7 +49,11 @@ export function readArtifact(content: unknown): Artifact {
     linkReferences,
     guomi,
   } = members
-  if (!Array.isArray(abi) || bytecode === undefined || typeof textOf({ bytecode }) !== 'string') {
+  if (
+    !Array.isArray(abi) ||
+    bytecode === undefined ||
+    typeof codeTextOf({ bytecode }) !== 'string'
+  ) {
     const reason =
       'it has no "abi" and "bytecode", as the files of bcos-ts compile, Hardhat and Foundry have'
     throw new InvalidArtifactError('the artifact', reason)
@@ -82,26 +80,11 @@ export function artifactCode(
       'its code hashes with keccak256, and this chain with SM3; compile it with bcos-ts compile, without --ethereum',
     )
   }
-  let digits = bareHex(String(textOf(code)).trim())
-  const { linkReferences = {} } = typeof code.bytecode === 'string' ? code : code.bytecode
-  for (const [name, places] of Object.values(linkReferences).flatMap((unit) =>
-    Object.entries(unit),
-  )) {
+  return linkedCode(code, refuse, (name) => {
     const address = Object.hasOwn(libraries, name) ? libraries[name] : undefined
-    if (address === undefined) {
-      throw refuse(
-        `it needs the address of the library ${name}; deploy that first, and link it with artifactCode`,
-      )
-    }
-    for (const { start } of places) {
-      digits =
-        digits.slice(0, 2 * start) + addressOf(address).slice(2) + digits.slice(2 * start + 40)
-    }
-  }
-  if (!isHex(digits))
-    throw refuse('its "bytecode" is not hexadecimal, or lacks the address of a library')
-  return fromHex(digits)
+    if (address !== undefined) return addressOf(address).slice(2)
+    throw refuse(
+      `it needs the address of the library ${name}; deploy that first, and link it with artifactCode`,
+    )
+  })
 }
-
-const textOf = ({ bytecode }: ArtifactCode): unknown =>
-  typeof bytecode === 'string' ? bytecode : bytecode?.object

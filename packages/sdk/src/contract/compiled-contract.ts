@@ -1,5 +1,5 @@
 import type { AbiItem } from '@bcos-ts/protocol/abi'
-import type { AbiErrorItem } from './abi-types.ts'
+import type { AbiErrorItem } from '@bcos-ts/protocol/internal/abi'
 
 /** A contract as a compiler returns it. */
 export interface CompiledContract {

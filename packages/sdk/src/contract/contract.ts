@@ -11,18 +11,14 @@ import {
   selectorOf,
   signatureOf,
 } from '@bcos-ts/protocol/abi'
-import type { SigningAccount } from '../account.ts'
-import type { Client } from '../client/client.ts'
-import { InvalidArtifactError, NoAccountError } from '../errors.ts'
-import type { ReceiptLog, TransactionReceipt } from '../receipt.ts'
-import type { EventLog, WatchedLogs } from '../subscriptions/log-filter.ts'
-import { positionOf } from '../subscriptions/position.ts'
-import type { Subscription, WatchOptions } from '../subscriptions/subscription.ts'
 import {
   type Abi,
   type AbiArgument,
   type AnyAbi,
   type ConstructorArguments,
+  type ContractError,
+  decodeContractError,
+  encodeArguments,
   type EventArguments,
   type EventFilter,
   type EventName,
@@ -31,14 +27,21 @@ import {
   type FunctionResult,
   type FunctionResults,
   itemsOf,
-} from './abi-types.ts'
+  nameStructs,
+  withNames,
+} from '@bcos-ts/protocol/internal/abi'
+import type { SigningAccount } from '../account.ts'
+import type { Client } from '../client/client.ts'
+import { InvalidArtifactError, NoAccountError } from '../errors.ts'
+import type { ReceiptLog, TransactionReceipt } from '../receipt.ts'
+import type { EventLog, WatchedLogs } from '../subscriptions/log-filter.ts'
+import { positionOf } from '../subscriptions/position.ts'
+import type { Subscription, WatchOptions } from '../subscriptions/subscription.ts'
 import { type Artifact, artifactCode } from './artifact.ts'
-import { type ContractError, decodeContractError } from './contract-error.ts'
 import { type DecodedInput, decodeInput } from './decode-input.ts'
 import { topicsOf } from './event-filter.ts'
 import { eventNamed, functionNamed } from './find-item.ts'
 import { type DeployOptions, publishedData } from './registration.ts'
-import { encodeArguments, nameStructs, withNames } from './values.ts'
 
 /** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
 export interface ContractInit<TAbi extends AnyAbi = Abi> {

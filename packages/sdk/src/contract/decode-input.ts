@@ -2,7 +2,7 @@ import { equalBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import { decodeAbi, type DecodedAbiValue, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
-import { type AnyAbi, itemsOf } from './abi-types.ts'
+import { type AnyAbi, itemsOf } from '@bcos-ts/protocol/internal/abi'
 
 /** The decoded input of a transaction. */
 export interface DecodedInput {

@@ -1,6 +1,6 @@
 import { type AbiItem, signatureOf } from '@bcos-ts/protocol/abi'
+import { type AnyAbi, itemsOf } from '@bcos-ts/protocol/internal/abi'
 import { AmbiguousFunctionError, UnknownFunctionError } from '../errors.ts'
-import { type AnyAbi, itemsOf } from './abi-types.ts'
 
 /**
  * Finds a function by name or signature. Among functions with the same name, the number of arguments must be unique.

@@ -11,13 +11,13 @@ import {
   encodeDescription,
   selectorOf,
 } from '@bcos-ts/protocol/abi'
+import type { AnyAbi } from '@bcos-ts/protocol/internal/abi'
 import type { ContractRegistration } from '@bcos-ts/protocol/ports'
 import { addressOf } from '../address.ts'
 import { codeOf } from '../client/failure.ts'
 import type { GroupQueries } from '../client/group-queries.ts'
 import { InvalidArtifactError } from '../errors.ts'
 import { NativeAddress, type NativeResult, type NativeUser } from '../services/native-contract.ts'
-import type { AnyAbi } from './abi-types.ts'
 
 /** What the group learns about a contract besides its ABI. It stays in the chain for ever. */
 export interface Publication {

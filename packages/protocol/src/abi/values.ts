@@ -1,13 +1,10 @@
 import { isBcosError } from '@bcos-ts/common'
-import { InvalidAbiError } from '@bcos-ts/protocol'
-import {
-  type AbiItem,
-  type AbiParameter,
-  type AbiValue,
-  type DecodedAbiValue,
-  encodeAbi,
-} from '@bcos-ts/protocol/abi'
+import { InvalidAbiError } from '../errors.ts'
 import type { AbiArgument } from './abi-types.ts'
+import type { AbiItem } from './contract.ts'
+import type { DecodedAbiValue } from './decode.ts'
+import { type AbiValue, encodeAbi } from './encode.ts'
+import type { AbiParameter } from './type.ts'
 
 /** Encodes the arguments of an entry. Throws `PROTOCOL_INVALID_ABI`, whose message names the entry and the argument. */
 export function encodeArguments(item: AbiItem, args: readonly AbiArgument[]): Uint8Array {

@@ -3,8 +3,11 @@
  * that the codec supports.
  * @module
  */
-import { InvalidAbiError } from '@bcos-ts/protocol'
-import type { AbiItem, AbiParameter, AbiValue, DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import { InvalidAbiError } from '../errors.ts'
+import type { AbiItem } from './contract.ts'
+import type { DecodedAbiValue } from './decode.ts'
+import type { AbiValue } from './encode.ts'
+import type { AbiParameter } from './type.ts'
 
 /** An error declared by a contract, since Solidity 0.8. */
 export interface AbiErrorItem {

@@ -1,16 +1,11 @@
 import { equalBytes, fromHex, isBcosError } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import type { CryptoSuite } from '@bcos-ts/protocol'
-import {
-  type AbiParameter,
-  decodeAbi,
-  type DecodedAbiValue,
-  decodeErrorText,
-  selectorOf,
-  signatureOf,
-} from '@bcos-ts/protocol/abi'
 import type { AnyAbi, AbiErrorItem } from './abi-types.ts'
+import { decodeErrorText, selectorOf, signatureOf } from './contract.ts'
+import { decodeAbi, type DecodedAbiValue } from './decode.ts'
 import { panicMeaning } from './panic.ts'
+import type { AbiParameter } from './type.ts'
 
 /** Reason why a contract reverted, from its output. */
 export interface ContractError {

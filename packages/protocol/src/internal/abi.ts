@@ -1,0 +1,23 @@
+/**
+ * Calls of contracts by name, for the SDK and the EVM. For the other packages of bcos-ts; it can change in any release.
+ * @module
+ */
+export {
+  type Abi,
+  type AbiArgument,
+  type AbiErrorItem,
+  type AnyAbi,
+  type ConstructorArguments,
+  type EventArguments,
+  type EventFilter,
+  type EventName,
+  type FunctionArguments,
+  type FunctionName,
+  type FunctionResult,
+  type FunctionResults,
+  itemsOf,
+} from '../abi/abi-types.ts'
+export { type ContractError, decodeContractError } from '../abi/contract-error.ts'
+export { decodeEventAs } from '../abi/contract.ts'
+export { type ArtifactCode, codeTextOf, linkedCode, type LinkReferences } from '../abi/linking.ts'
+export { encodeArguments, nameStructs, toAbiValues, withNames } from '../abi/values.ts'
