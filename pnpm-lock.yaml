@@ -1000,13 +1000,16 @@ importers:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/executor':
+        specifier: workspace:^
+        version: link:../executor
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
     devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
@@ -1025,6 +1028,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
+      esbuild:
+        specifier: 'catalog:'
+        version: 0.28.2
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -1040,6 +1046,9 @@ importers:
       solc-0.8:
         specifier: 'catalog:'
         version: solc@0.8.19
+      solc-latest:
+        specifier: 'catalog:'
+        version: solc@0.8.39
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))

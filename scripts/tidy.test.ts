@@ -17,7 +17,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'storage-sql': ['common', 'protocol', 'storage-crud'],
   precompiled: ['common', 'protocol'],
   privacy: ['common', 'crypto', 'protocol'],
-  'evm-adapter': ['common', 'protocol'],
+  'evm-adapter': ['common', 'crypto', 'executor', 'protocol'],
   'evm-ethereumjs': ['common', 'protocol'],
   executor: ['common', 'protocol'],
   consensus: ['common', 'protocol'],

@@ -1,6 +1,6 @@
 /**
- * The EVM of a BCOS chain: a synchronous interpreter with the chain's gas prices, accounts stored in tables, and
- * Ethereum's contracts at addresses 1 to 9.
+ * A synchronous EVM with the rules of Osaka and of FISCO BCOS 2.x. `createEvm` runs contracts in memory. The interpreter, the
+ * accounts in tables and the precompiled contracts are also the parts of a node.
  * @module
  */
 export { tableAccountState } from './account-state.ts'
@@ -9,3 +9,25 @@ export { ethereumContracts } from './ethereum-contracts.ts'
 export { createInterpreter, type InterpreterInit } from './interpreter/interpreter.ts'
 export { type GasSchedule } from './interpreter/gas.ts'
 export { runCode, type RunCodeOptions, type RunCodeResult } from './run-code.ts'
+export { type EvmErrorCode, evmErrorGuide } from './error-guide.ts'
+export { EvmCallFailedError, EvmError, InvalidEvmStateError, MissingCurvesError } from './errors.ts'
+export type { Hardfork } from './standalone/arguments.ts'
+export type { EvmArtifact } from './standalone/artifact.ts'
+export type {
+  CallOptions,
+  EvmCall,
+  EvmEvent,
+  EvmFailure,
+  EvmLog,
+  EvmResult,
+  EvmStatus,
+  EvmSuccess,
+} from './standalone/calls.ts'
+export type { EvmContract, SendResult } from './standalone/contract.ts'
+export {
+  createEvm,
+  type DeployOptions,
+  type Evm,
+  type EvmOptions,
+  type EvmSnapshot,
+} from './standalone/evm.ts'

@@ -1,5 +1,5 @@
 import { bytesToBigInt, toHex } from '@bcos-ts/common'
-import { keccak256 as hash, sm3 } from '@bcos-ts/crypto'
+import { keccak256 as hash, sha256, sm3 } from '@bcos-ts/crypto'
 import { describe, expect, it } from 'vitest'
 import { runCode } from './run-code.ts'
 
@@ -72,4 +72,32 @@ describe('code without a chain', () => {
       expect.objectContaining({ code: error }),
     )
   })
+})
+
+describe('runCode with a hardfork', () => {
+  /** Returns the SHA-256 of nothing, and reverts when the call fails. */
+  const DIGEST = '0x602060006000600060025afa601357600080fd5b60206000f3'
+
+  it('runs the instructions of Osaka, which it otherwise names with the remedy', () => {
+    const code = '0x425f5d5f5c5f555f5fa0'
+    const options = { hash, storage: new Map([[1n, 2n]]), context: { timestamp: 7n } }
+    const { status, storage, logs } = runCode(code, { ...options, hardfork: 'osaka' })
+    expect([status, logs.length, storage.get(0n), storage.get(1n)]).toEqual(['success', 1, 7n, 2n])
+    expect(runCode(code, options).advice).toMatch(/PUSH0.*hardfork: 'osaka'/)
+    expect(runCode(code, { ...options, hardfork: '2.x' }).advice).toMatch(/PUSH0/)
+  })
+
+  it.each(['osaka', '2.x'] as const)('connects the precompiled contracts of %s', (hardfork) => {
+    const { output, calls } = runCode(DIGEST, { hash, hardfork })
+    expect([output, calls.length]).toEqual([sha256(new Uint8Array()), 1])
+    expect(runCode(DIGEST, { hash }).advice).toMatch(/precompiled.*hardfork/)
+  })
+
+  it.each(['0x', '0x602a600055', '0x60006000fd', '0xfe', '0x5b600056', '0x600160005533ff'])(
+    'gives %s the same result under the rules of 2.x as without a hardfork',
+    (code) => {
+      const options = { hash, gas: 50_000, storage: new Map([[1n, 2n]]) }
+      expect(runCode(code, { ...options, hardfork: '2.x' })).toEqual(runCode(code, options))
+    },
+  )
 })

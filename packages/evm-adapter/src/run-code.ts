@@ -1,12 +1,18 @@
-import { bareHex, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bareHex, EMPTY_BYTES } from '@bcos-ts/common'
+import { executeMessage } from '@bcos-ts/executor/internal'
 import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import type { VmHost, VmMessage, VmResult, VmTransactionContext } from '@bcos-ts/protocol/ports'
+import type { OsakaCrypto } from './ethereum-contract.ts'
 import { createInterpreter, type InterpreterInit } from './interpreter/interpreter.ts'
+import { adviceOnCode } from './standalone/advice.ts'
+import { type Hardfork, refuse, toBytes, toHardfork } from './standalone/arguments.ts'
+import { defaultSuite } from './standalone/cryptography.ts'
+import { assembleParts, CHAIN_ID, toMilliseconds } from './standalone/parts.ts'
 
 /** The gas limit of a transaction in a new chain. */
 const GAS = 300_000_000
+const PRECOMPILED = /^0{39}[1-9]$/
 
 /** The input of {@link runCode}. Only `hash` is required. */
 export interface RunCodeOptions extends InterpreterInit {
@@ -20,6 +26,13 @@ export interface RunCodeOptions extends InterpreterInit {
   readonly storage?: ReadonlyMap<bigint, bigint>
   /** @default all zero */
   readonly context?: Partial<Omit<VmTransactionContext, 'origin'>>
+  /**
+   * With it, calls and creations run by these rules, and the precompiled contracts exist.
+   * @default the instructions of 2.x, and every call fails
+   */
+  readonly hardfork?: Hardfork | undefined
+  /** The same as for `createEvm`. */
+  readonly curves?: OsakaCrypto | undefined
 }
 
 /** How the code ended, and what it did. A run that fails has no logs, and leaves the storage as it was. */
@@ -27,8 +40,10 @@ export interface RunCodeResult extends VmResult {
   /** Values by slot after the run. Pass it to the next run to continue. */
   readonly storage: ReadonlyMap<bigint, bigint>
   readonly logs: readonly LogEntry[]
-  /** The calls and creations that the code tried. Each has failed, because there is no other account. */
+  /** The calls and creations that the code tried. Without `hardfork`, each has failed. */
   readonly calls: readonly VmMessage[]
+  /** After a failure of code that was written for other rules: the cause and the remedy. */
+  readonly advice?: string
 }
 
 /**
@@ -43,13 +58,43 @@ export function runCode(code: Uint8Array | string, options: RunCodeOptions): Run
     throw new InvalidOptionError('sender', '40 hexadecimal digits', sender)
   }
   const bytes = toBytes('code', code)
+  const message: VmMessage = {
+    kind: 'call',
+    isStatic: false,
+    depth: 0,
+    gas,
+    sender,
+    recipient: ZERO_ADDRESS,
+    codeAddress: ZERO_ADDRESS,
+    value: 0n,
+    data: toBytes('data', options.data ?? EMPTY_BYTES),
+  }
+  const block = { gasPrice: 0n, blockNumber: 0, timestamp: 0n, gasLimit: 0n }
+  const run = { bytes, message, before, context: { ...block, ...options.context, origin: sender } }
+  const { advice, ...result } =
+    options.hardfork === undefined
+      ? runAlone(run, options)
+      : runWithCalls(run, options, toHardfork(options.hardfork))
+  if (result.status === 'success') return result
+  return { ...result, storage: before, logs: [], ...(advice !== undefined && { advice }) }
+}
+
+interface Run {
+  readonly bytes: Uint8Array
+  readonly message: VmMessage
+  readonly before: ReadonlyMap<bigint, bigint>
+  readonly context: VmTransactionContext
+}
+
+type RunEnd = Omit<RunCodeResult, 'advice'> & { readonly advice: string | undefined }
+
+function runAlone({ bytes, message, before, context }: Run, options: RunCodeOptions): RunEnd {
   const storage = new Map(before)
   const logs: LogEntry[] = []
   const calls: VmMessage[] = []
   const getCode = (address: Address): Uint8Array => (address === ZERO_ADDRESS ? bytes : EMPTY_BYTES)
-  const block = { gasPrice: 0n, blockNumber: 0, timestamp: 0n, gasLimit: 0n }
   const host: VmHost = {
-    context: { ...block, ...options.context, origin: sender },
+    context,
     getStorage: (_, slot) => storage.get(slot) ?? 0n,
     mayWriteStorage: () => true,
     setStorage: (_, slot, value) =>
@@ -63,26 +108,38 @@ export function runCode(code: Uint8Array | string, options: RunCodeOptions): Run
     addRefund: () => {},
     selfDestruct: () => storage.clear(),
   }
-  const message: VmMessage = {
-    kind: 'call',
-    isStatic: false,
-    depth: 0,
-    gas,
-    sender,
-    recipient: ZERO_ADDRESS,
-    codeAddress: ZERO_ADDRESS,
-    value: 0n,
-    data: toBytes('data', options.data ?? EMPTY_BYTES),
-  }
   const frame = createInterpreter(options).start({ bytes }, message, host)
   let turn = frame.run()
   for (; turn.type === 'call'; turn = frame.run()) {
     calls.push(turn.message)
     frame.resume({ isSuccess: false, gasLeft: turn.message.gas, returnData: EMPTY_BYTES })
   }
-  return turn.result.status === 'success'
-    ? { ...turn.result, storage, logs, calls }
-    : { ...turn.result, storage: before, logs: [], calls }
+  const ofCalls = calls.some(({ codeAddress }) => PRECOMPILED.test(codeAddress))
+    ? "the code has called a precompiled contract. Set hardfork: '2.x' or 'osaka' to connect them"
+    : undefined
+  const advice = adviceOnCode(turn.result.status, bytes) ?? ofCalls
+  return { ...turn.result, storage, logs, calls, advice }
+}
+
+function runWithCalls(run: Run, options: RunCodeOptions, hardfork: Hardfork): RunEnd {
+  const { hash, curves } = options
+  const standard = defaultSuite()
+  const suite = { ...standard, hash }
+  const init = { ...options, hardfork, suite, standard, curves, chainId: CHAIN_ID }
+  const { accounts, watcher, world } = assembleParts(init)
+  accounts.setCode(ZERO_ADDRESS, run.bytes)
+  for (const [slot, value] of run.before) accounts.setStorage(ZERO_ADDRESS, slot, value)
+  const calls: VmMessage[] = (watcher.messages = [])
+  const context = { ...run.context, timestamp: toMilliseconds(run.context.timestamp, hardfork) }
+  const end = executeMessage(run.message, world, context)
+  const { status = 'success', advice } = watcher
+  const isDestroyed = run.bytes.length > 0 && !accounts.hasCode(ZERO_ADDRESS)
+  const slots = isDestroyed ? undefined : accounts.all.get(ZERO_ADDRESS)?.slots
+  const storage = new Map(Array.from(slots ?? [], ([key, value]) => [BigInt(`0x${key}`), value]))
+  // The rules of 2.x refuse a call of empty code, and explain that in the output.
+  const output = run.bytes.length === 0 ? EMPTY_BYTES : end.output
+  const gasLeft = status === 'outOfGas' ? 0 : end.gasLeft
+  return { status, gasLeft, output, storage, logs: end.logs, calls, advice }
 }
 
 /** Programs in JavaScript can pass any type. */
@@ -111,15 +168,4 @@ function assertStorage(storage: ReadonlyMap<bigint, bigint>): void {
 function assertWord(option: string, value: unknown): void {
   if (typeof value !== 'bigint' || value >> 256n !== 0n)
     refuse(option, 'bigints from 0 to 2^256 - 1', value)
-}
-
-function refuse(option: string, expected: string, value: unknown): never {
-  throw new InvalidOptionError(option, expected, `${String(value)} (${typeof value})`)
-}
-
-function toBytes(option: string, value: Uint8Array | string): Uint8Array {
-  if (typeof value === 'string') return fromHex(value)
-  return ArrayBuffer.isView(value) || Array.isArray(value)
-    ? bytesArgument(value, option)
-    : refuse(option, 'bytes or hexadecimal text', value)
 }

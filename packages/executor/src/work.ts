@@ -4,7 +4,7 @@
  * @module
  */
 import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import { type CompleteTables } from '@bcos-ts/protocol/internal/parts'
+import type { CompleteTables } from '@bcos-ts/protocol/internal/parts'
 import type { Hazard, TableMeter, VmCode, VmMessage, WorkWatch } from '@bcos-ts/protocol/ports'
 import { UnsafeTransactionError, WorkLimitError } from './errors.ts'
 

@@ -11,11 +11,11 @@ import { encodeErrorText } from '@bcos-ts/protocol/abi'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
 import { type ExecutionNote, hiddenNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
-import {
-  type CompleteAccounts,
-  type CompletePrecompiled,
-  type CompleteSession,
-  type CompleteTables,
+import type {
+  CompleteAccounts,
+  CompletePrecompiled,
+  CompleteSession,
+  CompleteTables,
 } from '@bcos-ts/protocol/internal/parts'
 import type {
   Deadline,

@@ -7,6 +7,7 @@ import { commonErrorGuide } from '@bcos-ts/common/internal'
 import { threadErrorGuide } from '@bcos-ts/common/threads'
 import { consensusErrorGuide } from '@bcos-ts/consensus'
 import { cryptoErrorGuide } from '@bcos-ts/crypto'
+import { evmErrorGuide } from '@bcos-ts/evm-adapter'
 import { executorErrorGuide } from '@bcos-ts/executor'
 import { indexErrorGuide } from '@bcos-ts/indexer'
 import { ledgerErrorGuide } from '@bcos-ts/ledger'
@@ -82,6 +83,7 @@ export const nodeErrorHelp: readonly ErrorHelp[] = [
   ...helpOf('Consensus and execution', {
     ...consensusErrorGuide,
     ...executorErrorGuide,
+    ...evmErrorGuide,
     ...precompiledErrorGuide,
   }),
   ...helpOf('The index', indexErrorGuide),

@@ -4,7 +4,7 @@
  */
 import type { Address, LogEntry } from '@bcos-ts/protocol'
 import { delegateIn, NATIVE_CODE } from '@bcos-ts/protocol/ethereum'
-import { type CompleteSession } from '@bcos-ts/protocol/internal/parts'
+import type { CompleteSession } from '@bcos-ts/protocol/internal/parts'
 import type { Deadline, EthereumHost, VmCode, VmTransactionContext } from '@bcos-ts/protocol/ports'
 import { IDLE_GAS } from '../work.ts'
 import type { Extension, World } from '../world.ts'

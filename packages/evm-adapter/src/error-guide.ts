@@ -1,0 +1,31 @@
+import type { ErrorGuide } from '@bcos-ts/common'
+
+const GUIDE = {
+  EVM_CALL_FAILED: {
+    cause:
+      'A function or constructor of a contract has failed: it reverted, ran out of gas, or was compiled for other rules.',
+    evidence:
+      'A program that uses `createEvm`. The message has the reason, and `details` has the status, the decoded error and the output.',
+    remedy:
+      'Follow the reason. To get a failure as a value, pass the bytes of `contract.encode` to `evm.send`.',
+  },
+  EVM_INVALID_STATE: {
+    cause:
+      'The bytes for `evm.load` are damaged, are no result of `evm.save`, or were saved with another hardfork or suite.',
+    evidence: 'The message says which. The EVM keeps the state that it had.',
+    remedy: 'Load an intact copy, into an EVM with the options of the one that saved it.',
+  },
+  EVM_MISSING_CURVES: {
+    cause:
+      'A contract has called a precompiled contract for KZG, BLS12-381 or P-256. Their curves are loaded at the first use, which a browser or a bundle cannot do.',
+    evidence: 'A program that uses `createEvm` or `runCode`. The call has changed nothing.',
+    remedy:
+      'Pass the option `curves`. In a bundle for Node.js that is `osakaCurves()` of `@bcos-ts/crypto/node`.',
+  },
+}
+
+/** What `code` can be in the errors of this package. */
+export type EvmErrorCode = keyof typeof GUIDE
+
+/** Cause and remedy for each error code of this package. */
+export const evmErrorGuide: Readonly<Record<EvmErrorCode, ErrorGuide>> = GUIDE

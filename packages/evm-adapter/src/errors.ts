@@ -1,0 +1,50 @@
+import { BcosError, type ErrorDetails } from '@bcos-ts/common'
+import type { ContractError } from '@bcos-ts/protocol/internal/abi'
+import type { EvmErrorCode } from './error-guide.ts'
+
+/** Base class of the errors of this package. Tell them apart by `code`. */
+export class EvmError<
+  TCode extends EvmErrorCode = EvmErrorCode,
+  TDetails extends ErrorDetails = ErrorDetails,
+> extends BcosError<TCode, TDetails> {
+  override readonly name = 'EvmError'
+}
+
+type FailureDetails = {
+  readonly status: string
+  readonly reason: string
+  readonly error: ContractError | undefined
+  readonly output: Uint8Array
+  readonly gasUsed: number
+}
+
+/** A function or constructor has failed. */
+export class EvmCallFailedError extends EvmError<'EVM_CALL_FAILED', FailureDetails> {
+  constructor(subject: string, { status, reason, error, output, gasUsed }: FailureDetails) {
+    super('EVM_CALL_FAILED', `${subject} failed: ${reason}`, {
+      details: { status, reason, error, output, gasUsed },
+    })
+  }
+}
+
+/** Saved bytes cannot be loaded. */
+export class InvalidEvmStateError extends EvmError<
+  'EVM_INVALID_STATE',
+  { readonly reason: string }
+> {
+  constructor(reason: string) {
+    super('EVM_INVALID_STATE', `the state cannot be loaded: ${reason}`, { details: { reason } })
+  }
+}
+
+/** The curves of Osaka's precompiled contracts are not available. */
+export class MissingCurvesError extends EvmError<'EVM_MISSING_CURVES'> {
+  constructor(cause: unknown) {
+    super(
+      'EVM_MISSING_CURVES',
+      'the precompiled contracts for KZG, BLS12-381 and P-256 cannot be loaded here: pass the option "curves", ' +
+        'such as osakaCurves() of @bcos-ts/crypto/node in a bundle for Node.js',
+      { details: {}, cause },
+    )
+  }
+}

@@ -1,0 +1,146 @@
+import { concatBytes, isBcosError } from '@bcos-ts/common'
+import { type Address, InvalidAbiError } from '@bcos-ts/protocol'
+import { type AbiItem, decodeResult } from '@bcos-ts/protocol/abi'
+import {
+  type Abi,
+  type AbiArgument,
+  type AnyAbi,
+  encodeArguments,
+  type EventArguments,
+  type EventName,
+  type FunctionArguments,
+  type FunctionName,
+  type FunctionResult,
+  withNames,
+} from '@bcos-ts/protocol/internal/abi'
+import { EvmCallFailedError } from '../errors.ts'
+import type { AbiIndex, KnownFunction } from './abi-index.ts'
+import { assertNames, refuse } from './arguments.ts'
+import {
+  CALL_OPTIONS,
+  type CallOptions,
+  type EvmEvent,
+  type EvmLog,
+  type EvmSuccess,
+} from './calls.ts'
+import type { Runner } from './runner.ts'
+
+/** What a function has returned and emitted. */
+export interface SendResult<TValue = unknown> extends EvmSuccess {
+  /** Nothing, the only return value, or the list of them. */
+  readonly result: TValue
+  /** The logs that fit an ABI which the EVM has seen, also those of other contracts. */
+  readonly events: readonly EvmEvent[]
+}
+
+/** The list may be left out where an empty one fits. */
+export type ArgumentsAnd<TArguments, TOptions> = readonly [] extends TArguments
+  ? [args?: TArguments, options?: TOptions]
+  : [args: TArguments, options?: TOptions]
+
+/** A contract in an EVM. With an ABI declared `as const`, the compiler checks names, arguments and results. */
+export class EvmContract<const TAbi extends AnyAbi = Abi> {
+  /** `0x` and 40 lower-case digits. */
+  readonly address: `0x${string}`
+  /** The logs, events and gas of the constructor. Only `evm.deploy` sets it. */
+  readonly deployment: SendResult<undefined> | undefined
+  readonly #to: Address
+  readonly #abi: AbiIndex
+  readonly #runner: Runner
+
+  /** Use `evm.deploy` or `evm.at`. */
+  constructor(to: Address, abi: AbiIndex, runner: Runner, creation?: EvmSuccess) {
+    this.address = `0x${to}`
+    this.#to = to
+    this.#abi = abi
+    this.#runner = runner
+    this.deployment = creation && this.#decoded(creation, undefined)
+  }
+
+  /** Calls a function, by name or signature, and keeps its writes. Throws `EVM_CALL_FAILED`. */
+  send<TName extends FunctionName<TAbi>>(
+    name: TName,
+    ...rest: ArgumentsAnd<FunctionArguments<TAbi, TName>, CallOptions>
+  ): SendResult<FunctionResult<TAbi, TName>>
+  send(name: string, args: unknown = [], options: CallOptions = {}): SendResult {
+    const { success, result } = this.#run(name, args, options, true)
+    return this.#decoded(success, result)
+  }
+
+  /** Calls a function, discards its writes, and returns its result. Throws `EVM_CALL_FAILED`. */
+  read<TName extends FunctionName<TAbi>>(
+    name: TName,
+    ...rest: ArgumentsAnd<FunctionArguments<TAbi, TName>, CallOptions>
+  ): FunctionResult<TAbi, TName>
+  read(name: string, args: unknown = [], options: CallOptions = {}): unknown {
+    return this.#run(name, args, options, false).result
+  }
+
+  /** The `data` of a call, for `evm.send`. */
+  encode<TName extends FunctionName<TAbi>>(
+    name: TName,
+    ...rest: ArgumentsAnd<FunctionArguments<TAbi, TName>, never>
+  ): Uint8Array
+  encode(name: string, args: unknown = []): Uint8Array {
+    const list = toList(args)
+    return dataOf(this.#abi.functionNamed(name, list.length), list)
+  }
+
+  /** The events of one name that this very contract has emitted in a call. */
+  events<TName extends EventName<TAbi>>(
+    name: TName,
+    result: { readonly logs: readonly EvmLog[] },
+  ): EvmEvent<EventArguments<TAbi, TName>>[]
+  events(name: string, result: { readonly logs: readonly EvmLog[] }): EvmEvent<unknown>[] {
+    if (!this.#abi.hasEvent(name)) throw new InvalidAbiError('event', `the ABI has no ${name}`)
+    if (!Array.isArray(result?.logs)) refuse('result', 'the result of a call', result)
+    return result.logs
+      .flatMap((log) => (log.address === this.address ? (this.#abi.event(log) ?? []) : []))
+      .filter((event) => event.name === name)
+  }
+
+  #run(name: string, args: unknown, options: CallOptions, isKept: boolean) {
+    assertNames('the options of a call', options, CALL_OPTIONS)
+    const list = toList(args)
+    const known = this.#abi.functionNamed(name, list.length)
+    const { accounts, world } = this.#runner.parts
+    // Under the rules of Osaka a call to an empty address succeeds, and a function without results would seem to have run.
+    if (!accounts.hasCode(this.#to) && !world.ethereum.has(this.#to)) {
+      const reason = `${this.address} has no code; deploy the contract, or load a state that has it`
+      const ended = { error: undefined, output: new Uint8Array(), gasUsed: 0 }
+      throw new EvmCallFailedError(known.signature, { status: 'noContract', reason, ...ended })
+    }
+    const request = { to: this.#to, data: dataOf(known, list), isKept, abi: this.#abi }
+    const success = this.#runner.run(request, options)
+    if (success.status !== 'success') throw new EvmCallFailedError(known.signature, success)
+    return { success, result: this.#resultOf(known.item, success.output) }
+  }
+
+  #resultOf(item: AbiItem, output: Uint8Array): unknown {
+    try {
+      const values = withNames(item.outputs ?? [], decodeResult(item, output))
+      return values.length > 1 ? values : values[0]
+    } catch (error) {
+      if (isBcosError(error, 'PROTOCOL_INVALID_ABI'))
+        error.message = `${item.name} has run, but its result does not fit: ${error.message}; is the contract of this ABI at ${this.address}?`
+      throw error
+    }
+  }
+
+  #decoded<TValue>(success: EvmSuccess, result: TValue): SendResult<TValue> {
+    const { status, output, gasUsed, logs } = success
+    const events: EvmEvent[] = []
+    for (const log of logs) {
+      const event = this.#abi.event(log) ?? this.#runner.known.event(log)
+      if (event !== undefined) events.push(event)
+    }
+    return { status, result, events, gasUsed, output, logs }
+  }
+}
+
+export function toList(args: unknown): readonly AbiArgument[] {
+  return Array.isArray(args) ? args : refuse('args', 'a list, such as [to, amount]', args)
+}
+
+const dataOf = ({ item, selector }: KnownFunction, args: readonly AbiArgument[]): Uint8Array =>
+  concatBytes(selector, encodeArguments(item, args))

@@ -1,0 +1,50 @@
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { standaloneWorld, type World } from '@bcos-ts/executor/internal'
+import { DEFAULT_RULES } from '@bcos-ts/protocol'
+import type { OsakaCrypto } from '../ethereum-contract.ts'
+import { createInterpreter, type InterpreterInit } from '../interpreter/interpreter.ts'
+import { FrameWatcher } from './advice.ts'
+import type { Hardfork } from './arguments.ts'
+import { precompiledContracts } from './cryptography.ts'
+import { MemoryAccounts } from './memory-accounts.ts'
+
+/** Ethereum's tools use this id for local chains. */
+export const CHAIN_ID = 1337n
+
+interface PartsInit extends Omit<InterpreterInit, 'hash'> {
+  readonly hardfork: Hardfork
+  readonly suite: CryptoSuite
+  /** The precompiled contracts use this suite. */
+  readonly standard: CryptoSuite
+  readonly chainId: bigint
+  readonly curves: OsakaCrypto | undefined
+}
+
+export interface Parts {
+  readonly accounts: MemoryAccounts
+  readonly watcher: FrameWatcher
+  readonly world: World
+}
+
+/** Connects the interpreter, accounts in memory and the precompiled contracts to the rules of the executor. */
+export function assembleParts(init: PartsInit): Parts {
+  const { hardfork, suite, rules = DEFAULT_RULES } = init
+  const accounts = new MemoryAccounts(suite.hash)
+  const watcher = new FrameWatcher(hardfork, (address) => accounts.code(address).bytes)
+  const contracts = precompiledContracts(init.standard, init.curves)
+  const world = standaloneWorld({
+    suite,
+    rules,
+    accounts,
+    vm: createInterpreter({ ...init, hash: suite.hash }),
+    ethereum: contracts.ofChain?.(suite, rules) ?? contracts,
+    tracer: watcher,
+    isFreeStorage: init.isFreeStorage,
+    chainId: hardfork === 'osaka' ? init.chainId : undefined,
+  })
+  return { accounts, watcher, world }
+}
+
+/** The executor takes milliseconds. Contracts see seconds under the rules of Osaka. */
+export const toMilliseconds = (timestamp: bigint, hardfork: Hardfork): bigint =>
+  hardfork === 'osaka' ? 1000n * timestamp : timestamp
