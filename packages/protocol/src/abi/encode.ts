@@ -42,7 +42,14 @@ function encodeTuple(types: readonly AbiType[], values: readonly AbiValue[]): Ui
     tails.push(encoded)
     offset += encoded.length
   }
-  return concatBytes(...heads, ...tails)
+  // A long array has more parts than a call can have arguments.
+  const bytes = new Uint8Array(offset)
+  let at = 0
+  for (const part of heads.concat(tails)) {
+    bytes.set(part, at)
+    at += part.length
+  }
+  return bytes
 }
 
 function encodeValue(type: AbiType, value: AbiValue): Uint8Array {
