@@ -1,6 +1,7 @@
 // Joins the modules of a package into a few chunks, because Node.js spends more time on finding a module than on running it.
 // Each module is in exactly one chunk, so a class is the same however it is imported. Other packages stay outside.
 // `dist/NAME.js` still exports what `src/NAME.ts` does, from its chunk, so tests of single modules run the shipped code.
+import { readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
 import { readJson } from '../manifests.mjs'
 import { rolldown } from '../workspace.mjs'
@@ -39,11 +40,13 @@ const rebasePaths = (src) => ({
 /**
  * Names the chunk of each module. Modules share a chunk if the same roots import them, so a root loads no code that it
  * would not load without chunks. A root is an entry, the target of an `import()`, or a program that no module imports.
+ * A module that begins with `// @own-chunk` is a root too, so that a bundle for Node.js can take it without the rest of its entry.
  */
 function nameChunks(src, modules, entries) {
   const rootsOf = new Map(Array.from(modules.keys(), (file) => [file, []]))
   for (const [root, { importers, dynamicImporters }] of modules) {
-    if (!entries.includes(root) && dynamicImporters.length === 0 && importers.length > 0) continue
+    const isEntry = entries.includes(root) || readFileSync(root, 'utf8').startsWith('// @own-chunk')
+    if (!isEntry && dynamicImporters.length === 0 && importers.length > 0) continue
     const reached = new Set([root])
     for (const file of reached) {
       rootsOf.get(file).push(root)

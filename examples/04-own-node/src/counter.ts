@@ -1,26 +1,24 @@
-import { native, type NativeContract, newRow, ownTable, putRow, refuse } from '@bcos-ts/precompiled'
-import { userTable } from '@bcos-ts/protocol'
+import { defineContract, refuse } from '@bcos-ts/precompiled'
 
-const COUNTS = { name: userTable('counter'), keyField: 'name', valueFields: 'total' }
-
-/** Calls with different names can run in parallel. */
-export const counter: NativeContract = {
+/** Only these functions can change the totals. */
+export const counter = defineContract({
   name: 'Counter',
   address: 0x5100,
   summary: 'Counts by name.',
-  memory: 'calldata',
-  unknown: 'empty',
-  functions: [
-    native('add(string name, uint256 by) returns (uint256 total)', {
-      charges: ['OpenTable', 'Select', 'Update'],
+  state: { totals: 'mapping(string => uint256)' },
+  events: ['Added(address indexed sender, string name, uint256 total)'],
+  functions: {
+    'add(string name, uint256 by) returns (uint256 total)': {
+      // Calls with different names can run in parallel.
       criticalFields: (name) => [name],
-      run({ tables, origin }, name, by) {
+      run({ state, sender, emit }, name, by) {
         if (name === '') refuse('a counter needs a name')
-        const table = ownTable(tables, COUNTS)
-        const total = BigInt(table.select(name)[0]?.get('total') ?? 0) + by
-        putRow(table, name, newRow(tables, { total: String(total) }), origin)
+        const total = state.totals.get(name) + by
+        state.totals.set(name, total)
+        emit('Added', sender, name, total)
         return total
       },
-    }),
-  ],
-}
+    },
+    'totalOf(string name) view returns (uint256)': ({ state }, name) => state.totals.get(name),
+  },
+})

@@ -14,5 +14,5 @@ const contract = new Contract(nativeAddress(counter.address), {
   abi: abiOf(counter),
 })
 const { receipt } = await contract.send('add', 'visitors', 3n)
-console.log(`block ${receipt.blockNumber}:`, await contract.call('add', 'visitors', 0n))
+console.log(`block ${receipt.blockNumber}:`, await contract.call('totalOf', 'visitors'))
 await node.stop()

@@ -1,7 +1,7 @@
 // @module-tag system
 /** What typical imports add to the bundle of a web application. */
 import { gzipSync } from 'node:zlib'
-import { build } from 'esbuild'
+import { build, type Platform } from 'esbuild'
 import { expect, it } from 'vitest'
 
 /** In kB, minified and gzipped. Each limit is at most a tenth above the size. */
@@ -16,7 +16,7 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['createInterpreter', 'evm-adapter', 18],
 ]
 
-it.each(LIMITS)('{ %s } of %s adds at most %d kB', async (names, entry, kilobytes) => {
+async function kilobytesOf(names: string, entry: string, platform: Platform): Promise<number> {
   const { outputFiles } = await build({
     stdin: {
       contents: `export { ${names} } from '@bcos-ts/${entry}'`,
@@ -25,8 +25,24 @@ it.each(LIMITS)('{ %s } of %s adds at most %d kB', async (names, entry, kilobyte
     bundle: true,
     minify: true,
     format: 'esm',
-    platform: 'browser',
+    platform,
+    logLevel: 'error',
     write: false,
   })
-  expect(gzipSync(outputFiles[0]!.contents).length / 1000).toBeLessThanOrEqual(kilobytes)
+  return gzipSync(outputFiles[0]!.contents).length / 1000
+}
+
+it.each(LIMITS)('{ %s } of %s adds at most %d kB', async (names, entry, kilobytes) => {
+  expect(await kilobytesOf(names, entry, 'browser')).toBeLessThanOrEqual(kilobytes)
 })
+
+// Bundles for Node.js take whole chunks, and must not get those of the built-in contracts.
+it.each([
+  ['native', 2.7],
+  ['defineContract, refuse', 13.5],
+])(
+  '{ %s } of precompiled adds at most %d kB to a program for Node.js',
+  async (names, kilobytes) => {
+    expect(await kilobytesOf(names, 'precompiled', 'node')).toBeLessThanOrEqual(kilobytes)
+  },
+)

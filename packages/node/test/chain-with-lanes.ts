@@ -1,18 +1,20 @@
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
 import { chainContracts } from '@bcos-ts/node'
+import type { NativeContract } from '@bcos-ts/precompiled'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { inlineLanes } from './inline-lanes.ts'
 import { memoryChain, type MemoryChain, suite } from './memory-chain.ts'
 
 /** A chain that gives every block of several calls to lanes. */
-export async function chainWithLanes(): Promise<{
+export async function chainWithLanes(extensions: readonly NativeContract[] = []): Promise<{
   readonly chain: MemoryChain
   readonly jobs: () => number
 }> {
   const storage = createMemoryStorage()
+  const contracts = chainContracts(await createNodeSuites(), extensions)
   const components = {
-    ...chainContracts(await createNodeSuites()),
+    ...contracts,
     suite,
     openTables: (parentNumber: number) =>
       createBlockTables({ storage, parentNumber, hash: suite.hash }),
@@ -34,5 +36,5 @@ export async function chainWithLanes(): Promise<{
       noteConflict: () => {},
     },
   }
-  return { chain: await memoryChain({ storage, parallel }), jobs: pool.jobs }
+  return { chain: await memoryChain({ storage, parallel, contracts }), jobs: pool.jobs }
 }

@@ -7,6 +7,12 @@ const GUIDE = {
     evidence: 'Thrown before the node starts, with the name of the contract.',
     remedy: 'Correct the signature or the address in the message.',
   },
+  PRECOMPILED_CALL_REFUSED: {
+    cause: 'A native contract has refused a call of testContract, or has made a mistake in it.',
+    evidence: 'The message has the text of the receipt. The changes of the call are rolled back.',
+    remedy:
+      'Correct the arguments, the sender or the contract. If the test expects the refusal, assert that the call throws.',
+  },
 }
 
 /** What `code` can be in the errors of this package. */

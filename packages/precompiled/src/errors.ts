@@ -22,3 +22,13 @@ export class InvalidDeclarationError extends PrecompiledError<
     })
   }
 }
+
+/** A call of `testContract` has failed. `details.reason` is the text that its receipt would have. */
+export class CallRefusedError extends PrecompiledError<
+  'PRECOMPILED_CALL_REFUSED',
+  { readonly reason: string }
+> {
+  constructor(reason: string) {
+    super('PRECOMPILED_CALL_REFUSED', `the call was refused: ${reason}`, { details: { reason } })
+  }
+}

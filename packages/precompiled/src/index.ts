@@ -3,11 +3,13 @@
  *
  * @example
  * ```ts
- * import { builtInContracts, createNativeContracts } from '@bcos-ts/precompiled'
+ * import { defineContract } from '@bcos-ts/precompiled'
  *
- * const contracts = createNativeContracts({ builtIn: builtInContracts(crypto), extensions: [counter] })
- * const session = contracts.open({ tables, suite, parentHash, isFreeStorage: false })
- * session.call({ address, input, origin, sender })
+ * export const greeter = defineContract({
+ *   name: 'Greeter',
+ *   address: 0x5100,
+ *   functions: { 'greet(string name) pure returns (string)': (_, name) => `Hello, ${name}!` },
+ * })
  * ```
  * @module
  */
@@ -18,8 +20,22 @@ export { ethereumBalances } from './contracts/balances.ts'
 export { helloWorld } from './contracts/hello-world.ts'
 export { fieldOf, newRow, ownTable, putRow, where } from './contracts/rows.ts'
 export { tableObjects } from './contracts/table-objects.ts'
-export { InvalidDeclarationError, PrecompiledError, type PrecompiledErrorCode } from './errors.ts'
-export { nativeAddress } from './framework/address.ts'
+export { defineContract } from './define/define-contract.ts'
+export type {
+  ContractCall,
+  ContractDefinition,
+  DefinedContract,
+  FunctionDefinition,
+  ViewCall,
+} from './define/definition.ts'
+export type { Hex, ReadableVariable, Variable } from './define/types.ts'
+export {
+  CallRefusedError,
+  InvalidDeclarationError,
+  PrecompiledError,
+  type PrecompiledErrorCode,
+} from './errors.ts'
+export { EXTENSION_ADDRESSES, nativeAddress } from './framework/address.ts'
 export {
   CodeWord,
   type DeclareFunction,
@@ -38,11 +54,7 @@ export {
 } from './framework/declaration.ts'
 export { abiOf, interfacesOf, solidityOf } from './framework/describe.ts'
 export { type GasMeter, memoryGas, type Operation, type PriceList } from './framework/gas-meter.ts'
-export {
-  createNativeContracts,
-  EXTENSION_ADDRESSES,
-  type NativeContractsInit,
-} from './framework/native-contracts.ts'
+export { createNativeContracts, type NativeContractsInit } from './framework/native-contracts.ts'
 export { Refusal, refuse } from './framework/refusal.ts'
 export type {
   ArgumentsOf,
@@ -54,4 +66,10 @@ export type {
 export type { NativeCrypto, VrfClaim } from './native-crypto.ts'
 export type { NativeHiddenTransfers } from './native-hidden-transfers.ts'
 export type { NativePrivacy } from './native-privacy.ts'
+export {
+  type CallOptions,
+  type ContractTest,
+  type ContractTestInit,
+  testContract,
+} from './test-contract.ts'
 export { precompiledErrorGuide } from './error-guide.ts'

@@ -4,4 +4,5 @@
  */
 export { type VotedFunction, votedFunctionsOf } from './closed-group/voted-functions.ts'
 export { VOTE_LIFETIME_BLOCKS, votesNeeded } from './closed-group/votes.ts'
+export { warningOfSharedTables } from './custom/shared-tables.ts'
 export { hiddenClaimReader } from './hidden/claims.ts'

@@ -37,6 +37,8 @@ export interface WorldInit {
   readonly builtIn?: readonly NativeContract[]
   /** Claims that the VRF finds good. */
   readonly vrf?: readonly KnownVrf[]
+  /** @default in memory */
+  readonly storage?: TableStorage
 }
 
 export interface WorldCall {
@@ -91,7 +93,7 @@ export class World {
   readonly suite: typeof standardSuite
   readonly #isFreeStorage: boolean
   readonly #rules: VersionRules | undefined
-  readonly #storage: TableStorage = createMemoryStorage()
+  readonly #storage: TableStorage
   readonly #contracts: NativeContracts
   /** Of the last block; -1 before genesis. */
   height = -1
@@ -100,6 +102,7 @@ export class World {
     this.suite = init.suite === 'guomi' ? guomiSuite : standardSuite
     this.#isFreeStorage = init.isFreeStorage ?? false
     this.#rules = init.rules
+    this.#storage = init.storage ?? createMemoryStorage()
     this.#contracts = createNativeContracts({
       builtIn: [
         ...builtInContracts(nativeCrypto(init.vrf), createPrivacyVerifier()),

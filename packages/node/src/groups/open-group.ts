@@ -32,6 +32,7 @@ import {
   type SynchronizerComponents,
   type TxPoolComponents,
 } from '@bcos-ts/ledger'
+import { warningOfSharedTables } from '@bcos-ts/precompiled/internal'
 import { DEFAULT_RULES } from '@bcos-ts/protocol'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { completeExecutor, completeSync, cppSealersOf } from '@bcos-ts/protocol/internal/parts'
@@ -183,7 +184,7 @@ function questionsOfPool(
 /** The chain of a started storage, and the executor of its blocks. */
 async function openExecution(
   { genesis, config, dataFolder }: GroupSettings,
-  { suite, contracts, virtualMachine }: GroupComponents,
+  { suite, contracts, virtualMachine, logger }: GroupComponents,
   { storage, prefetcher, lanes }: OpenStorage & { readonly lanes: LanePool | undefined },
 ): Promise<Chain> {
   if (storage.committedBlock() === undefined) assertNoFormerNode(dataFolder)
@@ -195,6 +196,7 @@ async function openExecution(
     parallel: lanes && { pool: lanes, ...laneClocks() },
     isWithoutPlan: config.execution.isWithoutPlan === true,
     ...contracts,
+    native: warningOfSharedTables(contracts.native, logger),
     virtualMachine,
     evm: config.execution.evm,
     tolerated: config.execution.tolerated,

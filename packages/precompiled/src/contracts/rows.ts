@@ -25,8 +25,15 @@ function openExisting(tables: StateTables, name: string): Table {
   return table
 }
 
-/** A table that the contract owns. Created at first use, without a permission check. */
+/** The tables of custom contracts have a method with this key. It is the same in every copy of this package. */
+export const NOTE_OWN_TABLE: symbol = Symbol.for('bcos-ts.noteOwnTable')
+
+/**
+ * A table for the state of a contract. Created at first use, without a permission check. If its name begins with `u_`,
+ * every account can write it through CRUD. The state of `defineContract` has no such risk.
+ */
 export function ownTable(tables: StateTables, definition: TableDefinition): Table {
+  Reflect.get(tables, NOTE_OWN_TABLE)?.(definition.name)
   const open = tables.open(definition.name)
   if (open !== undefined) return open
   tables.create(definition, undefined)

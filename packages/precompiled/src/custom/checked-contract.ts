@@ -104,6 +104,7 @@ function runChecked<TFrame extends NativeFrameInit<unknown>, T>(
   frame: TFrame,
   run: (guarded: TFrame) => T,
 ): T {
+  TableGuard.of(frame.tables).place = place
   try {
     const result = watchingPromises(place, () =>
       watchingCallbacks(place, () => run({ ...frame, ...guardedMembers(frame) })),

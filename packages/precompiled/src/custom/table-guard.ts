@@ -1,9 +1,12 @@
+import { isUserTable } from '@bcos-ts/protocol'
 import {
   type Entry,
+  type NativeContext,
   type NativeOutcome,
   NOT_AUTHORIZED,
   type StateTables,
 } from '@bcos-ts/protocol/ports'
+import { NOTE_OWN_TABLE } from '../contracts/rows.ts'
 import { isFatal } from '../framework/refusal.ts'
 import { Mistake } from './mistake.ts'
 
@@ -25,6 +28,9 @@ const guards = new WeakMap<StateTables, TableGuard>()
 export class TableGuard {
   /** The tables as custom contracts get them. */
   readonly tables: StateTables
+  onSharedTable: NativeContext['onSharedTable']
+  /** The contract and the function that run. */
+  place: string | undefined
   readonly #inner: StateTables
   readonly #opened = new WeakMap<object, object>()
   /** The savepoint at the start of the current call; `undefined` between calls. */
@@ -55,6 +61,7 @@ export class TableGuard {
       return outcome
     } finally {
       this.#start = undefined
+      this.place = undefined
       this.#failure = undefined
     }
   }
@@ -62,11 +69,21 @@ export class TableGuard {
   #guard<T extends object>(target: T): T {
     return new Proxy(target, {
       get: (_, name) => {
+        if (name === NOTE_OWN_TABLE) return (table: unknown) => this.#noteState(table)
         const member: unknown = Reflect.get(target, name)
         if (typeof member !== 'function' || typeof name !== 'string') return member
-        return (...args: unknown[]) => this.#invoke(name, args, () => member.apply(target, args))
+        return (...args: unknown[]) => {
+          if (WRITES.has(name)) this.#noteState(Object(name === 'create' ? args[0] : target).name)
+          return this.#invoke(name, args, () => member.apply(target, args))
+        }
       },
     })
+  }
+
+  /** A contract that only reads a table of users has no state in it, and is not reported. */
+  #noteState(table: unknown): void {
+    if (this.place !== undefined && typeof table === 'string' && isUserTable(table))
+      this.onSharedTable?.(this.place, table)
   }
 
   #invoke(name: string, [first, second]: readonly unknown[], run: () => unknown): unknown {

@@ -1,6 +1,19 @@
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { addressOfNumber } from '@bcos-ts/protocol/internal/contracts'
+import { InvalidDeclarationError } from '../errors.ts'
+
+/** Address range of custom contracts. */
+export const EXTENSION_ADDRESSES = { first: 0x5001, last: 0xffff } as const
+
+export function assertCustomAddress(name: string, address: number): void {
+  const { first, last } = EXTENSION_ADDRESSES
+  if (Number.isInteger(address) && address >= first && address <= last) return
+  throw new InvalidDeclarationError(
+    name,
+    `address 0x${address?.toString(16)} is not within 0x${first.toString(16)} to 0x${last.toString(16)}`,
+  )
+}
 
 /** Address of a native contract: `0x1000` as 40 hex digits. */
 export function nativeAddress(address: number): Address {

@@ -1,3 +1,4 @@
+// @own-chunk
 /**
  * Declares a native contract as data. Dispatch, conflict keys, ABI and Solidity text follow from it.
  * @module
@@ -9,6 +10,7 @@ import {
   type ExtensionName,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import type { AbiItem } from '@bcos-ts/protocol/abi'
 import type { NativeCall, NativeContext, StateTables } from '@bcos-ts/protocol/ports'
 import type { GasMeter, Operation } from './gas-meter.ts'
 import {
@@ -131,6 +133,11 @@ export interface Administration {
 /** A function with its parsed signature. */
 export interface NativeFunction<TSelf = undefined> {
   readonly name: string
+  /**
+   * The parameters of a function that decodes and encodes by itself, as those of `defineContract` do. `inputs` and
+   * `outputs` are then empty. The only argument is the call data after the selector, and the result is the output.
+   */
+  readonly abi?: AbiItem
   readonly inputs: readonly InputParameter[]
   readonly outputs: readonly OutputParameter[]
   readonly mutability: Mutability
@@ -170,6 +177,8 @@ export interface FunctionTable<TSelf> {
   readonly functions: readonly NativeFunction<TSelf>[]
   /** The logs that it emits, as in Solidity: `Sent(address indexed to, uint256 amount)`. */
   readonly events?: readonly string[]
+  /** The same events as parsed by `defineContract`. */
+  readonly eventAbi?: readonly AbiItem[]
 }
 
 /** A contract at a fixed address. */

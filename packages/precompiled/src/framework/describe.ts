@@ -2,23 +2,29 @@
  * Describes a native contract for others: the ABI for clients, and Solidity interfaces for contracts that call it.
  * @module
  */
-import type { AbiItem } from '@bcos-ts/protocol/abi'
+import type { AbiItem, AbiParameter } from '@bcos-ts/protocol/abi'
 import type { FunctionTable, NativeContract, NativeFunction, NativeObject } from './declaration.ts'
+import { Structs } from './structs.ts'
 
 type Described = FunctionTable<never>
 
 /** The ABI as in a JSON file, without functions with a non-canonical selector. */
 export function abiOf(table: Described): AbiItem[] {
-  const events = (table.events ?? []).map(eventItem)
-  const functions = callableOf(table).map(({ name, inputs, outputs, mutability }): AbiItem => ({
-    type: 'function',
-    name,
-    inputs: inputs.map((one) => ({ name: one.name, type: one.type })),
-    outputs: outputs.map((one) => ({ name: one.name, type: one.type })),
-    stateMutability: mutability,
-    constant: mutability !== 'nonpayable',
-  }))
-  return [...functions, ...events]
+  const events = table.eventAbi ?? (table.events ?? []).map(eventItem)
+  return structuredClone([...callableOf(table).map(functionItem), ...events])
+}
+
+function functionItem({ abi, name, inputs, outputs, mutability }: NativeFunction<never>): AbiItem {
+  return (
+    abi ?? {
+      type: 'function',
+      name,
+      inputs: inputs.map((one) => ({ name: one.name, type: one.type })),
+      outputs: outputs.map((one) => ({ name: one.name, type: one.type })),
+      stateMutability: mutability,
+      constant: mutability !== 'nonpayable',
+    }
+  )
 }
 
 function eventItem(text: string): AbiItem {
@@ -42,7 +48,17 @@ pragma solidity >=0.4.24 <0.9.0;`
  * contracts call them at the address of the native contract.
  */
 export function solidityOf(...tables: readonly (NativeContract | NativeObject<never>)[]): string {
-  return `${[HEADER, ...tables.map(contractText)].join('\n\n')}\n`
+  const header = tables.some(needsSecondCoder)
+    ? `${HEADER}\npragma experimental ABIEncoderV2;`
+    : HEADER
+  return `${[header, ...tables.map(contractText)].join('\n\n')}\n`
+}
+
+/** Before 0.8, compilers need a pragma for structs and for arrays of dynamic items. */
+function needsSecondCoder({ functions, eventAbi = [] }: Described): boolean {
+  return [...functions.flatMap(({ abi }) => abi ?? []), ...eventAbi]
+    .flatMap(({ inputs = [], outputs = [] }) => [...inputs, ...outputs])
+    .some(({ type }) => /^tuple|^(?:string|bytes)\[|\]\[/.test(type))
 }
 
 function summaryOf(table: NativeContract | NativeObject<never>): string {
@@ -51,8 +67,20 @@ function summaryOf(table: NativeContract | NativeObject<never>): string {
 }
 
 function contractText(table: NativeContract | NativeObject<never>): string {
-  const functions = callableOf(table).map((one) => functionText(one, 'public', ' {}'))
-  return [summaryOf(table), `contract ${table.name} {`, ...functions, '}'].join('\n')
+  const members = membersOf(table, 'public', ' {}')
+  return [summaryOf(table), `contract ${table.name} {`, ...members, '}'].join('\n')
+}
+
+function membersOf(table: Described, visibility: string, body: string): string[] {
+  const structs = new Structs()
+  const events = (table.eventAbi ?? []).map(({ name, inputs = [] }) => {
+    const fields = inputs.map((one) =>
+      wordsOf(structs.typeOf(one), one.indexed === true ? 'indexed' : '', one.name),
+    )
+    return `    event ${name}(${fields.join(', ')});`
+  })
+  const functions = callableOf(table).map((one) => functionText(one, structs, visibility, body))
+  return [...structs.declarations(), ...events, ...functions]
 }
 
 const INTERFACES_HEADER = `// SPDX-License-Identifier: Apache-2.0
@@ -64,26 +92,32 @@ pragma solidity ^0.8.0;
 /** A Solidity source file for compilers from 0.8 on, with one interface per type, such as `ITableFactory`. */
 export function interfacesOf(...tables: readonly (NativeContract | NativeObject<never>)[]): string {
   const texts = tables.map((table) => {
-    const events = (table.events ?? []).map((event) => `    event ${event};`)
-    const functions = callableOf(table).map((one) => functionText(one, 'external', ';'))
-    return [summaryOf(table), `interface I${table.name} {`, ...events, ...functions, '}'].join('\n')
+    const unparsed = table.eventAbi === undefined ? (table.events ?? []) : []
+    const events = unparsed.map((event) => `    event ${event};`)
+    const members = membersOf(table, 'external', ';')
+    return [summaryOf(table), `interface I${table.name} {`, ...events, ...members, '}'].join('\n')
   })
   return `${[INTERFACES_HEADER, ...texts].join('\n\n')}\n`
 }
 
 function functionText(
-  { name, inputs, outputs, ...one }: NativeFunction<never>,
+  one: NativeFunction<never>,
+  structs: Structs,
   visibility: string,
   body: string,
 ): string {
+  const { name, inputs = [], outputs = [] } = functionItem(one)
+  const textOf = (parameter: AbiParameter): string => parameterText(parameter, structs)
   const note = one.permission === undefined ? '' : `    // For: ${one.permission}.\n`
   const mutability = one.mutability === 'nonpayable' ? '' : ` ${one.mutability}`
-  const returns = outputs.length === 0 ? '' : ` returns (${outputs.map(parameterText).join(', ')})`
-  const parameters = inputs.map(parameterText).join(', ')
+  const returns = outputs.length === 0 ? '' : ` returns (${outputs.map(textOf).join(', ')})`
+  const parameters = inputs.map(textOf).join(', ')
   return `${note}    function ${name}(${parameters}) ${visibility}${mutability}${returns}${body}`
 }
 
-function parameterText({ type, name }: { readonly type: string; readonly name: string }): string {
-  const isInMemory = type === 'string' || type === 'bytes' || type.endsWith('[]')
-  return [type, isInMemory ? 'memory' : '', name].filter((word) => word !== '').join(' ')
+function parameterText(parameter: AbiParameter, structs: Structs): string {
+  const isInMemory = /^(?:string|bytes|tuple)$|\]$/.test(parameter.type)
+  return wordsOf(structs.typeOf(parameter), isInMemory ? 'memory' : '', parameter.name)
 }
+
+const wordsOf = (...words: string[]): string => words.filter((word) => word !== '').join(' ')

@@ -7,13 +7,10 @@ import { checkedContract } from '../custom/checked-contract.ts'
 import { TableGuard } from '../custom/table-guard.ts'
 import { InvalidDeclarationError } from '../errors.ts'
 import { rulesInForce } from '../extension-vote.ts'
-import { nativeAddress } from './address.ts'
+import { assertCustomAddress, nativeAddress } from './address.ts'
 import type { NativeContract } from './declaration.ts'
 import { Dispatcher } from './dispatch.ts'
 import { Session } from './session.ts'
-
-/** Address range of custom contracts. */
-export const EXTENSION_ADDRESSES = { first: 0x5001, last: 0xffff } as const
 
 /** The native contracts of a chain. */
 export interface NativeContractsInit {
@@ -38,7 +35,7 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
   const byAddress = new Map<Address, NativeContract>()
   for (const contract of init.builtIn) add(byAddress, contract)
   for (const contract of init.extensions ?? []) {
-    assertExtension(contract)
+    assertCustomAddress(contract.name, contract.address)
     add(byAddress, contract)
   }
   const administrative = new Set(
@@ -69,6 +66,7 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
         byRules.set(rules, contracts)
       }
       const guard = isGuarded ? TableGuard.of(context.tables) : undefined
+      if (guard !== undefined) guard.onSharedTable = context.onSharedTable
       return new Session({ context, rules, contracts, dispatcher, gate, guard })
     },
   }
@@ -98,13 +96,4 @@ function add(byAddress: Map<Address, NativeContract>, contract: NativeContract):
     throw new InvalidDeclarationError(contract.name, `its address belongs to ${other.name}`)
   }
   byAddress.set(address, contract)
-}
-
-function assertExtension({ name, address }: NativeContract): void {
-  const { first, last } = EXTENSION_ADDRESSES
-  if (Number.isInteger(address) && address >= first && address <= last) return
-  throw new InvalidDeclarationError(
-    name,
-    `address 0x${address?.toString(16)} is not within 0x${first.toString(16)} to 0x${last.toString(16)}`,
-  )
 }

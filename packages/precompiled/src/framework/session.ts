@@ -39,6 +39,7 @@ import { encodeResult, encodeWord } from './encode-result.ts'
 import { FREE_STORAGE_PRICES, GasMeter, STANDARD_PRICES } from './gas-meter.ts'
 import { ObjectRegistry } from './object-registry.ts'
 import { textOfFailure } from './refusal.ts'
+import type { ArgumentValue } from './signature.ts'
 
 export interface SessionInit {
   readonly context: NativeContext
@@ -219,12 +220,13 @@ export class Session implements NativeSession {
     frame: NativeFrame<TSelf>,
     { address, input }: NativeCall,
   ): Uint8Array {
-    const args = decodeArguments(called.inputs, input, SELECTOR_BYTES)
+    const args = argumentsOf(called, input)
     const isByVote = called.administration !== undefined && this.gate.isClosed
     if (called.administration !== undefined && !isByVote)
       assertMayAdminister(frame, called.administration)
     const result = isByVote ? runByVote(frame, { address, called, args }) : called.run(frame, args)
     for (const operation of called.charges) frame.gas.charge(operation)
+    if (called.abi !== undefined && result instanceof Uint8Array) return result
     return encodeResult(called, result)
   }
 
@@ -238,8 +240,12 @@ export class Session implements NativeSession {
     const found = this.#dispatcher.find(contract, input)
     // A call of an unknown function changes nothing and conflicts with nothing.
     if (found === undefined) return typeof contract.unknown === 'function' ? undefined : []
-    return found.criticalFields?.(decodeArguments(found.inputs, input, SELECTOR_BYTES))
+    return found.criticalFields?.(argumentsOf(found, input))
   }
+}
+
+function argumentsOf({ abi, inputs }: NativeFunction<never>, input: Uint8Array): ArgumentValue[] {
+  return abi === undefined ? decodeArguments(inputs, input, SELECTOR_BYTES) : [argumentBytes(input)]
 }
 
 function answerUnknown<TSelf>(

@@ -18,6 +18,8 @@ export interface NativeContext {
   readonly isFreeStorage: boolean
   /** Whether the group has the extension `ethereum`. A session then serves one transaction. @default false */
   readonly hasEthereum?: boolean | undefined
+  /** Reports that a function of a custom contract keeps state in a table that users can write. It changes no result. */
+  readonly onSharedTable?: ((place: string, table: string) => void) | undefined
 }
 
 /** What the executor hands to a native contract for one call. */

@@ -1,0 +1,166 @@
+/**
+ * Converts between ABI data and the values of a defined contract. The codec of `protocol` does the encoding.
+ * @module
+ */
+import { equalBytes, fromHex, isBcosError, utf8 } from '@bcos-ts/common'
+import {
+  type AbiParameter,
+  type AbiType,
+  type AbiValue,
+  decodeAbi,
+  type DecodedAbiValue,
+  encodeAbi,
+  parseAbiType,
+} from '@bcos-ts/protocol/abi'
+
+/** A value or some data do not have the declared type. */
+class Mismatch extends Error {}
+
+function mismatch(): never {
+  throw new Mismatch()
+}
+
+/** Returns `undefined` after a mismatch. Receipts must not have the messages of the codec, which may change. */
+function ifValid<T>(convert: () => T): T | undefined {
+  try {
+    return convert()
+  } catch (error) {
+    if (error instanceof Mismatch || isBcosError(error, 'PROTOCOL_INVALID_ABI')) return undefined
+    throw error
+  }
+}
+
+/** The codec of one list of parameters. */
+export class Codec {
+  /** The types for messages, such as `(string, uint256)`. */
+  readonly text: string
+  readonly #types: readonly AbiType[]
+  readonly #parameters: readonly AbiParameter[]
+
+  constructor(parameters: readonly AbiParameter[]) {
+    this.text = listText(parameters)
+    this.#types = parameters.map(parseAbiType)
+    this.#parameters = parameters.map(withTextAsBytes)
+  }
+
+  /** Returns `undefined` unless the values have the declared count, types and ranges. */
+  encode(values: unknown): Uint8Array | undefined {
+    return ifValid(() => encodeAbi(this.#parameters, listToAbi(this.#types, values)))
+  }
+
+  /**
+   * Returns `undefined` unless the data begin with exactly what an encoder writes. That excludes integers out of range,
+   * offsets that overlap, and padding that is not zero. Texts must be UTF-8.
+   */
+  decode(data: Uint8Array): unknown[] | undefined {
+    return ifValid(() => {
+      const values = decodeAbi(this.#parameters, data)
+      const again = encodeAbi(this.#parameters, values)
+      if (!equalBytes(again, data.subarray(0, again.length))) mismatch()
+      return this.#types.map((type, at) => fromAbi(type, values[at]!))
+    })
+  }
+
+  /** The values of variables that were never set. */
+  zeros(): unknown[] {
+    return this.#types.map(zeroOf)
+  }
+}
+
+function listText(parameters: readonly AbiParameter[]): string {
+  const types = parameters.map(({ type, components }) =>
+    components === undefined ? type : listText(components) + type.slice('tuple'.length),
+  )
+  return `(${types.join(', ')})`
+}
+
+/** `decodeAbi` would replace invalid UTF-8 and drop a byte order mark, so that different texts would become equal. */
+function withTextAsBytes({ name, type, components }: AbiParameter): AbiParameter {
+  return {
+    name,
+    type: type.replace(/^string/, 'bytes'),
+    ...(components && { components: components.map(withTextAsBytes) }),
+  }
+}
+
+/** Values that all have names are an object. */
+export function fieldsOf(names: readonly string[], values: readonly unknown[]): unknown {
+  return names.includes('')
+    ? values
+    : Object.fromEntries(names.map((name, at) => [name, values[at]]))
+}
+
+let decoder: InstanceType<typeof TextDecoder> | undefined
+
+function textOf(bytes: Uint8Array): string {
+  try {
+    return (decoder ??= new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })).decode(bytes)
+  } catch {
+    return mismatch()
+  }
+}
+
+function fromAbi(type: AbiType, value: DecodedAbiValue): unknown {
+  if (typeof value !== 'object')
+    return type.kind === 'string' ? textOf(fromHex(String(value))) : value
+  if (type.kind === 'array') return value.map((item) => fromAbi(type.item, item))
+  if (type.kind !== 'tuple') return mismatch()
+  return fieldsOf(
+    type.names,
+    type.items.map((item, at) => fromAbi(item, value[at]!)),
+  )
+}
+
+function listToAbi(types: readonly AbiType[], values: unknown): AbiValue[] {
+  if (!Array.isArray(values) || values.length !== types.length) mismatch()
+  return types.map((type, at) => toAbi(type, values[at]))
+}
+
+/** Checks the kind of a value. `encodeAbi` checks its range or length. */
+export function toAbi(type: AbiType, value: unknown): AbiValue {
+  switch (type.kind) {
+    case 'uint':
+    case 'int':
+      if (typeof value === 'bigint') return value
+      return typeof value === 'number' && Number.isSafeInteger(value) ? value : mismatch()
+    case 'bool':
+      return typeof value === 'boolean' ? value : mismatch()
+    case 'address':
+      return typeof value === 'string' ? value : mismatch()
+    case 'bytes':
+    case 'fixedBytes':
+      if (value instanceof Uint8Array) return value
+      return typeof value === 'string' && value.startsWith('0x') ? value : mismatch()
+    case 'string':
+      // UTF-8 has no form for half of a surrogate pair.
+      return typeof value === 'string' && !/\p{Cs}/u.test(value) ? utf8(value) : mismatch()
+    case 'array':
+      return Array.isArray(value) ? Array.from(value, (item) => toAbi(type.item, item)) : mismatch()
+    case 'tuple':
+      if (type.names.includes('')) return listToAbi(type.items, value)
+      if (typeof value !== 'object' || value === null) mismatch()
+      return type.items.map((item, at) => toAbi(item, Reflect.get(value, type.names[at]!)))
+  }
+}
+
+function zeroOf(type: AbiType): unknown {
+  switch (type.kind) {
+    case 'uint':
+    case 'int':
+      return 0n
+    case 'bool':
+      return false
+    case 'address':
+      return `0x${'00'.repeat(20)}`
+    case 'fixedBytes':
+      return `0x${'00'.repeat(type.length)}`
+    case 'bytes':
+      return '0x'
+    case 'string':
+      return ''
+    case 'array':
+      return Array.from({ length: type.length ?? 0 }, () => zeroOf(type.item))
+    case 'tuple':
+      return fieldsOf(type.names, type.items.map(zeroOf))
+  }
+}
