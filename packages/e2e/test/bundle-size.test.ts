@@ -14,6 +14,8 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['Client, Contract, generateAccount, httpTransport', 'sdk', 66],
   ['ChainFollower', 'light-client', 4.9],
   ['createInterpreter', 'evm-adapter', 18],
+  ['runCode', 'evm-adapter', 21],
+  ['createEvm', 'evm-adapter', 86],
 ]
 
 async function kilobytesOf(names: string, entry: string, platform: Platform): Promise<number> {

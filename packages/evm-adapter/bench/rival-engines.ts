@@ -24,34 +24,34 @@ export interface Outcome {
 export interface Prepared {
   /** Of the first call. */
   readonly outcome: Outcome
-  readonly call: () => unknown
+  readonly call: (data: Uint8Array) => unknown
 }
 
-/** Deploys the code, and prepares one call of it. */
+/** Deploys the code, and calls it once. */
 export type Engine = (code: Uint8Array, data: Uint8Array) => Prepared | Promise<Prepared>
 
-export const ours: Engine = (code, data) => {
+export const ours: Engine = (code, first) => {
   const evm = createEvm({ gas: GAS })
   const to = evm.send({ from: SENDER, data: code }).createdAddress
-  const call = () => evm.send({ from: SENDER, to, data })
-  const { output, gasUsed, logs } = call()
+  const call = (data: Uint8Array) => evm.send({ from: SENDER, to, data })
+  const { output, gasUsed, logs } = call(first)
   const shown = logs.map((log) => [...log.topics, log.data].map(to0x))
   return { outcome: { output: to0x(output), gasUsed, logs: shown }, call }
 }
 
 /** `runCall` does less than a transaction, so the base gas is added here. The state is the default one, without a trie. */
-export const ethereumjs: Engine = async (code, data) => {
+export const ethereumjs: Engine = async (code, first) => {
   const evm = await createEVM({ common: new Common({ chain: Mainnet, hardfork: Hardfork.Osaka }) })
   const caller = createAddressFromString(SENDER)
   const { createdAddress: to } = await evm.runCall({ caller, data: code, gasLimit: GAS })
   if (to === undefined) throw new Error('@ethereumjs/evm has not deployed the contract')
-  const call = () => {
+  const call = (data: Uint8Array) => {
     evm.journal.cleanJournal()
     evm.stateManager.originalStorageCache.clear()
     return evm.runCall({ caller, to, data, gasLimit: GAS })
   }
-  const { returnValue, executionGasUsed, logs = [] } = (await call()).execResult
-  const baseGas = data.reduce((sum, byte) => sum + (byte === 0 ? 4 : 16), 21_000)
+  const { returnValue, executionGasUsed, logs = [] } = (await call(first)).execResult
+  const baseGas = first.reduce((sum, byte) => sum + (byte === 0 ? 4 : 16), 21_000)
   const outcome = {
     output: to0x(returnValue),
     gasUsed: baseGas + Number(executionGasUsed),
@@ -65,7 +65,7 @@ export function edrIn(folder: string): Engine {
   const edr = createRequire(join(resolve(folder), 'package.json'))('@nomicfoundation/edr')
   const context = new edr.EdrContext()
   const registered = context.registerProviderFactory(edr.L1_CHAIN_TYPE, edr.l1ProviderFactory())
-  return async (code, data) => {
+  return async (code, first) => {
     await registered
     const provider = await context.createProvider(
       edr.L1_CHAIN_TYPE,
@@ -85,9 +85,10 @@ export function edrIn(folder: string): Engine {
       ask('eth_getTransactionReceipt', await ask('eth_sendTransaction', transaction))
     await ask('hardhat_impersonateAccount', SENDER)
     const { contractAddress } = await mine({ from: SENDER, data: to0x(code) })
-    const transaction = { from: SENDER, to: contractAddress, data: to0x(data) }
-    const call = () => ask('eth_call', transaction, 'latest')
-    const output = await call()
+    const transaction = { from: SENDER, to: contractAddress, data: to0x(first) }
+    const call = (data: Uint8Array) =>
+      ask('eth_call', { ...transaction, data: to0x(data) }, 'latest')
+    const output = await call(first)
     const { gasUsed, logs } = await mine(transaction)
     const shown = logs.map((log: { topics: string[]; data: string }) => log.topics.concat(log.data))
     return { outcome: { output, gasUsed: Number(gasUsed), logs: shown }, call }

@@ -28,9 +28,14 @@ contract Bench {
     for (uint256 i = 0; i < rounds; i++) x = (x * 6364136223846793005 + i) % (2 ** 127 - 1) ^ (x >> 7);
   }
 }`
+/** So many receivers take turns that no cache of hashes holds them. */
+const TRANSFERS = Array.from({ length: 50_000 }, (_, i) => [
+  i.toString(16).padStart(40, 'b'),
+  1000n,
+])
 const CASES = [
-  { title: 'token transfer', name: 'transfer', args: [`0x${'b0'.repeat(20)}`, 1000n] },
-  { title: 'loop of arithmetic', name: 'loop', args: [2000n] },
+  { title: 'token transfer', name: 'transfer', inputs: TRANSFERS },
+  { title: 'loop of arithmetic', name: 'loop', inputs: [[2000n]] },
 ]
 const ROUNDS = 7
 const ROUND_MICROS = 400_000
@@ -54,6 +59,11 @@ async function microsPerCall(call: () => unknown): Promise<number> {
   return (cpuMicros() - start) / calls
 }
 
+function inTurns<T>(inputs: readonly T[], call: (input: T) => unknown): () => unknown {
+  let calls = 0
+  return () => call(inputs[calls++ % inputs.length]!)
+}
+
 const solc = createRequire(import.meta.url)('solc-latest')
 const outputSelection = { '*': { '*': ['abi', 'evm.bytecode'] } }
 const settings = { optimizer: { enabled: true }, outputSelection }
@@ -70,17 +80,20 @@ if (edrFolder === undefined) console.log('EDR is left out. Name the folder where
 else engines.set('revm in EDR, eth_call', edrIn(edrFolder))
 
 console.log('| call | engine | µs of processor time | times evm.send |\n| --- | --- | --- | --- |')
-for (const { title, name, args } of CASES) {
+for (const { title, name, inputs } of CASES) {
   const contract = createEvm().deploy(artifact, [], { from: SENDER })
-  const data = contract.encode(name, args)
+  const encoded = inputs.map((args) => contract.encode(name, args))
+  const data = encoded[0]!
   const expected = (await ours(code, data)).outcome
   const rows: { engine: string; call: () => unknown; times: number[] }[] = []
   for (const [engine, prepare] of engines) {
     const { outcome, call } = await prepare(code, data)
     deepStrictEqual(outcome, expected)
-    rows.push({ engine, call, times: [] })
+    rows.push({ engine, call: inTurns(encoded, call), times: [] })
   }
-  const byName = () => contract.send(name, args, { from: SENDER })
+  const byName = inTurns<readonly (string | bigint)[]>(inputs, (args) =>
+    contract.send(name, args, { from: SENDER }),
+  )
   rows.splice(1, 0, { engine: 'contract.send, with the ABI', call: byName, times: [] })
   for (let round = 0; round < ROUNDS; round++)
     for (const { call, times } of rows) times.push(await microsPerCall(call))

@@ -1,6 +1,7 @@
 import { bytesToBigInt, toHex } from '@bcos-ts/common'
 import { keccak256 as hash, sha256, sm3 } from '@bcos-ts/crypto'
 import { describe, expect, it } from 'vitest'
+import { hardforkOf } from './hardfork-of.ts'
 import { runCode } from './run-code.ts'
 
 /** Returns the word on top of the stack. */
@@ -81,14 +82,14 @@ describe('runCode with a hardfork', () => {
   it('runs the instructions of Osaka, which it otherwise names with the remedy', () => {
     const code = '0x425f5d5f5c5f555f5fa0'
     const options = { hash, storage: new Map([[1n, 2n]]), context: { timestamp: 7n } }
-    const { status, storage, logs } = runCode(code, { ...options, hardfork: 'osaka' })
+    const { status, storage, logs } = runCode(code, { ...options, hardfork: hardforkOf('osaka') })
     expect([status, logs.length, storage.get(0n), storage.get(1n)]).toEqual(['success', 1, 7n, 2n])
-    expect(runCode(code, options).advice).toMatch(/PUSH0.*hardfork: 'osaka'/)
-    expect(runCode(code, { ...options, hardfork: '2.x' }).advice).toMatch(/PUSH0/)
+    expect(runCode(code, options).advice).toMatch(/PUSH0.*hardfork "osaka"/)
+    expect(runCode(code, { ...options, hardfork: hardforkOf('2.x') }).advice).toMatch(/PUSH0/)
   })
 
   it.each(['osaka', '2.x'] as const)('connects the precompiled contracts of %s', (hardfork) => {
-    const { output, calls } = runCode(DIGEST, { hash, hardfork })
+    const { output, calls } = runCode(DIGEST, { hash, hardfork: hardforkOf(hardfork) })
     expect([output, calls.length]).toEqual([sha256(new Uint8Array()), 1])
     expect(runCode(DIGEST, { hash }).advice).toMatch(/precompiled.*hardfork/)
   })
@@ -97,7 +98,9 @@ describe('runCode with a hardfork', () => {
     'gives %s the same result under the rules of 2.x as without a hardfork',
     (code) => {
       const options = { hash, gas: 50_000, storage: new Map([[1n, 2n]]) }
-      expect(runCode(code, { ...options, hardfork: '2.x' })).toEqual(runCode(code, options))
+      expect(runCode(code, { ...options, hardfork: hardforkOf('2.x') })).toEqual(
+        runCode(code, options),
+      )
     },
   )
 })

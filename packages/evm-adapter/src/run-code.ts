@@ -1,14 +1,10 @@
 import { bareHex, EMPTY_BYTES } from '@bcos-ts/common'
-import { executeMessage } from '@bcos-ts/executor/internal'
 import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import type { VmHost, VmMessage, VmResult, VmTransactionContext } from '@bcos-ts/protocol/ports'
-import type { OsakaCrypto } from './ethereum-contract.ts'
 import { createInterpreter, type InterpreterInit } from './interpreter/interpreter.ts'
 import { adviceOnCode } from './standalone/advice.ts'
-import { type Hardfork, refuse, toBytes, toHardfork } from './standalone/arguments.ts'
-import { defaultSuite } from './standalone/cryptography.ts'
-import { assembleParts, CHAIN_ID, toMilliseconds } from './standalone/parts.ts'
+import { refuse, toBytes } from './standalone/arguments.ts'
 
 /** The gas limit of a transaction in a new chain. */
 const GAS = 300_000_000
@@ -27,12 +23,10 @@ export interface RunCodeOptions extends InterpreterInit {
   /** @default all zero */
   readonly context?: Partial<Omit<VmTransactionContext, 'origin'>>
   /**
-   * With it, calls and creations run by these rules, and the precompiled contracts exist.
+   * A result of `hardforkOf`. Calls and creations then run by its rules, and the precompiled contracts exist.
    * @default the instructions of 2.x, and every call fails
    */
-  readonly hardfork?: Hardfork | undefined
-  /** The same as for `createEvm`. */
-  readonly curves?: OsakaCrypto | undefined
+  readonly hardfork?: CodeHardfork | undefined
 }
 
 /** How the code ended, and what it did. A run that fails has no logs, and leaves the storage as it was. */
@@ -71,24 +65,26 @@ export function runCode(code: Uint8Array | string, options: RunCodeOptions): Run
   }
   const block = { gasPrice: 0n, blockNumber: 0, timestamp: 0n, gasLimit: 0n }
   const run = { bytes, message, before, context: { ...block, ...options.context, origin: sender } }
-  const { advice, ...result } =
-    options.hardfork === undefined
-      ? runAlone(run, options)
-      : runWithCalls(run, options, toHardfork(options.hardfork))
+  const { advice, ...result } = (options.hardfork?.run ?? runAlone)(run, options)
   if (result.status === 'success') return result
   return { ...result, storage: before, logs: [], ...(advice !== undefined && { advice }) }
 }
 
-interface Run {
+/** The rules for the option `hardfork` of {@link runCode}. Its members can change in any release. */
+export interface CodeHardfork {
+  readonly run: (run: Run, init: InterpreterInit) => RunEnd
+}
+
+export interface Run {
   readonly bytes: Uint8Array
   readonly message: VmMessage
   readonly before: ReadonlyMap<bigint, bigint>
   readonly context: VmTransactionContext
 }
 
-type RunEnd = Omit<RunCodeResult, 'advice'> & { readonly advice: string | undefined }
+export type RunEnd = Omit<RunCodeResult, 'advice'> & { readonly advice: string | undefined }
 
-function runAlone({ bytes, message, before, context }: Run, options: RunCodeOptions): RunEnd {
+function runAlone({ bytes, message, before, context }: Run, options: InterpreterInit): RunEnd {
   const storage = new Map(before)
   const logs: LogEntry[] = []
   const calls: VmMessage[] = []
@@ -115,31 +111,10 @@ function runAlone({ bytes, message, before, context }: Run, options: RunCodeOpti
     frame.resume({ isSuccess: false, gasLeft: turn.message.gas, returnData: EMPTY_BYTES })
   }
   const ofCalls = calls.some(({ codeAddress }) => PRECOMPILED.test(codeAddress))
-    ? "the code has called a precompiled contract. Set hardfork: '2.x' or 'osaka' to connect them"
+    ? "the code has called a precompiled contract. Set hardfork: hardforkOf('2.x') or hardforkOf('osaka') to connect them"
     : undefined
   const advice = adviceOnCode(turn.result.status, bytes) ?? ofCalls
   return { ...turn.result, storage, logs, calls, advice }
-}
-
-function runWithCalls(run: Run, options: RunCodeOptions, hardfork: Hardfork): RunEnd {
-  const { hash, curves } = options
-  const standard = defaultSuite()
-  const suite = { ...standard, hash }
-  const init = { ...options, hardfork, suite, standard, curves, chainId: CHAIN_ID }
-  const { accounts, watcher, world } = assembleParts(init)
-  accounts.setCode(ZERO_ADDRESS, run.bytes)
-  for (const [slot, value] of run.before) accounts.setStorage(ZERO_ADDRESS, slot, value)
-  const calls: VmMessage[] = (watcher.messages = [])
-  const context = { ...run.context, timestamp: toMilliseconds(run.context.timestamp, hardfork) }
-  const end = executeMessage(run.message, world, context)
-  const { status = 'success', advice } = watcher
-  const isDestroyed = run.bytes.length > 0 && !accounts.hasCode(ZERO_ADDRESS)
-  const slots = isDestroyed ? undefined : accounts.all.get(ZERO_ADDRESS)?.slots
-  const storage = new Map(Array.from(slots ?? [], ([key, value]) => [BigInt(`0x${key}`), value]))
-  // The rules of 2.x refuse a call of empty code, and explain that in the output.
-  const output = run.bytes.length === 0 ? EMPTY_BYTES : end.output
-  const gasLeft = status === 'outOfGas' ? 0 : end.gasLeft
-  return { status, gasLeft, output, storage, logs: end.logs, calls, advice }
 }
 
 /** Programs in JavaScript can pass any type. */
@@ -147,9 +122,12 @@ function assertOptions({
   hash,
   gas = GAS,
   storage,
+  hardfork,
   context = {},
 }: Partial<RunCodeOptions> = {}): void {
   if (typeof hash !== 'function') refuse('hash', 'keccak256 or sm3 of @bcos-ts/crypto', hash)
+  if (hardfork !== undefined && typeof hardfork?.run !== 'function')
+    refuse('hardfork', "hardforkOf('osaka') or hardforkOf('2.x') of this package", hardfork)
   const { blockNumber = 0, timestamp = 0n, gasPrice = 0n, gasLimit = 0n } = context
   for (const [name, value] of Object.entries({ gas, 'context.blockNumber': blockNumber })) {
     if (!Number.isSafeInteger(value) || value < 0)

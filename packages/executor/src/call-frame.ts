@@ -43,6 +43,7 @@ export interface Outcome {
   readonly createdAddress?: Address
 }
 
+/** The status of a receipt for each end of code. */
 export const VM_STATUS: Readonly<Record<VmStatus, number>> = {
   success: Status.none,
   revert: Status.revertInstruction,

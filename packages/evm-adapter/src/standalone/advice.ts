@@ -19,7 +19,7 @@ export function adviceOnCode(status: string, code: Uint8Array): string | undefin
   const name = isSuspect ? newerInstructionIn(code) : undefined
   return name === undefined
     ? undefined
-    : `the code has the instruction ${name}, which the rules of 2.x lack. Set hardfork: 'osaka', or compile with evmVersion "istanbul"`
+    : `the code has the instruction ${name}, which the rules of 2.x lack. Use the hardfork "osaka", or compile with evmVersion "istanbul"`
 }
 
 /** Watches the frames of one call after another. */
@@ -74,7 +74,7 @@ export class FrameWatcher implements CallTracer {
     if (NATIVE.test(address))
       return `${shown} has no code. Native contracts of a BCOS chain, such as its tables, need @bcos-ts/dev-chain`
     return this.#hardfork === '2.x' && ONLY_IN_OSAKA.test(address)
-      ? `the rules of 2.x lack the precompiled contract ${shown}. Set hardfork: 'osaka'`
+      ? `the rules of 2.x lack the precompiled contract ${shown}. Use the hardfork "osaka"`
       : undefined
   }
 }

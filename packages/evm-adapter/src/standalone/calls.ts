@@ -9,7 +9,7 @@ import type { VmStatus } from '@bcos-ts/protocol/ports'
 /** Who calls, and in which block. Nothing comes from a clock. */
 export interface CallOptions {
   /** `msg.sender` and `tx.origin`. No signature is checked. @default `evm.defaultSender` */
-  readonly from?: string | undefined
+  readonly from?: string
   /** `msg.value`. @default 0 */
   readonly value?: bigint | number | undefined
   /** The limit, with the base gas of a transaction. @default `gas` of the EVM */

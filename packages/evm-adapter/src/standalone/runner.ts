@@ -40,8 +40,9 @@ export class Runner {
 
   run({ to, data, isKept, abi }: Request, options: CallOptions): EvmResult {
     const { accounts, watcher } = this.parts
-    const { from = DEFAULT_SENDER, value: givenValue = 0n, gas: givenGas = this.#gas } = options
-    const origin = toAddress('from', from)
+    const { value: givenValue = 0n, gas: givenGas = this.#gas } = options
+    // A sender that is `undefined` by mistake must not act as the default one, which often owns the contracts.
+    const origin = toAddress('from', 'from' in options ? options.from : DEFAULT_SENDER)
     const value = toUnsigned('value', givenValue, 256)
     const gas = toUnsigned('gas', givenGas, GAS_BITS)
     const world = this.#worldOf(options, gas)

@@ -114,6 +114,7 @@ describe.each([
       { sender: ALICE },
       { from: '0x12' },
       { from: null },
+      { from: undefined },
       { value: -1 },
       { gas: 1.5 },
       { timestamp: '1' },
@@ -135,7 +136,7 @@ describe.each([
 describe('code for other rules', () => {
   it('fails under those of 2.x with the remedy, also in an inner call', () => {
     const evm = createEvm({ hardfork: '2.x' })
-    expect(() => evm.deploy(today.Token, [1])).toThrow(/PUSH0.*hardfork: 'osaka'.*evmVersion/)
+    expect(() => evm.deploy(today.Token, [1])).toThrow(/PUSH0.*hardfork "osaka".*evmVersion/)
     const shop = evm.deploy(istanbul.Shop)
     evm.setCode(ALICE, '0x600160006000' + '5e00')
     expect(() => shop.read('ask', [ALICE, '0x'])).toThrow(/no answer.*MCOPY/)
