@@ -34,9 +34,11 @@ const TRANSFERS = Array.from({ length: 50_000 }, (_, i) => [
   1000n,
 ])
 const CASES = [
-  { title: 'token transfer', name: 'transfer', inputs: TRANSFERS },
+  { title: 'token transfer, one receiver', name: 'transfer', inputs: TRANSFERS.slice(0, 1) },
+  { title: 'token transfer, many receivers', name: 'transfer', inputs: TRANSFERS },
   { title: 'loop of arithmetic', name: 'loop', inputs: [[2000n]] },
 ]
+const print = (line: string): void => void process.stdout.write(`${line}\n`)
 const ROUNDS = 7
 const ROUND_MICROS = 400_000
 
@@ -76,10 +78,10 @@ const engines = new Map<string, Engine>([
   ['evm.send', ours],
   ['@ethereumjs/evm', ethereumjs],
 ])
-if (edrFolder === undefined) console.log('EDR is left out. Name the folder where it is installed.')
+if (edrFolder === undefined) print('EDR is left out. Name the folder where it is installed.')
 else engines.set('revm in EDR, eth_call', edrIn(edrFolder))
 
-console.log('| call | engine | µs of processor time | times evm.send |\n| --- | --- | --- | --- |')
+print('| call | engine | µs of processor time | times evm.send |\n| --- | --- | --- | --- |')
 for (const { title, name, inputs } of CASES) {
   const contract = createEvm().deploy(artifact, [], { from: SENDER })
   const encoded = inputs.map((args) => contract.encode(name, args))
@@ -102,6 +104,6 @@ for (const { title, name, inputs } of CASES) {
   for (const [at, { engine }] of rows.entries()) {
     const micros = medians[at]!
     const ratio = (micros / medians[0]!).toFixed(1)
-    console.log(`| ${title} | ${engine} | ${micros.toFixed(1)} | ${ratio} |`)
+    print(`| ${title} | ${engine} | ${micros.toFixed(1)} | ${ratio} |`)
   }
 }

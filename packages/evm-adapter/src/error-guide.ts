@@ -5,7 +5,7 @@ const GUIDE = {
     cause:
       'A function or constructor of a contract has failed: it reverted, ran out of gas, or was compiled for other rules.',
     evidence:
-      'A program that uses `createEvm`. The message has the reason, and `details` has the status, the decoded error and the output.',
+      'A program that uses `createEvm`. The message has the reason, and `result` has the status, the decoded error and the output.',
     remedy:
       'Follow the reason. To get a failure as a value, pass the bytes of `contract.encode` to `evm.send`.',
   },

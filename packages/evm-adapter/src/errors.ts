@@ -1,6 +1,6 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
-import type { ContractError } from '@bcos-ts/protocol/internal/abi'
 import type { EvmErrorCode } from './error-guide.ts'
+import type { EvmFailure } from './standalone/calls.ts'
 
 /** Base class of the errors of this package. Tell them apart by `code`. */
 export class EvmError<
@@ -10,20 +10,18 @@ export class EvmError<
   override readonly name = 'EvmError'
 }
 
-type FailureDetails = {
-  readonly status: string
-  readonly reason: string
-  readonly error: ContractError | undefined
-  readonly output: Uint8Array
-  readonly gasUsed: number
-}
-
 /** A function or constructor has failed. */
-export class EvmCallFailedError extends EvmError<'EVM_CALL_FAILED', FailureDetails> {
-  constructor(subject: string, { status, reason, error, output, gasUsed }: FailureDetails) {
-    super('EVM_CALL_FAILED', `${subject} failed: ${reason}`, {
-      details: { status, reason, error, output, gasUsed },
-    })
+export class EvmCallFailedError extends EvmError<
+  'EVM_CALL_FAILED',
+  { readonly status: string; readonly reason: string }
+> {
+  /** The failure as a value, with the decoded error. */
+  readonly result: EvmFailure
+
+  constructor(subject: string, result: EvmFailure) {
+    const { status, reason } = result
+    super('EVM_CALL_FAILED', `${subject} failed: ${reason}`, { details: { status, reason } })
+    this.result = result
   }
 }
 

@@ -126,8 +126,7 @@ function assertOptions({
   context = {},
 }: Partial<RunCodeOptions> = {}): void {
   if (typeof hash !== 'function') refuse('hash', 'keccak256 or sm3 of @bcos-ts/crypto', hash)
-  if (hardfork !== undefined && typeof hardfork?.run !== 'function')
-    refuse('hardfork', "hardforkOf('osaka') or hardforkOf('2.x') of this package", hardfork)
+  assertHardfork(hardfork)
   const { blockNumber = 0, timestamp = 0n, gasPrice = 0n, gasLimit = 0n } = context
   for (const [name, value] of Object.entries({ gas, 'context.blockNumber': blockNumber })) {
     if (!Number.isSafeInteger(value) || value < 0)
@@ -136,6 +135,11 @@ function assertOptions({
   for (const [name, value] of Object.entries({ timestamp, gasPrice, gasLimit }))
     assertWord(`context.${name}`, value)
   if (storage !== undefined) assertStorage(storage)
+}
+
+function assertHardfork(hardfork: CodeHardfork | undefined): void {
+  if (hardfork !== undefined && typeof hardfork?.run !== 'function')
+    refuse('hardfork', "hardforkOf('osaka') or hardforkOf('2.x') of this package", hardfork)
 }
 
 function assertStorage(storage: ReadonlyMap<bigint, bigint>): void {

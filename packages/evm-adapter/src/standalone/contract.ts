@@ -80,9 +80,8 @@ export class EvmContract<const TAbi extends AnyAbi = Abi> {
   encode<TName extends FunctionName<TAbi>>(
     name: TName,
     ...rest: ArgumentsAnd<FunctionArguments<TAbi, TName>, never>
-  ): Uint8Array
-  encode(name: string, args: unknown = []): Uint8Array {
-    const list = toList(args)
+  ): Uint8Array {
+    const list = toList(rest[0] ?? [])
     return dataOf(this.#abi.functionNamed(name, list.length), list)
   }
 
@@ -107,7 +106,7 @@ export class EvmContract<const TAbi extends AnyAbi = Abi> {
     // Under the rules of Osaka a call to an empty address succeeds, and a function without results would seem to have run.
     if (!accounts.hasCode(this.#to) && !world.ethereum.has(this.#to)) {
       const reason = `${this.address} has no code; deploy the contract, or load a state that has it`
-      const ended = { error: undefined, output: new Uint8Array(), gasUsed: 0 }
+      const ended = { error: undefined, output: new Uint8Array(), gasUsed: 0, logs: [] }
       throw new EvmCallFailedError(known.signature, { status: 'noContract', reason, ...ended })
     }
     const request = { to: this.#to, data: dataOf(known, list), isKept, abi: this.#abi }

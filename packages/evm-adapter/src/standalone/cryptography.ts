@@ -66,7 +66,8 @@ function curvesOnDemand(): OsakaCrypto {
 /** An import of the entry for Node.js would break every bundle for a browser. */
 function loadCurves(): OsakaCrypto {
   try {
-    const load = process.getBuiltinModule('node:module').createRequire(import.meta.url)
+    const { process } = Object(globalThis)
+    const load = process.getBuiltinModule('node:module').createRequire(Object(import.meta).url)
     const { osakaCurves }: { osakaCurves: () => OsakaCrypto } = load('@bcos-ts/crypto/node')
     return osakaCurves()
   } catch (error) {

@@ -138,7 +138,7 @@ describe('code for other rules', () => {
     const evm = createEvm({ hardfork: '2.x' })
     expect(() => evm.deploy(today.Token, [1])).toThrow(/PUSH0.*hardfork "osaka".*evmVersion/)
     const shop = evm.deploy(istanbul.Shop)
-    evm.setCode(ALICE, '0x600160006000' + '5e00')
+    evm.setCode(ALICE, '0x6001600060005e00')
     expect(() => shop.read('ask', [ALICE, '0x'])).toThrow(/no answer.*MCOPY/)
     expect(() => shop.read('ask', [low(0x100), '0x'])).toThrow(
       /lack the precompiled contract 0x100/,
