@@ -1,6 +1,6 @@
 /** Contracts of `defineContract` on whole chains, among other contracts and accounts. */
 import { createRequire } from 'node:module'
-import { concatBytes, fromHex } from '@bcos-ts/common'
+import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import { chainContracts } from '@bcos-ts/node'
 import { abiOf, defineContract, interfacesOf, nativeAddress, refuse } from '@bcos-ts/precompiled'
 import { type Receipt, versionRules } from '@bcos-ts/protocol'
@@ -56,7 +56,7 @@ describe.each([
     )
     expect(block.receipts.map(numberIn)).toEqual([200n, 500n])
     const hash = suite.hash(encodeAbi(['string'], ['stock']))
-    const key = `totals:${Buffer.from(hash).toString('hex')}`
+    const key = `totals:${toHex(hash)}`
     expect(chain.storage.select('native_5100', key)).toHaveLength(1)
     expect(
       numberIn(await send(0x1002, 'update', 'native_5100', key, '{"value":""}', '{}', '')),

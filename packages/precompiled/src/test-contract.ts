@@ -166,7 +166,8 @@ function checkedOptions(options: CallOptions): CallOptions {
 
 function functionIn(abi: readonly AbiItem[], name: string): AbiItem {
   const functions = abi.filter(({ type }) => type === 'function')
-  const signature = String(name).includes('(') ? signatureOf(parseFunction(name)) : undefined
+  const signature =
+    typeof name === 'string' && name.includes('(') ? signatureOf(parseFunction(name)) : undefined
   const found = functions.filter((one) => one.name === name || signatureOf(one) === signature)
   if (found.length === 1) return found[0]!
   const choices = (found.length > 0 ? found : functions).map(signatureOf).join(', ')

@@ -28,15 +28,9 @@ export const allTypes = defineContract({
       { state },
       id,
     ) => state.orders.get(id),
-    'mark(string text, bytes data, int24[] numbers, bytes3 tag)'(
-      { emit },
-      text,
-      data,
-      numbers,
-      tag,
-    ) {
-      emit('Marked', text, data, numbers, tag)
-      emit('Small', -1, tag, true)
+    'mark(string text, bytes data, int24[] numbers, bytes3 tag)'({ emit }, ...values) {
+      emit('Marked', ...values)
+      emit('Small', -1, values[3], true)
     },
     'allow(string what, uint amount)': ({ state, sender }, what, amount) =>
       state.allowed.set(sender, what, amount),

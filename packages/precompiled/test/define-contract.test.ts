@@ -357,30 +357,37 @@ it('tells the author of a test what is wrong with a call', () => {
   expect(() => testContract(allTypes, undefined as never)).toThrow('{ suite, createBlockTables }')
 })
 
+/** The oldest compilers cannot index a text or a list in a file with structs. */
+const withPlainEvents = { ...allTypes, eventAbi: allTypes.eventAbi!.slice(2) }
+
 it.each([
-  ['solc-latest', 'IAllTypes', interfacesOf],
-  ['solc-latest', 'AllTypes', solidityOf],
-  ['solc-0.6', 'AllTypes', solidityOf],
-  ['solc-0.5', 'AllTypes', solidityOf],
-])('%s finds the same functions and events in %s', { tags: 'system' }, (solc, name, textOf) => {
-  const compiler = createRequire(new URL('../../solidity/', import.meta.url)).resolve(solc)
-  const input = {
-    language: 'Solidity',
-    sources: { 'a.sol': { content: textOf(allTypes) } },
-    settings: { outputSelection: { '*': { '*': ['abi'] } } },
-  }
-  const output = JSON.parse(runSolc(compiler, input))
-  expect(output.contracts?.['a.sol'], JSON.stringify(output.errors)).toBeDefined()
-  const linesOf = (abi: ReturnType<typeof abiOf>) =>
-    abi
-      .map((one) =>
-        [
-          signatureOf(one),
-          signatureOf({ ...one, inputs: one.outputs ?? [] }),
-          one.stateMutability,
-          one.inputs?.map(({ indexed }) => indexed),
-        ].join(),
-      )
-      .toSorted()
-  expect(linesOf(output.contracts['a.sol'][name].abi)).toEqual(linesOf(abiOf(allTypes)))
-})
+  ['solc-latest', 'IAllTypes', interfacesOf, allTypes],
+  ['solc-latest', 'AllTypes', solidityOf, allTypes],
+  ['solc-0.6', 'AllTypes', solidityOf, allTypes],
+  ['solc-0.4', 'AllTypes', solidityOf, withPlainEvents],
+])(
+  '%s finds the same functions and events in %s',
+  { tags: 'system' },
+  (solc, name, textOf, contract) => {
+    const compiler = createRequire(new URL('../../solidity/', import.meta.url)).resolve(solc)
+    const input = {
+      language: 'Solidity',
+      sources: { 'a.sol': { content: textOf(contract) } },
+      settings: { outputSelection: { '*': { '*': ['abi'] } } },
+    }
+    const output = JSON.parse(runSolc(compiler, input))
+    expect(output.contracts?.['a.sol'], JSON.stringify(output.errors)).toBeDefined()
+    const linesOf = (abi: ReturnType<typeof abiOf>) =>
+      abi
+        .map((one) =>
+          [
+            signatureOf(one),
+            signatureOf({ ...one, inputs: one.outputs ?? [] }),
+            one.stateMutability,
+            one.inputs?.map(({ indexed }) => indexed),
+          ].join(),
+        )
+        .toSorted()
+    expect(linesOf(output.contracts['a.sol'][name].abi)).toEqual(linesOf(abiOf(contract)))
+  },
+)

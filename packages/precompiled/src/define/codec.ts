@@ -116,31 +116,34 @@ function listToAbi(types: readonly AbiType[], values: unknown): AbiValue[] {
   return types.map((type, at) => toAbi(type, values[at]))
 }
 
-/** Checks the kind of a value. `encodeAbi` checks its range or length. */
+const isInteger = (value: unknown): boolean =>
+  typeof value === 'bigint' || Number.isSafeInteger(value)
+const isBytes = (value: unknown): boolean =>
+  value instanceof Uint8Array || (typeof value === 'string' && value.startsWith('0x'))
+
+/** The kinds of values for each type. `encodeAbi` checks their ranges and lengths. */
+const FITS: Readonly<Record<AbiType['kind'], (value: unknown) => boolean>> = {
+  uint: isInteger,
+  int: isInteger,
+  bool: (value) => typeof value === 'boolean',
+  address: (value) => typeof value === 'string',
+  bytes: isBytes,
+  fixedBytes: isBytes,
+  // UTF-8 has no form for half of a surrogate pair.
+  string: (value) => typeof value === 'string' && !/\p{Cs}/u.test(value),
+  array: Array.isArray,
+  tuple: (value) => typeof value === 'object' && value !== null,
+}
+
+const fits = (type: AbiType, value: unknown): value is AbiValue => FITS[type.kind](value)
+
 export function toAbi(type: AbiType, value: unknown): AbiValue {
-  switch (type.kind) {
-    case 'uint':
-    case 'int':
-      if (typeof value === 'bigint') return value
-      return typeof value === 'number' && Number.isSafeInteger(value) ? value : mismatch()
-    case 'bool':
-      return typeof value === 'boolean' ? value : mismatch()
-    case 'address':
-      return typeof value === 'string' ? value : mismatch()
-    case 'bytes':
-    case 'fixedBytes':
-      if (value instanceof Uint8Array) return value
-      return typeof value === 'string' && value.startsWith('0x') ? value : mismatch()
-    case 'string':
-      // UTF-8 has no form for half of a surrogate pair.
-      return typeof value === 'string' && !/\p{Cs}/u.test(value) ? utf8(value) : mismatch()
-    case 'array':
-      return Array.isArray(value) ? Array.from(value, (item) => toAbi(type.item, item)) : mismatch()
-    case 'tuple':
-      if (type.names.includes('')) return listToAbi(type.items, value)
-      if (typeof value !== 'object' || value === null) mismatch()
-      return type.items.map((item, at) => toAbi(item, Reflect.get(value, type.names[at]!)))
-  }
+  if (!fits(type, value)) mismatch()
+  if (type.kind === 'string' && typeof value === 'string') return utf8(value)
+  if (type.kind === 'array') return Array.from(Object(value), (item) => toAbi(type.item, item))
+  if (type.kind !== 'tuple') return value
+  if (type.names.includes('')) return listToAbi(type.items, value)
+  return type.items.map((item, at) => toAbi(item, Object(value)[type.names[at]!]))
 }
 
 function zeroOf(type: AbiType): unknown {

@@ -30,7 +30,7 @@ const OF_FUNCTION = ['run', 'criticalFields', 'allowsDelegatedCalls', 'allowsSta
  */
 export function defineContract<
   TSignature extends string,
-  const TState extends StateTypes = Record<never, string>,
+  const TState extends StateTypes = Record<string, never>,
   const TEvent extends string = never,
 >(definition: ContractDefinition<TState, TEvent, TSignature>): DefinedContract<TSignature, TEvent> {
   assertRecord(definition, 'the definition', OF_CONTRACT)

@@ -29,6 +29,7 @@ export class EventCodec {
   readonly #data: Codec
   /** `undefined` for a field that is not indexed. */
   readonly #topics: readonly (Codec | undefined)[]
+  #first: { readonly suite: CryptoSuite; readonly topic: Uint8Array } | undefined
 
   constructor(item: AbiItem) {
     this.name = item.name ?? ''
@@ -39,7 +40,9 @@ export class EventCodec {
   }
 
   firstTopic(suite: CryptoSuite): Uint8Array {
-    return suite.hash(utf8(this.signature))
+    if (this.#first?.suite !== suite)
+      this.#first = { suite, topic: suite.hash(utf8(this.signature)) }
+    return this.#first.topic
   }
 
   /** Returns `undefined` unless the values fit. `bytes` also counts the values of which a topic has only the hash. */

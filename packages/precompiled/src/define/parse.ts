@@ -42,7 +42,7 @@ class Reader {
   readonly #form: string
   readonly #tokens: string[]
 
-  constructor(text: string, form: string) {
+  constructor(text: unknown, form: string) {
     this.#text = String(text)
     this.#form = form
     this.#tokens = this.#text.match(TOKEN) ?? []

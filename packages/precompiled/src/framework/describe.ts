@@ -57,7 +57,7 @@ export function solidityOf(...tables: readonly (NativeContract | NativeObject<ne
 /** Before 0.8, compilers need a pragma for structs and for arrays of dynamic items. */
 function needsSecondCoder({ functions, eventAbi = [] }: Described): boolean {
   return [...functions.flatMap(({ abi }) => abi ?? []), ...eventAbi]
-    .flatMap(({ inputs = [], outputs = [] }) => [...inputs, ...outputs])
+    .flatMap(({ inputs = [], outputs = [] }) => inputs.concat(outputs))
     .some(({ type }) => /^tuple|^(?:string|bytes)\[|\]\[/.test(type))
 }
 
