@@ -35,6 +35,8 @@ export interface GroupOptions {
   readonly padding?: number
   /** The machine after the last one runs a second copy of this member, with its own disk. */
   readonly twinOf?: number
+  /** What the stores of the machines hold at first. */
+  readonly disks?: readonly Disk[]
   readonly change?: (init: Init, machine: number) => Partial<Init>
 }
 
@@ -69,7 +71,7 @@ export class Group {
     const { seed = 1, founders = 4, size = founders, twinOf } = options
     const machines = twinOf === undefined ? size : size + 1
     this.options = options
-    this.disks = Array.from({ length: machines }, (): Disk => new Map())
+    this.disks = Array.from({ length: machines }, (_, i): Disk => new Map(options.disks?.[i]))
     this.cluster = new SimulatedCluster({
       seed,
       size: machines,
