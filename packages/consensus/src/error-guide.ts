@@ -18,9 +18,10 @@ const GUIDE = {
   },
   CONSENSUS_VALUE_REFUSED: {
     cause:
-      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run or was removed, or the signal was already aborted.',
+      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run or was removed, or the signal was already aborted. Or a change of the members would leave too few running ones for a quorum.',
     evidence: '`order` rejects at once. No member will deliver the value.',
-    remedy: 'Correct the value, start the member, or wait for earlier values. Then order it again.',
+    remedy:
+      'Correct the value, start the members, or wait for earlier values. Then order it again.',
   },
   CONSENSUS_OUTCOME_UNKNOWN: {
     cause:

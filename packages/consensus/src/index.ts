@@ -21,6 +21,7 @@ export {
 } from './errors.ts'
 export type {
   AwaitableOrderer,
+  MemberChangeOptions,
   MemberChangeResult,
   MemberName,
   Orderer,

@@ -72,7 +72,12 @@ async function measureAt(count: number): Promise<number[]> {
     const { heapUsed, external, rss } = memoryUsage()
     const startMs = performance.now()
     stops[3] = await startMember(3)
-    const figures = [(heapUsed + external) / MIB, rss / MIB, performance.now() - startMs, storeMib()]
+    const figures = [
+      (heapUsed + external) / MIB,
+      rss / MIB,
+      performance.now() - startMs,
+      storeMib(),
+    ]
     figures.forEach((figure, i) => (sums[i]! += figure / STOPS))
   }
   return sums

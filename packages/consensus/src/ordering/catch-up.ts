@@ -44,6 +44,10 @@ export class CatchUp {
     return log.state.members.has(id) || history.latest().includes(id)
   }
 
+  isOfThisLog(request: Uint8Array): boolean {
+    return this.#read(request).isOfThisLog
+  }
+
   requestFromAll(): void {
     const { log, history, links } = this.#init
     const peers = new Set([...log.state.members.keys(), ...history.latest()])

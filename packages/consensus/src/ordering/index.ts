@@ -5,6 +5,7 @@
 export { InvalidOrdererError } from '../errors.ts'
 export type {
   AwaitableOrderer,
+  MemberChangeOptions,
   MemberChangeResult,
   MemberName,
   Orderer,

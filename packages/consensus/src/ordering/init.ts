@@ -110,6 +110,12 @@ export interface AwaitableOrderer<TMember extends MemberName = number> extends O
   order(value: Uint8Array, options?: OrderOptions): Promise<number>
 }
 
+/** The options of a vote on a member. */
+export interface MemberChangeOptions extends OrderOptions {
+  /** Votes even if too few members run for a quorum after the change. The group then stops until enough do. @default false */
+  readonly force?: boolean
+}
+
 /** How far a change of the members has come. */
 export interface MemberChangeResult {
   /** Whether the key now is a member, or no member, as the vote has asked. */
@@ -136,10 +142,11 @@ export interface ReplicaStatus {
 export interface Replica<TMember extends MemberName = number> extends AwaitableOrderer<TMember> {
   /**
    * Votes for this key to be a member, and resolves when the vote is in the log. PBFT needs the votes of a quorum, and
-   * Raft one vote. For a key that is a member, it withdraws a vote for its removal. Rejects as `order` does.
+   * Raft one vote. For a key that is a member, it withdraws a vote for its removal. Rejects as `order` does, and with
+   * `CONSENSUS_VALUE_REFUSED` if too few members run for a quorum after the change.
    */
-  addMember(publicKey: Uint8Array, options?: OrderOptions): Promise<MemberChangeResult>
+  addMember(publicKey: Uint8Array, options?: MemberChangeOptions): Promise<MemberChangeResult>
   /** The opposite of {@link addMember}. The last member cannot be removed. */
-  removeMember(publicKey: Uint8Array, options?: OrderOptions): Promise<MemberChangeResult>
+  removeMember(publicKey: Uint8Array, options?: MemberChangeOptions): Promise<MemberChangeResult>
   status(): ReplicaStatus
 }

@@ -24,7 +24,7 @@ export const USES_BUNDLES = 0x80
 
 export const HEARTBEAT_MS = 500
 /** A member that is silent for so many heartbeats counts as disconnected. */
-const SILENT_BEATS_MAX = 4
+export const SILENT_BEATS_MAX = 4
 
 type Handler = (message: P2pMessage, from: NodeId) => void
 

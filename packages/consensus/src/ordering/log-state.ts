@@ -15,7 +15,7 @@ import { type Bundle, costOf, decodeVote, stringsOf } from './bundle.ts'
 import type { Context } from './context.ts'
 
 /** A further vote of a member replaces its oldest open one. */
-export const OPEN_VOTES_MAX = 32
+const OPEN_VOTES_MAX = 32
 /** The weight of a batch beside its values: its header, its proof and the work to read it. */
 const BATCH_WEIGHT = 8192
 

@@ -16,6 +16,7 @@ import { CatchUp } from './catch-up.ts'
 import { type Context, contextOf } from './context.ts'
 import { createEngine } from './engine-host.ts'
 import type {
+  MemberChangeOptions,
   MemberChangeResult,
   MemberName,
   OrdererInit,
@@ -28,6 +29,7 @@ import { HEARTBEAT_MS, Links, OrdererMessage, USES_BUNDLES } from './links.ts'
 import { countVotes, hasBundles, type LogState } from './log-state.ts'
 import { MemberHistory } from './member-history.ts'
 import { Outbox } from './outbox.ts'
+import { QuorumGuard } from './quorum-guard.ts'
 import { Snapshots } from './snapshots.ts'
 import { ValuePool } from './value-pool.ts'
 
@@ -62,6 +64,7 @@ class Member implements Replica<MemberName> {
   readonly #catchUp: CatchUp
   readonly #engine: ConsensusEngine
   readonly #awaited: AwaitedValues
+  readonly #guard: QuorumGuard
   /** The writes of one run must end before the next run reads its records. */
   readonly #lifecycle = new SerialQueue()
   readonly #tasks = new Set<Promise<void>>()
@@ -89,6 +92,7 @@ class Member implements Replica<MemberName> {
     const random = init.random ?? systemRandom
     this.#application = application
     this.#awaited = new AwaitedValues(context.timers)
+    this.#guard = new QuorumGuard(context, links, state)
     this.#outbox = new Outbox({ context, bundles, links, pool, random, state })
     this.#snapshots = new Snapshots({
       ...parts,
@@ -172,13 +176,16 @@ class Member implements Replica<MemberName> {
     return this.#order(copyOfArgument(value, 'value'), false, options)
   }
 
-  async addMember(publicKey: Uint8Array, options: OrderOptions = {}): Promise<MemberChangeResult> {
+  async addMember(
+    publicKey: Uint8Array,
+    options: MemberChangeOptions = {},
+  ): Promise<MemberChangeResult> {
     return this.#vote({ key: keyArgument(publicKey), shouldBeMember: true }, options)
   }
 
   async removeMember(
     publicKey: Uint8Array,
-    options: OrderOptions = {},
+    options: MemberChangeOptions = {},
   ): Promise<MemberChangeResult> {
     const key = keyArgument(publicKey)
     const { members } = this.#log.state
@@ -219,6 +226,7 @@ class Member implements Replica<MemberName> {
         this.#links.noteMessage(id, marked)
         this.#handle(type, payload, id)
       } else if (type === OrdererMessage.request) {
+        if (this.#catchUp.isOfThisLog(payload)) this.#guard.noteCandidate(from)
         if (id === undefined) this.#catchUp.onRequestOfStranger(payload, from)
         else this.#catchUp.onRequest(payload, id)
       }
@@ -261,14 +269,17 @@ class Member implements Replica<MemberName> {
 
   #onHeartbeat(): void {
     this.#links.noteHeartbeat()
+    this.#guard.onHeartbeat()
     this.#snapshots.onHeartbeat()
     this.#catchUp.requestFromAll()
     this.#outbox.onHeartbeat()
   }
 
-  async #vote(vote: MemberVote, options: OrderOptions): Promise<MemberChangeResult> {
+  async #vote(vote: MemberVote, options: MemberChangeOptions): Promise<MemberChangeResult> {
     const { keyring, protocol, self } = this.#context
     const id = keyring.idOf(vote.key)
+    const isRisky = options.force !== true && this.#guard.objectionTo(vote) !== undefined
+    if (isRisky && this.#run !== undefined) await this.#guard.awaitQuorum(vote)
     try {
       await this.#order(encodeVote(vote), true, options)
     } catch (error) {

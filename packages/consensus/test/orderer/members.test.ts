@@ -58,8 +58,8 @@ describe.each(['pbft', 'raft'] as const)('the members with %s', (protocol) => {
     const change = () => ({ snapshots: undefined as never })
     const group = new Group({ protocol, founders: 1, size: 2, change })
     await group.order(0, 3)
-    await decide(group, 'addMember', 1, [0])
     group.cluster.start(1)
+    await decide(group, 'addMember', 1, [0])
     await group.order(1, 1)
     await decide(group, 'removeMember', 0, [1, 0].slice(protocol === 'raft' ? 1 : 0))
     await group.order(1, 1)
@@ -67,6 +67,31 @@ describe.each(['pbft', 'raft'] as const)('the members with %s', (protocol) => {
       code: 'CONSENSUS_VALUE_REFUSED',
     })
     expect([group.counts(), group.violations, group.failures]).toEqual([[4, 5], [], []])
+  })
+
+  it('do not change so that too few run for a quorum, unless the voter forces it', async () => {
+    const refusal = {
+      code: 'CONSENSUS_VALUE_REFUSED',
+      message: expect.stringContaining('needs 2 running members, and would have 1'),
+    }
+    const alone = new Group({
+      protocol,
+      founders: 1,
+      size: 3,
+      change: (_, machine) => (machine === 2 ? { name: 'other' } : {}),
+    })
+    alone.cluster.start(2)
+    expect(await alone.vote(0, 'addMember', 1)).toMatchObject(refusal)
+    expect(await alone.vote(0, 'addMember', 2)).toMatchObject(refusal)
+    await alone.order(0, 1)
+    const forced = alone.machine(0).orderer.addMember(keyOf(1), { force: true })
+    expect(await alone.outcome(forced)).toEqual(DONE)
+    alone.cluster.start(1)
+    await alone.order(0, 1)
+
+    const three = new Group({ protocol, founders: 3 })
+    three.cluster.crash(2)
+    expect(await three.vote(0, 'removeMember', 1)).toMatchObject(refusal)
   })
 
   it('tell a removed member of its removal and of nothing later, until it is added again', async () => {
@@ -93,7 +118,7 @@ describe.each(['pbft', 'raft'] as const)('the members with %s', (protocol) => {
 
   it('give a stranger nothing, and take no change from it', async () => {
     const forger = new Group({ protocol, founders: 1, change: () => ({ members: [keyOf(0)] }) })
-    await decide(forger, 'addMember', 4, [0])
+    await forger.outcome(forger.machine(0).orderer.addMember(keyOf(4), { force: true }))
     const group = new Group({ protocol, size: 5 })
     const types = new Set<number>()
     group.cluster.network.watch(({ to, message }) => to === 4 && types.add(typeOf(message)))
