@@ -52,6 +52,28 @@ const GUIDE = {
     remedy:
       'Nothing if it occurs rarely. Otherwise the peer or its network is overloaded: check its log.',
   },
+  NETWORK_CONNECTION_REFUSED: {
+    cause:
+      'A program dialled a peer of `startPeer`, but has another suite or authority, or `isAllowed` refuses its key.',
+    evidence: 'Given to `onProblem`, which writes a warning by default: `no connection from …`.',
+    remedy:
+      'Nothing for a stranger. Otherwise give both peers the same suite, and put the authority of each into `identity.ca` of the other.',
+  },
+  NETWORK_NOT_CONNECTED: {
+    cause: 'A peer did not connect before the timeout, or the waiting peer has stopped.',
+    evidence: '`waitFor` rejects. The message has the last failure of each address.',
+    remedy: 'Start the other peer, and list the address of one of the two in `peers` of the other.',
+  },
+  NETWORK_QUEUE_FULL: {
+    cause: 'A program sends faster than the receiver reads.',
+    evidence: '`send` returns `false`, and `onProblem` gets this error at most once a minute.',
+    remedy: 'Await `drain` and send the message again, or raise `queueBytesMax`.',
+  },
+  NETWORK_LISTENER_FAILED: {
+    cause: 'A function given to `onMessage`, `onConnection` or `isAllowed` has thrown.',
+    evidence: 'Given to `onProblem` at most once a minute, with the thrown error as `cause`.',
+    remedy: 'Check each message in the listener, because an authenticated peer can send any bytes.',
+  },
 }
 
 /** What `code` can be in the errors of this package. */

@@ -97,3 +97,55 @@ export class RequestFailedError extends NetworkError<
     super('NETWORK_REQUEST_FAILED', `the peer did not answer: ${reason}`, { details: { reason } })
   }
 }
+
+/** This peer has refused a connection that another one dialled. */
+export class ConnectionRefusedError extends NetworkError<
+  'NETWORK_CONNECTION_REFUSED',
+  { readonly remote: string; readonly reason: string }
+> {
+  constructor(remote: string, reason: string) {
+    super('NETWORK_CONNECTION_REFUSED', `no connection from ${remote}: ${reason}`, {
+      details: { remote, reason },
+    })
+  }
+}
+
+/** A peer did not connect in time. */
+export class NotConnectedError extends NetworkError<
+  'NETWORK_NOT_CONNECTED',
+  { readonly nodeId: string; readonly reason: string }
+> {
+  constructor(nodeId: string, reason: string) {
+    super('NETWORK_NOT_CONNECTED', `the peer ${nodeId.slice(0, 8)}… is not connected: ${reason}`, {
+      details: { nodeId, reason },
+    })
+  }
+}
+
+/** A message was dropped, because too much waits for its receiver. */
+export class QueueFullError extends NetworkError<
+  'NETWORK_QUEUE_FULL',
+  { readonly nodeId: string }
+> {
+  constructor(nodeId: string, bytesMax: number) {
+    super(
+      'NETWORK_QUEUE_FULL',
+      `messages for the peer ${nodeId.slice(0, 8)}… are dropped, because more than ${bytesMax} bytes wait for it; await drain between messages, or raise queueBytesMax`,
+      { details: { nodeId } },
+    )
+  }
+}
+
+/** A function that the program gave to a peer has thrown `cause`. */
+export class ListenerFailedError extends NetworkError<
+  'NETWORK_LISTENER_FAILED',
+  { readonly listener: string }
+> {
+  constructor(listener: string, reason: string, cause: unknown) {
+    super(
+      'NETWORK_LISTENER_FAILED',
+      `the function given to ${listener} has thrown: ${reason}; catch the error in that function`,
+      { details: { listener }, cause },
+    )
+  }
+}

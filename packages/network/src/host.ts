@@ -201,6 +201,19 @@ export class P2pHost implements P2pNetwork {
     return this.#table.has(nodeId)
   }
 
+  /** The bytes that wait to be sent to a node; 0 if it is not connected. */
+  pendingBytes(nodeId: NodeId): number {
+    return this.#table.get(nodeId)?.pendingBytes ?? 0
+  }
+
+  /** Closes the connection to a node. Either side can dial again. */
+  disconnect(nodeId: NodeId): void {
+    for (const session of Array.from(this.#table.allSessions())) {
+      if (session.peer.nodeId === nodeId) session.close('the program has closed the connection')
+    }
+  }
+
+  /** A protocol id has one handler. Those of `protocolIdOf` with a module id from 1024 to 65535 are free for programs. */
   register(protocolId: number, handler: (message: P2pMessage, from: NodeId) => void): () => void {
     return this.#router.register(protocolId, (frame, session) =>
       handler(frame, session.peer.nodeId),

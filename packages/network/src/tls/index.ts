@@ -37,6 +37,8 @@ export interface TlsTransportInit {
   /** Time limit for a handshake, ms. @default 10_000 */
   readonly handshakeMs?: number
   readonly limits?: Partial<AcceptLimits>
+  /** The handshake of an inbound connection has failed. */
+  readonly onRefused?: (remote: string, reason: string) => void
 }
 
 /** Throws `NETWORK_INVALID_CERTIFICATE` when key and certificates cannot be used for a node. */

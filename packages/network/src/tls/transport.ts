@@ -19,6 +19,7 @@ export interface TlsTransportParts extends Credentials {
   readonly listen: string
   readonly handshakeMs: number
   readonly limits: AcceptLimits
+  readonly onRefused?: (remote: string, reason: string) => void
 }
 
 /** A transport whose certificates can be replaced while the node runs. */
@@ -35,9 +36,11 @@ export class TlsTransport implements RenewableTransport {
   readonly #listen: string
   readonly #gate: AcceptGate
   readonly #links: RenewableLinks
+  readonly #onRefused: TlsTransportParts['onRefused']
   #isClosed = false
 
-  constructor({ listen, handshakeMs, limits, ...credentials }: TlsTransportParts) {
+  constructor({ listen, handshakeMs, limits, onRefused, ...credentials }: TlsTransportParts) {
+    this.#onRefused = onRefused
     this.#listen = listen
     this.#gate = new AcceptGate(limits)
     this.#links = linksOf(credentials, handshakeMs)
@@ -56,6 +59,7 @@ export class TlsTransport implements RenewableTransport {
           const onClosed = this.#gate.enter(address)
           return onClosed && { onClosed }
         },
+        onRefused: (remote, reason) => this.#onRefused?.(remote, reason),
         onLink: (link) => {
           const peer = identityOf(link.certificates[0])
           if (peer === undefined) link.abort()

@@ -1,0 +1,288 @@
+import {
+  Emitter,
+  fromHex,
+  isBcosError,
+  LruMap,
+  messageOf,
+  monotonicClock,
+  noMetrics,
+  silentLogger,
+  sleep,
+  systemClock,
+  systemRandom,
+  systemTimers,
+  toHex,
+  TokenBucket,
+} from '@bcos-ts/common'
+import {
+  bytesArgument,
+  integerArgument,
+  InvalidArgumentError,
+  textArgument,
+} from '@bcos-ts/common/internal'
+import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol'
+import {
+  DialFailedError,
+  ListenFailedError,
+  ListenerFailedError,
+  type NetworkError,
+  NotConnectedError,
+  QueueFullError,
+} from '../errors.ts'
+import { FRAME_HEADER_BYTES } from '../frame.ts'
+import { P2pHost } from '../host.ts'
+import { type DialResult, guardedTransport } from './guarded-transport.ts'
+import { checkIdentity, objectArgument } from './identity.ts'
+import type { Peer, PeerInit, WaitOptions } from './init.ts'
+import { signerOf } from './signer.ts'
+
+/** The highest module id that this project reserves. */
+const PROTOCOL_ID = 1023
+const PUBLIC_KEY_BYTES = 64
+const MESSAGE_BYTES_MAX = FRAME_BYTES_MAX - FRAME_HEADER_BYTES
+const QUEUE_BYTES_MAX = 67_108_864
+const TIMEOUT_MS = 30_000
+const TIMER_MS_MAX = 2 ** 31 - 1
+/** Peers start in any order, so an absent one is reported only at this attempt, after about eight seconds. */
+const ATTEMPTS_BEFORE_REPORT = 7
+const REPEAT_REPORT_MS = 60_000
+const STOPPED = 'this peer has stopped; start a new one'
+
+const idOf = (publicKey: Uint8Array, argument: string): NodeId =>
+  toHex(bytesArgument(publicKey, argument, PUBLIC_KEY_BYTES))
+
+function functionArgument<T>(value: T, argument: string): T {
+  if (typeof value === 'function') return value
+  throw new InvalidArgumentError(argument, 'must be a function')
+}
+
+function timeoutOf(options: WaitOptions = {}): number {
+  const { timeoutMs = TIMEOUT_MS } = objectArgument(options, 'options')
+  if (timeoutMs === Infinity) return timeoutMs
+  return integerArgument(timeoutMs, 'timeoutMs', 0, TIMER_MS_MAX)
+}
+
+/**
+ * Opens the port and starts to dial `peers`, without waiting for them. Throws `NETWORK_INVALID_CERTIFICATE`,
+ * `NETWORK_LISTEN_FAILED`, `NETWORK_INVALID_ENDPOINT` or `COMMON_INVALID_ARGUMENT`.
+ */
+export async function startPeer(init: PeerInit): Promise<Peer> {
+  const keys = checkIdentity(objectArgument(init, 'init').identity)
+  const peer = new RunningPeer(init)
+  const { host } = peer
+  const signer = await signerOf(keys)
+  await host.start().catch((error: unknown) => {
+    if (!isBcosError<ListenFailedError>(error, 'NETWORK_LISTEN_FAILED')) throw error
+    const { endpoint, reason } = error.details
+    const remedy = 'give another address as listen, or port 0 for a free port'
+    throw new ListenFailedError(endpoint, `${reason}; ${remedy}`, error.cause)
+  })
+  const connected = (): NodeId[] => host.peers().map(({ nodeId }) => nodeId)
+  return {
+    publicKey: fromHex(host.self),
+    address: host.endpoint,
+    signer,
+    send: (to, bytes) => peer.send([idOf(to, 'to')], bytes) === 1,
+    broadcast: (bytes) => peer.send(connected(), bytes),
+    async drain(to) {
+      const nodeId = idOf(to, 'to')
+      while (host.pendingBytes(nodeId) > 0) await sleep(systemTimers, 1)
+    },
+    onMessage: (listener) => peer.onMessage(listener),
+    onConnection: (listener) => peer.onConnection(listener),
+    connected: () => connected().map((nodeId) => fromHex(nodeId)),
+    waitFor: async (publicKey, options) =>
+      peer.waitFor(idOf(publicKey, 'publicKey'), timeoutOf(options)),
+    connect: async (address, options) => fromHex(await peer.connect(address, timeoutOf(options))),
+    addAddress: (address) => peer.addAddress(address),
+    removeAddress: (address) => peer.removeAddress(address),
+    disconnect: (publicKey) => host.disconnect(idOf(publicKey, 'publicKey')),
+    stop: () => peer.stop(),
+  }
+}
+
+class RunningPeer {
+  readonly host: P2pHost
+  readonly #queueBytesMax: number
+  readonly #onProblem: (error: NetworkError) => void
+  readonly #messages = new Emitter<{ payload: Uint8Array; from: NodeId }>()
+  /** Tells the waiting calls to look again. */
+  readonly #changes = new Emitter<void>()
+  readonly #dials = new Map<string, DialResult & { readonly failures: number }>()
+  readonly #reportedAtMs = new LruMap<string, number>(256)
+  /** Strangers can cause refusals with ever new reasons. */
+  readonly #refusals = new TokenBucket({ permitsPerSecond: 2, storedMax: 10 }, monotonicClock)
+  /** Addresses whose failures a call of `connect` throws. */
+  readonly #connecting = new Set<string>()
+  #isStopped = false
+
+  constructor(init: PeerInit) {
+    const { identity, listen = '127.0.0.1:0', peers = [], logger = silentLogger } = init
+    const { isAllowed = () => true, queueBytesMax = QUEUE_BYTES_MAX } = init
+    const { onProblem = ({ message, code }) => process.emitWarning(message, { code }) } = init
+    if (!Array.isArray(peers)) throw new InvalidArgumentError('peers', 'must be an array')
+    functionArgument(isAllowed, 'isAllowed')
+    this.#queueBytesMax = integerArgument(queueBytesMax, 'queueBytesMax')
+    this.#onProblem = functionArgument(onProblem, 'onProblem')
+    const transport = guardedTransport({
+      identity,
+      listen: textArgument(listen, 'listen'),
+      // Only `true` allows: the promise of an async function would allow everybody.
+      isAllowed: (nodeId) => this.#call('isAllowed', () => isAllowed(fromHex(nodeId))) === true,
+      isConnected: (nodeId) => this.host.isConnected(nodeId),
+      onDialled: (address, result) => this.#onDialled(address, result),
+      onRefused: (error, reason) => this.#report(reason, error, this.#refusals),
+    })
+    this.host = new P2pHost(
+      {
+        transport,
+        peers: peers.map((address) => textArgument(address, 'each of peers')),
+        isCompressing: false,
+        // `send` refuses earlier, so that a burst does not close the connection.
+        sendQueueBytesMax: this.#queueBytesMax + 2 * FRAME_BYTES_MAX,
+      },
+      {
+        clock: systemClock,
+        timers: systemTimers,
+        random: systemRandom,
+        logger,
+        metrics: noMetrics,
+      },
+    )
+    this.host.register(PROTOCOL_ID, ({ payload }, from) => this.#messages.emit({ payload, from }))
+    this.host.onConnection(() => this.#changes.emit())
+  }
+
+  send(to: readonly NodeId[], bytes: Uint8Array): number {
+    const payload = bytesArgument(bytes, 'bytes')
+    if (payload.length > MESSAGE_BYTES_MAX) {
+      const problem = `has ${payload.length} bytes: split it into messages of at most ${MESSAGE_BYTES_MAX}`
+      throw new InvalidArgumentError('bytes', problem)
+    }
+    const ready = to.filter((nodeId) => this.#hasRoom(nodeId))
+    this.host.multicast(ready, { protocolId: PROTOCOL_ID, packetType: 0, payload })
+    return ready.length
+  }
+
+  onMessage(listener: Parameters<Peer['onMessage']>[0]): () => void {
+    functionArgument(listener, 'listener')
+    return this.#messages.on(({ payload, from }) =>
+      this.#call('onMessage', () => listener(payload, fromHex(from))),
+    )
+  }
+
+  onConnection(listener: Parameters<Peer['onConnection']>[0]): () => void {
+    functionArgument(listener, 'listener')
+    return this.host.onConnection(({ nodeId, isConnected }) =>
+      this.#call('onConnection', () => listener(fromHex(nodeId), isConnected)),
+    )
+  }
+
+  addAddress(address: string): void {
+    this.host.configurePeers([
+      ...new Set([...this.host.configuredPeers(), textArgument(address, 'address')]),
+    ])
+  }
+
+  removeAddress(address: string): void {
+    textArgument(address, 'address')
+    this.host.configurePeers(this.host.configuredPeers().filter((one) => one !== address))
+    this.#dials.delete(address)
+  }
+
+  async waitFor(nodeId: NodeId, timeoutMs: number): Promise<void> {
+    const isThere = (): boolean => nodeId === this.host.self || this.host.isConnected(nodeId)
+    await this.#until(isThere, timeoutMs)
+    if (isThere()) return
+    const failures = [...this.#dials.values()].flatMap((one) =>
+      'error' in one ? [one.error.message] : [],
+    )
+    const causes = failures.join('. ') || 'one of the two peers must list the address of the other'
+    throw new NotConnectedError(nodeId, this.#isStopped ? STOPPED : causes)
+  }
+
+  async connect(address: string, timeoutMs: number): Promise<NodeId> {
+    const isNew = !this.host.configuredPeers().includes(address)
+    const reached = (): NodeId | undefined => {
+      const last = this.#dials.get(address)
+      if (last === undefined || 'error' in last) return undefined
+      const { nodeId } = last
+      return nodeId === this.host.self || this.host.isConnected(nodeId) ? nodeId : undefined
+    }
+    const failure = () => {
+      const last = this.#dials.get(address)
+      return last !== undefined && 'error' in last ? last : undefined
+    }
+    // An earlier failure says nothing about now, so the address is dialled again at once.
+    if (failure() !== undefined) this.removeAddress(address)
+    this.addAddress(address)
+    this.#connecting.add(address)
+    await this.#until(() => reached() !== undefined || failure()?.isRefusal === true, timeoutMs)
+    this.#connecting.delete(address)
+    const nodeId = reached()
+    if (nodeId !== undefined) return nodeId
+    const error = this.#isStopped ? new DialFailedError(address, STOPPED) : failure()?.error
+    if (isNew) this.removeAddress(address)
+    throw error ?? new DialFailedError(address, `no answer in ${timeoutMs} ms; check the firewall`)
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    await this.host.stop()
+    this.#changes.emit()
+  }
+
+  #until(isDone: () => boolean, timeoutMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      const end = (): void => {
+        cancel?.()
+        unsubscribe()
+        resolve()
+      }
+      const check = (): void => void ((this.#isStopped || isDone()) && end())
+      const cancel = timeoutMs === Infinity ? undefined : systemTimers.after(timeoutMs, end)
+      const unsubscribe = this.#changes.on(check)
+      check()
+    })
+  }
+
+  #hasRoom(nodeId: NodeId): boolean {
+    if (!this.host.isConnected(nodeId)) return false
+    if (this.host.pendingBytes(nodeId) <= this.#queueBytesMax) return true
+    this.#report(nodeId, new QueueFullError(nodeId, this.#queueBytesMax))
+    return false
+  }
+
+  #onDialled(address: string, result: DialResult): void {
+    if (!this.host.configuredPeers().includes(address)) return
+    const failures = 'error' in result ? (this.#dials.get(address)?.failures ?? 0) + 1 : 0
+    this.#dials.set(address, { ...result, failures })
+    this.#changes.emit()
+    if (!('error' in result) || this.#connecting.has(address)) return
+    if (result.isRefusal || failures >= ATTEMPTS_BEFORE_REPORT) {
+      this.#report(result.error.message, result.error)
+    }
+  }
+
+  /** A message that a listener cannot handle must not end the process, or any peer could do that. */
+  #call(name: string, listener: () => unknown): unknown {
+    const onError = (error: unknown): void =>
+      this.#report(name, new ListenerFailedError(name, messageOf(error), error))
+    try {
+      const result = listener()
+      if (result instanceof Promise) result.catch(onError)
+      return result
+    } catch (error) {
+      return onError(error)
+    }
+  }
+
+  #report(subject: string, error: NetworkError, limit?: TokenBucket): void {
+    const nowMs = monotonicClock.nowMs()
+    const lastMs = this.#reportedAtMs.get(subject) ?? -Infinity
+    if (this.#isStopped || nowMs - lastMs < REPEAT_REPORT_MS) return
+    if (limit?.tryAcquire(1) === false) return
+    this.#reportedAtMs.set(subject, nowMs)
+    queueMicrotask(() => this.#onProblem(error))
+  }
+}
