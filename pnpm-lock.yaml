@@ -451,6 +451,27 @@ importers:
         specifier: workspace:^
         version: link:../../packages/solidity
 
+  examples/14-application-without-node:
+    dependencies:
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../../packages/consensus
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../packages/crypto
+      '@bcos-ts/evm-adapter':
+        specifier: workspace:^
+        version: link:../../packages/evm-adapter
+      '@bcos-ts/network':
+        specifier: workspace:^
+        version: link:../../packages/network
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../../packages/solidity
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../../packages/storage-crud
+
   packages/alliance:
     dependencies:
       '@bcos-ts/common':

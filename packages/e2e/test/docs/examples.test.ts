@@ -18,7 +18,7 @@ const BUILT = '04-own-node'
 const SLOW = /^(?:0[5-9]|1[0-2])-/
 
 /** Their verdicts matter, so the output is compared with the README. */
-const STATED = /^(?:0[89]|1[0-2])-/
+const STATED = /^(?:0[89]|1[0-24])-/
 
 const names = readdirSync(EXAMPLES).filter(
   (name) => existsSync(join(EXAMPLES, name, 'src/main.ts')) && !NEED_A_CHAIN.test(name),

@@ -15,7 +15,10 @@ const SETTINGS = {
 }
 
 /** Four validators of CometBFT 0.38 with its built-in key-value store, which has neither signatures nor an EVM. */
-export async function startCometBft(programs: Programs): Promise<OtherChain> {
+export async function startCometBft(
+  programs: Programs,
+  settings: object = {},
+): Promise<OtherChain> {
   programs.run('testnet --home home --v 4 --o . --populate-persistent-peers=false')
   const peers = NODES.map(
     (node) => `${programs.run(`show-node-id --home node${node}`)}@127.0.0.1:${portOf('p2p', node)}`,
@@ -23,7 +26,7 @@ export async function startCometBft(programs: Programs): Promise<OtherChain> {
   for (const node of NODES) {
     const file = join(programs.folder, `node${node}`, 'config', 'config.toml')
     let text = readFileSync(file, 'utf8')
-    for (const [key, value] of Object.entries(SETTINGS))
+    for (const [key, value] of Object.entries({ ...SETTINGS, ...settings }))
       text = text.replace(new RegExp(`^${key} = .*`, 'm'), `${key} = ${JSON.stringify(value)}`)
     writeFileSync(file, text)
     programs.start(
