@@ -5,6 +5,7 @@
 import { copyOfArgument } from '@bcos-ts/common/internal'
 import { cbc, ecb } from '@noble/ciphers/aes.js'
 import { assertChoice } from './arguments.ts'
+import type { WithBytes } from './bytes.ts'
 import { type BlockCipher, blockCipherOf, type CbcEngine, checkedCbc } from './cbc.ts'
 import { CipherError } from './errors.ts'
 
@@ -27,7 +28,7 @@ export function aes(key: Uint8Array): BlockCipher {
 }
 
 /** AES-CBC with PKCS#7 padding in portable code. */
-export function portableAesCbc(keyBytes: 16 | 24 | 32): CbcEngine {
+export function portableAesCbc(keyBytes: 16 | 24 | 32): WithBytes<CbcEngine> {
   assertChoice(keyBytes, 'keyBytes', KEY_LENGTHS)
   return checkedCbc({
     engine: '@noble/ciphers',
@@ -45,4 +46,4 @@ export function portableAesCbc(keyBytes: 16 | 24 | 32): CbcEngine {
 }
 
 /** AES-256-CBC with PKCS#7 padding in portable code. */
-export const portableAes256Cbc: CbcEngine = /* @__PURE__ */ portableAesCbc(32)
+export const portableAes256Cbc: WithBytes<CbcEngine> = /* @__PURE__ */ portableAesCbc(32)

@@ -30,6 +30,18 @@ export function assertOptions(options: unknown): void {
     throw new InvalidArgumentError('options', `must be an object, but its type is ${type}`)
 }
 
+export function objectArgument<T>(value: T, argument: string): T {
+  const type = typeNameOf(value)
+  if (type === 'Object') return value
+  throw new InvalidArgumentError(argument, `must be an object, but its type is ${type}`)
+}
+
+/** A misspelt option would be ignored without this check. */
+export function assertKnownOptions(options: object, names: readonly string[]): void {
+  assertOptions(options)
+  for (const name of Object.keys(options)) assertChoice(name, `the option ${name}`, names)
+}
+
 /** The error for sizes that do not fit together. It has a code, and programs can also catch it as a `RangeError`. */
 export function sizeError(argument: string, problem: string): RangeError {
   return Object.setPrototypeOf(new InvalidArgumentError(argument, problem), RangeError.prototype)

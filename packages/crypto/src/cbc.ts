@@ -4,6 +4,7 @@
  */
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { assertCount, outputArgument, sizeError } from './arguments.ts'
+import { type WithBytes, withBytes } from './bytes.ts'
 import { CipherError } from './errors.ts'
 
 /** A block cipher with its key. Both functions read a block of `input` at `at` and write to `output`. */
@@ -46,11 +47,11 @@ export function pad(plain: Uint8Array, blockBytes: number): Uint8Array {
 /** Serves SM4, whose blocks have 16 bytes, and DES, whose blocks have 8. */
 export function unpad(padded: Uint8Array, blockBytes: number): Uint8Array {
   const padding = padded.at(-1) ?? 0
-  const isGood =
-    padding > 0 &&
-    padding <= blockBytes &&
-    padded.subarray(padded.length - padding).every((byte) => byte === padding)
-  if (!isGood) throw paddingError(blockBytes === 16)
+  let difference = padding > 0 && padding <= Math.min(blockBytes, padded.length) ? 0 : 1
+  // The whole last block is read, so that the time does not tell which byte is wrong.
+  for (let i = 1; i <= blockBytes; i++)
+    difference |= ((padded[padded.length - i] ?? 0) ^ padding) & ~((padding - i) >> 8)
+  if (difference !== 0) throw paddingError(blockBytes === 16)
   return padded.slice(0, padded.length - padding)
 }
 
@@ -62,11 +63,12 @@ function cbcEncrypt(
 ): Uint8Array {
   const { blockBytes } = cipher
   const text = padding === 'none' ? new Uint8Array(plain) : pad(plain, blockBytes)
-  const block = new Uint8Array(iv)
+  const block = new Uint8Array(blockBytes)
   for (let at = 0; at < text.length; at += blockBytes) {
-    for (let i = 0; i < blockBytes; i++) block[i] = (block[i] ?? 0) ^ (text[at + i] ?? 0)
+    const before = at === 0 ? iv : block
+    for (let i = 0; i < blockBytes; i++) block[i] = (before[i] ?? 0) ^ (text[at + i] ?? 0)
     cipher.encryptBlock(block, 0, block)
-    text.set(block, at)
+    for (let i = 0; i < blockBytes; i++) text[at + i] = block[i] ?? 0
   }
   return text
 }
@@ -83,8 +85,9 @@ function cbcDecrypt(
   const block = new Uint8Array(blockBytes)
   for (let at = 0; at < plain.length; at += blockBytes) {
     cipher.decryptBlock(cipherText, at, block)
-    const before = at === 0 ? iv : cipherText.subarray(at - blockBytes, at)
-    for (let i = 0; i < blockBytes; i++) plain[at + i] = (block[i] ?? 0) ^ (before[i] ?? 0)
+    const before = at === 0 ? iv : cipherText
+    const from = at === 0 ? 0 : at - blockBytes
+    for (let i = 0; i < blockBytes; i++) plain[at + i] = (block[i] ?? 0) ^ (before[from + i] ?? 0)
   }
   return padding === 'none' ? plain : unpad(plain, blockBytes)
 }
@@ -104,23 +107,23 @@ export function cipherArgument(value: unknown, argument: string, length: number)
 }
 
 /** Adds the checks of all arguments to an implementation. */
-export function checkedCbc(engine: CbcEngine, padding: Padding = 'pkcs7'): CbcEngine {
+export function checkedCbc(engine: CbcEngine, padding: Padding = 'pkcs7'): WithBytes<CbcEngine> {
   const { keyBytes, blockBytes } = engine
-  const keyAndIv = (key: unknown, iv: unknown) =>
-    [cipherArgument(key, 'key', keyBytes), cipherArgument(iv, 'IV', blockBytes)] as const
-  return {
+  return withBytes<CbcEngine>({
     ...engine,
     encrypt: (key, iv, plain) =>
       engine.encrypt(
-        ...keyAndIv(key, iv),
+        cipherArgument(key, 'key', keyBytes),
+        cipherArgument(iv, 'IV', blockBytes),
         padding === 'none' ? blocksArgument(plain, blockBytes) : bytesArgument(plain, 'plain'),
       ),
     decrypt: (key, iv, cipherText) =>
       engine.decrypt(
-        ...keyAndIv(key, iv),
+        cipherArgument(key, 'key', keyBytes),
+        cipherArgument(iv, 'IV', blockBytes),
         blocksArgument(cipherText, blockBytes, padding === 'none' ? 0 : 1),
       ),
-  }
+  })
 }
 
 type BlockFunction = BlockCipher['encryptBlock']
@@ -147,7 +150,7 @@ export function portableCbc(
   sizes: { readonly keyBytes: number; readonly blockBytes: number },
   withKey: (key: Uint8Array) => BlockCipher,
   padding: Padding = 'pkcs7',
-): CbcEngine {
+): WithBytes<CbcEngine> {
   return checkedCbc(
     {
       engine: '@bcos-ts/crypto',

@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import { type WithBytes, withBytes } from './bytes.ts'
 
 /** A cipher in ECB mode. It pads with PKCS#7, unless its name ends in `NoPadding`. */
 export interface EcbEngine {
@@ -9,12 +10,12 @@ export interface EcbEngine {
 }
 
 /** A call in the form of CBC would encrypt the IV and lose the message. */
-export function refusingIv(engine: EcbEngine): EcbEngine {
+export function refusingIv(engine: EcbEngine): WithBytes<EcbEngine> {
   const checked =
     (step: keyof EcbEngine) =>
     (key: Uint8Array, input: Uint8Array, surplus?: unknown): Uint8Array => {
       if (surplus === undefined) return engine[step](key, input)
       throw new InvalidArgumentError('the third argument', 'is not allowed, because ECB has no IV')
     }
-  return { encrypt: checked('encrypt'), decrypt: checked('decrypt') }
+  return withBytes({ encrypt: checked('encrypt'), decrypt: checked('decrypt') })
 }

@@ -52,6 +52,18 @@ const GUIDE = {
     remedy:
       'Use the key that encrypted the data, and a complete copy of the data. For SM4 without padding, use an engine whose name ends in `NoPadding`, such as `portableSm4CbcNoPadding`.',
   },
+  CRYPTO_KEY_AGREEMENT: {
+    cause:
+      'The two sides of an SM2 key agreement use different keys or ids, or a message was changed.',
+    evidence: '`the key agreement failed: …`.',
+    remedy: 'Compare the public keys and ids of both sides, and begin a new agreement.',
+  },
+  CRYPTO_MESSAGE_SIGNATURE: {
+    cause: 'A PKCS#7 message was changed, is not signed, or has a signer whom you do not trust.',
+    evidence: '`the signed message is refused: …`.',
+    remedy:
+      "Do not use the content. Get the signer's certificate from a source that you trust, never from the message.",
+  },
   CRYPTO_FOREIGN_SIGNATURE: {
     cause:
       'A hardware module or a key service signed with another key than the one of its public key, or signed other data.',

@@ -98,6 +98,30 @@ export class CipherError extends CryptoError<'CRYPTO_CIPHER', { readonly reason:
   }
 }
 
+/** An SM2 key agreement gave no key. */
+export class KeyAgreementError extends CryptoError<
+  'CRYPTO_KEY_AGREEMENT',
+  { readonly reason: string }
+> {
+  override readonly name = 'KeyAgreementError'
+  constructor(reason: string) {
+    super('CRYPTO_KEY_AGREEMENT', `the key agreement failed: ${reason}`, { details: { reason } })
+  }
+}
+
+/** A signed message (PKCS#7) has a wrong signature, none, or one of a signer who is not trusted. */
+export class MessageSignatureError extends CryptoError<
+  'CRYPTO_MESSAGE_SIGNATURE',
+  { readonly reason: string }
+> {
+  override readonly name = 'MessageSignatureError'
+  constructor(reason: string) {
+    super('CRYPTO_MESSAGE_SIGNATURE', `the signed message is refused: ${reason}`, {
+      details: { reason },
+    })
+  }
+}
+
 /** A signer, such as a hardware module or a key service, returned a signature that is not one of its public key. */
 export class ForeignSignatureError extends CryptoError<'CRYPTO_FOREIGN_SIGNATURE'> {
   override readonly name = 'ForeignSignatureError'

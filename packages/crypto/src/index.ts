@@ -58,6 +58,7 @@ export { portableSm2, type Sm2Engine, type Sm2Verifier } from './sm2.ts'
 export { inlineSignatureBatches, type SignatureBatches } from './signature-batches.ts'
 export { ADDRESS_BYTES, addressOf, nodeIdOf } from './address.ts'
 export { type HashEngine, type HashFunction, ripemd160, sha256 } from './hash.ts'
+export type { Bytes, WithBytes } from './bytes.ts'
 export { keccak256 } from './keccak256.ts'
 export { sm3 } from './sm3.ts'
 export {
@@ -72,8 +73,10 @@ export {
   InvalidKeyError,
   InvalidKeyUriError,
   InvalidPemError,
+  KeyAgreementError,
   KeyModuleError,
   KeyNotFoundError,
+  MessageSignatureError,
   UnsupportedError,
   WrongPasswordError,
   WrongPinError,

@@ -14,7 +14,7 @@ import { sm2PointOf } from './sm2.ts'
 export type Sm2CipherFormat = 'asn1' | 'c1c3c2' | 'c1c2c3'
 
 export const CIPHER_FORMATS: readonly Sm2CipherFormat[] = ['asn1', 'c1c3c2', 'c1c2c3']
-export const DIGEST_BYTES = 32
+const DIGEST_BYTES = 32
 /** C1 with 04, without it, and compressed. Half of all numbers are the X of a point, so that form is tried last. */
 const POINT_LENGTHS = [65, 64, 33] as const
 
@@ -77,4 +77,11 @@ function readAsn1(bytes: Uint8Array, hasAnyOrder: boolean): Reading {
   const bodies = [{ digest: first, encrypted: second }]
   if (hasAnyOrder) bodies.push({ digest: second, encrypted: first })
   return { point: concatBytes(bigIntToBytes(x, 32), bigIntToBytes(y, 32)), bodies }
+}
+
+/** Takes the same time for all digests. */
+export function isDigest(digest: Uint8Array, expected: Uint8Array): boolean {
+  let difference = digest.length ^ expected.length
+  for (let i = 0; i < expected.length; i++) difference |= (digest[i] ?? 0) ^ expected[i]!
+  return difference === 0
 }

@@ -4,12 +4,16 @@
  */
 import { bytesToBigInt, type RandomSource, systemRandom } from '@bcos-ts/common'
 import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
-import { assertChoice, assertCount, assertOptions } from './arguments.ts'
+import { concatBytes } from '@noble/hashes/utils.js'
+import { assertChoice, assertOptions } from './arguments.ts'
+import { type Bytes, withBytes } from './bytes.ts'
 import { CipherError, InvalidKeyError } from './errors.ts'
+import type { HashFunction } from './hash.ts'
+import { counterKdf } from './key-derivation.ts'
 import { isPrivateKeyDer, sm2KeyPairOf, sm2PublicKeyOf } from './key-file/sm2-keys.ts'
 import {
   CIPHER_FORMATS,
-  DIGEST_BYTES,
+  isDigest,
   readCipherText,
   type Sm2CipherFormat,
   writeCipherText,
@@ -28,6 +32,8 @@ export interface Sm2Multiplier {
   readonly publicKey: (secretKey: Uint8Array) => Uint8Array
   /** X || Y of a point times a secret number; `undefined` when the point is not on the curve. */
   readonly multiply: (publicKey: Uint8Array, secretKey: Uint8Array) => Uint8Array | undefined
+  /** The SM3 with which encryption derives its mask from a product. By default, it is portable code. */
+  readonly hash?: HashFunction
 }
 
 /** Multiplication in portable code: the reference for other engines, and the fallback. */
@@ -41,23 +47,8 @@ export const portableSm2Multiplier: Sm2Multiplier = {
 }
 
 /** The key derivation of GB/T 32918.4-2016 §5.4.3, also used by the key agreement. */
-export function sm2Kdf(input: Uint8Array, length: number): Uint8Array {
-  input = bytesArgument(input, 'input')
-  assertCount(length, 'length')
-  const output = new Uint8Array(length)
-  for (let at = 0, count = 1; at < length; at += DIGEST_BYTES, count++) {
-    const counter = Uint8Array.of(count >>> 24, count >>> 16, count >>> 8, count)
-    output.set(
-      sm3
-        .create()
-        .update(input)
-        .update(counter)
-        .digest()
-        .subarray(0, length - at),
-      at,
-    )
-  }
-  return output
+export function sm2Kdf(input: Uint8Array, length: number): Bytes {
+  return counterKdf(sm3, input, length)
 }
 
 /** A random key pair, for one use. */
@@ -104,24 +95,25 @@ export function encryptSm2(
   message: Uint8Array,
   publicKey: Uint8Array,
   options: Partial<Sm2EncryptionOptions> = {},
-): Uint8Array {
+): Bytes {
   assertOptions(options)
   const { format = 'asn1', hasPrefix = true, random, multiplier = portableSm2Multiplier } = options
   assertChoice(format, 'format', CIPHER_FORMATS)
   assertChoice(hasPrefix, 'hasPrefix', [true, false])
   message = bytesArgument(message, 'message')
   publicKey = plainSm2Key(publicKey) ?? sm2PublicKeyOf(publicKey)
+  const { hash = sm3 } = multiplier
   for (;;) {
     const ephemeral = ephemeralSm2Keys(random, multiplier)
     const shared = multiplier.multiply(publicKey, ephemeral.secretKey)
     if (shared === undefined) {
       throw new InvalidKeyError('SM2', 'the public key is not a point of the curve')
     }
-    const mask = sm2Kdf(shared, message.length)
+    const mask = counterKdf(hash, shared, message.length)
     // Required by the standard. The chance is that of a guessed message.
     if (message.length > 0 && mask.every((byte) => byte === 0)) continue
-    const body = { digest: digestOf(shared, message), encrypted: masked(message, mask) }
-    return writeCipherText(ephemeral.publicKey, body, format, hasPrefix)
+    const body = { digest: digestOf(hash, shared, message), encrypted: masked(message, mask) }
+    return withBytes(writeCipherText(ephemeral.publicKey, body, format, hasPrefix))
   }
 }
 
@@ -133,7 +125,7 @@ export function decryptSm2(
   cipherText: Uint8Array,
   secretKey: Uint8Array,
   options: Sm2DecryptionOptions | Sm2Multiplier = {},
-): Uint8Array {
+): Bytes {
   assertOptions(options)
   const { format, multiplier = portableSm2Multiplier } =
     'multiply' in options ? { multiplier: options } : options
@@ -143,26 +135,21 @@ export function decryptSm2(
   const { point, bodies } = readCipherText(bytesArgument(cipherText, 'cipherText'), format)
   const shared = multiplier.multiply(point, secretKey)
   if (shared === undefined) throw new CipherError('the ephemeral key is not a point of the curve')
+  const { hash = sm3 } = multiplier
   for (const { digest, encrypted } of bodies) {
-    const message = masked(encrypted, sm2Kdf(shared, encrypted.length))
-    if (isDigest(digest, digestOf(shared, message))) return message
+    const message = masked(encrypted, counterKdf(hash, shared, encrypted.length))
+    if (isDigest(digest, digestOf(hash, shared, message))) return message
   }
   throw new CipherError('the digest is wrong: another key, or changed data')
 }
 
-/** Takes the same time for all digests. */
-function isDigest(digest: Uint8Array, expected: Uint8Array): boolean {
-  let difference = digest.length ^ expected.length
-  for (let i = 0; i < expected.length; i++) difference |= (digest[i] ?? 0) ^ expected[i]!
-  return difference === 0
-}
-
 /** SM3(x || message || y). */
-function digestOf(shared: Uint8Array, message: Uint8Array): Uint8Array {
-  const [x, y] = [shared.subarray(0, 32), shared.subarray(32)]
-  return sm3.create().update(x).update(message).update(y).digest()
+function digestOf(hash: HashFunction, shared: Uint8Array, message: Uint8Array): Uint8Array {
+  return hash(concatBytes(shared.subarray(0, 32), message, shared.subarray(32)))
 }
 
-function masked(message: Uint8Array, mask: Uint8Array): Uint8Array {
-  return mask.map((byte, i) => byte ^ message[i]!)
+/** Writes the result over the mask. */
+function masked(message: Uint8Array, mask: Bytes): Bytes {
+  for (let i = 0; i < mask.length; i++) mask[i] = mask[i]! ^ message[i]!
+  return mask
 }

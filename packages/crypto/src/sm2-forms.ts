@@ -6,6 +6,7 @@
 import { bytesToBigInt, concatBytes, equalBytes, fromHex, utf8 } from '@bcos-ts/common'
 import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import { assertChoice, assertOptions } from './arguments.ts'
+import { type Bytes, withBytes } from './bytes.ts'
 import { signatureFromDer, signatureToDer } from './der/signature.ts'
 import { InvalidKeyError } from './errors.ts'
 import { CURVE, SM2_USER_ID, Sm2Point, Z_HEAD } from './sm2-curve.ts'
@@ -126,7 +127,7 @@ export function sm2VerifyOf(
 /** The same for `sign`. */
 export function sm2SignOf(
   sign: (message: Uint8Array, keys: Sm2KeyPair, head: Uint8Array) => Uint8Array,
-): (message: Uint8Array, keys: Sm2KeyPair, options?: Sm2SignOptions) => Uint8Array {
+): (message: Uint8Array, keys: Sm2KeyPair, options?: Sm2SignOptions) => Bytes {
   return (message, keys, options) => {
     const head = identityHeadOf(options)
     const format = options?.format ?? 'plain'
@@ -134,6 +135,6 @@ export function sm2SignOf(
     const secretKey = sm2SecretArgument(keys.secretKey)
     const publicKey = sm2PublicArgument(keys.publicKey)
     const signature = sign(bytesArgument(message, 'message'), { secretKey, publicKey }, head)
-    return format === 'der' ? signatureToDer(signature) : signature
+    return format === 'der' ? signatureToDer(signature) : withBytes(signature)
   }
 }

@@ -9,6 +9,7 @@ import { bigIntToBytes, bytesToBigInt, concatBytes } from '@bcos-ts/common'
 import { invertCt } from '@noble/curves/abstract/modular.js'
 import type { WeierstrassPoint } from '@noble/curves/abstract/weierstrass.js'
 import { createHmacDrbg } from '@noble/curves/utils.js'
+import { type Bytes, type WithBytes, withBytes } from './bytes.ts'
 import { digestArgument } from './key-arguments.ts'
 import type { SignatureBatch } from './signature-batch.ts'
 import { CURVE, Sm2Point } from './sm2-curve.ts'
@@ -69,7 +70,7 @@ export interface Sm2Engine extends Sm2Verifier {
 }
 
 /** `Z`, the hash of the signer's identity and public key, which precedes every message (§5.5). */
-export function sm2Z(publicKey: Uint8Array, options?: Sm2VerifyOptions): Uint8Array {
+export function sm2Z(publicKey: Uint8Array, options?: Sm2VerifyOptions): Bytes {
   return sm3(concatBytes(identityHeadOf(options), sm2PublicArgument(publicKey)))
 }
 
@@ -113,8 +114,8 @@ function digestOf(message: Uint8Array, publicKey: Uint8Array, head: Uint8Array):
  * r || s over a given digest of 32 bytes, for protocols that omit the identity of the signer. Throws
  * `CRYPTO_INVALID_KEY`.
  */
-export function signSm2Digest(digest: Uint8Array, secretKey: Uint8Array): Uint8Array {
-  return signNumber(bytesToBigInt(digestArgument(digest)), sm2SecretArgument(secretKey))
+export function signSm2Digest(digest: Uint8Array, secretKey: Uint8Array): Bytes {
+  return withBytes(signNumber(bytesToBigInt(digestArgument(digest)), sm2SecretArgument(secretKey)))
 }
 
 /** Signature generation, §6.1, with the nonce of RFC 6979 over HMAC-SM3, which needs no random source. */
@@ -160,7 +161,7 @@ function verifyNumber(signature: Uint8Array, e: () => bigint, publicKey: Uint8Ar
 }
 
 /** SM2 in portable code: the reference for other engines, and the fallback. */
-export const portableSm2: Sm2Engine = {
+export const portableSm2: WithBytes<Sm2Engine> = {
   engine: '@noble/curves',
   publicKey(secretKey) {
     secretKey = sm2SecretArgument(secretKey)

@@ -5,8 +5,11 @@
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { HashMD } from '@noble/hashes/_md.js'
 import { hmac } from '@noble/hashes/hmac.js'
-import { type CHash, clean, createHasher, rotl } from '@noble/hashes/utils.js'
+import { type CHash, clean, createHasher } from '@noble/hashes/utils.js'
 import { checkedHash } from './checked-hash.ts'
+
+/** Signed results keep the rounds in integer registers. */
+const rotl = (x: number, bits: number): number => (x << bits) | (x >>> (32 - bits))
 
 /** Initial value, GB/T 32905-2016 §4.1. */
 // oxfmt-ignore
@@ -17,10 +20,10 @@ const IV = /* @__PURE__ */ Uint32Array.from([
 
 /** `T_j <<< j` for all 64 rounds (§4.2), which saves one rotation per round. */
 const T = /* @__PURE__ */ (() =>
-  Uint32Array.from({ length: 64 }, (_, j) => rotl(j < 16 ? 0x79cc4519 : 0x7a879d8a, j % 32)))()
+  Int32Array.from({ length: 64 }, (_, j) => rotl(j < 16 ? 0x79cc4519 : 0x7a879d8a, j % 32)))()
 
 /** The message schedule `W` (§5.3.2). Shared, because no other block can be processed in between. */
-const W = /* @__PURE__ */ new Uint32Array(68)
+const W = /* @__PURE__ */ new Int32Array(68)
 
 /** Permutation P0, §4.4. */
 const p0 = (x: number): number => x ^ rotl(x, 9) ^ rotl(x, 17)
@@ -67,11 +70,18 @@ export class Sm3 extends HashMD<Sm3> {
 
   /** Message expansion (§5.3.2) and compression (§5.3.3) of one block. */
   protected override process(view: DataView, offset: number): void {
-    for (let j = 0; j < 16; j++) W[j] = view.getUint32(offset + 4 * j, false)
+    for (let j = 0; j < 16; j++) W[j] = view.getInt32(offset + 4 * j)
     for (let j = 16; j < 68; j++) {
       W[j] = p1(W[j - 16]! ^ W[j - 9]! ^ rotl(W[j - 3]!, 15)) ^ rotl(W[j - 13]!, 7) ^ W[j - 6]!
     }
-    let [a, b, c, d, e, f, g, h] = this.get()
+    let a = this.#a | 0
+    let b = this.#b | 0
+    let c = this.#c | 0
+    let d = this.#d | 0
+    let e = this.#e | 0
+    let f = this.#f | 0
+    let g = this.#g | 0
+    let h = this.#h | 0
     for (let j = 0; j < 64; j++) {
       const a12 = rotl(a, 12)
       const ss1 = rotl((a12 + e + T[j]!) | 0, 7)
@@ -131,6 +141,6 @@ export const sm3: CHash<Sm3> = /* @__PURE__ */ checkedHash(
 )
 
 /** HMAC (RFC 2104) with SM3, 32 bytes. The key can have any length. */
-export function hmacSm3(key: Uint8Array, message: Uint8Array): Uint8Array {
+export function hmacSm3(key: Uint8Array, message: Uint8Array): ReturnType<typeof sm3> {
   return hmac(sm3, bytesArgument(key, 'key'), bytesArgument(message, 'message'))
 }

@@ -5,6 +5,7 @@
 import { concatBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { GHASH } from '@noble/ciphers/_polyval.js'
+import { type WithBytes, withBytes } from './bytes.ts'
 import { cipherArgument } from './cbc.ts'
 import { CipherError } from './errors.ts'
 import { sm4 } from './sm4.ts'
@@ -110,7 +111,7 @@ export function lengthsBlock(associatedBytes: number, cipherBytes: number): Uint
  * SM4-GCM in portable code: the reference for other engines, and the fallback. It uses tables, so its time can depend on
  * keys. On servers use `nodeSm4Gcm` of `@bcos-ts/crypto/node`.
  */
-export const portableSm4Gcm: GcmEngine = {
+export const portableSm4Gcm: WithBytes<GcmEngine> = /* @__PURE__ */ withBytes<GcmEngine>({
   engine: '@noble/ciphers',
   withKey(key) {
     assertGcmKey(key)
@@ -139,4 +140,4 @@ export const portableSm4Gcm: GcmEngine = {
           .digest(),
     })
   },
-}
+})

@@ -1,10 +1,10 @@
 /**
- * SM4 (GB/T 32907-2016), a block cipher of 128-bit blocks and keys, and its modes CBC and ECB.
+ * SM4 (GB/T 32907-2016), a block cipher of 128-bit blocks and keys, and its modes CBC, CTR and ECB.
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import { rotl } from '@noble/hashes/utils.js'
+import type { WithBytes } from './bytes.ts'
 import {
   type BlockCipher,
   blockCipherOf,
@@ -15,11 +15,15 @@ import {
   portableCbc,
   unpad,
 } from './cbc.ts'
+import { checkedCtr, type CtrEngine } from './ctr.ts'
 import { type EcbEngine, refusingIv } from './ecb.ts'
 
 const BLOCK_BYTES = 16
 const KEY_BYTES = 16
 const ROUNDS = 32
+
+/** Signed results keep the rounds in integer registers. */
+const rotl = (x: number, bits: number): number => (x << bits) | (x >>> (32 - bits))
 
 /** S-box, GB/T 32907-2016 §6.2. */
 const S: Uint8Array = /* @__PURE__ */ fromHex(
@@ -34,8 +38,8 @@ const S: Uint8Array = /* @__PURE__ */ fromHex(
 )
 
 /** `L(S(x) <<< 24)`: substitution and linear map (§6.2) of the top byte. The other bytes use the rotated value. */
-const T: Uint32Array = /* @__PURE__ */ (() =>
-  Uint32Array.from(S, (s) => {
+const T: Int32Array = /* @__PURE__ */ (() =>
+  Int32Array.from(S, (s) => {
     const b = s << 24
     return b ^ rotl(b, 2) ^ rotl(b, 10) ^ rotl(b, 18) ^ rotl(b, 24)
   }))()
@@ -72,19 +76,36 @@ function setWord(bytes: Uint8Array, at: number, word: number): void {
   for (let i = 0; i < 4; i++) bytes[at + i] = word >>> (24 - 8 * i)
 }
 
-/** Round keys, §7.3. Byte j of the constant CK_i is 7 · (4i + j) mod 256. */
-function expandKey(key: Uint8Array): Uint32Array {
-  const k = new Uint32Array(ROUNDS + 4)
-  for (let i = 0; i < 4; i++) k[i] = wordAt(key, 4 * i) ^ FK[i]!
+/** Byte j of the constant CK_i is 7 · (4i + j) mod 256 (§7.3). */
+const CK: Int32Array = /* @__PURE__ */ (() => {
+  const bytes = Uint8Array.from({ length: 4 * ROUNDS }, (_, i) => 7 * i)
+  return Int32Array.from({ length: ROUNDS }, (_, i) => wordAt(bytes, 4 * i))
+})()
+
+/** Round keys, §7.3. A typed array of this size would cost more than the rounds of a block. */
+function expandKey(key: Uint8Array): readonly number[] {
+  const roundKeys: number[] = []
+  let a = wordAt(key, 0) ^ FK[0]
+  let b = wordAt(key, 4) ^ FK[1]
+  let c = wordAt(key, 8) ^ FK[2]
+  let d = wordAt(key, 12) ^ FK[3]
   for (let i = 0; i < ROUNDS; i++) {
-    let ck = 0
-    for (let j = 0; j < 4; j++) ck = (ck << 8) | ((7 * (4 * i + j)) & 0xff)
-    k[i + 4] = k[i]! ^ mixKey(k[i + 1]! ^ k[i + 2]! ^ k[i + 3]! ^ ck)
+    const next = a ^ mixKey(b ^ c ^ d ^ CK[i]!)
+    roundKeys.push(next)
+    a = b
+    b = c
+    c = d
+    d = next
   }
-  return k.subarray(4)
+  return roundKeys
 }
 
-function crypt(roundKeys: Uint32Array, input: Uint8Array, at: number, output: Uint8Array): void {
+function crypt(
+  roundKeys: readonly number[],
+  input: Uint8Array,
+  at: number,
+  output: Uint8Array,
+): void {
   let a = wordAt(input, at)
   let b = wordAt(input, at + 4)
   let c = wordAt(input, at + 8)
@@ -105,28 +126,50 @@ function crypt(roundKeys: Uint32Array, input: Uint8Array, at: number, output: Ui
 /** SM4 with a key of 16 bytes, block by block. Most callers want {@link portableSm4Cbc}. */
 export function sm4(key: Uint8Array): BlockCipher {
   const forward = expandKey(cipherArgument(key, 'key', KEY_BYTES))
-  const backward = forward.toReversed()
+  let backward: readonly number[] | undefined
   return blockCipherOf(
     BLOCK_BYTES,
     (input, at, output) => crypt(forward, input, at, output),
-    (input, at, output) => crypt(backward, input, at, output),
+    (input, at, output) => crypt((backward ??= forward.toReversed()), input, at, output),
   )
 }
 
 /** SM4-CBC with PKCS#7 padding in portable code. */
-export const portableSm4Cbc: CbcEngine = /* @__PURE__ */ portableCbc(
+export const portableSm4Cbc: WithBytes<CbcEngine> = /* @__PURE__ */ portableCbc(
   { keyBytes: KEY_BYTES, blockBytes: BLOCK_BYTES },
   sm4,
 )
 
 /** SM4-CBC for texts of whole blocks of 16 bytes: `SM4/CBC/NoPadding` of Java. It cannot notice a wrong key. */
-export const portableSm4CbcNoPadding: CbcEngine = /* @__PURE__ */ portableCbc(
+export const portableSm4CbcNoPadding: WithBytes<CbcEngine> = /* @__PURE__ */ portableCbc(
   { keyBytes: KEY_BYTES, blockBytes: BLOCK_BYTES },
   sm4,
   'none',
 )
 
-export type { EcbEngine }
+/** SM4-CTR in portable code. It does not detect changes: use SM4-GCM where you have the choice. */
+export const portableSm4Ctr: CtrEngine = /* @__PURE__ */ checkedCtr(
+  '@bcos-ts/crypto',
+  (key, iv, input) => {
+    const roundKeys = expandKey(key)
+    const counter = new Uint8Array(iv)
+    const stream = new Uint8Array(BLOCK_BYTES)
+    const output = new Uint8Array(input.length)
+    for (let at = 0; at < input.length; at += BLOCK_BYTES) {
+      crypt(roundKeys, counter, 0, stream)
+      const end = Math.min(BLOCK_BYTES, input.length - at)
+      for (let i = 0; i < end; i++) output[at + i] = input[at + i]! ^ stream[i]!
+      for (let i = BLOCK_BYTES - 1, carry = 1; i >= 0 && carry > 0; i--) {
+        carry += counter[i]!
+        counter[i] = carry
+        carry >>= 8
+      }
+    }
+    return output
+  },
+)
+
+export type { CtrEngine, EcbEngine }
 
 function eachBlock(
   cipher: BlockCipher,
@@ -146,7 +189,7 @@ function eachBlock(
  * SM4-ECB, the default of Hutool. **For exchange only**, with programs that demand it: equal blocks give equal cipher
  * text, and changes are not detected. Use SM4-GCM where you have the choice.
  */
-export const portableSm4Ecb: EcbEngine = /* @__PURE__ */ refusingIv({
+export const portableSm4Ecb: WithBytes<EcbEngine> = /* @__PURE__ */ refusingIv({
   encrypt: (key, plain) =>
     eachBlock(sm4(key), 'encryptBlock', pad(bytesArgument(plain, 'plain'), BLOCK_BYTES)),
   decrypt: (key, cipherText) =>
@@ -157,7 +200,7 @@ export const portableSm4Ecb: EcbEngine = /* @__PURE__ */ refusingIv({
 })
 
 /** {@link portableSm4Ecb} for texts of whole blocks of 16 bytes: `SM4/ECB/NoPadding` of Java. It cannot notice a wrong key. */
-export const portableSm4EcbNoPadding: EcbEngine = /* @__PURE__ */ refusingIv({
+export const portableSm4EcbNoPadding: WithBytes<EcbEngine> = /* @__PURE__ */ refusingIv({
   encrypt: (key, plain) => eachBlock(sm4(key), 'encryptBlock', blocksArgument(plain, BLOCK_BYTES)),
   decrypt: (key, cipherText) =>
     eachBlock(sm4(key), 'decryptBlock', blocksArgument(cipherText, BLOCK_BYTES)),

@@ -46,7 +46,9 @@ describe('entries of the package', () => {
     // The codes of errors are a type, so nothing of error-guide.ts is loaded.
     expect(filesOf('./sm4')).toEqual([
       'arguments.ts',
+      'bytes.ts',
       'cbc.ts',
+      'ctr.ts',
       'ecb.ts',
       'error-guide.ts',
       'errors.ts',
@@ -54,6 +56,7 @@ describe('entries of the package', () => {
     ])
     const sm2 = [
       'arguments.ts',
+      'bytes.ts',
       'checked-hash.ts',
       'der/signature.ts',
       'error-guide.ts',

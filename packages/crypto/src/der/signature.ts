@@ -5,6 +5,7 @@
  */
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { assertChoice } from '../arguments.ts'
+import type { Bytes } from '../bytes.ts'
 
 function integerOf(value: Uint8Array): Uint8Array {
   let start = 0
@@ -19,7 +20,7 @@ function integerOf(value: Uint8Array): Uint8Array {
 }
 
 /** DER of r || s (64 bytes). The recovery id or the key that follows them on a chain is left out. */
-export function signatureToDer(signature: Uint8Array): Uint8Array {
+export function signatureToDer(signature: Uint8Array): Bytes {
   signature = bytesArgument(signature, 'signature')
   assertChoice(signature.length, 'the length of the signature', [64, 65, 128])
   const r = integerOf(signature.subarray(0, 32))
@@ -50,7 +51,7 @@ function readInteger(der: Uint8Array, at: number, target: Uint8Array): number {
 }
 
 /** r || s of strict DER with values below 2^256; `undefined` for anything else. */
-export function signatureFromDer(der: Uint8Array): Uint8Array | undefined {
+export function signatureFromDer(der: Uint8Array): Bytes | undefined {
   der = bytesArgument(der, 'der')
   if (der[0] !== 0x30 || der[1] !== der.length - 2) return undefined
   const signature = new Uint8Array(64)

@@ -4,6 +4,7 @@
  */
 import { bigIntToMinimalBytes, compareBytes, concatBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
+import { type Bytes, withBytes } from '../bytes.ts'
 import { contextTag, TAG } from './tag.ts'
 
 function lengthOf(length: number): Uint8Array {
@@ -13,54 +14,54 @@ function lengthOf(length: number): Uint8Array {
 }
 
 /** An element with any tag and the given content. */
-export function element(tag: number, ...content: readonly Uint8Array[]): Uint8Array {
+export function element(tag: number, ...content: readonly Uint8Array[]): Bytes {
   const body = concatBytes(
     ...content.map((part) => bytesArgument(part, 'the content of an element')),
   )
-  return concatBytes(Uint8Array.of(tag), lengthOf(body.length), body)
+  return withBytes(concatBytes(Uint8Array.of(tag), lengthOf(body.length), body))
 }
 
 /** Wraps elements that are already encoded, in the given order. */
-export function sequence(...content: readonly Uint8Array[]): Uint8Array {
+export function sequence(...content: readonly Uint8Array[]): Bytes {
   return element(TAG.sequence, ...content)
 }
 
 /** SET OF, sorted as DER requires (X.690 §11.6). */
-export function setOf(...content: readonly Uint8Array[]): Uint8Array {
+export function setOf(...content: readonly Uint8Array[]): Bytes {
   return element(TAG.set, ...content.toSorted(compareBytes))
 }
 
-export function explicit(n: number, content: Uint8Array): Uint8Array {
+export function explicit(n: number, content: Uint8Array): Bytes {
   return element(contextTag(n), content)
 }
 
 /** A non-negative integer. */
-export function integer(value: bigint | number): Uint8Array {
+export function integer(value: bigint | number): Bytes {
   const bytes = bigIntToMinimalBytes(BigInt(value))
   const needsZero = bytes.length === 0 || (bytes[0] ?? 0) >= 0x80
   return element(TAG.integer, needsZero ? Uint8Array.of(0) : EMPTY_BYTES, bytes)
 }
 
-export function boolean(value: boolean): Uint8Array {
+export function boolean(value: boolean): Bytes {
   return element(TAG.boolean, Uint8Array.of(value ? 0xff : 0))
 }
 
 /** The NULL of ASN.1. */
-export function nothing(): Uint8Array {
+export function nothing(): Bytes {
   return element(TAG.null)
 }
 
 /** Wraps bytes that DER does not interpret. */
-export function octetString(bytes: Uint8Array): Uint8Array {
+export function octetString(bytes: Uint8Array): Bytes {
   return element(TAG.octetString, bytes)
 }
 
 /** A bit string. `unusedBits` is the number of unused bits in the last byte. */
-export function bitString(bytes: Uint8Array, unusedBits: number = 0): Uint8Array {
+export function bitString(bytes: Uint8Array, unusedBits: number = 0): Bytes {
   return element(TAG.bitString, Uint8Array.of(unusedBits), bytes)
 }
 
-export function utf8String(text: string): Uint8Array {
+export function utf8String(text: string): Bytes {
   return element(TAG.utf8String, utf8(text))
 }
 
@@ -76,12 +77,12 @@ export function bmpText(text: string): Uint8Array {
 }
 
 /** BMPString, as PKCS#12 writes names. */
-export function bmpString(text: string): Uint8Array {
+export function bmpString(text: string): Bytes {
   return element(TAG.bmpString, bmpText(text))
 }
 
 /** `1.2.840.…` */
-export function oid(text: string): Uint8Array {
+export function oid(text: string): Bytes {
   const [first = 0, second = 0, ...rest] = text.split('.').map(Number)
   const bytes: number[] = []
   for (const arc of [40 * first + second, ...rest]) {
@@ -95,12 +96,12 @@ export function oid(text: string): Uint8Array {
 }
 
 /** AlgorithmIdentifier. */
-export function algorithm(name: string, parameters: Uint8Array = EMPTY_BYTES): Uint8Array {
+export function algorithm(name: string, parameters: Uint8Array = EMPTY_BYTES): Bytes {
   return sequence(oid(name), parameters)
 }
 
 /** Time in a certificate, with seconds: two-digit years up to 2049, four digits after (RFC 5280 §4.1.2.5). */
-export function time(ms: number): Uint8Array {
+export function time(ms: number): Bytes {
   const [date = '', clock = ''] = new Date(ms).toISOString().split('T')
   const digits = `${date.replaceAll('-', '')}${clock.slice(0, 8).replaceAll(':', '')}Z`
   const year = Number(digits.slice(0, 4))

@@ -62,8 +62,19 @@ function convert(bytes: Uint8Array, at: number, limit: number, depth: number): P
 
 /** Joins the pieces of a string. Other elements keep their children. */
 function join(tag: number, children: readonly Uint8Array[]): Uint8Array {
-  if (tag !== OCTET_STRING_IN_PIECES) return element(tag, ...children)
-  return element(TAG.octetString, ...children.map(contentOf))
+  if (tag !== OCTET_STRING_IN_PIECES) return element(tag, joinBytes(children))
+  return element(TAG.octetString, joinBytes(children.map(contentOf)))
+}
+
+/** `concatBytes` for more pieces than a call can have arguments. */
+export function joinBytes(pieces: readonly Uint8Array[]): Uint8Array {
+  const whole = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0))
+  let at = 0
+  for (const piece of pieces) {
+    whole.set(piece, at)
+    at += piece.length
+  }
+  return whole
 }
 
 function contentOf(octetString: Uint8Array): Uint8Array {

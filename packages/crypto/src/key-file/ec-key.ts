@@ -4,6 +4,7 @@
  */
 import { concatBytes, equalBytes } from '@bcos-ts/common'
 import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
+import type { Bytes } from '../bytes.ts'
 import { type Curve, curveOid, publicKeyOf } from '../curve.ts'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
@@ -69,7 +70,7 @@ function readAlgorithm(reader: DerReader): Curve {
 }
 
 /** SubjectPublicKeyInfo. */
-export function encodeSpki(key: EcPublicKey): Uint8Array {
+export function encodeSpki(key: EcPublicKey): Bytes {
   return der.sequence(algorithmOf(key.curve), pointBits(key.publicKey))
 }
 
@@ -85,7 +86,7 @@ export function decodeSpki(bytes: Uint8Array): EcPublicKey {
 }
 
 /** ECPrivateKey of SEC 1. Includes the curve unless the enclosing structure names it. */
-export function encodeSec1(key: EcKeyPair, withCurve: boolean = true): Uint8Array {
+export function encodeSec1(key: EcKeyPair, withCurve: boolean = true): Bytes {
   const curve = withCurve ? [der.explicit(0, der.oid(curveOid(key.curve)))] : []
   const point = der.explicit(1, pointBits(key.publicKey))
   return der.sequence(
@@ -123,7 +124,7 @@ export function decodeSec1(bytes: Uint8Array, outer?: Curve): EcKeyPair {
 }
 
 /** PrivateKeyInfo of PKCS#8, not encrypted. */
-export function encodePkcs8(key: EcKeyPair): Uint8Array {
+export function encodePkcs8(key: EcKeyPair): Bytes {
   const inner = der.octetString(encodeSec1(key, false))
   return der.sequence(der.integer(0), algorithmOf(key.curve), inner)
 }

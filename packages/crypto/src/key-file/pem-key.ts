@@ -14,6 +14,7 @@ import {
   encodeSpki,
 } from './ec-key.ts'
 import { decryptLegacyPem, isLegacyEncrypted } from './legacy-pem.ts'
+import { adviceForLabel } from './other-kinds.ts'
 import { encryptPbes2 } from './pbe.ts'
 import { decryptPrivateKeyInfo } from './pkcs12.ts'
 
@@ -112,7 +113,9 @@ function readLegacy(block: PemBlock, password: string | undefined): EcKeyPair {
 
 /** The first public key of a PEM text. Throws as {@link privateKeyFromPem} does. */
 export function publicKeyFromPem(text: string): EcPublicKey {
-  const block = decodePem(text).find(({ label }) => label === 'PUBLIC KEY')
-  if (block === undefined) throw new InvalidPemError('no public key found')
-  return decodeSpki(block.der)
+  const blocks = decodePem(text)
+  const block = blocks.find(({ label }) => label === 'PUBLIC KEY')
+  if (block !== undefined) return decodeSpki(block.der)
+  const advice = adviceForLabel(blocks[0].label, 'public')
+  throw new InvalidPemError(`no public key found${advice === undefined ? '' : `: ${advice}`}`)
 }

@@ -5,6 +5,7 @@
 import { concatBytes, equalBytes, type RandomSource, systemRandom } from '@bcos-ts/common'
 import { bytesArgument, textArgument } from '@bcos-ts/common/internal'
 import { sha1 } from '@noble/hashes/legacy.js'
+import type { Bytes } from '../bytes.ts'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
 import { contextTag, implicitTag, TAG } from '../der/tag.ts'
@@ -55,11 +56,7 @@ export interface Pkcs12Options {
  * Creates a store with one key: pbeWithSHAAnd3-KeyTripleDES-CBC and a SHA-1 MAC, 2,048 rounds each. All tools of 2.x
  * read this format. Choose a long password: the scheme is weak against guessing.
  */
-export function encodePkcs12(
-  key: EcKeyPair,
-  password: string,
-  options: Pkcs12Options = {},
-): Uint8Array {
+export function encodePkcs12(key: EcKeyPair, password: string, options: Pkcs12Options = {}): Bytes {
   password = textArgument(password, 'password')
   const { name = DEFAULT_NAME, random = systemRandom } = options
   const salts = { key: random.bytes(SALT_BYTES), mac: random.bytes(SALT_BYTES) }

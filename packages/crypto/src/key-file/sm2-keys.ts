@@ -2,9 +2,10 @@
  * SM2 keys as other libraries hand them over: as bytes, or as text in hexadecimal digits, base64 or PEM.
  * @module
  */
-import { fromHex } from '@bcos-ts/common'
+import { bytesToText, fromHex } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { assertChoice } from '../arguments.ts'
+import type { Bytes } from '../bytes.ts'
 import { decodePem, fromBase64 } from '../der/pem.ts'
 import { TAG } from '../der/tag.ts'
 import { InvalidKeyError } from '../errors.ts'
@@ -18,6 +19,10 @@ import {
   type EcPublicKey,
   encodeSpki,
 } from './ec-key.ts'
+import { adviceForLabel, labelOfDer } from './other-kinds.ts'
+
+const PEM_START = '-----BEGIN '
+const BARE_BYTES_MAX = 65
 
 /** X || Y (64 bytes), the same behind 04 (65), X behind 02 or 03 (33), or SubjectPublicKeyInfo in DER. */
 export type Sm2PublicKeyFormat = 'plain' | 'uncompressed' | 'compressed' | 'spki'
@@ -27,7 +32,7 @@ export type Sm2PublicKeyFormat = 'plain' | 'uncompressed' | 'compressed' | 'spki
  * without a password. Throws `CRYPTO_INVALID_KEY`, and the errors of `decodePkcs8`.
  */
 export function sm2KeyPairOf(secretKey: Uint8Array | string): EcKeyPair {
-  const bytes = bytesOfKey(secretKey, 'secretKey')
+  const bytes = bytesOfKey(secretKey, 'private')
   return isPrivateKeyDer(bytes)
     ? onSm2(decodePrivateKey(bytes))
     : ecKeyPair('sm2', sm2SecretArgument(bytes))
@@ -42,16 +47,16 @@ export function isPrivateKeyDer(key: Uint8Array): boolean {
 export function sm2PublicKeyOf(
   publicKey: Uint8Array | string,
   format: Sm2PublicKeyFormat = 'plain',
-): Uint8Array {
+): Bytes {
   assertChoice(format, 'format', ['plain', 'uncompressed', 'compressed', 'spki'])
-  const bytes = bytesOfKey(publicKey, 'publicKey')
+  const bytes = bytesOfKey(publicKey, 'public')
   const isDer = bytes.length !== 64 && bytes[0] === TAG.sequence
   const point = sm2PointOf(isDer ? onSm2(decodeSpki(bytes)).publicKey : bytes)
   if (point === undefined)
     throw new InvalidKeyError('SM2', 'the public key is not a point of the curve')
   const encoded = point.toBytes(format === 'compressed')
   if (format === 'spki') return encodeSpki({ curve: 'sm2', publicKey: encoded.subarray(1) })
-  return format === 'plain' ? encoded.slice(1) : encoded
+  return encoded.slice(format === 'plain' ? 1 : 0)
 }
 
 function onSm2<T extends EcPublicKey>(key: T): T {
@@ -59,17 +64,40 @@ function onSm2<T extends EcPublicKey>(key: T): T {
   throw new InvalidKeyError('SM2', `it is a key of ${key.curve}`)
 }
 
-function bytesOfKey(key: Uint8Array | string, argument: string): Uint8Array {
-  if (typeof key !== 'string') return bytesArgument(key, argument)
-  const digits = /^(?:0x)?([0-9a-f]+)$/i.exec(key.trim())?.[1]
+/** Returns the bytes of a key. For a certificate or another kind of key, the error names the remedy. */
+function bytesOfKey(key: Uint8Array | string, wanted: 'public' | 'private'): Uint8Array {
+  const argument = wanted === 'public' ? 'publicKey' : 'secretKey'
+  const bytes = typeof key === 'string' ? bytesOfText(key, wanted) : bytesArgument(key, argument)
+  // A bare number or point may begin like DER by chance.
+  if (bytes.length <= BARE_BYTES_MAX) return bytes
+  const label = labelOfDer(bytes)
+  const advice = label && adviceForLabel(label, wanted)
+  if (advice !== undefined) throw new InvalidKeyError('SM2', advice)
+  const text = label === undefined ? bytesToText(bytes) : ''
+  return text.includes(PEM_START) ? bytesOfKey(text, wanted) : bytes
+}
+
+function bytesOfText(text: string, wanted: 'public' | 'private'): Uint8Array {
+  const digits = /^(?:0x)?([0-9a-f]+)$/i.exec(text.trim())?.[1]
   // Java prints one number in sixteen with an odd count of digits.
   if (digits !== undefined) return fromHex(digits.length % 2 === 0 ? digits : `0${digits}`)
-  const block =
-    key.includes('-----BEGIN ') && decodePem(key).find(({ label }) => label.endsWith(' KEY'))
-  if (block) return block.der
+  if (text.includes(PEM_START)) return bytesOfPem(text, wanted)
   try {
-    return fromBase64(key)
+    return fromBase64(text)
   } catch {
     throw new InvalidKeyError('SM2', 'the text is not a key in hexadecimal digits, base64 or PEM')
   }
+}
+
+function bytesOfPem(text: string, wanted: 'public' | 'private'): Uint8Array {
+  const blocks = decodePem(text)
+  const block =
+    blocks.find(({ label }) => adviceForLabel(label, wanted) === undefined) ??
+    blocks.find(({ label }) => label.endsWith(' KEY')) ??
+    blocks[0]
+  const label = block.headers.has('DEK-Info') ? 'ENCRYPTED PRIVATE KEY' : block.label
+  // Some tools write a wrong label before a key, so its content decides.
+  const advice = /^(?:EC |SM2 )?P\w+ KEY$/.test(label) ? undefined : adviceForLabel(label, wanted)
+  if (advice !== undefined) throw new InvalidKeyError('SM2', advice)
+  return block.der
 }

@@ -26,10 +26,13 @@ export {
   opensslAes256Cbc,
   opensslSm4Cbc,
   opensslSm4CbcNoPadding,
+  opensslSm4Ctr,
   opensslSm4Ecb,
   opensslSm4EcbNoPadding,
 } from './openssl-ciphers.ts'
 export { type NodeSm2, nodeSm2 } from './node-sm2.ts'
+export { nodePkcs7Engines } from './node-pkcs7.ts'
+export { nodeSm3Kdf } from './node-sm3-kdf.ts'
 export { nodeSm4Gcm } from './node-sm4-gcm.ts'
 export { allVerifiers, authoritySigner } from './outside-authority.ts'
 export { generateRsaKey, type RsaKey, rsaKeyFromPem, rsaVerifier } from './rsa.ts'

@@ -1,4 +1,5 @@
 import { equalBytes } from '@bcos-ts/common'
+import type { WithBytes } from '../bytes.ts'
 import { type GcmEngine, portableSm4Gcm } from '../sm4-gcm.ts'
 import { wasmSm4Gcm } from '../wasm/sm4-gcm.ts'
 
@@ -11,7 +12,7 @@ function worksWell(engine: GcmEngine): boolean {
 }
 
 /** SM4-GCM in WebAssembly, or in portable code. No version of Node.js up to 24 has it in its OpenSSL. */
-export function nodeSm4Gcm(): GcmEngine {
+export function nodeSm4Gcm(): WithBytes<GcmEngine> {
   const engine = wasmSm4Gcm()
   return engine !== undefined && worksWell(engine) ? engine : portableSm4Gcm
 }

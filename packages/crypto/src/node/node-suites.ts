@@ -1,4 +1,5 @@
 import { concatBytes, equalBytes } from '@bcos-ts/common'
+import { type WithBytes, withBytes } from '../bytes.ts'
 import { createGuomiSuite, type GuomiEngines, portableSm3 } from '../guomi.ts'
 import type { HashEngine } from '../hash.ts'
 import {
@@ -94,10 +95,12 @@ function keccak256Engine(): HashEngine {
 }
 
 /** SM3 with the fastest engine that works here. Keep the result, because each call tests the engines. */
-export function nodeSm3(): HashEngine {
+export function nodeSm3(): WithBytes<HashEngine> {
   const wasm = testedHash(attempt(wasmSm3), portableSm3)
   const native = wasm && withNativeHash(wasm, loadAddon()?.sm3)
-  return native ?? sm3BySize(wasm, testedHash(attempt(opensslSm3), portableSm3)) ?? portableSm3
+  return withBytes(
+    native ?? sm3BySize(wasm, testedHash(attempt(opensslSm3), portableSm3)) ?? portableSm3,
+  )
 }
 
 function standardSuite(): BatchSuite {

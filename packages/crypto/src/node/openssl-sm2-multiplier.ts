@@ -5,7 +5,9 @@ import * as der from '../der/write.ts'
 import type { Sm2Multiplier } from '../sm2-encryption.ts'
 import { plainSm2Key, sm2SecretArgument } from '../sm2-forms.ts'
 import { Sm2Point } from '../sm2.ts'
+import { sm3 } from '../sm3.ts'
 import { opensslSm2PublicKey } from './openssl-sm2.ts'
+import { opensslSm3 } from './openssl-sm3.ts'
 
 const PRIME_FIELD = '1.2.840.10045.1.1'
 const POINT_BYTES = 64
@@ -28,6 +30,7 @@ export function opensslSm2Multiplier(): Sm2Multiplier | undefined {
 
   const multiplier: Sm2Multiplier = {
     publicKey: opensslSm2PublicKey,
+    hash: opensslSm3()?.hash ?? sm3,
     multiply(publicKey, secretKey) {
       secretKey = sm2SecretArgument(secretKey)
       const point = plainSm2Key(publicKey)

@@ -7,6 +7,7 @@ import {
   type KeyObject,
 } from 'node:crypto'
 import { bytesToText, concatBytes, equalBytes, fromHex, LruMap } from '@bcos-ts/common'
+import type { Bytes, WithBytes } from '../bytes.ts'
 import { signatureFromDer, signatureToDer } from '../der/signature.ts'
 import { InvalidKeyError } from '../errors.ts'
 import { copyOfKeys } from '../key-arguments.ts'
@@ -54,7 +55,7 @@ function prepareSecret(keys: Sm2KeyPair): Prepared {
  *
  * Z is added to the message here, because the one-shot functions of `node:crypto` use an empty user id.
  */
-export function opensslSm2(): Sm2Engine | undefined {
+export function opensslSm2(): WithBytes<Sm2Engine> | undefined {
   if (!getCurves().includes('SM2') || !getHashes().includes('sm3')) return undefined
   const signers = new WeakMap<Uint8Array, Prepared & Sm2KeyPair>()
   const verifiers = new LruMap<string, Prepared>(PUBLIC_KEYS_KEPT)
@@ -100,7 +101,7 @@ export function opensslSm2(): Sm2Engine | undefined {
   }
 }
 
-export function opensslSm2PublicKey(secretKey: Uint8Array): Uint8Array {
+export function opensslSm2PublicKey(secretKey: Uint8Array): Bytes {
   secretKey = sm2SecretArgument(secretKey)
   const ecdh = createECDH('SM2')
   ecdh.setPrivateKey(secretKey)

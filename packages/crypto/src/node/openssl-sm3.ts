@@ -1,5 +1,6 @@
 import { getHashes, hash } from 'node:crypto'
 import { bytesArgument } from '@bcos-ts/common/internal'
+import { type WithBytes, withBytes } from '../bytes.ts'
 import type { HashEngine } from '../hash.ts'
 
 function sm3(message: Uint8Array): Uint8Array {
@@ -8,6 +9,6 @@ function sm3(message: Uint8Array): Uint8Array {
 }
 
 /** SM3 of Node's OpenSSL; `undefined` if it was built without. */
-export function opensslSm3(): HashEngine | undefined {
-  return getHashes().includes('sm3') ? { engine: 'node:crypto', hash: sm3 } : undefined
+export function opensslSm3(): WithBytes<HashEngine> | undefined {
+  return getHashes().includes('sm3') ? withBytes({ engine: 'node:crypto', hash: sm3 }) : undefined
 }

@@ -1,4 +1,5 @@
 import { bytesArgument } from '@bcos-ts/common/internal'
+import { type WithBytes, withBytes } from '../bytes.ts'
 import type { HashEngine } from '../hash.ts'
 import { lengthsArgument } from '../many.ts'
 import { KECCAK256_WASM } from './binaries/keccak256.ts'
@@ -102,13 +103,13 @@ const sm3Source = /* @__PURE__ */ wasmSource<HashExports>(SM3_WASM)
  * keccak256 in WebAssembly; `undefined` where the platform has none. The module is small enough to compile on the main
  * thread of every browser.
  */
-export function wasmKeccak256(): HashEngine | undefined {
+export function wasmKeccak256(): WithBytes<HashEngine> | undefined {
   const exports = keccak256Source.instance()
-  return exports && engineOf(exports, 136)
+  return exports && withBytes(engineOf(exports, 136))
 }
 
 /** SM3 in WebAssembly; `undefined` where the platform has none. Small enough for main threads too. */
-export function wasmSm3(): HashEngine | undefined {
+export function wasmSm3(): WithBytes<HashEngine> | undefined {
   const exports = sm3Source.instance()
-  return exports && engineOf(exports, 64)
+  return exports && withBytes(engineOf(exports, 64))
 }

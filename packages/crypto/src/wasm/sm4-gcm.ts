@@ -1,5 +1,6 @@
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { sizeError } from '../arguments.ts'
+import { type WithBytes, withBytes } from '../bytes.ts'
 import { blocksArgument, cipherArgument } from '../cbc.ts'
 import {
   firstCounter,
@@ -222,9 +223,9 @@ const source = /* @__PURE__ */ wasmSource<GcmExports>(SM4_GCM_WASM)
 /**
  * SM4-GCM in WebAssembly, whose time depends on lengths only; `undefined` where the platform has no WebAssembly with vectors.
  */
-export function wasmSm4Gcm(): GcmEngine | undefined {
+export function wasmSm4Gcm(): WithBytes<GcmEngine> | undefined {
   const exports = source.instance()
-  return exports && engineOf(exports)
+  return exports && withBytes(engineOf(exports))
 }
 
 /** Decrypts whole blocks, whose number a text of 64 KiB limits. Padding is left to the caller. */

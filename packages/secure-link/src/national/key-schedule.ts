@@ -3,11 +3,11 @@
  * GB/T 38636-2020 §6.5).
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, concatBytes, utf8 } from '@bcos-ts/common'
+import { concatBytes, utf8 } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
-import { sm2PointOf, sm2Z } from '@bcos-ts/crypto/sm2'
+import { agreedPoint } from '@bcos-ts/crypto/internal/agreement'
+import { sm2Z } from '@bcos-ts/crypto/sm2'
 import { type Sm2Multiplier, portableSm2Multiplier, sm2Kdf } from '@bcos-ts/crypto/sm2-encryption'
-import { agreementScalar } from './agreement-scalar.ts'
 import { Alert, refusal } from './alert.ts'
 import type { RecordEngine } from './engine-ports.ts'
 import type { Suite } from './profile.ts'
@@ -30,32 +30,20 @@ export interface Agreement {
   readonly isInitiator: boolean
 }
 
-/** 2^127 and the lower 127 bits of an ephemeral point's X. */
-function reduced(publicKey: Uint8Array): bigint {
-  const half = 1n << 127n
-  return half + (bytesToBigInt(publicKey.subarray(0, 32)) & (half - 1n))
-}
-
-function pointOf(publicKey: Uint8Array | undefined) {
-  const point = publicKey && sm2PointOf(publicKey)
-  if (point !== undefined) return point
-  throw refusal('a key is not a point of the curve', Alert.illegalParameter)
-}
-
 export function preMasterSecret(
   { own, peer, isInitiator }: Agreement,
-  { multiply }: Pick<Sm2Multiplier, 'multiply'> = portableSm2Multiplier,
+  multiplier: Pick<Sm2Multiplier, 'multiply'> = portableSm2Multiplier,
 ): Uint8Array {
-  const t = agreementScalar(
-    own.encryption.secretKey,
-    own.ephemeral.secretKey,
-    reduced(own.ephemeral.publicKey),
+  const shared = agreedPoint(
+    { lasting: own.encryption, ephemeral: own.ephemeral },
+    { lasting: peer.encryption, ephemeral: peer.ephemeral },
+    multiplier,
   )
-  const part = multiply(peer.ephemeral, bigIntToBytes(reduced(peer.ephemeral), 32))
-  const theirs = pointOf(peer.encryption).add(pointOf(part))
-  if (t === undefined || theirs.is0()) throw refusal('no common key', Alert.illegalParameter)
-  const shared = multiply(theirs.toBytes(false).subarray(1), t)
-  if (shared === undefined) throw refusal('no common key', Alert.illegalParameter)
+  if (shared === undefined)
+    throw refusal(
+      'a key is not a point of the curve, or gives no common key',
+      Alert.illegalParameter,
+    )
   const ownZ = sm2Z(own.encryption.publicKey)
   const peerZ = sm2Z(peer.encryption)
   const identities = isInitiator ? [ownZ, peerZ] : [peerZ, ownZ]

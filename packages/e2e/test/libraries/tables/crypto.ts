@@ -9,15 +9,19 @@ import { createDiskCipher, uniformKey } from '@bcos-ts/crypto/disk-encryption'
 import { createEntryCipher, portableBlockEngines } from '@bcos-ts/crypto/entry-cipher'
 import * as keyFile from '@bcos-ts/crypto/key-file'
 import * as node from '@bcos-ts/crypto/node'
+import * as pkcs7 from '@bcos-ts/crypto/pkcs7'
 import { sharedSecretOf } from '@bcos-ts/crypto/pkcs11'
 import { portablePointSums } from '@bcos-ts/crypto/point-sums'
 import * as secp256k1 from '@bcos-ts/crypto/secp256k1'
 import * as sm2 from '@bcos-ts/crypto/sm2'
+import { respondToSm2Agreement } from '@bcos-ts/crypto/sm2-agreement'
 import * as encryption from '@bcos-ts/crypto/sm2-encryption'
 import { hmacSm3 } from '@bcos-ts/crypto/sm3'
+import { portableSm3Kdf } from '@bcos-ts/crypto/sm3-kdf'
 import {
   portableSm4Cbc,
   portableSm4CbcNoPadding,
+  portableSm4Ctr,
   portableSm4Ecb,
   portableSm4EcbNoPadding,
   sm4,
@@ -236,6 +240,13 @@ for (const step of ['encrypt', 'decrypt'] as const) {
   for (const [i, ecb] of present(portableSm4EcbNoPadding, node.opensslSm4EcbNoPadding()).entries())
     add(`ECB ${i} ${step}s without padding`, [16, 48], ecb[step].bind(ecb))
 }
+for (const ctr of present(portableSm4Ctr, node.opensslSm4Ctr()))
+  add(`CTR in ${ctr.engine}`, [16, 16, 35], ctr.encrypt.bind(ctr))
+for (const { engine, hmac, hkdf, kdf } of [portableSm3Kdf, node.nodeSm3Kdf()]) {
+  add(`HMAC in ${engine}`, [9, 35], hmac)
+  add(`HKDF in ${engine}`, [9, 9, 9], (secret, salt, info) => hkdf(secret, salt, info, 40))
+  add(`KDF in ${engine}`, [9], (secret) => kdf(secret, 40))
+}
 for (const withKey of present(wasm.wasmSm4CbcDecryption()))
   add('CBC in WebAssembly', [16, 16, 48], (key, iv, text) => withKey(key)(iv, text))
 for (const engine of [gcm.portableSm4Gcm, node.nodeSm4Gcm()]) {
@@ -338,6 +349,52 @@ addAll(x509, ['subjectKeyIdentifier', 'authorityKeyIdentifier'], spki)
 add('issueChannelLeaf', spki, (key) => x509.issueChannelLeaf(key, authority, validity))
 add('ecSigner', pair('guomi'), (secretKey, publicKey) =>
   later(x509.ecSigner({ ...keys, secretKey, publicKey }), (signer) => signer.sign(ones(9))),
+)
+const party = {
+  keys,
+  certificate: x509.issueLeaf({ name: 'a', role: 'sdk' }, keys, authority, validity),
+}
+const recipient = {
+  keys,
+  certificate: x509.issueLeaf({ name: 'a', role: 'ensdk' }, keys, authority, validity),
+}
+const fastEngines = node.nodePkcs7Engines()
+const signMessage = (content: Uint8Array) =>
+  pkcs7.signMessage(content, { signers: [party], atMs: 0 })
+const sealEnvelope = (content: Uint8Array) =>
+  pkcs7.sealEnvelope(content, {
+    ...fixed,
+    engines: fastEngines,
+    recipients: [recipient.certificate],
+  })
+add('signMessage', [35], signMessage)
+add('sealEnvelope', [35], sealEnvelope)
+add(
+  'verifyMessage',
+  (random) => [signMessage(random(35))],
+  (message) =>
+    pkcs7.verifyMessage(message, { engines: fastEngines, trustedSigners: [party.certificate] })
+      .content,
+)
+add(
+  'openEnvelope',
+  (random) => [sealEnvelope(random(35))],
+  (message) => pkcs7.openEnvelope(message, { engines: fastEngines, recipient }),
+)
+addAll(pkcs7, ['messageToPem'], [99])
+add(
+  'respondToSm2Agreement',
+  (random) => [...sm2Key(random), ...sm2Key(random)],
+  (ephemeralKey, peerPublicKey) =>
+    later(
+      respondToSm2Agreement(ephemeralKey, {
+        ...fixed,
+        keys,
+        peerPublicKey,
+        multiplier: fastEngines.multiplier,
+      }),
+      (side) => side.finishUnconfirmed(),
+    ),
 )
 addAll(der, ['sequence', 'octetString'], [200])
 add('bitString', [9], (bytes) => der.bitString(bytes))

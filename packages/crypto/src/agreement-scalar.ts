@@ -4,7 +4,7 @@
  * @module
  */
 import { bigIntToBytes } from '@bcos-ts/common'
-import { SM2_ORDER } from '@bcos-ts/crypto/sm2'
+import { SM2_ORDER } from './sm2.ts'
 
 const BYTES = 32
 const ORDER = /* @__PURE__ */ bigIntToBytes(SM2_ORDER, BYTES)

@@ -1,8 +1,8 @@
 import { bigIntToBytes } from '@bcos-ts/common'
-import { SM2_ORDER } from '@bcos-ts/crypto/sm2'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { agreementScalar } from './agreement-scalar.ts'
+import { SM2_ORDER } from './sm2.ts'
 
 const edges = [0n, 1n, 2n, SM2_ORDER >> 1n, 2n ** 255n, SM2_ORDER - 2n, SM2_ORDER - 1n]
 const secret = fc.oneof(fc.constantFrom(...edges), fc.bigInt(0n, SM2_ORDER - 1n))

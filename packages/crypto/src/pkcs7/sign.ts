@@ -1,0 +1,125 @@
+/**
+ * Writes SignedData (GB/T 35275-2017 §8, RFC 5652 §5).
+ * @module
+ */
+import { compareBytes, systemClock, toHex } from '@bcos-ts/common'
+import { bytesArgument, integerArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
+import { assertChoice, assertKnownOptions } from '../arguments.ts'
+import type { Bytes } from '../bytes.ts'
+import type { Certificate } from '../certificate/certificate.ts'
+import { OID } from '../der/oid.ts'
+import { signatureToDer } from '../der/signature.ts'
+import { contextTag } from '../der/tag.ts'
+import * as der from '../der/write.ts'
+import {
+  ATTRIBUTE,
+  type MessageOids,
+  SM2_SIGNATURE,
+  SM3_ALGORITHM,
+  typeOid,
+  writeContentInfo,
+} from './content-info.ts'
+import { type Pkcs7Engines, portablePkcs7Engines } from './engines.ts'
+import {
+  assertCertifiedKeys,
+  certificatesArgument,
+  type CertifiedKeys,
+  writeIdentifier,
+} from './party.ts'
+import { areSignedAttributes } from './signed-data.ts'
+
+/** The signers, and the form of the message. */
+export interface SignMessageOptions {
+  /** One or more. */
+  readonly signers: readonly CertifiedKeys[]
+  /** The authorities between the signers and the root. The message carries them, beside the signers' certificates. */
+  readonly intermediates?: readonly Certificate[]
+  /** Whether the content is left out, so that the verifier must get it otherwise. @default false */
+  readonly isDetached?: boolean
+  /** Whether the type and digest of the content and the time are signed, instead of the content itself. @default true */
+  readonly hasAttributes?: boolean
+  /** The time in the attributes, in milliseconds since 1970. By default, it is the present time. */
+  readonly atMs?: number
+  /** @default 'national' */
+  readonly oids?: MessageOids
+  /** Portable code by default. */
+  readonly engines?: Pkcs7Engines
+}
+
+const OPTIONS = [
+  'signers',
+  'intermediates',
+  'isDetached',
+  'hasAttributes',
+  'atMs',
+  'oids',
+  'engines',
+]
+/** The end of the year 9999, the last that DER can write. */
+const TIME_MS_MAX = 253_402_300_799_999
+
+const attribute = (type: string, value: Uint8Array) => der.sequence(der.oid(type), der.setOf(value))
+
+/** Signs content, and returns the message in DER. Throws `CRYPTO_INVALID_KEY`. */
+export function signMessage(content: Uint8Array, options: SignMessageOptions): Bytes {
+  content = bytesArgument(content, 'content')
+  assertKnownOptions(options, OPTIONS)
+  const { signers, intermediates = [], isDetached = false, hasAttributes = true } = options
+  const { oids = 'national', engines = portablePkcs7Engines } = options
+  assertChoice(isDetached, 'isDetached', [true, false])
+  assertChoice(hasAttributes, 'hasAttributes', [true, false])
+  const atMs = integerArgument(
+    options.atMs ?? Math.floor(systemClock.nowMs()),
+    'atMs',
+    0,
+    TIME_MS_MAX,
+  )
+  const given: unknown = signers
+  if (!Array.isArray(given) || given.length === 0)
+    throw new InvalidArgumentError(
+      'signers',
+      'must be an array of at least one { keys, certificate }',
+    )
+  for (const signer of signers) assertCertifiedKeys(signer, 'signing')
+
+  // Such a signature would also be valid for the content whose digest the bytes name.
+  if (!hasAttributes && areSignedAttributes(content))
+    throw new InvalidArgumentError(
+      'content',
+      'has the form of signed attributes, so it needs hasAttributes: true',
+    )
+
+  const dataType = typeOid('data', oids)
+  const attributes = hasAttributes
+    ? der.setOf(
+        attribute(ATTRIBUTE.contentType, dataType),
+        attribute(ATTRIBUTE.signingTime, der.time(atMs)),
+        attribute(ATTRIBUTE.messageDigest, der.octetString(engines.sm3(content))),
+      )
+    : undefined
+  const signed = attributes ?? content
+  const signerInfos = signers.map(({ keys, certificate }) =>
+    der.sequence(
+      der.integer(1),
+      writeIdentifier(certificate),
+      SM3_ALGORITHM,
+      // The attributes are signed as a SET, and stored under another tag.
+      ...(attributes ? [attributes.with(0, contextTag(0))] : []),
+      der.algorithm(oids === 'national' ? SM2_SIGNATURE : OID.sm2WithSm3),
+      der.octetString(signatureToDer(keys.token?.sign(signed) ?? engines.sm2.sign(signed, keys))),
+    ),
+  )
+  const certificates = [
+    ...signers.map((one) => one.certificate),
+    ...certificatesArgument(intermediates, 'intermediates'),
+  ]
+  const distinct = new Map(certificates.map((one) => [toHex(one.der), one.der]))
+  const body = der.sequence(
+    der.integer(1),
+    der.setOf(SM3_ALGORITHM),
+    der.sequence(dataType, ...(isDetached ? [] : [der.explicit(0, der.octetString(content))])),
+    der.element(contextTag(0), ...[...distinct.values()].toSorted(compareBytes)),
+    der.setOf(...signerInfos),
+  )
+  return writeContentInfo('signed', oids, body)
+}
