@@ -103,6 +103,11 @@ const LOSSES: readonly (readonly [before: string, after: string, loss: string])[
     'export function f(x: {}): void {}',
     'f(1).a: is gone',
   ],
+  [
+    'export function g(a: 1, b: 1): void {}',
+    'export function g(...a: [1]): void {}',
+    'g(2): is gone',
+  ],
   ["export type A = 'a' | 'b'", "export type A = 'a'", 'A: refuses "b"'],
 ]
 
@@ -117,6 +122,7 @@ const HARMLESS: readonly (readonly [before: string, after: string])[] = [
     'export declare function f(a: 1): 1',
     'export declare function f(): 2; export declare function f(a: 1): 1',
   ],
+  ['export function h(a: 1, b?: 1): void {}', 'export function h(...a: [1, 1?]): void {}'],
   ["export type A = 'a'", "export type A = 'a' | 'b'"],
 ]
 

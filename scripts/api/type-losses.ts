@@ -222,12 +222,13 @@ class Comparison {
   }
 
   #signature([before, now]: Pair<ts.Signature>, place: Place): void {
-    if (place.use === 'reads' && requiredCount(now) > requiredCount(before))
+    const [old, found] = this.#both([before, now], countsOf)
+    if (place.use === 'reads' && found.required > old.required)
       this.#lose(place, 'needs more arguments')
-    for (const position of before.parameters.keys()) {
+    for (let position = 0; position < old.all; position++) {
       const here = inside(place, `(${position + 1})`, true)
       const typeIn = (one: ts.Signature): ts.Type => one.getTypeParameterAtPosition(position)
-      if (position >= now.parameters.length) this.#lose(here, 'is gone')
+      if (position >= found.all) this.#lose(here, 'is gone')
       else this.#add([typeIn(before), typeIn(now)], here)
     }
     this.#add([before.getReturnType(), now.getReturnType()], inside(place, '()'))
@@ -292,3 +293,18 @@ const requiredCount = ({ declaration }: ts.Signature): number =>
   [...(declaration?.parameters ?? [])].filter(
     (one) => ts.isParameter(one) && !(one.questionToken ?? one.initializer ?? one.dotDotDotToken),
   ).length
+
+/** A rest parameter with the type of a tuple stands for one parameter for each element. */
+function countsOf(checker: ts.TypeChecker, signature: ts.Signature) {
+  const counts = { all: signature.parameters.length, required: requiredCount(signature) }
+  const last = signature.parameters.at(-1)
+  const declaration = last?.valueDeclaration
+  if (!last || !declaration || !ts.isParameter(declaration) || !declaration.dotDotDotToken)
+    return counts
+  const type = checker.getTypeOfSymbol(last)
+  if (!isReference(type) || !isTuple(type.target)) return counts
+  const { elementFlags, minLength } = type.target
+  return { all: counts.all - 1 + elementFlags.length, required: counts.required + minLength }
+}
+
+const isTuple = (type: ts.GenericType): type is ts.TupleType => 'elementFlags' in type
