@@ -11,13 +11,6 @@ import { checkedHash } from './checked-hash.ts'
 /** Signed results keep the rounds in integer registers. */
 const rotl = (x: number, bits: number): number => (x << bits) | (x >>> (32 - bits))
 
-/** Initial value, GB/T 32905-2016 §4.1. */
-// oxfmt-ignore
-const IV = /* @__PURE__ */ Uint32Array.from([
-  0x7380166f, 0x4914b2b9, 0x172442d7, 0xda8a0600,
-  0xa96f30bc, 0x163138aa, 0xe38dee4d, 0xb0fb0e4e,
-])
-
 /** `T_j <<< j` for all 64 rounds (§4.2), which saves one rotation per round. */
 const T = /* @__PURE__ */ (() =>
   Int32Array.from({ length: 64 }, (_, j) => rotl(j < 16 ? 0x79cc4519 : 0x7a879d8a, j % 32)))()
@@ -34,15 +27,15 @@ type State = [number, number, number, number, number, number, number, number]
 
 /** Streaming SM3. Most callers want {@link sm3}. */
 export class Sm3 extends HashMD<Sm3> {
-  // Eight numeric fields instead of an array, so that engines keep them in registers.
-  #a: number = IV[0]! | 0
-  #b: number = IV[1]! | 0
-  #c: number = IV[2]! | 0
-  #d: number = IV[3]! | 0
-  #e: number = IV[4]! | 0
-  #f: number = IV[5]! | 0
-  #g: number = IV[6]! | 0
-  #h: number = IV[7]! | 0
+  // Eight numeric fields instead of an array, so that engines keep them in registers. They start with the value of §4.1.
+  #a: number = 0x7380166f
+  #b: number = 0x4914b2b9
+  #c: number = 0x172442d7
+  #d: number = 0xda8a0600 | 0
+  #e: number = 0xa96f30bc | 0
+  #f: number = 0x163138aa
+  #g: number = 0xe38dee4d | 0
+  #h: number = 0xb0fb0e4e | 0
 
   constructor() {
     super(64, 32, 8, false)
