@@ -22,6 +22,18 @@ describe.each([portableSm4Ctr, opensslSm4Ctr()!])('SM4-CTR in $engine', (ctr) =>
     )
   })
 
+  it('gives the example of GB/T 17964-2021', () => {
+    const plain = fromHex(
+      '6bc1bee22e409f96e93d7e117393172aae2d8a571e03ac9c9eb76fac45af8e51' +
+        '30c81c46a35ce411e5fbc1191a0a52eff69f2445df4f9b17ad2b417be66c3710',
+    )
+    const iv = fromHex('f0f1f2f3f4f5f6f7f8f9fafbfcfdfeff')
+    expect(toHex(ctr.encrypt(fromHex('2b7e151628aed2a6abf7158809cf4f3c'), iv, plain))).toBe(
+      '14ae4a72b97a93ce1216ccd998e371c160f7ef8b6344bd6da1992505e5fc219b' +
+        '0bf057f86c5d75103c0f46519c7fb2e7292805035adb9a90ecef145359d7cf0e',
+    )
+  })
+
   it('agrees with Bouncy Castle where all 128 bits of the counter wrap', () => {
     const given = [new Uint8Array(16).fill(6), new Uint8Array(16).fill(255).with(15, 254)] as const
     expect(toHex(ctr.encrypt(...given, utf8(vectors.content)))).toBe(vectors.ctr)
