@@ -55,7 +55,7 @@ export function readAlgorithm(
   const parameters = reader.sequence()
   const oid = parameters.oid()
   if (known.includes(oid)) return { oid, parameters }
-  throw new UnsupportedError(what, `${oid}; messages must use SM2, SM3 and SM4`)
+  throw new UnsupportedError(what, `${oid}; messages must use SM2, SM3, and SM4 in CBC or ECB mode`)
 }
 
 export function writeContentInfo(type: ContentType, oids: MessageOids, body: Uint8Array): Bytes {
