@@ -1,5 +1,6 @@
 /**
- * Prints the table of the README, or the rows whose names contain the first argument. It measures the processor time of this process, and the libraries take turns, so that
+ * Prints the table of the README, or the rows whose names contain the first argument.
+ * It measures the processor time of this process, and the libraries take turns, so that
  * other programs on the machine disturb all of them alike. Each cell is the median of its rounds.
  * @module
  */
@@ -19,14 +20,19 @@ import {
 } from '@bcos-ts/crypto/node'
 import { portableSm2, type Sm2Verifier } from '@bcos-ts/crypto/sm2'
 import { respondToSm2Agreement } from '@bcos-ts/crypto/sm2-agreement'
-import { decryptSm2, encryptSm2, portableSm2Multiplier } from '@bcos-ts/crypto/sm2-encryption'
+import {
+  decryptSm2,
+  encryptSm2,
+  portableSm2Multiplier,
+  precomputedSm2Multiplier,
+} from '@bcos-ts/crypto/sm2-encryption'
 import { sm3 } from '@bcos-ts/crypto/sm3'
 import { portableSm3Kdf } from '@bcos-ts/crypto/sm3-kdf'
 import { portableSm4Cbc, portableSm4Ctr, portableSm4Ecb } from '@bcos-ts/crypto/sm4'
 import { portableSm4Gcm } from '@bcos-ts/crypto/sm4-gcm'
 import * as v2 from 'sm-crypto-v2'
 
-const ROUNDS = 7
+const ROUNDS = 11
 const ROUND_MICROSECONDS = 60_000
 /** These are more signers than the engines keep tables for. */
 const SIGNERS = 2000
@@ -59,6 +65,8 @@ const ephemeral = signers[2]!
 const agreeing = { keys, peerPublicKey: peer.publicKey }
 const pair = { privateKey: secretHex, publicKey: keys.point }
 const precomputed = v2.sm2.precomputePublicKey(keys.point)
+const withTable = { multiplier: precomputedSm2Multiplier(keys.publicKey, multiplier) }
+const portableWithTable = { multiplier: precomputedSm2Multiplier(keys.publicKey) }
 
 type Run = () => unknown
 type Signer = typeof keys
@@ -98,8 +106,8 @@ const CURVE_ROWS: Rows = {
   'SM2 verify, 2,000 keys in turn': verifications(SIGNERS),
   'SM2 verify, one key': verifications(1),
   'SM2 encrypt, one key': [
-    () => sm2.encrypt(message, keys.publicKey),
-    () => encryptSm2(message, keys.publicKey),
+    () => sm2.encrypt(message, keys.publicKey, withTable),
+    () => encryptSm2(message, keys.publicKey, portableWithTable),
     () => v2.sm2.doEncrypt(message, precomputed),
   ],
   'SM2 key agreement, one side': [

@@ -2,10 +2,10 @@
  * Encryption with SM2 (GB/T 32918.4-2016), in the formats of OpenSSL, Hutool, Bouncy Castle and sm-crypto.
  * @module
  */
-import { bytesToBigInt, type RandomSource, systemRandom } from '@bcos-ts/common'
+import { bytesToBigInt, equalBytes, type RandomSource, systemRandom } from '@bcos-ts/common'
 import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { concatBytes } from '@noble/hashes/utils.js'
-import { assertChoice, assertOptions } from './arguments.ts'
+import { assertChoice, assertOptions, objectArgument } from './arguments.ts'
 import { type Bytes, withBytes } from './bytes.ts'
 import { CipherError, InvalidKeyError } from './errors.ts'
 import type { HashFunction } from './hash.ts'
@@ -19,6 +19,7 @@ import {
   writeCipherText,
 } from './sm2-cipher-text.ts'
 import { plainSm2Key, sm2SecretArgument } from './sm2-forms.ts'
+import { multiplesOf } from './sm2-multiples.ts'
 import { portableSm2, sm2PointOf } from './sm2.ts'
 import { sm3 } from './sm3.ts'
 
@@ -44,6 +45,27 @@ export const portableSm2Multiplier: Sm2Multiplier = {
     const point = sm2PointOf(publicKey)
     return point?.multiply(bytesToBigInt(secretKey)).toBytes(false).slice(1)
   },
+}
+
+/**
+ * A multiplier for many encryptions to one recipient. Its table takes about half a second to build, and a few megabytes.
+ * The table is used in portable code, and `others` does all other work. Throws the errors of `sm2PublicKeyOf`.
+ */
+export function precomputedSm2Multiplier(
+  publicKey: Uint8Array,
+  others: Sm2Multiplier = portableSm2Multiplier,
+): Sm2Multiplier {
+  const { hash = sm3 } = objectArgument(others, 'others')
+  const recipient = sm2PublicKeyOf(bytesArgument(publicKey, 'publicKey'))
+  const times = multiplesOf(recipient)
+  return {
+    hash,
+    publicKey: (secretKey) => others.publicKey(secretKey),
+    multiply: (point, secretKey) =>
+      equalBytes(bytesArgument(point, 'publicKey'), recipient)
+        ? times(sm2SecretArgument(secretKey))
+        : others.multiply(point, secretKey),
+  }
 }
 
 /** The key derivation of GB/T 32918.4-2016 §5.4.3, also used by the key agreement. */

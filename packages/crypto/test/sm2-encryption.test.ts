@@ -1,10 +1,16 @@
-import { fromHex, systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { bigIntToBytes, fromHex, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import { sm2 as smCrypto } from 'sm-crypto'
 import { describe, expect, it } from 'vitest'
 import { opensslSm2Multiplier } from '../src/node/index.ts'
-import { decryptSm2, encryptSm2, portableSm2Multiplier, sm2Kdf } from '../src/sm2-encryption.ts'
-import { portableSm2, Sm2Point } from '../src/sm2.ts'
+import {
+  decryptSm2,
+  encryptSm2,
+  portableSm2Multiplier,
+  precomputedSm2Multiplier,
+  sm2Kdf,
+} from '../src/sm2-encryption.ts'
+import { portableSm2, SM2_ORDER, Sm2Point } from '../src/sm2.ts'
 
 const secretKey = fromHex('3945208f7b2144b13f36e38ac6d39f95889393692860b51a42fb81ef4df7c5b8')
 const publicKey = portableSm2.publicKey(secretKey)
@@ -49,6 +55,33 @@ describe('encryption with SM2', () => {
         expect.objectContaining({ code: expect.stringMatching(/^CRYPTO_/) as unknown }),
       )
     }
+  })
+})
+
+describe('a precomputed multiplier', () => {
+  const multiplier = precomputedSm2Multiplier(Uint8Array.of(4, ...publicKey))
+
+  it('gives the products of the portable one', () => {
+    const property = fc.property(fc.bigInt(1n, SM2_ORDER - 2n), (number) => {
+      const secret = bigIntToBytes(number, 32)
+      expect(multiplier.multiply(publicKey, secret)).toEqual(
+        portableSm2Multiplier.multiply(publicKey, secret),
+      )
+    })
+    fc.assert(property, { seed: 1, numRuns: 30, examples: [[1n], [SM2_ORDER - 2n]] })
+  })
+
+  it('encrypts for its recipient, and for others too', () => {
+    for (const secret of [secretKey, new Uint8Array(32).fill(1)]) {
+      const cipherText = encryptSm2(utf8('hello'), portableSm2.publicKey(secret), { multiplier })
+      expect(decryptSm2(cipherText, secret)).toEqual(utf8('hello'))
+    }
+  })
+
+  it('refuses what is no point, and the number 0', () => {
+    const invalid: unknown = expect.objectContaining({ code: 'CRYPTO_INVALID_KEY' })
+    expect(() => precomputedSm2Multiplier(new Uint8Array(64))).toThrow(invalid)
+    expect(() => multiplier.multiply(publicKey, new Uint8Array(32))).toThrow(invalid)
   })
 })
 
