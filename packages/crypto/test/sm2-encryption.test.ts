@@ -59,7 +59,9 @@ describe('encryption with SM2', () => {
 })
 
 describe('a precomputed multiplier', () => {
-  const multiplier = precomputedSm2Multiplier(Uint8Array.of(4, ...publicKey))
+  const overwritten = Uint8Array.of(4, ...publicKey)
+  const multiplier = precomputedSm2Multiplier(overwritten)
+  overwritten.fill(0)
 
   it('gives the products of the portable one', () => {
     const property = fc.property(fc.bigInt(1n, SM2_ORDER - 2n), (number) => {
@@ -78,7 +80,11 @@ describe('a precomputed multiplier', () => {
     }
   })
 
-  it('refuses what is no point, and the number 0', () => {
+  it('refuses text, what is no point, and the number 0', () => {
+    // @ts-expect-error -- the types refuse it too
+    expect(() => precomputedSm2Multiplier(toHex(publicKey))).toThrow(
+      expect.objectContaining({ code: 'COMMON_INVALID_ARGUMENT' }),
+    )
     const invalid: unknown = expect.objectContaining({ code: 'CRYPTO_INVALID_KEY' })
     expect(() => precomputedSm2Multiplier(new Uint8Array(64))).toThrow(invalid)
     expect(() => multiplier.multiply(publicKey, new Uint8Array(32))).toThrow(invalid)

@@ -190,15 +190,6 @@ for (const [i, { multiply }] of present(
 ).entries())
   add(`SM2 multiplier ${i}`, (random) => [...sm2Key(random), random(32)], multiply)
 add(
-  'precomputedSm2Multiplier',
-  () => [fastSm2.publicKey(ones(32))],
-  (key) =>
-    later(encryption.precomputedSm2Multiplier(key), ({ multiply }) =>
-      multiply(fastSm2.publicKey(ones(32)), ones(32)),
-    ),
-  { runs: 1 },
-)
-add(
   'encryptSm2',
   (random) => [random(1, 99), ...sm2Key(random)],
   (message, key) => fastSm2.encrypt(message, key, fixed),
@@ -413,4 +404,10 @@ add('DerReader', spki, (bytes) => new der.DerReader(bytes, 'key').element(), {
   view: 'The comment of DerElement says that it consists of views.',
 })
 
-export const table: Table = { rows, withoutRow: {} }
+export const table: Table = {
+  rows,
+  withoutRow: {
+    'Each call builds a table for half a second. Its own test passes text, and overwrites the key.':
+      ['precomputedSm2Multiplier'],
+  },
+}
