@@ -12,10 +12,8 @@ import {
 import { createOrderer, type OrdererInit, type OrdererStore } from '../../src/index.ts'
 import { USES_BUNDLES } from '../../src/ordering/links.ts'
 
-export const suite = createSimulatedSuite()
-export const KEYS = Array.from({ length: 9 }, (_, i) =>
-  suite.keyPair(new Uint8Array(32).fill(i + 1)),
-)
+const suite = createSimulatedSuite()
+const KEYS = Array.from({ length: 9 }, (_, i) => suite.keyPair(new Uint8Array(32).fill(i + 1)))
 export const keyOf = (member: number): Uint8Array => KEYS[member]!.publicKey
 export const memberOf = (key: Uint8Array): number =>
   KEYS.findIndex(({ publicKey }) => equalBytes(publicKey, key))

@@ -1,5 +1,5 @@
-import type { FunctionArguments, FunctionResults } from './abi-types.ts'
 import { describe, expectTypeOf, it } from 'vitest'
+import type { FunctionArguments, FunctionResults } from './abi-types.ts'
 
 /** A function that takes and returns one value of a type. */
 type Echo<TType extends string> = readonly [
