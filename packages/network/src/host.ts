@@ -232,12 +232,13 @@ export class P2pHost implements P2pNetwork {
       else if (nodeId !== this.self) this.#onUnreachable(nodeId, message)
     }
     if (sessions.length === 0) return
-    const bytes = this.#encode({ ...message, seq: this.#nextSeq() })
+    const { protocolId, packetType, payload } = message
+    const bytes = this.#encode({ protocolId, packetType, payload, seq: this.#nextSeq() })
     if (bytes === undefined) return
     for (const session of sessions) session.sendEncoded(bytes)
     const sent = bytes.length * sessions.length
-    this.#countOut(message.protocolId, sent)
-    for (const limiter of this.#outgoing(message.protocolId >>> 16)) limiter.acquire(sent)
+    this.#countOut(protocolId, sent)
+    for (const limiter of this.#outgoing(protocolId >>> 16)) limiter.acquire(sent)
   }
 
   configuredPeers(): readonly string[] {

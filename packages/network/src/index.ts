@@ -1,5 +1,6 @@
 /**
- * The P2P network of a BCOS node: authenticated sessions to its neighbours, frames, topics and AMOP.
+ * The P2P network of a BCOS node: authenticated sessions to its neighbours, frames, topics and AMOP. Other programs
+ * begin with `@bcos-ts/network/peer`.
  *
  * @example
  * ```ts

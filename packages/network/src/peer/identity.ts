@@ -1,4 +1,4 @@
-import { isBcosError, systemClock } from '@bcos-ts/common'
+import { equalBytes, isBcosError, systemClock } from '@bcos-ts/common'
 import { InvalidArgumentError, textArgument, typeNameOf } from '@bcos-ts/common/internal'
 import type { CertificateChainError } from '@bcos-ts/crypto'
 import {
@@ -72,7 +72,7 @@ export function readPair(
 ): { readonly chain: readonly [Certificate, ...Certificate[]]; readonly keys: EcKeyPair } {
   const chain = readPem(texts.certificate, fields[0], certificatesFromPem)
   const keys = readPem(texts.key, fields[1], privateKeyFromPem)
-  if (Buffer.compare(keyOf(chain[0], fields[0]).publicKey, keys.publicKey) === 0) {
+  if (equalBytes(keyOf(chain[0], fields[0]).publicKey, keys.publicKey)) {
     return { chain, keys }
   }
   throw new InvalidCertificateError(

@@ -1,5 +1,6 @@
 import {
   Emitter,
+  EMPTY_BYTES,
   fromHex,
   isBcosError,
   LruMap,
@@ -112,8 +113,8 @@ class RunningPeer {
   readonly #reportedAtMs = new LruMap<string, number>(256)
   /** Strangers can cause refusals with ever new reasons. */
   readonly #refusals = new TokenBucket({ permitsPerSecond: 2, storedMax: 10 }, monotonicClock)
-  /** Addresses whose failures a call of `connect` throws. */
-  readonly #connecting = new Set<string>()
+  /** Addresses whose failures a call of `connect` throws. `isKept`: the address stays after such a failure. */
+  readonly #connecting = new Map<string, { count: number; isKept: boolean }>()
   #isStopped = false
 
   constructor(init: PeerInit) {
@@ -166,9 +167,12 @@ class RunningPeer {
 
   onMessage(listener: Parameters<Peer['onMessage']>[0]): () => void {
     functionArgument(listener, 'listener')
-    return this.#messages.on(({ payload, from }) =>
-      this.#call('onMessage', () => listener(payload, fromHex(from))),
-    )
+    // Messages come in runs from one sender, and a copy of its key is cheaper than reading the digits again.
+    let sender = { nodeId: '', publicKey: EMPTY_BYTES }
+    return this.#messages.on(({ payload, from }) => {
+      if (from !== sender.nodeId) sender = { nodeId: from, publicKey: fromHex(from) }
+      this.#call('onMessage', () => listener(payload, sender.publicKey.slice()))
+    })
   }
 
   onConnection(listener: Parameters<Peer['onConnection']>[0]): () => void {
@@ -179,6 +183,12 @@ class RunningPeer {
   }
 
   addAddress(address: string): void {
+    this.#addAddress(address)
+    const calls = this.#connecting.get(address)
+    if (calls !== undefined) calls.isKept = true
+  }
+
+  #addAddress(address: string): void {
     this.host.configurePeers([
       ...new Set([...this.host.configuredPeers(), textArgument(address, 'address')]),
     ])
@@ -191,9 +201,8 @@ class RunningPeer {
   }
 
   async waitFor(nodeId: NodeId, timeoutMs: number): Promise<void> {
-    const isThere = (): boolean => nodeId === this.host.self || this.host.isConnected(nodeId)
-    await this.#until(isThere, timeoutMs)
-    if (isThere()) return
+    await this.#until(() => this.#has(nodeId), timeoutMs)
+    if (this.#has(nodeId)) return
     const failures = [...this.#dials.values()].flatMap((one) =>
       'error' in one ? [one.error.message] : [],
     )
@@ -202,34 +211,43 @@ class RunningPeer {
   }
 
   async connect(address: string, timeoutMs: number): Promise<NodeId> {
-    const isNew = !this.host.configuredPeers().includes(address)
-    const reached = (): NodeId | undefined => {
-      const last = this.#dials.get(address)
-      if (last === undefined || 'error' in last) return undefined
-      const { nodeId } = last
-      return nodeId === this.host.self || this.host.isConnected(nodeId) ? nodeId : undefined
-    }
-    const failure = () => {
-      const last = this.#dials.get(address)
-      return last !== undefined && 'error' in last ? last : undefined
-    }
+    const isKept = this.host.configuredPeers().includes(address)
+    const calls = this.#connecting.get(address) ?? { count: 0, isKept }
     // An earlier failure says nothing about now, so the address is dialled again at once.
-    if (failure() !== undefined) this.removeAddress(address)
-    this.addAddress(address)
-    this.#connecting.add(address)
-    await this.#until(() => reached() !== undefined || failure()?.isRefusal === true, timeoutMs)
-    this.#connecting.delete(address)
-    const nodeId = reached()
-    if (nodeId !== undefined) return nodeId
-    const error = this.#isStopped ? new DialFailedError(address, STOPPED) : failure()?.error
-    if (isNew) this.removeAddress(address)
-    throw error ?? new DialFailedError(address, `no answer in ${timeoutMs} ms; check the firewall`)
+    if (calls.count === 0 && this.#dials.get(address)?.failures) this.removeAddress(address)
+    this.#addAddress(address)
+    calls.count += 1
+    this.#connecting.set(address, calls)
+    let last: DialResult | undefined
+    await this.#until(() => {
+      last = this.#dials.get(address)
+      return last !== undefined && ('error' in last ? last.isRefusal : this.#has(last.nodeId))
+    }, timeoutMs)
+    calls.count -= 1
+    if (calls.count === 0) this.#connecting.delete(address)
+    if (last !== undefined && 'nodeId' in last && this.#has(last.nodeId)) {
+      calls.isKept = true
+      return last.nodeId
+    }
+    if (calls.count === 0 && !calls.isKept) this.removeAddress(address)
+    throw this.#failureOf(address, last, timeoutMs)
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true
     await this.host.stop()
     this.#changes.emit()
+  }
+
+  #failureOf(address: string, last: DialResult | undefined, timeoutMs: number): DialFailedError {
+    if (this.#isStopped) return new DialFailedError(address, STOPPED)
+    if (last !== undefined && 'error' in last) return last.error
+    const reason = `no answer in ${timeoutMs} ms; check the address and the firewall`
+    return new DialFailedError(address, reason)
+  }
+
+  #has(nodeId: NodeId): boolean {
+    return nodeId === this.host.self || this.host.isConnected(nodeId)
   }
 
   #until(isDone: () => boolean, timeoutMs: number): Promise<void> {
