@@ -47,7 +47,11 @@ export function guardedTransport(init: GuardInit): Transport {
   const refused = (remote: string, reason: string): void =>
     init.onRefused(new ConnectionRefusedError(remote, reason), reason)
   const tls = tlsTransport({
-    ...{ ca, certificate, key, encryptionCertificate, encryptionKey },
+    ca,
+    certificate,
+    key,
+    encryptionCertificate,
+    encryptionKey,
     listen: init.listen,
     onRefused(remote, reason) {
       // A probe of the port, or a peer that stops, closes without a word.

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { equalBytes, systemClock, toHex, utf8 } from '@bcos-ts/common'
+import { concatBytes, equalBytes, systemClock, toHex, utf8 } from '@bcos-ts/common'
 import {
   certificatesFromPem,
   certificatesToPem,
@@ -187,7 +187,7 @@ describe.each(['standard', 'guomi'] as const)('peers of the suite %s', (suite) =
     expect(b.signer.verify(signature, digest, b.publicKey)).toBe(false)
     expect(b.signer.verify(signature.subarray(1), digest, a.publicKey)).toBe(false)
     const plain = (await createNodeSuites())[suite]
-    const documented = plain.hash(Buffer.concat([utf8('bcos-ts/peer/signature/1'), digest]))
+    const documented = plain.hash(concatBytes(utf8('bcos-ts/peer/signature/1'), digest))
     expect(plain.verify(signature, documented, a.publicKey)).toBe(true)
     expect(plain.verify(signature, digest, a.publicKey)).toBe(false)
   })
@@ -237,9 +237,8 @@ describe('a peer', () => {
 
   it('ends all waiting when it stops', async () => {
     const a = await start(one)
-    const waiting = expect(a.waitFor(publicKeyOf(two), PATIENT)).rejects.toThrow(/stopped/)
-    await a.stop()
-    await waiting
+    const waiting = a.waitFor(publicKeyOf(two), PATIENT)
+    await Promise.all([expect(waiting).rejects.toThrow(/stopped/), a.stop()])
     await expect(a.connect(a.address)).rejects.toThrow(/stopped/)
     expect(a.broadcast(utf8('late'))).toBe(0)
   })

@@ -1,4 +1,5 @@
 import {
+  type Clock,
   Emitter,
   EMPTY_BYTES,
   fromHex,
@@ -112,12 +113,15 @@ class RunningPeer {
   readonly #dials = new Map<string, DialResult & { readonly failures: number }>()
   readonly #reportedAtMs = new LruMap<string, number>(256)
   /** Strangers can cause refusals with ever new reasons. */
-  readonly #refusals = new TokenBucket({ permitsPerSecond: 2, storedMax: 10 }, monotonicClock)
+  readonly #refusals: TokenBucket
+  readonly #clock: Clock
   /** Addresses whose failures a call of `connect` throws. `isKept`: the address stays after such a failure. */
   readonly #connecting = new Map<string, { count: number; isKept: boolean }>()
   #isStopped = false
 
-  constructor(init: PeerInit) {
+  constructor(init: PeerInit, clock: Clock = monotonicClock) {
+    this.#clock = clock
+    this.#refusals = new TokenBucket({ permitsPerSecond: 2, storedMax: 10 }, clock)
     const { identity, listen = '127.0.0.1:0', peers = [], logger = silentLogger } = init
     const { isAllowed = () => true, queueBytesMax = QUEUE_BYTES_MAX } = init
     const { onProblem = ({ message, code }) => process.emitWarning(message, { code }) } = init
@@ -296,7 +300,7 @@ class RunningPeer {
   }
 
   #report(subject: string, error: NetworkError, limit?: TokenBucket): void {
-    const nowMs = monotonicClock.nowMs()
+    const nowMs = this.#clock.nowMs()
     const lastMs = this.#reportedAtMs.get(subject) ?? -Infinity
     if (this.#isStopped || nowMs - lastMs < REPEAT_REPORT_MS) return
     if (limit?.tryAcquire(1) === false) return
