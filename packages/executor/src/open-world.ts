@@ -64,6 +64,7 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
   const { isWithoutPlan = false } = components
   const { header, tables, hashOf } = place
   const hasEthereum = committedConfig(tables, ETHEREUM_CHAIN_ID_KEY) !== undefined
+  completeTables(tables).skipConditionChecks()
   const session = openSession(components, place, hasEthereum)
   assert(
     session.native.gate !== undefined || committedConfig(tables, CLOSED_GROUP_KEY) === undefined,

@@ -9,7 +9,7 @@ import { accepted } from '../native.ts'
 import { json, message, type Output, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
-import { conditionOf } from '../sql/condition.ts'
+import { conditionOf, refusalOf } from '../sql/condition.ts'
 import { parseSql } from '../sql/parse.ts'
 import type { Selection, Statement } from '../sql/statement.ts'
 
@@ -38,7 +38,9 @@ function sql<TKind extends Statement['kind']>(
       const parsed = parseSql(args.text)
       if (!isKind(parsed, kind))
         throw new ArgumentError(kind, '', `${parsed.kind} is another command`)
-      const output = await run(session, parsed)
+      const output = await run(session, parsed).catch((error: unknown) => {
+        throw refusalOf(parsed.table, error)
+      })
       session.tables.add(parsed.table)
       return output
     },
@@ -67,7 +69,7 @@ async function describe(session: Session, name: string): Promise<TableDescriptio
 async function conditions(session: Session, { table: name, conditions: given }: Selection) {
   const { keyField, valueFields } = await describe(session, name)
   for (const { field } of given) requireField(name, [keyField, ...valueFields], field)
-  return { keyField, valueFields, ...conditionOf(name, keyField, given) }
+  return { keyField, valueFields, ...conditionOf(name, { keyField, valueFields }, given) }
 }
 
 function requireField(name: string, known: readonly string[], field: string): void {
@@ -130,9 +132,7 @@ async function update(session: Session, statement: StatementOf<'update'>): Promi
     requireField(name, valueFields, field)
   }
   const row: TableRow = Object.fromEntries(assignments.map(({ field, value }) => [field, value]))
-  const found = await (
-    await tables(session)
-  ).update(name, key, row, { ...where, ...limitOf(limit) })
+  const found = await (await tables(session)).update(name, key, row, where, limit)
   const result = accepted('update', found)
   return message(`Update OK, ${rowsWord(result.code)} affected.`, {
     rows: result.code,
@@ -143,17 +143,12 @@ async function update(session: Session, statement: StatementOf<'update'>): Promi
 async function remove(session: Session, statement: StatementOf<'delete'>): Promise<Output> {
   const { table: name, limit } = statement
   const { key, where } = await conditions(session, statement)
-  const found = await (await tables(session)).remove(name, key, { ...where, ...limitOf(limit) })
+  const found = await (await tables(session)).remove(name, key, where, limit)
   const result = accepted('delete', found)
   return message(`Remove OK, ${rowsWord(result.code)} affected.`, {
     rows: result.code,
     transactionHash: result.receipt.transactionHash,
   })
-}
-
-/** The limit is one of the conditions, with its own name. */
-function limitOf(limit: Selection['limit']): { readonly limit?: { readonly limit: string } } {
-  return limit === undefined ? {} : { limit: { limit: `${limit.offset},${limit.count}` } }
 }
 
 export const TABLE_COMMANDS: readonly ConsoleCommand[] = [

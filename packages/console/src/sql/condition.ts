@@ -1,6 +1,8 @@
-import type { TableCondition } from '@bcos-ts/sdk'
+import { isBcosError } from '@bcos-ts/common'
+import { assertCondition, OPERATIONS } from '@bcos-ts/protocol/internal/conditions'
+import type { TableCondition, TableDescription } from '@bcos-ts/sdk'
 import { SqlMeaningError } from '../errors.ts'
-import type { Comparison, Condition } from './statement.ts'
+import type { Condition } from './statement.ts'
 
 /** Conditions of a table: the key, and limits for other fields. */
 export interface KeyedCondition {
@@ -8,17 +10,13 @@ export interface KeyedCondition {
   readonly where: TableCondition
 }
 
-const INTEGER = /^[+-]?\d{1,18}$/
-const ORDERS: ReadonlySet<Comparison> = new Set(['gt', 'ge', 'lt', 'le'])
-
 /**
- * Converts conditions for a table. A table supports one lower and one upper limit per field, or one equal or unequal
- * value, and later conditions replace earlier ones. Unsupported combinations are therefore refused. Throws
- * `CONSOLE_SQL_MEANING`.
+ * Converts conditions for a table. Throws `CONSOLE_SQL_MEANING` for those that the table would misread. `Tables` could not
+ * tell, because its form has room for only one comparison of each kind.
  */
 export function conditionOf(
   table: string,
-  keyField: string,
+  { keyField, valueFields }: TableDescription,
   conditions: readonly Condition[],
 ): KeyedCondition {
   const ofKey = conditions.filter(({ field }) => field === keyField)
@@ -26,40 +24,25 @@ export function conditionOf(
   if (key?.comparison !== 'eq' || ofKey.length > 1) {
     throw new SqlMeaningError(table, `the conditions need ${keyField} = VALUE once: it is the key`)
   }
-  const where: Record<string, TableCondition[string]> = {}
-  const others = new Set(conditions.map(({ field }) => field).filter((field) => field !== keyField))
-  for (const field of others) {
-    const bounds = conditions.filter((one) => one.field === field)
-    check(table, field, bounds)
-    where[field] = Object.fromEntries(bounds.map(({ comparison, value }) => [comparison, value]))
+  const sent = OPERATIONS.flatMap((operation) =>
+    conditions
+      .filter(({ field, comparison }) => field !== keyField && comparison === operation)
+      .map(({ field, value }) => ({ field, operation, value })),
+  )
+  try {
+    assertCondition(sent, { keyField, valueFields, key: key.value })
+  } catch (error) {
+    throw refusalOf(table, error)
   }
-  return { key: key.value, where }
+  const where = new Map<string, TableCondition[string]>()
+  for (const { field, operation, value } of sent)
+    where.set(field, { ...where.get(field), [operation]: value })
+  return { key: key.value, where: Object.fromEntries(where) }
 }
 
-function check(table: string, field: string, bounds: readonly Condition[]): void {
-  for (const { comparison, value } of bounds) {
-    if (ORDERS.has(comparison) && !INTEGER.test(value)) {
-      const reason = `${field} is compared with ${JSON.stringify(value)}, and only whole numbers are greater or less`
-      throw new SqlMeaningError(table, reason)
-    }
-  }
-  const has = (...wanted: readonly Comparison[]): number =>
-    bounds.filter(({ comparison }) => wanted.includes(comparison)).length
-  const isAlone = bounds.length === 1
-  const isRange = has('eq', 'ne') === 0 && has('gt', 'ge') <= 1 && has('lt', 'le') <= 1
-  if (!isAlone && !isRange) {
-    throw new SqlMeaningError(
-      table,
-      `the conditions on ${field} cannot be kept together: it takes one = or one !=, or one lower and one upper bound`,
-    )
-  }
-  const [low, high] = [bounds.find(isLow)?.value, bounds.find((one) => !isLow(one))?.value]
-  if (!isAlone && low !== undefined && high !== undefined && BigInt(low) >= BigInt(high)) {
-    // Tables interpret two equal limits differently.
-    throw new SqlMeaningError(table, `no ${field} lies between ${low} and ${high}`)
-  }
-}
-
-function isLow({ comparison }: Condition): boolean {
-  return comparison === 'gt' || comparison === 'ge'
+/** A refused condition as an error of the console. Other errors stay as they are. */
+export function refusalOf(table: string, error: unknown): unknown {
+  return isBcosError(error, 'COMMON_INVALID_ARGUMENT')
+    ? new SqlMeaningError(table, error.message)
+    : error
 }

@@ -13,7 +13,14 @@ import type {
 } from '../ports/index.ts'
 import { type Complete, type Completer, completer, forwarding, missing } from './with-defaults.ts'
 
-const TABLES = ['reportTo', 'skipArgumentChecks', 'undo', 'putAll', 'reserveIds'] as const
+const TABLES = [
+  'reportTo',
+  'skipArgumentChecks',
+  'skipConditionChecks',
+  'undo',
+  'putAll',
+  'reserveIds',
+] as const
 
 /** The tables of a block inside the node. */
 export type CompleteTables = Complete<StateTables, (typeof TABLES)[number]>
@@ -26,6 +33,7 @@ export const completeTables: Completer<
 > = /* @__PURE__ */ completer(TABLES, () => ({
   reportTo: () => {},
   skipArgumentChecks: () => {},
+  skipConditionChecks: () => {},
   undo: missing('tables', 'undo'),
   putAll: () => false,
   reserveIds: () => undefined,

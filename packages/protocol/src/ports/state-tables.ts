@@ -25,7 +25,10 @@ export interface Entry {
   capacity(): number
 }
 
-/** Conditions per field. Later calls replace earlier ones (protocol/tables §5). */
+/**
+ * Conditions per field. For contracts, later calls replace earlier ones (protocol/tables §5). Other programs get a refusal
+ * from the tables of `createBlockTables` when a condition would not do what it says.
+ */
 export interface Condition {
   eq(field: string, value: ByteText): void
   ne(field: string, value: ByteText): void
@@ -113,6 +116,8 @@ export interface StateTables {
   reportTo?(meter: TableMeter): void
   /** Accepts conditions and options of writes in any form. Only for a committed block that was executed without these checks. */
   skipArgumentChecks?(): void
+  /** From now on, conditions follow protocol/tables §5 without a refusal, as contracts need. Optional. */
+  skipConditionChecks?(): void
 
   /** The result is valid until the end of the transaction, or until a rollback to an earlier savepoint. */
   savepoint(): number

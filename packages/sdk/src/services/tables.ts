@@ -1,12 +1,13 @@
-import { InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
-import { resultCodeMessage } from '@bcos-ts/protocol'
+import { resultCodeMessage, versionRules } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { assertCondition, isOrder, rowCheck } from '@bcos-ts/protocol/internal/conditions'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import { codeOf } from '../client/failure.ts'
 import { TableError } from '../errors.ts'
 import { readJson } from '../json/read.ts'
 import { NativeAddress, NativeContract, type NativeResult } from './native-contract.ts'
+import { jsonOf, type ReadCondition, readCondition } from './table-conditions.ts'
 
 /** One row. Every value is text. */
 export type TableRow = Readonly<Record<string, string>>
@@ -35,13 +36,25 @@ export interface TableDescription {
 }
 
 const WORD = 32
+/** Rows that one call reads for the check of a range. */
+const PAGE = 2000
 
-/** CRUD tables of a chain: `TableFactory` and `CRUD` (protocol/system-contracts §2, §3). */
+/**
+ * CRUD tables of a chain: `TableFactory` and `CRUD` (protocol/system-contracts §2, §3). A condition that the contract
+ * would drop or compare wrongly throws `COMMON_INVALID_ARGUMENT`, and nothing is sent.
+ */
 export class Tables {
   readonly #factory: NativeContract
   readonly #crud: NativeContract
+  readonly #checksRows: boolean
 
-  constructor(client: Client, account: SigningAccount) {
+  /** Before a range, the rows of the key are read, to find values that are no whole numbers. `checksRows: false` saves that. */
+  constructor(
+    client: Client,
+    account: SigningAccount,
+    options?: { readonly checksRows?: boolean },
+  ) {
+    this.#checksRows = options?.checksRows ?? true
     this.#factory = new NativeContract({ client, account }, NativeAddress.tableFactory)
     this.#crud = new NativeContract({ client, account }, NativeAddress.crud)
   }
@@ -63,14 +76,30 @@ export class Tables {
     name: string,
     key: string,
     row: TableRow,
-    where: TableCondition = {},
+    ...[where = {}, range]: [where?: TableCondition | undefined, range?: RowRange | undefined]
   ): Promise<NativeResult> {
-    const values = [name, key, jsonOf(row), conditionOfWrite(where), '']
+    const values = [
+      name,
+      key,
+      jsonOf(row),
+      await this.#checked(name, key, readCondition(where, range, true)),
+      '',
+    ]
     return this.#crud.write({ signature: 'update(string,string,string,string,string)', values })
   }
 
-  async remove(name: string, key: string, where: TableCondition = {}): Promise<NativeResult> {
-    const values = [name, key, conditionOfWrite(where), '']
+  async remove(
+    name: string,
+    key: string,
+    where: TableCondition = {},
+    range?: RowRange,
+  ): Promise<NativeResult> {
+    const values = [
+      name,
+      key,
+      await this.#checked(name, key, readCondition(where, range, true)),
+      '',
+    ]
     return this.#crud.write({ signature: 'remove(string,string,string,string)', values })
   }
 
@@ -81,8 +110,44 @@ export class Tables {
     where: TableCondition = {},
     range?: RowRange,
   ): Promise<readonly TableRow[]> {
-    const limit = range && { limit: { limit: `${range.offset ?? 0},${range.count}` } }
-    const values = [name, key, jsonOf({ ...where, ...limit }), '']
+    return this.#select(
+      name,
+      key,
+      await this.#checked(name, key, readCondition(where, range, false)),
+    )
+  }
+
+  /** The text to send. The contract itself reports an unknown table. */
+  async #checked(name: string, key: string, condition: ReadCondition): Promise<string> {
+    const { json, comparisons, end } = condition
+    const table = comparisons.length === 0 ? undefined : await this.desc(name)
+    if (table === undefined) return json
+    const hasNe = comparisons.some(({ operation }) => operation === 'ne')
+    const version = hasNe ? await this.#crud.client.node.getClientVersion() : undefined
+    assertCondition(
+      comparisons,
+      { ...table, key },
+      version && versionRules(version.supportedVersion),
+    )
+    const ofValues = comparisons.filter(({ field }) => field !== table.keyField)
+    if (!this.#checksRows || !ofValues.some(isOrder)) return json
+    const matches = rowCheck(ofValues)
+    const equal = ofValues.filter(({ operation }) => operation === 'eq')
+    const where = Object.fromEntries(equal.map(({ field, value }) => [field, { eq: value }]))
+    for (let offset = 0, found = 0; found < end; offset += PAGE) {
+      const rows = await this.#select(
+        name,
+        key,
+        readCondition(where, { offset, count: PAGE }, false).json,
+      )
+      for (const row of rows) if (found < end && matches((field) => row[field])) found++
+      if (rows.length < PAGE) break
+    }
+    return json
+  }
+
+  async #select(name: string, key: string, condition: string): Promise<readonly TableRow[]> {
+    const values = [name, key, condition, '']
     const signature = 'select(string,string,string,string)'
     const output = await this.#crud.readOutput({ signature, values })
     if (output.length === WORD) {
@@ -104,32 +169,4 @@ export class Tables {
     if (keyField === '' || keyField === undefined) return undefined
     return { keyField: String(keyField), valueFields: String(valueFields).split(',') }
   }
-}
-
-/** JSON would write a Map as an empty object, and NaN as null. */
-function jsonOf(record: object): string {
-  return JSON.stringify(record, (name, value: unknown) => {
-    if (typeof value === 'bigint') return String(value)
-    if (
-      /^(?:Map|Set|Promise|function)$/.test(typeNameOf(value)) ||
-      (typeof value === 'number' && !Number.isFinite(value))
-    )
-      throw new InvalidArgumentError(
-        name || 'a row or condition',
-        'must consist of plain objects and text',
-      )
-    return value
-  })
-}
-
-/** JSON leaves out `undefined`, so that such a condition would change rows that it was meant to spare. */
-function conditionOfWrite(where: TableCondition): string {
-  for (const [field, comparisons] of Object.entries({ ...where })) {
-    if (Object.values({ ...comparisons }).every((value) => value === undefined))
-      throw new InvalidArgumentError(
-        `the condition for ${field}`,
-        "must have a comparison, such as { eq: '5' }",
-      )
-  }
-  return jsonOf(where)
 }

@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises'
 import { type Logger, silentLogger } from '@bcos-ts/common'
 import { describeDenial } from '@bcos-ts/common/internal/files'
 import type { ByteRange, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
-import { ClassicLevel } from 'classic-level'
+import type { ClassicLevel } from 'classic-level'
 import { reasonOf } from '../drivers/disk-refusal.ts'
 import {
   type DamagedDatabaseError,
@@ -15,6 +15,7 @@ import { cutLogs, damageOfOpenTable, examineLevelFolder } from '../level-files/c
 import { IN_USE, IN_USE_HERE, isInUse, isLockError, isOpenInProcess } from '../level-files/lock.ts'
 import { isRocksFolder } from '../level-files/rocks-folder.ts'
 import { assertKnownFiles } from '../level-files/unknown-files.ts'
+import { loadLevelLibrary } from './level-library.ts'
 import { asKey, asRange, asWrite } from './store-arguments.ts'
 
 /** The folder of a LevelDB database, its cache, and its use by other threads. */
@@ -119,8 +120,9 @@ class LevelFolder implements LevelByteStore {
   async #start(): Promise<void> {
     const { path, cacheBytes = CACHE_BYTES_DEFAULT, isShared = false } = this.#init
     const isSecondary = isSecondaryStore(this.#init)
+    const library = await loadLevelLibrary(path)
     const unread = isSecondary ? [] : await this.#examine()
-    const level: Level = new ClassicLevel(path, {
+    const level: Level = new library.ClassicLevel(path, {
       keyEncoding: 'view',
       valueEncoding: 'view',
       createIfMissing: !isSecondary,

@@ -11,7 +11,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { ClassicLevel } from 'classic-level'
+import { loadLevelLibrary } from '../bytes/level-library.ts'
 
 export const IN_USE = 'another process uses it; stop that process first'
 export const IN_USE_HERE = 'this process already uses it; stop that node or storage first'
@@ -47,6 +47,7 @@ export async function isInUse(path: string): Promise<boolean> {
   if (!existsSync(lock)) return false
   if (process.platform === 'win32') return isBusy(lock)
   if (isOpenInProcess(path)) return true
+  const { ClassicLevel } = await loadLevelLibrary(path)
   const probe = mkdtempSync(join(tmpdir(), 'bcos-ts-lock-'))
   try {
     symlinkSync(lock, join(probe, 'LOCK'))

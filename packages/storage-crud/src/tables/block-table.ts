@@ -1,6 +1,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, isUserTable } from '@bcos-ts/protocol'
 import type { CellSource } from '@bcos-ts/protocol/internal/cells'
+import { isOrdinaryField } from '@bcos-ts/protocol/internal/conditions'
 import {
   type Condition,
   type Entry,
@@ -15,7 +16,7 @@ import { type Cell, type TableShape, Use } from './cell.ts'
 import type { ChangeLog } from './change-log.ts'
 import { KeyMatcher, type Matcher, type TableCondition } from './condition.ts'
 import type { EditableTable, WriteOptions } from './editable-tables.ts'
-import { capacityOf, IMPLICIT_FIELDS, isOrdinaryField, Row } from './row.ts'
+import { capacityOf, IMPLICIT_FIELDS, Row } from './row.ts'
 import { asCondition, asRow, assertWriteOptions } from './table-arguments.ts'
 import { TableCells } from './table-cells.ts'
 
@@ -90,7 +91,7 @@ export class BlockTable implements EditableTable {
   }
 
   select(key: ByteText, condition?: Condition): readonly Entry[] {
-    return this.#select(key, condition)
+    return this.#select(key, this.#condition(key, condition, false))
   }
 
   first(key: ByteText): Pick<Entry, 'get'> | undefined {
@@ -156,7 +157,7 @@ export class BlockTable implements EditableTable {
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const source = asRow(values)
     this.#checkFields(source)
-    const rows = this.#select(key, write.condition)
+    const rows = this.#select(key, this.#condition(key, write.condition, true))
     if (this.#isOfUsers) this.#log.meter?.write(rows.length * source.capacity())
     let isLater = false
     for (const selected of rows) {
@@ -177,7 +178,7 @@ export class BlockTable implements EditableTable {
     this.#log.assertUnfinished()
     if (this.#log.checksArguments) assertWriteOptions(write, surplus)
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
-    const rows = this.#select(key, write.condition)
+    const rows = this.#select(key, this.#condition(key, write.condition, true))
     for (const row of rows) {
       row.isRemoved = true
       this.#makeDirty(key, row)
@@ -329,9 +330,17 @@ export class BlockTable implements EditableTable {
     return (cell.committed ??= this.#read(cell.key))
   }
 
+  #condition(key: ByteText, given: Condition | undefined, isWrite: boolean) {
+    if (given === undefined) return undefined
+    const condition = asCondition(given)
+    if (!this.#log.checksConditions) return condition
+    assertPlace(this.name, key)
+    const { keyField, valueFields } = this
+    return condition.checked({ keyField, valueFields, key }, isWrite, () => this.select(key))
+  }
+
   /** Order: committed rows by id, rows that match only since their update, new rows (protocol/tables §6). */
-  #select(key: ByteText, given: Condition | undefined): readonly Row[] {
-    const condition = given === undefined ? undefined : asCondition(given)
+  #select(key: ByteText, condition: TableCondition | undefined): readonly Row[] {
     // Changes the condition permanently. Using it again with another key overwrites this part.
     condition?.eq(this.keyField, key)
     this.#log.touches?.read(this.name, key)

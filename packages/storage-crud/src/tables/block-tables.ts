@@ -138,7 +138,7 @@ class BlockTables implements EditableTables {
   }
 
   newCondition(): Condition {
-    return new TableCondition(this.#rules, this.#log.checksArguments)
+    return new TableCondition(this.#rules, this.#log)
   }
 
   committedRows(table: string, key: ByteText): readonly StoredRow[] {
@@ -156,6 +156,11 @@ class BlockTables implements EditableTables {
 
   skipArgumentChecks(): void {
     this.#log.checksArguments = false
+    this.skipConditionChecks()
+  }
+
+  skipConditionChecks(): void {
+    this.#log.checksConditions = false
   }
 
   reportTo(meter: TableMeter): void {

@@ -46,6 +46,8 @@ export class ChangeLog {
   isFinished = false
   /** See `StateTables.skipArgumentChecks`. */
   checksArguments = true
+  /** See `StateTables.skipConditionChecks`. */
+  checksConditions = true
 
   assertUnfinished(): void {
     if (this.isFinished) throw new FinishedTablesError()

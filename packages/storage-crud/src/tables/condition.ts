@@ -1,28 +1,29 @@
 import type { ByteText } from '@bcos-ts/common'
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
-import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
-import type { Condition } from '@bcos-ts/protocol/ports'
+import type { VersionRules } from '@bcos-ts/protocol'
+import {
+  assertCondition,
+  assertLimit,
+  type Comparison,
+  type ConditionTarget,
+  type FieldRange,
+  isOrder,
+  isOrdinaryField,
+  isWithin,
+  type Operation,
+  rowCheck,
+  withComparison,
+} from '@bcos-ts/protocol/internal/conditions'
+import type { Condition, Entry } from '@bcos-ts/protocol/ports'
 import { assertField } from './byte-text.ts'
-import { isOrdinaryField, type Row } from './row.ts'
+import type { Row } from './row.ts'
 
-/** C++ nodes use this text for an open range. The same text from a user has the same effect. */
-const UNLIMITED = '_VALUE_UNLIMITED_'
-
-interface Bound {
-  readonly value: ByteText
-  readonly isInclusive: boolean
+interface Checks {
+  readonly checksArguments: boolean
+  readonly checksConditions: boolean
 }
 
-interface Range {
-  left: Bound
-  right: Bound
-}
-
-const OPEN: Bound = { value: UNLIMITED, isInclusive: false }
-
-const INT64_MIN = -(2n ** 63n)
-const INT64_MAX = 2n ** 63n - 1n
-const INT64_DIGITS = 19
+const UNCHECKED: Checks = { checksArguments: false, checksConditions: false }
 
 /** Selects the rows of an operation. */
 export interface Matcher {
@@ -54,62 +55,53 @@ export class KeyMatcher implements Matcher {
 
 /** Conditions per field, as C++ nodes interpret them (protocol/tables §5). */
 export class TableCondition implements Condition, Matcher {
-  readonly #ranges = new Map<string, Range>()
+  readonly #ranges = new Map<string, FieldRange>()
   readonly #rules: VersionRules
   readonly #checksArguments: boolean
+  /** Every comparison that a program has given. Contracts have no list. */
+  #given: Comparison[] | undefined
+  /** So many of them, from the start, have been used with a table. */
+  #used = 0
   #offset = -1
   #count = -1
+  #hasLimit = false
 
-  constructor(rules: VersionRules = DEFAULT_RULES, checksArguments = true) {
+  constructor(rules: VersionRules, { checksArguments, checksConditions }: Checks) {
     this.#checksArguments = checksArguments
     this.#rules = rules
+    this.#given = checksConditions ? [] : undefined
   }
 
-  /** A program in JavaScript may compare with an integer, which means its decimal digits. */
-  #bound(field: string, given: ByteText, isInclusive: boolean): Bound {
-    if (!this.#checksArguments) return { value: given, isInclusive }
-    const value =
-      typeof given === 'bigint' || Number.isSafeInteger(given) ? BigInt(given).toString() : given
-    assertField(value, field)
-    return { value, isInclusive }
-  }
-
-  #range(field: string): Range {
-    let range = this.#ranges.get(field)
-    if (range === undefined) {
-      range = { left: OPEN, right: OPEN }
-      this.#ranges.set(field, range)
-    }
-    return range
-  }
-
-  #both(field: string, bound: Bound): void {
-    const range = this.#range(field)
-    range.left = bound
-    range.right = bound
+  #add(field: string, operation: Operation, given: ByteText): void {
+    // A program in JavaScript may compare with an integer, which means its decimal digits.
+    const isInteger = typeof given === 'bigint' || Number.isSafeInteger(given)
+    const value = this.#checksArguments && isInteger ? BigInt(given).toString() : given
+    if (this.#checksArguments) assertField(value, field)
+    const comparison = { field, operation, value }
+    this.#ranges.set(field, withComparison(this.#ranges.get(field), comparison))
+    if (this.#given === undefined) return
+    const kept = this.#given.filter((old, at) => at >= this.#used || !renews(comparison, old))
+    this.#used -= this.#given.length - kept.length
+    this.#given = [...kept, comparison]
   }
 
   eq(field: string, value: ByteText): void {
-    this.#both(field, this.#bound(field, value, true))
+    this.#add(field, 'eq', value)
   }
   ne(field: string, value: ByteText): void {
-    this.#both(field, this.#bound(field, value, false))
+    this.#add(field, 'ne', value)
   }
   gt(field: string, value: ByteText): void {
-    const bound = this.#bound(field, value, false)
-    this.#range(field).left = bound
+    this.#add(field, 'gt', value)
   }
   ge(field: string, value: ByteText): void {
-    const bound = this.#bound(field, value, true)
-    this.#range(field).left = bound
+    this.#add(field, 'ge', value)
   }
   lt(field: string, value: ByteText): void {
-    const bound = this.#bound(field, value, false)
-    this.#range(field).right = bound
+    this.#add(field, 'lt', value)
   }
   le(field: string, value: ByteText): void {
-    const bound = this.#bound(field, value, true)
-    this.#range(field).right = bound
+    this.#add(field, 'le', value)
   }
 
   limit(offset: number, count: number): void {
@@ -118,6 +110,26 @@ export class TableCondition implements Condition, Matcher {
     }
     this.#offset = offset
     this.#count = count
+    this.#hasLimit = true
+  }
+
+  /** A copy for one operation. Throws `COMMON_INVALID_ARGUMENT` if it would not find what the program has asked for. */
+  checked(target: ConditionTarget, isWrite: boolean, rows: () => readonly Entry[]): TableCondition {
+    if (this.#given === undefined)
+      throw new InvalidArgumentError('a condition', 'must come from newCondition of these tables')
+    assertCondition(this.#given, target, this.#rules)
+    if (this.#hasLimit) assertLimit(this.#offset, this.#count, isWrite)
+    const ofValues = this.#given.filter(({ field }) => field !== target.keyField)
+    this.#used = this.#given.length
+    if (ofValues.some(isOrder)) {
+      const check = rowCheck(ofValues)
+      for (const row of rows()) check((field) => row.get(field))
+    }
+    // A selection writes its key into the condition.
+    const copy = new TableCondition({ ...this.#rules, capsLimits: true }, UNCHECKED)
+    for (const { field, operation, value } of ofValues) copy.#add(field, operation, value)
+    copy.limit(this.#offset, this.#count)
+    return copy
   }
 
   /** What is compared with each row. */
@@ -151,45 +163,9 @@ export class TableCondition implements Condition, Matcher {
   }
 }
 
-function isWithin(
-  value: ByteText,
-  { left, right }: Range,
-  { comparesUnequalTexts }: VersionRules,
-): boolean {
-  if (left.value === right.value && left.isInclusive === right.isInclusive) {
-    // `GE x` with `LE x` is also an equality, and `GT x` with `LT x` an inequality.
-    if (left.isInclusive) return value === left.value
-    if (comparesUnequalTexts) return value !== left.value
-  }
-  return isAbove(value, left) && isBelow(value, right)
-}
-
-function isAbove(value: ByteText, bound: Bound): boolean {
-  if (bound.value === UNLIMITED) return true
-  const difference = compareAsIntegers(value, bound.value)
-  if (difference === undefined) return false
-  return bound.isInclusive ? difference >= 0n : difference > 0n
-}
-
-function isBelow(value: ByteText, bound: Bound): boolean {
-  if (bound.value === UNLIMITED) return true
-  const difference = compareAsIntegers(value, bound.value)
-  if (difference === undefined) return false
-  return bound.isInclusive ? difference <= 0n : difference < 0n
-}
-
-/** Text that is not a 64-bit integer never matches a comparison. Empty stored text counts as 0. */
-function compareAsIntegers(stored: ByteText, bound: ByteText): bigint | undefined {
-  const a = stored === '' ? 0n : parseInt64(stored)
-  const b = parseInt64(bound)
-  return a === undefined || b === undefined ? undefined : a - b
-}
-
-function parseInt64(text: ByteText): bigint | undefined {
-  if (!/^[+-]?\d+$/.test(text)) return undefined
-  // BigInt needs seconds for millions of digits.
-  const digits = text.replace(/^[+-]?0*/, '')
-  if (digits.length > INT64_DIGITS) return undefined
-  const value = text.startsWith('-') ? -BigInt(digits) : BigInt(digits)
-  return value < INT64_MIN || value > INT64_MAX ? undefined : value
+/** A program that uses a condition again may give it the next value, or the next bound. A second `ne` could mean either. */
+function renews(next: Comparison, old: Comparison): boolean {
+  return (
+    next.field === old.field && next.operation !== 'ne' && next.operation[0] === old.operation[0]
+  )
 }

@@ -5,11 +5,6 @@ import { assertField } from './byte-text.ts'
 /** Columns of every table in addition to its declared fields. */
 export const IMPLICIT_FIELDS: readonly string[] = ['_id_', '_num_', '_status_']
 
-/** Whether a field is part of the state hash and can be used in conditions (protocol/state §5, protocol/tables §5). */
-export function isOrdinaryField(name: string): boolean {
-  return name !== '' && !name.startsWith('_') && !name.endsWith('_')
-}
-
 /**
  * A row in a block. A committed row shares its fields with the storage until it is written. The identity of the object
  * determines whether a row is new, changed or only read.

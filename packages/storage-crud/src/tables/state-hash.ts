@@ -5,11 +5,12 @@
 import { allocBytes, type ByteText, compareText, textToBytes } from '@bcos-ts/common'
 import { type VersionRules, ZERO_HASH } from '@bcos-ts/protocol'
 import { CellCursor, type PackedCells } from '@bcos-ts/protocol/internal/cells'
+import { isOrdinaryField } from '@bcos-ts/protocol/internal/conditions'
 import type { HashedRow, HashedRows, HashedTable } from '@bcos-ts/protocol/ports'
 import type { BlockTable } from './block-table.ts'
 import { Layout } from './layout.ts'
 import { inOrder } from './row-order.ts'
-import { isOrdinaryField, type Row, sortedNames } from './row.ts'
+import { type Row, sortedNames } from './row.ts'
 
 export type Hash = (message: Uint8Array) => Uint8Array
 

@@ -14,6 +14,7 @@ import {
 } from '@bcos-ts/common'
 import { resultCodeMessage } from '@bcos-ts/protocol'
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { isOrdinaryField } from '@bcos-ts/protocol/internal/conditions'
 import { NativeAddress, type SigningAccount, type TableRow } from '@bcos-ts/sdk'
 import type { TableSource } from './table-rows.ts'
 
@@ -51,7 +52,7 @@ export async function findRow(source: TableSource, shown: ShownRow): Promise<Fou
   const values = equal[shown.twin] ?? equal.at(-1)
   if (values === undefined) return undefined
   // The contract ignores conditions on other names.
-  const compared = Object.entries(values).filter(([name]) => !/^_|_$/.test(name))
+  const compared = Object.entries(values).filter(([name]) => isOrdinaryField(name))
   const matching = rows.filter((row) => compared.every(([name, value]) => row[name] === value))
   const condition = Object.fromEntries(compared.map(([name, eq]) => [name, { eq }]))
   const limit = { ...condition['limit'], limit: `${matching.indexOf(values)},1` }

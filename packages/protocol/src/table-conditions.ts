@@ -1,0 +1,225 @@
+/**
+ * How tables read a condition (protocol/tables §5), and when that differs from what the condition says. Contracts get
+ * the first. Programs and the console get a refusal for each difference.
+ * @module
+ */
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import type { VersionRules } from './version.ts'
+
+/** In the order in which CRUD applies those of one field. */
+export const OPERATIONS = ['eq', 'ge', 'gt', 'le', 'lt', 'ne'] as const
+
+export type Operation = (typeof OPERATIONS)[number]
+
+/** One part of a condition. A condition says that all its parts hold. */
+export interface Comparison {
+  readonly field: string
+  readonly operation: Operation
+  readonly value: string
+}
+
+interface Bound {
+  readonly value: string
+  readonly isInclusive: boolean
+}
+
+/** All that a table keeps of the comparisons of one field. */
+export interface FieldRange {
+  readonly left: Bound
+  readonly right: Bound
+}
+
+type Rules = Pick<VersionRules, 'comparesUnequalTexts'>
+
+/** The table and the key that a condition is used with. */
+export interface ConditionTarget {
+  readonly keyField: string
+  readonly valueFields: readonly string[]
+  readonly key: string
+}
+
+/** C++ nodes use this text for an open range. The same text from a user has the same effect. */
+const UNLIMITED = '_VALUE_UNLIMITED_'
+const OPEN: Bound = { value: UNLIMITED, isInclusive: false }
+const ANY: FieldRange = { left: OPEN, right: OPEN }
+const SINCE_2_3: Rules = { comparesUnequalTexts: true }
+const INT64_DIGITS = 19
+const SHOWN_MAX = 40
+
+/** Whether a field is part of the state hash and can be used in conditions (protocol/state §5, protocol/tables §5). */
+export function isOrdinaryField(name: string): boolean {
+  return name !== '' && !name.startsWith('_') && !name.endsWith('_')
+}
+
+const isInclusive = (operation: Operation): boolean =>
+  operation === 'eq' || operation === 'ge' || operation === 'le'
+
+/** The range after one more comparison, which replaces the bounds that it sets. */
+export function withComparison(
+  range: FieldRange | undefined,
+  { operation, value }: Comparison,
+): FieldRange {
+  const bound = { value, isInclusive: isInclusive(operation) }
+  const { left, right } = range ?? ANY
+  return {
+    left: operation.startsWith('l') ? left : bound,
+    right: operation.startsWith('g') ? right : bound,
+  }
+}
+
+/** Whether a table finds this stored text in the range. */
+export function isWithin(value: string, { left, right }: FieldRange, rules: Rules): boolean {
+  if (left.value === right.value && left.isInclusive === right.isInclusive) {
+    // `GE x` with `LE x` is also an equality, and `GT x` with `LT x` an inequality.
+    if (left.isInclusive) return value === left.value
+    if (rules.comparesUnequalTexts) return value !== left.value
+  }
+  return isBeyond(value, left, 1n) && isBeyond(value, right, -1n)
+}
+
+/** Text that is not a 64-bit integer never matches a comparison. Empty stored text counts as 0. */
+function isBeyond(stored: string, bound: Bound, direction: bigint): boolean {
+  if (bound.value === UNLIMITED) return true
+  const [a, b] = [stored === '' ? 0n : parseInt64(stored), parseInt64(bound.value)]
+  if (a === undefined || b === undefined) return false
+  return a === b ? bound.isInclusive : (a - b) * direction > 0n
+}
+
+function parseInt64(text: string): bigint | undefined {
+  if (!/^[+-]?\d+$/.test(text)) return undefined
+  // BigInt needs seconds for millions of digits.
+  const digits = text.replace(/^[+-]?0*/, '')
+  if (digits.length > INT64_DIGITS) return undefined
+  const value = text.startsWith('-') ? -BigInt(digits) : BigInt(digits)
+  return BigInt.asIntN(64, value) === value ? value : undefined
+}
+
+/** Whether a comparison orders numbers. The others compare text. */
+export const isOrder = ({ operation }: Comparison): boolean => /^[gl]/.test(operation)
+
+const holds = (value: string, comparison: Comparison): boolean =>
+  isWithin(value, withComparison(undefined, comparison), SINCE_2_3)
+
+const rangeOf = (comparisons: readonly Comparison[]): FieldRange =>
+  comparisons.reduce(withComparison, ANY)
+
+const shown = (text: string): string => JSON.stringify(text.slice(0, SHOWN_MAX))
+
+function refuse(field: string, problem: string): never {
+  throw new InvalidArgumentError(`the condition on ${field || '""'}`, problem)
+}
+
+function byField(comparisons: readonly Comparison[]): ReadonlyMap<string, readonly Comparison[]> {
+  const fields = new Set(comparisons.map(({ field }) => field))
+  return new Map([...fields].map((name) => [name, comparisons.filter((one) => one.field === name)]))
+}
+
+/**
+ * Throws `COMMON_INVALID_ARGUMENT` unless the table does what the comparisons say, when it gets them in this order.
+ * {@link rowCheck} finds the differences that depend on stored values.
+ */
+export function assertCondition(
+  comparisons: readonly Comparison[],
+  { keyField, valueFields, key }: ConditionTarget,
+  rules: Rules = SINCE_2_3,
+): void {
+  for (const [field, own] of byField(comparisons)) {
+    if (field === keyField) {
+      if (own.every((one) => holds(key, one))) continue
+      refuse(field, `would be ignored for the key ${shown(key)}; pass each wanted key as the key`)
+    }
+    assertComparedField(field)
+    if (!valueFields.includes(field))
+      refuse(field, `names no field of the table; use one of ${valueFields.join(', ')}`)
+    if (!rules.comparesUnequalTexts && own.some(({ operation }) => operation === 'ne'))
+      refuse(field, 'never holds: ne needs a chain of version 2.3; filter the rows yourself')
+    assertRange(field, own)
+  }
+}
+
+/** Throws `COMMON_INVALID_ARGUMENT` for a field whose comparisons a table ignores. */
+export function assertComparedField(field: string): void {
+  if (isOrdinaryField(field)) return
+  refuse(
+    field,
+    'would be ignored, because the name is empty, or begins or ends with _; compare other fields, or choose the row with a limit',
+  )
+}
+
+function assertRange(field: string, own: readonly Comparison[]): void {
+  const range = rangeOf(own)
+  const { left, right } = range
+  // From a value to the same value is an equality, which needs no number.
+  const isEquality = left.isInclusive && right.isInclusive
+  if (isEquality && own.every((one) => one.value === left.value && isInclusive(one.operation)))
+    return
+  // The result changes only at the compared values, so these texts stand for all others.
+  const samples = [`${own.map(({ value }) => value).join('')}x`]
+  for (const one of own) {
+    const number = parseInt64(one.value)
+    samples.push(one.value)
+    if (number !== undefined) samples.push(`${number - 1n}`, `${number + 1n}`)
+    else if (isOrder(one))
+      refuse(
+        field,
+        `has the bound ${shown(one.value)}, and only whole numbers of 64 bits are greater or less; store a date as 20260201 and 9.50 as 950, or filter the rows yourself`,
+      )
+  }
+  const differs = (text: string): boolean =>
+    isWithin(text, range, SINCE_2_3) !== own.every((one) => holds(text, one))
+  if (!samples.some(differs)) return
+  refuse(
+    field,
+    'has parts that cannot be kept together; use one eq (=), or one ne (!=), or a lower bound and a higher upper bound, and filter the rows for the rest',
+  )
+}
+
+/**
+ * Returns a function that tells whether a row matches comparisons that {@link assertCondition} has accepted. It throws
+ * `COMMON_INVALID_ARGUMENT` if the answer depends on a stored text that the table would order wrongly.
+ */
+export function rowCheck(
+  comparisons: readonly Comparison[],
+): (valueOf: (field: string) => string | undefined) => boolean {
+  const fields = [...byField(comparisons)].map(([field, own]) => ({
+    field,
+    own,
+    range: rangeOf(own),
+  }))
+  return (valueOf) => {
+    let doubt: readonly [field: string, stored: string] | undefined
+    for (const { field, own, range } of fields) {
+      const stored = valueOf(field)
+      if (stored === undefined) return false
+      const isFound = isWithin(stored, range, SINCE_2_3)
+      if (own.some(isOrder) && isMisread(stored, range, isFound)) doubt = [field, stored]
+      else if (!isFound) return false
+    }
+    if (doubt === undefined) return true
+    return refuse(
+      doubt[0],
+      `would misread the stored value ${shown(doubt[1])}, because ranges need plain whole numbers of 64 bits; correct that row, exclude it by another field, or filter the rows yourself`,
+    )
+  }
+}
+
+function isMisread(stored: string, { left, right }: FieldRange, isFound: boolean): boolean {
+  // With equal bounds the table compares text, and so misses 05 between 5 and 5.
+  if (left.value === right.value)
+    return !isFound && left.isInclusive && stored !== '' && Number(stored) === Number(left.value)
+  // An empty value is in no range, but counts as 0.
+  return stored === '' ? isFound : parseInt64(stored) === undefined
+}
+
+/**
+ * Throws `COMMON_INVALID_ARGUMENT` for a limit that a table would drop or round. A selection may use a negative count
+ * for all rows.
+ */
+export function assertLimit(offset: number, count: number, isWrite: boolean): void {
+  if (!isWrite && offset <= 0 && count < 0) return
+  if ([offset, count].every((one) => one >= 0 && Math.floor(one) === one)) return
+  throw new InvalidArgumentError(
+    'a limit',
+    'must be an offset and a count, both whole numbers from 0; for all rows, give no limit',
+  )
+}

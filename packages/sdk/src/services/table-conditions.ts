@@ -1,0 +1,102 @@
+/**
+ * Reads a condition of `Tables` as the contract CRUD will (protocol/system-contracts §3).
+ * @module
+ */
+import { InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
+import {
+  assertComparedField,
+  assertLimit,
+  type Comparison,
+  OPERATIONS,
+} from '@bcos-ts/protocol/internal/conditions'
+
+type Parts = Readonly<Record<string, Readonly<Record<string, unknown>>>>
+
+/** What a transaction or call sends, and what that says. */
+export interface ReadCondition {
+  readonly json: string
+  readonly comparisons: readonly Comparison[]
+  /** The number of matching rows after which no row counts. */
+  readonly end: number
+}
+
+/** JSON would write a Map as an empty object, and NaN as null. */
+export function jsonOf(record: object): string {
+  return JSON.stringify(record, (name, value: unknown) => {
+    if (typeof value === 'bigint') return String(value)
+    if (
+      /^(?:Map|Set|Promise|function|symbol)$/.test(typeNameOf(value)) ||
+      (typeof value === 'number' && !Number.isFinite(value))
+    )
+      throw new InvalidArgumentError(
+        name || 'a row or condition',
+        'must consist of plain objects and text',
+      )
+    return value
+  })
+}
+
+/** Throws `COMMON_INVALID_ARGUMENT` for a part that JSON or the contract would drop. */
+export function readCondition(
+  where: Parts,
+  range: { readonly offset?: number; readonly count: number } | undefined,
+  isWrite: boolean,
+): ReadCondition {
+  assertForm(where ?? {}, isWrite)
+  const sent: Record<string, Parts[string]> = JSON.parse(jsonOf(where ?? {}))
+  const comparisons: Comparison[] = []
+  const limits = range ? [`${range.offset ?? 0},${range.count}`] : []
+  for (const [field, parts] of Object.entries(sent)) {
+    if ('limit' in parts) {
+      assertComparedField(field)
+      limits.push(textOf(field, parts['limit']))
+    }
+    for (const operation of OPERATIONS) {
+      if (operation in parts)
+        comparisons.push({ field, operation, value: textOf(field, parts[operation]) })
+    }
+    // The contract reports a misspelled operation, except for a field that it skips.
+    if (Object.keys(parts).some((name) => !OPERATIONS.some((known) => known === name)))
+      assertComparedField(field)
+  }
+  // A table can have a field with this name.
+  if (range) sent['limit'] = { ...sent['limit'], limit: limits[0] }
+  return { json: jsonOf(sent), comparisons, end: endOf(limits, isWrite) }
+}
+
+/** JSON leaves out `undefined`, so that a write would change rows that it was meant to spare. */
+function assertForm(where: Parts, isWrite: boolean): void {
+  if (typeNameOf(where) !== 'Object')
+    throw new InvalidArgumentError('a condition', "must have the form { price: { eq: '5' } }")
+  for (const [field, parts = {}] of Object.entries(where)) {
+    if (typeNameOf(parts) === 'Object') {
+      const values = Object.values(parts)
+      if (!isWrite || (values.length > 0 && !values.includes(undefined))) continue
+    }
+    throw new InvalidArgumentError(
+      `the condition on ${field}`,
+      "must have comparisons with values, such as { eq: '5' }",
+    )
+  }
+}
+
+/** The contract writes a fraction with 17 digits, so that 0.1 would not equal the stored text 0.1. */
+function textOf(field: string, value: unknown): string {
+  if (value === null) return ''
+  if (typeof value === 'string' || typeof value === 'boolean') return String(value)
+  if (typeof value === 'number' && Math.abs(value) < 2 ** 63) {
+    const text = String(value)
+    if (Number.isInteger(value) || value.toPrecision(17).replace(/0+$/, '') === text) return text
+  }
+  throw new InvalidArgumentError(`the value for ${field}`, "must be text, such as '0.1'")
+}
+
+function endOf(limits: readonly string[], isWrite: boolean): number {
+  const [limit] = limits
+  if (limit === undefined) return Infinity
+  if (limits.some((other) => other !== limit))
+    throw new InvalidArgumentError('a condition', 'has several limits; keep one')
+  const [, offset, count] = /^([+-]?\d+),([+-]?\d+)$/.exec(limit) ?? []
+  assertLimit(Number(offset), Number(count), isWrite)
+  return Number(count) < 0 ? Infinity : Number(offset) + Number(count)
+}
