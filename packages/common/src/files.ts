@@ -266,3 +266,17 @@ function* parentsOfNew(path: string, topmost: string | undefined): Generator<str
 function throwUnless(codes: readonly unknown[], error: unknown): void {
   if (!codes.includes(recordOf(error)['code'])) throw error
 }
+
+/**
+ * The program of a thread, or `undefined` in a bundle that lacks it. `locate` is `() => new URL('NAME.js', import.meta.url)`,
+ * which throws in CommonJS. A source file counts as its program.
+ */
+export function findProgram(locate: () => URL): URL | undefined {
+  try {
+    const program = locate()
+    const source = new URL(program.href.replace(/\.js$/, '.ts'))
+    return existsSync(program) || existsSync(source) ? program : undefined
+  } catch {
+    return undefined
+  }
+}

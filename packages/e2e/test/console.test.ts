@@ -195,6 +195,23 @@ select * from t_fruit where name = nuts
     ])
   })
 
+  it('removes no row by a condition that the table would misread', async () => {
+    const script = [
+      'create table t_traps (k varchar, type_ varchar, price varchar, primary key (k))',
+      'insert into t_traps values (a, x, 9.50)',
+      'insert into t_traps values (a, y, 12)',
+      'delete from t_traps where k = a and type_ = x',
+      'delete from t_traps where k = a and price > 5',
+      'select price from t_traps where k = a',
+    ]
+    const { out, err } = await run(['--url', url, '--keep-going'], script.join('\n'))
+    expect(err.trimEnd().split('\n')).toEqual([
+      expect.stringMatching(/type_ would be ignored.*CONSOLE_SQL_MEANING/),
+      expect.stringMatching(/price would misread the stored value "9.50".*CONSOLE_SQL_MEANING/),
+    ])
+    expect(out).toContain('2 rows in set.')
+  })
+
   it('shows rows in a table, and what is wrong with SQL', async () => {
     const script = [
       'select item from t_fruit where name = fruit and item = apple',

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { NodeVersion } from '@bcos-ts/protocol/ports'
 
 const NOT_RECORDED = 'not recorded'
+const IN_A_BUNDLE = 'in a bundle'
 
 /** Build information for clients and scripts. An npm release has a version and no commit. */
 export function buildInfo(): Pick<
@@ -16,9 +17,13 @@ export function buildInfo(): Pick<
   }
 }
 
-/** Manifest of this package, next to the source folder and the build folder. */
+/** From the manifest next to the source folder and the build folder. A bundle has none, or that of its application. */
 function packageVersion(): string {
-  const text = readFileSync(new URL('../package.json', import.meta.url), 'utf8')
-  const manifest: { readonly version: string } = JSON.parse(text)
-  return manifest.version
+  try {
+    const text = readFileSync(new URL('../package.json', import.meta.url), 'utf8')
+    const manifest: { readonly name: string; readonly version: string } = JSON.parse(text)
+    return manifest.name === '@bcos-ts/node' ? manifest.version : IN_A_BUNDLE
+  } catch {
+    return IN_A_BUNDLE
+  }
 }

@@ -1,4 +1,5 @@
 import { concatBytes } from '@bcos-ts/common'
+import { findProgram } from '@bcos-ts/common/internal/files'
 import { type CryptoSuite, ripemd160, sha256, sm3 } from '@bcos-ts/crypto'
 import { blake2F, decodeBlake2FInput } from '@bcos-ts/crypto/blake2f'
 import { type NodeSuites, osakaCurves } from '@bcos-ts/crypto/node'
@@ -25,6 +26,7 @@ import {
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { EthereumContracts, NativeContracts } from '@bcos-ts/protocol/ports'
 import type { ProofVerifier } from '@bcos-ts/workers/internal'
+import { FeatureNotOfferedError } from './errors.ts'
 
 /** The native contracts of a chain. */
 export interface ChainContracts {
@@ -41,8 +43,18 @@ export interface ChainContracts {
   readonly proofs?: ProofVerifier
 }
 
-/** The program of all threads of a node. It imports the module of parts. */
-export const THREAD_ENTRY: URL = new URL('./threads/thread.js', import.meta.url)
+/** The program of all threads of a node. It imports the module of parts. A bundle lacks it. */
+const THREAD_ENTRY = findProgram(() => new URL('./threads/thread.js', import.meta.url))
+
+/** That program, for a feature that cannot do without it. Throws `NODE_FEATURE_NOT_OFFERED` in a bundle. */
+export function threadEntry(feature: string): URL {
+  if (THREAD_ENTRY !== undefined) return THREAD_ENTRY
+  throw new FeatureNotOfferedError('@bcos-ts/node', {
+    feature,
+    reason: 'a bundle lacks the programs of threads',
+    remedy: 'install the packages beside the bundle, and build it with --external:@bcos-ts/*',
+  })
+}
 
 /** The contracts of a 2.9 chain, and those of a module of parts. */
 export function contractsOfParts(

@@ -119,6 +119,16 @@ export class InvalidOptionError extends ProtocolError<
   }
 }
 
+/** A table would drop a part of a condition, or compare it wrongly. */
+export class InvalidConditionError extends ProtocolError<
+  'PROTOCOL_INVALID_CONDITION',
+  { readonly part: string }
+> {
+  constructor(part: string, problem: string) {
+    super('PROTOCOL_INVALID_CONDITION', `${part} ${problem}`, { details: { part } })
+  }
+}
+
 /** A document cannot be sent, stored or read. */
 export class DocumentError extends ProtocolError<'PROTOCOL_DOCUMENT', { readonly reason: string }> {
   constructor(reason: string) {

@@ -3,7 +3,7 @@
  * the first. Programs and the console get a refusal for each difference.
  * @module
  */
-import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import { InvalidConditionError } from './errors.ts'
 import type { VersionRules } from './version.ts'
 
 /** In the order in which CRUD applies those of one field. */
@@ -106,7 +106,7 @@ const rangeOf = (comparisons: readonly Comparison[]): FieldRange =>
 const shown = (text: string): string => JSON.stringify(text.slice(0, SHOWN_MAX))
 
 function refuse(field: string, problem: string): never {
-  throw new InvalidArgumentError(`the condition on ${field || '""'}`, problem)
+  throw new InvalidConditionError(`the condition on ${field || '""'}`, problem)
 }
 
 function byField(comparisons: readonly Comparison[]): ReadonlyMap<string, readonly Comparison[]> {
@@ -115,7 +115,7 @@ function byField(comparisons: readonly Comparison[]): ReadonlyMap<string, readon
 }
 
 /**
- * Throws `COMMON_INVALID_ARGUMENT` unless the table does what the comparisons say, when it gets them in this order.
+ * Throws `PROTOCOL_INVALID_CONDITION` unless the table does what the comparisons say, when it gets them in this order.
  * {@link rowCheck} finds the differences that depend on stored values.
  */
 export function assertCondition(
@@ -137,7 +137,7 @@ export function assertCondition(
   }
 }
 
-/** Throws `COMMON_INVALID_ARGUMENT` for a field whose comparisons a table ignores. */
+/** Throws `PROTOCOL_INVALID_CONDITION` for a field whose comparisons a table ignores. */
 export function assertComparedField(field: string): void {
   if (isOrdinaryField(field)) return
   refuse(
@@ -176,7 +176,7 @@ function assertRange(field: string, own: readonly Comparison[]): void {
 
 /**
  * Returns a function that tells whether a row matches comparisons that {@link assertCondition} has accepted. It throws
- * `COMMON_INVALID_ARGUMENT` if the answer depends on a stored text that the table would order wrongly.
+ * `PROTOCOL_INVALID_CONDITION` if the answer depends on a stored text that the table would order wrongly.
  */
 export function rowCheck(
   comparisons: readonly Comparison[],
@@ -198,7 +198,7 @@ export function rowCheck(
     if (doubt === undefined) return true
     return refuse(
       doubt[0],
-      `would misread the stored value ${shown(doubt[1])}, because ranges need plain whole numbers of 64 bits; correct that row, exclude it by another field, or filter the rows yourself`,
+      `would misread the stored value ${shown(doubt[1])}, because ranges need plain whole numbers of 64 bits; ${doubt[1] === '' ? 'leave 0 out of the range, ' : ''}correct that row, exclude it by another field, or filter the rows yourself`,
     )
   }
 }
@@ -212,13 +212,13 @@ function isMisread(stored: string, { left, right }: FieldRange, isFound: boolean
 }
 
 /**
- * Throws `COMMON_INVALID_ARGUMENT` for a limit that a table would drop or round. A selection may use a negative count
+ * Throws `PROTOCOL_INVALID_CONDITION` for a limit that a table would drop or round. A selection may use a negative count
  * for all rows.
  */
 export function assertLimit(offset: number, count: number, isWrite: boolean): void {
   if (!isWrite && offset <= 0 && count < 0) return
   if ([offset, count].every((one) => one >= 0 && Math.floor(one) === one)) return
-  throw new InvalidArgumentError(
+  throw new InvalidConditionError(
     'a limit',
     'must be an offset and a count, both whole numbers from 0; for all rows, give no limit',
   )

@@ -118,7 +118,7 @@ const GUIDE = {
   },
   CONSOLE_SQL_MEANING: {
     cause:
-      'A statement does not match the table: the key is missing, a field does not exist, or a condition is not supported.',
+      'A statement does not match the table: the key is missing, a field does not exist, or the table would drop a condition or compare it wrongly.',
     evidence: 'The console prints the error before it sends anything.',
     remedy: 'Check the fields with `desc TABLE`. Every statement needs the key of its rows.',
   },

@@ -292,7 +292,7 @@ describe('rollback', () => {
   })
 })
 
-describe('conditions', () => {
+describe('conditions of contracts', () => {
   /** Whether a row with this price is found. */
   async function finds(
     price: string,
@@ -304,6 +304,7 @@ describe('conditions', () => {
     await block(createFruits)
     await block((tables) => void insert(tables, 'apple', { item: 'a', price }))
     const tables = nextBlock()
+    tables.skipConditionChecks?.()
     const condition = tables.newCondition()
     set(condition)
     return fruits(tables).select('apple', condition).length === 1

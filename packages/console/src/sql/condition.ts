@@ -42,7 +42,7 @@ export function conditionOf(
 
 /** A refused condition as an error of the console. Other errors stay as they are. */
 export function refusalOf(table: string, error: unknown): unknown {
-  return isBcosError(error, 'COMMON_INVALID_ARGUMENT')
+  return isBcosError(error, 'PROTOCOL_INVALID_CONDITION')
     ? new SqlMeaningError(table, error.message)
     : error
 }

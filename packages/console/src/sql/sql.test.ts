@@ -174,7 +174,11 @@ function write(statement: Statement): string {
 describe('conditions', () => {
   const of = (where: string) => {
     const parsed = parseSql(`select * from t where ${where}`)
-    return conditionOf('t', 'k', 'conditions' in parsed ? parsed.conditions : [])
+    return conditionOf(
+      't',
+      { keyField: 'k', valueFields: ['a', 'b', 'c', 'd', 'type_'] },
+      'conditions' in parsed ? parsed.conditions : [],
+    )
   }
 
   it('are the key and bounds of fields', () => {
@@ -191,8 +195,10 @@ describe('conditions', () => {
     ['k = 1 and a > x', 'only whole numbers'],
     ['k = 1 and a = 1 and a = 2', 'cannot be kept together'],
     ['k = 1 and a != 1 and a > 2', 'cannot be kept together'],
-    ['k = 1 and a > 1 and a >= 2', 'cannot be kept together'],
-    ['k = 1 and a > 5 and a < 5', 'no a lies between'],
+    ['k = 1 and a > 1 and a >= 3', 'cannot be kept together'],
+    ['k = 1 and a != 1 and a != 2', 'cannot be kept together'],
+    ['k = 1 and a > 5 and a < 5', 'cannot be kept together'],
+    ['k = 1 and type_ = x', 'ends with _'],
   ])('that a table would misread are refused: %s', (where, reason) => {
     expect(() => of(where)).toThrow(
       expect.objectContaining({

@@ -4,7 +4,7 @@ import type { LanePool } from '@bcos-ts/executor'
 import type { TableStorage, TxPool } from '@bcos-ts/protocol/ports'
 import { type CallsInit, createThreadLanes } from '@bcos-ts/workers'
 import { createProofThread } from '@bcos-ts/workers/internal'
-import { THREAD_ENTRY } from '../chain-crypto.ts'
+import { threadEntry } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { GroupData, Stage, ThreadData } from '../config/thread-data.ts'
 import type { Chain } from '../execution.ts'
@@ -29,7 +29,13 @@ export function threadProgramOf(
     evm: config.execution.evm,
     rules,
   }
-  return { entry: THREAD_ENTRY, data }
+  return {
+    // In a bundle, only a caller that starts a thread fails.
+    get entry() {
+      return threadEntry('worker threads')
+    },
+    data,
+  }
 }
 
 /** The threads that execute blocks beside that of the group. */
@@ -60,7 +66,8 @@ export function proofThreadsOf(
   const { proofs } = components.contracts
   if (components.hasStages !== true || proofs === undefined || batching === undefined) return []
   const data: ThreadData = { role: 'proofs', verdicts: proofs.shareVerdicts() }
-  return [createProofThread({ ...components, ...batching, pool, entry: THREAD_ENTRY, data })]
+  const entry = threadEntry('worker threads')
+  return [createProofThread({ ...components, ...batching, pool, entry, data })]
 }
 
 /** The threads and the limits of read-only calls. */

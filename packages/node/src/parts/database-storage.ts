@@ -13,10 +13,13 @@ import {
   sqlKind,
   sqlReports,
 } from '@bcos-ts/storage-sql'
+import { threadEntry } from '../chain-crypto.ts'
 import type { DatabaseConfig } from '../config/storage-config.ts'
 
 /** The only place that chooses the package for a kind of server. */
 export function kindOf({ system }: DatabaseConfig): ServerKind {
+  // A bundle lacks the programs of all threads.
+  threadEntry('a database server')
   return system === 'mongodb' ? mongoKind() : sqlKind(system)
 }
 

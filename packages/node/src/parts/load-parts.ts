@@ -5,7 +5,7 @@ import { isBcosError, messageOf } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { PART_NAME } from '@bcos-ts/protocol'
 import { validateMethod } from '@bcos-ts/rpc/internal'
-import { THREAD_ENTRY } from '../chain-crypto.ts'
+import { threadEntry } from '../chain-crypto.ts'
 import type { Probe } from '../config/thread-data.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { Parts } from './define-parts.ts'
@@ -77,7 +77,7 @@ function unwrapDefault(exported: CompiledExports | undefined): Parts | undefined
 /** Throws `NODE_INVALID_PARTS` when a worker thread cannot load the module. Most threads start much later. */
 async function assertOnThreads({ module }: LoadedParts): Promise<void> {
   const thread = new Thread({
-    entry: THREAD_ENTRY,
+    entry: threadEntry('a module of parts'),
     name: 'parts',
     data: { role: 'probe', parts: module } satisfies Probe,
     openMs: 2 * IMPORT_MS,

@@ -17,6 +17,14 @@ const GUIDE = {
     remedy:
       'Follow the message. `bcos-ts doctor` checks the documents of a node; docs/guides/documents.md lists the limits.',
   },
+  PROTOCOL_INVALID_CONDITION: {
+    cause:
+      'A table would drop a part of a condition, or compare it wrongly. It ignores fields whose names begin or end with `_`, keeps two bounds for each field, and orders only whole numbers.',
+    evidence:
+      'A selection, update or removal throws, and changes nothing. The message names the field.',
+    remedy:
+      'Write the condition as the message says. The README of `@bcos-ts/storage-crud` lists all cases.',
+  },
   PROTOCOL_INVALID_OPTION: {
     cause:
       'A program has passed an option that the function cannot use, such as a port above 65535.',

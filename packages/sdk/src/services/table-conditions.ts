@@ -36,7 +36,7 @@ export function jsonOf(record: object): string {
   })
 }
 
-/** Throws `COMMON_INVALID_ARGUMENT` for a part that JSON or the contract would drop. */
+/** Throws `COMMON_INVALID_ARGUMENT` or `PROTOCOL_INVALID_CONDITION` for a part that JSON or the contract would drop. */
 export function readCondition(
   where: Parts,
   range: { readonly offset?: number; readonly count: number } | undefined,

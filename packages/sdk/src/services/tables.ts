@@ -1,4 +1,4 @@
-import { resultCodeMessage, versionRules } from '@bcos-ts/protocol'
+import { resultCodeMessage, type VersionRules, versionRules } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { assertCondition, isOrder, rowCheck } from '@bcos-ts/protocol/internal/conditions'
 import type { SigningAccount } from '../account.ts'
@@ -41,12 +41,13 @@ const PAGE = 2000
 
 /**
  * CRUD tables of a chain: `TableFactory` and `CRUD` (protocol/system-contracts §2, §3). A condition that the contract
- * would drop or compare wrongly throws `COMMON_INVALID_ARGUMENT`, and nothing is sent.
+ * would drop or compare wrongly throws `PROTOCOL_INVALID_CONDITION`, and nothing is sent.
  */
 export class Tables {
   readonly #factory: NativeContract
   readonly #crud: NativeContract
   readonly #checksRows: boolean
+  #version: string | undefined
 
   /** Before a range, the rows of the key are read, to find values that are no whole numbers. `checksRows: false` saves that. */
   constructor(
@@ -123,12 +124,7 @@ export class Tables {
     const table = comparisons.length === 0 ? undefined : await this.desc(name)
     if (table === undefined) return json
     const hasNe = comparisons.some(({ operation }) => operation === 'ne')
-    const version = hasNe ? await this.#crud.client.node.getClientVersion() : undefined
-    assertCondition(
-      comparisons,
-      { ...table, key },
-      version && versionRules(version.supportedVersion),
-    )
+    assertCondition(comparisons, { ...table, key }, hasNe ? await this.#rules() : undefined)
     const ofValues = comparisons.filter(({ field }) => field !== table.keyField)
     if (!this.#checksRows || !ofValues.some(isOrder)) return json
     const matches = rowCheck(ofValues)
@@ -140,10 +136,22 @@ export class Tables {
         key,
         readCondition(where, { offset, count: PAGE }, false).json,
       )
-      for (const row of rows) if (found < end && matches((field) => row[field])) found++
+      for (const row of rows)
+        if (found < end && matches((field) => (Object.hasOwn(row, field) ? row[field] : undefined)))
+          found++
       if (rows.length < PAGE) break
     }
     return json
+  }
+
+  /** `undefined` for a version that this release does not know. */
+  async #rules(): Promise<VersionRules | undefined> {
+    this.#version ??= (await this.#crud.client.node.getClientVersion()).supportedVersion
+    try {
+      return versionRules(this.#version)
+    } catch {
+      return undefined
+    }
   }
 
   async #select(name: string, key: string, condition: string): Promise<readonly TableRow[]> {

@@ -1,3 +1,5 @@
+import { readdirSync, statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import { copyOfArgument, InvalidArgumentError, textArgument } from '@bcos-ts/common/internal'
 import { checkedStore } from '../bytes/checked-store.ts'
@@ -9,19 +11,43 @@ export interface RecordStore {
   get(key: string): Uint8Array | undefined
   /** Resolves when the value is synced to disk. After a crash the key has its old or its new value, never a part. */
   put(key: string, value: Uint8Array): Promise<void>
-  /** Removes those of these keys that exist, in one synced write. */
+  /** Removes those of these keys that exist, in one synced write. Their disk space is freed in the background. */
   remove?(keys: readonly string[]): Promise<void>
   /** Waits for the writes in progress, and releases the folder. */
   close(): Promise<void>
 }
+
+/** Less than this is not worth a compaction. */
+const REMOVED_BYTES_MIN = 4_194_304
+/** A compaction writes all records again, so it waits until this share of the folder has been removed. */
+const REMOVED_SHARE = 1 / 4
 
 /**
  * Opens a LevelDB with a checksum for each value, and creates its folder if necessary. Throws `STORAGE_OPEN_FAILED` while
  * another store uses the folder.
  */
 export async function openRecordStore(path: string): Promise<Required<RecordStore>> {
-  const store = checkedStore(createLevelByteStore({ path: textArgument(path, 'path') }))
+  const folder = resolve(textArgument(path, 'path'))
+  const level = createLevelByteStore({ path })
+  const store = checkedStore(level)
   const writes = new WriteQueue()
+  let removedBytes = 0
+  let compaction = Promise.resolve()
+  let isWaiting = false
+  const compact = (): Promise<void> => {
+    removedBytes = 0
+    isWaiting = false
+    return level.compact()
+  }
+  // By itself, LevelDB may keep a removed value for ever, unless much more is written near its key.
+  const freeSpace = (): void => {
+    if (removedBytes < REMOVED_BYTES_MIN || removedBytes < folderBytes(folder) * REMOVED_SHARE)
+      return
+    if (isWaiting) return
+    isWaiting = true
+    // After a failure, LevelDB refuses the next write with the reason.
+    compaction = compaction.then(compact).catch(() => {})
+  }
   await store.start()
   return {
     get: (key) => store.get(utf8(textArgument(key, 'key'))),
@@ -39,8 +65,21 @@ export async function openRecordStore(path: string): Promise<Required<RecordStor
         key: utf8(textArgument(key, 'key')),
         value: undefined,
       }))
-      await writes.run(() => store.write(removals))
+      await writes.run(async () => {
+        for (const { key } of removals) removedBytes += key.length + (level.get(key)?.length ?? 0)
+        await store.write(removals)
+        freeSpace()
+      })
     },
-    close: () => writes.run(async () => store.stop()),
+    close: () =>
+      writes.run(async () => {
+        await compaction
+        await store.stop()
+      }),
   }
+}
+
+function folderBytes(path: string): number {
+  const sizeOf = (name: string) => statSync(join(path, name), { throwIfNoEntry: false })?.size ?? 0
+  return readdirSync(path).reduce((sum, name) => sum + sizeOf(name), 0)
 }

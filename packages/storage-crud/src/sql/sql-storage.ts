@@ -1,3 +1,5 @@
+import { findProgram } from '@bcos-ts/common/internal/files'
+import { StorageOpenError } from '../errors.ts'
 import {
   createServerStorage,
   createServerView,
@@ -20,7 +22,12 @@ export interface SqlView extends ServerView {}
 
 /** A system, and the program of its thread. */
 export function sqlKind(system: DatabaseSystem): ServerKind {
-  return { system, threadFile: new URL('database-thread.js', import.meta.url) }
+  const threadFile = findProgram(() => new URL('database-thread.js', import.meta.url))
+  if (threadFile !== undefined) return { system, threadFile }
+  throw new StorageOpenError(
+    `the ${system} server`,
+    'a bundle lacks the program of its thread; install the packages beside the bundle, and build it with --external:@bcos-ts/*',
+  )
 }
 
 /** The tables in a database of that system. */

@@ -113,7 +113,7 @@ export class TableCondition implements Condition, Matcher {
     this.#hasLimit = true
   }
 
-  /** A copy for one operation. Throws `COMMON_INVALID_ARGUMENT` if it would not find what the program has asked for. */
+  /** A copy for one operation. Throws `PROTOCOL_INVALID_CONDITION` if it would not find what the program has asked for. */
   checked(target: ConditionTarget, isWrite: boolean, rows: () => readonly Entry[]): TableCondition {
     if (this.#given === undefined)
       throw new InvalidArgumentError('a condition', 'must come from newCondition of these tables')

@@ -1,0 +1,79 @@
+// @module-tag system
+import { expect, it } from 'vitest'
+import { generateAccount, NativeAddress, type TableCondition, Tables } from '../src/index.ts'
+import { NativeContract } from '../src/services/native-contract.ts'
+import { setup } from './support.ts'
+
+async function shop() {
+  const { client } = await setup()
+  const account = generateAccount(await client.suite())
+  const tables = new Tables(client, account)
+  await tables.create('t', 'name', ['type_', 'price', 'limit'])
+  for (const [price, limit] of [
+    ['3', 'a'],
+    ['5', 'b'],
+    ['9.50', 'b'],
+  ] as const)
+    await tables.insert('t', 'k', { type_: price, price, limit })
+  const prices = async (...args: [TableCondition?, { count: number }?]) =>
+    (await tables.select('t', 'k', ...args)).map((row) => row['price'])
+  return { client, account, tables, prices }
+}
+
+it('sends no condition that the contract would drop or compare wrongly', async () => {
+  const { tables, prices } = await shop()
+  const everywhere: readonly (readonly [unknown, string])[] = [
+    [{ type_: { eq: '3' } }, 'ends with _'],
+    [{ type_: { equals: '3' } }, 'ends with _'],
+    [{ _page: { limit: '0,1' } }, 'ends with _'],
+    [{ prize: { ne: '3' } }, 'names no field'],
+    [{ name: { ne: 'k' } }, 'for the key'],
+    [{ price: { ge: '2026-02-01' } }, 'whole numbers'],
+    [{ price: { gt: '4' } }, 'stored value "9.50"'],
+    [{ price: { gt: '4', ne: '5' } }, 'cannot be kept together'],
+    [{ price: { ne: 0.1 } }, 'must be text'],
+    [{ price: { eq: ['3'] } }, 'must be text'],
+    [{ price: null }, 'must have comparisons'],
+    [{ price: '3' }, 'must have comparisons'],
+    [{ limit: { limit: '1' } }, 'a limit'],
+    [{ limit: { limit: '-1,1' } }, 'a limit'],
+    [{ limit: { limit: '0,1' }, price: { limit: '0,2' } }, 'several limits'],
+    [new URLSearchParams('price=3'), 'must have the form'],
+  ]
+  for (const [given, words] of everywhere) {
+    const where = given as TableCondition
+    await expect(prices(where)).rejects.toThrow(words)
+    await expect(tables.update('t', 'k', { price: '0' }, where)).rejects.toThrow(words)
+    await expect(tables.remove('t', 'k', where)).rejects.toThrow(words)
+  }
+  const open = { price: { ne: '3', lt: undefined } } as never
+  await expect(tables.remove('t', 'k', open)).rejects.toThrow('must have comparisons')
+  await expect(tables.remove('t', 'k', {}, { count: -1 })).rejects.toThrow('a limit')
+  expect(await prices(open)).toEqual(['5', '9.50'])
+  expect(await prices()).toEqual(['3', '5', '9.50'])
+})
+
+it('keeps what is right, also for a field named limit', async () => {
+  const { client, account, tables, prices } = await shop()
+  expect(await prices({ name: { eq: 'k' }, price: { eq: 5 as never } })).toEqual(['5'])
+  expect(await prices({ price: { lt: '9' }, limit: { eq: 'a' } })).toEqual(['3'])
+  expect(await prices({ price: { gt: '4' } }, { count: 1 })).toEqual(['5'])
+  const trusting = new Tables(client, account, { checksRows: false })
+  expect(await trusting.select('t', 'k', { price: { gt: '4' } })).toHaveLength(1)
+  expect(await tables.remove('t', 'k', { limit: { eq: 'b' } }, { count: 1 })).toMatchObject({
+    code: 1,
+  })
+  expect(await tables.update('t', 'k', { price: '1' }, {}, { offset: 1, count: 1 })).toMatchObject({
+    code: 1,
+  })
+  expect(await prices()).toEqual(['3', '1'])
+})
+
+it('leaves the contract the rules of 2.x', async () => {
+  const { client, account } = await shop()
+  const crud = new NativeContract({ client, account }, NativeAddress.crud)
+  const values = ['t', 'k', '{"name":{"eq":"other"},"price":{"eq":"5","gt":"1"}}', '']
+  expect(
+    await crud.write({ signature: 'remove(string,string,string,string)', values }),
+  ).toMatchObject({ code: 2 })
+})
