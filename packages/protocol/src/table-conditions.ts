@@ -103,6 +103,9 @@ const holds = (value: string, comparison: Comparison): boolean =>
 const rangeOf = (comparisons: readonly Comparison[]): FieldRange =>
   comparisons.reduce(withComparison, ANY)
 
+const isEquality = ({ left, right }: FieldRange): boolean =>
+  left.value === right.value && left.isInclusive && right.isInclusive
+
 const shown = (text: string): string => JSON.stringify(text.slice(0, SHOWN_MAX))
 
 function refuse(field: string, problem: string): never {
@@ -148,11 +151,10 @@ export function assertComparedField(field: string): void {
 
 function assertRange(field: string, own: readonly Comparison[]): void {
   const range = rangeOf(own)
-  const { left, right } = range
   // From a value to the same value is an equality, which needs no number.
-  const isEquality = left.isInclusive && right.isInclusive
-  if (isEquality && own.every((one) => one.value === left.value && isInclusive(one.operation)))
-    return
+  const isSame = ({ operation, value }: Comparison) =>
+    isInclusive(operation) && value === range.left.value
+  if (isEquality(range) && own.every(isSame)) return
   // The result changes only at the compared values, so these texts stand for all others.
   const samples = [`${own.map(({ value }) => value).join('')}x`]
   for (const one of own) {
@@ -192,7 +194,7 @@ export function rowCheck(
       const stored = valueOf(field)
       if (stored === undefined) return false
       const isFound = isWithin(stored, range, SINCE_2_3)
-      if (own.some(isOrder) && isMisread(stored, range, isFound)) doubt = [field, stored]
+      if (isMisread(stored, own, range, isFound)) doubt = [field, stored]
       else if (!isFound) return false
     }
     if (doubt === undefined) return true
@@ -203,12 +205,23 @@ export function rowCheck(
   }
 }
 
-function isMisread(stored: string, { left, right }: FieldRange, isFound: boolean): boolean {
-  // With equal bounds the table compares text, and so misses 05 between 5 and 5.
-  if (left.value === right.value)
-    return !isFound && left.isInclusive && stored !== '' && Number(stored) === Number(left.value)
+function isMisread(
+  stored: string,
+  own: readonly Comparison[],
+  range: FieldRange,
+  isFound: boolean,
+): boolean {
+  if (!own.some(isOrder)) return false
+  // Between equal bounds the table compares text, and so misses 05 between 5 and 5.
+  if (isEquality(range))
+    return (
+      !isFound && own.every(isOrder) && stored !== '' && Number(stored) === Number(range.left.value)
+    )
   // An empty value is in no range, but counts as 0.
-  return stored === '' ? isFound : parseInt64(stored) === undefined
+  if (stored === '') return isFound
+  if (parseInt64(stored) === undefined) return true
+  // A bound turns an earlier `eq` into a comparison of numbers.
+  return own.some((one) => !isOrder(one) && isFound && !holds(stored, one))
 }
 
 /**

@@ -76,6 +76,7 @@ it.each([
   ['9223372036854775808', 'gt price 5'],
   ['', 'lt price 5'],
   ['05', 'ge price 5, le price 5'],
+  ['05', 'eq price 5, gt price 4'],
 ])(
   'refuses the stored value "%s" under "%s", unless another field excludes its row',
   (stored, text) => {

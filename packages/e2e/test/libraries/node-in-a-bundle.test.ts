@@ -21,6 +21,11 @@ async function bundled(contents: string, format: 'cjs' | 'esm') {
   }
 }
 
+function installLevel(cwd: string): void {
+  mkdirSync(join(cwd, 'node_modules'))
+  symlinkSync(realpathSync(LEVEL), join(cwd, 'node_modules', 'classic-level'), 'junction')
+}
+
 const CHAIN = `
 import { startDevNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
@@ -38,7 +43,8 @@ startDevNode().then(async (chain) => {
 })`
 
 it('a chain runs from one file in CommonJS, and what needs a thread names the remedy', async () => {
-  const { run } = await bundled(CHAIN, 'cjs')
+  const { cwd, run } = await bundled(CHAIN, 'cjs')
+  installLevel(cwd)
   expect(run()).toMatch(/^5\n.*a module of parts.*--external:@bcos-ts\/\*\n$/)
 })
 
@@ -59,8 +65,7 @@ it.each(['cjs', 'esm'] as const)(
     expect(run()).toMatch(
       /^STORAGE_OPEN_FAILED .*npm install classic-level.*\nSTORAGE_OPEN_FAILED .*--external/,
     )
-    mkdirSync(join(cwd, 'node_modules'))
-    symlinkSync(realpathSync(LEVEL), join(cwd, 'node_modules', 'classic-level'), 'junction')
+    installLevel(cwd)
     expect(run()).toMatch(/^7\n/)
   },
 )

@@ -128,7 +128,9 @@ export class Tables {
     const ofValues = comparisons.filter(({ field }) => field !== table.keyField)
     if (!this.#checksRows || !ofValues.some(isOrder)) return json
     const matches = rowCheck(ofValues)
-    const equal = ofValues.filter(({ operation }) => operation === 'eq')
+    const equal = ofValues.filter(({ field }) =>
+      ofValues.every((one) => one.field !== field || one.operation === 'eq'),
+    )
     const where = Object.fromEntries(equal.map(({ field, value }) => [field, { eq: value }]))
     for (let offset = 0, found = 0; found < end; offset += PAGE) {
       const rows = await this.#select(
