@@ -9,6 +9,7 @@ import type { VersionRules } from './version.ts'
 /** In the order in which CRUD applies those of one field. */
 export const OPERATIONS = ['eq', 'ge', 'gt', 'le', 'lt', 'ne'] as const
 
+/** The name of a comparison. */
 export type Operation = (typeof OPERATIONS)[number]
 
 /** One part of a condition. A condition says that all its parts hold. */
