@@ -26,7 +26,6 @@ await orderer.start()
 const requests = {
   order: (call: Uint8Array) => orderer.order(call),
   addMember: (key: Uint8Array) => orderer.addMember(key),
-  status: () => orderer.status(),
   async balanceOf(address: string) {
     await orderer.order(new Uint8Array()) // now this member has every call that was confirmed before
     return ledger.points.read('balanceOf', [address])
@@ -34,8 +33,8 @@ const requests = {
 }
 export type Requests = typeof requests
 
-process.on('message', async ([name, argument]: [keyof Requests, never]) => {
-  process.send!({ result: await requests[name](argument) })
+process.on('message', ([name, argument]: [keyof Requests, never]) => {
+  void requests[name](argument).then((result) => process.send!({ result }))
 })
 process.on('disconnect', () => process.exit())
 process.send!({ result: peer.address })

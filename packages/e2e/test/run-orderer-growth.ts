@@ -3,6 +3,7 @@
  *
  *     pnpm --filter @bcos-ts/e2e orderer-growth [--values 100000]
  */
+import { Buffer } from 'node:buffer'
 import { createHash, generateKeyPairSync, sign, verify } from 'node:crypto'
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -28,6 +28,7 @@ const count = wholeNumber('--values', values.values, { max: 2_000_000 })
 const roundCount = wholeNumber('--rounds', values.rounds, { max: 100 })
 const write = (line: string): void => void stdout.write(`${line}\n`)
 const paramsOf = (index: number): unknown => ({ tx: btoa(writeOf(index)) })
+const status = (url: string): Promise<ReplicaStatus> => ask(url, 'status', {})
 
 async function startOrderers(programs: Programs): Promise<OtherChain> {
   const authority = createAuthority()
@@ -37,7 +38,6 @@ async function startOrderers(programs: Programs): Promise<OtherChain> {
   // A URL has no spaces, which separate the words of a command here.
   for (const node of NODES)
     programs.start(`--import ${import.meta.resolve('tsx')} --import ${member} --eval 0 ${node}`)
-  const status = (url: string) => ask<ReplicaStatus>(url, 'status', {})
   for (const url of URLS)
     await until('the members', async () => (await status(url)).members.every((m) => m.isConnected))
   const committed = async () => (await status(URLS[0]!)).position

@@ -1,5 +1,6 @@
 /** A condition of a program does what it says, or is refused. */
 import { versionRules } from '@bcos-ts/protocol'
+import { completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { Condition } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
@@ -154,4 +155,12 @@ it.each([
 it('refuses ne where the version of the chain has none', () => {
   const { where, found } = shop(['3'], '2.2.0')
   expect(() => found(where(['ne', 'price', '5']))).toThrow(refusal('2.3'))
+})
+
+it('gives contracts the rules of 2.x through a wrapper that was written for an earlier release', () => {
+  const { where, found } = shop(['3', '5'])
+  const ignored = () => where(['eq', 'type_', 'x'])
+  expect(() => found(ignored())).toThrow(refusal('would be ignored'))
+  completeTables({ newCondition: () => where() }).skipConditionChecks()
+  expect(found(ignored())).toEqual(['3', '5'])
 })

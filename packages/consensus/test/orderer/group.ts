@@ -19,7 +19,10 @@ export const memberOf = (key: Uint8Array): number =>
   KEYS.findIndex(({ publicKey }) => equalBytes(publicKey, key))
 export const typeOf = (message: Uint8Array): number => message[0]! & ~USES_BUNDLES
 
-export type Init = OrdererInit<Uint8Array>
+/** Tests take its functions apart. */
+export type Init = {
+  readonly [TName in keyof OrdererInit<Uint8Array>]: OrdererInit<Uint8Array>[TName]
+}
 export type Disk = Map<string, Uint8Array>
 
 export interface GroupOptions {

@@ -268,7 +268,8 @@ describe('a program with snapshots', () => {
     await group.order(0, 6)
     await group.pass(1000)
     const { snapshots: _, ...without } = inits[0]!
-    const { get, put } = without.store!
+    const store = { ...without.store! }
+    delete store.remove
     const start = (init: Init) => group.outcome(createOrderer(init).start())
     const refusal = (text: string) => ({
       code: 'CONSENSUS_INVALID_ORDERER',
@@ -278,7 +279,7 @@ describe('a program with snapshots', () => {
     expect(await start({ ...inits[0]!, protocol: 'raft' })).toMatchObject(
       refusal('belongs to other'),
     )
-    expect(() => createOrderer({ ...inits[0]!, store: { get, put } })).toThrow('function remove')
+    expect(() => createOrderer({ ...inits[0]!, store })).toThrow('function remove')
     group.disks[0]!.get('snapshot/5/0')![0]! ^= 1
     expect(await start(inits[0]!)).toMatchObject(refusal('part 0 of its snapshot'))
   })

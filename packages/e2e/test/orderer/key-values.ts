@@ -1,4 +1,5 @@
 /** The application of the orderer's benchmarks: 1,000 keys, written with values of 100 bytes. */
+import { Buffer } from 'node:buffer'
 import type { OrdererInit } from '@bcos-ts/consensus/orderer'
 
 const KEYS = 1000

@@ -1,8 +1,9 @@
 /** One process of the orderer's benchmark. It has the two methods of CometBFT's JSON-RPC that the load uses. */
+import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { argv } from 'node:process'
-import { json } from 'node:stream/consumers'
+import { text } from 'node:stream/consumers'
 import { createOrderer } from '@bcos-ts/consensus/orderer'
 import { type Identity, publicKeyOf, startPeer } from '@bcos-ts/network/peer'
 import { openRecordStore } from '@bcos-ts/storage-crud/level'
@@ -34,7 +35,6 @@ function answer({ id, params }: { id: number; params: { tx?: string } }): object
   return isTaken ? { id, result: {} } : { id, error: 'too many values are waiting' }
 }
 
-createServer(async (request, response) => {
-  const batch = (await json(request)) as Parameters<typeof answer>[0][]
-  response.end(JSON.stringify(batch.map(answer)))
+createServer((request, response) => {
+  void text(request).then((batch) => response.end(JSON.stringify(JSON.parse(batch).map(answer))))
 }).listen(portOf('rpc', self), '127.0.0.1')

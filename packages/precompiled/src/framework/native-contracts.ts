@@ -49,6 +49,8 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
   const ofTables = new WeakMap<NativeContext['tables'], { gate: Gate; rules: VersionRules }>()
   return {
     open(context: NativeContext): NativeSession {
+      // Contracts get the conditions of 2.x, also without an executor.
+      context.tables.skipConditionChecks?.()
       let dispatcher = dispatchers.get(context.suite)
       if (dispatcher === undefined) {
         dispatcher = new Dispatcher(context.suite, byAddress.values())

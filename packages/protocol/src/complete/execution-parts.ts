@@ -30,10 +30,11 @@ export const completeTables: Completer<
   Partial<StateTables>,
   CompleteTables,
   (typeof TABLES)[number]
-> = /* @__PURE__ */ completer(TABLES, () => ({
+> = /* @__PURE__ */ completer(TABLES, (tables: Partial<StateTables>) => ({
   reportTo: () => {},
   skipArgumentChecks: () => {},
-  skipConditionChecks: () => {},
+  // An older wrapper hides this method of the tables inside it, but hands out their conditions.
+  skipConditionChecks: () => Object(tables.newCondition?.()).skipChecksOfTables?.(),
   undo: missing('tables', 'undo'),
   putAll: () => false,
   reserveIds: () => undefined,

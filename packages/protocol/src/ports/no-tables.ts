@@ -14,6 +14,7 @@ export const NO_TABLES: StateTables = {
   newEntry: refuse,
   newCondition: refuse,
   committedRows: () => [],
+  skipConditionChecks: () => {},
   savepoint: () => 0,
   rollback: () => {},
   endTransaction: () => {},

@@ -20,7 +20,7 @@ import type { Row } from './row.ts'
 
 interface Checks {
   readonly checksArguments: boolean
-  readonly checksConditions: boolean
+  checksConditions: boolean
 }
 
 const UNCHECKED: Checks = { checksArguments: false, checksConditions: false }
@@ -58,6 +58,7 @@ export class TableCondition implements Condition, Matcher {
   readonly #ranges = new Map<string, FieldRange>()
   readonly #rules: VersionRules
   readonly #checksArguments: boolean
+  readonly #checks: Checks
   /** Every comparison that a program has given. Contracts have no list. */
   #given: Comparison[] | undefined
   /** So many of them, from the start, have been used with a table. */
@@ -66,10 +67,16 @@ export class TableCondition implements Condition, Matcher {
   #count = -1
   #hasLimit = false
 
-  constructor(rules: VersionRules, { checksArguments, checksConditions }: Checks) {
-    this.#checksArguments = checksArguments
+  constructor(rules: VersionRules, checks: Checks) {
+    this.#checksArguments = checks.checksArguments
+    this.#checks = checks
     this.#rules = rules
-    this.#given = checksConditions ? [] : undefined
+    this.#given = checks.checksConditions ? [] : undefined
+  }
+
+  /** The same as `skipConditionChecks` of its tables, for `completeTables`. */
+  skipChecksOfTables(): void {
+    this.#checks.checksConditions = false
   }
 
   #add(field: string, operation: Operation, given: ByteText): void {
