@@ -29,6 +29,7 @@ const roundCount = wholeNumber('--rounds', values.rounds, { max: 100 })
 const write = (line: string): void => void stdout.write(`${line}\n`)
 const paramsOf = (index: number): unknown => ({ tx: btoa(writeOf(index)) })
 const status = (url: string): Promise<ReplicaStatus> => ask(url, 'status', {})
+const committed = async (): Promise<number> => (await status(URLS[0]!)).position
 
 async function startOrderers(programs: Programs): Promise<OtherChain> {
   const authority = createAuthority()
@@ -40,7 +41,6 @@ async function startOrderers(programs: Programs): Promise<OtherChain> {
     programs.start(`--import ${import.meta.resolve('tsx')} --import ${member} --eval 0 ${node}`)
   for (const url of URLS)
     await until('the members', async () => (await status(url)).members.every((m) => m.isConnected))
-  const committed = async () => (await status(URLS[0]!)).position
   return { urls: URLS, method: 'broadcast_tx_async', paramsOf, committed }
 }
 
