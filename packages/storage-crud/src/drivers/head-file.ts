@@ -2,7 +2,7 @@ import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } f
 import { crc32 } from 'node:zlib'
 import { NewerDataError } from '@bcos-ts/protocol'
 
-/** Format of the file beside a database server, and of every database that was opened (docs/operating/upgrade.md). */
+/** Format of the file beside a database server, and of every database that was opened (docs/reference/formats.md). */
 const BASE_FORMAT = 4
 
 const DIGITS = 16

@@ -109,7 +109,7 @@ function embeddedEngine(library: EmbeddedLibrary): StorageEngine {
 
 /** Stored in the folder of the database. Both libraries ignore unknown files. */
 const HEAD_FILE = 'HEAD'
-/** See docs/operating/upgrade.md. Format 1 has no such file. */
+/** See docs/reference/formats.md. Format 1 has no such file. */
 const FORMAT = 5
 
 class LevelTables extends ByteTables implements LevelStorage {
