@@ -22,7 +22,7 @@ const ENGLISH: Plan = [
   ['Errors', 'docs/reference/errors.md', /^docs\/reference\/errors\//],
   ['Explanation', 'docs/README.md', /^docs\/explanation\//],
   ['Protocol', 'docs/protocol/README.md', /^docs\/protocol\//],
-  ['Packages', 'README.md', /^packages\/[^/]+\/README/],
+  ['Packages', 'docs/explanation/architecture.md', /^packages\/[^/]+\/README/],
   ['Examples', 'examples/README.md', /^examples\//],
   ['Decisions', 'docs/adr/README.md', /^docs\/adr\//],
   ['Project', 'README.md', /^(?!README)[A-Z]+\.md$/],

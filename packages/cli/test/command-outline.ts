@@ -10,13 +10,17 @@ interface Lines {
   readonly below: readonly Lines[]
 }
 
+/** A context in which commands are only added; none runs. */
+export function contextOf(program: Command): CommandContext {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  return { program, action: () => async () => {} } as unknown as CommandContext
+}
+
 /** Every command with its arguments and flags, as a command line takes them. */
 export async function commandOutline(): Promise<readonly Lines[]> {
   const folder = join(import.meta.dirname, '..', 'src', 'commands')
   const program = new Command('bcos-ts')
-  // Commands are only added; none runs.
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  const context = { program, action: () => async () => {} } as unknown as CommandContext
+  const context = contextOf(program)
   for (const file of readdirSync(folder).filter((name) => /(?<!\.test)\.ts$/.test(name))) {
     const exported: Readonly<Record<string, unknown>> = await import(
       pathToFileURL(join(folder, file)).href
@@ -38,7 +42,7 @@ function linesOf(command: Command, before: string): Lines {
   return { text: name, below }
 }
 
-function argumentText(argument: Argument): string {
+export function argumentText(argument: Argument): string {
   const name = `${argument.name()}${argument.variadic ? '...' : ''}`
   return argument.required ? `<${name}>` : `[${name}]`
 }
