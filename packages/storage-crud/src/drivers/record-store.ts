@@ -17,6 +17,8 @@ export interface RecordStore {
   close(): Promise<void>
 }
 
+/** Most records are read once, at a start or before their removal. */
+const CACHE_BYTES = 1_048_576
 /** Less than this is not worth a compaction. */
 const REMOVED_BYTES_MIN = 4_194_304
 /** A compaction writes all records again, so it waits until this share of the folder has been removed. */
@@ -28,7 +30,7 @@ const REMOVED_SHARE = 1 / 4
  */
 export async function openRecordStore(path: string): Promise<Required<RecordStore>> {
   const folder = resolve(textArgument(path, 'path'))
-  const level = createLevelByteStore({ path })
+  const level = createLevelByteStore({ path, cacheBytes: CACHE_BYTES })
   const store = checkedStore(level)
   const writes = new WriteQueue()
   let removedBytes = 0
