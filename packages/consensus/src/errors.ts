@@ -72,10 +72,10 @@ export class OutcomeUnknownError extends ConsensusError<
   'CONSENSUS_OUTCOME_UNKNOWN',
   { readonly reason: 'timeout' | 'abort' | 'stop' | 'removal' }
 > {
-  constructor(reason: 'timeout' | 'abort' | 'stop' | 'removal', cause?: unknown) {
+  constructor(reason: 'timeout' | 'abort' | 'stop' | 'removal', cause?: unknown, hint?: string) {
     super(
       'CONSENSUS_OUTCOME_UNKNOWN',
-      `the wait for a value has ended (${reason}); the group may still deliver it`,
+      `the wait for a value has ended (${reason}); the group may still deliver it${hint === undefined ? '' : `. ${hint}`}`,
       { details: { reason }, cause },
     )
   }

@@ -13,10 +13,13 @@ export type Settle = (result: number | Error) => void
 /** The calls of `order` that wait for the position of their value. */
 export class AwaitedValues {
   readonly #timers: Timers
+  readonly #explain: () => string | undefined
   #waiting = new Set<Settle>()
 
-  constructor(timers: Timers) {
+  /** `explain` names the likely cause of a timeout. */
+  constructor(timers: Timers, explain: () => string | undefined) {
     this.#timers = timers
+    this.#explain = explain
   }
 
   /** Calls `propose`, unless the options allow no wait. An exception of `propose` ends the wait. */
@@ -38,7 +41,8 @@ export class AwaitedValues {
         else reject(result)
       }
       const onAbort = (): void => settle(new OutcomeUnknownError('abort', signal?.reason))
-      const onTimeout = (): void => settle(new OutcomeUnknownError('timeout'))
+      const onTimeout = (): void =>
+        settle(new OutcomeUnknownError('timeout', undefined, this.#explain()))
       const cancel = timeoutMs > DELAY_MAX_MS ? undefined : this.#timers.after(timeoutMs, onTimeout)
       signal?.addEventListener('abort', onAbort)
       this.#waiting.add(settle)

@@ -123,9 +123,9 @@ export class CatchUp {
   #warnOfOtherLog(id: NodeId): void {
     if (this.#ofOtherLog.has(id)) return
     this.#ofOtherLog.add(id)
-    const { logger, keyring } = this.#init.context
-    logger.warn('A member has other founders, another order of them, or another name or protocol', {
-      member: keyring.get(id)?.position ?? -1,
-    })
+    const { context } = this.#init
+    context.warn(
+      `Member ${context.keyring.get(id)?.position} runs another log. Give all the same members in the same order, and the same name, protocol and hash`,
+    )
   }
 }

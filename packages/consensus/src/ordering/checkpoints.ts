@@ -76,8 +76,8 @@ export class Checkpoints {
     const ownVote = encodeList([encodeInteger(batch), encodeBytes(hash), encodeBytes(signature)])
     this.#unsigned = this.#candidate === undefined ? 0 : this.#unsigned + 1
     if (this.#unsigned === UNSIGNED_MAX) {
-      context.logger.warn(
-        'No quorum signs the snapshots of this member, so its log grows. Give all members the same snapshots.every',
+      context.warn(
+        'No quorum signs the snapshots of this member, so its log grows. Give all members the option snapshots, with the same every',
       )
     }
     this.#lastSize = data.length

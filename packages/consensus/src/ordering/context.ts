@@ -18,6 +18,8 @@ export interface Context {
   readonly store: OrdererStore
   readonly timers: Timers
   readonly logger: Logger
+  /** Reports a mistake in the options of the group. It reaches the user also without a logger. */
+  warn(message: string): void
 }
 
 /** Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
@@ -44,6 +46,10 @@ export function contextOf(init: OrdererInit<MemberName>): Context {
     store,
     timers: init.timers ?? systemTimers,
     logger: init.logger ?? silentLogger,
+    warn: (message) =>
+      init.logger === undefined
+        ? Object(globalThis).process?.emitWarning?.(message)
+        : init.logger.warn(message),
   }
 }
 

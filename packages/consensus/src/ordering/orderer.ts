@@ -91,7 +91,7 @@ class Member implements Replica<MemberName> {
     const parts = { context, log, history, links, background, onFailure }
     const random = init.random ?? systemRandom
     this.#application = application
-    this.#awaited = new AwaitedValues(context.timers)
+    this.#awaited = new AwaitedValues(context.timers, () => this.#guard.obstacle())
     this.#guard = new QuorumGuard(context, links, state)
     this.#outbox = new Outbox({ context, bundles, links, pool, random, state })
     this.#snapshots = new Snapshots({

@@ -10,7 +10,7 @@ import type { LogState } from './log-state.ts'
 /** A program that names members by position cannot tell which key a stranger has. */
 const ANY_KEY = ''
 
-/** Refuses a vote for a change after which too few members run. Such a group could not even undo the change. */
+/** Tells whether a quorum runs, now and after a change of the members. A group without one could not even undo the change. */
 export class QuorumGuard {
   readonly #context: Context
   readonly #links: Links
@@ -35,17 +35,28 @@ export class QuorumGuard {
     }
   }
 
+  /** Why this member cannot order values now, as far as it can tell. */
+  obstacle(): string | undefined {
+    const { protocol, self } = this.#context
+    const members = [...this.#state().members.keys()]
+    if (!members.includes(self)) {
+      return 'This key is not known as a member: call addMember at the others, give it their options, and connect it to them'
+    }
+    const running = this.#running(members)
+    const quorum = protocol.quorum(members.length)
+    if (running >= quorum) return undefined
+    return `${running} of ${members.length} members are connected, and ${quorum} are needed: start the others, and pass their messages to receive`
+  }
+
   /** The reason to refuse this vote now. */
   objectionTo({ key, shouldBeMember }: MemberVote): string | undefined {
-    const { keyring, protocol, self } = this.#context
+    const { keyring, protocol } = this.#context
     const { members } = this.#state()
     const subject = keyring.idOf(key)
     if (members.has(subject) === shouldBeMember) return undefined
     const others = [...members.keys()].filter((id) => id !== subject)
     const isHeard = this.#candidates.has(subject) || this.#candidates.has(ANY_KEY)
-    const running =
-      others.filter((id) => id === self || this.#links.isConnected(id)).length +
-      (shouldBeMember && isHeard ? 1 : 0)
+    const running = this.#running(others) + (shouldBeMember && isHeard ? 1 : 0)
     const quorum = protocol.quorum(others.length + (shouldBeMember ? 1 : 0))
     if (running >= quorum) return undefined
     return `after this change the group needs ${quorum} running members, and would have ${running}; start the others first, or pass force`
@@ -57,5 +68,9 @@ export class QuorumGuard {
       if (beats === SILENT_BEATS_MAX) throw new ValueRefusedError(objection)
       await sleep(this.#context.timers, HEARTBEAT_MS)
     }
+  }
+
+  #running(members: readonly NodeId[]): number {
+    return members.filter((id) => id === this.#context.self || this.#links.isConnected(id)).length
   }
 }

@@ -3,7 +3,7 @@
  * they have the same values in the same order.
  * @module
  */
-import { concatBytes, equalBytes, fromUtf8, toHex, utf8 } from '@bcos-ts/common'
+import { concatBytes, equalBytes, fromUtf8, silentLogger, toHex, utf8 } from '@bcos-ts/common'
 import {
   createSimulatedSuite,
   type NodeEnvironment,
@@ -182,6 +182,7 @@ export class Machine {
       clock,
       timers,
       random: prng,
+      logger: silentLogger,
       onFailure: (error) => group.failures.push(error),
     }
     this.orderer = createOrderer({ ...init, ...group.options.change?.(init, index) })
