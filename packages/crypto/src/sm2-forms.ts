@@ -3,7 +3,7 @@
  * The suite of a chain accepts only that form, and checks so before it calls an engine.
  * @module
  */
-import { bytesToBigInt, concatBytes, equalBytes, fromHex, utf8 } from '@bcos-ts/common'
+import { bytesToBigInt, bytesToText, concatBytes, equalBytes, fromHex, utf8 } from '@bcos-ts/common'
 import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import { assertChoice, assertOptions } from './arguments.ts'
 import { type Bytes, withBytes } from './bytes.ts'
@@ -100,6 +100,10 @@ export function identityHeadOf(options: Sm2VerifyOptions | undefined): Uint8Arra
   return concatBytes(Uint8Array.of(bits >> 8, bits), id, Z_HEAD.subarray(2 + SM2_USER_ID.length))
 }
 
+/** For such a file, `false` would blame the signature. */
+const isPem = (key: Uint8Array): boolean =>
+  bytesToText(bytesArgument(key, 'publicKey').subarray(0, 1024)).includes('-----BEGIN ')
+
 /** Makes the public `verify` of an engine from one that takes r || s, X || Y and the result of `identityHeadOf`. */
 export function sm2VerifyOf(
   verify: (
@@ -119,6 +123,8 @@ export function sm2VerifyOf(
     message = bytesArgument(message, 'message')
     const head = identityHeadOf(options)
     const key = plainSm2Key(publicKey)
+    if (key === undefined && isPem(publicKey))
+      throw new InvalidKeyError('SM2', 'the public key is a PEM file; pass it to sm2PublicKeyOf')
     const numbers = signature.length === 64 ? signature : signatureFromDer(signature)
     return numbers !== undefined && key !== undefined && verify(numbers, message, key, head)
   }
@@ -132,6 +138,8 @@ export function sm2SignOf(
     const head = identityHeadOf(options)
     const format = options?.format ?? 'plain'
     assertChoice(format, 'format', ['plain', 'der'])
+    if (Object(keys).curve === 'secp256k1')
+      throw new InvalidKeyError('SM2', 'these are keys of secp256k1')
     const secretKey = sm2SecretArgument(keys.secretKey)
     const publicKey = sm2PublicArgument(keys.publicKey)
     const signature = sign(bytesArgument(message, 'message'), { secretKey, publicKey }, head)

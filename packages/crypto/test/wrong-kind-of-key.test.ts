@@ -11,6 +11,7 @@ import {
   sm2KeyPairOf,
   sm2PublicKeyOf,
 } from '../src/key-file/index.ts'
+import { portableSm2 } from '../src/sm2.ts'
 import { keysOf } from './fixed-keys.ts'
 
 const keys = keysOf(2)
@@ -48,4 +49,13 @@ it('each function finds its key among other blocks', () => {
   const file = utf8(pem + privateKeyToPem(keys) + publicKeyToPem(keys))
   expect(sm2PublicKeyOf(file)).toEqual(keys.publicKey)
   expect(sm2KeyPairOf(file)).toEqual(keys)
+})
+
+it('verify blames no signature for a key in PEM, and sign takes no keys of secp256k1', () => {
+  const message = utf8('order')
+  const signature = portableSm2.sign(message, keys)
+  const file = utf8(publicKeyToPem(keys))
+  expect(() => portableSm2.verify(signature, message, file)).toThrow('sm2PublicKeyOf')
+  const ofOtherCurve = { ...keys, curve: 'secp256k1' }
+  expect(() => portableSm2.sign(message, ofOtherCurve)).toThrow('secp256k1')
 })

@@ -146,7 +146,7 @@ export function assertComparedField(field: string): void {
   if (isOrdinaryField(field)) return
   refuse(
     field,
-    'would be ignored, because the name is empty, or begins or ends with _; compare other fields, or choose the row with a limit',
+    'would be ignored, because the name is empty, or begins or ends with _; compare other fields, such as an id of your own',
   )
 }
 

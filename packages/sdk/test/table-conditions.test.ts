@@ -33,6 +33,7 @@ it('sends no condition that the contract would drop or compare wrongly', async (
     [{ price: { gt: '4', ne: '5' } }, 'cannot be kept together'],
     [{ price: { ne: 0.1 } }, 'must be text'],
     [{ price: { eq: ['3'] } }, 'must be text'],
+    [{ price: { eq: null } }, 'must be text'],
     [{ price: null }, 'must have comparisons'],
     [{ price: '3' }, 'must have comparisons'],
     [{ limit: { limit: '1' } }, 'a limit'],
@@ -49,6 +50,10 @@ it('sends no condition that the contract would drop or compare wrongly', async (
   const open = { price: { ne: '3', lt: undefined } } as never
   await expect(tables.remove('t', 'k', open)).rejects.toThrow('must have comparisons')
   await expect(tables.remove('t', 'k', {}, { count: -1 })).rejects.toThrow('a limit')
+  await expect(tables.remove('t', 'k', null as never)).rejects.toThrow('must have the form')
+  const misspelt = { ofset: 2, count: 1 }
+  await expect(tables.remove('t', 'k', {}, misspelt)).rejects.toThrow('neither offset nor count')
+  expect(await prices({}, { count: Number.MAX_SAFE_INTEGER })).toHaveLength(3)
   expect(await prices(open)).toEqual(['5', '9.50'])
   expect(await prices()).toEqual(['3', '5', '9.50'])
 })

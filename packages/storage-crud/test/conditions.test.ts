@@ -164,3 +164,9 @@ it('gives contracts the rules of 2.x through a wrapper that was written for an e
   completeTables({ newCondition: () => where() }).skipConditionChecks()
   expect(found(ignored())).toEqual(['3', '5'])
 })
+
+it('removes only the matching row when JavaScript chains the calls of a condition', () => {
+  const { table, where } = shop(['3', '5', '5'])
+  const condition = Object(where()).eq('price', '5').limit(0, 1)
+  expect(table.remove('a', { condition })).toBe(1)
+})

@@ -144,9 +144,22 @@ function readUpdate(reader: TokenReader): Statement {
   do {
     const field = reader.name('the name of a field')
     reader.symbol('=')
+    const { kind, text, position } = reader.next
+    if (kind === 'word' && isArithmetic(text, field))
+      throw new SqlSyntaxError(
+        position,
+        'a table cannot calculate; write the result, or put a text in quotes',
+      )
     assignments.push({ field, value: reader.value() })
   } while (reader.takeSymbol(','))
   return { kind: 'update', assignments, ...readSelection(reader, table) }
+}
+
+/** Such as `qty+1` or `1+qty`. The table would store that text. */
+function isArithmetic(word: string, field: string): boolean {
+  const terms = word.split(/[+/-]/)
+  const isTerm = (term: string): boolean => term === field || /^[\d.]*$/.test(term)
+  return terms.length > 1 && terms.includes(field) && terms.every(isTerm)
 }
 
 function readSelection(reader: TokenReader, table: string): Selection {
@@ -155,9 +168,7 @@ function readSelection(reader: TokenReader, table: string): Selection {
   while (reader.takeKeyword('and')) conditions.push(readCondition(reader))
   const limit = reader.takeKeyword('limit') ? readLimit(reader) : undefined
   if (reader.next.kind !== 'end' && !reader.isSymbol(';')) {
-    throw reader.unexpected(
-      limit === undefined ? 'and, limit or the end: a table knows nothing else' : 'the end',
-    )
+    throw reader.unexpected(limit === undefined ? '"and", "limit" or the end' : 'the end')
   }
   return { table, conditions, limit }
 }

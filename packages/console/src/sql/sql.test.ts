@@ -77,6 +77,8 @@ describe('SQL', () => {
     ['select * from t where a = 1 limit 1,2,3', 38, 'the end'],
     ['select * from t where a = and', 27, 'a value'],
     ["select * from t where a = 'x", 27, 'never closed'],
+    ['delete from t where a != “x”', 26, 'no quote of SQL'],
+    ['update t set n = n+1 where a = 1', 18, 'cannot calculate'],
     ['select * from t where a ! 1', 25, '! stands only in !='],
     ['insert into t (a, b) values (1)', 29, '1 values for 2 fields'],
     ['insert into t values (1), (2)', 25, 'an insert has one row'],

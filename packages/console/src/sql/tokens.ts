@@ -37,6 +37,9 @@ function tokenAt(sql: string, at: number): { readonly token: Token; readonly end
   const [symbol] = match(SYMBOL, sql, at) ?? []
   if (symbol !== undefined) return found('symbol', symbol, symbol.length)
   const [word] = match(WORD, sql, at) ?? []
+  // Keyboards for Chinese type these quotes, which would become a part of the value.
+  if (word !== undefined && /^[“”‘’＂＇]/.test(word))
+    throw new SqlSyntaxError(position, `${word.charAt(0)} is no quote of SQL; write ' instead`)
   if (word !== undefined) return found('word', word, word.length)
   const text = match(TEXT, sql, at)
   if (text !== undefined) {

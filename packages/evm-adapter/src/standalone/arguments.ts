@@ -3,7 +3,7 @@
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 
@@ -13,7 +13,9 @@ export type Hardfork = 'osaka' | '2.x'
 const ADDRESS = /^(?:0x)?[\da-f]{40}$/i
 
 export function refuse(option: string, expected: string, value: unknown): never {
-  throw new InvalidOptionError(option, expected, `${String(value)} (${typeof value})`)
+  const isObject = Object(value) === value
+  const shown = isObject ? `of the type ${typeNameOf(value)}` : `${String(value)} (${typeof value})`
+  throw new InvalidOptionError(option, expected, shown)
 }
 
 export function toHardfork(value: Hardfork): Hardfork {
@@ -44,7 +46,8 @@ export function toUnsigned(option: string, given: bigint | number, bits: number)
 
 /** A misspelt name, such as `sender` for `from`, would otherwise run a call with the default. */
 export function assertNames(option: string, given: unknown, names: readonly string[]): void {
-  if (typeof given !== 'object' || given === null) refuse(option, 'an object', given)
+  if (typeof given !== 'object' || given === null)
+    throw new InvalidArgumentError(option, 'must be an object')
   for (const name in given) {
     if (!names.includes(name))
       throw new InvalidOptionError(name, `only these in ${option}: ${names.join(', ')}`, 'unknown')

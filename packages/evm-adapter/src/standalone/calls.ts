@@ -25,7 +25,7 @@ export const CALL_OPTIONS: readonly string[] = ['from', 'value', 'gas', 'blockNu
 /** A call with encoded data. */
 export interface EvmCall extends CallOptions {
   /** Without it, `data` is the code of a constructor. */
-  readonly to?: string | undefined
+  readonly to?: string
   /** Bytes or hexadecimal text. @default none */
   readonly data?: Uint8Array | string | undefined
 }

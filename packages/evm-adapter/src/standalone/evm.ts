@@ -150,7 +150,7 @@ export class Evm {
   /** Returns to a snapshot of this EVM. All snapshots stay valid. */
   restore(snapshot: EvmSnapshot): void {
     const expected = 'a result of snapshot() of this EVM. For bytes, use load()'
-    const accounts = this.#snapshots.get(snapshot) ?? refuse('snapshot', expected, typeof snapshot)
+    const accounts = this.#snapshots.get(snapshot) ?? refuse('snapshot', expected, snapshot)
     this.#accounts.restore(accounts)
   }
 
@@ -207,7 +207,8 @@ export class Evm {
 
   #run(call: EvmCall, isKept: boolean): EvmResult {
     assertNames('a call', call, CALL_FIELDS)
-    const to = call.to === undefined ? undefined : toAddress('to', call.to)
+    // A receiver that is `undefined` by mistake must not run the data as a constructor.
+    const to = 'to' in call ? toAddress('to', call.to) : undefined
     return this.#runner.run({ to, data: toBytes('data', call.data ?? EMPTY_BYTES), isKept }, call)
   }
 
@@ -221,6 +222,6 @@ export class Evm {
 /** Returns a copy, so that later changes of the ABI have no effect. */
 function checkedAbi(abi: GivenAbi): AnyAbi {
   if (!Array.isArray(abi) || typeof abi[0] === 'string')
-    refuse('abi', 'a list of objects, such as "abi" of an artifact', typeof abi)
+    refuse('abi', 'a list of objects, such as "abi" of an artifact', abi)
   return parseAbi(JSON.stringify(abi))
 }

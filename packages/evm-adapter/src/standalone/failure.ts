@@ -9,7 +9,7 @@ type FailureStatus = EvmFailure['status']
 
 const REASONS: Readonly<Record<FailureStatus, string>> = {
   revert: 'reverted without a reason',
-  outOfGas: 'out of gas, or the new code is too long',
+  outOfGas: 'out of gas; code above 256 KiB fails in this way too',
   badInstruction: 'invalid instruction',
   badJump: 'jump to an invalid destination',
   stackOverflow: 'stack overflow',

@@ -115,6 +115,7 @@ describe.each([
       { from: '0x12' },
       { from: null },
       { from: undefined },
+      { to: undefined },
       { value: -1 },
       { gas: 1.5 },
       { timestamp: '1' },

@@ -120,7 +120,8 @@ function byteString(type: string, value: AbiValue): Uint8Array {
   try {
     return bytesArgument(value, type)
   } catch {
-    throw new InvalidAbiError(type, `expected hex text or bytes, not ${shown(value)}`)
+    const text = { string: 'text', address: '40 hex digits' }[type] ?? 'hex text'
+    throw new InvalidAbiError(type, `expected ${text} or bytes, not ${shown(value)}`)
   }
 }
 

@@ -12,6 +12,11 @@ import {
 
 type Parts = Readonly<Record<string, Readonly<Record<string, unknown>>>>
 
+type Range = { readonly offset?: number; readonly count: number }
+
+/** The contract reads 32 bits, and no key has more rows. */
+const ROWS_MAX = 2 ** 31 - 1
+
 /** What a transaction or call sends, and what that says. */
 export interface ReadCondition {
   readonly json: string
@@ -39,13 +44,14 @@ export function jsonOf(record: object): string {
 /** Throws `COMMON_INVALID_ARGUMENT` or `PROTOCOL_INVALID_CONDITION` for a part that JSON or the contract would drop. */
 export function readCondition(
   where: Parts,
-  range: { readonly offset?: number; readonly count: number } | undefined,
+  range: Range | undefined,
   isWrite: boolean,
 ): ReadCondition {
-  assertForm(where ?? {}, isWrite)
-  const sent: Record<string, Parts[string]> = JSON.parse(jsonOf(where ?? {}))
+  const given = isWrite ? where : (where ?? {})
+  assertForm(given, isWrite)
+  const sent: Record<string, Parts[string]> = JSON.parse(jsonOf(given))
   const comparisons: Comparison[] = []
-  const limits = range ? [`${range.offset ?? 0},${range.count}`] : []
+  const limits = range ? [limitOf(range)] : []
   for (const [field, parts] of Object.entries(sent)) {
     if ('limit' in parts) {
       assertComparedField(field)
@@ -64,6 +70,13 @@ export function readCondition(
   return { json: jsonOf(sent), comparisons, end: endOf(limits, isWrite) }
 }
 
+function limitOf({ offset = 0, count, ...others }: Range): string {
+  const [other] = Object.keys(others)
+  if (other !== undefined) throw new InvalidArgumentError(other, 'is neither offset nor count')
+  const first = offset > ROWS_MAX ? ROWS_MAX : offset
+  return `${first},${count > ROWS_MAX - first ? ROWS_MAX - first : count}`
+}
+
 /** JSON leaves out `undefined`, so that a write would change rows that it was meant to spare. */
 function assertForm(where: Parts, isWrite: boolean): void {
   if (typeNameOf(where) !== 'Object')
@@ -80,9 +93,8 @@ function assertForm(where: Parts, isWrite: boolean): void {
   }
 }
 
-/** The contract writes a fraction with 17 digits, so that 0.1 would not equal the stored text 0.1. */
+/** The contract reads `null` as empty text. It writes a fraction with 17 digits, so that 0.1 would not equal the stored text 0.1. */
 function textOf(field: string, value: unknown): string {
-  if (value === null) return ''
   if (typeof value === 'string' || typeof value === 'boolean') return String(value)
   if (typeof value === 'number' && Math.abs(value) < 2 ** 63) {
     const text = String(value)

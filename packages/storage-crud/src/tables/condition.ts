@@ -79,45 +79,48 @@ export class TableCondition implements Condition, Matcher {
     this.#checks.checksConditions = false
   }
 
-  #add(field: string, operation: Operation, given: ByteText): void {
+  /** Returns the condition, because JavaScript would pass `undefined` for `newCondition().eq(…)`, which means all rows. */
+  #add(field: string, operation: Operation, given: ByteText): this {
     // A program in JavaScript may compare with an integer, which means its decimal digits.
     const isInteger = typeof given === 'bigint' || Number.isSafeInteger(given)
     const value = this.#checksArguments && isInteger ? BigInt(given).toString() : given
     if (this.#checksArguments) assertField(value, field)
     const comparison = { field, operation, value }
     this.#ranges.set(field, withComparison(this.#ranges.get(field), comparison))
-    if (this.#given === undefined) return
+    if (this.#given === undefined) return this
     const kept = this.#given.filter((old, at) => at >= this.#used || !renews(comparison, old))
     this.#used -= this.#given.length - kept.length
     this.#given = [...kept, comparison]
+    return this
   }
 
-  eq(field: string, value: ByteText): void {
-    this.#add(field, 'eq', value)
+  eq(field: string, value: ByteText): this {
+    return this.#add(field, 'eq', value)
   }
-  ne(field: string, value: ByteText): void {
-    this.#add(field, 'ne', value)
+  ne(field: string, value: ByteText): this {
+    return this.#add(field, 'ne', value)
   }
-  gt(field: string, value: ByteText): void {
-    this.#add(field, 'gt', value)
+  gt(field: string, value: ByteText): this {
+    return this.#add(field, 'gt', value)
   }
-  ge(field: string, value: ByteText): void {
-    this.#add(field, 'ge', value)
+  ge(field: string, value: ByteText): this {
+    return this.#add(field, 'ge', value)
   }
-  lt(field: string, value: ByteText): void {
-    this.#add(field, 'lt', value)
+  lt(field: string, value: ByteText): this {
+    return this.#add(field, 'lt', value)
   }
-  le(field: string, value: ByteText): void {
-    this.#add(field, 'le', value)
+  le(field: string, value: ByteText): this {
+    return this.#add(field, 'le', value)
   }
 
-  limit(offset: number, count: number): void {
+  limit(offset: number, count: number): this {
     if (this.#checksArguments && (typeof offset !== 'number' || typeof count !== 'number')) {
       throw new InvalidArgumentError('a limit', 'must be two numbers: an offset and a count')
     }
     this.#offset = offset
     this.#count = count
     this.#hasLimit = true
+    return this
   }
 
   /** A copy for one operation. Throws `PROTOCOL_INVALID_CONDITION` if it would not find what the program has asked for. */
