@@ -15,20 +15,22 @@ export class Application {
   /** Whether the application has received anything. */
   isStarted = false
   readonly #init: ApplicationInit
-  /** The unsettled promises of an async `deliver`. */
-  readonly #delivering = new Set<Promise<unknown>>()
   #failure: Error | undefined
 
   constructor(init: ApplicationInit) {
     this.#init = init
   }
 
-  deliver(value: Uint8Array, position: number): void {
+  /**
+   * Returns the promise of an async `deliver`, for which the next value must wait. Without snapshots nothing waits for
+   * it, because such a program may await `order` there.
+   */
+  deliver(value: Uint8Array, position: number): Promise<unknown> | undefined {
     if (this.#failure !== undefined) throw this.#failure
     this.isStarted = true
     try {
       const result: unknown = this.#init.init.deliver(new Uint8Array(value), position)
-      if (result instanceof Promise) this.#watch(result, position)
+      return result instanceof Promise ? this.#watch(result, position) : undefined
     } catch (error) {
       throw this.#fail(`delivering the value at position ${position}`, error)
     }
@@ -56,7 +58,6 @@ export class Application {
 
   async #call<T>(action: string, call: (snapshots: OrdererSnapshots) => Promise<T>): Promise<T> {
     const snapshots = this.requireSnapshots()
-    await Promise.all(this.#delivering)
     if (this.#failure !== undefined) throw this.#failure
     this.isStarted = true
     try {
@@ -66,12 +67,13 @@ export class Application {
     }
   }
 
-  #watch(result: Promise<unknown>, position: number): void {
-    const action = `delivering the value at position ${position}`
-    const settled: Promise<unknown> = result
-      .catch((error: unknown) => this.#init.onFailure(this.#fail(action, error)))
-      .finally(() => this.#delivering.delete(settled))
-    this.#delivering.add(settled)
+  #watch(result: Promise<unknown>, position: number): Promise<unknown> | undefined {
+    const checked = result.catch((error: unknown) => {
+      throw this.#fail(`delivering the value at position ${position}`, error)
+    })
+    if (this.#init.init.snapshots !== undefined) return checked
+    checked.catch(this.#init.onFailure)
+    return undefined
   }
 
   #fail(action: string, error: unknown): Error {

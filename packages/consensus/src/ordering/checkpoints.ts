@@ -11,7 +11,13 @@ import { StateDiffersError } from '../errors.ts'
 import type { Context } from './context.ts'
 import { type Links, OrdererMessage } from './links.ts'
 import type { LogState } from './log-state.ts'
-import { type Certificate, type Manifest, manifestOf, snapshotDigest } from './snapshot.ts'
+import {
+  type Certificate,
+  type Manifest,
+  manifestOf,
+  snapshotDigest,
+  verifyCertificate,
+} from './snapshot.ts'
 
 /** By default, the log between two snapshots weighs at least this much, and four times the size of the last snapshot. */
 const WEIGHT_MIN: number = 16 << 20
@@ -109,8 +115,13 @@ export class Checkpoints {
     return vote.batch
   }
 
-  /** The signatures in the certificate of a peer count as votes. */
-  onCertificate({ header, hash, signatures }: Certificate): void {
+  /** The signatures of a quorum count as votes. Fewer may be old ones, from before the program was repaired. */
+  onCertificate(certificate: Certificate): void {
+    const { header, hash } = certificate
+    const manifest = this.#candidate?.manifest
+    if (manifest?.header.number !== header.number) return
+    const members = [...manifest.state.members.keys()]
+    const { signatures = [] } = verifyCertificate(certificate, members, this.#init.context) ?? {}
     for (const [id, signature] of signatures)
       this.#count(id, { batch: header.number, hash, signature })
   }

@@ -1,9 +1,10 @@
 import { type Logger, silentLogger, systemTimers, type Timers, toHex, utf8 } from '@bcos-ts/common'
-import { bytesArgument, integerArgument } from '@bcos-ts/common/internal'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { type BlockHeader, hashHeader, type NodeId, ZERO_HASH } from '@bcos-ts/protocol'
 import { InvalidOrdererError } from '../errors.ts'
 import type { MemberName, OrdererInit, OrdererStore } from './init.ts'
 import { isYes, Keyring } from './keyring.ts'
+import { checkedStore, checkOptions, unknownOptions } from './options.ts'
 import { type Protocol, PROTOCOLS } from './protocols.ts'
 
 /** The checked options of a member, which all its parts share. */
@@ -15,7 +16,7 @@ export interface Context {
   readonly firstHeader: BlockHeader
   /** The hash of {@link firstHeader}. Every signature depends on it. */
   readonly logId: Uint8Array
-  readonly store: OrdererStore
+  readonly store: Required<OrdererStore>
   readonly timers: Timers
   readonly logger: Logger
   /** Reports a mistake in the options of the group. It reaches the user also without a logger. */
@@ -24,10 +25,13 @@ export interface Context {
 
 /** Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
 export function contextOf(init: OrdererInit<MemberName>): Context {
-  const { protocol: protocolName = 'pbft', store = memoryStore() } = init
+  checkOptions(init)
+  const { protocol: protocolName = 'pbft', logger } = init
+  const warn = (message: string): void =>
+    logger === undefined ? Object(globalThis).process?.emitWarning?.(message) : logger.warn(message)
+  for (const name of unknownOptions(init))
+    warn(`createOrderer has no option ${name}, and ignores it`)
   const founders = init.members.map(copyKey)
-  checkFunctions(init)
-  checkSnapshots(init, store)
   if (!Object.hasOwn(PROTOCOLS, protocolName)) {
     throw new InvalidOrdererError("its protocol is neither 'pbft' nor 'raft'")
   }
@@ -43,40 +47,16 @@ export function contextOf(init: OrdererInit<MemberName>): Context {
     protocol,
     firstHeader,
     logId: hashHeader(firstHeader, keyring.suite),
-    store,
+    store: init.store === undefined ? memoryStore() : checkedStore(init.store),
     timers: init.timers ?? systemTimers,
-    logger: init.logger ?? silentLogger,
-    warn: (message) =>
-      init.logger === undefined
-        ? Object(globalThis).process?.emitWarning?.(message)
-        : init.logger.warn(message),
+    logger: logger ?? silentLogger,
+    warn,
   }
 }
 
 /** A Buffer stays a Buffer, because `verify` gets the key back. */
 function copyKey(key: Uint8Array): Uint8Array {
   return Uint8Array.prototype.slice.call(bytesArgument(key, 'the key of a member'))
-}
-
-function checkFunctions(init: OrdererInit<MemberName>): void {
-  for (const name of ['hash', 'sign', 'verify', 'isValid'] as const) {
-    if (init[name]?.constructor.name === 'AsyncFunction')
-      throw new InvalidOrdererError(`its function ${name} is async`)
-  }
-  if (init.hash(ZERO_HASH).length !== ZERO_HASH.length) {
-    throw new InvalidOrdererError('its hash does not have 32 bytes')
-  }
-}
-
-function checkSnapshots({ snapshots }: OrdererInit<MemberName>, store: OrdererStore): void {
-  if (snapshots === undefined) return
-  if (typeof snapshots?.save !== 'function' || typeof snapshots.load !== 'function') {
-    throw new InvalidOrdererError('its option snapshots needs the functions save and load')
-  }
-  if (snapshots.every !== undefined) integerArgument(snapshots.every, 'snapshots.every', 1)
-  if (store.remove === undefined) {
-    throw new InvalidOrdererError('its store needs a function remove to drop the log')
-  }
 }
 
 function selfOf(init: OrdererInit<MemberName>, keyring: Keyring): NodeId {
@@ -113,7 +93,7 @@ function firstHeaderOf({ mark }: Protocol, extraData: readonly Uint8Array[]): Bl
   }
 }
 
-function memoryStore(): OrdererStore {
+function memoryStore(): Required<OrdererStore> {
   const values = new Map<string, Uint8Array>()
   return {
     get: (key) => values.get(key),

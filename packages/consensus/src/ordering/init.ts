@@ -47,11 +47,11 @@ export interface OrdererInit<TMember extends MemberName = number> {
   sign(digest: Uint8Array): Uint8Array
   /** An exception counts as `false`. */
   verify(signature: Uint8Array, digest: Uint8Array, publicKey: Uint8Array): boolean
-  /** Sends bytes for {@link Orderer.receive} of another member. They may be lost, repeated or late. Must not throw. */
+  /** Sends bytes for {@link Orderer.receive} of another member. They may be lost, repeated or late. An exception counts as a loss. */
   send(to: TMember, message: Uint8Array): void
   /**
    * Gets each value once, in the same order at all members, except the values that a loaded snapshot contains.
-   * Positions start at 0. An exception stops this member.
+   * Positions start at 0. An exception stops this member. With `snapshots`, a promise of it is awaited.
    */
   deliver(value: Uint8Array, position: number): void
   /** Whether a value may be ordered. Must depend on the value alone and must not throw. @default every value */
@@ -112,7 +112,7 @@ export interface AwaitableOrderer<TMember extends MemberName = number> extends O
 
 /** The options of a vote on a member. */
 export interface MemberChangeOptions extends OrderOptions {
-  /** Votes even if too few members run for a quorum after the change. The group then stops until enough do. @default false */
+  /** Votes even for a key of a new length, or if too few members run for a quorum after the change. @default false */
   readonly force?: boolean
 }
 

@@ -1,4 +1,4 @@
-import { concatBytes, Emitter } from '@bcos-ts/common'
+import { concatBytes, Emitter, messageOf } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { P2pMessage } from '@bcos-ts/protocol/ports'
 import type { Context } from './context.ts'
@@ -43,6 +43,7 @@ export class Links {
   readonly #silence = new Map<NodeId, number>()
   readonly #changes = new Emitter<LinkChange>()
   #handler: Handler | undefined
+  #hasSendFailed = false
 
   constructor(init: OrdererInit<MemberName>, context: Context) {
     this.#init = init
@@ -57,13 +58,13 @@ export class Links {
     for (const id of to) {
       const member = id === self ? undefined : keyring.get(id)
       if (member === undefined) continue
-      this.#init.send(typeof this.#init.self === 'number' ? member.position : member.key, message)
+      this.#send(typeof this.#init.self === 'number' ? member.position : member.key, message)
     }
   }
 
   /** Answers a sender, whose key this member need not know. */
   reply(to: MemberName, type: number, payload: Uint8Array): void {
-    this.#init.send(to, this.#messageOf(type, payload))
+    this.#send(to, this.#messageOf(type, payload))
   }
 
   noteMessage(nodeId: NodeId, type: number): void {
@@ -111,6 +112,17 @@ export class Links {
 
   onConnection(listener: (change: LinkChange) => void): () => void {
     return this.#changes.on(listener)
+  }
+
+  /** An exception counts as a lost message. Otherwise a member that the transport refuses would stop the group for good. */
+  #send(to: MemberName, message: Uint8Array): void {
+    try {
+      this.#init.send(to, message)
+    } catch (error) {
+      if (!this.#hasSendFailed)
+        this.#context.warn(`send has thrown, so a member gets no messages: ${messageOf(error)}`)
+      this.#hasSendFailed = true
+    }
   }
 
   #messageOf(type: number, payload: Uint8Array): Uint8Array {

@@ -188,10 +188,14 @@ class Member implements Replica<MemberName> {
     options: MemberChangeOptions = {},
   ): Promise<MemberChangeResult> {
     const key = keyArgument(publicKey)
+    const { keyring } = this.#context
     const { members } = this.#log.state
-    if (members.size === 1 && members.has(this.#context.keyring.idOf(key))) {
+    if (members.size === 1 && members.has(keyring.idOf(key))) {
       throw new ValueRefusedError('the last member cannot be removed')
     }
+    // For a mistyped key, `isDone` would say that the real member is gone.
+    const isKnown = keyring.find(key) !== undefined || countVotes(members).has(toHex(key))
+    if (!isKnown) throw new ValueRefusedError('this key has never been a member, and has no vote')
     return this.#vote({ key, shouldBeMember: false }, options)
   }
 
@@ -337,11 +341,12 @@ class Member implements Replica<MemberName> {
     let { position } = before
     for (const { id, values } of submissions) {
       const own = this.#outbox.take(id)
-      values.forEach((value, i) => {
-        this.#application.deliver(value, position)
+      for (let i = 0; i < values.length; i++) {
+        const pending = this.#application.deliver(values[i]!, position)
+        if (pending !== undefined) await pending
         own[i]?.settle?.(position)
         position++
-      })
+      }
       for (const vote of own.slice(values.length)) vote.settle?.(position)
     }
     this.#onAdvanced(submissions)

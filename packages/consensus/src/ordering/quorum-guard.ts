@@ -54,6 +54,9 @@ export class QuorumGuard {
     const { members } = this.#state()
     const subject = keyring.idOf(key)
     if (members.has(subject) === shouldBeMember) return undefined
+    const lengths = new Set([...members.values()].map((member) => member.key.length))
+    if (!lengths.has(key.length))
+      return `the key has ${key.length} bytes, and the members have ${[...lengths].join(' or ')}; correct it, or pass force`
     const others = [...members.keys()].filter((id) => id !== subject)
     const isHeard = this.#candidates.has(subject) || this.#candidates.has(ANY_KEY)
     const running = this.#running(others) + (shouldBeMember && isHeard ? 1 : 0)

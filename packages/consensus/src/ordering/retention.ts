@@ -14,7 +14,7 @@ export interface Need {
 /** Decides what is kept for connected members although a newer snapshot contains it. Otherwise they might never catch up. */
 export class Retention {
   readonly #links: Links
-  readonly #needs = new Map<NodeId, Need>()
+  readonly #needs = new Map<NodeId, Need & { readonly atBeat: number }>()
   #beats = 0
   /** The batches of the newest snapshot at the end of the last two periods of grace. */
   #earlierSnapshot = 0
@@ -25,11 +25,15 @@ export class Retention {
   }
 
   note(id: NodeId, need: Need): void {
-    this.#needs.set(id, need)
+    this.#needs.set(id, { ...need, atBeat: this.#beats })
   }
 
   onHeartbeat(newestSnapshot: number): void {
-    for (const id of this.#needs.keys()) if (!this.#links.isConnected(id)) this.#needs.delete(id)
+    for (const [id, { snapshot, atBeat }] of this.#needs) {
+      // A member is silent while it loads a large snapshot, and then needs the log after it.
+      const mayBeLoading = snapshot !== undefined && this.#beats - atBeat < GRACE_BEATS
+      if (!mayBeLoading && !this.#links.isConnected(id)) this.#needs.delete(id)
+    }
     if (++this.#beats % GRACE_BEATS !== 0) return
     this.#earlierSnapshot = this.#laterSnapshot
     this.#laterSnapshot = newestSnapshot

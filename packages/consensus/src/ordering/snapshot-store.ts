@@ -126,7 +126,7 @@ export class SnapshotStore {
   async #remove({ prefix, start, end }: KeyRange): Promise<void> {
     for (let first = start; first < end; first += KEYS_IN_A_REMOVAL) {
       const length = Math.min(KEYS_IN_A_REMOVAL, end - first)
-      await this.#context.store.remove!(Array.from({ length }, (_, i) => `${prefix}${first + i}`))
+      await this.#context.store.remove(Array.from({ length }, (_, i) => `${prefix}${first + i}`))
     }
   }
 

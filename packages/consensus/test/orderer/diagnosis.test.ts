@@ -1,6 +1,6 @@
 import { utf8 } from '@bcos-ts/common'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { Group } from './group.ts'
+import { Group, keyOf } from './group.ts'
 
 const timeout = (group: Group, machine: number): Promise<unknown> =>
   group.outcome(group.machine(machine).orderer.order(utf8('a'), { timeoutMs: 4000 }))
@@ -29,6 +29,37 @@ describe('an orderer that cannot work', () => {
     })
     await group.pass(3000)
     expect(warnings).toEqual([expect.stringContaining('Member 1 runs another log')])
+  })
+
+  it('warns of a misspelt option, and names a missing or wrong one', () => {
+    const warnings = watchWarnings()
+    const open = (options: object) => () => new Group({ founders: 1, change: () => options })
+    open({ logger: undefined, storage: {} })()
+    expect(warnings).toEqual([expect.stringContaining('no option storage')])
+    expect(open({ deliver: undefined })).toThrow('lacks the function deliver')
+    expect(open({ store: Promise.resolve() })).toThrow('await openRecordStore')
+    expect(open({ logger: console })).toThrow('no Logger')
+  })
+
+  it('refuses a mistyped key, and continues if the transport refuses a forced one', async () => {
+    const mistyped = utf8('0123')
+    const group = new Group({
+      protocol: 'raft',
+      change: ({ send }) => ({
+        send(to, message) {
+          if (to.length === mistyped.length) throw new Error('no such address')
+          send(to, message)
+        },
+      }),
+    })
+    const { orderer } = group.machine(0)
+    await group.order(0, 1)
+    expect(String(await group.outcome(orderer.addMember(mistyped)))).toContain('has 4 bytes')
+    expect(String(await group.outcome(orderer.removeMember(keyOf(7))))).toContain('never been')
+    await group.outcome(orderer.addMember(mistyped, { force: true }))
+    await group.order(1, 1)
+    expect(await group.outcome(orderer.removeMember(mistyped))).toMatchObject({ isDone: true })
+    expect([group.membersAt(0), group.failures]).toEqual([[0, 1, 2, 3], []])
   })
 
   it('warns when nobody signs its snapshots', async () => {

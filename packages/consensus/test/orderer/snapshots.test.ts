@@ -90,6 +90,34 @@ describe.each(['pbft', 'raft'] as const)('snapshots with %s', (protocol) => {
     expect(group.keysOn(0, 'snapshot/')).toHaveLength(3)
   })
 
+  it('reach a member that is silent for long while it loads one', async () => {
+    let isLoading = false
+    const group = new Group({
+      protocol,
+      every: 2,
+      change: ({ snapshots, timers }, machine) => ({
+        snapshots: {
+          ...snapshots!,
+          async load(data) {
+            isLoading = machine === 3
+            await new Promise<void>((resolve) => timers!.after(60_000, resolve))
+            isLoading = false
+            return snapshots!.load(data)
+          },
+        },
+      }),
+    })
+    group.cluster.network.drop(({ from }) => from === 3 && isLoading)
+    group.cluster.crash(3)
+    await group.order(0, 4)
+    await group.pass(4000)
+    group.cluster.start(3)
+    await group.pass(8000)
+    await group.order(0, 6)
+    await group.pass(60_000)
+    expect(group.machine(3)).toMatchObject({ loaded: 1, count: 10 })
+  })
+
   it('stop a member whose state differs, which recovers when its program is repaired', async () => {
     let isRepaired = false
     const group = new Group({
@@ -219,9 +247,11 @@ describe('a program with snapshots', () => {
 
   it('may deliver, save and load asynchronously', async () => {
     const group = new Group({
-      change: ({ deliver, snapshots, timers }) => {
+      change: ({ deliver, snapshots, timers, random }) => {
         const later = <T>(run: () => T): Promise<Awaited<T>> =>
-          new Promise((resolve) => timers!.after(20, () => resolve(Promise.resolve(run()))))
+          new Promise((resolve) =>
+            timers!.after(random!.bytes(1)[0]! % 20, () => resolve(Promise.resolve(run()))),
+          )
         return {
           deliver: (...value): unknown => later(() => deliver(...value)),
           snapshots: {
@@ -240,6 +270,9 @@ describe('a program with snapshots', () => {
     group.cluster.start(1)
     await group.pass(100)
     expect(group.machine(1)).toMatchObject({ loaded: 1, delivered: 0, count: 12 })
+    const own = group.machine(1)
+    expect(await group.outcome(own.orderer.order(utf8('g')).then(() => own.count))).toBe(13)
+    expect(group.violations).toEqual([])
   })
 
   it('takes them by default, and less often for a large state', async () => {

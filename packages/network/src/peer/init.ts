@@ -37,7 +37,7 @@ export interface Peer {
   readonly send: (to: Uint8Array, bytes: Uint8Array) => boolean
   /** Sends to every connected peer, and returns for how many the bytes were queued. */
   readonly broadcast: (bytes: Uint8Array) => number
-  /** Resolves when the queue for this peer is empty, or its connection has ended. */
+  /** Resolves when the queue for this peer is empty. Throws `NETWORK_NOT_CONNECTED` without a connection. */
   readonly drain: (to: Uint8Array) => Promise<void>
   /** TLS has proven `from`. A message that arrives while there is no listener is dropped. */
   readonly onMessage: (listener: (bytes: Uint8Array, from: Uint8Array) => unknown) => () => void

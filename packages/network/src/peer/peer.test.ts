@@ -199,16 +199,34 @@ describe.each(['standard', 'guomi'] as const)('peers of the suite %s', (suite) =
     for (let i = 0; i < 50; i++) {
       while (!b.send(a.publicKey, new Uint8Array(60_000).fill(i))) await b.drain(a.publicKey)
     }
-    await b.stop()
     await expect.poll(() => a.inbox.length).toBe(50)
     expect(a.inbox.map(({ bytes }) => bytes[0])).toEqual([...a.inbox.keys()])
-    expect(b.problems).toMatchObject([failure('NETWORK_QUEUE_FULL', /drain/)])
+    expect(b.problems).toEqual([])
+    while (b.send(a.publicKey, new Uint8Array(60_000)));
+    await expect.poll(() => b.problems).toMatchObject([failure('NETWORK_QUEUE_FULL', /drain/)])
+    await a.stop()
+    await expect.poll(() => b.connected()).toEqual([])
+    await expect(b.drain(a.publicKey)).rejects.toMatchObject(
+      failure('NETWORK_NOT_CONNECTED', /lost/),
+    )
+  })
+
+  it('trust authorities whose certificates are joined without a line break', async () => {
+    const other = createAuthority({ suite })
+    const ca = authority.certificate.trim() + other.certificate.trim()
+    const a = await start({ ...one, ca })
+    const b = await start({ ...issueIdentity(other), ca })
+    expect(await b.connect(a.address, PATIENT)).toEqual(a.publicKey)
   })
 })
 
 describe('a peer', () => {
   const authority = createAuthority()
   const [one, two] = [issueIdentity(authority), issueIdentity(authority)]
+
+  it('refuses a misspelt option', async () => {
+    await expect(start(one, { isAlowed: () => false } as never)).rejects.toThrow('isAlowed')
+  })
 
   it('explains a port that is in use', async () => {
     const { address } = await start(one)

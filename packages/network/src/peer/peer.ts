@@ -48,6 +48,7 @@ const TIMER_MS_MAX = 2 ** 31 - 1
 /** Peers start in any order, so an absent one is reported only at this attempt, after about eight seconds. */
 const ATTEMPTS_BEFORE_REPORT = 7
 const REPEAT_REPORT_MS = 60_000
+const OPTIONS = ['identity', 'listen', 'peers', 'isAllowed', 'queueBytesMax', 'onProblem', 'logger']
 const STOPPED = 'this peer has stopped; start a new one'
 
 const idOf = (publicKey: Uint8Array, argument: string): NodeId =>
@@ -56,6 +57,17 @@ const idOf = (publicKey: Uint8Array, argument: string): NodeId =>
 function functionArgument<T>(value: T, argument: string): T {
   if (typeof value === 'function') return value
   throw new InvalidArgumentError(argument, 'must be a function')
+}
+
+/** A misspelt `isAllowed` would let every certificate in. */
+function assertOptions(init: PeerInit): void {
+  const unknown = Object.keys(objectArgument(init, 'init')).find((name) => !OPTIONS.includes(name))
+  if (unknown !== undefined)
+    throw new InvalidArgumentError(unknown, `is none of the options ${OPTIONS.join(', ')}`)
+  if (init.isAllowed?.constructor.name === 'AsyncFunction')
+    throw new InvalidArgumentError('isAllowed', 'must answer at once, so it cannot be async')
+  if (init.logger !== undefined && typeof init.logger?.child !== 'function')
+    throw new InvalidArgumentError('logger', 'must be a Logger of @bcos-ts/common')
 }
 
 function timeoutOf(options: WaitOptions = {}): number {
@@ -69,8 +81,11 @@ function timeoutOf(options: WaitOptions = {}): number {
  * `NETWORK_LISTEN_FAILED`, `NETWORK_INVALID_ENDPOINT` or `COMMON_INVALID_ARGUMENT`.
  */
 export async function startPeer(init: PeerInit): Promise<Peer> {
-  const keys = checkIdentity(objectArgument(init, 'init').identity)
-  const peer = new RunningPeer(init)
+  assertOptions(init)
+  const keys = checkIdentity(init.identity)
+  // OpenSSL reads only the first of two certificates without a line break between them.
+  const ca = init.identity.ca.replaceAll('----------', '-----\n-----')
+  const peer = new RunningPeer({ ...init, identity: { ...init.identity, ca } })
   const { host } = peer
   const signer = await signerOf(keys)
   await host.start().catch((error: unknown) => {
@@ -86,10 +101,7 @@ export async function startPeer(init: PeerInit): Promise<Peer> {
     signer,
     send: (to, bytes) => peer.send([idOf(to, 'to')], bytes) === 1,
     broadcast: (bytes) => peer.send(connected(), bytes),
-    async drain(to) {
-      const nodeId = idOf(to, 'to')
-      while (host.pendingBytes(nodeId) > 0) await sleep(systemTimers, 1)
-    },
+    drain: async (to) => peer.drain(idOf(to, 'to')),
     onMessage: (listener) => peer.onMessage(listener),
     onConnection: (listener) => peer.onConnection(listener),
     connected: () => connected().map((nodeId) => fromHex(nodeId)),
@@ -117,6 +129,8 @@ class RunningPeer {
   readonly #clock: Clock
   /** Addresses whose failures a call of `connect` throws. `isKept`: the address stays after such a failure. */
   readonly #connecting = new Map<string, { count: number; isKept: boolean }>()
+  /** Peers for which a message was refused, until the sender shows with `drain` that it has noticed. */
+  readonly #overflowing = new Set<NodeId>()
   #isStopped = false
 
   constructor(init: PeerInit, clock: Clock = monotonicClock) {
@@ -167,6 +181,17 @@ class RunningPeer {
     const ready = to.filter((nodeId) => this.#hasRoom(nodeId))
     this.host.multicast(ready, { protocolId: PROTOCOL_ID, packetType: 0, payload })
     return ready.length
+  }
+
+  /** Without the exception, a loop of `send` and `drain` would never let the connection return. */
+  async drain(nodeId: NodeId): Promise<void> {
+    this.#overflowing.delete(nodeId)
+    while (this.host.pendingBytes(nodeId) > 0) await sleep(systemTimers, 1)
+    if (this.host.isConnected(nodeId)) return
+    throw new NotConnectedError(
+      nodeId,
+      'queued messages may be lost; call waitFor, and send them again',
+    )
   }
 
   onMessage(listener: Parameters<Peer['onMessage']>[0]): () => void {
@@ -271,7 +296,12 @@ class RunningPeer {
   #hasRoom(nodeId: NodeId): boolean {
     if (!this.host.isConnected(nodeId)) return false
     if (this.host.pendingBytes(nodeId) <= this.#queueBytesMax) return true
-    this.#report(nodeId, new QueueFullError(nodeId, this.#queueBytesMax))
+    if (this.#overflowing.has(nodeId)) return false
+    this.#overflowing.add(nodeId)
+    queueMicrotask(() => {
+      if (this.#overflowing.delete(nodeId))
+        this.#report(nodeId, new QueueFullError(nodeId, this.#queueBytesMax))
+    })
     return false
   }
 

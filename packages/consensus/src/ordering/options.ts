@@ -1,0 +1,77 @@
+/**
+ * Checks the options of `createOrderer`, which a program in JavaScript can give in any form.
+ * @module
+ */
+import { integerArgument } from '@bcos-ts/common/internal'
+import { ZERO_HASH } from '@bcos-ts/protocol'
+import { InvalidOrdererError } from '../errors.ts'
+import type { MemberName, OrdererInit, OrdererSnapshots, OrdererStore } from './init.ts'
+
+type Init = OrdererInit<MemberName>
+
+// oxfmt-ignore
+const OPTIONS: Readonly<Record<keyof Init, 0>> = {
+  members: 0, self: 0, protocol: 0, name: 0, hash: 0, sign: 0, verify: 0, send: 0, deliver: 0, isValid: 0,
+  snapshots: 0, store: 0, batchMs: 0, clock: 0, timers: 0, random: 0, logger: 0, onFailure: 0,
+}
+const OF_SNAPSHOTS: Readonly<Record<keyof OrdererSnapshots, 0>> = { save: 0, load: 0, every: 0 }
+
+const hasFunctions = (part: unknown, ...names: readonly string[]): boolean =>
+  names.every((name) => typeof Object(part)[name] === 'function')
+
+/** Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
+export function checkOptions(init: Init): void {
+  if (!Array.isArray(init?.members)) throw new InvalidOrdererError('members is no array of keys')
+  checkFunctions(init)
+  const { store, logger } = init
+  if (store !== undefined && !hasFunctions(store, 'get', 'put'))
+    throw new InvalidOrdererError('its store lacks get and put; pass await openRecordStore(folder)')
+  if (logger !== undefined && !hasFunctions(logger, 'child'))
+    throw new InvalidOrdererError('its logger is no Logger of @bcos-ts/common')
+  checkSnapshots(init)
+}
+
+function checkFunctions(init: Init): void {
+  for (const name of ['hash', 'sign', 'verify', 'send', 'deliver']) {
+    if (!hasFunctions(init, name)) throw new InvalidOrdererError(`it lacks the function ${name}`)
+  }
+  for (const name of ['hash', 'sign', 'verify', 'isValid'] as const) {
+    if (init[name]?.constructor.name === 'AsyncFunction')
+      throw new InvalidOrdererError(`its function ${name} is async`)
+  }
+  if (init.hash(ZERO_HASH).length !== ZERO_HASH.length) {
+    throw new InvalidOrdererError('its hash does not have 32 bytes')
+  }
+}
+
+function checkSnapshots({ snapshots, store }: Init): void {
+  if (snapshots === undefined) return
+  if (!hasFunctions(snapshots, 'save', 'load'))
+    throw new InvalidOrdererError('its option snapshots needs the functions save and load')
+  if (snapshots.every !== undefined) integerArgument(snapshots.every, 'snapshots.every', 1)
+  if (store !== undefined && !hasFunctions(store, 'remove'))
+    throw new InvalidOrdererError('its store needs a function remove to drop the log')
+}
+
+/** Names that may be misspelt, such as `storage`. An instance of a class has members of its own. */
+export function unknownOptions(init: Init): string[] {
+  const othersIn = (given: object = {}, known: object = {}): string[] =>
+    Object.getPrototypeOf(given) === Object.prototype
+      ? Object.keys(given).filter((name) => !Object.hasOwn(known, name))
+      : []
+  const ofSnapshots = othersIn(init.snapshots, OF_SNAPSHOTS).map((name) => `snapshots.${name}`)
+  return [...othersIn(init, OPTIONS), ...ofSnapshots]
+}
+
+/** Many databases give `null` for a missing key. Only an orderer with snapshots removes keys. */
+export function checkedStore(store: OrdererStore): Required<OrdererStore> {
+  return {
+    get(key) {
+      const value = store.get(key) ?? undefined
+      if (!(value instanceof Promise)) return value
+      throw new InvalidOrdererError('get of its store is async, and must answer at once')
+    },
+    put: (key, value) => store.put(key, value),
+    remove: (keys) => store.remove!(keys),
+  }
+}
