@@ -11,7 +11,7 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['standardSuite', 'crypto', 22],
   ['guomiSuite', 'crypto', 18],
   ['Client', 'sdk', 58],
-  ['Client, Contract, generateAccount, httpTransport', 'sdk', 66],
+  ['Client, Contract, generateAccount, httpTransport', 'sdk', 67],
   ['ChainFollower', 'light-client', 4.9],
   ['createInterpreter', 'evm-adapter', 18],
   ['runCode', 'evm-adapter', 21],

@@ -45,6 +45,8 @@ const OPEN: Bound = { value: UNLIMITED, isInclusive: false }
 const ANY: FieldRange = { left: OPEN, right: OPEN }
 const SINCE_2_3: Rules = { comparesUnequalTexts: true }
 const INT64_DIGITS = 19
+/** Also a full-width one, as a character or as its UTF-8. */
+const DIGIT = /[\d０-９]|\xef\xbc[\x90-\x99]/
 const SHOWN_MAX = 40
 
 /** Whether a field is part of the state hash and can be used in conditions (protocol/state §5, protocol/tables §5). */
@@ -220,7 +222,8 @@ function isMisread(
     )
   // An empty value is in no range, but counts as 0.
   if (stored === '') return isFound
-  if (parseInt64(stored) === undefined) return true
+  // A word such as `none` is rightly in no range.
+  if (parseInt64(stored) === undefined) return DIGIT.test(stored)
   // A bound turns an earlier `eq` into a comparison of numbers.
   return own.some((one) => !isOrder(one) && isFound && !holds(stored, one))
 }

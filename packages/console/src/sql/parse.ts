@@ -168,7 +168,7 @@ function readSelection(reader: TokenReader, table: string): Selection {
   while (reader.takeKeyword('and')) conditions.push(readCondition(reader))
   const limit = reader.takeKeyword('limit') ? readLimit(reader) : undefined
   if (reader.next.kind !== 'end' && !reader.isSymbol(';')) {
-    throw reader.unexpected(limit === undefined ? '"and", "limit" or the end' : 'the end')
+    throw reader.unexpected(limit === undefined ? 'and, limit or the end' : 'the end')
   }
   return { table, conditions, limit }
 }

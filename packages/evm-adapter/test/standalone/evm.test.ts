@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { to0x } from '@bcos-ts/common'
 import { guomiSuite, sm3 } from '@bcos-ts/crypto'
@@ -156,8 +157,12 @@ describe('code for other rules', () => {
 })
 
 it('loads the curves of Osaka at their first use', () => {
-  const sum = createEvm().send({ to: low(0x0b), data: new Uint8Array(256) })
-  expect(sum).toMatchObject({ status: 'success', output: new Uint8Array(128) })
+  // Node.js loads them itself, so this needs the built package.
+  const program = `import { createEvm } from '@bcos-ts/evm-adapter'
+    const { status, output } = createEvm().send({ to: '${low(0x0b)}', data: new Uint8Array(256) })
+    console.log(status, String(output.length))`
+  const options = { cwd: import.meta.dirname, input: program, encoding: 'utf8' } as const
+  expect(execFileSync(process.execPath, ['--input-type=module'], options)).toBe('success 128\n')
 })
 
 it('derives types from an ABI', () => {
