@@ -183,15 +183,46 @@ describe('reading a list', { concurrent: false }, () => {
 
 describe('a workbook of LibreOffice', { concurrent: false }, () => {
   const workbook = readFileSync(new URL('fixtures/payments.xlsx', import.meta.url))
-  const changed = (from: string | RegExp, to: string): Uint8Array => {
-    const [parts, path] = [unzipSync(workbook), 'xl/worksheets/sheet1.xml']
+  const rows = 'shop 1,250.10 cny 2027-03-01 1; shop 37.50 cny 货款 2'
+  const changed = (
+    from: string | RegExp,
+    to: string,
+    part = 'worksheets/sheet1',
+    of: Uint8Array = workbook,
+  ) => {
+    const [parts, path] = [unzipSync(of), `xl/${part}.xml`]
     return zipSync({ ...parts, [path]: strToU8(strFromU8(parts[path]!).replace(from, to)) })
   }
 
   it('has numbers, dates, formulas and a total', async () => {
-    const rows = 'shop 1,250.10 cny 2027-03-01 1; shop 37.50 cny 货款 2'
     expect(await shown(workbook, { sheet: '付款' })).toBe(rows)
     expect(await shown(changed('>1250.1<', '>1250.0999999999999<'), { sheet: '付款' })).toBe(rows)
+  })
+
+  it.each([
+    ['>37.5<', '>37.499999999999993<'],
+    ['>1250.1<', '>1.2501000000000001E3<'],
+    [/(<c) r="(?!C7)\w+"/g, '$1'],
+    [/(<c|<row) r="(?![AC]7)\w+"/g, '$1'],
+    [/(<c) r="[B-D][1-5]"|(<row) r="\d+"/g, '$1$2'],
+  ])('is read as a spreadsheet shows it with %s as %j', async (from, to) => {
+    expect(await shown(changed(from, to), { sheet: '付款' })).toBe(rows)
+  })
+
+  it('pays no result of a formula that the file marks as outdated', async () => {
+    const marked = (mark: string, of?: Uint8Array) =>
+      changed('<calcPr ', `$&${mark} `, 'workbook', of)
+    const constants = changed(/<f[ >].*?<\/f>/g, '')
+    const range = changed('<v>1250.1<', '<f t="array" ref="A1:F9">X</f>$&', undefined, constants)
+    for (const file of [
+      marked('fullCalcOnLoad="true"'),
+      marked('calcCompleted="0"'),
+      changed('</sheetData>', '$&<sheetCalcPr fullCalcOnLoad="1"/>'),
+    ])
+      expect(await shown(file, { sheet: '付款' })).toMatch(/marks as outdated.*nothing was paid/s)
+    const ofRange = await shown(marked('fullCalcOnLoad="1"', range), { sheet: '付款' })
+    expect(ofRange.match(/marks as outdated/g)?.length).toBeGreaterThanOrEqual(2)
+    expect(await shown(marked('fullCalcOnLoad="1"', constants), { sheet: '付款' })).toBe(rows)
   })
 
   it('names each cell that a person sees in another way', async () => {

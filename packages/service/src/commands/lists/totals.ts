@@ -53,7 +53,7 @@ export function isTotalLabel(cell: string): boolean {
   return rest !== text && !/\p{L}/u.test(rest.replaceAll(new RegExp(GAP, 'g'), ''))
 }
 
-/** A spreadsheet adds binary fractions, so only 15 digits of its sum mean something. No payment takes its amount from here. */
+/** A total has 15 digits, and a fourth decimal keeps three from being read as thousands. No payment takes its amount from here. */
 export const shownCells = ({ cells, facts }: Line): readonly string[] =>
   cells.map((cell, at) =>
     facts?.[at]?.format !== undefined && /^\d+\.\d+$/.test(cell)

@@ -5,7 +5,7 @@
  */
 import { posix } from 'node:path'
 import { isBcosError, messageOf } from '@bcos-ts/common'
-import { strFromU8, unzipSync, zipSync } from 'fflate'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { readSheet } from 'read-excel-file/universal'
 import { indexOfLetters, type Refuse } from './columns.ts'
 import { type CellFacts, type Line, type Sheet, unwrapped } from './lines.ts'
@@ -13,6 +13,12 @@ import { type CellFacts, type Line, type Sheet, unwrapped } from './lines.ts'
 const UNPACKED_MIB_MAX = 48
 const [LINES_MAX, COLUMNS_MAX, SHEETS_MAX, EXCEL_LINES] = [21_000, 100, 100, 1_048_576]
 const TOO_LARGE = `a sheet can use ${LINES_MAX.toLocaleString('en')} lines and ${COLUMNS_MAX} columns`
+const SHOWN_DIGITS = 15
+const OPEN_AND_SAVE = 'open the file in a spreadsheet, recalculate it, and save it'
+const OUTDATED: CellFacts = {
+  fault: `has a formula whose result the file marks as outdated; ${OPEN_AND_SAVE}`,
+}
+const TAG_REST = String.raw`(?=[\s/>])((?:"[^"<]*"|'[^'<]*'|[^<>"'])*)>`
 const ENTITIES: Readonly<Record<string, string>> = {
   quot: '"',
   amp: '&',
@@ -29,22 +35,21 @@ const decoded = (text: string): string =>
     isCode ? String.fromCodePoint(Number(`0${name}`)) : (ENTITIES[name] ?? all),
   )
 
+function attributesOf(text: string): Attributes {
+  const attributes: Record<string, string> = {}
+  for (const [, key = '', , value = ''] of text.matchAll(/\s(?:\w+:)?(\w+)\s*=\s*(["'])(.*?)\2/gs))
+    attributes[key] = decoded(value)
+  return attributes
+}
+
 /** The elements of one name, which must not be nested. */
 function* elementsOf(xml: string, name: string): Generator<readonly [Attributes, content: string]> {
-  const opening = new RegExp(
-    String.raw`<((?:\w+:)?${name})(?=[\s/>])((?:"[^"<]*"|'[^'<]*'|[^<>"'])*)>`,
-    'g',
-  )
+  const opening = new RegExp(String.raw`<((?:\w+:)?${name})${TAG_REST}`, 'g')
   for (let found; (found = opening.exec(xml)) !== null;) {
     const [[, tag, text = ''], start] = [found, opening.lastIndex]
     const end = text.endsWith('/') ? start : xml.indexOf(`</${tag}`, start)
     if (end < 0) throw new SyntaxError(`<${name}> does not end`)
-    const attributes: Record<string, string> = {}
-    for (const [, key = '', , value = ''] of text.matchAll(
-      /\s(?:\w+:)?(\w+)\s*=\s*(["'])(.*?)\2/gs,
-    ))
-      attributes[key] = decoded(value)
-    yield [attributes, xml.slice(start, end)]
+    yield [attributesOf(text), xml.slice(start, end)]
     opening.lastIndex = end
   }
 }
@@ -109,8 +114,40 @@ function stylesOf(xml: string): readonly CellFacts[] {
 
 function placeOf(address = ''): readonly [line: number, column: number] {
   const [, letters, line] = /^([A-Z]{1,3})(\d{1,7})$/.exec(address) ?? []
-  if (letters === undefined) throw new SyntaxError('a cell has no address')
+  if (letters === undefined) throw new SyntaxError('a cell has a wrong address')
   return [Number(line), indexOfLetters(letters)]
+}
+
+const lettersOfColumn = (column: number): string =>
+  (column < 26 ? '' : lettersOfColumn(Math.floor(column / 26) - 1)) +
+  String.fromCodePoint(65 + (column % 26))
+
+/** Addresses are optional: a cell without one follows the cell before it. So does a row, unless its first cell has one. */
+function withAddresses(xml: string): string {
+  let line = 0
+  let column = -1
+  const tags = new RegExp(String.raw`<((?:\w+:)?(row|c))${TAG_REST}`, 'g')
+  const nextCell = new RegExp(String.raw`\s*<(?:\w+:)?c${TAG_REST}`, 'y')
+  return xml.replaceAll(tags, (all: string, ...found: [string, string, string, number]) => {
+    const [tag, name, rest, start] = found
+    const { r: given } = attributesOf(rest)
+    if (name === 'row') {
+      nextCell.lastIndex = start + all.length
+      const first = attributesOf(nextCell.exec(xml)?.[1] ?? '')['r']
+      line = Number(given ?? (first === undefined ? line + 1 : placeOf(first)[0]))
+      column = -1
+    } else if (given === undefined) column += 1
+    else column = placeOf(given)[1]
+    const address = name === 'row' ? line : `${lettersOfColumn(column)}${line}`
+    return given === undefined ? `<${tag} r="${address}"${rest}>` : all
+  })
+}
+
+/** A program that changes a workbook without calculating it leaves one of these marks. */
+function isOutdated(workbook: string, sheet: string): boolean {
+  return [...elementsOf(workbook, 'calcPr'), ...elementsOf(sheet, 'sheetCalcPr')].some(
+    ([{ fullCalcOnLoad, calcCompleted = '1' }]) => isOn(fullCalcOnLoad) || !isOn(calcCompleted),
+  )
 }
 
 function factsOf(
@@ -123,9 +160,7 @@ function factsOf(
     return { fault: style.fault, format: type === 'n' ? (style.format ?? '') : undefined }
   const isEmptyText = type === 'str' && /<(?:\w+:)?v\b/.test(content)
   if (isEmptyText || !/<(?:\w+:)?f\b/.test(content)) return undefined
-  return {
-    fault: 'has a formula without a stored result; open the file in a spreadsheet, and save it',
-  }
+  return { fault: `has a formula without a stored result; ${OPEN_AND_SAVE}` }
 }
 
 type Looks = Map<number, { readonly isHidden: boolean; readonly facts: (CellFacts | undefined)[] }>
@@ -148,6 +183,26 @@ function looksOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): Loo
     }
   }
   return looks
+}
+
+/** An array formula stands only in the first cell of its range, and fills all of them. */
+function markOutdatedResults(xml: string, looks: Looks, refuse: Refuse): void {
+  let count = 0
+  for (const [{ r: address = '' }, content] of elementsOf(xml, 'c')) {
+    for (const [{ t: type, ref = address }] of elementsOf(content, 'f')) {
+      const [from, to = from] = (type === 'shared' ? address : ref).split(':')
+      const [firstLine, firstColumn] = placeOf(from)
+      const [lastLine, lastColumn] = placeOf(to)
+      for (let line = firstLine; line <= Math.min(lastLine, LINES_MAX); line++) {
+        const look = looks.get(line) ?? { isHidden: false, facts: [] }
+        looks.set(line, look)
+        for (let column = firstColumn; column <= Math.min(lastColumn, COLUMNS_MAX - 1); column++)
+          look.facts[column] = OUTDATED
+        count += 1 + Math.min(Math.abs(lastColumn - firstColumn), COLUMNS_MAX)
+        if (count > LINES_MAX * COLUMNS_MAX) refuse(TOO_LARGE)
+      }
+    }
+  }
 }
 
 function markHiddenColumns(xml: string, looks: Looks): void {
@@ -176,17 +231,18 @@ function markMergedRows(xml: string, looks: Looks, refuse: Refuse): void {
 }
 
 /**
- * Excel stores the typed 0.1 as 0.10000000000000001. Both are the same binary number, and its shortest text is what was typed.
+ * A spreadsheet stores 17 digits of a binary number and shows 15, so 100.1 + 200.2 is stored as 300.29999999999995 and means 300.3.
+ * A longer text that is no binary number comes from a program, and stays exact.
  * A number of more than 15 whole digits has lost some, so it gets an exponent, which no column accepts.
  */
 function numberText(stored: string): string {
-  const number = Number(stored)
+  const number = Number(Number(stored).toPrecision(SHOWN_DIGITS))
   if (Math.abs(number) >= 1e15) return number.toExponential().toUpperCase()
   const digits = stored.replace(/e.*/i, '').replaceAll(/\D/g, '').replace(/^0+/, '')
   const [mantissa = '', exponent] = String(number).split('e-')
   if (
-    digits.length > 15 &&
-    !number
+    digits.length > SHOWN_DIGITS &&
+    !Number(stored)
       .toExponential(Math.min(digits.length, 100) - 1)
       .replaceAll(/\D/g, '')
       .startsWith(digits)
@@ -208,14 +264,14 @@ async function sheetOf(
 ): Promise<Sheet> {
   const parts = unpack(bytes, refuse)
   const { name, path } = chooseSheet(parts, wanted, refuse)
-  const xml = textOf(parts, path)
+  const xml = withAddresses(textOf(parts, path))
   const looks = looksOf(xml, stylesOf(textOf(parts, 'xl/styles.xml')), refuse)
+  if (isOutdated(textOf(parts, 'xl/workbook.xml'), xml)) markOutdatedResults(xml, looks, refuse)
   markHiddenColumns(xml, looks)
   markMergedRows(xml, looks, refuse)
   // The library gets only the parts that were checked above.
-  const values = await readSheet(new Blob([zipSync(parts, { level: 0 })]), name, {
-    parseNumber: numberText,
-  })
+  const checked = zipSync({ ...parts, [path]: strToU8(xml) }, { level: 0 })
+  const values = await readSheet(new Blob([checked]), name, { parseNumber: numberText })
   const lines: Line[] = []
   for (let line = 1; line <= LINES_MAX; line++) {
     const [cells = [], { isHidden = false, facts = [] } = {}] = [
