@@ -1916,9 +1916,6 @@ importers:
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
-      '@bcos-ts/precompiled':
-        specifier: workspace:^
-        version: link:../precompiled
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
