@@ -53,12 +53,14 @@ function checkSnapshots({ snapshots, store }: Init): void {
     throw new InvalidOrdererError('its store needs a function remove to drop the log')
 }
 
-/** Names that may be misspelt, such as `storage`. An instance of a class has members of its own. */
+/** An instance of a class has members of its own. */
+function othersIn(given: object | undefined, known: object): string[] {
+  if (given === undefined || Object.getPrototypeOf(given) !== Object.prototype) return []
+  return Object.keys(given).filter((name) => !Object.hasOwn(known, name))
+}
+
+/** Names that may be misspelt, such as `storage`. */
 export function unknownOptions(init: Init): string[] {
-  const othersIn = (given: object = {}, known: object = {}): string[] =>
-    Object.getPrototypeOf(given) === Object.prototype
-      ? Object.keys(given).filter((name) => !Object.hasOwn(known, name))
-      : []
   const ofSnapshots = othersIn(init.snapshots, OF_SNAPSHOTS).map((name) => `snapshots.${name}`)
   return [...othersIn(init, OPTIONS), ...ofSnapshots]
 }

@@ -185,22 +185,26 @@ function looksOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): Loo
   return looks
 }
 
-/** An array formula stands only in the first cell of its range, and fills all of them. */
+/** The cells that each formula fills, such as `B2` or `B2:B9`. An array formula stands only in the first of them. */
+function* formulaRanges(xml: string): Generator<string> {
+  for (const [{ r: address = '' }, content] of elementsOf(xml, 'c'))
+    for (const [{ t: type, ref = address }] of elementsOf(content, 'f'))
+      yield type === 'shared' ? address : ref
+}
+
 function markOutdatedResults(xml: string, looks: Looks, refuse: Refuse): void {
   let count = 0
-  for (const [{ r: address = '' }, content] of elementsOf(xml, 'c')) {
-    for (const [{ t: type, ref = address }] of elementsOf(content, 'f')) {
-      const [from, to = from] = (type === 'shared' ? address : ref).split(':')
-      const [firstLine, firstColumn] = placeOf(from)
-      const [lastLine, lastColumn] = placeOf(to)
-      for (let line = firstLine; line <= Math.min(lastLine, LINES_MAX); line++) {
-        const look = looks.get(line) ?? { isHidden: false, facts: [] }
-        looks.set(line, look)
-        for (let column = firstColumn; column <= Math.min(lastColumn, COLUMNS_MAX - 1); column++)
-          look.facts[column] = OUTDATED
-        count += 1 + Math.min(Math.abs(lastColumn - firstColumn), COLUMNS_MAX)
-        if (count > LINES_MAX * COLUMNS_MAX) refuse(TOO_LARGE)
-      }
+  for (const range of formulaRanges(xml)) {
+    const [from, to = from] = range.split(':')
+    const [firstLine, firstColumn] = placeOf(from)
+    const [lastLine, lastColumn] = placeOf(to)
+    const end = Math.min(lastColumn + 1, COLUMNS_MAX)
+    for (let line = firstLine; line <= Math.min(lastLine, LINES_MAX); line++) {
+      count += Math.max(end - firstColumn, 1)
+      if (count > LINES_MAX * COLUMNS_MAX) refuse(TOO_LARGE)
+      const look = looks.get(line) ?? { isHidden: false, facts: [] }
+      for (let column = firstColumn; column < end; column++) look.facts[column] = OUTDATED
+      looks.set(line, look)
     }
   }
 }
