@@ -32,7 +32,7 @@ export type Engine = (code: Uint8Array, data: Uint8Array) => Prepared | Promise<
 
 export const ours: Engine = (code, first) => {
   const evm = createEvm({ gas: GAS })
-  const to = evm.send({ from: SENDER, data: code }).createdAddress
+  const to = evm.send({ from: SENDER, data: code }).createdAddress!
   const call = (data: Uint8Array) => evm.send({ from: SENDER, to, data })
   const { output, gasUsed, logs } = call(first)
   const shown = logs.map((log) => [...log.topics, log.data].map(to0x))

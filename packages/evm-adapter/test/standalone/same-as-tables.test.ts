@@ -57,7 +57,7 @@ it.each(['osaka', '2.x'] as const)(
           ethereum,
         }
         for (const { to, data } of [deployment, ...calls]) {
-          const result = evm.send({ from: SENDER, to, data })
+          const result = evm.send({ from: SENDER, data, ...(to !== undefined && { to }) })
           const receipt = executeTransaction(
             { ...terms, to: to?.slice(2), data },
             { ...world, tables, accounts, txGasLimit: GAS },
