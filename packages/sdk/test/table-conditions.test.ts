@@ -63,6 +63,8 @@ it('keeps what is right, also for a field named limit', async () => {
   expect(await prices({ name: { eq: 'k' }, price: { eq: 5 as never } })).toEqual(['5'])
   expect(await prices({ price: { lt: '9' }, limit: { eq: 'a' } })).toEqual(['3'])
   expect(await prices({ price: { gt: '4' } }, { count: 1 })).toEqual(['5'])
+  const page = { offset: 1, count: 1, total: 3 }
+  expect(await prices({}, page)).toEqual(['5'])
   const trusting = new Tables(client, account, { checksRows: false })
   expect(await trusting.select('t', 'k', { price: { gt: '4' } })).toHaveLength(1)
   expect(await tables.remove('t', 'k', { limit: { eq: 'b' } }, { count: 1 })).toMatchObject({

@@ -22,7 +22,7 @@ import {
 /** By default, the log between two snapshots weighs at least this much, and four times the size of the last snapshot. */
 const WEIGHT_MIN: number = 16 << 20
 const WEIGHT_FOR_A_BYTE = 4
-/** After so many snapshots in a row without a quorum, a warning names the usual cause. */
+/** The number of consecutive snapshots without a quorum that causes a warning. */
 const UNSIGNED_MAX = 8
 
 /** A member's signature for the manifest with this hash: `[batch, hash, signature]`. */

@@ -3,9 +3,9 @@ import type { Context } from './context.ts'
 import { type Links, OrdererMessage } from './links.ts'
 import { type Certificate, isPartOf, partOf } from './snapshot.ts'
 
-/** A member that has not answered within so many heartbeats is asked for another part. */
+/** The timeout of a request for a part, in heartbeats. */
 const ANSWER_BEATS_MAX = 6
-/** A download without a new part for so many heartbeats is stalled. */
+/** The number of heartbeats without a new part after which a download is stalled. */
 const STALL_BEATS = 12
 
 /**

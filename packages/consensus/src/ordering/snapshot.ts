@@ -20,7 +20,7 @@ import type { Context } from './context.ts'
 import { decodeLogState, encodeLogState, type LogState } from './log-state.ts'
 
 export const PART_BYTES: number = 1 << 19
-/** Other work gets a turn after so many parts have been hashed. */
+/** The number of parts that are hashed before yielding to the event loop. */
 const PARTS_IN_A_TURN = 16
 
 export interface Manifest {

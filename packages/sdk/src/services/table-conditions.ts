@@ -51,7 +51,7 @@ export function readCondition(
   assertForm(given, isWrite)
   const sent: Record<string, Parts[string]> = JSON.parse(jsonOf(given))
   const comparisons: Comparison[] = []
-  const limits = range ? [limitOf(range)] : []
+  const limits = range ? [limitOf(range, isWrite)] : []
   for (const [field, parts] of Object.entries(sent)) {
     if ('limit' in parts) {
       assertComparedField(field)
@@ -70,9 +70,11 @@ export function readCondition(
   return { json: jsonOf(sent), comparisons, end: endOf(limits, isWrite) }
 }
 
-function limitOf({ offset = 0, count, ...others }: Range): string {
+/** Programs pass `select` their own page objects, which have further members. */
+function limitOf({ offset = 0, count, ...others }: Range, isWrite: boolean): string {
   const [other] = Object.keys(others)
-  if (other !== undefined) throw new InvalidArgumentError(other, 'is neither offset nor count')
+  if (isWrite && other !== undefined)
+    throw new InvalidArgumentError(other, 'is neither offset nor count')
   const first = offset > ROWS_MAX ? ROWS_MAX : offset
   return `${first},${count > ROWS_MAX - first ? ROWS_MAX - first : count}`
 }
