@@ -3,23 +3,32 @@ import { hasReason } from '@bcos-ts/common/internal'
 import type { Operation, Problem } from './api/types.ts'
 import { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
 
-/** A refusal of the service. `operation` is the one that it concerns, and `operations` are all of its batch, both as JSON. */
+/**
+ * A refusal of the service. `operation` is the one that it concerns, and `operations` are all of its batch, both as JSON.
+ * `receivable` is the invoice that has stopped a payment.
+ */
 export class ServiceError extends BcosError<
   ServiceErrorCode,
-  { readonly operation: string | null; readonly operations: string | null }
+  {
+    readonly operation: string | null
+    readonly operations: string | null
+    readonly receivable: number | null
+  }
 > {
   override readonly name = 'ServiceError'
 
   constructor(
     code: ServiceErrorCode,
     message: string,
-    operation?: Operation,
+    subject?: Operation | Pick<Problem, 'receivable'>,
     batch?: readonly Operation[],
   ) {
+    const isOperation = subject !== undefined && 'id' in subject
     super(code, message, {
       details: {
-        operation: operation === undefined ? null : JSON.stringify(operation),
+        operation: isOperation ? JSON.stringify(subject) : null,
         operations: batch === undefined ? null : JSON.stringify(batch),
+        receivable: (isOperation ? subject.problem : subject)?.receivable ?? null,
       },
     })
   }
@@ -60,7 +69,13 @@ export function problemOf(error: unknown): Problem {
   const code = isOwnCode(given)
     ? given
     : (FOREIGN.find(([pattern]) => pattern.test(given))?.[1] ?? 'SERVICE_UNAVAILABLE')
-  return { code, message: messageOf(error), remedy: serviceErrorGuide[code].remedy }
+  const receivable = isBcosError(error) ? error.details['receivable'] : undefined
+  return {
+    code,
+    message: messageOf(error),
+    remedy: serviceErrorGuide[code].remedy,
+    ...(typeof receivable === 'number' && { receivable }),
+  }
 }
 
 /** For `catch`: ignores that a contract has refused a call, or lacks the function. */

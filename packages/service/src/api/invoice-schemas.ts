@@ -1,5 +1,5 @@
 /**
- * The forms of the requests about invoices and offers.
+ * The forms of invoices and offers, and of the requests about them.
  * @module
  */
 import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
@@ -7,24 +7,83 @@ import { z } from 'zod'
 import {
   amount,
   asset,
+  assetId,
   BY_ACCOUNT,
   dueDate,
   flag,
+  GAPS,
   hash,
   invoiceNumber,
   named,
+  Party,
   party,
   receivable,
+  shownAmount,
   text,
+  time,
   whole,
 } from './fields.ts'
-import type { Kind, Requests } from './types.ts'
+import type * as Api from './types.ts'
+
+export const PaidInvoice: z.ZodType<Api.PaidInvoice> = named(
+  'PaidInvoice',
+  'The invoice that a payment has bought or repaid.',
+  z.object({
+    receivable: z.int32(),
+    creditor: Party,
+    invoiceNumber: z.string().describe('Absent unless this member can read it.').optional(),
+  }),
+)
+
+export const Receivable: z.ZodType<Api.Receivable> = named(
+  'Receivable',
+  'A claim to the payment of an invoice.',
+  z.object({
+    number: z.int32(),
+    ...GAPS,
+    creditor: Party,
+    debtor: Party,
+    owner: Party,
+    document: z.string().describe('The id of the invoice.'),
+    documentName: z.string().optional(),
+    isConfirmed: z.boolean().describe('Whether the debtor has confirmed the debt.'),
+    state: z.enum(['unconfirmed', 'confirmed', 'repaid', 'rejected', 'cancelled']).optional(),
+    hasTerms: flag('Whether it has a number, an amount and a due date. Only its readers get them.'),
+    invoiceNumber: z.string().optional(),
+    amount: shownAmount.optional(),
+    asset: z.string().optional(),
+    assetId,
+    issuer: Party.optional(),
+    dueDate: z.string().optional(),
+  }),
+)
+
+export const Offer: z.ZodType<Api.Offer> = named(
+  'Offer',
+  'Hidden money that waits for a delivery.',
+  z.object({
+    id: z.string(),
+    state: z.enum(['open', 'expired', 'void', 'settled', 'released']),
+    from: Party,
+    to: Party,
+    asset: z.string(),
+    assetId,
+    issuer: Party.optional(),
+    amount: shownAmount.optional(),
+    receivable: Receivable.optional(),
+    isRepayment: flag('Whether it ends the receivable, and does not buy it.'),
+    delivery: z
+      .string()
+      .describe('The call for which it pays. Without receivable, only the console takes it.'),
+    expiresAt: time,
+  }),
+)
 
 const MONEY = { amount: amount.optional(), asset: asset.optional() }
 
 export const INVOICE_BODIES: {
-  readonly [TKind in Extract<Kind, `${string}Receivable` | `${string}Offer`>]: z.ZodType<
-    Requests[TKind]
+  readonly [TKind in Extract<Api.Kind, `${string}Receivable` | `${string}Offer`>]: z.ZodType<
+    Api.Requests[TKind]
   >
 } = {
   createReceivable: named(
@@ -60,7 +119,12 @@ export const INVOICE_BODIES: {
   repayReceivable: named(
     'NewRepayment',
     'The repayment of an invoice with terms. With amount or asset, it happens only if the terms have these.',
-    z.strictObject({ receivable, ...MONEY, ...BY_ACCOUNT }),
+    z.strictObject({
+      receivable,
+      ...MONEY,
+      ...BY_ACCOUNT,
+      paysInFull: flag('Repays the whole amount although other payments have named this invoice.'),
+    }),
   ),
   rejectReceivable: named(
     'NewRejection',
@@ -82,18 +146,19 @@ export const INVOICE_BODIES: {
       minutes: whole('How long the offer lasts. By default: 60.', 1, OFFER_MINUTES_MAX).optional(),
       ...BY_ACCOUNT,
       isRepayment: flag(
-        'For the debtor of an invoice without terms: its acceptance ends the claim.',
+        'For the debtor: its acceptance ends the claim. For an invoice with terms, the amount is the rest after instalments or credit notes.',
       ),
     }),
   ),
   acceptOffer: named(
     'NewAcceptance',
-    'The sale of a receivable. It happens only for exactly this price.',
+    'The sale of a receivable, or its end for the amount that its debtor offers. It happens only for exactly this amount.',
     z.strictObject({
       receivable,
       amount,
       asset,
       buyer: party('Needed if several members offer this price').optional(),
+      isRepayment: flag('true takes only a repayment, and false only a sale. By default: either.'),
       ...BY_ACCOUNT,
     }),
   ),

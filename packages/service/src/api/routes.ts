@@ -3,7 +3,8 @@
  * @module
  */
 import type { z } from 'zod'
-import { BY_ACCOUNT, dueDate, flag, hash, text, whole } from './fields.ts'
+import { BY_ACCOUNT, dueDate, flag, hash, Party, text, whole } from './fields.ts'
+import { Offer, Receivable } from './invoice-schemas.ts'
 import * as Schema from './schemas.ts'
 import { BODIES, pageOf } from './schemas.ts'
 import { FORMAT_PARAMETERS, Statement, STATEMENT_PARAMETERS } from './statement-schemas.ts'
@@ -169,7 +170,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listParties: read(
     '/parties',
     'List the members and their named accounts',
-    pageOf('Party', Schema.Party),
+    pageOf('Party', Party),
   ),
   listAssets: read('/assets', 'List the assets', pageOf('Asset', Schema.Asset)),
   listRedemptions: read(
@@ -228,7 +229,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listReceivables: read(
     '/receivables',
     'List the receivables of the group, the newest first',
-    pageOf('Receivable', Schema.Receivable),
+    pageOf('Receivable', Receivable),
     {
       ...paged,
       open: flag('Only those that this member owes or owns, and that have not ended.'),
@@ -238,13 +239,13 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
         .optional(),
     },
   ),
-  getReceivable: read('/receivables/{receivable}', 'Show a receivable', Schema.Receivable, {
+  getReceivable: read('/receivables/{receivable}', 'Show a receivable', Receivable, {
     receivable: whole('Its number.', 1),
   }),
   listOffers: read(
     '/offers',
     'List the offers from and to the service that still keep money',
-    pageOf('Offer', Schema.Offer),
+    pageOf('Offer', Offer),
   ),
   query: {
     ...read('/queries', 'Call a published contract without a transaction', Schema.Result),

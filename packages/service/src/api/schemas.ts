@@ -19,6 +19,7 @@ import {
   NEW_NAME,
   NEW_NAME_RULE,
   newName,
+  Party,
   party,
   PAYMENT_KINDS,
   REFERENCE,
@@ -28,11 +29,19 @@ import {
   values,
   whole,
 } from './fields.ts'
-import { INVOICE_BODIES } from './invoice-schemas.ts'
+import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
 import { ListPlace } from './list-place.ts'
 import type * as Api from './types.ts'
 
-const PAYMENT = { to: party('The receiver'), amount, asset, ...BY_ACCOUNT }
+const PAYMENT = {
+  to: party('The receiver'),
+  amount,
+  asset,
+  ...BY_ACCOUNT,
+  keepsInvoiceOpen: flag(
+    'Pays although the reference names an open invoice of this member, for example as an instalment. The invoice stays open.',
+  ),
+}
 
 export const KEY_PATTERN: RegExp = /^[!-~]{1,255}$/
 const BATCH_MAX = 1000
@@ -63,26 +72,12 @@ const problemShape = {
   code: z.enum(Object.keys(serviceErrorGuide).filter(isCode)),
   message: z.string(),
   remedy: z.string(),
+  receivable: z.int32().describe('The open invoice that a refused payment names.').optional(),
 }
 const Problem = named(
   'Problem',
   'Why an operation waits, or has not succeeded.',
   z.object(problemShape),
-)
-
-export const Party: z.ZodType<Api.Party> = named(
-  'Party',
-  'An account or a contract.',
-  z.object({
-    name: z.string().describe('MEMBER, MEMBER/ACCOUNT, or the address if no member has named it.'),
-    registeredBy: z
-      .string()
-      .describe('The member that lets this unnamed key write. The key does not act in its name.')
-      .optional(),
-    displayName: z.string().optional(),
-    address: z.string(),
-    isOwn: z.boolean().describe('Whether it is a named account of this member.'),
-  }),
 )
 
 export const Member: z.ZodType<Api.Member> = named(
@@ -144,6 +139,7 @@ export const Payment: z.ZodType<Api.Payment> = named(
     amount: shownAmount.describe('Absent if no viewing key of this member reads it.').optional(),
     smallestUnits: z.string().describe('The amount as the chain counts it.').optional(),
     offer: z.string().describe('The offer that the payment has settled.').optional(),
+    invoice: PaidInvoice.optional(),
     transaction: z.string(),
     block,
     time,
@@ -175,50 +171,6 @@ export const Document: z.ZodType<Api.Document> = named(
     isErased: z.boolean(),
     ...GAPS,
     time,
-  }),
-)
-
-export const Receivable: z.ZodType<Api.Receivable> = named(
-  'Receivable',
-  'A claim to the payment of an invoice.',
-  z.object({
-    number: z.int32(),
-    ...GAPS,
-    creditor: Party,
-    debtor: Party,
-    owner: Party,
-    document: z.string().describe('The id of the invoice.'),
-    documentName: z.string().optional(),
-    isConfirmed: z.boolean().describe('Whether the debtor has confirmed the debt.'),
-    state: z.enum(['unconfirmed', 'confirmed', 'repaid', 'rejected', 'cancelled']).optional(),
-    hasTerms: flag('Whether it has a number, an amount and a due date. Only its readers get them.'),
-    invoiceNumber: z.string().optional(),
-    amount: shownAmount.optional(),
-    asset: z.string().optional(),
-    assetId,
-    issuer: Party.optional(),
-    dueDate: z.string().optional(),
-  }),
-)
-
-export const Offer: z.ZodType<Api.Offer> = named(
-  'Offer',
-  'Hidden money that waits for a delivery.',
-  z.object({
-    id: z.string(),
-    state: z.enum(['open', 'expired', 'void', 'settled', 'released']),
-    from: Party,
-    to: Party,
-    asset: z.string(),
-    assetId,
-    issuer: Party.optional(),
-    amount: shownAmount.optional(),
-    receivable: Receivable.optional(),
-    isRepayment: flag('Whether it ends the receivable, and does not buy it.'),
-    delivery: z
-      .string()
-      .describe('The call for which it pays. Without receivable, only the console takes it.'),
-    expiresAt: time,
   }),
 )
 
@@ -272,6 +224,9 @@ export const Terms: z.ZodType<Api.Terms> = named(
       dueDate: z.string(),
       owedAmount: z.string().describe('The amount of an invoice that is traded or cancelled.'),
       owedAsset: z.string(),
+      keepsInvoiceOpen: z.boolean(),
+      keptInvoices: list(z.int32()).describe('The receivables that such a payment names.'),
+      paysInFull: z.boolean(),
       lostUpTo: z.int32(),
       isRepayment: z.boolean(),
       minutes: z.int32(),

@@ -9,12 +9,14 @@ import {
   GAPS,
   list,
   named,
+  Party,
   PAYMENT_KINDS,
   REFERENCE,
   shownAmount,
   text,
 } from './fields.ts'
-import { Asset, Party } from './schemas.ts'
+import { PaidInvoice } from './invoice-schemas.ts'
+import { Asset } from './schemas.ts'
 import type * as Api from './types.ts'
 
 const day = (description: string) =>
@@ -69,6 +71,7 @@ const Movement = named(
     party: Party.optional(),
     movedBy: Party.optional(),
     ...REFERENCE,
+    invoice: PaidInvoice.optional(),
     offer: z.string().optional(),
     transaction: z.string().optional(),
   }),

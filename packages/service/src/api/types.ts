@@ -15,6 +15,8 @@ export interface Problem {
   readonly code: ServiceErrorCode
   readonly message: string
   readonly remedy: string
+  /** The open invoice that a refused payment names. */
+  readonly receivable?: number | undefined
 }
 
 /** The organisation whose service answers. */
@@ -56,6 +58,12 @@ export interface Balance extends Optional<{ amount: string; locked: string; prob
   readonly asset: Asset
 }
 
+/** The invoice that a payment has bought or repaid. Only the readers of its terms get `invoiceNumber`. */
+export interface PaidInvoice extends Optional<{ invoiceNumber: string }> {
+  readonly receivable: number
+  readonly creditor: Party
+}
+
 /** Money that has moved. Without `from` it was issued, and without `to` it was withdrawn. */
 export interface Payment extends Optional<{
   /** A `succession` moves the money of a replaced key to its successor. */
@@ -69,6 +77,7 @@ export interface Payment extends Optional<{
   assetId: string
   issuer: Party
   offer: string
+  invoice: PaidInvoice
 }> {
   readonly asset: string
   readonly transaction: string
@@ -84,7 +93,7 @@ export interface Holding {
 
 /** One line of a statement, with the holding after it. */
 export interface Movement
-  extends Holding, Pick<Payment, 'reference' | 'referenceProblem' | 'offer'> {
+  extends Holding, Pick<Payment, 'reference' | 'referenceProblem' | 'offer' | 'invoice'> {
   readonly id: string
   readonly kind: NonNullable<Payment['kind']> | 'lock' | 'release'
   readonly time: string
@@ -215,19 +224,20 @@ export interface Requests {
   } & Optional<{ isPublic: boolean }>
   readonly redeem: ByAccount & Money
   readonly issue: ByAccount & Money & Optional<{ to: string }>
-  readonly pay: ByAccount & Money & { readonly to: string }
+  readonly pay: ByAccount &
+    Money & { readonly to: string } & Optional<{ keepsInvoiceOpen: boolean }>
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
   readonly createReceivable: ByAccount &
     InvoiceTerms & { readonly document: string; readonly debtor: string }
   readonly confirmReceivable: OfReceivable & Optional<Money & { lostUpTo: number }>
   readonly shareReceivable: OfReceivable & { readonly to: string }
-  readonly repayReceivable: OfReceivable & Optional<Money>
+  readonly repayReceivable: OfReceivable & Optional<Money & { paysInFull: boolean }>
   readonly rejectReceivable: OfReceivable
   readonly cancelReceivable: OfReceivable
   readonly makeOffer: ByAccount &
     Money & { readonly receivable: number } & Optional<{ minutes: number; isRepayment: boolean }>
   readonly acceptOffer: ByAccount &
-    Money & { readonly receivable: number } & Optional<{ buyer: string }>
+    Money & { readonly receivable: number } & Optional<{ buyer: string; isRepayment: boolean }>
   readonly releaseOffer: ByAccount & { readonly offer: string }
   readonly deploy: ByAccount &
     Arguments & { readonly name: string; readonly artifact: Readonly<Record<string, unknown>> }
@@ -265,6 +275,10 @@ export type Terms = Optional<{
   /** The amount of an invoice that is traded or cancelled. */
   owedAmount: string
   owedAsset: string
+  keepsInvoiceOpen: boolean
+  /** The receivables that the reference of such a payment names. */
+  keptInvoices: readonly number[]
+  paysInFull: boolean
   lostUpTo: number
   isRepayment: boolean
   minutes: number

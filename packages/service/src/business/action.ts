@@ -13,6 +13,14 @@ export interface Scope {
   readonly names: Names
 }
 
+/** A scope with the texts that the journal keeps to save work. */
+export interface ScopeWithNotes extends Scope {
+  readonly store: {
+    note(name: string): string | undefined
+    setNote(name: string, text: string): void
+  }
+}
+
 /** What an operation needs besides its terms. It is too long for the chain. */
 export interface Payload {
   readonly arguments?: readonly unknown[] | undefined
@@ -28,8 +36,10 @@ export interface StoredOperation {
   readonly result?: Result | undefined
 }
 
-/** The part of `OperationStore` that a plan uses. */
-interface StepStore {
+/** The part of `OperationStore` that an action uses. */
+interface ActionStore {
+  note(name: string): string | undefined
+  setNote(name: string, text: string): void
   unfinished(): readonly StoredOperation[]
   list(
     name: 'committed',
@@ -39,12 +49,15 @@ interface StepStore {
   setCounter(name: string, value: bigint | number): void
 }
 
+export interface ActionScope extends Scope {
+  readonly store: ActionStore
+}
+
 /** An operation that is about to be signed. */
-export interface Step extends Scope {
+export interface Step extends ActionScope {
   readonly terms: Terms
   readonly payload: Payload
   readonly account: SigningAccount
-  readonly store: StepStore
   /** How often its transaction has failed in a block before. */
   readonly round: number
 }
@@ -66,7 +79,7 @@ export interface Action<TKind extends Kind = Kind> {
   /** When an approval rule asks for a second person: above the limit of its asset, always, or never. */
   readonly approval: 'byAmount' | 'always' | 'never'
   /** Resolves names and amounts before the operation is stored. It changes nothing on the chain. */
-  check(request: Requests[TKind], scope: Scope): Promise<Terms> | Terms
+  check(request: Requests[TKind], scope: ActionScope): Promise<Terms> | Terms
   /** Does the preparing steps. It can run any number of times, so each step reads from the chain whether it is needed. */
   plan(step: Step): Promise<Plan | undefined>
   /** What the receipt of a success shows. Throws `SERVICE_FAILED` if it shows that nothing has happened. */

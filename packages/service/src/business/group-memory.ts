@@ -5,7 +5,7 @@
 import { type Clock, LruMap } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import type { OpenedReference } from '@bcos-ts/privacy/internal'
-import type { Payment, Terms } from '../api/types.ts'
+import type { Party, Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import type { ReaderKeys } from './reader-keys.ts'
 
@@ -13,6 +13,7 @@ const ASSET_CONTRACTS_MAX = 10_000
 const REFERENCES_MAX = 2000
 const TERMS_MAX = 20_000
 const KEYS_VALID_MS = 1000
+const DEBTS_VALID_MS = 1000
 
 /** `id` is the exact name of a hidden asset on the chain, or the address of a token. */
 export interface AssetRef {
@@ -51,6 +52,52 @@ export interface OpenedTerms {
   readonly assetId: string
   readonly dueDate: string
   readonly key: Uint8Array
+}
+
+/** An open claim that this member owes or owns. Each event of the claim gives it a new object. */
+export interface OpenClaim {
+  readonly isConfirmed: boolean
+}
+
+/** `open` is complete for these accounts, up to the number `count` and up to the block with this hash. */
+export interface OpenClaims {
+  readonly accounts: readonly string[]
+  readonly block: number
+  readonly hash: string
+  readonly count: number
+  readonly open: ReadonlyMap<number, OpenClaim>
+}
+
+/** An open invoice that this member owes. `number` is that of its receivable. */
+export interface Debt {
+  readonly number: number
+  readonly invoiceNumber: string
+  readonly amount: string
+  readonly asset: string
+  readonly assetId: string
+  readonly dueDate: string
+  readonly creditor: Party
+  readonly owner: Party
+  readonly isConfirmed: boolean
+  readonly hasTerms: boolean
+}
+
+/** `to` is a member, `MEMBER/ACCOUNT` or an address. Both methods find the debts whose creditor or present owner is that member. */
+export interface Debts {
+  /**
+   * The debts whose number is in the reference, whatever their amount and asset. A number that can be ordinary text, such as a year,
+   * needs a further sign: the reference has only numbers, a word such as "invoice" precedes it, or `amount` is that of the debt.
+   */
+  namedBy(payment: Pick<Terms, 'to' | 'reference' | 'amount'>): readonly Debt[]
+  withNumber(invoice: { readonly to: string; readonly invoiceNumber: string }): readonly Debt[]
+}
+
+/** It is empty for a claim that is no debt with terms. */
+export interface DebtReading {
+  readonly debt?: Debt
+  readonly folded?: string
+  /** The terms are unreadable, for example because the document is on its way. */
+  readonly missing?: { readonly sinceMs: number; readonly nextMs: number }
 }
 
 /** The assets that members have created before `nextBlock`. */
@@ -99,8 +146,16 @@ export class InvoiceMemory {
   readonly plannedConfirmations: Map<number, InvoiceIdentity> = new Map()
   /** Checks for a copy take turns, so that each sees the confirmations that the earlier ones have planned. */
   readonly confirmationChecks: SerialQueue = new SerialQueue()
-  /** Each update of the open claims goes on from the note that the one before it has stored. */
+  /** Each update of the open claims goes on from the result of the one before it. */
   readonly openClaimUpdates: SerialQueue = new SerialQueue()
+  openClaims: OpenClaims | undefined
+  readonly debtReadings: WeakMap<OpenClaim, DebtReading> = new WeakMap()
+  /** A stream of payments reads the debts about once a second. */
+  readonly debts: Cache<Debts>
   /** Terms never change, and opening them takes milliseconds. */
   readonly terms: LruMap<string, OpenedTerms> = new LruMap(TERMS_MAX)
+
+  constructor(clock: Clock) {
+    this.debts = new Cache(clock, DEBTS_VALID_MS)
+  }
 }

@@ -68,7 +68,7 @@ export class Group {
   /** What each account has received in each hidden asset. */
   readonly seenOffers: Map<string, SeenOffers> = new Map()
   readonly references: ReferenceMemory
-  readonly invoices: InvoiceMemory = new InvoiceMemory()
+  readonly invoices: InvoiceMemory
   readonly #around: Surroundings
   readonly #accounts: Cache<SigningAccount>
   readonly #registered: Cache<void>
@@ -84,6 +84,7 @@ export class Group {
     )
     this.parties = new Parties(around, this.hidden)
     this.references = new ReferenceMemory(around.clock)
+    this.invoices = new InvoiceMemory(around.clock)
     this.#accounts = new Cache(around.clock, VALID_MS)
     this.#registered = new Cache(around.clock, REGISTERED_MS)
   }

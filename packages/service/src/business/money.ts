@@ -11,6 +11,7 @@ import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
+import { checkNamedDebts } from '../invoices/debts.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText, unitsOf } from './amounts.ts'
 import { freeEntryOf, issuerOf } from './asset-claims.ts'
@@ -87,6 +88,8 @@ function refuseAmount(balance: bigint, asset: KnownAsset): never {
 
 async function planPayment(step: Step): Promise<Plan> {
   const { group, terms, round } = step
+  // The invoice can have arrived while the payment was waiting.
+  await checkNamedDebts(step, terms)
   const { asset, units } = await moneyOf(step, terms)
   const to = await group.parties.address(terms.to ?? '', asset.isHidden ? asset.id : undefined)
   const reference = { asset, to, text: sharedReferenceOf(terms) }
@@ -192,6 +195,11 @@ export async function actingFor(
     : fail('SERVICE_REFUSED', refusal)
 }
 
+function keptText({ keepsInvoiceOpen, keptInvoices = [] }: Terms): string {
+  if (keptInvoices.length > 0) return `, and keep receivable ${keptInvoices.join(' and ')} open`
+  return keepsInvoiceOpen === true ? ', and keep any invoice open that the reference names' : ''
+}
+
 export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
   openAccount: {
     approval: 'never',
@@ -230,12 +238,17 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
   },
   pay: {
     approval: 'byAmount',
-    check: async (request, scope) => ({
-      to: await scope.group.parties.checked(request.to),
-      ...(await checkMoney(scope, request)),
-      ...(await auditorOf(scope, request)),
-      ...referenceTerms(request),
-    }),
+    check: async (request, scope) => {
+      const to = await scope.group.parties.checked(request.to)
+      const money = await checkMoney(scope, request)
+      return {
+        to,
+        ...money,
+        ...(await auditorOf(scope, request)),
+        ...referenceTerms(request),
+        ...(await checkNamedDebts(scope, { ...request, ...money, to })),
+      }
+    },
     plan: planPayment,
     resultOf: ({ output, logs }) => {
       const isFalse = output.length === 32 && bytesToBigInt(output) === 0n
@@ -243,6 +256,7 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
         ? fail('SERVICE_FAILED', 'the token has answered false')
         : undefined
     },
-    text: ({ amount, asset, to }) => `Pay ${moneyText(amount, asset)} to ${to}`,
+    text: ({ amount, asset, to, ...terms }) =>
+      `Pay ${moneyText(amount, asset)} to ${to}${keptText(terms)}`,
   },
 }

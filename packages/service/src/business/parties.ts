@@ -245,7 +245,20 @@ export class Parties {
     return accounts.filter(({ group }) => group === this.#hidden.client.groupId)
   }
 
+  /** Tells the folded name of the member that has an address, also if that is an unnamed key. */
+  async holders(): Promise<(address: string) => string | undefined> {
+    const owners = await this.#allOwners()
+    return (address) => {
+      const [member] = owners.get(address) ?? []
+      return member && foldedName(member.name)
+    }
+  }
+
   async #ownerOf(address: string): Promise<readonly [NamedMember, Account] | undefined> {
+    return (await this.#allOwners()).get(address)
+  }
+
+  async #allOwners(): Promise<ReadonlyMap<string, readonly [NamedMember, Account]>> {
     const members = await this.#directory.members()
     const { groupId } = this.#hidden.client
     const owners =
@@ -258,7 +271,7 @@ export class Parties {
         ),
       )
     this.#owners.set(members, owners)
-    return owners.get(address)
+    return owners
   }
 }
 

@@ -13,28 +13,8 @@ import { memberOf } from '../business/parties.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
 import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
+import { foldedNumber } from './numbers.ts'
 import { findTerms } from './sealed-terms.ts'
-
-/** Pairs: a Cyrillic, Greek or other character, and the one for which a reader can take it. */
-const PAIRS = 'АAВBЕEЗ3КKМMНHОOРPСCТTУYХXЅSІIЈJԚQԜWҺHҮYӀIԀDѴVΑAΒBΕEΖZΗHΙIΚKΜMΝNΟOΡPΤTΥYΧXͿJϜFØO〇0'
-const LOOKS_LIKE = new Map(Array.from(PAIRS.matchAll(/(.)(.)/g), ([, a = '', b = '']) => [a, b]))
-
-/**
- * Case, width, accents, lookalikes, leading zeros and punctuation make no other number. Only between two digits does a separator
- * count, as in 1-11 and 11-1. The rule for the names of members does not fit: it drops Cyrillic letters, and takes S1 for 51.
- */
-export const foldedNumber = (text: string): string =>
-  text
-    .normalize('NFKD')
-    .toUpperCase()
-    .replaceAll(/[\p{Default_Ignorable_Code_Point}\p{M}]/gu, '')
-    .replaceAll(/./gu, (one) => LOOKS_LIKE.get(one) ?? one)
-    .replaceAll(/(?<!\p{Lu})O+(?=\d)|(?<=\d)O+(?!\p{Lu})/gu, (letters) =>
-      '0'.repeat(letters.length),
-    )
-    .replaceAll(/(?<!\d)0+(?=\d)/g, '')
-    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
-    .replaceAll(/(?<!\d)-|-(?!\d)/g, '')
 
 /** The names of its entries in the journal, each with the words for an invoice that has it too. */
 function entriesOf({

@@ -4,13 +4,13 @@
  */
 import { everyItem } from '@bcos-ts/sdk'
 import type { Page, Receivable, ReceivableFilter } from '../api/types.ts'
-import type { Scope } from '../business/action.ts'
+import type { Scope, ScopeWithNotes } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'
 import { findDocument, shownDocument } from '../business/documents.ts'
 import type { Group } from '../business/group.ts'
 import { unlessOutage } from '../errors.ts'
 import { type Claim, claimCount, claimOf, CONFIRMED, findClaim, isOpenFor } from './claims.ts'
-import { ownOpenClaims, type ScopeWithNotes } from './open-claims.ts'
+import { ownOpenClaims } from './open-claims.ts'
 import { findTerms } from './sealed-terms.ts'
 
 /** A page ends after this many claims, even if it is not full. */
@@ -28,6 +28,9 @@ export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable
   const debtor = await group.parties.ofAddress(claim.debtor, () => confirmedAt(group, claim))
   // An unnamed key cannot make a debt of the member that has registered it.
   const isConfirmed = claim.isConfirmed && debtor.registeredBy === undefined
+  const terms = await shownTerms(scope, claim).catch(unlessOutage)
+  // The next payment must know what a caller has seen.
+  if (debtor.isOwn) group.invoices.debts.forget('')
   return {
     number,
     creditor: await group.parties.ofAddress(claim.creditor),
@@ -38,7 +41,7 @@ export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable
     isConfirmed,
     state: claim.ending ?? (isConfirmed ? 'confirmed' : 'unconfirmed'),
     hasTerms: claim.debt !== undefined,
-    ...(await shownTerms(scope, claim).catch(unlessOutage)),
+    ...terms,
   }
 }
 
@@ -80,7 +83,7 @@ async function* search(
     return
   }
   const own = await group.parties.namedAddresses()
-  for (const [number, isConfirmed] of [...(await ownOpenClaims(scope))].toSorted(
+  for (const [number, { isConfirmed }] of [...(await ownOpenClaims(scope))].toSorted(
     ([a], [b]) => b - a,
   )) {
     const isExcluded = isConfirmed ? filter.awaiting === true : filter.dueBy !== undefined

@@ -6,7 +6,8 @@
 import { isBcosError } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
 import { everyItem } from '@bcos-ts/sdk'
-import type { Scope } from '../business/action.ts'
+import type { ScopeWithNotes } from '../business/action.ts'
+import type { OpenClaim, OpenClaims } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
 import { ServiceError } from '../errors.ts'
 import { claimCount, findClaim, invoiceContracts, isOpenFor } from './claims.ts'
@@ -14,62 +15,62 @@ import { claimCount, findClaim, invoiceContracts, isOpenFor } from './claims.ts'
 const NOTE = 'open-claims-v1'
 const AT_ONCE = 200
 const INDEX_WAIT_MS = 10_000
+/** The journal gets the progress after a change, and otherwise once in this many blocks. */
+const BLOCKS_PER_NOTE = 1000
 
-export interface ScopeWithNotes extends Scope {
-  readonly store: {
-    note(name: string): string | undefined
-    setNote(name: string, text: string): void
-  }
+/** The form of {@link OpenClaims} in the journal. */
+interface Note extends Omit<OpenClaims, 'open'> {
+  readonly open: readonly (readonly [number: number, isConfirmed: boolean])[]
 }
 
-/** Whether each claim is confirmed, by its number. */
-type OpenClaims = Map<number, boolean>
-
-/** `open` is complete for these accounts, up to the number `count` and up to the block with this hash. */
-interface Progress {
-  readonly accounts: readonly string[]
-  readonly block: number
-  readonly hash: string
-  readonly count: number
-  readonly open: readonly (readonly [number, boolean])[]
-}
-
-/** Throws `SERVICE_UNAVAILABLE` while the index is behind. */
-export function ownOpenClaims(scope: ScopeWithNotes): Promise<OpenClaims> {
+/** The claims by their numbers. Throws `SERVICE_UNAVAILABLE` while the index is behind. */
+export function ownOpenClaims(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
   return scope.group.invoices.openClaimUpdates.run(() => follow(scope))
 }
 
-async function follow({ group, store }: ScopeWithNotes): Promise<OpenClaims> {
+function noted({ store }: ScopeWithNotes): OpenClaims | undefined {
+  const note: Note | null = JSON.parse(store.note(NOTE) ?? 'null')
+  const open = new Map(note?.open.map(([number, isConfirmed]) => [number, { isConfirmed }]))
+  return note === null ? undefined : { ...note, open }
+}
+
+async function follow(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
+  const { group, store } = scope
   const accounts = await group.parties.namedAddresses()
   const block = await indexedHeight(group)
   const hash = await group.client.getBlockHashByNumber(block)
-  const stored: Progress | null = JSON.parse(store.note(NOTE) ?? 'null')
+  const known = group.invoices.openClaims ?? noted(scope)
   // A further account can have old claims, and a restored node can have other blocks.
   const isUsable =
-    stored !== null &&
-    accounts.every((one) => stored.accounts.includes(one)) &&
-    stored.block <= block &&
-    stored.hash === (await group.client.getBlockHashByNumber(stored.block).catch(unlessAbsent))
-  const open: OpenClaims = new Map(isUsable ? stored.open : [])
-  let count = isUsable ? stored.count : 0
+    known !== undefined &&
+    accounts.every((one) => known.accounts.includes(one)) &&
+    known.block <= block &&
+    known.hash === (await group.client.getBlockHashByNumber(known.block).catch(unlessAbsent))
+  const open = new Map(isUsable ? known.open : [])
+  let count = isUsable ? known.count : 0
   const save = (): void => {
-    const progress: Progress = { accounts, block, hash, count, open: [...open] }
-    store.setNote(NOTE, JSON.stringify(progress))
+    const states = Array.from(open, ([number, one]) => [number, one.isConfirmed] as const)
+    const note: Note = { accounts, block, hash, count, open: states }
+    store.setNote(NOTE, JSON.stringify(note))
   }
-  if (isUsable && stored.block < block) {
-    const changed = await changedSince(group, stored, block)
-    while (changed.length > 0) await update(group, open, accounts, changed.splice(0, AT_ONCE))
-    save()
-  }
+  const changed = isUsable && known.block < block ? await changedSince(group, known, block) : []
+  const isWorthSaving = changed.length > 0 || (isUsable && era(known.block) < era(block))
+  while (changed.length > 0) await update(group, open, accounts, changed.splice(0, AT_ONCE))
+  if (isWorthSaving) save()
   for (const last = await claimCount(group); count < last; save()) {
+    // After a failure, the next search goes on from the note.
+    group.invoices.openClaims = undefined
     const first = count + 1
     const length = Math.min(AT_ONCE, last - count)
     const numbers = Array.from({ length }, (_, at) => first + at)
     await update(group, open, accounts, numbers)
     count += length
   }
+  group.invoices.openClaims = { accounts, block, hash, count, open }
   return open
 }
+
+const era = (block: number): number => Math.floor(block / BLOCKS_PER_NOTE)
 
 /** A node that has started from a snapshot can lack an old block. */
 function unlessAbsent(error: unknown): undefined {
@@ -89,7 +90,7 @@ async function indexedHeight({ client }: Group): Promise<number> {
   return block
 }
 
-async function changedSince(group: Group, known: Progress, toBlock: number): Promise<number[]> {
+async function changedSince(group: Group, known: OpenClaims, toBlock: number): Promise<number[]> {
   const filter = { contract: await invoiceContracts(group), fromBlock: known.block + 1, toBlock }
   const numbers = new Set<number>()
   // The number is the third argument of `Transfer`, and the first of `Confirmed` and `Ended`.
@@ -100,7 +101,7 @@ async function changedSince(group: Group, known: Progress, toBlock: number): Pro
 
 async function update(
   group: Group,
-  open: OpenClaims,
+  open: Map<number, OpenClaim>,
   accounts: readonly string[],
   numbers: readonly number[],
 ): Promise<void> {
@@ -109,7 +110,7 @@ async function update(
   if (book === undefined) {
     for (const number of numbers) {
       const claim = await findClaim(group, number)
-      if (claim && isOpenFor(claim, accounts)) open.set(number, claim.isConfirmed)
+      if (claim && isOpenFor(claim, accounts)) open.set(number, { isConfirmed: claim.isConfirmed })
     }
     return
   }
@@ -120,5 +121,5 @@ async function update(
   })
   const [isOpen = [], isConfirmed = []] = answer.map((list) => [list].flat())
   for (const [at, number] of numbers.entries())
-    if (isOpen[at] === true) open.set(number, isConfirmed[at] === true)
+    if (isOpen[at] === true) open.set(number, { isConfirmed: isConfirmed[at] === true })
 }

@@ -43,6 +43,6 @@ export async function payMany(
 }
 
 function failAt(at: number, error: unknown): never {
-  const { code, message } = problemOf(error)
-  throw new ServiceError(code, `payments.${at}: ${message}`, operationOf(error))
+  const { code, message, receivable } = problemOf(error)
+  throw new ServiceError(code, `payments.${at}: ${message}`, operationOf(error) ?? { receivable })
 }

@@ -372,9 +372,9 @@ export class Operations {
     auditor,
     list,
   }: Submission): Promise<Resolved> {
-    const { scope } = this.#parts
+    const { scope, store } = this.#parts
     const { account, reference, arguments: values, artifact } = recordOf(request)
-    const checked = await ACTIONS[kind].check(request, scope)
+    const checked = await ACTIONS[kind].check(request, { ...scope, store })
     if (auditor !== undefined && checked.notice !== undefined && checked.auditor !== auditor)
       fail('SERVICE_REFUSED', `${checked.notice}; type the command again to check that auditor`)
     const rule = checked.rule && (await storedRuleOf(checked.rule, scope, knownActors))

@@ -1,0 +1,178 @@
+/**
+ * The open invoices that this member owes, so that no payment pays one of them beside its repayment.
+ * @module
+ */
+import { foldedName } from '@bcos-ts/sdk/audit'
+import type { Terms } from '../api/types.ts'
+import type { ScopeWithNotes } from '../business/action.ts'
+import { amountText } from '../business/amounts.ts'
+import type { Debt, DebtReading, Debts, OpenClaim } from '../business/group-memory.ts'
+import { isAddress } from '../business/parties.ts'
+import { findShared } from '../business/shipped.ts'
+import { ServiceError, unlessOutage } from '../errors.ts'
+import { type Claim, findClaim } from './claims.ts'
+import { foldedNumber, numbersIn } from './numbers.ts'
+import { ownOpenClaims } from './open-claims.ts'
+import { findTerms } from './sealed-terms.ts'
+import { termsText } from './terms-text.ts'
+
+const AT_ONCE = 32
+/** The pause before the next attempt to read missing terms doubles up to this time. */
+const PAUSE_MS_MAX = 300_000
+
+type Payment = Parameters<Debts['namedBy']>[0]
+type OwedTerms = readonly [invoiceNumber: string, units: string, assetId: string, dueDate: string]
+
+/**
+ * The answer is at most about a second old, and has every invoice that the service has shown. An invoice counts as soon as this
+ * member can read its number. Throws `SERVICE_UNAVAILABLE` while the index is behind.
+ */
+export function ownDebts(scope: ScopeWithNotes): Promise<Debts> {
+  return scope.group.invoices.debts.get('', async () => {
+    const hasTerms = (await findShared(scope.group, 'InvoiceBook')) !== undefined
+    const readings = hasTerms ? await readDebts(scope) : []
+    return new DebtIndex(readings, await scope.group.parties.holders())
+  })
+}
+
+/** The refusal of a payment that names this invoice. `insisting` says how the payer keeps the invoice open. */
+export function namedDebtError(
+  debt: Debt,
+  insisting = 'add --keep-invoice-open (keepsInvoiceOpen in the API)',
+): ServiceError {
+  const { number, creditor, owner, isConfirmed } = debt
+  const sold = owner.name === creditor.name ? '' : `, which ${owner.name} owns now`
+  const repay = `${isConfirmed ? 'Repay' : 'Confirm the invoice, and repay'} it with "bcos-ts invoice repay ${number}" (repayReceivable in the API)`
+  return new ServiceError(
+    'SERVICE_REFUSED',
+    `the reference names the open invoice ${number} of ${creditor.name}${termsText(debt)}${sold}. A payment does not end an invoice, so nothing was paid. ${repay}. To pay an instalment or something else, ${insisting}`,
+    { receivable: number },
+  )
+}
+
+/** The terms that say which invoices a payment keeps open. Throws `SERVICE_REFUSED` if it names one and does not insist. */
+export async function checkNamedDebts(
+  scope: ScopeWithNotes,
+  payment: Payment & Pick<Terms, 'keepsInvoiceOpen'>,
+): Promise<Terms> {
+  const kept = payment.keepsInvoiceOpen === true ? { keepsInvoiceOpen: true } : undefined
+  if (payment.reference === undefined || (await ownDebts(scope)).namedBy(payment).length === 0)
+    return kept ?? {}
+  if (kept === undefined) scope.group.invoices.debts.forget('')
+  const named = (await ownDebts(scope)).namedBy(payment)
+  if (kept !== undefined) return { ...kept, keptInvoices: named.map(({ number }) => number) }
+  if (named[0] !== undefined) throw namedDebtError(named[0])
+  return {}
+}
+
+class DebtIndex implements Debts {
+  /** The debts by the member that is their creditor or owner, and then by their folded number. */
+  readonly #debts = new Map<string, Map<string, Debt[]>>()
+  readonly #holderOf: (address: string) => string | undefined
+  #lengthMax = 0
+
+  constructor(readings: readonly DebtReading[], holderOf: (address: string) => string | undefined) {
+    this.#holderOf = holderOf
+    for (const { debt, folded = '' } of readings) {
+      if (debt === undefined) continue
+      this.#lengthMax = Math.max(this.#lengthMax, folded.length)
+      // Any member can make up an invoice and give it away. That must not stop the payments to its new owner.
+      const parties = debt.isConfirmed ? [debt.creditor, debt.owner] : [debt.creditor]
+      for (const member of new Set(parties.map(({ address }) => holderOf(address) ?? address))) {
+        const numbers = this.#debts.get(member) ?? new Map<string, Debt[]>()
+        const same = numbers.get(folded) ?? []
+        same.push(debt)
+        this.#debts.set(member, numbers.set(folded, same))
+      }
+    }
+  }
+
+  namedBy({ to, reference, amount }: Payment): readonly Debt[] {
+    const numbers = this.#numbersOf(to)
+    if (numbers === undefined || reference === undefined) return []
+    const named = new Set<Debt>()
+    for (const { folded, isClear } of numbersIn(reference, this.#lengthMax))
+      for (const debt of numbers.get(folded) ?? [])
+        if (isClear || debt.amount === amount) named.add(debt)
+    return [...named]
+  }
+
+  withNumber({ to, invoiceNumber }: Parameters<Debts['withNumber']>[0]): readonly Debt[] {
+    return this.#numbersOf(to)?.get(foldedNumber(invoiceNumber)) ?? []
+  }
+
+  #numbersOf(to = ''): ReadonlyMap<string, readonly Debt[]> | undefined {
+    if (this.#debts.size === 0) return undefined
+    if (!isAddress(to)) return this.#debts.get(foldedName(to.split('/')[0] ?? ''))
+    const address = to.toLowerCase()
+    return this.#debts.get(this.#holderOf(address) ?? address)
+  }
+}
+
+/** It reads only the claims that have changed, and those whose terms were missing. */
+async function readDebts(scope: ScopeWithNotes): Promise<readonly DebtReading[]> {
+  const { clock, invoices } = scope.group
+  const open = [...(await ownOpenClaims(scope))]
+  const isDue = ([number, claim]: readonly [number, OpenClaim]): boolean => {
+    const reading = invoices.debtReadings.get(claim)
+    if (reading?.missing === undefined) return reading === undefined
+    return (
+      reading.missing.nextMs <= clock.nowMs() || invoices.terms.get(String(number)) !== undefined
+    )
+  }
+  const read = async ([number, claim]: readonly [number, OpenClaim]) =>
+    invoices.debtReadings.set(
+      claim,
+      await readDebt(scope, number, invoices.debtReadings.get(claim)),
+    )
+  for (const due = open.filter(isDue); due.length > 0;)
+    await Promise.all(due.splice(0, AT_ONCE).map(read))
+  return open.flatMap(([, claim]) => invoices.debtReadings.get(claim) ?? [])
+}
+
+async function readDebt(
+  scope: ScopeWithNotes,
+  number: number,
+  before: DebtReading | undefined,
+): Promise<DebtReading> {
+  const { parties, clock } = scope.group
+  const claim = await findClaim(scope.group, number)
+  if (claim?.debt === undefined || claim.ending !== undefined) return {}
+  if (!(await parties.namedAddresses()).includes(claim.debtor)) return {}
+  const terms = await owedTermsOf(scope, claim).catch(unlessOutage)
+  if (terms === undefined) {
+    const nowMs = clock.nowMs()
+    const { sinceMs = nowMs } = before?.missing ?? {}
+    return { missing: { sinceMs, nextMs: nowMs + Math.min(nowMs - sinceMs, PAUSE_MS_MAX) } }
+  }
+  const [invoiceNumber, units, assetId, dueDate] = terms
+  const asset = await scope.names.asset(assetId).catch(unlessOutage)
+  const debt = {
+    number,
+    invoiceNumber,
+    amount: amountText(BigInt(units), asset ?? { decimals: 0 }),
+    asset: asset?.name ?? assetId,
+    assetId,
+    dueDate,
+    creditor: await parties.ofAddress(claim.creditor),
+    owner: await parties.ofAddress(claim.owner),
+    isConfirmed: claim.isConfirmed,
+    hasTerms: true,
+  }
+  return { debt, folded: foldedNumber(invoiceNumber) }
+}
+
+/** Opening the terms takes milliseconds, so the journal keeps them for the next start. */
+async function owedTermsOf(
+  { group, store }: ScopeWithNotes,
+  claim: Claim,
+): Promise<OwedTerms | undefined> {
+  const name = `terms/${claim.number}/${claim.debt}`
+  const kept = store.note(name)
+  if (kept !== undefined) return JSON.parse(kept)
+  const found = group.invoices.terms.get(String(claim.number)) ?? (await findTerms(group, claim))
+  if (found === undefined) return undefined
+  const terms = [found.invoiceNumber, String(found.units), found.assetId, found.dueDate] as const
+  store.setNote(name, JSON.stringify(terms))
+  return terms
+}

@@ -1,0 +1,75 @@
+/**
+ * When two invoice numbers are the same, and which numbers a reference contains.
+ * @module
+ */
+
+/** Pairs: a Cyrillic, Greek or other character, and the one for which a reader can take it. */
+const PAIRS = 'АAВBЕEЗ3КKМMНHОOРPСCТTУYХXЅSІIЈJԚQԜWҺHҮYӀIԀDѴVΑAΒBΕEΖZΗHΙIΚKΜMΝNΟOΡPΤTΥYΧXͿJϜFØO〇0'
+const LOOKS_LIKE = new Map(Array.from(PAIRS.matchAll(/(.)(.)/g), ([, a = '', b = '']) => [a, b]))
+
+/**
+ * Case, width, accents, lookalikes, leading zeros and punctuation make no other number. Only between two digits does a separator
+ * count, as in 1-11 and 11-1. The rule for the names of members does not fit: it drops Cyrillic letters, and takes S1 for 51.
+ */
+export const foldedNumber = (text: string): string =>
+  text
+    .normalize('NFKD')
+    .toUpperCase()
+    .replaceAll(/[\p{Default_Ignorable_Code_Point}\p{M}]/gu, '')
+    .replaceAll(/./gu, (one) => LOOKS_LIKE.get(one) ?? one)
+    .replaceAll(/(?<!\p{Lu})O+(?=\d)|(?<=\d)O+(?!\p{Lu})/gu, (letters) =>
+      '0'.repeat(letters.length),
+    )
+    .replaceAll(/(?<!\d)0+(?=\d)/g, '')
+    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
+    .replaceAll(/(?<!\d)-|-(?!\d)/g, '')
+
+/** A date is one word, and so is each Chinese character. Any other word is a run of letters and digits. */
+const WORD =
+  /(?:(?:19|20)\d\d([./-])[01]?\d\1[0-3]?\d|[0-3]?\d([./-])[0-3]?\d\2(?:19|20)\d\d)(?!\d)|[#\p{sc=Han}]|(?:(?!\p{sc=Han})[\p{L}\p{N}\p{M}\p{Default_Ignorable_Code_Point}])+/gu
+/** After one of these words, a short number is that of an invoice. */
+const INTRODUCTION = /^(?:#|inv|invoices?|bills?|no|nos|nr|number|ref|[票单單号號])$/i
+const CONJUNCTION = /^(?:and|[和及与與码碼])$/i
+/** Ordinary texts have such words: no digit, up to three digits, or a year. */
+const ORDINARY = /^(?:\D*|\d{1,3}|(?:19|20)\d\d)$/
+
+interface Word {
+  readonly text: string
+  readonly folded: string
+  /** Only numbers are between it and a word such as "invoice", or the whole reference has only numbers. */
+  readonly isIntroduced: boolean
+}
+
+function wordsOf(reference: string): readonly Word[] {
+  const texts = reference.normalize('NFKC').match(WORD) ?? []
+  const words: Word[] = []
+  let isIntroduced = texts.every((text) => /\d/.test(text) || CONJUNCTION.test(text))
+  for (const text of texts) {
+    const folded = foldedNumber(text)
+    if (folded !== '') words.push({ text, folded, isIntroduced })
+    if (INTRODUCTION.test(text)) isIntroduced = true
+    else if (!/\d/.test(text) && !CONJUNCTION.test(text)) isIntroduced = false
+  }
+  return words
+}
+
+/**
+ * Each run of words in a reference, as a folded number of at most `lengthMax` characters. `isClear` is false where the run can as
+ * well be ordinary text, such as the year in "rent for 2027".
+ */
+export function* numbersIn(
+  reference: string,
+  lengthMax: number,
+): Generator<{ readonly folded: string; readonly isClear: boolean }> {
+  const words = wordsOf(reference)
+  for (const [first, { isIntroduced }] of words.entries()) {
+    let folded = ''
+    let text = ''
+    for (const [count, word] of words.slice(first, first + lengthMax).entries()) {
+      folded += /\d$/.test(folded) && /^\d/.test(word.folded) ? `-${word.folded}` : word.folded
+      text += word.text
+      if (folded.length > lengthMax) break
+      yield { folded, isClear: isIntroduced || count + 1 === words.length || !ORDINARY.test(text) }
+    }
+  }
+}
