@@ -7,13 +7,20 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { deployer } from '../../node/test/memory-chain.ts'
 import { Connection } from '../src/business/connection.ts'
 import { ensureShared } from '../src/business/shipped.ts'
-import type { ReceivableFilter } from '../src/internal.ts'
+import {
+  commands,
+  type Operation,
+  type ReceivableFilter,
+  type Requests,
+  ServiceClient,
+} from '../src/internal.ts'
 import { claimOf } from '../src/invoices/claims.ts'
-import { foldedNumber } from '../src/invoices/confirmed-once.ts'
 import { deliveryOf, expiryAfter } from '../src/invoices/deliveries.ts'
+import { foldedNumber } from '../src/invoices/numbers.ts'
 import { blindingOf, keptKey, openTerms, sealTerms } from '../src/invoices/sealed-terms.ts'
 import STORED from './invoice-terms-v1.json' with { type: 'json' }
 import { GROUP as group, type Members, startMembers } from './members.ts'
+import { runCommand } from './run-command.ts'
 import { expectBalance, quickTime, write } from './support.ts'
 
 const TERMS = { invoiceNumber: '发票 7', dueDate: '2027-03-31', units: 100n, assetId: 'hidden:cny' }
@@ -79,9 +86,9 @@ async function withoutTerms(): Promise<number> {
   return count()
 }
 
-async function confirmed(assetId = TERMS.assetId) {
+async function confirmed(assetId = TERMS.assetId, invoiceNumber = TERMS.invoiceNumber) {
   book = await ensureShared(seller.own, 'InvoiceBook', seller.account)
-  const { debt, sealed, key } = sealTerms(seller.own, { ...TERMS, assetId }, SALT)
+  const { debt, sealed, key } = sealTerms(seller.own, { ...TERMS, assetId, invoiceNumber }, SALT)
   const values = [DOCUMENT, debt, sealed, (await keptKey(seller.own, key)).handed]
   await seller.send(
     book,
@@ -334,6 +341,124 @@ describe('an owner that moves its invoice', () => {
     await repay(receivable)
     await expectBalance(bank.service, 'usd', '100')
     await expectBalance(seller.service, 'usd', '750')
+  })
+})
+
+describe('a payment that names an open invoice', () => {
+  const pay = (reference: string, more: Partial<Requests['pay']> = {}) =>
+    write(buyer.service, 'pay', { to: 'seller', amount: '1', asset: 'eur', reference, ...more })
+  async function shownInvoice(invoiceNumber: string, assetId = TERMS.assetId): Promise<number> {
+    const { receivable } = await confirmed(assetId, invoiceNumber)
+    await shown(buyer, receivable)
+    return receivable
+  }
+
+  beforeAll(() => write(bank.service, 'issue', { asset: 'cny', amount: '1000', to: 'buyer' }))
+
+  it('stops for every account of creditor and owner, until the invoice has ended', async () => {
+    const first = { group, to: 'seller', amount: '1', asset: 'eur', reference: 'goods, a 0031' }
+    const { id } = await buyer.service.call('pay', first, { key: 'early' })
+    const receivable = await shownInvoice('A-31', token)
+    const refusal = { code: 'SERVICE_REFUSED', details: { receivable } }
+    for (const to of ['seller', 'Seller/other', `0x${seller.account.address}`])
+      await expect(pay(first.reference, { to })).rejects.toMatchObject(refusal)
+    const payments = [{ key: 'many', to: 'seller', amount: '1', asset: 'cny', reference: 'A31' }]
+    await expect(buyer.service.call('payMany', { group, payments })).rejects.toMatchObject(refusal)
+    expect(await buyer.service.call('pay', first, { key: 'early' })).toMatchObject({ id })
+    await pay('A-31', { to: 'bank' })
+    await pay('A-310')
+
+    await move(seller, bank.account.address, receivable)
+    await shown(buyer, receivable)
+    for (const to of ['seller', 'bank'])
+      await expect(pay('A-31', { to })).rejects.toThrow(`which bank owns now`)
+    await write(buyer.service, 'repayReceivable', { receivable })
+    await pay('A-31')
+    const { items } = await bank.service.call('listPayments', { group, limit: 1 })
+    expect(items).toMatchObject([{ invoice: { receivable, creditor: { name: 'seller' } } }])
+  })
+
+  it('stops for a short number in a text only if it has the amount of the invoice', async () => {
+    await shownInvoice('12')
+    await pay('12 chairs')
+    await expect(pay('12 chairs', { amount: '100' })).rejects.toThrow('names the open invoice')
+  })
+
+  it('can be an instalment, after which the owner accepts the rest', async () => {
+    const receivable = await shownInvoice('A-32')
+    const part = await pay('A-32', { amount: '40', asset: 'cny', keepsInvoiceOpen: true })
+    expect(part.text).toBe(`Pay 40 cny to seller, and keep receivable ${receivable} open`)
+    await expect(write(buyer.service, 'repayReceivable', { receivable })).rejects.toThrow(
+      /40 cny to seller\..*--in-full.*--rest/,
+    )
+    const rest = { receivable, amount: '60', asset: 'cny' }
+    for (const wrong of [{ amount: '100' }, { asset: 'usd' }])
+      await expect(
+        write(buyer.service, 'makeOffer', { ...rest, ...wrong, isRepayment: true }),
+      ).rejects.toThrow('must be less than 100 cny')
+    await write(buyer.service, 'makeOffer', { ...rest, isRepayment: true })
+    for (const wrong of [{ amount: '100' }, { isRepayment: false }])
+      await expect(write(seller.service, 'acceptOffer', { ...rest, ...wrong })).rejects.toThrow(
+        'buyer offers 60 cny as the repayment',
+      )
+    expect((await write(seller.service, 'acceptOffer', rest)).text).toMatch(
+      /^Accept 60 cny as the last payment .*"A-32", 100 cny/,
+    )
+    expect((await shown(buyer, receivable)).state).toBe('repaid')
+    for (const { service } of [buyer, seller])
+      expect((await service.call('listPayments', { group, limit: 1 })).items).toMatchObject([
+        { kind: 'repayment', amount: '60', invoice: { receivable, invoiceNumber: 'A-32' } },
+      ])
+    const { items } = await bank.service.call('listPayments', { group, limit: 1, all: true })
+    expect(JSON.stringify(items)).not.toContain('A-32')
+  })
+
+  it('lets the debtor insist on the whole amount, and names the way for a public asset', async () => {
+    const receivable = await shownInvoice('A-33', token)
+    await pay('interest on A-33', { keepsInvoiceOpen: true })
+    const rest = { receivable, amount: '99', asset: 'eur', isRepayment: true }
+    await expect(write(buyer.service, 'makeOffer', rest)).rejects.toThrow('invoice cancel')
+    await write(buyer.service, 'repayReceivable', { receivable, paysInFull: true })
+  })
+
+  it('becomes the repayment on a terminal, also for the same command after an interruption', async () => {
+    const receivable = await shownInvoice('A-34', token)
+    const typed = { to: 'seller', amount: '100', asset: 'eur', reference: 'A-34' }
+    const run = (options: { readonly answer?: string; readonly isLost?: boolean }) =>
+      runCommand((desk) => commands.pay(desk, typed), {
+        client: buyer.service,
+        folder: members.initOf('buyer').folder,
+        ...options,
+      })
+    const before = Number((await moneyOfBuyer('eur')).amount)
+    expect(await run({ answer: 'n' })).toMatchObject({ exitCode: 1 })
+    await run({ answer: 'y', isLost: true })
+    expect((await run({})).text).toMatch(
+      `Repaid invoice ${receivable} with 100 eur to seller. This`,
+    )
+    expect(Number((await moneyOfBuyer('eur')).amount)).toBe(before - 100)
+  })
+
+  it('is found although it was requested before its invoice came', async () => {
+    const people = ['ann', 'bo'].map((name) => ({ name, credential: name, isPerson: true }))
+    const [ann, bo] = people.map((one) => new ServiceClient(buyer.service.gateway, one))
+    const known = { knownActors: people }
+    const approve = ({ id }: Operation) =>
+      bo!.call('approveOperation', { group, id }, { key: id, ...known })
+    const rule = { group, people: ['ann', 'bo'], limits: [] }
+    await ann!.call('setApprovalRule', rule, { key: 'rule', ...known })
+    const waiting = await write(ann!, 'pay', {
+      to: 'seller',
+      amount: '100',
+      asset: 'cny',
+      reference: 'A-35',
+    })
+    const receivable = await shownInvoice('A-35')
+    await expect(write(ann!, 'repayReceivable', { receivable })).rejects.toThrow('(unfinished)')
+    await expect(approve(waiting)).rejects.toMatchObject({ details: { receivable } })
+    await approve(
+      await ann!.call('setApprovalRule', { ...rule, people: [] }, { key: 'no-rule', ...known }),
+    )
   })
 })
 

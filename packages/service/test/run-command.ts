@@ -3,13 +3,14 @@ import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
 import { exitCodeOf, Terminal } from '@bcos-ts/shell'
 import { commands, type Desk, ServiceClient, LOCAL_ACTOR } from '../src/internal.ts'
 
-/** Runs a command of a member. With `isLost`, its terminal is gone. */
+/** Runs a command of a member. With `isLost`, its terminal is gone. With `answer`, a person types that. */
 export async function runCommand(
   command: (desk: Desk) => Promise<number | void>,
   {
     isLost = false,
+    answer,
     ...options
-  }: Partial<Desk> & Pick<Desk, 'client' | 'folder'> & { isLost?: boolean },
+  }: Partial<Desk> & Pick<Desk, 'client' | 'folder'> & { isLost?: boolean; answer?: string },
 ): Promise<{ exitCode: number; text: string }> {
   let text = ''
   const output = new Writable({
@@ -18,8 +19,10 @@ export async function runCommand(
       done(isLost ? new Error('the terminal is gone') : null)
     },
   }).on('error', () => {})
+  const input = Object.assign(new PassThrough(), { isTTY: answer !== undefined })
+  if (answer !== undefined) input.write(`${answer}\n`)
   const desk = await commands.openDesk({
-    terminal: new Terminal({ input: new PassThrough(), output, errors: output, hasColors: false }),
+    terminal: new Terminal({ input, output, errors: output, hasColors: false }),
     clock: systemClock,
     timers: systemTimers,
     group: undefined,

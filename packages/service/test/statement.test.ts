@@ -228,7 +228,8 @@ it('joins its parts, and writes files that keep every text as text', async () =>
   expect(rows.reduce((sum, row) => sum + Number(row['change']), 0)).toBe(903)
   const { text } = statementFile(statement, { format: 'camt053' })
   expect(text).toContain('<Cd>CLBD</Cd></CdOrPrtry></Tp><Amt Ccy="CNY">903.00</Amt>')
-  expect(text).toContain('<Ustrd>=订单&#60;17&#62;</Ustrd>')
+  expect(text).toContain('<Ustrd>=订单&#60;17&#62;</Ustrd></RmtInf></TxDtls>')
+  expect(text).not.toContain('<AddtlTxInf>0x')
   const fine = { ...statement, opening: { balance: '0.000001', locked: '0' } }
   expect(() => statementFile(fine, { format: 'camt053' })).toThrow('is not rounded')
 })

@@ -23,6 +23,7 @@ interface CreateFlags extends DeskFlags {
 
 interface PayFlags extends DeskFlags {
   readonly reference?: string
+  readonly keepInvoiceOpen?: boolean
   readonly list?: string
   readonly asset?: string
   readonly batch?: string
@@ -108,6 +109,7 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .argument('[amount]', 'such as 1250.50')
     .argument('[asset]', 'such as cny')
     .option('--reference <text>', 'a text that the receiver and the regulator read too')
+    .option('--keep-invoice-open', 'pay although the reference names an open invoice')
     .option('--list <file>', 'CSV or .xlsx with receivers and amounts; up to 20,000 rows')
     .option('--asset <name>', 'with --list: the asset of rows that name none')
     .option('--batch <name>', 'with --list: the name of the list; a new name pays every row')
@@ -142,6 +144,8 @@ function payList(
   const { asset, batch, decimalMark, yes: isAgreed = false } = flags
   if ((receiver ?? flags.reference) !== undefined)
     throw new UsageError('--list', 'its rows name the receivers, amounts and references')
+  if (flags.keepInvoiceOpen === true)
+    throw new UsageError('--keep-invoice-open', 'it is for a single payment')
   if (flags.key !== undefined)
     throw new UsageError('--key', 'each row of a list has its own key; --batch pays a list anew')
   if (batch?.trim() === '') throw new UsageError('--batch', 'its name is empty')

@@ -85,7 +85,10 @@ const confirming = (command: Command): Command =>
   )
 
 const repaying = (command: Command): Command =>
-  paying(command).option('--reference <text>', "for the owner (default: the creditor's number)")
+  paying(command)
+    .option('--reference <text>', "for the owner (default: the creditor's number)")
+    .option('--rest', 'offer a smaller last amount; the invoice ends when its owner accepts that')
+    .option('--in-full', 'pay the whole amount although other payments have named the invoice')
 
 function addDecisions(
   invoice: Command,
@@ -98,7 +101,12 @@ function addDecisions(
     withOptions(invoice.command(name))
       .description(description)
       .argument(...INVOICE)
-      .argument('[amount]', 'what this member owes; the terms must have exactly this')
+      .argument(
+        '[amount]',
+        name === 'repay'
+          ? 'the amount of the terms, or with --rest a smaller one'
+          : 'what this member owes; the terms must have exactly this',
+      )
       .argument('[asset]', 'the asset of that amount')
       .option(...YES)
       .action(

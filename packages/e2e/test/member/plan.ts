@@ -9,6 +9,7 @@ import { BUSINESS } from './steps/business.ts'
 import { CHAINS } from './steps/chains.ts'
 import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
+import { DEBTS } from './steps/debts.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
 import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
@@ -25,6 +26,7 @@ import { type Moves, type Topic, TOPICS } from './world.ts'
 export const MOVES: Moves = {
   ...BUSINESS,
   ...INVOICES,
+  ...DEBTS,
   ...LISTS,
   ...CHAINS,
   ...PLACES,

@@ -3,7 +3,7 @@
  * @module
  */
 import type { SigningAccount, TransactionReceipt } from '@bcos-ts/sdk'
-import type { Kind, Requests, Result, Terms } from '../api/types.ts'
+import type { Kind, Requests, Result, State, Terms } from '../api/types.ts'
 import type { Group, Unsigned } from './group.ts'
 import type { Names } from './names.ts'
 
@@ -32,6 +32,7 @@ export interface Payload {
 /** An earlier or a running operation. */
 export interface StoredOperation {
   readonly kind: string
+  readonly state: State
   readonly terms: Terms
   readonly result?: Result | undefined
 }
@@ -41,6 +42,7 @@ interface ActionStore {
   note(name: string): string | undefined
   setNote(name: string, text: string): void
   unfinished(): readonly StoredOperation[]
+  paymentsKeeping(receivable: number): Promise<readonly StoredOperation[]>
   list(
     name: 'committed',
     range: { gt: string; lt: string },

@@ -3,6 +3,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
+import { bareHex } from '@bcos-ts/common'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import {
   amountOf,
@@ -15,9 +16,10 @@ import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Offer, Page, Terms } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { checkTerms } from '../invoices/agreed-terms.ts'
-import { approveClaim, claimOf, openClaim } from '../invoices/claims.ts'
+import { approveClaim, type Claim, claimOf, openClaim } from '../invoices/claims.ts'
 import { deliveryOf, expiryAfter, subjectOf } from '../invoices/deliveries.ts'
 import { assertRepayable } from '../invoices/endings.ts'
+import { assertRest } from '../invoices/instalments.ts'
 import { getReceivable, shownClaim } from '../invoices/lists.ts'
 import { checkOwner } from '../invoices/moving-owner.ts'
 import { owedTerms, owedText } from '../invoices/terms-text.ts'
@@ -25,6 +27,7 @@ import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText } from './amounts.ts'
 import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
 import { auditorOf, checkMoney, fundedWallet, moneyOf } from './money.ts'
+import type { KnownAsset } from './names.ts'
 import { madeOffers, receivedOffers } from './open-offers.ts'
 import { prepareToOwn } from './receivables.ts'
 import { ensureShared } from './shipped.ts'
@@ -99,12 +102,9 @@ async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {
 async function checkOffer(request: Terms, scope: Scope): Promise<Terms> {
   const { receivable = 0, isRepayment, minutes = MINUTES_DEFAULT } = request
   const claim = await claimOf(scope.group, receivable)
-  if (claim.debt !== undefined) {
-    if (isRepayment === true)
-      fail('SERVICE_REFUSED', `receivable ${receivable} has terms, so its repayment needs no offer`)
-    // The amount of the terms ends the claim, whatever its document says. So a buyer must know it.
-    await checkTerms(scope, claim, {})
-  }
+  // The amount of the terms ends the claim, whatever its document says. So a buyer must know it.
+  if (claim.debt !== undefined)
+    await (isRepayment === true ? assertRest(scope, claim, request) : checkTerms(scope, claim, {}))
   return {
     ...(await checkPrice(scope, request)),
     ...(await auditorOf(scope, request)),
@@ -140,27 +140,60 @@ async function planOffer(step: Step): Promise<Plan> {
   return { ...result, viewingKey, result: { offer: id } }
 }
 
-async function planAcceptance(step: Step): Promise<Plan> {
-  const { group, terms, account } = step
-  const { receivable = 0, buyer } = terms
-  const { asset, units } = await moneyOf(step, terms)
-  const claim = await openClaim(group, receivable)
+/** The open offers that this account can take for a claim, from the buyer of the terms if they name one. */
+async function offersFor(
+  scope: Scope,
+  { receivable, buyer }: Terms,
+  asset: KnownAsset,
+  address: string,
+): Promise<readonly Offer[]> {
   const offers: Offer[] = []
-  for (const stored of await receivedOffers(group, asset.id, account.address)) {
-    const subject = await subjectOf(group, stored)
-    if (subject?.claim.number === receivable && subject.purpose !== 'repay')
-      offers.push(await shownOffer(step, stored))
+  for (const stored of await receivedOffers(scope.group, asset.id, address)) {
+    const subject = await subjectOf(scope.group, stored)
+    if (subject?.claim.number === receivable && subject?.purpose !== 'repay')
+      offers.push(await shownOffer(scope, stored))
   }
-  const open = offers.filter(
+  return offers.filter(
     ({ state, from }) =>
       state === 'open' &&
       (buyer === undefined || [from.name, from.address, `${from.name}/main`].includes(buyer)),
   )
-  const fitting = open.filter(({ amount }) => amount === terms.amount)
+}
+
+/** The terms say whether the offer is a repayment, so that a second person reads that too. */
+async function checkAcceptance(request: Terms, scope: Scope): Promise<Terms> {
+  const terms = {
+    ...(await checkPrice(scope, request)),
+    buyer: request.buyer && (await scope.group.parties.checked(request.buyer)),
+  }
+  if (request.isRepayment !== undefined) return { ...terms, isRepayment: request.isRepayment }
+  const { owner } = await claimOf(scope.group, terms.receivable ?? 0)
+  if (!(await scope.group.parties.ownAddresses()).includes(owner)) return terms
+  const { asset } = await moneyOf(scope, terms)
+  const offers = await offersFor(scope, terms, asset, bareHex(owner))
+  const fitting = offers.filter(({ amount }) => amount === terms.amount)
+  const isRepayment = fitting.length > 0 && fitting.every((one) => one.isRepayment === true)
+  return isRepayment ? { ...terms, isRepayment } : terms
+}
+
+/** Terms that do not say it take a repayment only for an invoice without terms, because it has no amount to fall short of. */
+const isAgreed = ({ isRepayment = false }: Offer, terms: Terms, claim: Claim): boolean =>
+  isRepayment === (terms.isRepayment ?? (isRepayment && claim.debt === undefined))
+
+async function planAcceptance(step: Step): Promise<Plan> {
+  const { group, terms, account } = step
+  const { receivable = 0 } = terms
+  const { asset, units } = await moneyOf(step, terms)
+  const claim = await openClaim(group, receivable)
+  const open = await offersFor(step, terms, asset, account.address)
+  const fitting = open.filter((one) => one.amount === terms.amount && isAgreed(one, terms, claim))
   const [offer] = fitting
   const listed = open
     .slice(0, 5)
-    .map(({ from, amount }) => `${from.name} offers ${moneyText(amount, asset.name)}`)
+    .map(
+      ({ from, amount, isRepayment }) =>
+        `${from.name} offers ${moneyText(amount, asset.name)}${isRepayment ? ' as the repayment' : ''}`,
+    )
     .join(', ')
   if (offer === undefined)
     return fail(
@@ -187,19 +220,18 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
     plan: planOffer,
     text: ({ amount, asset, to, receivable, debtor, ...terms }) =>
       terms.isRepayment === true
-        ? `Offer ${moneyText(amount, asset)} to ${to} as the repayment of receivable ${receivable}`
+        ? `Offer ${moneyText(amount, asset)} to ${to} as the ${terms.owedAmount === undefined ? 'repayment' : 'rest'} of receivable ${receivable}${owedText(terms)}`
         : `Offer ${moneyText(amount, asset)} to ${to} for receivable ${receivable}, which ${debtor} owes${owedText(terms)}`,
   },
   // A low price is the danger here, so no limit makes a sale safe.
   acceptOffer: {
     approval: 'always',
-    check: async (request, scope) => ({
-      ...(await checkPrice(scope, request)),
-      buyer: request.buyer && (await scope.group.parties.checked(request.buyer)),
-    }),
+    check: checkAcceptance,
     plan: planAcceptance,
     text: ({ amount, asset, receivable, buyer, ...terms }) =>
-      `Sell receivable ${receivable}${owedText(terms)}${buyer === undefined ? '' : ` to ${buyer}`} for ${moneyText(amount, asset)}`,
+      terms.isRepayment === true
+        ? `Accept ${moneyText(amount, asset)}${buyer === undefined ? '' : ` from ${buyer}`} as the last payment for receivable ${receivable}${owedText(terms)}, so that ${terms.debtor} owes nothing more for it`
+        : `Sell receivable ${receivable}${owedText(terms)}${buyer === undefined ? '' : ` to ${buyer}`} for ${moneyText(amount, asset)}`,
   },
   releaseOffer: {
     approval: 'never',

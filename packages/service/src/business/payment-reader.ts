@@ -20,7 +20,7 @@ import { memberPath } from '@bcos-ts/shell/internal'
 import { Readings } from '@bcos-ts/shell/internal/sealed'
 import type { Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
-import { Repayments } from '../invoices/repayments.ts'
+import { Settlements } from '../invoices/settlements.ts'
 import type { Scope, StoredOperation } from './action.ts'
 import { amountText } from './amounts.ts'
 import { assetIdOf } from './asset-claims.ts'
@@ -92,7 +92,7 @@ export class PaymentReader {
   readonly keys: ReaderKeys
   readonly references: ReferenceReader
   readonly #scope: Scope
-  readonly #repayments: Repayments
+  readonly #settlements: Settlements
   readonly #store: ScopeWithOperations['store'] | undefined
   #readings: Readings | undefined
 
@@ -100,7 +100,7 @@ export class PaymentReader {
   constructor(scope: Scope, store?: ScopeWithOperations['store']) {
     this.#store = store
     this.#scope = scope
-    this.#repayments = new Repayments(scope.group)
+    this.#settlements = new Settlements(scope.group)
     this.keys = new ReaderKeys(scope.group)
     this.references = new ReferenceReader(scope.group, this.keys)
   }
@@ -141,7 +141,7 @@ export class PaymentReader {
     const content = await this.#contentOf(transfer, asset)
     const { units, offer } = content
     return {
-      kind: await this.#kindOf(transfer, offer),
+      ...(await this.#purposeOf(transfer, offer)),
       from,
       to,
       asset: name,
@@ -241,17 +241,20 @@ export class PaymentReader {
     )
   }
 
-  async #kindOf(transfer: IndexedTransfer, offer: string | undefined): Promise<Payment['kind']> {
+  async #purposeOf(
+    transfer: IndexedTransfer,
+    offer: string | undefined,
+  ): Promise<Pick<Payment, 'kind' | 'invoice'>> {
     const { from, to, token, sender } = transfer
-    if (from === NO_PARTY) return 'issue'
-    if (isRedemption(to, token)) return 'redemption'
-    if (await this.#repayments.includes(transfer, offer)) return 'repayment'
-    if (offer !== undefined) return 'sale'
-    if (sender !== to || from === to) return 'payment'
+    if (from === NO_PARTY) return { kind: 'issue' }
+    if (isRedemption(to, token)) return { kind: 'redemption' }
+    const settlement = await this.#settlements.of(transfer, offer)
+    if (settlement !== undefined) return settlement
+    if (sender !== to || from === to) return { kind: 'payment' }
     // A new root key gives all former accounts one successor, so the line of the payer may no longer have the receiver.
     const line = await lineOf(this.#scope.group, from)
     const isInherited =
       line.length > 1 && line.at(-1) === (await lineOf(this.#scope.group, to)).at(-1)
-    return isInherited ? 'succession' : 'payment'
+    return { kind: isInherited ? 'succession' : 'payment' }
   }
 }

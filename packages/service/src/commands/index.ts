@@ -17,13 +17,13 @@ export {
   createAsset,
   issueAsset,
   openAccount,
-  pay,
   printAssets,
   printBalances,
   printPayments,
 } from './money.ts'
 export { approveOperation, declineOperation, printOperations, resetRule } from './operations.ts'
 export { payList } from './lists/pay.ts'
+export { pay } from './pay.ts'
 export { printRedemptions, redeem } from './redemptions.ts'
 export { warnOfEarlierRuns } from './perform.ts'
 export { printStatement } from './statement.ts'

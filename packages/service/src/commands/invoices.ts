@@ -5,16 +5,16 @@
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell'
 import type { z } from 'zod'
 import { dueDate, invoiceNumber } from '../api/fields.ts'
-import type { Receivable } from '../api/types.ts'
+import type { Operation, Receivable } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/parties.ts'
-import { termsText } from '../invoices/terms-text.ts'
+import { owedText, termsText } from '../invoices/terms-text.ts'
 import { type Desk, partyName, readPages, safe, sayIssuers, showList, signerOf } from './desk.ts'
 import { prepareDocument, saveDocument, sentText } from './documents.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
-/** How long the owner of an invoice without terms has to accept its repayment. */
+/** How long the owner of an invoice has to accept an offered repayment. */
 const REPAYMENT_MINUTES = 1440
 const TERMS = ['number', 'amount', 'asset', 'due'] as const
 
@@ -26,6 +26,8 @@ export type InvoiceFlags = Pick<TypedMoney, 'decimalMark'> & {
   readonly yes?: boolean
   readonly reference?: string
   readonly lostUpTo?: string
+  readonly rest?: boolean
+  readonly inFull?: boolean
 }
 
 export const receivableOf = ({ client, group }: Desk, receivable: number): Promise<Receivable> =>
@@ -143,7 +145,10 @@ async function declines(
   return true
 }
 
-const owedIn = ({ amount, assetId: asset }: Receivable) =>
+export const owedIn = ({
+  amount,
+  assetId: asset,
+}: Receivable): { readonly amount: string; readonly asset: string } | undefined =>
   amount === undefined || asset === undefined ? undefined : { amount, asset }
 
 function typedLoss({ lostUpTo }: InvoiceFlags) {
@@ -173,39 +178,55 @@ export async function confirmInvoice(
   })
 }
 
+export const repayQuestion = (invoice: Receivable): string =>
+  `Repay invoice ${invoice.number}${termsText(invoice)}, which ${invoice.owner.name} owns?`
+
+export async function repaidText(desk: Desk, done: Operation): Promise<string> {
+  const { receivable = 0 } = done.terms
+  // The repayment has happened, so the name of its receiver is not worth a failure.
+  const ended = await receivableOf(desk, receivable).catch(() => undefined)
+  return `Repaid invoice ${receivable} with ${moneyIn(done)} to ${ended?.owner.name ?? 'its owner'}.`
+}
+
 export async function repayInvoice(
   desk: Desk,
   receivable: number,
   flags: InvoiceFlags,
 ): Promise<number> {
   const [money, invoice] = [await typedMoney(desk, flags), await receivableOf(desk, receivable)]
-  if (invoice.hasTerms !== true && flags.reference !== undefined)
-    throw new UsageError('--reference', 'the repayment of an invoice without terms carries none')
-  if (invoice.hasTerms !== true) return offerRepayment(desk, receivable, money)
-  const question = `Repay invoice ${receivable}${termsText(invoice)}, which ${invoice.owner.name} owns?`
-  if (asks(desk, flags, invoice) && (await declines(desk, invoice, question, 'paid')))
+  if (flags.rest === true && flags.inFull === true)
+    throw new UsageError('--rest', 'it excludes --in-full')
+  if (invoice.hasTerms !== true || flags.rest === true) {
+    if (flags.reference !== undefined)
+      throw new UsageError('--reference', 'a repayment that the owner must accept carries none')
+    return offerRepayment(desk, invoice, money)
+  }
+  if (asks(desk, flags, invoice) && (await declines(desk, invoice, repayQuestion(invoice), 'paid')))
     return EXIT_FAILURE
   const request = {
     receivable,
     ...(money ?? owedIn(invoice)),
     reference: flags.reference,
     ...signerOf(desk),
+    ...(flags.inFull === true && { paysInFull: true }),
   }
-  return perform(desk, ['repayReceivable', request], async (step) => {
-    const done = await step('repayReceivable', request)
-    // The repayment has happened, so the name of its receiver is not worth a failure.
-    const ended = await receivableOf(desk, receivable).catch(() => undefined)
-    return `Repaid invoice ${receivable} with ${moneyIn(done)} to ${ended?.owner.name ?? 'its owner'}.`
-  })
+  return perform(desk, ['repayReceivable', request], async (step) =>
+    repaidText(desk, await step('repayReceivable', request)),
+  )
 }
 
 function offerRepayment(
   desk: Desk,
-  receivable: number,
+  { number: receivable, hasTerms }: Receivable,
   money: ReturnType<typeof owedIn>,
 ): Promise<number> {
   if (money === undefined)
-    throw new UsageError('amount', `invoice ${receivable} has no terms, so name amount and asset`)
+    throw new UsageError(
+      'amount',
+      hasTerms === true
+        ? '--rest needs the amount and the asset of the rest'
+        : `invoice ${receivable} has no terms, so name amount and asset`,
+    )
   const request = {
     receivable,
     ...money,
@@ -216,7 +237,7 @@ function offerRepayment(
   return perform(desk, ['makeOffer', request], async (step) => {
     const done = await step('makeOffer', request)
     const { to, amount, asset } = done.terms
-    return `Offered ${moneyIn(done)} to ${to} as the repayment of invoice ${receivable}. The money is locked for one day. The invoice has no terms, so it ends only when ${to} runs "bcos-ts offer accept ${receivable} ${amount} ${asset}".`
+    return `Offered ${moneyIn(done)} to ${to} as the ${hasTerms === true ? 'rest' : 'repayment'} of invoice ${receivable}${owedText(done.terms)}. The money is locked for one day. The invoice ${hasTerms === true ? '' : 'has no terms, so it '}ends only when ${to} runs "bcos-ts offer accept ${receivable} ${amount} ${asset}".`
   })
 }
 

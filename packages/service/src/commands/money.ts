@@ -1,5 +1,5 @@
 /**
- * The commands for accounts, assets and single payments.
+ * The commands for accounts and assets, and the list of payments.
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
@@ -7,7 +7,7 @@ import type { Asset, Operation, Party } from '../api/types.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/parties.ts'
 import { fail } from '../errors.ts'
-import { noteOf } from '../statements/notes.ts'
+import { labelsOf, noteOf } from '../statements/notes.ts'
 import { MAIN } from '../store/keys.ts'
 import {
   type Desk,
@@ -88,24 +88,6 @@ export async function issueAsset(
   })
 }
 
-export async function pay(
-  desk: Desk,
-  given: TypedMoney & { readonly to: string; readonly reference?: string | undefined },
-): Promise<number> {
-  const request = {
-    to: partyName(given.to),
-    ...(await moneyOf(desk, given)),
-    reference: given.reference?.trim() || undefined,
-    ...signerOf(desk),
-  }
-  return perform(desk, ['pay', request], async (step) => {
-    const done = await step('pay', request)
-    if (done.result?.isReferencePrivate === true)
-      desk.terminal.say('warning: the receiver has no known key, so it has not got the reference')
-    return `Paid ${moneyIn(done)} to ${done.terms.to}.`
-  })
-}
-
 /** Creates a named account, and opens it in the given hidden assets, or in all. */
 export async function openAccount(
   desk: Desk,
@@ -180,7 +162,7 @@ export async function printPayments(desk: Desk, all: boolean, limit: number): Pr
       cellOf(one.to),
       moneyText(one.amount, one.asset),
       [one.kind, noteOf(one)].filter(Boolean).join('; '),
-      one.reference ?? '',
+      labelsOf(one).join('; '),
     ],
   })
   sayIssuers(desk, page.items)

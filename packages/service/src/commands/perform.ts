@@ -161,7 +161,7 @@ export async function perform(
   }
   try {
     const sentence = await steps(step)
-    const [first] = earlier.length === operations.length ? earlier : []
+    const [first] = earlier.length >= operations.length ? earlier : []
     const value = { ...operations.at(-1), isRepeated: first !== undefined }
     sayIssuers(
       desk,

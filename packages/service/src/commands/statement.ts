@@ -11,7 +11,7 @@ import type { Holding, Statement, StatementRequest } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/parties.ts'
 import { statementFile, wholeStatement } from '../statements/files.ts'
-import { noteOf } from '../statements/notes.ts'
+import { labelsOf, noteOf } from '../statements/notes.ts'
 import { OWNER_ONLY } from '../store/files.ts'
 import { counted, type Desk, safe, sayIssuers, show } from './desk.ts'
 
@@ -56,10 +56,12 @@ export async function printStatement(desk: Desk, given: Given): Promise<void> {
     await replaceFileAsync(path, text, OWNER_ONLY).catch((error: unknown) => {
       throw new UnwritableFileError(path, systemReasonOf(error), error)
     })
-    const { movements, opening, closing } = statement
+    const { movements, opening, closing, accountId } = statement
+    const number =
+      csv === undefined ? ` Its account number for your accounting program is ${accountId}.` : ''
     show(
       desk,
-      `${title}: ${counted(movements.length, 'movement')} from ${grouped(opening.balance)} to ${grouped(closing.balance)}, written to ${path}.`,
+      `${title}: ${counted(movements.length, 'movement')} from ${grouped(opening.balance)} to ${grouped(closing.balance)}, written to ${path}.${number}`,
       statement,
     )
   }
@@ -88,7 +90,7 @@ function printTable(
         .filter(Boolean)
         .join('; '),
       one.party === undefined ? '' : partyText(one.party),
-      one.reference ?? '',
+      labelsOf(one).join('; '),
       isZero(one.change) ? '' : `${one.change.startsWith('-') ? '-' : '+'}${grouped(one.amount)}`,
       grouped(one.balance),
     ]),

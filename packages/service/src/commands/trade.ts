@@ -48,7 +48,7 @@ export async function acceptOffer(
     // The sale has happened, so the name of its buyer is not worth a failure.
     const sold = await receivableOf(desk, receivable).catch(() => undefined)
     if (sold?.state === 'repaid' && sold.owner.isOwn)
-      return `Accepted ${moneyIn(done)} as the repayment of invoice ${receivable}.`
+      return `Accepted ${moneyIn(done)} as the repayment of invoice ${receivable}${owedText(done.terms)}.`
     const to = sold === undefined || sold.owner.isOwn ? '' : ` to ${sold.owner.name}`
     return `Sold invoice ${receivable}${to} for ${moneyIn(done)}.`
   })
@@ -57,7 +57,7 @@ export async function acceptOffer(
 export async function printOffers(desk: Desk): Promise<void> {
   const page = await desk.client.call('listOffers', { group: desk.group })
   showList(desk, page, {
-    head: ['invoice', 'from', 'to', 'price', 'state', 'until'],
+    head: ['invoice', 'from', 'to', 'price', 'owed', 'state', 'until'],
     empty: 'This member has no open offer.',
     cellsOf: ({ receivable, isRepayment, delivery, from, to, amount, asset, state, expiresAt }) => [
       receivable === undefined
@@ -66,6 +66,7 @@ export async function printOffers(desk: Desk): Promise<void> {
       partyText(from),
       partyText(to),
       moneyText(amount, asset),
+      receivable?.amount === undefined ? '' : moneyText(receivable.amount, receivable.asset),
       state,
       timeText(expiresAt),
     ],

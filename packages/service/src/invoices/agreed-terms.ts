@@ -11,6 +11,7 @@ import { findContent, findDocument, isOwnDocument } from '../business/documents.
 import type { OpenedTerms } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
 import { checkMoney, moneyOf } from '../business/money.ts'
+import type { KnownAsset } from '../business/names.ts'
 import { fail, ServiceError, unlessOutage } from '../errors.ts'
 import type { Claim } from './claims.ts'
 import { findTerms } from './sealed-terms.ts'
@@ -44,8 +45,13 @@ export async function readTerms(
   )
 }
 
-/** The terms in their usual form. Throws `SERVICE_REFUSED` if `expected` names other money. */
-export async function checkTerms(scope: Scope, claim: Claim, expected: Terms): Promise<Terms> {
+/** The terms in their usual form. Throws `SERVICE_REFUSED` if `expected` names other money; `adviceFor` ends that message. */
+export async function checkTerms(
+  scope: Scope,
+  claim: Claim,
+  expected: Terms,
+  adviceFor: (asset: KnownAsset) => string = () => '',
+): Promise<Terms> {
   const { invoiceNumber, dueDate, units, assetId } = await readTerms(scope.group, claim)
   const asset = await scope.names.asset(assetId)
   const amount = amountText(units, asset)
@@ -56,7 +62,7 @@ export async function checkTerms(scope: Scope, claim: Claim, expected: Terms): P
   if (given.units !== units || !isSameAsset(given.asset, asset))
     fail(
       'SERVICE_REFUSED',
-      `receivable ${claim.number} is for exactly ${moneyText(amount, asset.name)}`,
+      `receivable ${claim.number} is for exactly ${moneyText(amount, asset.name)}${adviceFor(asset)}`,
     )
   return { invoiceNumber, dueDate, ...(await checkMoney(scope, { amount, asset: assetId })) }
 }

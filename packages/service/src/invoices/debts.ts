@@ -7,13 +7,14 @@ import type { Terms } from '../api/types.ts'
 import type { ScopeWithNotes } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'
 import type { Debt, DebtReading, Debts, OpenClaim } from '../business/group-memory.ts'
+import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
 import { findShared } from '../business/shipped.ts'
 import { ServiceError, unlessOutage } from '../errors.ts'
 import { type Claim, findClaim } from './claims.ts'
 import { foldedNumber, numbersIn } from './numbers.ts'
 import { ownOpenClaims } from './open-claims.ts'
-import { findTerms } from './sealed-terms.ts'
+import { knownTerms, nameOfTerms } from './sealed-terms.ts'
 import { termsText } from './terms-text.ts'
 
 const AT_ONCE = 32
@@ -33,6 +34,16 @@ export function ownDebts(scope: ScopeWithNotes): Promise<Debts> {
     const readings = hasTerms ? await readDebts(scope) : []
     return new DebtIndex(readings, await scope.group.parties.holders())
   })
+}
+
+/** Takes a debt with readable terms that a caller gets to see. The next payment then knows it too. */
+export function noteDebt({ invoices }: Group, { number, owner, isConfirmed, ending }: Claim): void {
+  const open = invoices.openClaims?.open.get(number)
+  const known = open && invoices.debtReadings.get(open)?.debt
+  if (ending !== undefined || (known?.owner.address === owner && known.isConfirmed === isConfirmed))
+    return
+  if (open !== undefined) invoices.debtReadings.delete(open)
+  invoices.debts.forget('')
 }
 
 /** The refusal of a payment that names this invoice. `insisting` says how the payer keeps the invoice open. */
@@ -113,21 +124,21 @@ class DebtIndex implements Debts {
 async function readDebts(scope: ScopeWithNotes): Promise<readonly DebtReading[]> {
   const { clock, invoices } = scope.group
   const open = [...(await ownOpenClaims(scope))]
-  const isDue = ([number, claim]: readonly [number, OpenClaim]): boolean => {
-    const reading = invoices.debtReadings.get(claim)
-    if (reading?.missing === undefined) return reading === undefined
-    return (
-      reading.missing.nextMs <= clock.nowMs() || invoices.terms.get(String(number)) !== undefined
-    )
+  const readings = new Map(
+    open.map(([number, claim]) => [number, invoices.debtReadings.get(claim)]),
+  )
+  const isDue = ([number]: readonly [number, OpenClaim]): boolean => {
+    const reading = readings.get(number)
+    return reading === undefined || (reading.missing?.nextMs ?? Infinity) <= clock.nowMs()
   }
-  const read = async ([number, claim]: readonly [number, OpenClaim]) =>
-    invoices.debtReadings.set(
-      claim,
-      await readDebt(scope, number, invoices.debtReadings.get(claim)),
-    )
+  const read = async ([number, claim]: readonly [number, OpenClaim]) => {
+    const reading = await readDebt(scope, number, readings.get(number))
+    readings.set(number, reading)
+    invoices.debtReadings.set(claim, reading)
+  }
   for (const due = open.filter(isDue); due.length > 0;)
     await Promise.all(due.splice(0, AT_ONCE).map(read))
-  return open.flatMap(([, claim]) => invoices.debtReadings.get(claim) ?? [])
+  return [...readings.values()].filter((one) => one !== undefined)
 }
 
 async function readDebt(
@@ -167,10 +178,10 @@ async function owedTermsOf(
   { group, store }: ScopeWithNotes,
   claim: Claim,
 ): Promise<OwedTerms | undefined> {
-  const name = `terms/${claim.number}/${claim.debt}`
+  const name = nameOfTerms(claim)
   const kept = store.note(name)
   if (kept !== undefined) return JSON.parse(kept)
-  const found = group.invoices.terms.get(String(claim.number)) ?? (await findTerms(group, claim))
+  const found = await knownTerms(group, claim)
   if (found === undefined) return undefined
   const terms = [found.invoiceNumber, String(found.units), found.assetId, found.dueDate] as const
   store.setNote(name, JSON.stringify(terms))

@@ -13,10 +13,11 @@ import { fail, problemOf } from '../errors.ts'
 import { checkTerms, readTerms } from './agreed-terms.ts'
 import { approveClaim, type Claim, claimOf, openClaim } from './claims.ts'
 import { deliveryOf, expiryAfter } from './deliveries.ts'
+import { assertNoInstalment, assertNoWaitingPayment } from './instalments.ts'
 import { getReceivable, shownClaim } from './lists.ts'
 import { checkOwner, type EarlierOffer, lockedText } from './moving-owner.ts'
 import { blindingOf } from './sealed-terms.ts'
-import { owedTerms, owedText, termsText } from './terms-text.ts'
+import { owedTerms, owedText, restAdvice, termsText } from './terms-text.ts'
 
 /** How long the offer of a repayment lasts. If a sale overtakes the repayment, its money is locked for that time. */
 const OFFER_MINUTES = 5
@@ -35,6 +36,7 @@ async function planRepayment(step: Step): Promise<Plan> {
   const { contract, number } = claim
   assertRepayable(await shownClaim(step, claim))
   await checkTerms(step, claim, terms)
+  await assertNoInstalment(step, terms)
   const { asset, units } = await moneyOf(step, terms)
   const earlier = await checkOwner(step, claim, asset)
   const blinding = blindingOf(await readTerms(group, claim))
@@ -141,7 +143,7 @@ export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelRe
   repayReceivable: {
     approval: 'byAmount',
     check: async (request, scope) => {
-      const { receivable } = request
+      const { receivable, paysInFull } = request
       const claim = await claimOf(scope.group, receivable)
       const shown = await shownClaim(scope, claim)
       assertRepayable(shown)
@@ -150,11 +152,23 @@ export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelRe
           'SERVICE_REFUSED',
           `receivable ${receivable} has no terms, so its owner must accept the amount; make an offer with isRepayment`,
         )
-      const terms = await checkTerms(scope, claim, request)
-      return { receivable, name: shown.documentName, ...terms, ...(await auditorOf(scope, terms)) }
+      const owed = await checkTerms(
+        scope,
+        claim,
+        request,
+        ({ isHidden }) =>
+          `. After instalments or a credit note, ${restAdvice(receivable, isHidden)}`,
+      )
+      const terms = { receivable, name: shown.documentName, ...owed, paysInFull }
+      if (claim.ending === undefined) {
+        await assertNoInstalment(scope, terms)
+        await assertNoWaitingPayment(scope, terms)
+      }
+      return { ...terms, ...(await auditorOf(scope, terms)) }
     },
     plan: planRepayment,
-    text: (terms) => `Repay receivable ${terms.receivable} to its present owner${termsText(terms)}`,
+    text: (terms) =>
+      `Repay receivable ${terms.receivable} to its present owner${termsText(terms)}${terms.paysInFull === true ? ', in full besides any other payment for it' : ''}`,
   },
   rejectReceivable: {
     approval: 'never',

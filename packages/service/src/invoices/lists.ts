@@ -10,8 +10,9 @@ import { findDocument, shownDocument } from '../business/documents.ts'
 import type { Group } from '../business/group.ts'
 import { unlessOutage } from '../errors.ts'
 import { type Claim, claimCount, claimOf, CONFIRMED, findClaim, isOpenFor } from './claims.ts'
+import { noteDebt } from './debts.ts'
 import { ownOpenClaims } from './open-claims.ts'
-import { findTerms } from './sealed-terms.ts'
+import { knownTerms } from './sealed-terms.ts'
 
 /** A page ends after this many claims, even if it is not full. */
 const READS_MAX = 500
@@ -29,8 +30,7 @@ export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable
   // An unnamed key cannot make a debt of the member that has registered it.
   const isConfirmed = claim.isConfirmed && debtor.registeredBy === undefined
   const terms = await shownTerms(scope, claim).catch(unlessOutage)
-  // The next payment must know what a caller has seen.
-  if (debtor.isOwn) group.invoices.debts.forget('')
+  if (debtor.isOwn && terms !== undefined) noteDebt(group, claim)
   return {
     number,
     creditor: await group.parties.ofAddress(claim.creditor),
@@ -46,10 +46,8 @@ export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable
 }
 
 async function shownTerms({ group, names }: Scope, claim: Claim) {
-  const opened = group.invoices.terms
-  const terms = opened.get(String(claim.number)) ?? (await findTerms(group, claim))
+  const terms = await knownTerms(group, claim)
   if (terms === undefined) return undefined
-  opened.set(String(claim.number), terms)
   const { invoiceNumber, dueDate, assetId, units } = terms
   const asset = await names.asset(assetId)
   const money = { amount: amountText(units, asset), asset: asset.name, issuer: asset.issuer }

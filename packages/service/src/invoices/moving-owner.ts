@@ -48,8 +48,8 @@ export async function checkOwner(
   return offers
 }
 
-async function earlierOffers({ group, account }: Step, claim: Claim, asset: string) {
-  const purpose = claim.debt === undefined ? 'acceptRepayment' : 'repay'
+async function earlierOffers({ group, account, terms }: Step, claim: Claim, asset: string) {
+  const purpose = terms.isRepayment === true ? 'acceptRepayment' : 'repay'
   const offers: EarlierOffer[] = []
   for (const stored of await madeOffers(group, asset, account.address)) {
     const { offer } = stored

@@ -24,9 +24,9 @@ export const foldedNumber = (text: string): string =>
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
     .replaceAll(/(?<!\d)-|-(?!\d)/g, '')
 
-/** A date is one word, and so is each Chinese character. Any other word is a run of letters and digits. */
+/** A date is one word, and so is each Chinese character. Any other word is a run of letters and digits, but "INV7731" is two. */
 const WORD =
-  /(?:(?:19|20)\d\d([./-])[01]?\d\1[0-3]?\d|[0-3]?\d([./-])[0-3]?\d\2(?:19|20)\d\d)(?!\d)|[#\p{sc=Han}]|(?:(?!\p{sc=Han})[\p{L}\p{N}\p{M}\p{Default_Ignorable_Code_Point}])+/gu
+  /(?:(?:19|20)\d\d([./-])[01]?\d\1[0-3]?\d|[0-3]?\d([./-])[0-3]?\d\2(?:19|20)\d\d)(?!\d)|(?:[Ii][Nn][Vv](?:oice|OICE)?|N[or]|NR)(?=\d)|[#\p{sc=Han}]|(?:(?!\p{sc=Han})[\p{L}\p{N}\p{M}\p{Default_Ignorable_Code_Point}])+/gu
 /** After one of these words, a short number is that of an invoice. */
 const INTRODUCTION = /^(?:#|inv|invoices?|bills?|no|nos|nr|number|ref|[票单單号號])$/i
 const CONJUNCTION = /^(?:and|[和及与與码碼])$/i

@@ -110,6 +110,17 @@ export async function findTerms(
   return terms && { ...terms, isKept: false }
 }
 
+/** On a restored chain, the same number can have other terms. */
+export const nameOfTerms = ({ number, debt }: Claim): string => `terms/${number}/${debt}`
+
+/** {@link findTerms} for a caller that only shows them. It opens them once. */
+export async function knownTerms(group: Group, claim: Claim): Promise<OpenedTerms | undefined> {
+  const opened = group.invoices.terms
+  const terms = opened.get(nameOfTerms(claim)) ?? (await findTerms(group, claim))
+  if (terms !== undefined) opened.set(nameOfTerms(claim), terms)
+  return terms
+}
+
 /** The key of the terms as this member stores it on the chain, and the viewing key that opens it. */
 export async function keptKey(
   group: Group,

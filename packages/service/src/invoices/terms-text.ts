@@ -26,3 +26,9 @@ export const owedTerms = (invoice: Receivable): Terms => ({
 /** {@link termsText} for such an operation. */
 export const owedText = (terms: Terms): string =>
   termsText({ ...terms, amount: terms.owedAmount, asset: terms.owedAsset })
+
+/** How a debtor ends an invoice for less than its amount, for the end of a refusal. */
+export const restAdvice = (receivable: number, isHidden: boolean): string =>
+  isHidden
+    ? `offer the rest with "bcos-ts invoice repay ${receivable} AMOUNT ASSET --rest" (makeOffer with isRepayment in the API)`
+    : `pay the rest with --keep-invoice-open (keepsInvoiceOpen in the API), and ask the owner to run "bcos-ts invoice cancel ${receivable}"`

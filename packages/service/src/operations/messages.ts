@@ -19,6 +19,7 @@ import { PaymentReader } from '../business/payment-reader.ts'
 import { redemptionAddresses, shownRedemption } from '../business/redemptions.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { invoiceNews } from '../invoices/news.ts'
+import { termsText } from '../invoices/terms-text.ts'
 import { padded } from '../store/journal.ts'
 import type { OperationStore } from './operation-store.ts'
 import { isFinished, type OperationRecord, shownOperation } from './record.ts'
@@ -153,7 +154,7 @@ async function* offers(
       if (!(await scope.group.parties.ownAddresses()).includes(concerned)) return undefined
       const offer = await shownOffer(scope, stored)
       if (method === 'offer' && isSettledByPayer(offer)) return undefined
-      const price = `${moneyText(offer.amount, offer.asset)} for ${offer.receivable === undefined ? offer.delivery : `${offer.isRepayment ? 'the repayment of ' : ''}receivable ${offer.receivable.number}`}`
+      const price = `${moneyText(offer.amount, offer.asset)} for ${offer.receivable === undefined ? offer.delivery : `${offer.isRepayment ? 'the repayment of ' : ''}receivable ${offer.receivable.number}${offer.isRepayment ? termsText(offer.receivable) : ''}`}`
       return {
         id: `${method}-${bareHex(offer.id)}`,
         kind: 'offer',

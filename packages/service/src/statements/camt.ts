@@ -8,7 +8,7 @@ import type { Movement, Statement } from '../api/types.ts'
 import { amountText } from '../business/amounts.ts'
 import { partyText } from '../business/parties.ts'
 import { fail } from '../errors.ts'
-import { noteOf } from './notes.ts'
+import { labelsOf, noteOf } from './notes.ts'
 
 const NAMESPACE = 'urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'
 const NO_CURRENCY = 'XXX'
@@ -44,8 +44,31 @@ function money(signed: string, currency: string): string {
   return `<Amt Ccy="${currency}">${amount}</Amt>${element('CdtDbtInd', amount === signed ? 'CRDT' : 'DBIT')}`
 }
 
+/** Importers take `Ustrd` as the label of a line, but some prefer `AddtlTxInf`. So only a movement without a label has the latter. */
+function remittanceOf(movement: Movement): string {
+  const lines = labelsOf(movement).flatMap((label) => piecesOf(label, 140))
+  if (lines.length === 0) return element('AddtlTxInf', movement.kind)
+  return element('RmtInf', ...lines.map((one) => element('Ustrd', one)), invoiceOf(movement))
+}
+
+/** `CINV` is a commercial invoice. A number that the schema cannot hold is only in the label, because its start could be another number. */
+function invoiceOf({ invoice }: Movement): string {
+  const [number, excess] = piecesOf(invoice?.invoiceNumber ?? '', 35)
+  if (invoice === undefined || number === undefined || excess !== undefined) return ''
+  return element(
+    'Strd',
+    element('RfrdDocInf', element('Tp/CdOrPrtry/Cd', 'CINV'), element('Nb', number)),
+    textElement('Invcr/Nm', partyText(invoice.creditor), 140),
+  )
+}
+
 function entryOf(movement: Movement, { account }: Statement, currency: string): string {
-  const { id, kind, time, change, party, reference = '', transaction = '' } = movement
+  const { id, kind, time, change, party, transaction } = movement
+  const details = [
+    ...labelsOf(movement),
+    noteOf(movement),
+    transaction && `transaction ${transaction}`,
+  ]
   const isDebit = change.startsWith('-')
   const other = party === undefined ? '' : partyText(party)
   const family = element(
@@ -70,11 +93,9 @@ function entryOf(movement: Movement, { account }: Statement, currency: string): 
         textElement('Dbtr/Nm', isDebit ? account : other, 140),
         textElement('Cdtr/Nm', isDebit ? other : account, 140),
       ),
-      reference &&
-        element('RmtInf', ...piecesOf(reference, 140).map((one) => element('Ustrd', one))),
-      textElement('AddtlTxInf', transaction, 500),
+      remittanceOf(movement),
     ),
-    textElement('AddtlNtryInf', noteOf(movement), 500),
+    textElement('AddtlNtryInf', details.filter(Boolean).join('; '), 500),
   )
 }
 

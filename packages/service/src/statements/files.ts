@@ -26,6 +26,9 @@ const COLUMNS = [
   'id',
   'offer',
   'transaction',
+  'receivable',
+  'creditor',
+  'invoice',
 ]
 /** A spreadsheet would drop the zeros of `007`, round a long number, or read `17-3` as a date. */
 const ALTERED = /^(?![1-9]\d{0,10}$)[\d\s.,:/eE%+-]+$/
@@ -87,6 +90,9 @@ function csvOf({
         party: one.party && partyText(one.party),
         reference: one.reference?.replace(ALTERED, "'$&"),
         note: noteOf(one),
+        receivable: one.invoice && String(one.invoice.receivable),
+        creditor: one.invoice && partyText(one.invoice.creditor),
+        invoice: one.invoice?.invoiceNumber?.replace(ALTERED, "'$&"),
       }),
     ),
     balanceLine(end, 'closing balance', closing),

@@ -204,6 +204,7 @@ async function paymentEntries(
       from,
       to,
       offer,
+      invoice,
       reference,
       referenceProblem,
     } = payments[at] ?? {}
@@ -224,6 +225,7 @@ async function paymentEntries(
       reference,
       referenceProblem,
       offer,
+      invoice,
       transaction,
     })
   }

@@ -17,7 +17,7 @@ const DUE = '2027-03-31'
 const TRIES = 10
 
 const isOpen = ({ state }: Receivable): boolean => state === 'confirmed' || state === 'unconfirmed'
-const invoices = (world: World, filter = ''): Promise<readonly Receivable[]> =>
+export const invoices = (world: World, filter = ''): Promise<readonly Receivable[]> =>
   listOf<Receivable>(world, `business/receivables?limit=200${filter && `&${filter}`}`)
 
 async function expectListed(
@@ -50,12 +50,14 @@ async function send(creditor: Machine, content: string, terms: string): Promise<
 }
 
 /** The member locks a price, and `rival` takes it. */
-async function offerAndAccept(
+export async function offerAndAccept(
   world: World,
   receivable: number,
   isRepayment: boolean,
+  price?: number,
 ): Promise<void> {
-  const [asset, amount] = [await hiddenMoney(world), world.model.unique(2 * LIMIT)]
+  const asset = await hiddenMoney(world)
+  const amount = price ?? world.model.unique(2 * LIMIT)
   const body = { receivable, amount: String(amount), asset: asset.name, isRepayment }
   await demand(world, 'make an offer', {
     payment: { asset, from: 'home', to: 'rival', amount },
@@ -76,7 +78,7 @@ async function repay(world: World, invoice: Receivable): Promise<void> {
 }
 
 /** Each party does what it can: a debtor repays or rejects, and otherwise the owner cancels. */
-async function end(world: World, invoice: Receivable, isCancelled = false): Promise<void> {
+export async function end(world: World, invoice: Receivable, isCancelled = false): Promise<void> {
   const { number: receivable, debtor, owner, isConfirmed } = invoice
   let state = 'cancelled'
   if (!isCancelled && isConfirmed && debtor.isOwn !== owner.isOwn) {

@@ -1,0 +1,64 @@
+/**
+ * Payments that name an open invoice of the member.
+ * @module
+ */
+import type { Payment as ShownPayment, Problem } from '@bcos-ts/service/internal'
+import { LIMIT } from '../model.ts'
+import { demand, listOf } from '../orders.ts'
+import { within } from '../system.ts'
+import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
+import { end, invoices, offerAndAccept } from './invoices.ts'
+
+async function expectRefusal(
+  world: World,
+  route: string,
+  body: object,
+  words: string,
+): Promise<Problem> {
+  const {
+    status,
+    text,
+    body: problem,
+  } = await world.office.ask<Problem>('ann', `business/${route}`, body)
+  if (status !== 422 || !text.includes(words))
+    world.report('once', 'an invoice can be paid twice', text)
+  return problem
+}
+
+export const DEBTS: Moves = {
+  /** A clerk pays an invoice by its number, and is stopped. The member then pays an instalment, and the owner accepts the rest. */
+  payInParts: move({
+    weights: { orders: 2, rules: 1, losses: 2 },
+    draw: (random) => ({ which: drawRecent(random) }),
+    async take(world, { which }) {
+      const { model } = world
+      const owed = (await invoices(world, 'open=true')).filter(
+        ({ number, debtor, owner }) => debtor.isOwn && !owner.isOwn && model.debts.has(number),
+      )
+      const invoice = recent(owed, which) ?? skip()
+      const receivable = invoice.number
+      const { asset, amount: total } = model.debts.get(receivable)!
+      const reference = `货款 ${invoice.invoiceNumber}`
+      const body = { to: 'rival', amount: String(total), asset: asset.name, reference }
+      const problem = await expectRefusal(world, 'payments', body, 'names the open invoice')
+      if (problem.receivable === undefined) world.report('truth', 'a refusal lacks its invoice')
+
+      const amount = model.unique(LIMIT)
+      await demand(world, 'pay an instalment', {
+        payment: { asset, from: 'home', to: 'rival', amount, reference },
+        request: ['payments', { ...body, amount: String(amount), keepsInvoiceOpen: true }],
+      })
+      await expectRefusal(world, 'repayments', { receivable }, 'other payments name')
+      if (asset.token !== undefined) return end(world, invoice, true)
+
+      await offerAndAccept(world, receivable, true, model.unique(LIMIT))
+      model.endedInvoices.add(receivable)
+      const isNamed = async () =>
+        (await listOf<ShownPayment>(world, 'business/payments')).some(
+          (one) => one.kind === 'repayment' && one.invoice?.invoiceNumber === invoice.invoiceNumber,
+        )
+      if (!(await within(20, isNamed))) world.report('truth', 'a repayment names no invoice')
+      return undefined
+    },
+  }),
+}

@@ -1,0 +1,57 @@
+/**
+ * The command for a single payment.
+ * @module
+ */
+import { askYesNo, isTty } from '@bcos-ts/shell'
+import type { Receivable } from '../api/types.ts'
+import { operationOf, problemOf } from '../errors.ts'
+import { type Desk, partyName, safe, sayIssuers, signerOf } from './desk.ts'
+import { owedIn, receivableOf, repaidText, repayQuestion } from './invoices.ts'
+import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
+import { perform } from './perform.ts'
+
+interface TypedPayment extends TypedMoney {
+  readonly to: string
+  readonly reference?: string | undefined
+  readonly keepInvoiceOpen?: boolean | undefined
+}
+
+export async function pay(desk: Desk, given: TypedPayment): Promise<number> {
+  const request = {
+    to: partyName(given.to),
+    ...(await moneyOf(desk, given)),
+    reference: given.reference?.trim() || undefined,
+    ...signerOf(desk),
+    ...(given.keepInvoiceOpen === true && { keepsInvoiceOpen: true }),
+  }
+  return perform(desk, ['pay', request], async (step) => {
+    try {
+      const done = await step('pay', request)
+      if (done.result?.isReferencePrivate === true)
+        desk.terminal.say('warning: the receiver has no known key, so it has not got the reference')
+      const kept = done.terms.keptInvoices?.map((one) => ` Invoice ${one} stays open.`) ?? []
+      return `Paid ${moneyIn(done)} to ${done.terms.to}.${kept.join('')}`
+    } catch (error) {
+      const invoice = await invoiceInstead(desk, error)
+      if (invoice === undefined) throw error
+      // The repayment gets the key of the payment. So the same command finds it after an interruption, and pays nothing beside it.
+      const repayment = { receivable: invoice.number, ...owedIn(invoice), ...signerOf(desk) }
+      return repaidText(desk, await step('repayReceivable', repayment))
+    }
+  })
+}
+
+/** The invoice that a person repays in place of a refused payment, now or in an interrupted run. A key of a script has one meaning. */
+async function invoiceInstead(desk: Desk, error: unknown): Promise<Receivable | undefined> {
+  const { terminal, key, isJson } = desk
+  if (key !== undefined) return undefined
+  const earlier = operationOf(error)
+  if (earlier?.kind === 'repayReceivable') return receivableOf(desk, earlier.terms.receivable ?? 0)
+  const { receivable } = problemOf(error)
+  if (receivable === undefined || isJson || !isTty(terminal.input)) return undefined
+  const invoice = await receivableOf(desk, receivable)
+  if (invoice.state !== 'confirmed' || invoice.owner.isOwn) return undefined
+  terminal.say('The reference names an open invoice, which a payment would not end.')
+  sayIssuers(desk, [invoice])
+  return (await askYesNo(terminal, safe(repayQuestion(invoice)))) ? invoice : undefined
+}

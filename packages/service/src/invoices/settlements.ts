@@ -1,0 +1,71 @@
+/**
+ * Tells the sale and the repayment of an invoice from other payments, and finds that invoice.
+ * @module
+ */
+import { bytesToBigInt } from '@bcos-ts/common'
+import { readOffer } from '@bcos-ts/privacy/internal'
+import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import { everyItem } from '@bcos-ts/sdk'
+import type { PaidInvoice } from '../api/types.ts'
+import type { Group } from '../business/group.ts'
+import { findShared, inputOf } from '../business/shipped.ts'
+import { Cache } from '../cache.ts'
+import { unlessOutage } from '../errors.ts'
+import { type Claim, findClaim } from './claims.ts'
+import { subjectOf } from './deliveries.ts'
+import { knownTerms } from './sealed-terms.ts'
+
+/** A sale has no `invoice` if its offer has paid for something else. */
+interface Settlement {
+  readonly kind: 'sale' | 'repayment'
+  readonly invoice: PaidInvoice | undefined
+}
+
+export class Settlements {
+  readonly #group: Group
+  /** The hashes of the transactions that call the book, by their blocks. */
+  readonly #calls: Cache<ReadonlySet<string>>
+
+  constructor(group: Group) {
+    this.#group = group
+    this.#calls = new Cache(group.clock, Infinity)
+  }
+
+  /** The book moves money only for a repayment. `offer` is the one that a hidden payment has settled. */
+  async of(transfer: IndexedTransfer, offer: string | undefined): Promise<Settlement | undefined> {
+    const group = this.#group
+    if (transfer.standard === 'hidden' && offer === undefined) return undefined
+    const book = await findShared(group, 'InvoiceBook', transfer.blockNumber)
+    if (offer !== undefined) {
+      const stored = await readOffer(group.hidden, offer)
+      const invoice = await this.#shown((await subjectOf(group, stored))?.claim)
+      return { kind: stored.offer.contract === book ? 'repayment' : 'sale', invoice }
+    }
+    if (book === undefined || !(await this.#isCallOf(book, transfer))) return undefined
+    // The number is the first argument of `repayInToken`.
+    const number = Number(bytesToBigInt((await inputOf(group, transfer)).subarray(4, 36)))
+    const claim = await findClaim(group, number).catch(unlessOutage)
+    // A foreign token can make further payments within that call.
+    const isPaid = claim?.ending === 'repaid' && claim.owner === transfer.to
+    return { kind: 'repayment', invoice: await this.#shown(isPaid ? claim : undefined) }
+  }
+
+  async #isCallOf(contract: string, transfer: IndexedTransfer): Promise<boolean> {
+    const { blockNumber: block, transactionHash } = transfer
+    const calls = await this.#calls.get(String(block), async () => {
+      const hashes = new Set<string>()
+      const filter = { contract, fromBlock: block, toBlock: block }
+      for await (const one of everyItem(this.#group.client.index.transactions, filter))
+        hashes.add(one.transactionHash)
+      return hashes
+    })
+    return calls.has(transactionHash)
+  }
+
+  async #shown(claim: Claim | undefined): Promise<PaidInvoice | undefined> {
+    if (claim === undefined) return undefined
+    const terms = await knownTerms(this.#group, claim).catch(unlessOutage)
+    const creditor = await this.#group.parties.ofAddress(claim.creditor)
+    return { receivable: claim.number, creditor, invoiceNumber: terms?.invoiceNumber }
+  }
+}
