@@ -374,6 +374,7 @@ describe('a payment that names an open invoice', () => {
       await expect(pay('A-31', { to })).rejects.toThrow(`which bank owns now`)
     await write(buyer.service, 'repayReceivable', { receivable })
     await pay('A-31')
+    await expect(pay('a31', { amount: '100' })).rejects.toThrow('has repaid with the same amount')
     const { items } = await bank.service.call('listPayments', { group, limit: 1 })
     expect(items).toMatchObject([{ invoice: { receivable, creditor: { name: 'seller' } } }])
   })
@@ -455,7 +456,7 @@ describe('a payment that names an open invoice', () => {
     })
     const receivable = await shownInvoice('A-35')
     await expect(write(ann!, 'repayReceivable', { receivable })).rejects.toThrow('(unfinished)')
-    await expect(approve(waiting)).rejects.toMatchObject({ details: { receivable } })
+    await expect(approve(waiting)).rejects.toThrow(`names the open invoice ${receivable}`)
     await approve(
       await ann!.call('setApprovalRule', { ...rule, people: [] }, { key: 'no-rule', ...known }),
     )

@@ -39,10 +39,13 @@ export interface StoredOperation {
 
 /** The part of `OperationStore` that an action uses. */
 interface ActionStore {
+  readonly invoices: {
+    paymentsKeeping(receivable: number): Promise<readonly StoredOperation[]>
+    repaidWith(payment: Pick<Terms, 'amount' | 'reference'>): readonly number[]
+  }
   note(name: string): string | undefined
   setNote(name: string, text: string): void
   unfinished(): readonly StoredOperation[]
-  paymentsKeeping(receivable: number): Promise<readonly StoredOperation[]>
   list(
     name: 'committed',
     range: { gt: string; lt: string },

@@ -57,6 +57,8 @@ export interface OpenedTerms {
 /** An open claim that this member owes or owns. Each event of the claim gives it a new object. */
 export interface OpenClaim {
   readonly isConfirmed: boolean
+  /** The start of the hash of a block after its last event. It changes with each further event. */
+  readonly version: string
 }
 
 /** `open` is complete for these accounts, up to the number `count` and up to the block with this hash. */

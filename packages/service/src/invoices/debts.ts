@@ -4,17 +4,17 @@
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
-import type { ScopeWithNotes } from '../business/action.ts'
+import type { ActionScope, ScopeWithNotes } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'
 import type { Debt, DebtReading, Debts, OpenClaim } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
 import { findShared } from '../business/shipped.ts'
-import { ServiceError, unlessOutage } from '../errors.ts'
+import { fail, ServiceError, unlessOutage } from '../errors.ts'
 import { type Claim, findClaim } from './claims.ts'
 import { foldedNumber, numbersIn } from './numbers.ts'
 import { ownOpenClaims } from './open-claims.ts'
-import { knownTerms, nameOfTerms } from './sealed-terms.ts'
+import { knownTerms } from './sealed-terms.ts'
 import { termsText } from './terms-text.ts'
 
 const AT_ONCE = 32
@@ -22,7 +22,17 @@ const AT_ONCE = 32
 const PAUSE_MS_MAX = 300_000
 
 type Payment = Parameters<Debts['namedBy']>[0]
-type OwedTerms = readonly [invoiceNumber: string, units: string, assetId: string, dueDate: string]
+type HolderOf = (address: string) => string | undefined
+
+/** `owed` is absent for a claim that is no debt with terms, and while its terms are missing. Its parties are addresses. */
+interface ClaimNote {
+  readonly version: string
+  readonly isMissing?: true
+  readonly owed?:
+    | (Pick<Claim, 'creditor' | 'owner' | 'isConfirmed'> &
+        Readonly<Record<'invoiceNumber' | 'units' | 'assetId' | 'dueDate', string>>)
+    | undefined
+}
 
 /**
  * The answer is at most about a second old, and has every invoice that the service has shown. An invoice counts as soon as this
@@ -63,33 +73,60 @@ export function namedDebtError(
 
 /** The terms that say which invoices a payment keeps open. Throws `SERVICE_REFUSED` if it names one and does not insist. */
 export async function checkNamedDebts(
-  scope: ScopeWithNotes,
+  scope: ActionScope,
   payment: Payment & Pick<Terms, 'keepsInvoiceOpen'>,
 ): Promise<Terms> {
-  const kept = payment.keepsInvoiceOpen === true ? { keepsInvoiceOpen: true } : undefined
-  if (payment.reference === undefined || (await ownDebts(scope)).namedBy(payment).length === 0)
-    return kept ?? {}
-  if (kept === undefined) scope.group.invoices.debts.forget('')
-  const named = (await ownDebts(scope)).namedBy(payment)
-  if (kept !== undefined) return { ...kept, keptInvoices: named.map(({ number }) => number) }
-  if (named[0] !== undefined) throw namedDebtError(named[0])
+  const { keepsInvoiceOpen, reference } = payment
+  const named = async () =>
+    reference === undefined ? [] : (await ownDebts(scope)).namedBy(payment)
+  if (keepsInvoiceOpen === true)
+    return { keepsInvoiceOpen, keptInvoices: (await named()).map(({ number }) => number) }
+  if (reference === undefined) return {}
+  if ((await named()).length > 0) {
+    // The invoice can have ended within the last second.
+    scope.group.invoices.debts.forget('')
+    const [debt] = await named()
+    if (debt !== undefined) throw namedDebtError(debt)
+  }
+  await assertNotRepaid(scope, payment)
   return {}
+}
+
+/** Another amount can be interest or a fee, so only the amount of a repaid invoice stops a payment. */
+async function assertNotRepaid({ group, store }: ActionScope, payment: Payment): Promise<void> {
+  for (const number of store.invoices.repaidWith(payment)) {
+    const claim = await findClaim(group, number)
+    if (claim?.ending !== 'repaid') continue
+    const holderOf = await group.parties.holders()
+    const receiver = memberAt(payment.to ?? '', holderOf)
+    if ([claim.creditor, claim.owner].some((one) => memberAt(one, holderOf) === receiver))
+      fail(
+        'SERVICE_REFUSED',
+        `the reference names invoice ${number}, which this member has repaid with the same amount, so nothing was paid. To pay something else, give another reference`,
+      )
+  }
+}
+
+/** The folded name of the member of a receiver. An address without a member stands for itself. */
+function memberAt(to: string, holderOf: HolderOf): string {
+  if (!isAddress(to)) return foldedName(to.split('/')[0] ?? '')
+  return holderOf(to.toLowerCase()) ?? to.toLowerCase()
 }
 
 class DebtIndex implements Debts {
   /** The debts by the member that is their creditor or owner, and then by their folded number. */
   readonly #debts = new Map<string, Map<string, Debt[]>>()
-  readonly #holderOf: (address: string) => string | undefined
+  readonly #holderOf: HolderOf
   #lengthMax = 0
 
-  constructor(readings: readonly DebtReading[], holderOf: (address: string) => string | undefined) {
+  constructor(readings: readonly DebtReading[], holderOf: HolderOf) {
     this.#holderOf = holderOf
     for (const { debt, folded = '' } of readings) {
       if (debt === undefined) continue
       this.#lengthMax = Math.max(this.#lengthMax, folded.length)
       // Any member can make up an invoice and give it away. That must not stop the payments to its new owner.
       const parties = debt.isConfirmed ? [debt.creditor, debt.owner] : [debt.creditor]
-      for (const member of new Set(parties.map(({ address }) => holderOf(address) ?? address))) {
+      for (const member of new Set(parties.map(({ address }) => memberAt(address, holderOf)))) {
         const numbers = this.#debts.get(member) ?? new Map<string, Debt[]>()
         const same = numbers.get(folded) ?? []
         same.push(debt)
@@ -113,10 +150,7 @@ class DebtIndex implements Debts {
   }
 
   #numbersOf(to = ''): ReadonlyMap<string, readonly Debt[]> | undefined {
-    if (this.#debts.size === 0) return undefined
-    if (!isAddress(to)) return this.#debts.get(foldedName(to.split('/')[0] ?? ''))
-    const address = to.toLowerCase()
-    return this.#debts.get(this.#holderOf(address) ?? address)
+    return this.#debts.size === 0 ? undefined : this.#debts.get(memberAt(to, this.#holderOf))
   }
 }
 
@@ -132,7 +166,7 @@ async function readDebts(scope: ScopeWithNotes): Promise<readonly DebtReading[]>
     return reading === undefined || (reading.missing?.nextMs ?? Infinity) <= clock.nowMs()
   }
   const read = async ([number, claim]: readonly [number, OpenClaim]) => {
-    const reading = await readDebt(scope, number, readings.get(number))
+    const reading = await readDebt(scope, number, claim, readings.get(number))
     readings.set(number, reading)
     invoices.debtReadings.set(claim, reading)
   }
@@ -144,19 +178,18 @@ async function readDebts(scope: ScopeWithNotes): Promise<readonly DebtReading[]>
 async function readDebt(
   scope: ScopeWithNotes,
   number: number,
+  claim: OpenClaim,
   before: DebtReading | undefined,
 ): Promise<DebtReading> {
   const { parties, clock } = scope.group
-  const claim = await findClaim(scope.group, number)
-  if (claim?.debt === undefined || claim.ending !== undefined) return {}
-  if (!(await parties.namedAddresses()).includes(claim.debtor)) return {}
-  const terms = await owedTermsOf(scope, claim).catch(unlessOutage)
-  if (terms === undefined) {
+  const { owed, isMissing } = await notedClaim(scope, number, claim)
+  if (isMissing === true) {
     const nowMs = clock.nowMs()
     const { sinceMs = nowMs } = before?.missing ?? {}
     return { missing: { sinceMs, nextMs: nowMs + Math.min(nowMs - sinceMs, PAUSE_MS_MAX) } }
   }
-  const [invoiceNumber, units, assetId, dueDate] = terms
+  if (owed === undefined) return {}
+  const { invoiceNumber, units, assetId, dueDate, isConfirmed } = owed
   const asset = await scope.names.asset(assetId).catch(unlessOutage)
   const debt = {
     number,
@@ -165,25 +198,40 @@ async function readDebt(
     asset: asset?.name ?? assetId,
     assetId,
     dueDate,
-    creditor: await parties.ofAddress(claim.creditor),
-    owner: await parties.ofAddress(claim.owner),
-    isConfirmed: claim.isConfirmed,
+    creditor: await parties.ofAddress(owed.creditor),
+    owner: await parties.ofAddress(owed.owner),
+    isConfirmed,
     hasTerms: true,
   }
   return { debt, folded: foldedNumber(invoiceNumber) }
 }
 
-/** Opening the terms takes milliseconds, so the journal keeps them for the next start. */
-async function owedTermsOf(
+/** Reading a claim and opening its terms take milliseconds, so the journal keeps both for the next start. */
+async function notedClaim(
   { group, store }: ScopeWithNotes,
-  claim: Claim,
-): Promise<OwedTerms | undefined> {
-  const name = nameOfTerms(claim)
-  const kept = store.note(name)
-  if (kept !== undefined) return JSON.parse(kept)
-  const found = await knownTerms(group, claim)
-  if (found === undefined) return undefined
-  const terms = [found.invoiceNumber, String(found.units), found.assetId, found.dueDate] as const
-  store.setNote(name, JSON.stringify(terms))
-  return terms
+  number: number,
+  { version }: OpenClaim,
+): Promise<ClaimNote> {
+  const name = `claim/${number}`
+  const kept: ClaimNote | null = JSON.parse(store.note(name) ?? 'null')
+  if (kept?.version === version) return kept
+  const claim = await findClaim(group, number)
+  const isOwed =
+    claim?.debt !== undefined &&
+    claim.ending === undefined &&
+    (await group.parties.namedAddresses()).includes(claim.debtor)
+  const found = isOwed ? await knownTerms(group, claim).catch(unlessOutage) : undefined
+  if (isOwed && found === undefined) return { version, isMissing: true }
+  const owed = claim &&
+    found && {
+      creditor: claim.creditor,
+      owner: claim.owner,
+      isConfirmed: claim.isConfirmed,
+      invoiceNumber: found.invoiceNumber,
+      units: String(found.units),
+      assetId: found.assetId,
+      dueDate: found.dueDate,
+    }
+  store.setNote(name, JSON.stringify({ version, owed }))
+  return { version, owed }
 }

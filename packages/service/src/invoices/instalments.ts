@@ -37,7 +37,7 @@ export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Pr
 export async function assertNoInstalment(scope: ActionScope, repayment: Terms): Promise<void> {
   const { receivable = 0, paysInFull } = repayment
   if (paysInFull !== true)
-    await assertNone(scope, repayment, await scope.store.paymentsKeeping(receivable))
+    await assertNone(scope, repayment, await scope.store.invoices.paymentsKeeping(receivable))
 }
 
 /** A payment can be older than its invoice. Nothing would stop it once the repayment has ended that invoice. */

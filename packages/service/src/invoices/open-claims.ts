@@ -20,7 +20,7 @@ const BLOCKS_PER_NOTE = 1000
 
 /** The form of {@link OpenClaims} in the journal. */
 interface Note extends Omit<OpenClaims, 'open'> {
-  readonly open: readonly (readonly [number: number, isConfirmed: boolean])[]
+  readonly open: readonly (readonly [number: number, isConfirmed: boolean, version?: string])[]
 }
 
 /** The claims by their numbers. Throws `SERVICE_UNAVAILABLE` while the index is behind. */
@@ -30,8 +30,12 @@ export function ownOpenClaims(scope: ScopeWithNotes): Promise<OpenClaims['open']
 
 function noted({ store }: ScopeWithNotes): OpenClaims | undefined {
   const note: Note | null = JSON.parse(store.note(NOTE) ?? 'null')
-  const open = new Map(note?.open.map(([number, isConfirmed]) => [number, { isConfirmed }]))
-  return note === null ? undefined : { ...note, open }
+  if (note === null) return undefined
+  const open = note.open.map(
+    ([number, isConfirmed, version = versionAt(note.hash)]) =>
+      [number, { isConfirmed, version }] as const,
+  )
+  return { ...note, open: new Map(open) }
 }
 
 async function follow(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
@@ -49,13 +53,17 @@ async function follow(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
   const open = new Map(isUsable ? known.open : [])
   let count = isUsable ? known.count : 0
   const save = (): void => {
-    const states = Array.from(open, ([number, one]) => [number, one.isConfirmed] as const)
+    const states = Array.from(
+      open,
+      ([number, one]) => [number, one.isConfirmed, one.version] as const,
+    )
     const note: Note = { accounts, block, hash, count, open: states }
     store.setNote(NOTE, JSON.stringify(note))
   }
   const changed = isUsable && known.block < block ? await changedSince(group, known, block) : []
   const isWorthSaving = changed.length > 0 || (isUsable && era(known.block) < era(block))
-  while (changed.length > 0) await update(group, open, accounts, changed.splice(0, AT_ONCE))
+  while (changed.length > 0)
+    await update(group, open, { accounts, hash }, changed.splice(0, AT_ONCE))
   if (isWorthSaving) save()
   for (const last = await claimCount(group); count < last; save()) {
     // After a failure, the next search goes on from the note.
@@ -63,13 +71,14 @@ async function follow(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
     const first = count + 1
     const length = Math.min(AT_ONCE, last - count)
     const numbers = Array.from({ length }, (_, at) => first + at)
-    await update(group, open, accounts, numbers)
+    await update(group, open, { accounts, hash }, numbers)
     count += length
   }
   group.invoices.openClaims = { accounts, block, hash, count, open }
   return open
 }
 
+const versionAt = (hash: string): string => hash.slice(2, 14)
 const era = (block: number): number => Math.floor(block / BLOCKS_PER_NOTE)
 
 /** A node that has started from a snapshot can lack an old block. */
@@ -102,15 +111,17 @@ async function changedSince(group: Group, known: OpenClaims, toBlock: number): P
 async function update(
   group: Group,
   open: Map<number, OpenClaim>,
-  accounts: readonly string[],
+  { accounts, hash }: Pick<OpenClaims, 'accounts' | 'hash'>,
   numbers: readonly number[],
 ): Promise<void> {
+  const version = versionAt(hash)
   for (const number of numbers) open.delete(number)
   const [, book] = await invoiceContracts(group)
   if (book === undefined) {
     for (const number of numbers) {
       const claim = await findClaim(group, number)
-      if (claim && isOpenFor(claim, accounts)) open.set(number, { isConfirmed: claim.isConfirmed })
+      if (claim && isOpenFor(claim, accounts))
+        open.set(number, { isConfirmed: claim.isConfirmed, version })
     }
     return
   }
@@ -121,5 +132,5 @@ async function update(
   })
   const [isOpen = [], isConfirmed = []] = answer.map((list) => [list].flat())
   for (const [at, number] of numbers.entries())
-    if (isOpen[at] === true) open.set(number, { isConfirmed: isConfirmed[at] === true })
+    if (isOpen[at] === true) open.set(number, { isConfirmed: isConfirmed[at] === true, version })
 }

@@ -110,14 +110,13 @@ export async function findTerms(
   return terms && { ...terms, isKept: false }
 }
 
-/** On a restored chain, the same number can have other terms. */
-export const nameOfTerms = ({ number, debt }: Claim): string => `terms/${number}/${debt}`
-
 /** {@link findTerms} for a caller that only shows them. It opens them once. */
 export async function knownTerms(group: Group, claim: Claim): Promise<OpenedTerms | undefined> {
   const opened = group.invoices.terms
-  const terms = opened.get(nameOfTerms(claim)) ?? (await findTerms(group, claim))
-  if (terms !== undefined) opened.set(nameOfTerms(claim), terms)
+  // On a restored chain, the same number can have other terms.
+  const name = `${claim.number} ${claim.debt}`
+  const terms = opened.get(name) ?? (await findTerms(group, claim))
+  if (terms !== undefined) opened.set(name, terms)
   return terms
 }
 

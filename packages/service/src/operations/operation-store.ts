@@ -9,8 +9,9 @@ import { rmSync } from 'node:fs'
 import type { Clock } from '@bcos-ts/common'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
 import { IdFilter } from './id-filter.ts'
+import { InvoiceIndex } from './invoice-index.ts'
 import { ListIndex } from './list-index.ts'
-import { isFinished, mayTakeEffect, type OperationRecord } from './record.ts'
+import { isFinished, type OperationRecord } from './record.ts'
 
 /** The block limit of a transaction is at most this far above the scanned height. */
 export const BLOCKS_AHEAD = 500
@@ -35,6 +36,7 @@ export interface Position {
 type Listener = (finished: OperationRecord | undefined) => void
 
 export class OperationStore {
+  readonly invoices: InvoiceIndex
   readonly lists: ListIndex
   readonly #journal: Journal
   readonly #group: number
@@ -54,6 +56,7 @@ export class OperationStore {
     this.#journal = journal
     this.#group = group
     this.#clock = clock
+    this.invoices = new InvoiceIndex(journal, group, (id) => this.get(id))
     this.lists = new ListIndex(journal, group, clock, this)
   }
 
@@ -154,13 +157,10 @@ export class OperationStore {
     const kept = payload?.arguments && { arguments: payload.arguments }
     const stored = isOver ? { ...record, rule: undefined, payload: kept } : record
     const changes: Change[] = [
+      ...this.invoices.changesOf(record),
       ...this.#listed(record, before),
       ...this.lists.changesOf(record),
       ...this.#fenceFor(record),
-      ...(record.terms.keptInvoices ?? []).map((one): Change => [
-        `kept/${this.#group}/${one}/${id}`,
-        id,
-      ]),
       [`list/${this.#place(record)}`, JSON.stringify(stored)],
     ]
     this.#count(before, -1n)
@@ -249,18 +249,6 @@ export class OperationStore {
       const record = this.get(name === 'list' ? key.slice(prefix.length + padded(0).length) : value)
       if (record !== undefined) yield [key.slice(prefix.length), record]
     }
-  }
-
-  /** The payments that have kept this invoice open, or can still do that. */
-  async paymentsKeeping(receivable: number): Promise<readonly OperationRecord[]> {
-    await this.durable()
-    const found: OperationRecord[] = []
-    for await (const [, id] of this.#journal.entries(below(`kept/${this.#group}/${receivable}/`))) {
-      const record = this.get(id)
-      if (record?.terms.keptInvoices?.includes(receivable) && mayTakeEffect(record))
-        found.push(record)
-    }
-    return found
   }
 
   /** A number that is stored beside the operations. */
