@@ -3,7 +3,6 @@
  * @module
  */
 import { z } from 'zod'
-import type * as Api from './types.ts'
 
 /** The schemas that have a name in the document. A Go client has a function `NewX` for each schema `X`, so no two are named like that. */
 export const NAMED: z.core.$ZodRegistry<{ id: string }> = z.registry()
@@ -76,21 +75,6 @@ export const dueDate: z.ZodString = z
   .string()
   .refine((one) => z.regexes.date.test(one), 'must be a date such as 2027-03-31')
   .describe('A date such as 2027-03-31.')
-
-export const Party: z.ZodType<Api.Party> = named(
-  'Party',
-  'An account or a contract.',
-  z.object({
-    name: z.string().describe('MEMBER, MEMBER/ACCOUNT, or the address if no member has named it.'),
-    registeredBy: z
-      .string()
-      .describe('The member that lets this unnamed key write. The key does not act in its name.')
-      .optional(),
-    displayName: z.string().optional(),
-    address: z.string(),
-    isOwn: z.boolean().describe('Whether it is a named account of this member.'),
-  }),
-)
 
 export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
   account: text('The account of the service that signs. By default: main.').optional(),

@@ -15,7 +15,6 @@ import {
   hash,
   invoiceNumber,
   named,
-  Party,
   party,
   receivable,
   shownAmount,
@@ -23,6 +22,7 @@ import {
   time,
   whole,
 } from './fields.ts'
+import { Party } from './party-schema.ts'
 import type * as Api from './types.ts'
 
 export const PaidInvoice: z.ZodType<Api.PaidInvoice> = named(

@@ -3,8 +3,9 @@
  * @module
  */
 import type { z } from 'zod'
-import { BY_ACCOUNT, dueDate, flag, hash, Party, text, whole } from './fields.ts'
+import { BY_ACCOUNT, dueDate, flag, hash, text, whole } from './fields.ts'
 import { Offer, Receivable } from './invoice-schemas.ts'
+import { Party } from './party-schema.ts'
 import * as Schema from './schemas.ts'
 import { BODIES, pageOf } from './schemas.ts'
 import { FORMAT_PARAMETERS, Statement, STATEMENT_PARAMETERS } from './statement-schemas.ts'

@@ -19,7 +19,6 @@ import {
   NEW_NAME,
   NEW_NAME_RULE,
   newName,
-  Party,
   party,
   PAYMENT_KINDS,
   REFERENCE,
@@ -31,6 +30,7 @@ import {
 } from './fields.ts'
 import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
 import { ListPlace } from './list-place.ts'
+import { Party } from './party-schema.ts'
 import type * as Api from './types.ts'
 
 const PAYMENT = {

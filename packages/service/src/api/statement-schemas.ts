@@ -9,13 +9,13 @@ import {
   GAPS,
   list,
   named,
-  Party,
   PAYMENT_KINDS,
   REFERENCE,
   shownAmount,
   text,
 } from './fields.ts'
 import { PaidInvoice } from './invoice-schemas.ts'
+import { Party } from './party-schema.ts'
 import { Asset } from './schemas.ts'
 import type * as Api from './types.ts'
 
