@@ -3,6 +3,7 @@
  * @module
  */
 import { extensionNames } from '@bcos-ts/protocol/internal/groups'
+import type { Command } from 'commander'
 import type { CommandContext } from './commands/context.ts'
 
 interface ListedCommand {
@@ -14,7 +15,7 @@ interface ListedCommand {
 }
 
 /** These commands use only the service of a member. */
-export const BUSINESS = 'Do business as a member of an alliance:'
+const BUSINESS = 'Do business as a member of an alliance:'
 /** The last group of the help, which also lists the command `help`. */
 const ABOUT = 'About this program:'
 
@@ -264,6 +265,9 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
       description: 'execute a recorded chain and compare blocks, receipts and rows',
       load: async () => (await import('./commands/replay.ts')).addReplay,
     },
+    'run-service': {
+      load: async () => (await import('./commands/run-service.ts')).addRunService,
+    },
     'simulate-seeds': {
       load: async () => (await import('./commands/simulate-seeds.ts')).addSimulateSeeds,
     },
@@ -275,6 +279,10 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
     },
   },
 }
+
+/** Whether a command uses only the service of a member. */
+export const isBusiness = (command: Command): boolean =>
+  [command, command.parent].some((one) => one?.helpGroup() === BUSINESS)
 
 /** Adds the requested command whole. The others get only their lines for the help and for suggestions. */
 export async function addCommands(args: readonly string[], context: CommandContext): Promise<void> {

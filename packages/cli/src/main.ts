@@ -7,7 +7,7 @@ import {
   type Terminal,
 } from '@bcos-ts/shell/internal/process'
 import { Command, CommanderError } from 'commander'
-import { addCommands } from './command-list.ts'
+import { addCommands, isBusiness } from './command-list.ts'
 import type { CommandContext } from './commands/context.ts'
 import { versionText } from './commands/version.ts'
 import { guardOwners } from './node-owners.ts'
@@ -34,6 +34,8 @@ export async function main(
   program.hook('preAction', async (_, command) => {
     outcome.isVerbose = command.optsWithGlobals<{ verbose?: boolean }>().verbose === true
     restoreOwners = await guardOwners(command, terminal)
+    // The service knows the names of the groups itself.
+    if (isBusiness(command)) return
     if (command.options.some(({ long }) => long === '--group' || long === '--token-file'))
       await (await import('./member-options.ts')).completeMemberOptions(command)
   })

@@ -2,10 +2,10 @@
  * Completes the options of every command from the folder of an organisation that it names, or beside which it runs.
  * @module
  */
-import { dirname, resolve } from 'node:path'
 import { organisationAtUrl, resolveGroup } from '@bcos-ts/provision/internal/organisation'
 import { filesOf, FOLDER_DEFAULT, isOrganisation } from '@bcos-ts/provision/organisation'
 import type { Command } from 'commander'
+import { organisationOf } from './organisation-of.ts'
 
 const URL_DEFAULT = 'http://127.0.0.1:8545'
 
@@ -16,15 +16,6 @@ interface Given {
   readonly websocket?: string
   readonly channel?: string | boolean
   readonly group?: unknown
-}
-
-/** The organisation of this folder, or of which it is the node. */
-export function organisationOf(folder: string): string | undefined {
-  if (isOrganisation(folder)) return folder
-  const path = resolve(folder)
-  return path === filesOf(dirname(path)).node && isOrganisation(dirname(path))
-    ? dirname(path)
-    : undefined
 }
 
 /**

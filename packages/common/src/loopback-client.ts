@@ -63,12 +63,19 @@ export interface LoopbackAnswer {
   readonly body: unknown
 }
 
+interface LoopbackTarget {
+  readonly url: string
+  readonly authorization: string
+  /** Only for a caller that can repeat its request: a busy machine can send one just when the server closes an idle connection. */
+  readonly isKeptAlive?: boolean
+}
+
 /**
  * Posts JSON to `serveLoopback` of `secure-link`. Rejects unless a whole answer in JSON arrives before the deadline; the
  * call may then still take effect.
  */
 export async function callLoopback(
-  { url, authorization }: { readonly url: string; readonly authorization: string },
+  { url, authorization, isKeptAlive = false }: LoopbackTarget,
   request: unknown,
   timers: Timers = systemTimers,
 ): Promise<LoopbackAnswer> {
@@ -79,8 +86,7 @@ export async function callLoopback(
   const headers = {
     Authorization: authorization,
     'Content-Type': 'application/json',
-    // A busy machine could send the next request just when the server closes an idle connection.
-    Connection: 'close',
+    ...(!isKeptAlive && { Connection: 'close' }),
   }
   try {
     const { status, text } = await postLocally(url, {

@@ -1,11 +1,12 @@
 /**
- * Checks that the web console of an organisation, with the service and the webhooks, runs without a person.
+ * Checks that the service of an organisation, and its web console with the webhooks, run without a person.
  * @module
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { type Clock, messageOf, recordOf } from '@bcos-ts/common'
 import { keptConsoleOf, linkOfConsole } from '@bcos-ts/provision/internal/autostart'
+import { readServiceStatus } from '@bcos-ts/provision/internal/service'
 import { LOGIN_NAMES, memberPath, readLoginPlaces } from '@bcos-ts/shell/internal'
 import { type Finding, ok, warning } from './finding.ts'
 import { listOf } from './node-rpc.ts'
@@ -13,8 +14,18 @@ import { listOf } from './node-rpc.ts'
 const CHECK = 'service'
 const DELIVERY_MS = 600_000
 
-/** A member that has no users, API tokens or webhooks needs no console. */
 export async function checkService(folder: string, clock: Clock): Promise<readonly Finding[]> {
+  const { problem } = readServiceStatus(folder) ?? {}
+  const findings = await checkUsers(folder, clock)
+  if (problem === undefined) return findings
+  const log = join(memberPath(folder, 'agent'), 'nohup.out')
+  const remedy = `Remove the cause; the agent then starts it again. "bcos-ts balance -d ${folder}" and ${log} say more.`
+  const down = warning(CHECK, `the agent cannot run it: ${problem}`, remedy)
+  return [down, ...findings.filter(({ state }) => state !== 'ok')]
+}
+
+/** A member that has no users, API tokens or webhooks needs no console. */
+async function checkUsers(folder: string, clock: Clock): Promise<readonly Finding[]> {
   try {
     const { userFiles, dataFolders } = readLoginPlaces(folder)
     const paths = dataFolders.map((path) => resolve(folder, path))
@@ -46,8 +57,9 @@ async function checkConsole(folder: string): Promise<Finding> {
     const script = join(memberPath(folder, 'keptConsole'), 'start.sh')
     return warning(CHECK, 'the web console does not answer', `Run sh ${script}, which says why.`)
   }
-  // The console keeps a service open that has a journal, and an open service has an address.
+  // Beside an agent that runs no service, the console keeps one open that has a journal. An open service has an address.
   if (
+    readServiceStatus(folder) === undefined &&
     existsSync(memberPath(folder, 'journal')) &&
     !existsSync(memberPath(folder, 'serviceAddress'))
   )

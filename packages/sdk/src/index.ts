@@ -256,7 +256,8 @@ export {
   type RegistrationInit,
 } from './contract/registration.ts'
 export type { ExpiredTrace, TracedCall, TransactionTrace } from './json/trace.ts'
-export { formatAmount, parseAmount, type TokenDetails, tokenDetails } from './contract/token.ts'
+export { formatAmount, parseAmount } from './contract/amounts.ts'
+export { type TokenDetails, tokenDetails } from './contract/token.ts'
 export type { DocumentContent, DocumentSource, OpenDocument } from './documents/content.ts'
 export { Documents, type ListedDocument, type OutgoingDocument } from './documents/documents.ts'
 export type {

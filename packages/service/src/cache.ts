@@ -43,6 +43,10 @@ export class Cache<T> {
     this.#entries.delete(key)
   }
 
+  clear(): void {
+    this.#entries.clear()
+  }
+
   #keep(entry: Entry<T>, answer: Promise<T>): void {
     answer.then(
       () => {

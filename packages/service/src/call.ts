@@ -3,7 +3,7 @@ import type { RouteName } from './api/types.ts'
 import type { Actor } from './host.ts'
 import type { FormerService, SettingsContent } from './store/settings.ts'
 
-/** A request whose input has been checked. It is plain data, so it can pass to another thread or process. */
+/** A request of a route. It is plain data, so it can pass to another thread or process. */
 export interface ServiceCall {
   readonly name: RouteName
   readonly input: Readonly<Record<string, unknown>>
@@ -22,6 +22,8 @@ export interface ServiceCall {
   readonly list?: ListPlace | undefined
   /** The run of `pay --list` that orders this row. The row is refused if that run is outdated. */
   readonly run?: string | undefined
+  /** Set when the sender has left the check of `input` and `key` to the service. */
+  readonly isUnchecked?: true | undefined
 }
 
 /** Asks for payments of lists: by their keys, by hints, or a page of one list. */
@@ -60,9 +62,16 @@ export interface FormerGuards {
   readonly heights: FormerService['heights']
 }
 
+export interface Greeting {
+  /** False while the agent is about to close this service. */
+  readonly isReady: boolean
+}
+
 /** A call of a route, or one that only the programs of the member can make. */
 export type AnyCall =
   | ServiceCall
+  /** Another process begins with it. The answer is a {@link Greeting}. Releases up to 0.3.0 answer with an error. */
+  | { readonly name: 'greet' }
   | { readonly name: 'findListed'; readonly group: number; readonly query: ListQuery }
   | { readonly name: 'requestVote'; readonly vote: Vote; readonly actor: Actor }
   /** Without `guards`, the service starts without earlier idempotency keys and rules. */

@@ -1,9 +1,5 @@
-import { recordOf } from '@bcos-ts/common'
 import { hasWording } from '@bcos-ts/common/internal'
 import type { OpenDocument } from '@bcos-ts/sdk'
-import { checked } from './api/http.ts'
-import { ROUTES } from './api/routes.ts'
-import { KEY_PATTERN } from './api/schemas.ts'
 import type { Api, RouteName } from './api/types.ts'
 import type { ListQuery, ServiceCall } from './call.ts'
 import { fail } from './errors.ts'
@@ -31,7 +27,7 @@ export class ServiceClient {
   ): Promise<Api[TName][1]> {
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the service answers with the type of the route
     return (await this.gateway.send({
-      ...this.#callOf(name, input, options.key),
+      ...this.#callOf(name, input),
       ...options,
     })) as Api[TName][1]
   }
@@ -50,20 +46,11 @@ export class ServiceClient {
   }
 
   readDocument(input: Api['readDocument'][0]): Promise<OpenDocument> {
-    return this.gateway.openDocument(this.#callOf('readDocument', input, undefined))
+    return this.gateway.openDocument(this.#callOf('readDocument', input))
   }
 
-  #callOf(name: RouteName, given: object, key: string | undefined): ServiceCall {
-    const { parameters, body, isWrite } = ROUTES[name]
-    if (isWrite && !KEY_PATTERN.test(key ?? ''))
-      fail('SERVICE_INVALID_REQUEST', 'an idempotency key has 1 to 255 visible ASCII characters')
-    const input: Record<string, unknown> = JSON.parse(JSON.stringify(given))
-    for (const [member, form] of Object.entries(parameters)) checked(form, input[member], member)
-    const rest = Object.fromEntries(
-      Object.entries(input).filter(([member]) => !(member in parameters)),
-    )
-    const members =
-      body === undefined || body === 'content' ? {} : recordOf(checked(body, rest, 'the request'))
-    return { name, input: { ...input, ...members }, actor: this.#actor }
+  /** The service checks the call, so that a command need not load the schemas. */
+  #callOf(name: RouteName, given: object): ServiceCall {
+    return { name, input: JSON.parse(JSON.stringify(given)), actor: this.#actor, isUnchecked: true }
   }
 }

@@ -1,35 +1,31 @@
 /**
- * The one entrance to the service of a member, for the web console and for commands. It runs the service, or passes the calls to the
- * process that does.
+ * The one entrance to the service of a member, for the web console and for commands. It passes the calls to the agent, or to
+ * another process that runs the service. Without one, it runs the service itself. Every command loads this module, so it
+ * imports all that is heavy only when it is needed.
  * @module
  */
 import { Buffer } from 'node:buffer'
 import { createHash, randomUUID } from 'node:crypto'
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { every, isBcosError, recordOf, sleep, systemTimers } from '@bcos-ts/common'
+import { every, recordOf, sleep, systemTimers } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { replaceFileAsync } from '@bcos-ts/common/internal/files'
-import { Thread } from '@bcos-ts/common/threads'
-import { DOCUMENT_BYTES_MAX } from '@bcos-ts/protocol/internal/documents'
-import { Client, Documents, type OpenDocument } from '@bcos-ts/sdk'
-import { localTransport } from '@bcos-ts/sdk/internal'
-import { localTokenOf, memberPath } from '@bcos-ts/shell/internal'
-import { findGroup } from './business/group-names.ts'
+import type { OpenDocument } from '@bcos-ts/sdk'
+import { keepOwners, memberPath } from '@bcos-ts/shell/internal/client'
 import type { AnyCall, RunningService, ServiceCall, Vote } from './call.ts'
 import { fail } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
-import { remoteService } from './local-port.ts'
-import type { ServiceThread, ThreadOwner } from './service-thread.ts'
-import { statementFile, wholeStatement } from './statements/files.ts'
-import { makePrivateFolder, OWNER_ONLY } from './store/files.ts'
-import { Settings } from './store/settings.ts'
+import { findService } from './local-port.ts'
+import { inPrivateFolder, makePrivateFolder, OWNER_ONLY } from './store/files.ts'
 
 const WATCH_MS = 5000
 const HANDOVER_MS = 250
 /** How often a call is repeated when the service passes to another process. Its idempotency key makes that safe. */
 const HANDOVERS_MAX = 40
-const YOUNG_MIB = 16
+const LOOK_MS = 100
+/** How long another process may need to open the service, also on an overloaded machine. */
+const START_MS = 120_000
 const PATH_BYTES_MAX = 4096
 
 /** Some generated clients send a file as its path in JSON. Recipients would get that instead of the invoice. */
@@ -41,18 +37,15 @@ function assertNoPath(content: Uint8Array): void {
     fail('SERVICE_INVALID_REQUEST', 'the body is the path of a file, and not its content')
 }
 
-const assertSize = (size: number): void => {
-  if (size > DOCUMENT_BYTES_MAX) fail('SERVICE_TOO_LARGE', 'a document can have 1 GiB')
-}
-
-/** Opens the service at the first call, and takes it over when the process that runs it ends. */
+/** Connects at the first call, and again when the process that runs the service ends. */
 export class ServiceGateway {
   readonly #init: ServiceInit
   readonly #hasThread: boolean
   #service: Promise<RunningService> | undefined
   /** A service opens only after the one before it has closed. */
   readonly #changes = new SerialQueue()
-  #isRemote = false
+  /** The last service that this process has run itself. Its failure is reported, and not taken for a handover. */
+  #own: RunningService | undefined
   #isClosed = false
   #stopWatching: (() => void) | undefined
 
@@ -62,14 +55,22 @@ export class ServiceGateway {
     this.#hasThread = hasThread
   }
 
-  /** Keeps a service running that has ever run, so that its unfinished operations continue without a request. */
+  /**
+   * For a program that lasts. While no agent runs a service that has ever run, this program does, so that unfinished operations
+   * continue without a request. It hands the service back when the agent returns.
+   */
   watch(): void {
-    const journal = memberPath(this.#init.folder, 'journal')
-    const address = memberPath(this.#init.folder, 'serviceAddress')
+    const { folder, isRunByAgent } = this.#init
+    const journal = memberPath(folder, 'journal')
+    const address = memberPath(folder, 'serviceAddress')
     const look = (): void => {
-      if (this.#isRemote && !existsSync(address)) this.#drop(this.#service)
+      const isWanted = isRunByAgent?.() !== true
+      if (this.#own === undefined ? isWanted && !existsSync(address) : !isWanted) {
+        this.#own = undefined
+        this.#drop(this.#service)
+      }
       // The next request reports why it does not start.
-      if (existsSync(journal)) this.#open().catch(() => {})
+      if (isWanted && existsSync(journal)) this.#open().catch(() => {})
     }
     look()
     this.#stopWatching = every(systemTimers, WATCH_MS, look)
@@ -85,10 +86,11 @@ export class ServiceGateway {
   async send(call: AnyCall): Promise<unknown> {
     for (let count = 0; ; count++) {
       const opened = this.#open()
+      const service = await opened
       try {
-        return await (await opened).answer(call)
+        return await service.answer(call)
       } catch (error) {
-        const hasPassed = this.#isRemote && opened !== this.#service
+        const hasPassed = opened !== this.#service && service !== this.#own
         if (!hasPassed || count === HANDOVERS_MAX) throw error
         await sleep(systemTimers, HANDOVER_MS)
       }
@@ -98,6 +100,7 @@ export class ServiceGateway {
   /** Resolves if the member has no approval rule, or two of its people have allowed the vote. Otherwise it asks them, and throws. */
   async assertVoteAllowed(actor: Actor, describe: () => Promise<Vote>): Promise<void> {
     const { folder } = this.#init
+    const { Settings } = await import('./store/settings.ts')
     // Without a rule, a member votes also while its groups stand still, and the service cannot answer.
     const { content } = new Settings(folder, existsSync(memberPath(folder, 'serviceSecret')))
     if (Object.keys(content.approvalRules).length > 0)
@@ -109,6 +112,10 @@ export class ServiceGateway {
     content: AsyncIterable<Uint8Array>,
     announcedBytes: number,
   ): Promise<NonNullable<ServiceCall['upload']>> {
+    const { DOCUMENT_BYTES_MAX } = await import('@bcos-ts/protocol/internal/documents')
+    const assertSize = (size: number): void => {
+      if (size > DOCUMENT_BYTES_MAX) fail('SERVICE_TOO_LARGE', 'a document can have 1 GiB')
+    }
     assertSize(announcedBytes)
     const uploads = memberPath(this.#init.folder, 'uploads')
     const [file, hash] = [join(uploads, randomUUID()), createHash('sha256')]
@@ -121,8 +128,10 @@ export class ServiceGateway {
         yield piece
       }
     }
-    makePrivateFolder(uploads)
-    await replaceFileAsync(file, counted(), OWNER_ONLY)
+    await this.#forOwner(async () => {
+      makePrivateFolder(uploads)
+      await replaceFileAsync(file, counted(), OWNER_ONLY)
+    })
     return { file, digest: hash.digest('hex') }
   }
 
@@ -133,6 +142,7 @@ export class ServiceGateway {
     }
   > {
     if (call.name !== 'getStatementFile') return this.openDocument(call)
+    const { statementFile, wholeStatement } = await import('./statements/files.ts')
     const statement = await wholeStatement(async (part) =>
       Object(await this.send({ ...call, input: { ...call.input, ...part } })),
     )
@@ -143,69 +153,60 @@ export class ServiceGateway {
   /** The content for a call of `readDocument`. It comes from the node, piece by piece. */
   async openDocument(call: ServiceCall): Promise<OpenDocument> {
     const { id } = recordOf(await this.send(call))
-    const { nodeUrl: url, nodeFolder, host } = this.#init
-    const groupId = findGroup(await host.groups(), String(call.input['group']))?.number ?? 0
-    const client = new Client({
-      transport: localTransport({ url, getToken: localTokenOf(nodeFolder) }),
-      groupId,
-    })
-    return new Documents({ client }).open(String(id)).catch((error: unknown) => {
-      if (isBcosError(error, 'SDK_RPC_ERROR')) fail('SERVICE_REFUSED', error.message)
-      throw error
-    })
+    const { openDocument } = await import('./open-document.ts')
+    return openDocument(this.#init, String(call.input['group']), String(id))
   }
 
   #open(): Promise<RunningService> {
-    if (this.#isClosed)
-      return Promise.resolve().then(() => fail('SERVICE_UNAVAILABLE', 'the service has stopped'))
     if (this.#service !== undefined) return this.#service
     const drop = (): void => this.#drop(opening)
-    const opening = this.#changes.run(async () => {
-      this.#isRemote = false
-      const own = this.#hasThread
-        ? await this.#openThread(drop)
-        : await (await import('./open.ts')).openHere(this.#init, drop)
-      this.#isRemote = own === undefined
-      return own ?? remoteService(this.#init.folder, drop)
-    })
+    const opening = this.#changes.run(() => this.#connect(drop))
     opening.catch(drop)
     return (this.#service = opening)
+  }
+
+  /** Finds the running service, waits for that of the agent, or takes the service over. */
+  async #connect(onLost: () => void): Promise<RunningService> {
+    const { folder, isRunByAgent } = this.#init
+    for (let looks = 0; looks < START_MS / LOOK_MS; looks++) {
+      if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
+      const found = await findService(folder, onLost)
+      if (found !== undefined) return found
+      if (isRunByAgent?.() === true) await this.#askAgent()
+      else {
+        this.#own = this.#hasThread
+          ? await (await import('./open-thread.ts')).openThread(this.#init, onLost)
+          : await (await import('./open.ts')).openHere(this.#init, onLost)
+        if (this.#own !== undefined) return this.#own
+      }
+      await sleep(systemTimers, LOOK_MS)
+    }
+    return fail(
+      'SERVICE_UNAVAILABLE',
+      `another process is the service of ${folder}, and has not answered for ${START_MS / 1000} s; restart the member`,
+    )
+  }
+
+  /** The agent opens the service as soon as the journal has a folder. */
+  async #askAgent(): Promise<void> {
+    const journal = memberPath(this.#init.folder, 'journal')
+    if (existsSync(journal)) return
+    await this.#forOwner(async () => inPrivateFolder(journal, () => makePrivateFolder(journal)))
+  }
+
+  /** The service runs as the owner of the folder, who could not read what root writes for it. */
+  async #forOwner(write: () => Promise<void>): Promise<void> {
+    const { folder } = this.#init
+    const isForeign = process.geteuid?.() === 0 && statSync(folder).uid !== 0
+    const restoreOwners = isForeign
+      ? keepOwners([folder], (text) => process.emitWarning(text))
+      : undefined
+    await write().finally(restoreOwners)
   }
 
   #drop(service: Promise<RunningService> | undefined): void {
     if (service === undefined || service !== this.#service) return
     this.#service = undefined
     this.#changes.run(async () => (await service).close()).catch(() => {})
-  }
-
-  async #openThread(onFailure: () => void): Promise<RunningService | undefined> {
-    const { host, folder, nodeUrl, nodeFolder } = this.#init
-    const data = { folder, nodeUrl, nodeFolder }
-    const offers: ThreadOwner = {
-      members: () => host.members(),
-      groups: () => host.groups(),
-      register: (init) => host.register(init),
-      backUp: () => host.backUp(),
-      keepKey: (file) => host.keepKey(file),
-      failed: onFailure,
-    }
-    const entry = new URL('./service-thread.js', import.meta.url)
-    const thread = new Thread<ServiceThread>({
-      entry,
-      name: 'service',
-      data,
-      offers,
-      onLost: onFailure,
-      youngMiB: YOUNG_MIB,
-    })
-    let isOpen = false
-    try {
-      isOpen = await thread.call('open')
-      return isOpen
-        ? { answer: (call) => thread.call('answer', call), close: () => thread.stop() }
-        : undefined
-    } finally {
-      if (!isOpen) await thread.stop()
-    }
   }
 }

@@ -44,9 +44,14 @@ export interface MemberPlace {
 /** The member whose service runs. */
 export interface ServiceInit extends MemberPlace {
   readonly host: MemberHost
+  /** Whether the agent of the member runs the service or is starting it. This program then only calls that service. */
+  readonly isRunByAgent?: (() => boolean) | undefined
   /** For a service on the thread of its caller: its link to the node, and its time. */
   readonly parts?: { readonly transport?: Transport; readonly time?: Clock & Timers }
 }
+
+/** The account that signs unless a request names another. */
+export const MAIN = 'main'
 
 /** Who has sent a request. */
 export interface Actor {

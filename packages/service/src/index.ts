@@ -1,5 +1,5 @@
 /**
- * The service of a member: payments, offers and documents by name. The web console and the commands run it.
+ * The service of a member: payments, offers and documents by name. The agent runs it, and the web console and the commands call it.
  * @module
  */
 export { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'

@@ -1,83 +1,148 @@
 /**
- * The part of the service that the agent of a member runs. It is no part of the public interface.
+ * The service as the agent of a member runs it. It is no part of the public interface.
  * @module
  */
+import { existsSync } from 'node:fs'
 import { every, type Logger, messageOf, type Startable, systemTimers } from '@bcos-ts/common'
-import { localTransport } from '@bcos-ts/sdk/internal'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'
-import { prepareMember, publishViewingKeys } from './business/new-assets.ts'
-import { Tidying } from './business/tidying.ts'
+import type { AnyCall, Greeting, RunningService } from './call.ts'
+import { fail } from './errors.ts'
 import type { ServiceInit } from './host.ts'
+import { shareService } from './open.ts'
+import { Service } from './service.ts'
+import { Upkeep } from './upkeep.ts'
 
-const PERIOD_MS = 2000
-/** Roles and labels change in group 1, without a block in the group that they concern. */
-const RECHECK_MS = 30_000
+const LOOK_MS = 500
+/** The pause after a failure doubles from the first of these times to the second. */
+const PAUSE_MS_MIN = 1000
+const PAUSE_MS_MAX = 16_000
 
-/** Opens the account of the member in each new asset, so that it can be paid while no console of it runs. It also tidies its accounts. */
-export function accountOpener(init: ServiceInit, logger: Logger): Startable {
-  const connection = new Connection(init, 'http')
-  const node = localTransport({ url: init.nodeUrl, getToken: localTokenOf(init.nodeFolder) })
-  const seen = new Map<
-    number,
-    {
-      height?: number
-      dueMs: number
-      problem?: string
-      tidying?: Tidying
-      readonly done: Set<string>
-    }
-  >()
-  const mayWrite = (number: number) => async () =>
-    (await connection.hostedGroups()).some((one) => one.number === number && one.mayWrite)
-  const tidy = async (number: number): Promise<void> => {
-    await seen
-      .get(number)
-      ?.tidying?.run(mayWrite(number))
-      .catch((error: unknown) =>
-        logger.warn(
-          `group ${number}: expired offers or income are not tidied yet: ${messageOf(error)}`,
-        ),
-      )
+/** Where the service of an agent reports. */
+export interface AgentServiceParts {
+  readonly logger: Logger
+  /** Gets the reason while the service does not open, and `undefined` when that has passed. */
+  readonly onProblem: (problem: string | undefined) => void
+}
+
+/** The service and the upkeep share a connection, and with it the keys and the queue of each account. */
+interface Session {
+  readonly connection: Connection
+  readonly upkeep: Upkeep
+  service?: Service
+  shared?: RunningService
+  failure?: Error
+}
+
+/**
+ * Opens the service as soon as the journal has a folder that no other process has locked, and again after a failure or a change
+ * of its files. The upkeep runs also without the service, so that others can pay a member that has never used it.
+ */
+export class AgentService implements Startable {
+  readonly #init: ServiceInit
+  readonly #parts: AgentServiceParts
+  #session: Session | undefined
+  #looking: Promise<void> | undefined
+  #cancel: (() => void) | undefined
+  #problem: string | undefined
+  #pauseMs = PAUSE_MS_MIN
+  #retryMs = -Infinity
+
+  constructor(init: ServiceInit, parts: AgentServiceParts) {
+    this.#init = init
+    this.#parts = parts
   }
-  const look = async (number: number): Promise<void> => {
-    const state = seen.get(number) ?? { dueMs: 0, done: new Set<string>() }
-    seen.set(number, state)
+
+  start(): void {
+    const look = (): void => {
+      this.#looking ??= this.#look().finally(() => (this.#looking = undefined))
+    }
+    look()
+    this.#cancel = every(systemTimers, LOOK_MS, look)
+  }
+
+  /** Unfinished operations continue at the next start. */
+  async stop(): Promise<void> {
+    this.#cancel?.()
+    await this.#looking
+    await this.#close()
+  }
+
+  get #hasJournal(): boolean {
+    return existsSync(memberPath(this.#init.folder, 'journal'))
+  }
+
+  async #look(): Promise<void> {
+    const session = (this.#session ??= this.#begin())
+    const { clock } = session.connection
     try {
-      const group = await connection.group(number)
-      state.tidying ??= new Tidying(group)
-      const isDue = group.clock.nowMs() >= state.dueMs
-      if (!isDue && (await group.client.getBlockNumber()) === state.height) return
-      const { indexedBlock } = await group.client.index.status()
-      // The members must be at least as new as the blocks.
-      connection.refresh()
-      await prepareMember(group, state.done, mayWrite(number))
-      await publishViewingKeys(group, state.done)
-      state.height = indexedBlock
-      state.dueMs = group.clock.nowMs() + RECHECK_MS
+      if (session.service !== undefined) await this.#check(session)
+      else if (!this.#hasJournal) this.#report(undefined)
+      else if (clock.nowMs() >= this.#retryMs) await this.#open(session)
     } catch (error) {
-      const problem = `group ${number}: accounts in new assets are not opened yet: ${messageOf(error)}`
-      const hasAnswered = state.height !== undefined || state.done.size > 0
-      if (problem !== state.problem && hasAnswered) logger.warn(problem)
-      state.problem = problem
+      this.#report(messageOf(error))
+      // A failure long after the last pause begins with a short pause again.
+      if (clock.nowMs() > this.#retryMs + PAUSE_MS_MAX) this.#pauseMs = PAUSE_MS_MIN
+      this.#retryMs = clock.nowMs() + this.#pauseMs
+      this.#pauseMs = Math.min(2 * this.#pauseMs, PAUSE_MS_MAX)
+      if (session.service !== undefined) await this.#close()
     }
   }
-  let running: Promise<void> | undefined
-  let cancel: (() => void) | undefined
-  const lookAtAll = async (): Promise<void> => {
-    // The agent reports a node that does not answer.
-    const groups: unknown = await node.request('getGroupList', []).catch(() => [])
-    for (const number of Array.isArray(groups) ? groups.map(Number) : [])
-      if (number > 1) await look(number).then(() => tidy(number))
-    running = undefined
+
+  #begin(): Session {
+    const connection = new Connection(this.#init, 'websocket')
+    const isOnlySigner = (): boolean => this.#session?.shared !== undefined || !this.#hasJournal
+    return { connection, upkeep: new Upkeep(connection, this.#parts.logger, isOnlySigner) }
   }
-  return {
-    start: () => {
-      cancel = every(systemTimers, PERIOD_MS, () => void (running ??= lookAtAll()))
-    },
-    stop: async () => {
-      cancel?.()
-      await Promise.all([connection.close(), node.close()])
-    },
+
+  async #open(session: Session): Promise<void> {
+    const { connection } = session
+    const withoutPin = connection.keys.fileWithoutPin()
+    // A command or a web console that has the PIN takes the service over.
+    if (withoutPin !== undefined)
+      fail(
+        'SERVICE_UNAVAILABLE',
+        `the agent lacks the PIN for ${withoutPin}. Add pin-source to the URI in that file, or start the agent with BCOS_TS_PIN`,
+      )
+    const service = await Service.open(connection, (error) => (session.failure = error))
+    if (service !== undefined) {
+      session.service = service
+      // A caller waits for the next service, in place of using one that has outdated files.
+      const answer = async (call: AnyCall): Promise<unknown> =>
+        call.name === 'greet' && !isCurrent(session)
+          ? ({ isReady: false } satisfies Greeting)
+          : service.answer(call)
+      const close = (): Promise<void> => service.close()
+      session.shared = await shareService(this.#init.folder, { answer, close })
+    }
+    this.#report(undefined)
+  }
+
+  async #check(session: Session): Promise<void> {
+    if (session.failure !== undefined) throw session.failure
+    const hasAddress = existsSync(memberPath(this.#init.folder, 'serviceAddress'))
+    if (hasAddress && isCurrent(session)) return
+    this.#parts.logger.info('The files of the service have changed, so it reads them again')
+    await this.#close()
+  }
+
+  async #close(): Promise<void> {
+    const session = this.#session
+    this.#session = undefined
+    session?.upkeep.stop()
+    await (session?.shared ?? session?.connection)?.close()
+  }
+
+  #report(problem: string | undefined): void {
+    if (problem === this.#problem) return
+    this.#problem = problem
+    this.#parts.onProblem(problem)
+    if (problem === undefined) this.#parts.logger.info('The service can run again')
+    else this.#parts.logger.warn(`The service does not run: ${problem}`)
   }
 }
+
+const isCurrent = ({ service, connection, failure }: Session): boolean =>
+  failure === undefined &&
+  service?.isInPlace === true &&
+  connection.keys.fileWithoutPin() === undefined

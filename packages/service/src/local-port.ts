@@ -1,78 +1,66 @@
 /**
  * One process at a time is the service of a folder. The other processes of its user reach it on a port of the loopback address.
+ * This module is their side, and `open.ts` has the other one.
  * @module
  */
-import { randomBytes } from 'node:crypto'
-import { readFileSync, rmSync } from 'node:fs'
-import { errorOf, messageOf, type PlainError, plainErrorOf, recordOf } from '@bcos-ts/common'
+import { readFileSync } from 'node:fs'
+import { errorOf, messageOf, type PlainError, recordOf } from '@bcos-ts/common'
 import { callLoopback } from '@bcos-ts/common/internal/loopback'
-import { serveLoopback } from '@bcos-ts/secure-link/internal'
-import { memberPath } from '@bcos-ts/shell/internal'
+import { memberPath } from '@bcos-ts/shell/internal/client'
 import type { AnyCall, RunningService } from './call.ts'
 import { ServiceError } from './errors.ts'
-import { writeDurably } from './store/files.ts'
 
-const BODY_BYTES_MAX = 2 ** 24
-
-/** Offers a service to other processes, until it is closed. */
-export async function shareService(
-  folder: string,
-  service: RunningService,
-): Promise<RunningService> {
-  const file = memberPath(folder, 'serviceAddress')
-  const token = `Bearer ${randomBytes(32).toString('hex')}`
-  try {
-    const listener = await serveLoopback({
-      authorization: token,
-      bodyBytesMax: BODY_BYTES_MAX,
-      refuse: (status) => ({ status, body: {} }),
-      answer: (text) =>
-        service.answer(JSON.parse(text)).then(
-          (result) => ({ status: 200, body: { result } }),
-          (error: unknown) => ({ status: 200, body: { error: plainErrorOf(error) } }),
-        ),
-    })
-    const close = async (): Promise<void> => {
-      rmSync(file, { force: true })
-      await listener.stop()
-      await service.close()
-    }
-    await Promise.resolve()
-      .then(() => writeDurably(file, JSON.stringify({ port: listener.port, token })))
-      .catch(async (error: unknown) => {
-        await listener.stop()
-        throw error
-      })
-    return { answer: (call) => service.answer(call), close }
-  } catch (error) {
-    await service.close()
-    throw error
-  }
+interface Answer {
+  readonly result?: unknown
+  readonly error?: PlainError
 }
 
-/** The service that another process runs. `onLost` is called before a call fails because that process does not answer. */
-export function remoteService(folder: string, onLost: () => void): RunningService {
-  const post = async (call: AnyCall): Promise<{ result?: unknown; error?: PlainError }> => {
-    const { port, token }: { port: number; token: string } = JSON.parse(
-      readFileSync(memberPath(folder, 'serviceAddress'), 'utf8'),
+/** The service of another process, if one answers now. `onLost` is called before a call fails because that process has not answered. */
+export async function findService(
+  folder: string,
+  onLost: () => void,
+): Promise<RunningService | undefined> {
+  let post: (call: AnyCall) => Promise<Answer>
+  let greeting: Answer
+  try {
+    post = posterOf(folder)
+    greeting = await post({ name: 'greet' })
+  } catch {
+    return undefined
+  }
+  if (recordOf(greeting.result)['isReady'] === false) return undefined
+  const isOlder = greeting.error !== undefined
+  const lost = (cause: unknown): never => {
+    onLost()
+    throw new ServiceError(
+      'SERVICE_UNAVAILABLE',
+      `another process is the service of ${folder}, and does not answer: ${messageOf(cause)}`,
     )
-    const target = { url: `http://127.0.0.1:${port}/`, authorization: token }
-    const { status, body } = await callLoopback(target, call)
-    if (status !== 200) throw new Error(`status ${status}`)
-    return recordOf(body)
   }
   return {
     close: async () => {},
     answer: async (call) => {
-      const { result, error } = await post(call).catch((cause: unknown) => {
-        onLost()
-        throw new ServiceError(
-          'SERVICE_UNAVAILABLE',
-          `another process is the service of ${folder}, and does not answer: ${messageOf(cause)}`,
-        )
-      })
+      const { result, error } = await post(isOlder ? await forOlder(call) : call).catch(lost)
       if (error === undefined) return result
       throw errorOf(error)
     },
   }
+}
+
+function posterOf(folder: string): (call: AnyCall) => Promise<Answer> {
+  const { port, token }: { port: number; token: string } = JSON.parse(
+    readFileSync(memberPath(folder, 'serviceAddress'), 'utf8'),
+  )
+  // The gateway repeats a call whose connection has ended.
+  const target = { url: `http://127.0.0.1:${port}/`, authorization: token, isKeptAlive: true }
+  return async (call) => {
+    const { status, body } = await callLoopback(target, call)
+    if (status !== 200) throw new Error(`status ${status}`)
+    return recordOf(body)
+  }
+}
+
+/** A service up to 0.3.0 checks no input. */
+async function forOlder(call: AnyCall): Promise<AnyCall> {
+  return 'isUnchecked' in call ? (await import('./api/checked-call.ts')).checkedCall(call) : call
 }

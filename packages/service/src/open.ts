@@ -1,13 +1,73 @@
+/**
+ * Runs the service on this thread, and offers it to the other processes of its user.
+ * @module
+ */
+import { randomBytes } from 'node:crypto'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { plainErrorOf } from '@bcos-ts/common'
+import { serveLoopback } from '@bcos-ts/secure-link/internal'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { Connection } from './business/connection.ts'
 import type { RunningService } from './call.ts'
 import type { ServiceInit } from './host.ts'
-import { shareService } from './local-port.ts'
 import { Service } from './service.ts'
+import { writeDurably } from './store/files.ts'
 
-/** Runs the service on this thread. `undefined` while another process runs it. */
+const BODY_BYTES_MAX = 2 ** 24
+
+/** For a program that takes the service over. `undefined` while another process runs it. After `onFailure`, close it. */
 export async function openHere(
   init: ServiceInit,
   onFailure: () => void,
 ): Promise<RunningService | undefined> {
-  const service = await Service.open(init, onFailure)
-  return service && shareService(init.folder, service)
+  const connection = new Connection(init, 'websocket')
+  let shared: RunningService | undefined
+  try {
+    const service = await Service.open(connection, onFailure)
+    shared = service && (await shareService(init.folder, service))
+    return shared
+  } finally {
+    if (shared === undefined) await connection.close()
+  }
+}
+
+/** Offers a service on the loopback port, until it is closed. After an error, the service is closed. */
+export async function shareService(
+  folder: string,
+  service: RunningService,
+): Promise<RunningService> {
+  const file = memberPath(folder, 'serviceAddress')
+  const token = `Bearer ${randomBytes(32).toString('hex')}`
+  try {
+    const listener = await serveLoopback({
+      authorization: token,
+      bodyBytesMax: BODY_BYTES_MAX,
+      refuse: (status) => ({ status, body: {} }),
+      answer: (text) =>
+        service.answer(JSON.parse(text)).then(
+          (result) => ({ status: 200, body: { result } }),
+          (error: unknown) => ({ status: 200, body: { error: plainErrorOf(error) } }),
+        ),
+    })
+    const address = JSON.stringify({ port: listener.port, token })
+    const close = async (): Promise<void> => {
+      try {
+        // After the journal was moved away, the file can be that of another process.
+        if (existsSync(file) && readFileSync(file, 'utf8') === address) rmSync(file)
+      } finally {
+        await listener.stop()
+        await service.close()
+      }
+    }
+    await Promise.resolve()
+      .then(() => writeDurably(file, address))
+      .catch(async (error: unknown) => {
+        await listener.stop()
+        throw error
+      })
+    return { answer: (call) => service.answer(call), close }
+  } catch (error) {
+    await service.close()
+    throw error
+  }
 }

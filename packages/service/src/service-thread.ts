@@ -1,5 +1,5 @@
 /**
- * The thread on which a web console runs the service, so that no proof delays its pages.
+ * The thread on which a web console runs the service while no agent does, so that no proof delays its pages.
  * @module
  */
 import type { WorkerChannel } from '@bcos-ts/common'

@@ -1,16 +1,17 @@
 /**
- * The service of one member. It answers checked calls, on whichever thread it runs.
+ * The service of one member. It answers calls, in whichever process it runs.
  * @module
  */
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { memberPath } from '@bcos-ts/shell/internal'
+import { checkedCall } from './api/checked-call.ts'
 import { ROUTES, WAIT_SECONDS } from './api/routes.ts'
 import type { Api, Kind, Operation, RouteName } from './api/types.ts'
 import type { Scope } from './business/action.ts'
 import { auditedAsset, listAssets, listBalances } from './business/balances.ts'
-import { Connection } from './business/connection.ts'
+import type { Connection } from './business/connection.ts'
 import { query } from './business/contracts.ts'
 import { findDocument, listDocuments, shownDocument } from './business/documents.ts'
 import { Freshness } from './business/freshness.ts'
@@ -19,10 +20,10 @@ import { listOffers } from './business/offers.ts'
 import { getEvidence, listPayments } from './business/payments.ts'
 import { listRedemptions } from './business/redemptions.ts'
 import { Cache } from './cache.ts'
-import type { AnyCall, ListQuery, ServiceCall, Vote } from './call.ts'
+import type { AnyCall, Greeting, ListQuery, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
 import { fail, ServiceError } from './errors.ts'
-import type { Actor, ServiceInit } from './host.ts'
+import type { Actor } from './host.ts'
 import { getReceivable, listReceivables } from './invoices/lists.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
@@ -32,7 +33,7 @@ import { OperationStore } from './operations/operation-store.ts'
 import { type CheckedSubmission, Operations } from './operations/operations.ts'
 import { isKind } from './operations/record.ts'
 import { getStatement } from './statements/statement.ts'
-import { makePrivateFolder } from './store/files.ts'
+import { makePrivateFolder, stampOf } from './store/files.ts'
 import { below, Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
 
@@ -159,7 +160,7 @@ const HANDLERS: Handlers = {
 }
 
 function handle(name: keyof Handlers, context: GroupContext, call: ServiceCall): Promise<unknown> {
-  // The gateway has checked the input with the schemas of this route.
+  // The input has passed the schemas of this route.
   const run = async (): Promise<unknown> =>
     Reflect.apply(HANDLERS[name], undefined, [context, call.input, call])
   return ROUTES[name].right === 'read' && !ALWAYS_CURRENT.has(name)
@@ -175,6 +176,7 @@ export class Service {
   readonly #guards: Guards
   readonly #contexts: Cache<GroupContext>
   readonly #opened: GroupContext[] = []
+  readonly #secretStamp: string
   #isClosed = false
 
   private constructor(journal: Journal, connection: Connection, settings: Settings, marks: Marks) {
@@ -182,18 +184,19 @@ export class Service {
     this.#connection = connection
     this.#settings = settings
     this.#marks = marks
+    this.#secretStamp = stampOf(memberPath(connection.init.folder, 'serviceSecret'))
     this.#guards = new Guards(connection, settings, marks)
     this.#contexts = new Cache(connection.clock, Infinity)
   }
 
-  /** `undefined` while another process is the service of this folder. After `onFailure`, close it and open it again. */
+  /** `undefined` while another process is the service of this folder. After `onFailure`, close it and open a new one. Its `close` ends the connection. */
   static async open(
-    init: ServiceInit,
+    connection: Connection,
     onFailure: (error: Error) => void,
   ): Promise<Service | undefined> {
+    const { init } = connection
     const journal = await Journal.open(memberPath(init.folder, 'journal'), onFailure)
     if (journal === undefined) return undefined
-    const connection = new Connection(init, 'websocket')
     try {
       // An older journal has the running sums of hidden amounts without encryption.
       await journal.erase(below('sums/'))
@@ -212,7 +215,7 @@ export class Service {
       await service.#resume()
       return service
     } catch (error) {
-      await Promise.all([connection.close(), journal.close()])
+      await journal.close()
       throw error
     }
   }
@@ -225,12 +228,31 @@ export class Service {
     await this.#journal.close()
   }
 
-  answer(call: AnyCall): Promise<unknown> {
+  /** False after somebody has moved, removed or changed the journal, the secret or the settings. Only a new service reads them again. */
+  get isInPlace(): boolean {
+    const secret = memberPath(this.#connection.init.folder, 'serviceSecret')
+    return (
+      this.#journal.isInPlace && this.#settings.isInPlace && stampOf(secret) === this.#secretStamp
+    )
+  }
+
+  async answer(call: AnyCall): Promise<unknown> {
+    if (call.name === 'greet') return this.#greet()
     if (call.name === 'requestVote') return this.#requestVote(call.vote, call.actor)
     if (call.name === 'findListed') return this.#findListed(call.group, call.query)
     return call.name === 'takeOverGuards'
       ? this.#guards.takeOver(call.guards)
-      : this.#answerRoute(call)
+      : this.#answerRoute(call.isUnchecked ? checkedCall(call) : call)
+  }
+
+  /** A command must see what the command before it has changed, so the service forgets what it has read a moment ago. */
+  #greet(): Greeting {
+    this.#connection.refresh()
+    for (const { group, names } of this.#opened) {
+      group.refresh()
+      names.refresh()
+    }
+    return { isReady: true }
   }
 
   async #findListed(number: number, wanted: ListQuery): Promise<unknown> {
@@ -317,8 +339,9 @@ export class Service {
   }
 
   #dropUpload({ store, operations }: GroupContext, { upload, key = '' }: ServiceCall): void {
-    if (upload === undefined || store.get(operations.idOf(key))?.payload?.upload === upload.file)
-      return
+    // The caller repeats its call with the next service.
+    if (upload === undefined || this.#isClosed) return
+    if (store.get(operations.idOf(key))?.payload?.upload === upload.file) return
     rmSync(upload.file, { force: true })
   }
 

@@ -1,27 +1,12 @@
 import { readFile, writeFile } from 'node:fs/promises'
-import { messageOf, textOfFile } from '@bcos-ts/common'
+import { textOfFile } from '@bcos-ts/common'
 import { createFile } from '@bcos-ts/common/internal/files'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import { OutputExistsError, UnreadableFileError, UnwritableFileError } from './errors.ts'
-import { systemCodeOf } from './system-code.ts'
+import { systemCodeOf, systemReasonOf } from './system-code.ts'
 
 /** Maximum size, far above that of keys, certificates and host lists. */
 const FILE_BYTES_MAX = 4 * 1024 * 1024
-
-const REASONS: Readonly<Record<string, string>> = {
-  EACCES: 'permission denied',
-  EISDIR: 'it is a folder',
-  ENOENT: 'the file or folder does not exist',
-  ENOSPC: 'the disk is full',
-  ENOTDIR: 'a part of its path is not a folder',
-  EPERM: 'permission denied',
-  EROFS: 'the disk is read-only',
-}
-
-/** Readable reason of a system error. */
-export function systemReasonOf(error: unknown): string {
-  return REASONS[systemCodeOf(error) ?? ''] ?? messageOf(error)
-}
 
 /** For `catch`: throws a system error as `CLI_FILE_UNWRITABLE`. */
 export function unwritable(file: string): (error: unknown) => never {

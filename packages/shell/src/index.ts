@@ -35,13 +35,13 @@ export {
   UnwritableFileError,
   UsageError,
 } from './errors.ts'
-export { readBytes, readPemText, readText, systemReasonOf, writeJson, writeNew } from './files.ts'
+export { readBytes, readPemText, readText, writeJson, writeNew } from './files.ts'
 export { keyOfFile, nodeIdOfFile, openAccountFile, readAccount } from './key-material.ts'
 export { managingWebSocket, nodeTransport } from './node-transport.ts'
 export { existingPassword, newPassword } from './password.ts'
 export { reportError } from './report-error.ts'
 export { readSdkFiles } from './sdk-files.ts'
-export { systemCodeOf } from './system-code.ts'
+export { systemCodeOf, systemReasonOf } from './system-code.ts'
 export { fieldsOf, tableOf } from './table.ts'
 export {
   type InputStream,

@@ -16,8 +16,7 @@ import {
   type Stats,
 } from 'node:fs'
 import { join } from 'node:path'
-import { systemReasonOf } from './files.ts'
-import { systemCodeOf } from './system-code.ts'
+import { systemCodeOf, systemReasonOf } from './system-code.ts'
 
 type Owner = Pick<Stats, 'uid' | 'gid'>
 

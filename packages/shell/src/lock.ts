@@ -5,8 +5,7 @@
 import { readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { every, sleep, systemClock, systemTimers } from '@bcos-ts/common'
 import { UnwritableFileError } from './errors.ts'
-import { systemReasonOf } from './files.ts'
-import { systemCodeOf } from './system-code.ts'
+import { systemCodeOf, systemReasonOf } from './system-code.ts'
 
 const POLL_MS = 50
 const TOUCH_MS = 5000

@@ -32,6 +32,7 @@ export const MEMBER_FOLDER = {
   nodeKeyCopy: { path: 'agent/node-key.copy', kind: 'key', mode: 0o600 },
   control: { path: 'agent/control.json', kind: 'derived', mode: 0o600 },
   agentPid: { path: 'agent/agent.pid', kind: 'derived' },
+  serviceStatus: { path: 'agent/service.status', kind: 'derived', mode: 0o644 },
   unfinishedRecovery: { path: 'agent/recovering', kind: 'derived', mode: 0o644 },
 
   backupSettings: { path: 'agent/backup.json', kind: 'setting', mode: 0o600 },

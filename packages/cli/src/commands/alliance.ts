@@ -1,4 +1,4 @@
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import {
   type Approvals,
   decodeInvitation,
@@ -9,7 +9,7 @@ import {
 import { invitePartner, invitePartners, partnersOf } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import type { OrganisationRequest } from '@bcos-ts/provision'
-import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
+import { serviceInitOf, ServiceProcess } from '@bcos-ts/provision/internal/organisation'
 import {
   type AllianceSettings,
   connectAgent,
@@ -19,6 +19,7 @@ import {
   readSettings,
 } from '@bcos-ts/provision/organisation'
 import { EXIT_OK, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
+import { runInBackground } from '../background.ts'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import {
@@ -342,24 +343,24 @@ function addAgent({ alliance, terminal, clock }: Parts): void {
     .command('agent', { hidden: true })
     .argument('<settings>', 'settings.json in the folder of the agent')
     .action(async (settings: string) => {
-      // Continues after the end of the terminal, because Node.js resets the effect of nohup.
-      process.on('SIGHUP', () => {})
+      runInBackground()
+      const folder = dirname(dirname(resolve(settings)))
       const logger = printLogger(terminal, clock)
       const { runAgent } = await import('@bcos-ts/provision')
-      const { accountOpener } = await import('@bcos-ts/service/internal/agent')
       const { repeatChecks } = await import('./alliance/repeat-checks.ts')
       for (let isReplaced = true; isReplaced;) {
         const replaced = new AbortController()
         const onReplaced = (): void => replaced.abort()
-        const agent = await runAgent(dirname(dirname(settings)), { clock, logger, onReplaced })
-        const service = serviceInitOf(dirname(dirname(settings)))
-        const opener = service && accountOpener(service, logger)
-        await opener?.start()
-        const endChecks = repeatChecks(dirname(dirname(settings)), logger)
+        const agent = await runAgent(folder, { clock, logger, onReplaced })
+        const words = [MAIN_FILE, 'run-service', folder, String(process.pid)]
+        const service = serviceInitOf(folder) && new ServiceProcess(folder, words, logger)
+        service?.start()
+        const endChecks = repeatChecks(folder, logger)
         await stopSignal(replaced.signal)
         isReplaced = replaced.signal.aborted
         endChecks()
-        await Promise.all([opener?.stop(), agent.stop()])
+        await service?.stop()
+        await agent.stop()
       }
     })
 }

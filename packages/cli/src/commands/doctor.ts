@@ -23,7 +23,7 @@ import {
 } from '@bcos-ts/shell'
 import { Option } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
-import { organisationOf } from '../member-options.ts'
+import { organisationOf } from '../organisation-of.ts'
 import type { CommandContext } from './context.ts'
 
 interface DoctorOptions {

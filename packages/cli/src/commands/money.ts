@@ -1,4 +1,4 @@
-import { UsageError, wholeNumber } from '@bcos-ts/shell'
+import { UsageError, wholeNumber } from '@bcos-ts/shell/internal/client'
 import {
   atDesk,
   type DeskFlags,

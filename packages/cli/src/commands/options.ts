@@ -2,7 +2,7 @@
  * Readers of options that several commands have.
  * @module
  */
-import { parseCount, wholeNumber } from '@bcos-ts/shell'
+import { parseCount, wholeNumber } from '@bcos-ts/shell/internal/client'
 
 const PORT_MAX = 65_535
 const DAYS_MAX = 365_000

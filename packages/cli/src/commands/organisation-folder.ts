@@ -1,6 +1,6 @@
-import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
-import { UsageError } from '@bcos-ts/shell'
-import { organisationOf } from '../member-options.ts'
+import { FOLDER_DEFAULT } from '@bcos-ts/provision/internal/service'
+import { UsageError } from '@bcos-ts/shell/internal/client'
+import { organisationOf } from '../organisation-of.ts'
 
 /** The argument of the commands that work only for an organisation. */
 export const ORGANISATION_FOLDER: readonly [name: string, description: string, fallback: string] = [

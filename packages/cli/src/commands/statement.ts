@@ -1,4 +1,4 @@
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal/client'
 import { Option } from 'commander'
 import { atDesk, type DeskFlags, reading } from './business/desk.ts'
 import type { CommandContext } from './context.ts'

@@ -12,7 +12,7 @@ import {
   TokenFolder,
 } from '@bcos-ts/rpc/internal'
 import { tableOf, type Terminal, UsageError, utcTime, wholeNumber } from '@bcos-ts/shell'
-import { organisationOf } from '../member-options.ts'
+import { organisationOf } from '../organisation-of.ts'
 import type { CommandContext } from './context.ts'
 
 interface CreateOptions {

@@ -1,6 +1,6 @@
 import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import type { InvoiceFlags } from '@bcos-ts/service/internal'
-import { wholeNumber } from '@bcos-ts/shell'
+import { wholeNumber } from '@bcos-ts/shell/internal/client'
 import type { Command } from 'commander'
 import {
   atDesk,

@@ -37,7 +37,7 @@ import {
   type WebRole,
 } from '@bcos-ts/web'
 import { type Command, Option } from 'commander'
-import { organisationOf } from '../member-options.ts'
+import { organisationOf } from '../organisation-of.ts'
 import { keepRelease } from '../own-program.ts'
 import { stopSignal } from '../stop-signal.ts'
 import { memberBackupsOf } from './alliance/backups.ts'

@@ -1,8 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs'
 import type { AllianceView } from '@bcos-ts/alliance'
 import { isBcosError, sleep, systemTimers, type Timers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
-import { memberPath } from '@bcos-ts/shell/internal'
+import { hasAgentProcess } from './agent-status.ts'
 import { connectAgent } from './connect-agent.ts'
 
 const POLL_MS = 200
@@ -35,16 +34,4 @@ async function runsAgent(folder: string, timers: Timers): Promise<boolean> {
   if (hasAgentProcess(folder)) return true
   await sleep(timers, POLL_MS)
   return hasAgentProcess(folder)
-}
-
-function hasAgentProcess(folder: string): boolean {
-  try {
-    const pid = Number(readFileSync(memberPath(folder, 'agentPid'), 'utf8'))
-    // After a restart of the machine, the id may belong to another process.
-    if (existsSync('/proc/self'))
-      return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('settings.json')
-    return pid > 0 && process.kill(pid, 0)
-  } catch {
-    return false
-  }
 }

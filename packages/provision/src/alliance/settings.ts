@@ -2,8 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Approvals, Protection } from '@bcos-ts/alliance'
 import { messageOf, textOfFile } from '@bcos-ts/common'
-import { UnreadableFileError } from '@bcos-ts/shell'
-import { memberPath } from '@bcos-ts/shell/internal'
+import { memberPath, UnreadableFileError } from '@bcos-ts/shell/internal/client'
 import type { Ports } from '../build-chain/host-list.ts'
 
 /** Ports of an organisation. */

@@ -14,7 +14,8 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import type { Client } from '../client/client.ts'
 import { everyItem } from '../client/index-queries.ts'
-import { formatAmount, type TokenDetails, tokenDetails } from '../contract/token.ts'
+import { formatAmount } from '../contract/amounts.ts'
+import { type TokenDetails, tokenDetails } from '../contract/token.ts'
 import { InvalidQuestionError } from './errors.ts'
 import { hasLimits, type Question, transferFilter } from './question.ts'
 

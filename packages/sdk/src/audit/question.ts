@@ -8,7 +8,7 @@ import type {
   TransactionFilter,
   TransferFilter,
 } from '@bcos-ts/protocol/ports'
-import { parseAmount } from '../contract/token.ts'
+import { parseAmount } from '../contract/amounts.ts'
 import { InvalidQuestionError } from './errors.ts'
 
 const UINT_MAX = 2n ** 256n - 1n

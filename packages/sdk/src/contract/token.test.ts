@@ -3,7 +3,8 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { expect, it } from 'vitest'
 import { Client } from '../client/client.ts'
-import { formatAmount, parseAmount, tokenDetails } from './token.ts'
+import { formatAmount, parseAmount } from './amounts.ts'
+import { tokenDetails } from './token.ts'
 
 it('writes and reads amounts without rounding', () => {
   expect([formatAmount(1_500_000n, 6), formatAmount('-5', 2), formatAmount(70n, 0)]).toEqual([

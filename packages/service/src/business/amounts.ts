@@ -1,4 +1,4 @@
-import { formatAmount, parseAmount } from '@bcos-ts/sdk'
+import { formatAmount, parseAmount } from '@bcos-ts/sdk/internal/text'
 import { fail } from '../errors.ts'
 
 interface Unit {

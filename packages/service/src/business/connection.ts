@@ -57,6 +57,12 @@ export class Connection {
     return this.#hosted.get('', () => this.init.host.groups())
   }
 
+  /** The numbers of the groups that the node runs. */
+  async groupsOfNode(): Promise<readonly number[]> {
+    const groups: unknown = await this.#transport.request('getGroupList', [])
+    return Array.isArray(groups) ? groups.map(Number) : []
+  }
+
   /** The next answers come from the agent. */
   refresh(): void {
     this.#members.forget('')

@@ -1,4 +1,4 @@
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { HostedGroup } from '../host.ts'
 
 /** The group with this name or number. Of several with one name, it is the newest. */

@@ -7,7 +7,7 @@ import { bareHex, type Clock, concatBytes, isBcosError, toHex } from '@bcos-ts/c
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
 import { HIDDEN_ASSET_ADDRESS, HiddenWallet, type HiddenWalletInit } from '@bcos-ts/privacy'
-import { readAccount } from '@bcos-ts/privacy/internal'
+import { PaymentQueue, PENDING_PAYMENTS_MAX, readAccount } from '@bcos-ts/privacy/internal'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import {
   acceptOwner,
@@ -72,6 +72,7 @@ export class Group {
   readonly #around: Surroundings
   readonly #accounts: Cache<SigningAccount>
   readonly #registered: Cache<void>
+  readonly #queues = new Map<string, PaymentQueue>()
 
   constructor(around: Surroundings, client: Client, suite: CryptoSuite) {
     this.#around = around
@@ -105,6 +106,27 @@ export class Group {
   /** Whole milliseconds since 1970. */
   nowMs(): number {
     return Math.floor(this.#around.timeOfDay.nowMs())
+  }
+
+  /** The next keys and names come from the chain. */
+  refresh(): void {
+    this.#accounts.clear()
+    this.parties.forget()
+  }
+
+  /** The queue in which an account does its work, because a proof needs the last balance. Documents wait in a lane of their own. */
+  queueOf(name: string, lane: 'money' | 'documents' = 'money'): PaymentQueue {
+    const key = `${lane} ${name}`
+    const queue = this.#queues.get(key) ?? new PaymentQueue(PENDING_PAYMENTS_MAX)
+    this.#queues.set(key, queue)
+    return queue
+  }
+
+  /** Does work that is no operation in the queue of an account. */
+  inTurn<T>(name: string, work: () => Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      void this.queueOf(name).add({ runAlone: () => work().then(resolve, reject) })
+    })
   }
 
   /** The accounts that have a key. */
@@ -289,7 +311,7 @@ export class Group {
       return viewingKey
     } catch (error) {
       if (!isBcosError(error, 'SDK_TRANSACTION_FAILED')) throw error
-      // The agent, the service and commands all open accounts, and another of them may have been first.
+      // The console or a program of 0.3.0 may have been first.
       return (await this.viewingKey(asset, account.address)) ?? Promise.reject(error)
     }
   }

@@ -53,6 +53,12 @@ export class Names {
     this.#paid = new Cache(group.clock, VALID_MS)
   }
 
+  /** The next answers come from the chain. */
+  refresh(): void {
+    this.#assets.clear()
+    this.#paid.clear()
+  }
+
   /** Throws `SERVICE_NOT_FOUND`, also for a name with several meanings. */
   asset(text: string): Promise<KnownAsset> {
     return this.#assets.get(`named ${text}`, async () => this.#describe(await this.#meaning(text)))

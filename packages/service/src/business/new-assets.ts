@@ -70,7 +70,7 @@ export async function prepareMember(
   if (done.has('') ? waiting.length === 0 : assets.length === 0 && !(await hasBusiness(group)))
     return
   if (!(await mayWrite()) || (await keepsKeysElsewhere(group))) return
-  const account = await group.writer(MAIN)
+  const account = await group.inTurn(MAIN, () => group.writer(MAIN))
   // The agent leaves the label out while group 1 has no quorum.
   if (await group.parties.hasLabel(`0x${account.address}`)) done.add('')
   await openIn(group, waiting, account, done)
@@ -90,7 +90,7 @@ async function openIn(
     try {
       // An account that the console has opened can be paid, also if the service lacks its viewing key.
       if ((await readAccount(group.hidden, id, account.address).catch(unlessRefused)) === undefined)
-        await group.open(id, account)
+        await group.inTurn(MAIN, () => group.open(id, account))
       done.add(id)
       refusals.delete(id)
     } catch (error) {
@@ -118,7 +118,8 @@ export async function publishViewingKeys(group: Group, done: Set<string>): Promi
       (await group.keys.isInHardware(address, group.suite)) &&
       (await issuerOf(group, publicEntry)) !== undefined &&
       (await hiddenAssetsOf(group, address)).size === 0
-    if (isNeeded) await group.open(publicEntry, account).catch(unlessOutage)
+    if (isNeeded)
+      await group.inTurn(name, () => group.open(publicEntry, account)).catch(unlessOutage)
     done.add(`key of ${name}`)
   }
 }

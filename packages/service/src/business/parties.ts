@@ -31,9 +31,7 @@ export const isAddress = (text: string): boolean => ADDRESS.test(text)
 /** The name of its member, or its address if no member has chosen it. */
 export const memberOf = ({ name }: Party): string => name.split('/')[0] ?? ''
 
-/** For a sentence or a table. */
-export const partyText = ({ name, registeredBy }: Party): string =>
-  registeredBy === undefined ? name : `${name} (an unnamed key, registered by ${registeredBy})`
+export { partyText } from './party-text.ts'
 
 export class Parties {
   readonly #directory: Directory
@@ -57,6 +55,11 @@ export class Parties {
   /** The next answers come from the agent. */
   refresh(): void {
     this.#directory.refresh()
+  }
+
+  /** The next names and rights come from the chain. */
+  forget(): void {
+    for (const cache of [this.#usual, this.#resolved, this.#rights]) cache.clear()
   }
 
   async self(): Promise<NamedMember> {

@@ -1,23 +1,39 @@
 /**
- * What the agent does for hidden accounts that make no payment: it releases their expired offers, and collects their income.
+ * Tidies hidden accounts: it releases their expired offers, collects their income, and declines the offers that they cannot accept any more.
  * @module
  */
-import { HIDDEN_ASSET_ADDRESS, HiddenWallet } from '@bcos-ts/privacy'
-import { PENDING_PAYMENTS_MAX, readAccount, releaseEndedOffers } from '@bcos-ts/privacy/internal'
+import { HIDDEN_ASSET_ADDRESS, HiddenWallet, releaseHiddenOffer } from '@bcos-ts/privacy'
+import {
+  offerStateAt,
+  PENDING_PAYMENTS_MAX,
+  readAccount,
+  readOffer,
+  releaseEndedOffers,
+  type StoredOffer,
+} from '@bcos-ts/privacy/internal'
 import type { SigningAccount } from '@bcos-ts/sdk'
 import { unlessRefused } from '../errors.ts'
+import { subjectOf } from '../invoices/deliveries.ts'
 import { hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
+import { madeOffers, receivedOffers } from './open-offers.ts'
 
 /** A refusal can cost a transaction, so the pause after one doubles up to the second of these times. */
-const [PERIOD_MS, PAUSE_MS_MAX] = [60_000, 86_400_000]
+const PERIOD_MS = 60_000
+const PAUSE_MS_MAX = 86_400_000
 /** The clock of a leader can be behind that of this member. */
 const CLOCK_MARGIN_MS = 30_000
+const DECLINED_AT_ONCE = 50
+
+/** One account in one hidden asset. */
+interface HeldAsset {
+  readonly name: string
+  readonly account: SigningAccount
+  readonly asset: string
+}
 
 export class Tidying {
   readonly #group: Group
-  /** By account and asset: how often the balance had changed at the last look. */
-  readonly #counters = new Map<string, bigint>()
   readonly #refusals = new Map<string, { readonly atMs: number; readonly pauseMs: number }>()
   #lastMs: number
 
@@ -27,20 +43,20 @@ export class Tidying {
   }
 
   /** It works once a minute. One refusal stops no other account, and is thrown at the end. */
-  async run(mayWrite: () => Promise<boolean>): Promise<void> {
+  async run(mayWrite: () => Promise<boolean>, isOnlySigner: () => boolean): Promise<void> {
     const group = this.#group
     const nowMs = group.clock.nowMs()
     if (nowMs < this.#lastMs + PERIOD_MS) return
     this.#lastMs = nowMs
     if (group.accountNames().length === 0 || !(await mayWrite())) return
     const errors: unknown[] = []
-    for (const [, account] of await group.accounts()) {
+    for (const [name, account] of await group.accounts()) {
       for (const asset of await hiddenAssetsOf(group, account.address)) {
         const key = `${account.address} ${asset}`
         const { atMs = -Infinity, pauseMs = PERIOD_MS } = this.#refusals.get(key) ?? {}
         if (nowMs < atMs + pauseMs) continue
         this.#refusals.delete(key)
-        await this.#tidy(key, account, asset).catch((error: unknown) => {
+        await this.#tidy({ name, account, asset }, isOnlySigner).catch((error: unknown) => {
           this.#refusals.set(key, { atMs: nowMs, pauseMs: Math.min(2 * pauseMs, PAUSE_MS_MAX) })
           errors.push(error)
         })
@@ -49,17 +65,57 @@ export class Tidying {
     if (errors.length > 0) throw errors[0]
   }
 
-  async #tidy(key: string, account: SigningAccount, asset: string): Promise<void> {
+  /** It reads beside the queue of the account, so that it delays no payment unless there is something to do. */
+  async #tidy(held: HeldAsset, isOnlySigner: () => boolean): Promise<void> {
     const group = this.#group
+    const { name, account, asset } = held
     const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
     const found = await readAccount(group.hidden, asset, account.address).catch(unlessRefused)
     if (found === undefined) return
-    await releaseEndedOffers(contract, asset, group.nowMs() - CLOCK_MARGIN_MS)
-    // Collecting would spoil the proof of a payment that is on its way. An account that pays collects by itself.
-    const isIdle = this.#counters.get(key) === found.counter
-    this.#counters.set(key, found.counter)
-    if (!isIdle || found.payments < PENDING_PAYMENTS_MAX) return
+    const endMs = group.nowMs() - CLOCK_MARGIN_MS
+    const made = await madeOffers(group, asset, account.address)
+    if (made.some(({ offer }) => offerStateAt(offer, endMs) !== 'open'))
+      await group.inTurn(name, () => releaseEndedOffers(contract, asset, endMs))
+    // The queue of this process cannot protect the proof of a payment that another process has sent.
+    if (found.payments >= PENDING_PAYMENTS_MAX && isOnlySigner())
+      await group.inTurn(name, () => this.#collect(held))
+    await this.#declinePointless(held)
+  }
+
+  async #collect({ account, asset }: HeldAsset): Promise<void> {
+    const group = this.#group
+    // A payment that was ahead in the queue may have collected.
+    const { payments } = await readAccount(group.hidden, asset, account.address)
+    if (payments < PENDING_PAYMENTS_MAX) return
+    const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
     const viewingKey = await group.open(asset, account)
     await new HiddenWallet({ contract, asset, viewingKey }).collect()
+  }
+
+  /** Until an offer expires, only its receiver can free its money. */
+  async #declinePointless({ name, account, asset }: HeldAsset): Promise<void> {
+    const group = this.#group
+    const ids: string[] = []
+    for (const stored of await receivedOffers(group, asset, account.address))
+      if (await this.#isPointless(stored)) ids.push(stored.offer.id)
+    const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
+    const decline = (id: string) =>
+      releaseHiddenOffer(contract, id).catch(async (error: unknown) => {
+        // The offer may have ended in another way since it was read.
+        if ((await readOffer(group.hidden, id)).offer.state === 'open') throw error
+      })
+    for (let start = 0; start < ids.length; start += DECLINED_AT_ONCE) {
+      const some = ids.slice(start, start + DECLINED_AT_ONCE)
+      await group.inTurn(name, () => Promise.all(some.map(decline)))
+    }
+  }
+
+  /** Whether the offer is for an invoice that has ended, or that belongs to another member. */
+  async #isPointless(stored: StoredOffer): Promise<boolean> {
+    const { claim } = (await subjectOf(this.#group, stored)) ?? {}
+    if (claim === undefined) return false
+    if (claim.ending !== undefined) return true
+    if (claim.owner === stored.offer.to) return false
+    return !(await this.#group.parties.ownAddresses()).includes(claim.owner)
   }
 }

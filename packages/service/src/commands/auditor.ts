@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { memberPath } from '@bcos-ts/shell/internal'
+import { memberPath } from '@bcos-ts/shell/internal/client'
 import { fail } from '../errors.ts'
 import { createDurably } from '../store/files.ts'
 import { type Desk, safe } from './desk.ts'

@@ -3,14 +3,14 @@
  * @module
  */
 import type { Clock, Timers } from '@bcos-ts/common'
-import { foldedName } from '@bcos-ts/sdk/audit'
-import { tableOf, type Terminal, UsageError, utcTime } from '@bcos-ts/shell'
+import { foldedName } from '@bcos-ts/sdk/internal/text'
+import { tableOf, type Terminal, UsageError, utcTime } from '@bcos-ts/shell/internal/client'
 import type { Page, Party } from '../api/types.ts'
 import { findGroup } from '../business/group-names.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 import type { ServiceClient } from '../client.ts'
 import { fail } from '../errors.ts'
-import { MAIN } from '../store/keys.ts'
+import { MAIN } from '../host.ts'
 
 const PAGE_MAX = 200
 /** Besides control characters, these break a line, turn text around, or cannot be seen. */

@@ -12,9 +12,9 @@ import {
   UnreadableFileError,
   UnwritableFileError,
   UsageError,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal/client'
 import type { Operation } from '../api/types.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 import { OWNER_ONLY } from '../store/files.ts'
 import {
   counted,

@@ -2,12 +2,10 @@
  * The commands for invoices, from their sending to their end.
  * @module
  */
-import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell'
-import type { z } from 'zod'
-import { dueDate, invoiceNumber } from '../api/fields.ts'
+import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell/internal/client'
 import type { Operation, Receivable } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 import { owedText, termsText } from '../invoices/terms-text.ts'
 import { type Desk, partyName, readPages, safe, sayIssuers, showList, signerOf } from './desk.ts'
 import { prepareDocument, saveDocument, sentText } from './documents.ts'
@@ -33,7 +31,9 @@ export type InvoiceFlags = Pick<TypedMoney, 'decimalMark'> & {
 export const receivableOf = ({ client, group }: Desk, receivable: number): Promise<Receivable> =>
   client.call('getReceivable', { group, receivable })
 
-function typed(flag: string, form: z.ZodType<string>, text = ''): string {
+/** Only a command with such an option loads the schemas. */
+async function typed(flag: string, field: 'invoiceNumber' | 'dueDate', text = ''): Promise<string> {
+  const form = (await import('../api/fields.ts'))[field]
   const { data, error } = form.safeParse(text.normalize('NFKC').trim())
   if (error === undefined) return data
   throw new UsageError(flag, error.issues[0]?.message ?? error.message)
@@ -52,8 +52,8 @@ async function typedTerms(desk: Desk, flags: InvoiceFlags) {
   if (missing.length > 0)
     throw new UsageError(`--${missing[0]}`, 'give all of --number, --amount, --asset and --due')
   return {
-    invoiceNumber: typed('--number', invoiceNumber, flags.number),
-    dueDate: typed('--due', dueDate, flags.due),
+    invoiceNumber: await typed('--number', 'invoiceNumber', flags.number),
+    dueDate: await typed('--due', 'dueDate', flags.due),
     ...(await typedMoney(desk, flags)),
   }
 }
@@ -98,7 +98,9 @@ export async function printInvoices(
 ): Promise<void> {
   const { client, group } = desk
   const dueBy =
-    due === undefined ? undefined : typed('--due', dueDate, due === true ? today(desk) : due)
+    due === undefined
+      ? undefined
+      : await typed('--due', 'dueDate', due === true ? today(desk) : due)
   const page = await readPages(limit, (paging) =>
     client.call('listReceivables', { group, open, awaiting, dueBy, ...paging }),
   )

@@ -2,13 +2,13 @@
  * The commands for accounts and assets, and the list of payments.
  * @module
  */
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { Asset, Operation, Party } from '../api/types.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
+import { MAIN } from '../host.ts'
 import { labelsOf, noteOf } from '../statements/notes.ts'
-import { MAIN } from '../store/keys.ts'
 import {
   type Desk,
   partyName,

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { messageOf } from '@bcos-ts/common'
-import { EXIT_OK } from '@bcos-ts/shell'
+import { EXIT_OK } from '@bcos-ts/shell/internal/client'
 import type { Operation, Page, State } from '../api/types.ts'
 import { fail } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'

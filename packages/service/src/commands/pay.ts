@@ -2,7 +2,7 @@
  * The command for a single payment.
  * @module
  */
-import { askYesNo, isTty } from '@bcos-ts/shell'
+import { askYesNo, isTty } from '@bcos-ts/shell/internal/client'
 import type { Receivable } from '../api/types.ts'
 import { operationOf, problemOf } from '../errors.ts'
 import { type Desk, partyName, safe, sayIssuers, signerOf } from './desk.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { isBcosError, sleep } from '@bcos-ts/common'
-import { EXIT_OK, isTty } from '@bcos-ts/shell'
+import { EXIT_OK, isTty } from '@bcos-ts/shell/internal/client'
 import type { Kind, Operation, Problem, Requests } from '../api/types.ts'
 import type { ServiceCall } from '../call.ts'
 import { fail, operationOf, problemOf } from '../errors.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 import { type Desk, readPages, showList, signerOf, timeText } from './desk.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'

@@ -4,12 +4,15 @@
  */
 import { existsSync } from 'node:fs'
 import { replaceFileAsync } from '@bcos-ts/common/internal/files'
-import { OutputExistsError, systemReasonOf, tableOf, UnwritableFileError } from '@bcos-ts/shell'
-import { checked } from '../api/http.ts'
-import { FORMAT_PARAMETERS } from '../api/statement-schemas.ts'
+import {
+  OutputExistsError,
+  systemReasonOf,
+  tableOf,
+  UnwritableFileError,
+} from '@bcos-ts/shell/internal/client'
 import type { Holding, Statement, StatementRequest } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 import { statementFile, wholeStatement } from '../statements/files.ts'
 import { labelsOf, noteOf } from '../statements/notes.ts'
 import { OWNER_ONLY } from '../store/files.ts'
@@ -38,7 +41,7 @@ export async function printStatement(desk: Desk, given: Given): Promise<void> {
     timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone,
   } = given
   const [path, currency] = [csv ?? camt, given.currency?.toUpperCase()]
-  checked(FORMAT_PARAMETERS.currency, currency, '--currency')
+  if (currency !== undefined) await checkCurrency(currency)
   if (path !== undefined && existsSync(path)) throw new OutputExistsError(path)
   const request = { group, account, member, since, until, timeZone, asset: asset.normalize('NFKC') }
   const statement = await wholeStatement((part) =>
@@ -104,4 +107,11 @@ function printTable(
       rows.map((row) => row.map(safe)),
     ),
   )
+}
+
+/** Only a command with this option loads the schemas. */
+async function checkCurrency(currency: string): Promise<void> {
+  const { checked } = await import('../api/http.ts')
+  const { FORMAT_PARAMETERS } = await import('../api/statement-schemas.ts')
+  checked(FORMAT_PARAMETERS.currency, currency, '--currency')
 }

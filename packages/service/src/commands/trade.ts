@@ -2,10 +2,10 @@
  * The commands for the offers that buy receivables.
  * @module
  */
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { Offer } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
 import { owedText } from '../invoices/terms-text.ts'
 import {

@@ -2,7 +2,7 @@
  * Amounts as people type them and as spreadsheets save them. What has two readings is refused, and nothing is rounded.
  * @module
  */
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { Asset } from '../api/types.ts'
 import { safe } from './desk.ts'
 

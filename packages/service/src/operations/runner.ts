@@ -19,12 +19,7 @@ import {
   to0x,
 } from '@bcos-ts/common'
 import { KeyedQueue } from '@bcos-ts/common/internal'
-import {
-  type LinkablePayment,
-  type LinkOutcome,
-  PaymentQueue,
-  PENDING_PAYMENTS_MAX,
-} from '@bcos-ts/privacy/internal'
+import type { LinkablePayment, LinkOutcome } from '@bcos-ts/privacy/internal'
 import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
 import type { Action, Plan, Step } from '../business/action.ts'
@@ -65,7 +60,6 @@ interface Progress {
 export class Runner {
   readonly #parts: ScannerParts & { readonly scanner: Scanner; readonly timers: Timers }
   readonly #publicPayments = new KeyedQueue()
-  readonly #queues = new Map<string, PaymentQueue>()
   readonly #running = new Map<string, Progress>()
   #isStopped = false
 
@@ -109,20 +103,14 @@ export class Runner {
         ))
       const runAlone = () => this.#runAlone(id, progress)
       const asPayment = (chain: object) => this.#asLink(id, progress, chain)
+      const lane = kind === 'sendDocument' ? 'documents' : 'money'
       await (isFree
         ? this.#publicPayments.run('', PAYMENTS_AT_ONCE, runAlone)
-        : this.#queueOf(record).add({ runAlone, asPayment }))
+        : scope.group.queueOf(terms.account ?? MAIN, lane).add({ runAlone, asPayment }))
       if (this.#current(id) !== undefined)
         await sleep(timers, progress.isRefused ? REFUSED_PAUSE_MS : PAUSE_MS)
     }
     this.#running.delete(id)
-  }
-
-  #queueOf({ kind, terms }: OperationRecord): PaymentQueue {
-    const key = `${kind === 'sendDocument'} ${terms.account}`
-    const queue = this.#queues.get(key) ?? new PaymentQueue(PENDING_PAYMENTS_MAX)
-    this.#queues.set(key, queue)
-    return queue
   }
 
   async #runAlone(id: string, progress: Progress): Promise<void> {

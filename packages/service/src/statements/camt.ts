@@ -3,10 +3,10 @@
  * @module
  */
 import { hash } from 'node:crypto'
-import { parseAmount } from '@bcos-ts/sdk'
+import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import type { Movement, Statement } from '../api/types.ts'
 import { amountText } from '../business/amounts.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
 import { labelsOf, noteOf } from './notes.ts'
 

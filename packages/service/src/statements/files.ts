@@ -4,7 +4,7 @@
  */
 import { csvHead, csvLine } from '@bcos-ts/common'
 import type { Holding, Statement, StatementFormat } from '../api/types.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
 import { camtOf } from './camt.ts'
 import { noteOf } from './notes.ts'

@@ -1,5 +1,5 @@
 import type { Movement, PaidInvoice } from '../api/types.ts'
-import { partyText } from '../business/parties.ts'
+import { partyText } from '../business/party-text.ts'
 
 const PROBLEMS = {
   invalid: 'the payer has attached an invalid reference',

@@ -2,14 +2,25 @@
  * Writes the files of the service, which only their owner can read.
  * @module
  */
+import { statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { createFile, makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
-import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell/internal/client'
 
 export const OWNER_ONLY = 0o600
 
 export function makePrivateFolder(folder: string): void {
   makeFolder(folder, 0o700)
+}
+
+/** A text that changes when the file is written, replaced or removed. */
+export function stampOf(file: string): string {
+  try {
+    const { ino, size, mtimeMs } = statSync(file)
+    return `${ino} ${size} ${mtimeMs}`
+  } catch {
+    return ''
+  }
 }
 
 /** Writes or replaces a file. Throws `CLI_FILE_UNWRITABLE`. */

@@ -8,7 +8,7 @@ import { messageOf, recordOf } from '@bcos-ts/common'
 import { NewerDataError } from '@bcos-ts/protocol'
 import { ClassicLevel } from 'classic-level'
 import { ServiceError } from '../errors.ts'
-import { makePrivateFolder } from './files.ts'
+import { makePrivateFolder, stampOf } from './files.ts'
 
 const KEYS_AT_ONCE = 1000
 /** A release raises it in the same write as the first record that its predecessors would misread. Without the key `format`, it is 1. */
@@ -34,6 +34,7 @@ export const below = (prefix: string): KeyRange => ({ gt: prefix, lt: `${prefix}
 export class Journal {
   readonly #db: ClassicLevel
   readonly #onFailure: (error: Error) => void
+  readonly #lockStamp: string
   #waiting = new Map<string, string | undefined>()
   #writing = new Map<string, string | undefined>()
   #copyId: string | undefined
@@ -44,6 +45,7 @@ export class Journal {
     this.#onFailure = onFailure
     // LevelDB never writes this file, so only a copy or a new journal changes these values.
     const { ino, ctimeNs } = statSync(join(db.location, 'LOCK'), { bigint: true })
+    this.#lockStamp = stampOf(join(db.location, 'LOCK'))
     const id = `${ino}-${ctimeNs}`
     this.#copyId = this.get('original') === id ? undefined : id
   }
@@ -51,6 +53,11 @@ export class Journal {
   /** `undefined` for the first journal of a service. Any other one is new or a copy, and may lack what was signed before. */
   get copyId(): string | undefined {
     return this.#copyId
+  }
+
+  /** False after the folder was moved, removed or replaced. Its lock then keeps no other process out. */
+  get isInPlace(): boolean {
+    return stampOf(join(this.#db.location, 'LOCK')) === this.#lockStamp
   }
 
   /** For a service that has never signed. */

@@ -16,7 +16,7 @@ import {
   openKeyFile,
   privateKeyToPem,
 } from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { isPkcs11Uri, readPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
 import { publicViewingKey } from '@bcos-ts/privacy'
 import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
 import {
@@ -28,13 +28,12 @@ import {
 } from '@bcos-ts/shell'
 import { MEMBER_FOLDER, memberPath, withLock } from '@bcos-ts/shell/internal'
 import { fail } from '../errors.ts'
-import type { ServiceInit } from '../host.ts'
+import { MAIN, type ServiceInit } from '../host.ts'
 import { createDurably, inPrivateFolder } from './files.ts'
 import { hsmSigner } from './hsm-signer.ts'
 import { parseSecret } from './settings.ts'
 
-/** The account that signs unless a request names another. */
-export const MAIN = 'main'
+export { MAIN }
 
 const SECRET_BYTES = 32
 
@@ -94,7 +93,7 @@ export class Keys {
     const key = generateAccountKey(curveOf(suite.name))
     const content = source === undefined ? privateKeyToPem(key) : await readBytes(source)
     if (name !== MAIN) return this.#create(file, content)
-    // The agent creates `main` too. Without the lock, the console would get two keys, and could choose the unused one.
+    // An agent or a command of 0.3.0 can create `main` at the same time. Without the lock, the console would get two keys, and could choose the unused one.
     const lock = memberPath(this.#init.folder, 'mainAccountLock')
     return inPrivateFolder(lock, () =>
       withLock(lock, async () => {
@@ -127,6 +126,13 @@ export class Keys {
     const folder = join(memberPath(this.#init.folder, 'accounts'), SUITE_FOLDERS[suite.name])
     await this.#create(join(folder, `${address}.pem`), privateKeyToPem(key))
     return address
+  }
+
+  /** The file of an account in an HSM whose PIN this process cannot know. */
+  fileWithoutPin(): string | undefined {
+    if (process.env['BCOS_TS_PIN'] !== undefined) return undefined
+    const files = pemFilesIn(this.#accounts).map((name) => join(this.#accounts, name))
+    return files.find(lacksPinSource)
   }
 
   async isInHardware(address: string, suite: CryptoSuite): Promise<boolean> {
@@ -233,6 +239,16 @@ export function addressOfKey(text: string, suite: CryptoSuite): string | undefin
     return `0x${toHex(suite.address(openKeyFile(utf8(text), { curve: curveOf(suite.name) }).open().publicKey))}`
   } catch {
     return undefined
+  }
+}
+
+function lacksPinSource(file: string): boolean {
+  try {
+    const text = readFileSync(file, 'utf8').trim()
+    return isPkcs11Uri(text) && readPkcs11Uri(text).pinFile === undefined
+  } catch {
+    // The operation that needs the account reports what is wrong with its file.
+    return false
   }
 }
 

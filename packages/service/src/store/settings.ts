@@ -8,7 +8,7 @@ import { memberPath } from '@bcos-ts/shell/internal'
 import { z } from 'zod'
 import { fail } from '../errors.ts'
 import type { Actor } from '../host.ts'
-import { writeDurably } from './files.ts'
+import { stampOf, writeDurably } from './files.ts'
 
 /** An approval rule. The `id` of a limit is the name of a hidden asset or the address of a token. */
 export interface StoredRule {
@@ -121,10 +121,12 @@ export const NO_SETTINGS: SettingsContent = {
 export class Settings {
   readonly file: string
   #content: SettingsContent = NO_SETTINGS
+  #stamp: string
 
   /** Only a service that has never run may lack the file, because it could have an approval rule. Throws `SERVICE_DAMAGED`. */
   constructor(folder: string, hasRun: boolean) {
     this.file = memberPath(folder, 'serviceSettings')
+    this.#stamp = stampOf(this.file)
     if (!hasRun && !existsSync(this.file)) return
     try {
       this.#content = parseSettings(textOfFile(readFileSync(this.file)))
@@ -138,6 +140,11 @@ export class Settings {
 
   get content(): SettingsContent {
     return this.#content
+  }
+
+  /** False after another program has changed or removed the file. */
+  get isInPlace(): boolean {
+    return stampOf(this.file) === this.#stamp
   }
 
   /** A new group has the people of the first rule until it gets its own. Limits belong to the assets of one group, so it has none. */
@@ -178,5 +185,6 @@ export class Settings {
     const next = { ...this.#content, ...changes }
     writeDurably(this.file, `${JSON.stringify(next, undefined, 2)}\n`)
     this.#content = next
+    this.#stamp = stampOf(this.file)
   }
 }

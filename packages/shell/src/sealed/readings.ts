@@ -12,7 +12,7 @@ import { join } from 'node:path'
 import { fromUtf8, LruMap, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import { makeFolder } from '@bcos-ts/common/internal/files'
 import type { SuiteName } from '@bcos-ts/crypto'
-import { systemReasonOf } from '../files.ts'
+import { systemReasonOf } from '../system-code.ts'
 import { derive, seal, unseal } from './algorithms.ts'
 
 /** A reader loads only the files of the blocks that it asks for. */

@@ -1,5 +1,5 @@
 /**
- * Runs the service of the member, and tells it who calls.
+ * Connects the web console to the service of the member, and tells that who calls.
  * @module
  */
 import type { CompleteControl } from '@bcos-ts/alliance/internal'

@@ -43,7 +43,7 @@ async function retireAccount(
 
 async function emergencyPartsOf(terminal: Terminal, folder: string): Promise<EmergencyParts> {
   return {
-    init: await memberServiceOf(folder),
+    init: memberServiceOf(folder),
     replace: (old, by) => retireAccount(terminal, folder, [old, by]),
     inherited: async () =>
       (await connectAgent(folder).accounts()).flatMap(({ account, right }) =>

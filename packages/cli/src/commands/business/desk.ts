@@ -2,10 +2,10 @@
  * The options that the commands for business share, and their connection to the service of the member.
  * @module
  */
-import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
+import { FOLDER_DEFAULT, serviceInitOf } from '@bcos-ts/provision/internal/service'
 import type { ServiceInit } from '@bcos-ts/service'
 import type { commands, DecimalMark, Desk } from '@bcos-ts/service/internal'
-import { EXIT_OK, UsageError, wholeNumber } from '@bcos-ts/shell'
+import { EXIT_OK, UsageError, wholeNumber } from '@bcos-ts/shell/internal/client'
 import { type Command, Option } from 'commander'
 import type { CommandContext } from '../context.ts'
 import { requireOrganisation } from '../organisation-folder.ts'
@@ -71,14 +71,13 @@ export const numberOf = (what: string, text: string): number =>
   wholeNumber(what, text.normalize('NFKC'), { max: 999_999_999 })
 
 /** Throws `CLI_USAGE` for a further node. */
-export async function memberServiceOf(folder: string): Promise<ServiceInit> {
-  const { serviceInitOf } = await import('@bcos-ts/provision/internal/organisation')
+export function memberServiceOf(folder: string): ServiceInit {
   const init = serviceInitOf(folder)
   if (init !== undefined) return init
   throw new UsageError(folder, 'a further node has no keys; use the first folder of the member')
 }
 
-/** Runs a command with the service of the folder, in this process or in the one that runs it already. Resolves with the exit code. */
+/** Runs a command with the service of the folder, which this process runs only if no other one does. Resolves with the exit code. */
 export async function atDesk(
   { terminal, clock, timers }: Pick<CommandContext, 'terminal' | 'clock' | 'timers'>,
   flags: DeskFlags,
@@ -86,8 +85,8 @@ export async function atDesk(
 ): Promise<number> {
   const folder = requireOrganisation(flags.folder)
   const waitSeconds = wholeNumber('--wait', flags.wait ?? WAIT_SECONDS, { min: 0 })
-  const service = await import('@bcos-ts/service/internal')
-  const gateway = new service.ServiceGateway(await memberServiceOf(folder), { hasThread: false })
+  const service = await import('@bcos-ts/service/internal/client')
+  const gateway = new service.ServiceGateway(memberServiceOf(folder), { hasThread: false })
   const client = new service.ServiceClient(gateway, service.LOCAL_ACTOR)
   const interrupt = (): void => {
     terminal.say(INTERRUPTED)

@@ -2,8 +2,8 @@
  * The commands with which the owner of a member's folder decides alone. The log of actions records them.
  * @module
  */
-import { FOLDER_DEFAULT, namesIn } from '@bcos-ts/provision/organisation'
-import { UsageError } from '@bcos-ts/shell'
+import { FOLDER_DEFAULT } from '@bcos-ts/provision/internal/service'
+import { UsageError } from '@bcos-ts/shell/internal/client'
 import type * as Staff from '@bcos-ts/web/internal/staff'
 import { type Command, Option } from 'commander'
 import type { CommandContext } from '../context.ts'
@@ -19,7 +19,8 @@ export function addOwnerCommands({ program, action, ...parts }: CommandContext):
     .option('--people <names>', 'its new people, separated by commas (default: the same names)')
     .addOption(new Option('--remove', 'require no second person any more').conflicts('people'))
     .action(
-      action((flags: DeskFlags & { readonly people?: string; readonly remove?: true }) => {
+      action(async (flags: DeskFlags & { readonly people?: string; readonly remove?: true }) => {
+        const { namesIn } = await import('@bcos-ts/provision/organisation')
         const named = flags.people === undefined ? undefined : namesIn(flags.people)
         if (named?.length === 0) throw new UsageError('--people', 'name at least two users')
         return atDesk(parts, flags, async (all, desk) => {
@@ -42,8 +43,8 @@ function addStartAnew(program: Command, parts: Pick<CommandContext, 'clock' | 't
     .option('-d, --folder <folder>', 'folder of the organisation', FOLDER_DEFAULT)
     .action(async (flags: DeskFlags) => {
       const folder = requireOrganisation(flags.folder)
-      const { ServiceGateway } = await import('@bcos-ts/service/internal')
-      const gateway = new ServiceGateway(await memberServiceOf(folder), { hasThread: false })
+      const { ServiceGateway } = await import('@bcos-ts/service/internal/client')
+      const gateway = new ServiceGateway(memberServiceOf(folder), { hasThread: false })
       await (await loadStaff()).logCommand({ folder, clock: parts.clock }, 'startAnew', {})
       try {
         await gateway.send({ name: 'takeOverGuards', guards: undefined })

@@ -1,0 +1,85 @@
+/**
+ * Keeps the process of the service running for the agent. On a thread, a fault in native code or a full heap would end the agent too.
+ * @module
+ */
+import { type ChildProcess, spawn } from 'node:child_process'
+import {
+  type Logger,
+  messageOf,
+  monotonicClock,
+  type Startable,
+  systemTimers,
+} from '@bcos-ts/common'
+import { removeServiceStatus, writeServiceStatus } from '../agent-status.ts'
+
+/** The pause before a restart doubles from the first of these times to the second. A run as long as the second resets it. */
+const PAUSE_MS_MIN = 250
+const PAUSE_MS_MAX = 60_000
+/** Commands wait for a restart after a pause up to this one. After a longer one, they take the service over. */
+const AWAITED_PAUSE_MS = 2000
+/** The journal survives a kill, so a service that is busy need not be waited for. */
+const STOP_MS = 5000
+
+/** The process writes into the log of the agent, and ends when its channel to the agent closes. */
+export class ServiceProcess implements Startable {
+  readonly #folder: string
+  readonly #words: readonly string[]
+  readonly #logger: Logger
+  #running: { readonly child: ChildProcess; readonly ending: Promise<string> } | undefined
+  #cancelRestart: (() => void) | undefined
+  #pauseMs = PAUSE_MS_MIN
+  #isStopped = false
+
+  /** With `words`, Node.js runs the service of the folder. */
+  constructor(folder: string, words: readonly string[], logger: Logger) {
+    this.#folder = folder
+    this.#words = words
+    this.#logger = logger
+  }
+
+  start(): void {
+    writeServiceStatus(this.#folder, { agentPid: process.pid })
+    const startMs = monotonicClock.nowMs()
+    void this.#run()
+      .catch((error: unknown) => `has not started: ${messageOf(error)}`)
+      .then((ending) => this.#restartLater(ending, monotonicClock.nowMs() - startMs))
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    this.#cancelRestart?.()
+    const { child, ending } = this.#running ?? {}
+    child?.kill('SIGTERM')
+    const cancel = systemTimers.after(STOP_MS, () => child?.kill('SIGKILL'))
+    await ending?.catch(() => {})
+    cancel()
+    removeServiceStatus(this.#folder)
+  }
+
+  /** Resolves with how the process has ended. */
+  async #run(): Promise<string> {
+    const child = spawn(process.execPath, this.#words, {
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    })
+    const ending = new Promise<string>((resolve, reject) => {
+      child.on('error', reject)
+      child.once('exit', (code, signal) =>
+        resolve(signal === null ? `has ended with code ${code}` : `has ended by ${signal}`),
+      )
+    })
+    this.#running = { child, ending }
+    return ending
+  }
+
+  #restartLater(ending: string, ranMs: number): void {
+    this.#running = undefined
+    if (this.#isStopped) return
+    const pauseMs = ranMs >= PAUSE_MS_MAX ? PAUSE_MS_MIN : this.#pauseMs
+    this.#pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)
+    this.#logger.warn(`The service ${ending}, and starts again in ${pauseMs / 1000} s`)
+    const problem =
+      pauseMs > AWAITED_PAUSE_MS ? `its process keeps failing, and ${ending}` : undefined
+    writeServiceStatus(this.#folder, { agentPid: process.pid, problem })
+    this.#cancelRestart = systemTimers.after(pauseMs, () => this.start())
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * How commands and the agent find the service of a member. It loads little. It can change in any release.
+ * @module
+ */
+export { readServiceStatus, writeServiceStatus } from './alliance/agent-status.ts'
+export { serviceInitOf } from './alliance/service-host.ts'
+export { filesOf, FOLDER_DEFAULT, isOrganisation } from './alliance/settings.ts'

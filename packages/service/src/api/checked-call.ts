@@ -1,0 +1,26 @@
+import { recordOf } from '@bcos-ts/common'
+import type { ServiceCall } from '../call.ts'
+import { fail } from '../errors.ts'
+import { checked } from './http.ts'
+import { ROUTES } from './routes.ts'
+import { KEY_PATTERN } from './schemas.ts'
+
+/** Checks the call of a program on this machine as one over HTTP is checked. Throws `SERVICE_INVALID_REQUEST`. */
+export function checkedCall({ isUnchecked: _, ...call }: ServiceCall): ServiceCall {
+  const { name, input, key = '' } = call
+  if (!Object.hasOwn(ROUTES, name))
+    fail(
+      'SERVICE_INVALID_REQUEST',
+      `the running service is of another release, and has no route ${name}; restart the member`,
+    )
+  const { parameters, body, isWrite } = ROUTES[name]
+  if (isWrite && !KEY_PATTERN.test(key))
+    fail('SERVICE_INVALID_REQUEST', 'an idempotency key has 1 to 255 visible ASCII characters')
+  for (const [member, form] of Object.entries(parameters)) checked(form, input[member], member)
+  const rest = Object.fromEntries(
+    Object.entries(input).filter(([member]) => !(member in parameters)),
+  )
+  const members =
+    body === undefined || body === 'content' ? {} : recordOf(checked(body, rest, 'the request'))
+  return { ...call, input: { ...input, ...members } }
+}

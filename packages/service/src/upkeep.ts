@@ -1,0 +1,92 @@
+/**
+ * What a member does without an order: it opens its account in each new asset, publishes viewing keys, and tidies its accounts.
+ * All of it waits in the queue of its account, as operations do.
+ * @module
+ */
+import { every, type Logger, messageOf } from '@bcos-ts/common'
+import type { Connection } from './business/connection.ts'
+import { prepareMember, publishViewingKeys } from './business/new-assets.ts'
+import { Tidying } from './business/tidying.ts'
+
+const PERIOD_MS = 2000
+/** Roles and labels change in group 1, without a block in the group that they concern. */
+const RECHECK_MS = 30_000
+
+interface GroupState {
+  readonly done: Set<string>
+  dueMs: number
+  height?: number
+  problem?: string
+  tidying?: Tidying
+}
+
+export class Upkeep {
+  readonly #connection: Connection
+  readonly #logger: Logger
+  readonly #isOnlySigner: () => boolean
+  readonly #states = new Map<number, GroupState>()
+  readonly #cancel: () => void
+  #isRunning = false
+  #isStopped = false
+
+  /** It begins at once. `isOnlySigner` is false while another process may run the service. */
+  constructor(connection: Connection, logger: Logger, isOnlySigner: () => boolean) {
+    this.#connection = connection
+    this.#logger = logger
+    this.#isOnlySigner = isOnlySigner
+    this.#cancel = every(connection.timers, PERIOD_MS, () => void this.#lookAtAll())
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    this.#cancel()
+  }
+
+  async #lookAtAll(): Promise<void> {
+    if (this.#isRunning) return
+    this.#isRunning = true
+    // The agent reports a node that does not answer.
+    const numbers = await this.#connection.groupsOfNode().catch(() => [])
+    for (const number of numbers.filter((one) => one > 1)) {
+      const state = this.#states.get(number) ?? { dueMs: 0, done: new Set<string>() }
+      this.#states.set(number, state)
+      await this.#prepare(number, state)
+      await state.tidying
+        ?.run(() => this.#mayWrite(number), this.#isOnlySigner)
+        .catch((error: unknown) =>
+          this.#warn(`group ${number}: offers or income are not tidied yet: ${messageOf(error)}`),
+        )
+    }
+    this.#isRunning = false
+  }
+
+  async #prepare(number: number, state: GroupState): Promise<void> {
+    try {
+      const group = await this.#connection.group(number)
+      state.tidying ??= new Tidying(group)
+      const isDue = group.clock.nowMs() >= state.dueMs
+      if (!isDue && (await group.client.getBlockNumber()) === state.height) return
+      const { indexedBlock } = await group.client.index.status()
+      // The members must be at least as new as the blocks.
+      this.#connection.refresh()
+      await prepareMember(group, state.done, () => this.#mayWrite(number))
+      await publishViewingKeys(group, state.done)
+      state.height = indexedBlock
+      state.dueMs = group.clock.nowMs() + RECHECK_MS
+    } catch (error) {
+      const problem = `group ${number}: accounts in new assets are not opened yet: ${messageOf(error)}`
+      const hasAnswered = state.height !== undefined || state.done.size > 0
+      if (problem !== state.problem && hasAnswered) this.#warn(problem)
+      state.problem = problem
+    }
+  }
+
+  async #mayWrite(number: number): Promise<boolean> {
+    const groups = await this.#connection.hostedGroups()
+    return groups.some((one) => one.number === number && one.mayWrite)
+  }
+
+  #warn(text: string): void {
+    if (!this.#isStopped) this.#logger.warn(text)
+  }
+}
