@@ -15,12 +15,13 @@ export const PROCEDURES: Readonly<Record<string, string>> = {
   'A member leaves': 'leave',
 }
 
-/** They need more than one bank, or the honest member as the only one, so only seeds take them. */
+/** They need more than one bank or the honest member as the only one, or another step contains them. So only seeds take them. */
 export const NOT_IN_TOUR: readonly string[] = [
   'bribeEmployee',
   'changeTrustee',
   'leave',
   'oldSnapshot',
+  'reboot',
   'forkAndReturn',
   'sealInWrongYear',
   'secondSite',
@@ -51,7 +52,8 @@ export const TOUR: readonly ({ readonly kind: string } & Readonly<Record<string,
   { kind: 'payChain', cheat: 'reorder', loss: 'process' },
   { kind: 'payChain', cheat: 'omit', loss: 'journal' },
   { kind: 'wrongClock', years: 1, isRebooted: false },
-  { kind: 'reboot' },
+  { kind: 'interruptPayment' },
+  { kind: 'killService', kills: 5 },
   { kind: 'bill', isOwed: true, isHidden: true },
   { kind: 'bill', isOwed: false, isHidden: false },
   { kind: 'damageReadings', damage: 'swap' },
@@ -77,6 +79,7 @@ export const TOUR: readonly ({ readonly kind: string } & Readonly<Record<string,
   { kind: 'buyInvoice', which: 0 },
   { kind: 'bill', isOwed: true, isHidden: true },
   { kind: 'payInParts', which: 0 },
+  { kind: 'outliveInvoice' },
   { kind: 'strike' },
   { kind: 'newGroup' },
   { kind: 'claimAccount', account: 1, isTakenBack: true },

@@ -11,7 +11,7 @@ import { memberPath } from '@bcos-ts/shell/internal'
 import { Violation } from '../bank/findings.ts'
 import { type Machine, SITE, type Trace } from './machine.ts'
 import type { Model, Name } from './model.ts'
-import { startServer, stopServers } from './programs.ts'
+import { ServiceChild, startServer, stopServers } from './programs.ts'
 
 export interface Answer<T> {
   readonly status: number
@@ -70,7 +70,7 @@ export class Office {
     return stopServers(join(this.machine.disk, 'web'))
   }
 
-  /** The console runs in this process, so it stops in order. Its journal then loses all that was written after this call. */
+  /** Kills the console and the service. They run in this process, so they stop in order. The journal then loses all that was written after this call. */
   async kill(): Promise<void> {
     const folder = memberPath(this.machine.folder, 'journal')
     // With another file LOCK, the service would take the journal for a restored copy.
@@ -78,8 +78,10 @@ export class Office {
       readdirSync(folder).flatMap((name) => (name === 'LOCK' ? [] : join(folder, name)))
     const written = new Map(files().map((file) => [file, readFileSync(file)]))
     await this.close()
-    for (const file of files()) rmSync(file)
-    for (const [file, bytes] of written) writeFileSync(file, bytes, { mode: 0o600 })
+    await ServiceChild.of(this.machine.folder)?.crash(() => {
+      for (const file of files()) rmSync(file)
+      for (const [file, bytes] of written) writeFileSync(file, bytes, { mode: 0o600 })
+    })
   }
 
   /** A path without a leading slash begins with a group of the service. With a body, the request is a POST. */

@@ -4,6 +4,7 @@
  */
 import { Prng } from '@bcos-ts/testing/simulator'
 import type { Features } from './alliances.ts'
+import { AGENT_SERVICE } from './steps/agent-service.ts'
 import { BACKUPS } from './steps/backups.ts'
 import { BUSINESS } from './steps/business.ts'
 import { CHAINS } from './steps/chains.ts'
@@ -40,6 +41,7 @@ export const MOVES: Moves = {
   ...STOLEN_KEYS,
   ...MAJORITY,
   ...UNATTENDED,
+  ...AGENT_SERVICE,
   ...SOLE_SEALER,
 }
 const STEPS = 30

@@ -3,7 +3,7 @@
  * @module
  */
 import childProcess from 'node:child_process'
-import { EventEmitter } from 'node:events'
+import { EventEmitter, once } from 'node:events'
 import { rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { Readable, Writable } from 'node:stream'
@@ -82,7 +82,12 @@ export async function stopServers(folder: string): Promise<void> {
 
 /** What the servers have printed last. */
 export const lastWords = (): string =>
-  [...servers].map(([place, { text }]) => `${place}: ${text.slice(-400)}`).join('\n')
+  [...servers]
+    .map(([place, { text }]) => {
+      const service = basename(place) === 'agent' ? ServiceChild.of(dirname(place)) : undefined
+      return `${place}: ${text.slice(-400)}${service?.text.slice(-400) ?? ''}`
+    })
+    .join('\n')
 
 /** Does what a start or stop script in the folder of a member does. */
 export async function runScript(file: string): Promise<void> {
@@ -124,6 +129,53 @@ function beginScript(file: string): object {
   return { status: 0, stdout: '', stderr: '' }
 }
 
+/** The process in which an agent runs its service. */
+export class ServiceChild extends EventEmitter {
+  static readonly #running = new Map<string, ServiceChild>()
+  readonly #program: Program
+  #afterKill: (() => void) | undefined
+
+  constructor(folder: string, agentPid: string) {
+    super()
+    this.#program = new Program(`run-service "${folder}" ${agentPid}`)
+    ServiceChild.#running.set(folder, this)
+    this.#program.once('exit', () => {
+      ServiceChild.#running.delete(folder)
+      this.#afterKill?.()
+      this.emit('exit', this.#program.code, this.#afterKill === undefined ? null : 'SIGKILL')
+    })
+  }
+
+  /** `undefined` while the agent is stopped, or pauses before a restart. */
+  static of(folder: string): ServiceChild | undefined {
+    return ServiceChild.#running.get(folder)
+  }
+
+  get text(): string {
+    return this.#program.text
+  }
+
+  kill(): void {
+    void this.#program.serving().then(() => this.#program.emit('SIGTERM'))
+  }
+
+  /** It stops in order, because it shares this process. `afterKill` undoes what a killed one would not have written. */
+  async crash(afterKill: () => void = () => {}): Promise<void> {
+    this.#afterKill = afterKill
+    this.kill()
+    await once(this, 'exit')
+  }
+}
+
+const spawn = new Proxy(childProcess.spawn, {
+  apply(original, self, given) {
+    const [, command, folder, agentPid] = Array.isArray(given[1]) ? given[1] : []
+    return command === 'run-service'
+      ? new ServiceChild(folder, agentPid)
+      : Reflect.apply(original, self, given)
+  },
+})
+
 const forScripts = <T extends (...given: never[]) => unknown>(
   original: T,
   run: (file: string) => object,
@@ -136,6 +188,6 @@ const forScripts = <T extends (...given: never[]) => unknown>(
 // A command waits for a starting agent only while the command line of its process names this file.
 process.title = 'member-test settings.json'
 replace(childProcess, {
-  spawn: forScripts(childProcess.spawn, spawnScript),
+  spawn: forScripts(spawn, spawnScript),
   spawnSync: forScripts(childProcess.spawnSync, beginScript),
 })

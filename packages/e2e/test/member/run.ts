@@ -64,7 +64,7 @@ export async function runPlan(plan: Plan, trace: Trace = () => {}): Promise<Outc
     trace((last = 'the end'))
     await closeBooks(world)
     // A service that has just started must tell the same as one that has seen it all.
-    await world.office.close()
+    await world.office.kill()
     await world.office.open()
     await new Promises(world).check()
     await redeemAllMoney(world)

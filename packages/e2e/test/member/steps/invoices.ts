@@ -32,7 +32,7 @@ async function expectListed(
     world.report('truth', `the list "${filter}" lacks an invoice that is ${state}`, String(number))
 }
 
-async function hiddenMoney(world: World): Promise<Asset> {
+export async function hiddenMoney(world: World): Promise<Asset> {
   const known = world.model.assets.find(({ name, isTrusted }) => name === 'hkd' && isTrusted)
   if (known !== undefined) return known
   const hkd = { group: 'business', name: 'hkd', isHidden: true, isTrusted: true } as const
@@ -42,7 +42,7 @@ async function hiddenMoney(world: World): Promise<Asset> {
   return asset
 }
 
-async function send(creditor: Machine, content: string, terms: string): Promise<number> {
+export async function send(creditor: Machine, content: string, terms: string): Promise<number> {
   const [file, debtor] = [join(SITE, 'invoice.txt'), creditor.name === 'rival' ? 'home' : 'rival']
   writeFileSync(file, content)
   const line = `invoice send ${file} ${debtor} ${terms} --due ${DUE} -g business`
