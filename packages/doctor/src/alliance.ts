@@ -8,6 +8,7 @@ import { isBcosError } from '@bcos-ts/common'
 import { connectAgent, filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
 import { type Finding, ok, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
+import { whyServiceIsDown } from './service.ts'
 
 /** A node of a member. */
 export type KnownNode = Pick<MemberView, 'name' | 'nodeId' | 'endpoint' | 'isIndirect'>
@@ -41,7 +42,10 @@ export async function examineAlliance(
               say('noSpareSealerRemedy'),
             ),
           ]
-    return { findings: [finding, ...risks], nodes: [...members, ...further] }
+    return {
+      findings: [finding, ...whyServiceIsDown(folder), ...risks],
+      nodes: [...members, ...further],
+    }
   } catch (error) {
     if (!isBcosError(error)) throw error
     const detail = say('agentSilent')

@@ -15,13 +15,18 @@ const CHECK = 'service'
 const DELIVERY_MS = 600_000
 
 export async function checkService(folder: string, clock: Clock): Promise<readonly Finding[]> {
-  const { problem } = readServiceStatus(folder) ?? {}
+  const down = whyServiceIsDown(folder)
   const findings = await checkUsers(folder, clock)
-  if (problem === undefined) return findings
+  return down.length === 0 ? findings : [...down, ...findings.filter(({ state }) => state !== 'ok')]
+}
+
+/** Nothing unless the agent reports that it cannot run the service. */
+export function whyServiceIsDown(folder: string): readonly Finding[] {
+  const { problem } = readServiceStatus(folder) ?? {}
+  if (problem === undefined) return []
   const log = join(memberPath(folder, 'agent'), 'nohup.out')
   const remedy = `Remove the cause; the agent then starts it again. "bcos-ts balance -d ${folder}" and ${log} say more.`
-  const down = warning(CHECK, `the agent cannot run it: ${problem}`, remedy)
-  return [down, ...findings.filter(({ state }) => state !== 'ok')]
+  return [warning(CHECK, `the agent cannot run it: ${problem}`, remedy)]
 }
 
 /** A member that has no users, API tokens or webhooks needs no console. */

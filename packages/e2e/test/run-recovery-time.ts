@@ -11,9 +11,7 @@ import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
 import { monotonicClock } from '@bcos-ts/common'
-import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import { httpTransport, type Transport } from '@bcos-ts/sdk'
-import { LOCAL_ACTOR, ServiceClient, ServiceGateway } from '@bcos-ts/service/internal'
 import { TestAlliance } from './alliance/fixture.ts'
 import { GROUP, type Member, startMembers } from './service/members.ts'
 
@@ -47,10 +45,8 @@ async function requestsOfPayment(payer: Member): Promise<number> {
     request: (method, params) => (requests.push(method), node.request(method, params)),
     close: () => node.close(),
   }
-  const init = { ...serviceInitOf(payer.pathOf('.'))!, parts: { transport } }
-  const gateway = new ServiceGateway(init, { hasThread: false })
+  const { client: service, release } = await payer.takeService({ transport })
   try {
-    const service = new ServiceClient(gateway, LOCAL_ACTOR)
     const { state } = await service.call(
       'pay',
       { group: 'trade', ...PAYMENT, wait: 60 },
@@ -59,7 +55,8 @@ async function requestsOfPayment(payer: Member): Promise<number> {
     if (state !== 'succeeded') throw new Error(`the first payment is ${state}`)
     return requests.length
   } finally {
-    await gateway.close()
+    await service.gateway.close()
+    release()
   }
 }
 

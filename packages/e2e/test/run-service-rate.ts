@@ -130,11 +130,11 @@ try {
       `${name}: ${rates[at]!.map(Math.round).join(', ')} a second; the service reaches ${ratio.toFixed(2)} of it\n`,
     )
   }
-  const peak = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${bank.console?.pid}/status`, 'utf8'))?.[1]
-  stdout.write(
-    `the web console with the service has used at most ${Math.round(Number(peak) / 1024)} MiB\n`,
-  )
-  reportFigures({ memoryMiB: Number(peak) / 1024 })
+  const peakOf = (pid: number | undefined): number =>
+    Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1])
+  const peak = peakOf(bank.console?.pid) + peakOf(await bank.servicePid())
+  stdout.write(`the web console and the service have used at most ${Math.round(peak / 1024)} MiB\n`)
+  reportFigures({ memoryMiB: peak / 1024 })
   agent.destroy()
 } finally {
   await Promise.all(clients.map((client) => client.close()))

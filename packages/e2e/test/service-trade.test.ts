@@ -5,8 +5,6 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
-import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
-import { LOCAL_ACTOR, ServiceClient, ServiceGateway } from '@bcos-ts/service/internal'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
 import { HoldingLink, quickTime } from '../../service/test/support.ts'
@@ -61,16 +59,12 @@ describe('the services of an alliance', () => {
 
   it('deliver a document whose transaction has waited longer than the node keeps its upload', async () => {
     await supplier.killConsole()
-    const open = (shiftMs: number) => {
-      const transport = new HoldingLink(supplier.nodeUrl, supplier.localToken())
-      const time = { ...quickTime, nowMs: () => quickTime.nowMs() + shiftMs }
-      const init = { ...serviceInitOf(supplier.pathOf(''))!, parts: { transport, time } }
-      return {
-        transport,
-        client: new ServiceClient(new ServiceGateway(init, { hasThread: false }), LOCAL_ACTOR),
-      }
-    }
-    const before = open(0)
+    const partsOf = (shiftMs: number) => ({
+      transport: new HoldingLink(supplier.nodeUrl, supplier.localToken()),
+      time: { ...quickTime, nowMs: () => quickTime.nowMs() + shiftMs },
+    })
+    const parts = partsOf(0)
+    const before = { ...parts, ...(await supplier.takeService(parts)) }
     // The preparing steps of the account must not be held.
     const prepare = () =>
       before.client.call('openAccount', { group: 'trade', name: 'main' }, { key: 'ready' })
@@ -94,11 +88,12 @@ describe('the services of an alliance', () => {
     rmSync(supplier.pathOf(`node0/${uploads[0]}`))
     await supplier.startNode()
 
-    const { client } = open(2 * 86_400_000)
+    const client = before.open(partsOf(2 * 86_400_000))
     const outcome = () =>
       client.call('getOperation', { group: 'trade', id, wait: 5 }).catch(() => undefined)
     await until('the document is sent', async () => (await outcome())?.state === 'succeeded')
     await client.gateway.close()
+    before.release()
     await supplier.startConsole()
     await expect
       .poll(async () => (await buyer.ask('documents')).json.items?.[0])

@@ -15,7 +15,7 @@ const PAYMENTS = 1000
 /** Every such payment is hidden. */
 const HIDDEN_EACH = 50
 const AT_ONCE = 25
-const KILLS = ['console', 'node', 'console', 'sealer', 'console', 'both', 'console'] as const
+const KILLS = ['service', 'node', 'console', 'sealer', 'service', 'all', 'service'] as const
 const SECRET = 'the key of the webhook'
 
 const alliance = await TestAlliance.open()
@@ -109,8 +109,9 @@ describe('the service of a member', () => {
     }
     const kill = async (victim: (typeof KILLS)[number]): Promise<void> => {
       await sleep(systemTimers, random.below(40))
-      const node = { sealer: bank, node: payer, both: payer, console: undefined }[victim]
-      const isConsole = victim === 'console' || victim === 'both'
+      const node = victim === 'sealer' ? bank : ['node', 'all'].includes(victim) ? payer : undefined
+      const isConsole = victim === 'console' || victim === 'all'
+      if (victim === 'service' || victim === 'all') await payer.killService()
       await Promise.all([isConsole && payer.killConsole(), node?.killNode()])
       await Promise.all([isConsole && payer.startConsole(), node?.startNode()])
     }

@@ -3,5 +3,6 @@
  * @module
  */
 export { readServiceStatus, writeServiceStatus } from './alliance/agent-status.ts'
+export { keyBackupOfAgent } from './alliance/keys/key-backup.ts'
 export { serviceInitOf } from './alliance/service-host.ts'
 export { filesOf, FOLDER_DEFAULT, isOrganisation } from './alliance/settings.ts'

@@ -1,3 +1,4 @@
+import { until } from '@bcos-ts/common/internal/testing'
 import { hiddenAssetAuditor } from '@bcos-ts/privacy'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import { publishedData, type SigningAccount } from '@bcos-ts/sdk'
@@ -74,18 +75,37 @@ describe('pending income', () => {
       .write({ signature: 'issue(address,uint256)', values: [main.address, 1] })
   const receive = () => Promise.all(Array.from({ length: 100 }, issue))
 
-  it('is collected by the agent for an account that does not pay', async () => {
+  it('is collected for an account that does not pay, unless another process may sign for it', async () => {
     await write(bank, 'issue', { asset: 'cny', amount: '9' })
     await receive()
     const tidying = new Tidying(own)
     const counts = []
-    for (const _ of [1, 2]) {
+    for (const isOnlySigner of [false, true]) {
       shiftMs += 60_000
-      await tidying.run(async () => true)
+      await tidying.run(
+        async () => true,
+        () => isOnlySigner,
+      )
       counts.push(await pending())
     }
     expect(counts).toEqual([101n, 0n])
     await expectBalance(bank, 'cny', '10.00')
+  })
+
+  it('is collected only when the work before it has left the queue of the account', async () => {
+    await receive()
+    const tidying = new Tidying(own)
+    shiftMs += 60_000
+    let isQueued = false
+    const seen = own.inTurn('main', async () => {
+      await until('tidying waits', () => isQueued)
+      return pending()
+    })
+    await tidying.run(
+      async () => true,
+      () => (isQueued = true),
+    )
+    expect([await seen, await pending()]).toEqual([100n, 0n])
   })
 
   it('is collected by a payment that does not need it', async () => {

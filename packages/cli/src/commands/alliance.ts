@@ -9,7 +9,7 @@ import {
 import { invitePartner, invitePartners, partnersOf } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import type { OrganisationRequest } from '@bcos-ts/provision'
-import { serviceInitOf, ServiceProcess } from '@bcos-ts/provision/internal/organisation'
+import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
 import {
   type AllianceSettings,
   connectAgent,
@@ -347,12 +347,13 @@ function addAgent({ alliance, terminal, clock }: Parts): void {
       const folder = dirname(dirname(resolve(settings)))
       const logger = printLogger(terminal, clock)
       const { runAgent } = await import('@bcos-ts/provision')
+      const { ServiceProcess } = await import('@bcos-ts/provision/internal/agent')
       const { repeatChecks } = await import('./alliance/repeat-checks.ts')
       for (let isReplaced = true; isReplaced;) {
         const replaced = new AbortController()
         const onReplaced = (): void => replaced.abort()
         const agent = await runAgent(folder, { clock, logger, onReplaced })
-        const words = [MAIN_FILE, 'run-service', folder, String(process.pid)]
+        const words = [MAIN_FILE, 'run-service', folder, String(process.pid), '--child']
         const service = serviceInitOf(folder) && new ServiceProcess(folder, words, logger)
         service?.start()
         const endChecks = repeatChecks(folder, logger)

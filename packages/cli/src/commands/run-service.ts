@@ -1,8 +1,11 @@
-import { writeServiceStatus } from '@bcos-ts/provision/internal/service'
+import {
+  keyBackupOfAgent,
+  serviceInitOf,
+  writeServiceStatus,
+} from '@bcos-ts/provision/internal/service'
 import { AgentService } from '@bcos-ts/service/internal/agent'
 import { runInBackground } from '../background.ts'
 import { stopSignal } from '../stop-signal.ts'
-import { memberServiceOf } from './business/desk.ts'
 import type { CommandContext } from './context.ts'
 import { printLogger } from './print-logger.ts'
 
@@ -12,16 +15,20 @@ export function addRunService({ program, terminal, clock }: CommandContext): voi
     .command('run-service', { hidden: true })
     .argument('<folder>', 'folder of the organisation')
     .argument('<agent>', 'process id of its agent')
-    .action(async (folder: string, agent: string) => {
+    .option('--child', 'this process has a channel to its agent, and runs nothing else')
+    .action(async (folder: string, agent: string, { child }: { readonly child?: true }) => {
+      const init = serviceInitOf(folder, child && keyBackupOfAgent())
       // The agent may have been killed while this process was loading.
-      if (process.send !== undefined && !process.connected) return
+      if (init === undefined || (child && !process.connected)) return
       runInBackground()
-      const service = new AgentService(memberServiceOf(folder), {
+      const service = new AgentService(init, {
         logger: printLogger(terminal, clock),
         onProblem: (problem) => writeServiceStatus(folder, { agentPid: Number(agent), problem }),
       })
       service.start()
       await stopSignal()
       await service.stop()
+      // The channel and the threads of proofs would delay the stop of the agent.
+      if (child) process.exit(0)
     })
 }

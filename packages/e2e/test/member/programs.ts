@@ -129,7 +129,7 @@ function beginScript(file: string): object {
   return { status: 0, stdout: '', stderr: '' }
 }
 
-/** The process in which an agent runs its service. */
+/** The process in which an agent runs its service. It has no channel to the agent, so it backs up its keys itself. */
 export class ServiceChild extends EventEmitter {
   static readonly #running = new Map<string, ServiceChild>()
   readonly #program: Program
@@ -169,8 +169,9 @@ export class ServiceChild extends EventEmitter {
 
 const spawn = new Proxy(childProcess.spawn, {
   apply(original, self, given) {
-    const [, command, folder, agentPid] = Array.isArray(given[1]) ? given[1] : []
-    return command === 'run-service'
+    const words: readonly string[] = Array.isArray(given[1]) ? given[1] : []
+    const [folder = '', agentPid = ''] = words.slice(words.indexOf('run-service') + 1)
+    return words.includes('run-service')
       ? new ServiceChild(folder, agentPid)
       : Reflect.apply(original, self, given)
   },

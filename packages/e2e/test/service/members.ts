@@ -7,7 +7,10 @@ import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
+import { serviceInitOf } from '@bcos-ts/provision/internal/service'
 import { httpTransport } from '@bcos-ts/sdk'
+import type { ServiceInit } from '@bcos-ts/service'
+import { LOCAL_ACTOR, ServiceClient, ServiceGateway } from '@bcos-ts/service/internal'
 import type { TestAlliance } from '../alliance/fixture.ts'
 import type { Machine } from '../alliance/machines.ts'
 
@@ -19,6 +22,14 @@ export interface Answer {
   readonly status: number
   // oxlint-disable-next-line typescript/no-explicit-any -- tests compare the JSON of any route
   readonly json: any
+}
+
+function runsService(pid: number): boolean {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('run-service')
+  } catch {
+    return false
+  }
 }
 
 export class Member {
@@ -94,6 +105,53 @@ export class Member {
     const child = this.console
     this.console = undefined
     if (child?.kill('SIGKILL') === true) await once(child, 'close')
+  }
+
+  agentPid(): number {
+    return Number(readFileSync(this.pathOf('agent/agent.pid'), 'utf8'))
+  }
+
+  /** Waits until the agent has a process for its service, other than `former`. */
+  async servicePid(former?: number): Promise<number> {
+    const agent = this.agentPid()
+    let pid = 0
+    await until('the agent starts its service', () => {
+      const children = readFileSync(`/proc/${agent}/task/${agent}/children`, 'utf8').split(' ')
+      pid = children.map(Number).find((one) => one !== former && runsService(one)) ?? 0
+      return pid > 0
+    })
+    return pid
+  }
+
+  async killService(): Promise<void> {
+    process.kill(await this.servicePid(), 'SIGKILL')
+  }
+
+  /**
+   * Lets this process run the service, with a link and a clock of its own. The agent's process for the service stands still until
+   * `release`, so the returned `open` can also start further services.
+   */
+  async takeService(parts: ServiceInit['parts']) {
+    const open = (given: ServiceInit['parts']): ServiceClient => {
+      const init = {
+        ...serviceInitOf(this.pathOf(''))!,
+        isRunByAgent: undefined,
+        parts: given ?? {},
+      }
+      return new ServiceClient(new ServiceGateway(init, { hasThread: false }), LOCAL_ACTOR)
+    }
+    const former = await this.servicePid()
+    const client = open(parts)
+    process.kill(this.agentPid(), 'SIGSTOP')
+    try {
+      process.kill(former, 'SIGKILL')
+      await client.gateway.send({ name: 'greet' })
+    } finally {
+      process.kill(this.agentPid(), 'SIGCONT')
+    }
+    const next = await this.servicePid(former)
+    process.kill(next, 'SIGSTOP')
+    return { client, open, release: () => void process.kill(next, 'SIGCONT') }
   }
 
   async killNode(): Promise<void> {

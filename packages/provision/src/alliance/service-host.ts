@@ -5,6 +5,7 @@
 import type { NamedOrganisation } from '@bcos-ts/alliance'
 import type { OwnGroup, Registration } from './agent-answers.ts'
 import { isServiceRunByAgent } from './agent-status.ts'
+import type { KeyBackup } from './keys/key-backup.ts'
 import { filesOf, readSettings } from './settings.ts'
 
 /** It has the form of `ServiceInit` of `@bcos-ts/service`. */
@@ -23,12 +24,12 @@ interface ServiceParts {
 }
 
 const answers = () => import('./agent-answers.ts')
-const keysOf = async (folder: string) => (await import('./keys/own-keys.ts')).ownKeysOf(folder)
 
 /** `undefined` for a further node, which has neither the keys nor the backups of its member. */
-export function serviceInitOf(folder: string): ServiceParts | undefined {
+export function serviceInitOf(folder: string, backup?: KeyBackup): ServiceParts | undefined {
   const { ports, furtherNodeOf } = readSettings(folder)
   if (furtherNodeOf !== undefined) return undefined
+  const keys = async () => (await import('./keys/own-keys.ts')).ownKeysOf(folder, backup)
   return {
     folder,
     nodeFolder: filesOf(folder).node,
@@ -38,8 +39,8 @@ export function serviceInitOf(folder: string): ServiceParts | undefined {
       members: async () => (await answers()).membersOf(folder),
       groups: async () => (await answers()).groupsOf(folder),
       register: async (init) => (await answers()).register(folder, init),
-      backUp: async () => (await (await keysOf(folder))?.backUp()) ?? [],
-      keepKey: async (file) => (await keysOf(folder))?.keep(file),
+      backUp: async () => (await (await keys())?.backUp()) ?? [],
+      keepKey: async (file) => (await keys())?.keep(file),
     },
   }
 }

@@ -53,7 +53,7 @@ export function hsmSigner(
         ? suite.sign(digest, keys)
         : fail(
             'SERVICE_DAMAGED',
-            `the HSM has another key at this address now; to use it, remove ${file} and restart the service`,
+            `the HSM has another key at this address now; to use it, remove ${file} and restart the member`,
           )
     },
   }

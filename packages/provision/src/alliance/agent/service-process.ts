@@ -4,13 +4,17 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import {
+  type ChannelMessage,
   type Logger,
   messageOf,
   monotonicClock,
   type Startable,
   systemTimers,
+  WorkerChannel,
 } from '@bcos-ts/common'
+import { HEAP_GROWTH, nodeEnvironment, YOUNG_ALONE } from '../../process-options.ts'
 import { removeServiceStatus, writeServiceStatus } from '../agent-status.ts'
+import { keyBackupOf } from '../keys/key-backup.ts'
 
 /** The pause before a restart doubles from the first of these times to the second. A run as long as the second resets it. */
 const PAUSE_MS_MIN = 250
@@ -58,9 +62,15 @@ export class ServiceProcess implements Startable {
 
   /** Resolves with how the process has ended. */
   async #run(): Promise<string> {
-    const child = spawn(process.execPath, this.#words, {
+    const child = spawn(process.execPath, [HEAP_GROWTH, YOUNG_ALONE, ...this.#words], {
+      env: nodeEnvironment(process.env),
+      serialization: 'advanced',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
+    // The callback ignores that the process has ended before its answer.
+    const post = (message: ChannelMessage): void => void child.send(message, () => {})
+    const channel = new WorkerChannel(post, keyBackupOf(this.#folder))
+    child.on('message', (message: ChannelMessage) => channel.receive(message))
     const ending = new Promise<string>((resolve, reject) => {
       child.on('error', reject)
       child.once('exit', (code, signal) =>

@@ -4,12 +4,13 @@
  */
 import { accessSync, constants, existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { isBcosError, systemClock } from '@bcos-ts/common'
+import { isBcosError } from '@bcos-ts/common'
 import { createFile, makeFolder, removeFile } from '@bcos-ts/common/internal/files'
 import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { entriesHere, organisationAt } from '../own-accounts.ts'
 import { type AllianceSettings, FOLDER_DEFAULT, isOrganisation, readSettings } from '../settings.ts'
+import { type KeyBackup, keyBackupOf } from './key-backup.ts'
 
 /** Where the new keys of an organisation go. */
 export interface OwnKeys {
@@ -28,15 +29,14 @@ export interface OwnKeys {
 }
 
 /** Returns `undefined` for any other folder, and for an organisation whose folder belongs to another user. */
-export function ownKeysOf(given: string | undefined): OwnKeys | undefined {
+export function ownKeysOf(given: string | undefined, elsewhere?: KeyBackup): OwnKeys | undefined {
   const folder = given === undefined ? undefined : firstNodeAt(given)
   if (folder === undefined || !isWritable(folder)) return undefined
   const hasBackups = (): boolean => existsSync(memberPath(folder, 'backupSettings'))
+  const backup = elsewhere ?? keyBackupOf(folder)
   const keep = async (file: string): Promise<void> => {
     if (!hasBackups()) return
-    // The package takes long to load, and only a new key needs it.
-    const { backUpNewKey } = await import('@bcos-ts/recovery')
-    await backUpNewKey(folder, systemClock, file).catch((error: unknown) => {
+    await backup.backUp(file).catch((error: unknown) => {
       for (const one of [file, `${file}.pub`]) removeFile(one)
       throw error
     })
@@ -52,12 +52,7 @@ export function ownKeysOf(given: string | undefined): OwnKeys | undefined {
       makeFolder(dirname(file))
       if (createFile(file, text, 0o600)) await keep(file)
     },
-    backUp: async () => {
-      if (!hasBackups()) return []
-      const { backUpNewKey, readBackupStatus } = await import('@bcos-ts/recovery')
-      await backUpNewKey(folder, systemClock)
-      return (readBackupStatus(folder).lost ?? []).map((path) => resolve(folder, path))
-    },
+    backUp: async () => (hasBackups() ? backup.backUp() : []),
     includeFormerAccounts: async () => {
       if (
         !hasBackups() ||
