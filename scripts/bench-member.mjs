@@ -73,6 +73,8 @@ function useOf({ disk }) {
   for (const pid of readdirSync('/proc').filter(Number)) {
     try {
       if (!readlinkSync(`/proc/${pid}/cwd`).startsWith(disk)) continue
+      // The agent runs the doctor for a moment every five minutes, which would distort one round.
+      if (readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('--only-metrics')) continue
       const memory = readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8')
       const [user, system] = ticksOf(pid)
       use.ms += MS_A_TICK * (user + system)
@@ -130,5 +132,7 @@ if (base !== undefined) {
   const more = (name) => Math.round(own[name] - base[name])
   console.log(`balance: ${ratio('balanceMs')} of the base's processor time`)
   console.log(`idle: ${ratio('idleMs')} of its processor time`)
-  console.log(`idle: ${more('memoryMiB')} MiB more resident, ${more('proportionalMiB')} MiB more proportional`)
+  console.log(
+    `idle: ${more('memoryMiB')} MiB more resident, ${more('proportionalMiB')} MiB more proportional`,
+  )
 }

@@ -20,7 +20,9 @@ const TRIES = 10
 /** Orders a payment that no leader takes. Resolves with the hash of its transaction. */
 async function holdPayment(world: World): Promise<string> {
   const { model, office } = world
-  const asset = model.money.find((one) => one.group === 'business' && model.balance('home', one) > 0)
+  const asset = model.money.find(
+    (one) => one.group === 'business' && model.balance('home', one) > 0,
+  )
   const payment = { asset: asset ?? skip(), from: 'home', to: 'rival', amount: model.unique() }
   const order = model.order('ann', { payment })
   leaders.propose = (honest) =>
