@@ -81,6 +81,15 @@ describe('the service of an agent', () => {
     await expectShop('1.00')
   })
 
+  it('leaves the service to commands while it lacks the PIN of an account', async () => {
+    const file = bank.pathOf('keys/service/vault.pem')
+    writeFileSync(file, 'pkcs11:token=bank;object=vault?module-path=/missing/module.so')
+    await until('the agent says why', () => logOf().includes('the agent lacks the PIN'))
+    rmSync(file)
+    await expectShop('1.00')
+    await until('the agent runs the service', () => addressOf() !== '')
+  })
+
   it('ends with a killed agent, and returns from the web console to the next agent', async () => {
     await bank.startConsole()
     const former = await bank.servicePid()

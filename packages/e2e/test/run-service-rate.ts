@@ -130,9 +130,9 @@ try {
       `${name}: ${rates[at]!.map(Math.round).join(', ')} a second; the service reaches ${ratio.toFixed(2)} of it\n`,
     )
   }
-  const peakOf = (pid: number | undefined): number =>
-    Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1])
-  const peak = peakOf(bank.console?.pid) + peakOf(await bank.servicePid())
+  const peak = [bank.console?.pid, await bank.servicePid()]
+    .map((pid) => /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1])
+    .reduce((sum, kilobytes) => sum + Number(kilobytes), 0)
   stdout.write(`the web console and the service have used at most ${Math.round(peak / 1024)} MiB\n`)
   reportFigures({ memoryMiB: peak / 1024 })
   agent.destroy()

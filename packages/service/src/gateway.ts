@@ -23,9 +23,8 @@ const WATCH_MS = 5000
 const HANDOVER_MS = 250
 /** How often a call is repeated when the service passes to another process. Its idempotency key makes that safe. */
 const HANDOVERS_MAX = 40
-const LOOK_MS = 100
-/** How long another process may need to open the service, also on an overloaded machine. */
-const START_MS = 120_000
+/** The agent gets two minutes to open the service, which is enough also on an overloaded machine. */
+const START_LOOKS_MAX = 120_000 / HANDOVER_MS
 const PATH_BYTES_MAX = 4096
 
 /** Some generated clients send a file as its path in JSON. Recipients would get that instead of the invoice. */
@@ -46,6 +45,7 @@ export class ServiceGateway {
   readonly #changes = new SerialQueue()
   /** The last service that this process has run itself. Its failure is reported, and not taken for a handover. */
   #own: RunningService | undefined
+  #remote: RunningService | undefined
   #isClosed = false
   #stopWatching: (() => void) | undefined
 
@@ -65,7 +65,8 @@ export class ServiceGateway {
     const address = memberPath(folder, 'serviceAddress')
     const look = (): void => {
       const isWanted = isRunByAgent?.() !== true
-      if (this.#own === undefined ? isWanted && !existsSync(address) : !isWanted) {
+      const hasEnded = this.#remote !== undefined && !existsSync(address)
+      if (isWanted ? hasEnded : this.#own !== undefined) {
         this.#own = undefined
         this.#drop(this.#service)
       }
@@ -168,23 +169,33 @@ export class ServiceGateway {
   /** Finds the running service, waits for that of the agent, or takes the service over. */
   async #connect(onLost: () => void): Promise<RunningService> {
     const { folder, isRunByAgent } = this.#init
-    for (let looks = 0; looks < START_MS / LOOK_MS; looks++) {
+    this.#own = undefined
+    this.#remote = undefined
+    for (let looks = 0, tries = 0; looks < START_LOOKS_MAX && tries < HANDOVERS_MAX;) {
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
-      const found = await findService(folder, onLost)
-      if (found !== undefined) return found
-      if (isRunByAgent?.() === true) await this.#askAgent()
-      else {
-        this.#own = this.#hasThread
-          ? await (await import('./open-thread.ts')).openThread(this.#init, onLost)
-          : await (await import('./open.ts')).openHere(this.#init, onLost)
+      this.#remote = await findService(folder, onLost)
+      if (this.#remote !== undefined) return this.#remote
+      if (isRunByAgent?.() === true) {
+        looks += 1
+        await this.#askAgent()
+      } else {
+        tries += 1
+        this.#own = await this.#takeOver(onLost)
         if (this.#own !== undefined) return this.#own
       }
-      await sleep(systemTimers, LOOK_MS)
+      await sleep(systemTimers, HANDOVER_MS)
     }
     return fail(
       'SERVICE_UNAVAILABLE',
-      `another process is the service of ${folder}, and has not answered for ${START_MS / 1000} s; restart the member`,
+      `another process is the service of ${folder}, and does not answer; if that lasts, restart the member`,
     )
+  }
+
+  /** `undefined` while another process has the journal. */
+  async #takeOver(onFailure: () => void): Promise<RunningService | undefined> {
+    return this.#hasThread
+      ? (await import('./open-thread.ts')).openThread(this.#init, onFailure)
+      : (await import('./open.ts')).openHere(this.#init, onFailure)
   }
 
   /** The agent opens the service as soon as the journal has a folder. */

@@ -97,13 +97,7 @@ export class AgentService implements Startable {
 
   async #open(session: Session): Promise<void> {
     const { connection } = session
-    const withoutPin = connection.keys.fileWithoutPin()
-    // A command or a web console that has the PIN takes the service over.
-    if (withoutPin !== undefined)
-      fail(
-        'SERVICE_UNAVAILABLE',
-        `the agent lacks the PIN for ${withoutPin}. Add pin-source to the URI in that file, or start the agent with BCOS_TS_PIN`,
-      )
+    assertPins(connection)
     const service = await Service.open(connection, (error) => (session.failure = error))
     if (service !== undefined) {
       session.service = service
@@ -140,6 +134,16 @@ export class AgentService implements Startable {
     if (problem === undefined) this.#parts.logger.info('The service can run again')
     else this.#parts.logger.warn(`The service does not run: ${problem}`)
   }
+}
+
+/** Without its PIN, the agent leaves the service to a command or a web console that has it. Throws `SERVICE_UNAVAILABLE`. */
+function assertPins({ keys }: Connection): void {
+  const file = keys.fileWithoutPin()
+  if (file !== undefined)
+    fail(
+      'SERVICE_UNAVAILABLE',
+      `the agent lacks the PIN for ${file}. Add pin-source to the URI in that file, or start the agent with BCOS_TS_PIN`,
+    )
 }
 
 const isCurrent = ({ service, connection, failure }: Session): boolean =>

@@ -3,7 +3,7 @@ import { textOfFile } from '@bcos-ts/common'
 import { createFile } from '@bcos-ts/common/internal/files'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import { OutputExistsError, UnreadableFileError, UnwritableFileError } from './errors.ts'
-import { systemCodeOf, systemReasonOf } from './system-code.ts'
+import { systemReasonOf } from './system-code.ts'
 
 /** Maximum size, far above that of keys, certificates and host lists. */
 const FILE_BYTES_MAX = 4 * 1024 * 1024

@@ -6,7 +6,7 @@ import { ROUTES } from './routes.ts'
 import { KEY_PATTERN } from './schemas.ts'
 
 /** Checks the call of a program on this machine as one over HTTP is checked. Throws `SERVICE_INVALID_REQUEST`. */
-export function checkedCall({ isUnchecked: _, ...call }: ServiceCall): ServiceCall {
+export function checkedCall(call: ServiceCall): ServiceCall {
   const { name, input, key = '' } = call
   if (!Object.hasOwn(ROUTES, name))
     fail(
@@ -22,5 +22,5 @@ export function checkedCall({ isUnchecked: _, ...call }: ServiceCall): ServiceCa
   )
   const members =
     body === undefined || body === 'content' ? {} : recordOf(checked(body, rest, 'the request'))
-  return { ...call, input: { ...input, ...members } }
+  return { ...call, input: { ...input, ...members }, isUnchecked: undefined }
 }

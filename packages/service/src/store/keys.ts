@@ -29,7 +29,7 @@ import {
 import { MEMBER_FOLDER, memberPath, withLock } from '@bcos-ts/shell/internal'
 import { fail } from '../errors.ts'
 import { MAIN, type ServiceInit } from '../host.ts'
-import { createDurably, inPrivateFolder } from './files.ts'
+import { createDurably, inPrivateFolder, stampOf } from './files.ts'
 import { hsmSigner } from './hsm-signer.ts'
 import { parseSecret } from './settings.ts'
 
@@ -44,6 +44,8 @@ export class Keys {
   /** The new files whose backup has not ended. Nothing uses or lists them, and no other key waits for them. */
   readonly #unsaved = new Map<string, Promise<unknown>>()
   readonly #creations = new SerialQueue()
+  /** The folder of the accounts when no file in it has lacked a PIN. The agent asks often, so only a change has them read again. */
+  #stampWithPins: string | undefined
 
   constructor(init: ServiceInit) {
     this.#init = init
@@ -131,8 +133,12 @@ export class Keys {
   /** The file of an account in an HSM whose PIN this process cannot know. */
   fileWithoutPin(): string | undefined {
     if (process.env['BCOS_TS_PIN'] !== undefined) return undefined
+    const stamp = stampOf(this.#accounts)
+    if (stamp === this.#stampWithPins) return undefined
     const files = pemFilesIn(this.#accounts).map((name) => join(this.#accounts, name))
-    return files.find(lacksPinSource)
+    const found = files.find(lacksPinSource)
+    if (found === undefined) this.#stampWithPins = stamp
+    return found
   }
 
   async isInHardware(address: string, suite: CryptoSuite): Promise<boolean> {

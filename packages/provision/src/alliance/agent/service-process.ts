@@ -5,6 +5,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import {
   type ChannelMessage,
+  type Clock,
   type Logger,
   messageOf,
   monotonicClock,
@@ -29,24 +30,31 @@ export class ServiceProcess implements Startable {
   readonly #folder: string
   readonly #words: readonly string[]
   readonly #logger: Logger
+  readonly #clock: Clock
   #running: { readonly child: ChildProcess; readonly ending: Promise<string> } | undefined
   #cancelRestart: (() => void) | undefined
   #pauseMs = PAUSE_MS_MIN
   #isStopped = false
 
   /** With `words`, Node.js runs the service of the folder. */
-  constructor(folder: string, words: readonly string[], logger: Logger) {
+  constructor(
+    folder: string,
+    words: readonly string[],
+    logger: Logger,
+    clock: Clock = monotonicClock,
+  ) {
     this.#folder = folder
     this.#words = words
     this.#logger = logger
+    this.#clock = clock
   }
 
   start(): void {
     writeServiceStatus(this.#folder, { agentPid: process.pid })
-    const startMs = monotonicClock.nowMs()
+    const startMs = this.#clock.nowMs()
     void this.#run()
       .catch((error: unknown) => `has not started: ${messageOf(error)}`)
-      .then((ending) => this.#restartLater(ending, monotonicClock.nowMs() - startMs))
+      .then((ending) => this.#restartLater(ending, this.#clock.nowMs() - startMs))
   }
 
   async stop(): Promise<void> {

@@ -23,7 +23,9 @@ export function keyBackupOf(folder: string): KeyBackup {
 
 /** For the process of the service. It never holds the lock of the backups, so a long proof cannot delay those of the agent. */
 export function keyBackupOfAgent(): KeyBackup {
-  const agent = new WorkerChannel<KeyBackup>((message) => void process.send?.(message, () => {}))
+  const agent = new WorkerChannel<KeyBackup>(
+    (message) => void process.send?.(message, undefined, {}, () => {}),
+  )
   process.on('message', (message: ChannelMessage) => agent.receive(message))
   process.once('disconnect', () => agent.close(new Error('the agent has ended')))
   return { backUp: (newFile) => agent.call('backUp', newFile) }
