@@ -98,6 +98,10 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
       description: 'pay a member, or a list of them; an interrupted command can be typed again',
       load: async () => (await import('./commands/money.ts')).addPay,
     },
+    lists: {
+      description: 'show the progress of paid lists; cancel the rest of one',
+      load: async () => (await import('./commands/money.ts')).addLists,
+    },
     payments: {
       description: 'list the payments of this member, the newest first',
       load: async () => (await import('./commands/money.ts')).addPayments,

@@ -6,10 +6,8 @@ import { BcosError } from './errors.ts'
 it.each([
   ['aboutArchive', 'block 7 is being loaded from the archive; ask again'],
   ['archiveUnreadable', 'the archive cannot be read (block 7): storage.archive names no folder'],
-  ['listOutdated', 'the list must be compared with the earlier payments again'],
   ['noSuchAsset', 'the group has no asset "人民币"'],
   ['retiredSender', 'The account 0x01 is retired.'],
-  ['unknownServiceCall', "Cannot destructure property 'group' of 'input' as it is undefined."],
   [
     'unregisteredSender',
     'This group is closed. A member that seals it lets this account write with: bcos-ts account register 0x01',

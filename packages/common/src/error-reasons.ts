@@ -52,21 +52,16 @@ export function hasReason(error: unknown, reason: ErrorReason): boolean {
 type Wording =
   | 'aboutArchive'
   | 'archiveUnreadable'
-  | 'listOutdated'
   | 'noSuchAsset'
   | 'retiredSender'
-  | 'unknownServiceCall'
   | 'unregisteredSender'
 
 /** These are apart from `TEXTS`, which every bundle for a browser contains. */
 const WORDINGS: Readonly<Record<Wording, RegExp>> = {
   aboutArchive: /archive/,
   archiveUnreadable: /the archive cannot be read/,
-  listOutdated: /^the list must be compared with the earlier payments again$/,
   noSuchAsset: /has no asset/,
   retiredSender: /\bretired\b/,
-  /** The service of 0.2.0 takes every call for a route, and fails with this text. */
-  unknownServiceCall: /property 'group' of 'input'/,
   unregisteredSender: /This group is closed\. .* account register 0x/,
 }
 

@@ -137,7 +137,19 @@ async function answer(
  * The body as UTF-8 text; `undefined` when it is longer than allowed, or the client has disconnected. The rest of a long
  * body is ignored until the deadline, because many clients read the refusal only after they have sent everything.
  */
-export function readBody(request: IncomingMessage, bytesMax: number): Promise<string | undefined> {
+export async function readBody(
+  request: IncomingMessage,
+  bytesMax: number,
+): Promise<string | undefined> {
+  const bytes = await readBodyBytes(request, bytesMax)
+  return bytes && fromUtf8(bytes)
+}
+
+/** The same as {@link readBody}, for a body that is no text. */
+export function readBodyBytes(
+  request: IncomingMessage,
+  bytesMax: number,
+): Promise<Uint8Array | undefined> {
   return new Promise((resolve) => {
     const pieces: Uint8Array[] = []
     let length = 0
@@ -146,7 +158,7 @@ export function readBody(request: IncomingMessage, bytesMax: number): Promise<st
       if (length > bytesMax) resolve(undefined)
       else pieces.push(piece)
     })
-    finished(request, (error) => resolve(error ? undefined : fromUtf8(Buffer.concat(pieces))))
+    finished(request, (error) => resolve(error ? undefined : Buffer.concat(pieces)))
   })
 }
 

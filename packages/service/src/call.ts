@@ -18,15 +18,15 @@ export interface ServiceCall {
   readonly isReset?: true | undefined
   /** The auditor that the payer has accepted. A payment is refused if another one has a notice. */
   readonly auditor?: string | undefined
-  /** Only the command `pay --list` has it. */
+  /** Only the command `pay --list` of 0.3.0 has it. */
   readonly list?: ListPlace | undefined
-  /** The run of `pay --list` that orders this row. The row is refused if that run is outdated. */
+  /** The run of that command that orders this row. The row is refused if that run is outdated. */
   readonly run?: string | undefined
   /** Set when the sender has left the check of `input` and `key` to the service. */
   readonly isUnchecked?: true | undefined
 }
 
-/** Asks for payments of lists: by their keys, by hints, or a page of one list. */
+/** The command `pay --list` of 0.3.0 asks for payments of lists: by their keys, by hints, or a page of one list. */
 export interface ListQuery {
   readonly keys?: readonly string[]
   readonly hints?: readonly string[]

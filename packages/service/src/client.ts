@@ -1,8 +1,6 @@
-import { hasWording } from '@bcos-ts/common/internal'
 import type { OpenDocument } from '@bcos-ts/sdk'
 import type { Api, RouteName } from './api/types.ts'
-import type { ListQuery, ServiceCall } from './call.ts'
-import { fail } from './errors.ts'
+import type { ServiceCall } from './call.ts'
 import type { ServiceGateway } from './gateway.ts'
 import type { Actor } from './host.ts'
 
@@ -20,29 +18,13 @@ export class ServiceClient {
   async call<TName extends RouteName>(
     name: TName,
     input: Api[TName][0],
-    options: Pick<
-      ServiceCall,
-      'key' | 'upload' | 'knownActors' | 'isReset' | 'auditor' | 'list' | 'run'
-    > = {},
+    options: Pick<ServiceCall, 'key' | 'upload' | 'knownActors' | 'isReset' | 'auditor'> = {},
   ): Promise<Api[TName][1]> {
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the service answers with the type of the route
     return (await this.gateway.send({
       ...this.#callOf(name, input),
       ...options,
     })) as Api[TName][1]
-  }
-
-  /** `group` is the number of the group. */
-  async findListed(group: string, query: ListQuery): Promise<Api['listOperations'][1]> {
-    try {
-      return Object(await this.gateway.send({ name: 'findListed', group: Number(group), query }))
-    } catch (error) {
-      if (!hasWording(error, 'unknownServiceCall')) throw error
-      return fail(
-        'SERVICE_REFUSED',
-        'nothing was paid, because a program of release 0.2.0 runs the service of this member. End the commands of 0.2.0, and restart the member with this release',
-      )
-    }
   }
 
   readDocument(input: Api['readDocument'][0]): Promise<OpenDocument> {

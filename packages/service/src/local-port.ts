@@ -8,7 +8,7 @@ import { errorOf, messageOf, type PlainError, recordOf } from '@bcos-ts/common'
 import { callLoopback } from '@bcos-ts/common/internal/loopback'
 import { memberPath } from '@bcos-ts/shell/internal/client'
 import type { AnyCall, RunningService } from './call.ts'
-import { ServiceError } from './errors.ts'
+import { fail, ServiceError } from './errors.ts'
 
 interface Answer {
   readonly result?: unknown
@@ -60,7 +60,12 @@ function posterOf(folder: string): (call: AnyCall) => Promise<Answer> {
   }
 }
 
-/** A service up to 0.3.0 checks no input. */
+/** A service up to 0.3.0 checks no input, and has no batches. Throws `SERVICE_REFUSED`. */
 async function forOlder(call: AnyCall): Promise<AnyCall> {
+  if (/^(?:checkList|payList)$|Batch/.test(call.name))
+    fail(
+      'SERVICE_REFUSED',
+      'nothing was paid, because a program of an earlier release runs the service of this member. End the commands of that release, and restart the member with this release',
+    )
   return 'isUnchecked' in call ? (await import('./api/checked-call.ts')).checkedCall(call) : call
 }

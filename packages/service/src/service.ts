@@ -25,6 +25,9 @@ import { Guards } from './emergency/guards.ts'
 import { fail, ServiceError } from './errors.ts'
 import type { Actor } from './host.ts'
 import { getReceivable, listReceivables } from './invoices/lists.ts'
+import { isListRow } from './lists/keys.ts'
+import { Lists } from './lists/lists.ts'
+import { unlessIncomplete } from './lists/refusal.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
 import { Marks } from './operations/marks.ts'
@@ -45,6 +48,8 @@ const UPLOAD_MS = 86_400_000
 /** Besides the writes. Without the guards, these reads would deny an earlier payment or a rule. */
 const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
   'payMany',
+  'checkList',
+  'payList',
   'listOperations',
   'getOperation',
   'getApprovalRule',
@@ -53,6 +58,9 @@ const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
 /** The answers of these reads are also true while the node is behind. */
 const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set([
   'getOperation',
+  'listBatches',
+  'getBatch',
+  'listBatchRows',
   'getApprovalRule',
   'getEvidence',
 ])
@@ -61,6 +69,7 @@ const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set([
 interface GroupContext extends Scope {
   readonly store: OperationStore
   readonly operations: Operations
+  readonly lists: Lists
   readonly journal: Journal
   readonly freshness: Freshness
 }
@@ -98,6 +107,15 @@ const HANDLERS: Handlers = {
       isRetry: batch.retry === true,
       wait: batch.wait ?? WAIT_SECONDS,
     }),
+  checkList: ({ lists }, upload) => lists.check(upload),
+  payList: async ({ lists }, { wait = WAIT_SECONDS, ...upload }, { key = '', actor }) =>
+    unlessIncomplete(await lists.outcome(await lists.pay(upload, key, actor), wait, actor)),
+  listBatches: ({ lists }, { cursor, limit = LIMIT_DEFAULT, unfinished = false }) =>
+    lists.list(cursor, limit, unfinished),
+  getBatch: ({ lists }, { id, wait = 0 }, { actor }) => lists.outcome(id, wait, actor),
+  listBatchRows: ({ lists }, { id, cursor, limit = LIMIT_DEFAULT }) =>
+    lists.rows(id, limit, cursor),
+  cancelBatch: ({ lists }, { id }, { actor }) => lists.cancel(id, actor),
   listParties: async ({ group }) => ({ items: await group.parties.list() }),
   listRedemptions: (context, { cursor, limit = LIMIT_DEFAULT }) =>
     listRedemptions(context, { cursor, limit }),
@@ -223,7 +241,8 @@ export class Service {
   /** Unfinished operations continue at the next start. */
   async close(): Promise<void> {
     this.#isClosed = true
-    for (const { operations } of this.#opened) operations.stop()
+    for (const { operations, lists } of this.#opened)
+      for (const part of [lists, operations]) part.stop()
     await this.#connection.close()
     await this.#journal.close()
   }
@@ -256,17 +275,9 @@ export class Service {
   }
 
   async #findListed(number: number, wanted: ListQuery): Promise<unknown> {
-    const { group, operations, store } = await this.#contextOf(number)
-    if (wanted.event !== undefined) return store.lists.runs[wanted.event](wanted.run ?? '')
+    const { group, lists } = await this.#contextOf(number)
     if (this.#guards.areUnchecked) await this.#guards.check(group)
-    await operations.scanner.height()
-    const find = () => store.lists.find(wanted, (key) => operations.idOf(key))
-    const page = await find()
-    // A corrected row gets a new key, so the failure of its earlier form must be final.
-    const ended = page.items.flatMap(({ id, outcome }) => (outcome === 'unknown' ? [] : id))
-    const reopened = await operations.checkEndings(ended, 'all')
-    await Promise.all(Array.from(reopened, (id) => operations.outcome(id, WAIT_SECONDS)))
-    return reopened.size === 0 ? page : find()
+    return lists.formerCommands.find(wanted)
   }
 
   /** A vote concerns the whole member, so each rule must allow it. Groups whose rules have the same people ask them once. */
@@ -319,7 +330,6 @@ export class Service {
       isReset: call.isReset,
       auditor: call.auditor,
       list: call.list,
-      run: call.run,
       key: call.key ?? '',
       request: Object(request),
       isRetry: retry === true,
@@ -327,7 +337,8 @@ export class Service {
     let checked: CheckedSubmission
     try {
       checked = await context.operations.check(submission)
-      await checked.start()
+      const start = () => checked.start()
+      await (isListRow(submission) ? context.lists.formerCommands.admit(call, start) : start())
     } finally {
       this.#dropUpload(context, call)
     }
@@ -372,21 +383,13 @@ export class Service {
         () => settings.content.senders,
       )
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
-      const context = {
-        ...scope,
-        store,
-        journal: this.#journal,
-        freshness: new Freshness(group, this.#connection.timers),
-        operations: new Operations({
-          scope,
-          store,
-          marks,
-          settings,
-          hostedGroups,
-          timers: this.#connection.timers,
-        }),
-      }
+      const { timers, init } = this.#connection
+      const operations = new Operations({ scope, store, marks, settings, hostedGroups, timers })
+      const parts = { ...scope, store, operations, journal: this.#journal }
+      const lists = new Lists({ ...parts, timers, hasThreads: init.parts?.time === undefined })
+      const context = { ...parts, lists, freshness: new Freshness(group, timers) }
       this.#opened.push(context)
+      await lists.resume()
       return context
     })
   }
@@ -394,8 +397,9 @@ export class Service {
   /** Opens the groups with unfinished operations, as soon as the node answers. */
   async #resume(): Promise<void> {
     const groups = new Set<number>()
-    for await (const [key] of this.#journal.entries(below('unfinished/')))
-      groups.add(Number(key.split('/')[1]))
+    for (const prefix of ['unfinished/', 'unfinishedBatch/'])
+      for await (const [key] of this.#journal.entries(below(prefix)))
+        groups.add(Number(key.split('/')[1]))
     const open = (number: number): void => {
       if (!this.#isClosed)
         this.#contextOf(number).catch(() =>

@@ -3,21 +3,21 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { ListOptions } from '../src/commands/lists/payments.ts'
+import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { commands, type ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
-import { interruptedAfter, runCommand } from './run-command.ts'
-import { write } from './support.ts'
+import { cancelLatest, interruptedAfter, runCommand } from './run-command.ts'
+import { quickTime, write } from './support.ts'
 
 let members: Members
 let client: ServiceClient
 
-function run(name: string, content: string, options?: Partial<ListOptions>, by = client) {
+function run(name: string, content: string, options?: Partial<ListOptions>) {
   const { folder } = members.initOf('bank')
   const file = join(folder, name)
   writeFileSync(file, content)
   const all = { file, asset: 'cny', batch: undefined, isAgreed: true, ...options }
-  return runCommand((desk) => commands.payList(desk, all), { client: by, folder })
+  return runCommand((desk) => commands.payList(desk, all), { client, folder })
 }
 
 const balance = async (): Promise<number> =>
@@ -25,15 +25,21 @@ const balance = async (): Promise<number> =>
 
 beforeAll(async () => {
   members = await startMembers(['bank', 'shop'])
-  client = members.open('bank')
+  client = members.open('bank', { parts: { time: quickTime } })
   await write(members.open('shop'), 'openAccount', { name: 'main' })
   await write(client, 'createAsset', { name: 'cny', decimals: 0, isPublic: true })
   await write(client, 'issue', { asset: 'cny', amount: '1000000' })
 })
 afterAll(() => members.stop())
 
-const killedAfter = (rows: number): ServiceClient =>
-  interruptedAfter(rows, client, () => Promise.reject(new Error('killed')))
+/** Pays only the first rows of a list. */
+const cancelledAfter = (rows: number, ...given: Parameters<typeof run>) =>
+  interruptedAfter(
+    rows,
+    given[0],
+    () => run(...given),
+    () => cancelLatest(client, group),
+  )
 
 describe('a changed file that continues its list', { concurrent: false }, () => {
   let count = 0
@@ -41,17 +47,18 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
   async function begin(first: string, paidRows = Infinity) {
     const digits = String(20 + count++)
     const batch = `changed${digits}`
-    const pay = (content: string, continued?: string, by = client) =>
-      run(batch, content.replaceAll('@', digits), { batch, continued }, by)
-    await pay(first, undefined, killedAfter(paidRows))
-    const [latest] = (await client.call('listOperations', { group })).items
+    await cancelledAfter(paidRows, batch, first.replaceAll('@', digits), { batch })
+    const [latest] = (await client.call('listBatches', { group })).items
     return async (content: string) => {
       const before = await balance()
-      const { exitCode, text } = await pay(content, latest?.terms.list?.id)
-      const leftOut = Array.from(text.matchAll(/Line (\d).*is left out/g), ([, line]) => line)
+      const { exitCode, text } = await run(batch, content.replaceAll('@', digits), {
+        batch,
+        continued: latest?.list,
+      })
+      const doubtful = Array.from(text.matchAll(/^Line (\d) may be/gm), ([, line]) => line)
       return {
         exitCode,
-        leftOut: leftOut.join(),
+        doubtful: doubtful.join(),
         paid: String(before - (await balance())).replace(digits, '@'),
       }
     }
@@ -79,15 +86,15 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
       `${header}P1,shop,@0,a\nQ2,shop,@1,b`,
       '3',
     ],
-  ])('does not guess about %s in the place of a paid row', async (_, first, second, leftOut) => {
-    expect(await (await begin(first))(second)).toEqual({ exitCode: 1, leftOut, paid: '0' })
+  ])('does not guess about %s in the place of a paid row', async (_, first, second, doubtful) => {
+    expect(await (await begin(first))(second)).toEqual({ exitCode: 2, doubtful, paid: '0' })
   })
 
-  it('pays unrelated rows at once, and the other invoice when the paid row is back', async () => {
+  it('pays the other rows of a receiver when its paid row is back', async () => {
     const next = await begin('shop,@0,,C')
     const others = 'shop,@0,,D\nshop,@1,,E'
-    expect(await next(others)).toEqual({ exitCode: 1, leftOut: '1', paid: '@1' })
-    expect(await next(`${others}\nshop,@0,,C`)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+    expect(await next(others)).toEqual({ exitCode: 2, doubtful: '1,2', paid: '0' })
+    expect(await next(`${others}\nshop,@0,,C`)).toMatchObject({ exitCode: 0, doubtful: '' })
   })
 
   it.each([
@@ -100,7 +107,7 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
   ])('knows %s as %s beside another month', async (typed, saved) => {
     const next = await begin(`shop,@0,,${typed}`)
     const result = await next(`shop,@0,,Dec-26\nshop,@0,,${saved}`)
-    expect(result).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+    expect(result).toEqual({ exitCode: 0, doubtful: '', paid: '@0' })
     const [latest] = (await client.call('listOperations', { group })).items
     expect(latest?.terms.reference).toBe('Dec-26')
   })
@@ -108,23 +115,35 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
   it('tells orders apart when their dates have changed', async () => {
     const next = await begin(`${orders}shop,@0,goods,PO-1,2027-01-05`)
     const later = `${orders}shop,@0,goods,PO-2,2027-01-06\nshop,@0,goods,PO-1,2027-01-06`
-    expect(await next(later)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
-    expect(await next(later)).toEqual({ exitCode: 0, leftOut: '', paid: '0' })
+    expect(await next(later)).toEqual({ exitCode: 0, doubtful: '', paid: '@0' })
+    expect(await next(later)).toEqual({ exitCode: 0, doubtful: '', paid: '0' })
   })
 
-  it('pays the rest of a list without its paid rows, but does not guess about an equal row', async () => {
-    const next = await begin('shop,@0,,D\nshop,@1,,E', 1)
-    expect(await next('shop,@1,,E')).toEqual({ exitCode: 0, leftOut: '', paid: '@1' })
-    const all = 'shop,@0,,F\nshop,@0,,F\nshop,@1,,G'
+  it('pays the rest of a list without its paid rows, unless they have its receiver', async () => {
+    const next = await begin('bank,@0,,D\nshop,@1,,E', 1)
+    expect(await next('shop,@1,,E')).toEqual({ exitCode: 0, doubtful: '', paid: '@1' })
+    const same = await begin('shop,@0,,D\nshop,@1,,E', 1)
+    expect(await same('shop,@1,,E')).toEqual({ exitCode: 2, doubtful: '1', paid: '0' })
+  })
+
+  it('does not guess whether an equal row is the paid one', async () => {
+    const all = 'shop,@0,,F\nshop,@0,,F'
     const twins = await begin(all, 1)
-    expect(await twins('shop,@0,,F\nshop,@1,,G')).toEqual({ exitCode: 1, leftOut: '1', paid: '@1' })
-    expect(await twins(all)).toEqual({ exitCode: 0, leftOut: '', paid: '@0' })
+    expect(await twins('shop,@0,,F\nshop,@1,,G')).toEqual({ exitCode: 2, doubtful: '1', paid: '0' })
+    expect(await twins(all)).toEqual({ exitCode: 0, doubtful: '', paid: '@0' })
   })
 
   it('does not guess about an equal row if new rows replace the paid ones', async () => {
-    const next = await begin('shop,@1,,H\nshop,@0,,I\nshop,@0,,I', 2)
+    const next = await begin('bank,@1,,H\nshop,@0,,I\nshop,@0,,I', 2)
     const result = await next('shop,@0,,I\nshop,@2,,J\nshop,@3,,K')
-    expect(result).toMatchObject({ exitCode: 1, leftOut: '1' })
+    expect(result).toEqual({ exitCode: 2, doubtful: '1', paid: '0' })
+  })
+
+  it('does not take the next month for a paid one with a new date', async () => {
+    const head = 'to,amount,memo,Month\n'
+    const next = await begin(`${head}shop,@0,rent,2027-01\nshop,@0,rent,2027-02`, 1)
+    const result = await next(`${head}shop,@0,rent,2027-02\nshop,@1,fee,2027-02`)
+    expect(result).toEqual({ exitCode: 2, doubtful: '2', paid: '0' })
   })
 
   it.each([
@@ -136,15 +155,14 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     async (name, paid, open) => {
       const [head, row] = [`to,amount,memo,${name}\n`, `shop,@0,rent,${open}`]
       const next = await begin(`${head}shop,@0,rent,${paid}\n${row}`, 1)
-      expect(await next(head + row)).toEqual({ exitCode: 1, leftOut: '2', paid: '0' })
+      expect(await next(head + row)).toEqual({ exitCode: 2, doubtful: '2', paid: '0' })
     },
   )
 
   it('does not take the rest of a list with new rows for a renumbered one', async () => {
-    const next = await begin(`${header}W1,shop,@1,H\nW2,shop,@0,I\nW3,shop,@0,I`, 2)
+    const next = await begin(`${header}W1,bank,@1,H\nW2,shop,@0,I\nW3,shop,@0,I`, 2)
     const rest = `${header}W3,shop,@0,I\nW4,shop,@2,J\nW5,shop,@3,K`
-    expect(await next(rest)).toMatchObject({ exitCode: 1, leftOut: '2' })
-    expect(await next(rest)).toEqual({ exitCode: 1, leftOut: '2', paid: '0' })
+    expect(await next(rest)).toEqual({ exitCode: 2, doubtful: '2', paid: '0' })
   })
 
   it('tells the day from the month after a year', async () => {
@@ -156,9 +174,9 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
 
   it('stops at a row that another list has paid meanwhile, also after a correction', async () => {
     const list = 'shop,931,,A\nshop,932,,2027-03\nshop,933,,C'
-    await run('s', list, { batch: 's' }, killedAfter(1))
+    await cancelledAfter(1, 's', list, { batch: 's' })
     await run('urgent', 'shop,932,,Mar-27', { batch: 'urgent' })
-    const stop = { exitCode: 2, text: expect.stringContaining('check line 2') }
+    const stop = { exitCode: 2, text: expect.stringContaining('Line 2 equals') }
     for (const content of [list, list.replace('933', '934')])
       expect(await run('s', content, { batch: 's' })).toEqual(stop)
   })
@@ -168,11 +186,11 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     const order = await begin(`${orders}shop,@0,goods,PO-1,`)
     await client.gateway.close()
     rmSync(memberPath(members.initOf('bank').folder, 'journal'), { recursive: true })
-    client = members.open('bank')
-    expect(await twins('shop,@0,,L\nshop,@1,,M')).toEqual({ exitCode: 1, leftOut: '1', paid: '@1' })
+    client = members.open('bank', { parts: { time: quickTime } })
+    expect(await twins('shop,@0,,L\nshop,@1,,M')).toEqual({ exitCode: 2, doubtful: '1', paid: '0' })
     expect(await order(`${orders}shop,@0,goods,PO-2,`)).toEqual({
-      exitCode: 1,
-      leftOut: '2',
+      exitCode: 2,
+      doubtful: '2',
       paid: '0',
     })
   })
@@ -181,7 +199,7 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
     await run('t', 'shop,941,,N', { batch: 't' })
     expect(await run('t', 'shop,942,,O', { batch: 't' })).toEqual({
       exitCode: 2,
-      text: expect.stringMatching(/lacks 941 cny.*to pay line 1. First make sure/s),
+      text: expect.stringMatching(/lacks 941 cny.*--continue/s),
     })
   })
 
@@ -192,12 +210,15 @@ describe('a changed file that continues its list', { concurrent: false }, () => 
       const { exitCode, text } = await run('q', content, { batch: 'q', continued })
       return { exitCode, text, offer: /--continue (\w+)/.exec(text)?.[1] }
     }
-    const stop = { exitCode: 2, text: expect.stringContaining('most recently the list "r"') }
-    const [plain, confirmed] = [await pay('shop,914,,Q4'), await pay('shop,912,,Q2')]
+    const stop = { exitCode: 2, text: expect.stringContaining('in the list "r"') }
+    const plain = await pay('shop,914,,Q4')
+    const confirmed = await pay('shop,911,,Q1\nshop,912,,Q2')
     expect(confirmed).toMatchObject(stop)
-    expect(await pay('shop,912,,Q2', plain.offer)).toMatchObject(stop)
-    expect(await pay('shop,912,,Q2\nshop,913,,Q3', confirmed.offer)).toMatchObject(stop)
-    expect(await pay('shop,912,,Q2', confirmed.offer)).toMatchObject({ exitCode: 0 })
+    expect(await pay('shop,911,,Q1\nshop,912,,Q2', plain.offer)).toMatchObject(stop)
+    expect(await pay('shop,911,,Q1\nshop,912,,Q2\nshop,913,,Q3', confirmed.offer)).toMatchObject(
+      stop,
+    )
+    expect(await pay('shop,911,,Q1\nshop,912,,Q2', confirmed.offer)).toMatchObject({ exitCode: 0 })
   })
 
   it('asks about new serial numbers with rewritten dates', async () => {
@@ -250,7 +271,7 @@ describe('an interrupted list after any combination of edits', { concurrent: fal
   it.each(LAYOUTS)('confuses no $name in a file with $serials serial numbers', async (one) => {
     const layout = LAYOUTS.indexOf(one)
     const batch = `edited${layout}`
-    await run(batch, editedFile(layout, []).content, { batch }, killedAfter(PAID))
+    await cancelledAfter(PAID, batch, editedFile(layout, []).content, { batch })
     const [latest] = (await client.call('listOperations', { group })).items
     const options = { continued: latest?.terms.list?.id, isAgreed: false }
     const seen = new Set<string>()

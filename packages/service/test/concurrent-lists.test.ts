@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { ListOptions } from '../src/commands/lists/payments.ts'
+import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { digestOf } from '../src/commands/pending-key.ts'
 import { commands, ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'

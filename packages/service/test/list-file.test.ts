@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
 import { describe, expect, it } from 'vitest'
-import { readList } from '../src/commands/lists/file.ts'
 import { typedUnits } from '../src/commands/typed-amount.ts'
+import { readList } from '../src/lists/reading/file.ts'
 
 const CNY = { name: 'cny', decimals: 2, isHidden: true }
 

@@ -7,29 +7,51 @@ import { memberPath } from '@bcos-ts/shell/internal'
 import { ClassicLevel } from 'classic-level'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { ListOptions } from '../src/commands/lists/payments.ts'
+import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { digestOf } from '../src/commands/pending-key.ts'
 import { commands, type Desk, type ServiceClient } from '../src/internal.ts'
 import { below } from '../src/store/journal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
-import { runCommand } from './run-command.ts'
+import { cancelLatest, interruptedAfter, runCommand } from './run-command.ts'
 import { HoldingLink, quickTime, write } from './support.ts'
 
 type Options = Partial<ListOptions>
-const afterDays = (days: number) => ({
-  clock: { nowMs: () => systemClock.nowMs() + days * 86_400_000 },
-})
+const afterDays = (days: number) => ({ days })
+let aheadMs = 0
 const NEXT_MONTH = afterDays(30)
 let members: Members
 let client: ServiceClient
 let folder = ''
 
-function run(name: string, content: string | Uint8Array, options?: Options, desk?: Partial<Desk>) {
+const open = (): ServiceClient =>
+  members.open('bank', {
+    parts: { time: { ...quickTime, nowMs: () => systemClock.nowMs() + aheadMs } },
+  })
+
+/** With `days`, the clock of the service is ahead during this command. */
+async function run(
+  name: string,
+  content: string | Uint8Array,
+  options?: Options,
+  { days = 0, ...desk }: Partial<Desk> & { days?: number } = {},
+) {
+  aheadMs = days * 86_400_000
   const file = join(folder, name)
   writeFileSync(file, content)
   const all = { file, asset: 'cny', batch: undefined, isAgreed: true, ...options }
-  return runCommand((opened) => commands.payList(opened, all), { client, folder, ...desk })
+  return runCommand((opened) => commands.payList(opened, all), { client, folder, ...desk }).finally(
+    () => (aheadMs = 0),
+  )
 }
+
+/** Leaves a list with only some of its rows paid. */
+const cancelledAfter = (rows: number, ...given: Parameters<typeof run>) =>
+  interruptedAfter(
+    rows,
+    given[0],
+    () => run(...given),
+    () => cancelLatest(client, group),
+  )
 
 const balance = async (): Promise<number> =>
   Number((await client.call('listBalances', { group, asset: 'cny' })).items[0]?.amount)
@@ -68,13 +90,13 @@ async function scanAsFormerRelease(): Promise<readonly bigint[]> {
   const journal = new ClassicLevel(memberPath(folder, 'journal'))
   const heights = await journal.values(below('counter/1/scanned/')).all()
   await journal.close()
-  client = members.open('bank')
+  client = open()
   return heights.map(BigInt)
 }
 
 beforeAll(async () => {
   members = await startMembers(['bank', 'shop', 'total'])
-  client = members.open('bank')
+  client = open()
   ;({ folder } = members.initOf('bank'))
   await write(members.open('shop'), 'openAccount', { name: 'main' })
   await write(client, 'createAsset', { name: 'cny', decimals: 2, isPublic: true })
@@ -269,7 +291,7 @@ describe('the identity of a list', { concurrent: false }, () => {
     await pays(594, 'february', february, anew)
     await client.gateway.close()
     rmSync(memberPath(folder, 'journal'), { recursive: true })
-    client = members.open('bank')
+    client = open()
     await stops('february', february, same)
     for (const options of [anew, {}]) await pays(0, 'february', february, options)
     await pays(0, 'january', january)
@@ -301,8 +323,8 @@ describe('the identity of a list', { concurrent: false }, () => {
   })
 
   it('continues an interrupted list, also after a weekend, and not under a new name', async () => {
-    const [list, before] = ['shop,1,,fee\n'.repeat(201), await balance()]
-    expect(await run('fees', list, {}, { waitSeconds: 0 })).toMatchObject({ exitCode: 3 })
+    const [list, before] = ['shop,1,,fee\n'.repeat(5), await balance()]
+    await cancelledAfter(3, 'fees', list)
     expect(await run('fees', list, { batch: 'again' })).toMatchObject({ exitCode: 2 })
     for (const given of [
       ['fees', list, { batch: 'again' }, afterDays(0.7)],
@@ -314,11 +336,11 @@ describe('the identity of a list', { concurrent: false }, () => {
       expect((await run(given[0], given[1], given[2], given[3])).text).toMatch(/--continue \w+/)
     expect(await run('fees', list, {}, NEXT_MONTH)).toMatchObject({ exitCode: 2 })
     expect(await run('fees', list, {}, afterDays(3))).toMatchObject({ exitCode: 0 })
-    expect(before - (await balance())).toBe(201)
+    expect(before - (await balance())).toBe(5)
   })
 
   it.each([
-    { added: 5, seen: '11', result: '2 paid, 2 not started', left: '8' },
+    { added: 5, seen: '11', result: '2 paid, 2 cancelled', left: '8' },
     { added: 4, seen: '8', result: '4 paid.', left: '0' },
   ])('finishes begun rows before it checks the balance for two of $added', async (one) => {
     const [asset, link] = [`scarce${one.added}`, new HoldingLink(members.nodeUrl)]
@@ -360,8 +382,8 @@ describe('the identity of a list', { concurrent: false }, () => {
     await pays(20, 'week', `${header}A2,shop,20`, {}, afterDays(7))
     const { same } = await stops('week', `${header}A2,shop,25`)
     expect(await run('week', `${header}A2,shop,25`, same)).toEqual({
-      exitCode: 1,
-      text: expect.stringContaining('it was ordered as 20.00 cny'),
+      exitCode: 2,
+      text: expect.stringContaining('the file lacks: 20.00 cny'),
     })
     await stops('other', `${header}A2,shop,25`, { batch: 'other' })
     const joined = `${header}A1,shop,20\nA2,shop,20\nA3,shop,20`
@@ -371,11 +393,9 @@ describe('the identity of a list', { concurrent: false }, () => {
 
   it('does not repeat the rows of an interrupted list that is exported with new serial numbers', async () => {
     const exported = (prefix: string, memo = 'wage') =>
-      `Payment ID,to,amount,memo\n${Array.from({ length: 201 }, (_, at) => `${prefix}${at},shop,3,${memo}\n`).join('')}`
+      `Payment ID,to,amount,memo\n${Array.from({ length: 5 }, (_, at) => `${prefix}${at},shop,3,${memo}\n`).join('')}`
     const before = await balance()
-    expect(await run('export-1', exported('C'), {}, { waitSeconds: 0 })).toMatchObject({
-      exitCode: 3,
-    })
+    await cancelledAfter(4, 'export-1', exported('C'))
     const choices = new Set<string | undefined>()
     for (const given of [
       ['export-2', exported('D')],
@@ -387,12 +407,12 @@ describe('the identity of a list', { concurrent: false }, () => {
       expect(text).toMatch(/--continue \w+.*--batch /s)
       choices.add(/--continue (\w+)/.exec(text)?.[1])
     }
-    const onlyUnpaid = 'Payment ID,to,amount,memo\nC200,shop,3,wage'
+    const onlyUnpaid = 'Payment ID,to,amount,memo\nC4,shop,3,wage'
     for (const continued of choices) {
-      expect((await run('rest', onlyUnpaid, { continued })).text).toContain('is left out')
+      expect((await run('rest', onlyUnpaid, { continued })).text).toContain('nothing was paid')
       expect(await run('export-2', exported('D'), { continued })).toMatchObject({ exitCode: 0 })
     }
-    expect(before - (await balance())).toBe(603)
+    expect(before - (await balance())).toBe(15)
     await pays(0, 'export-2', exported('D'))
     await stops('export-3', exported('E'))
   })
@@ -408,32 +428,33 @@ describe('the identity of a list', { concurrent: false }, () => {
   it.each([
     ['an amount is corrected', '900011,shop,81,K1\n900012,shop,83,K2'],
     ['a paid row gives way to another debt', '900011,shop,81,K1\n900012,shop,82,K3'],
-  ])('reports a row that it leaves out of a renumbered list when %s', async (name, rows) => {
+  ])('stops at a renumbered list when %s', async (name, rows) => {
     const header = 'Payment ID,to,amount,memo\n'
     await run('original', `${header}900001,shop,81,K1\n900002,shop,82,K2`, { batch: 'k' })
     const [{ same }, before] = [await stops(name, header + rows), await balance()]
     expect(await run(name, header + rows, same)).toEqual({
-      exitCode: 1,
-      text: expect.stringContaining('is left out'),
+      exitCode: 2,
+      text: expect.stringContaining('may be a changed form'),
     })
     expect(await balance()).toBe(before)
   })
 
-  it('offers the list that has most rows of a renumbered file, and none if it joins two', async () => {
+  it('offers the list that has most rows of a renumbered file, and stops again if it joins two', async () => {
     const header = 'Payment ID,to,amount\n'
     await pays(183, 'both', `${header}L1,shop,91\nL2,shop,92`, { batch: 'l' })
     await pays(184, 'later', `${header}M1,shop,91\nM2,shop,93`, { batch: 'm' })
     for (const rows of ['N1,shop,91\nN2,shop,92', 'N2,shop,92'])
       await pays(0, 'again', header + rows, (await stops('again', header + rows)).same)
-    const joined = await stops('union', `${header}P1,shop,91\nP2,shop,92\nP3,shop,93`)
-    expect(joined.same.continued).toBeUndefined()
+    const joined = `${header}P1,shop,91\nP2,shop,92\nP3,shop,93`
+    await stops('union', joined, (await stops('union', joined)).same)
   })
 
   it('stops when an export has shifted its serial numbers', async () => {
     const header = 'Payment ID,to,amount\n'
     await pays(171, 'shift', `${header}800001,shop,85\n800002,shop,86`)
     const shifted = `${header}800001,shop,84\n800002,shop,85\n800003,shop,86`
-    const { same } = await stops('shift', shifted, (await stops('shift', shifted)).same)
+    const { same } = await stops('shift', shifted)
+    await stops('shift', shifted, same)
     await pays(84, 'shift', shifted, { ...same, columns: 'ignore=A' })
   })
 
@@ -476,7 +497,7 @@ describe('the identity of a list', { concurrent: false }, () => {
 
   it('does not repeat what 0.2.0 has paid, which read fewer columns and kept no index', async () => {
     await client.gateway.close()
-    client = members.open('bank')
+    client = open()
     const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
     for (const [batch, amount] of [
       ['', '61'],
@@ -489,7 +510,7 @@ describe('the identity of a list', { concurrent: false }, () => {
     const journal = new ClassicLevel(memberPath(folder, 'journal'))
     for (const part of ['hint', 'paid', 'row']) await journal.clear(below(`listed/1/${part}/`))
     await journal.close()
-    client = members.open('bank')
+    client = open()
     const begun = '流水号,收款人,金额,转账备注\nB1,shop,61,货款\nB2,shop,61,运费'
     const { same } = await stops('begun', begun)
     await pays(61, 'begun', begun, same)

@@ -1,7 +1,8 @@
 import { PassThrough, Writable } from 'node:stream'
 import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
 import { exitCodeOf, Terminal } from '@bcos-ts/shell'
-import { commands, type Desk, ServiceClient, LOCAL_ACTOR } from '../src/internal.ts'
+import { commands, type Desk, type ServiceClient } from '../src/internal.ts'
+import { Operations } from '../src/operations/operations.ts'
 
 /** Runs a command of a member. With `isLost`, its terminal is gone. With `answer`, a person types that. */
 export async function runCommand(
@@ -39,23 +40,58 @@ export async function runCommand(
   return { exitCode: exitCode ?? 0, text }
 }
 
-/** A client that orders `count` payments, and holds back all further ones until `meanwhile` has run. */
-export function interruptedAfter(
-  count: number,
-  client: ServiceClient,
-  meanwhile: () => Promise<unknown>,
-): ServiceClient {
-  const interrupted = new ServiceClient(client.gateway, LOCAL_ACTOR)
-  // A command repeats a request with its key until the payment has an outcome.
-  const first = new Map<unknown, Promise<unknown>>()
-  let interruption: Promise<unknown> | undefined
-  interrupted.call = async (name, ...rest) => {
-    const key = rest[1]?.key
-    if (name === 'pay' && first.size === count && !first.has(key))
-      await (interruption ??= Promise.allSettled(first.values()).then(meanwhile))
-    const answer = client.call(name, ...rest)
-    if (name === 'pay' && first.size < count) first.set(key, answer)
-    return answer
+interface Hold {
+  readonly count: number
+  readonly begun: Promise<unknown>[]
+  readonly onHeld: (begun: Promise<unknown>) => void
+  readonly released: Promise<void>
+}
+
+const holds = new Map<string | undefined, Hold>()
+// oxlint-disable-next-line typescript/unbound-method -- it is called with its object
+const { checkRow } = Operations.prototype
+Operations.prototype.checkRow = async function (this: Operations, row, batch) {
+  const hold = holds.get(row.list?.file)
+  if (hold === undefined) return checkRow.call(this, row, batch)
+  if (hold.begun.length === hold.count) {
+    hold.onHeld(Promise.all(hold.begun))
+    await hold.released
+    return checkRow.call(this, row, batch)
   }
-  return interrupted
+  const { promise, resolve } = deferred()
+  hold.begun.push(promise)
+  const store = await checkRow.call(this, row, batch)
+  return () => store().then(() => resolve(this.outcome(this.idOf(row.key), 60).catch(() => {})))
+}
+
+function deferred() {
+  let resolve!: (value?: unknown) => void
+  const promise = new Promise<void>((done) => (resolve = (value) => done(Object(value))))
+  return { promise, resolve }
+}
+
+/**
+ * Lets only `count` rows of the file of this name begin, as if the others were far down in a long list. When those are paid, it
+ * calls `meanwhile`, and then lets the others go on. `pay` runs the command. Both results come back.
+ */
+export async function interruptedAfter<TResult, TOther>(
+  count: number,
+  file: string,
+  pay: () => Promise<TResult>,
+  meanwhile: () => Promise<TOther>,
+): Promise<readonly [TResult, TOther]> {
+  const held = deferred()
+  const released = deferred()
+  holds.set(file, { count, begun: [], onHeld: held.resolve, released: released.promise })
+  const paying = pay()
+  await Promise.race([held.promise, paying])
+  holds.delete(file)
+  const other = await meanwhile().finally(released.resolve)
+  return [await paying, other]
+}
+
+/** Cancels the newest unfinished batch. */
+export async function cancelLatest(client: ServiceClient, group: string): Promise<void> {
+  const [{ id } = {}] = (await client.call('listBatches', { group, unfinished: true })).items
+  if (id !== undefined) await client.call('cancelBatch', { group, id }, { key: id })
 }

@@ -144,15 +144,19 @@ function payList(
   const { asset, batch, decimalMark, yes: isAgreed = false } = flags
   if ((receiver ?? flags.reference) !== undefined)
     throw new UsageError('--list', 'its rows name the receivers, amounts and references')
-  if (flags.keepInvoiceOpen === true)
-    throw new UsageError('--keep-invoice-open', 'it is for a single payment')
   if (flags.key !== undefined)
     throw new UsageError('--key', 'each row of a list has its own key; --batch pays a list anew')
   if (batch?.trim() === '') throw new UsageError('--batch', 'its name is empty')
   if ((batch?.length ?? 0) > BATCH_NAME_MAX)
     throw new UsageError('--batch', `its name can have ${BATCH_NAME_MAX} characters`)
   const { columns, sheet, skipLines: skippedLines, continue: continued } = flags
-  const reader = { columns, sheet, skippedLines, decimalMark }
+  const reader = {
+    columns,
+    sheet,
+    skippedLines,
+    decimalMark,
+    keepsInvoiceOpen: flags.keepInvoiceOpen,
+  }
   return atDesk(parts, flags, (all, desk) =>
     all.payList(desk, { file, asset, batch, continued, isAgreed, ...reader }),
   )
@@ -168,6 +172,32 @@ export function addPayments({ program, action, ...parts }: CommandContext): void
         ),
       ),
     )
+}
+
+export function addLists({ program, action, ...parts }: CommandContext): void {
+  const lists = program.command('lists')
+  listing(lists.command('list', { isDefault: true }))
+    .description('list the unfinished batches of "pay --list" and of the web console (the default)')
+    .option('--all', 'also the finished ones')
+    .action(
+      action((flags: Flags<{ all: boolean }>) =>
+        atDesk(parts, flags, (all, desk) =>
+          all.printBatches(desk, flags.all === true, limitOf(flags)),
+        ),
+      ),
+    )
+  for (const [name, command, description] of [
+    ['show', 'printBatch', 'show the rows of a batch with their results'],
+    ['cancel', 'cancelBatch', 'cancel the rows of a batch that have not begun'],
+  ] as const)
+    reading(lists.command(name))
+      .description(description)
+      .argument('<number>', 'its number in the list')
+      .action(
+        action((number: string, flags: DeskFlags) =>
+          atDesk(parts, flags, (all, desk) => all[command](desk, number)),
+        ),
+      )
 }
 
 export function addOperations({ program, action, ...parts }: CommandContext): void {

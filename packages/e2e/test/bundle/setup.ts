@@ -26,6 +26,7 @@ const MAIN = join(PACKAGES, 'cli/dist/run-process.js')
 /** These threads start often and need little code, so each has a small bundle of its own. */
 const SMALL_THREADS = [
   'crypto/dist/node/batches/batch-worker.js',
+  'service/dist/lists/reading/list-thread.js',
   'storage-mongodb/dist/mongo-thread.js',
   'storage-crud/dist/sql/database-thread.js',
 ].map((file) => join(PACKAGES, file))

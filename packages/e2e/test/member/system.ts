@@ -152,7 +152,7 @@ function inlineThreads(): void {
   replace(threads, {
     Worker: new Proxy(Worker, {
       construct: (_, [entry, options]) =>
-        ['service', 'backup'].includes(options?.name)
+        ['service', 'backup', 'list'].includes(options?.name)
           ? new InlineThread(entry, options)
           : new Worker(entry, options),
     }),

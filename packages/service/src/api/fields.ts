@@ -3,6 +3,8 @@
  * @module
  */
 import { z } from 'zod'
+import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
+import type * as Api from './types.ts'
 
 /** The schemas that have a name in the document. A Go client has a function `NewX` for each schema `X`, so no two are named like that. */
 export const NAMED: z.core.$ZodRegistry<{ id: string }> = z.registry()
@@ -75,6 +77,21 @@ export const dueDate: z.ZodString = z
   .string()
   .refine((one) => z.regexes.date.test(one), 'must be a date such as 2027-03-31')
   .describe('A date such as 2027-03-31.')
+
+const isCode = (code: string): code is ServiceErrorCode => code in serviceErrorGuide
+export const PROBLEM: {
+  readonly [TName in keyof Api.Problem]-?: z.ZodType<Api.Problem[TName]>
+} = {
+  code: z.enum(Object.keys(serviceErrorGuide).filter(isCode)),
+  message: z.string(),
+  remedy: z.string(),
+  receivable: z.int32().describe('The open invoice that a refused payment names.').optional(),
+}
+export const Problem: z.ZodType<Api.Problem> = named(
+  'Problem',
+  'Why an operation waits, or has not succeeded.',
+  z.object(PROBLEM),
+)
 
 export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
   account: text('The account of the service that signs. By default: main.').optional(),

@@ -2,9 +2,10 @@
  * Answers the HTTP requests of the API. The server that calls it knows the users.
  * @module
  */
+import { Buffer } from 'node:buffer'
 import { pipeline } from 'node:stream/promises'
 import { type Clock, parseJsonText, recordOf } from '@bcos-ts/common'
-import { type Exchange, readBody, sendJson } from '@bcos-ts/secure-link/http'
+import { type Exchange, readBody, readBodyBytes, sendJson } from '@bcos-ts/secure-link/http'
 import type { ServiceErrorCode } from '../error-guide.ts'
 import { fail, operationOf, operationsOf, problemOf } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'
@@ -124,14 +125,16 @@ export class HttpApi {
       )
     const { isWrite, isLogged, body, answer, reportsOutcome } = ROUTES[name]
     const key = isWrite && keyOf(exchange)
-    if (isWrite ?? isLogged) await caller.note(name, { key, ...input, artifact: undefined })
+    if (isWrite ?? isLogged)
+      await caller.note(name, { key, ...input, artifact: undefined, content: undefined })
     if (name === 'payMany') await this.#noteBatch(caller, input)
     const call = { name, input, key, actor: caller.actor }
     if (answer === 'content') return sendContent(exchange, await gateway.openContent(call))
-    if (body === 'content') exchange.allowSlowBody?.()
+    const isUpload = body === 'content' && input['content'] === undefined
+    if (isUpload) exchange.allowSlowBody?.()
     const result = await gateway.send({
       ...call,
-      ...(body === 'content' && {
+      ...(isUpload && {
         upload: await gateway.storeUpload(
           exchange.request.iterator({ destroyOnReturn: false }),
           Number(exchange.request.headers['content-length']),
@@ -202,7 +205,8 @@ async function readInput(
     )
     if (value !== undefined) input[name] = value
   }
-  if (route.body === undefined || route.body === 'content') return input
+  if (route.body === undefined) return input
+  if (route.body === 'content') return { ...input, ...(await contentOf(exchange, route)) }
   const { bodyBytesMax = BODY_BYTES_MAX } = route
   const body =
     (await readBody(exchange.request, bodyBytesMax)) ??
@@ -210,6 +214,16 @@ async function readInput(
   const json = parseJsonText(body)
   assertExactNumbers(body)
   return Object.assign({}, checked(route.body, json, 'body'), input)
+}
+
+/** Only a file with a small limit is read whole. */
+async function contentOf(exchange: Exchange, { bodyBytesMax }: Route): Promise<object> {
+  if (bodyBytesMax === undefined) return {}
+  exchange.allowSlowBody?.()
+  const bytes =
+    (await readBodyBytes(exchange.request, bodyBytesMax)) ??
+    fail('SERVICE_TOO_LARGE', `the file can have ${bodyBytesMax / 2 ** 20} MiB`)
+  return { content: Buffer.from(bytes).toString('base64') }
 }
 
 function decoded(text: string): string {

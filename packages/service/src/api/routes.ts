@@ -5,6 +5,7 @@
 import type { z } from 'zod'
 import { BY_ACCOUNT, dueDate, flag, hash, text, whole } from './fields.ts'
 import { Offer, Receivable } from './invoice-schemas.ts'
+import { LIST_BYTES_MAX, LIST_PARAMETERS, ListBatch, ListCheck, ListRow } from './list-schemas.ts'
 import { Party } from './party-schema.ts'
 import * as Schema from './schemas.ts'
 import { BODIES, pageOf } from './schemas.ts'
@@ -21,7 +22,7 @@ export interface Route {
   readonly right: Right
   /** Those that the path does not name are in the query. */
   readonly parameters: Readonly<Record<string, z.ZodType>>
-  /** The body of a document is its content. */
+  /** The body of a document or a list is its content. With `bodyBytesMax`, the input gets that content in Base64. */
   readonly body?: z.ZodType | 'content'
   readonly bodyBytesMax?: number
   readonly answer: z.ZodType | 'content'
@@ -155,6 +156,64 @@ const WRITES: Readonly<Record<Kind, Route>> = {
 
 const decision = { method: 'POST', right: 'pay', isWrite: true } as const
 
+const batchId = text('The id of the batch.')
+const LIST_UPLOAD = {
+  method: 'POST',
+  right: 'pay',
+  body: 'content',
+  bodyBytesMax: LIST_BYTES_MAX,
+} as const
+const LISTS = {
+  checkList: {
+    ...read(
+      '/list-checks',
+      'Show what paying a CSV file or workbook would do',
+      ListCheck,
+      LIST_PARAMETERS,
+    ),
+    ...LIST_UPLOAD,
+  },
+  payList: {
+    ...read('/list-batches', 'Store a CSV file or workbook as a batch, and pay it', ListBatch, {
+      ...LIST_PARAMETERS,
+      digest: text('That of checkList. With it, only the rows of that check are paid.').optional(),
+      wait: wait(WAIT_SECONDS),
+    }),
+    ...LIST_UPLOAD,
+    isWrite: true,
+    reportsOutcome: true,
+  },
+  listBatches: read(
+    '/list-batches',
+    'List the batches of lists, the newest first',
+    pageOf('ListBatch', ListBatch),
+    {
+      ...paged,
+      unfinished: flag('Only those whose outcome is unknown.'),
+    },
+  ),
+  getBatch: read('/list-batches/{id}', 'Show a batch', ListBatch, { id: batchId, wait: wait(0) }),
+  listBatchRows: read(
+    '/list-batches/{id}/rows',
+    'List the rows of a batch with their results',
+    pageOf('ListRow', ListRow),
+    {
+      id: batchId,
+      cursor: paged.cursor,
+      limit: whole('Rows in a page. By default: 50.', 1, 2000).optional(),
+    },
+  ),
+  cancelBatch: {
+    ...read(
+      '/list-batches/{id}/cancellation',
+      'Cancel the rows of a batch that have not begun',
+      ListBatch,
+      { id: batchId },
+    ),
+    ...decision,
+  },
+} as const
+
 export const ROUTES: Readonly<Record<RouteName, Route>> = {
   getMember: {
     ...read('', 'Show this member and its groups', Schema.Member),
@@ -168,6 +227,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
     bodyBytesMax: LONG_BODY_BYTES,
     isWrite: undefined,
   },
+  ...LISTS,
   listParties: read(
     '/parties',
     'List the members and their named accounts',

@@ -3,7 +3,6 @@
  * @module
  */
 import { z } from 'zod'
-import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
 import {
   amount,
   anyObject,
@@ -21,6 +20,8 @@ import {
   newName,
   party,
   PAYMENT_KINDS,
+  Problem,
+  PROBLEM,
   REFERENCE,
   shownAmount,
   text,
@@ -30,6 +31,7 @@ import {
 } from './fields.ts'
 import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
 import { ListPlace } from './list-place.ts'
+import { BatchSummary } from './list-schemas.ts'
 import { Party } from './party-schema.ts'
 import type * as Api from './types.ts'
 
@@ -65,19 +67,6 @@ export const PaymentBatch: z.ZodType<Api.PaymentBatch> = named(
       .max(BATCH_MAX)
       .readonly(),
   }),
-)
-
-const isCode = (code: string): code is ServiceErrorCode => code in serviceErrorGuide
-const problemShape = {
-  code: z.enum(Object.keys(serviceErrorGuide).filter(isCode)),
-  message: z.string(),
-  remedy: z.string(),
-  receivable: z.int32().describe('The open invoice that a refused payment names.').optional(),
-}
-const Problem = named(
-  'Problem',
-  'Why an operation waits, or has not succeeded.',
-  z.object(problemShape),
 )
 
 export const Member: z.ZodType<Api.Member> = named(
@@ -237,12 +226,13 @@ export const Terms: z.ZodType<Api.Terms> = named(
       function: z.string(),
       arguments: values,
       list: ListPlace,
+      batch: BatchSummary,
       rule: ApprovalRule,
       renewed: list(z.string()).describe('The people of a rule whose password or token is new.'),
       isReset: z
         .boolean()
         .describe('The owner of the folder has set the rule without a second person.'),
-      vote: z.string().describe('What the member would vote for.'),
+      vote: z.string().describe('What the member would vote for, or the sentence of a batch.'),
     })
     .partial(),
 )
@@ -348,7 +338,7 @@ export const Operation: z.ZodType<Api.Operation> = named(
     kind: z
       .custom<Api.Operation['kind']>()
       .meta({ type: 'string' })
-      .describe('The operationId of its route, or vote.'),
+      .describe('The operationId of its route, or vote. With payList, two people allow a batch.'),
     outcome: z
       .enum(['committed', 'never', 'unknown'])
       .describe(
@@ -387,7 +377,7 @@ export const Failure: z.ZodType = named(
   'Failure',
   'The answer to a request that has not succeeded.',
   z.object({
-    ...problemShape,
+    ...PROBLEM,
     operation: Operation.optional(),
     operations: operations.optional(),
   }),

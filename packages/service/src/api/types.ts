@@ -4,8 +4,9 @@
  */
 import type { ServiceErrorCode } from '../error-guide.ts'
 import type { ListPlace } from './list-place.ts'
+import type { BatchSummary, ListBatch, ListCheck, ListRequest, ListRow } from './list-types.ts'
 
-type Optional<T> = { readonly [TName in keyof T]?: T[TName] | undefined }
+export type Optional<T> = { readonly [TName in keyof T]?: T[TName] | undefined }
 
 /** What a route needs. The web console gives each role some of them. */
 export type Right = 'read' | 'pay' | 'contracts' | 'manage'
@@ -289,12 +290,14 @@ export type Terms = Optional<{
   function: string
   arguments: readonly unknown[]
   list: ListPlace
+  /** The batch that two people would allow. */
+  batch: BatchSummary
   rule: ApprovalRule
   /** The people of the present rule who have another password or token in the new one. */
   renewed: readonly string[]
   /** The owner of the folder has set the rule without a second person. */
   isReset: boolean
-  /** What the member would vote for. */
+  /** What the member would vote for, or the sentence of a batch. */
   vote: string
 }>
 
@@ -329,7 +332,7 @@ export interface Operation extends Optional<{
   problem: Problem
 }> {
   readonly id: string
-  readonly kind: Kind | 'vote' | 'unreadable'
+  readonly kind: Kind | 'vote' | 'payList' | 'unreadable'
   readonly outcome: 'committed' | 'never' | 'unknown'
   readonly state: State
   readonly text: string
@@ -366,11 +369,19 @@ export interface EvidenceFile extends Optional<{ disclosure: Readonly<Record<str
 type InGroup<T = unknown> = { readonly group: string } & T
 type Paged<T = unknown> = InGroup<Optional<{ cursor: string; limit: number }> & T>
 type Written<T> = InGroup<T & Optional<{ wait: number; retry: boolean }>>
+/** `content` is the file in Base64. Over HTTP, the file is the body. */
+type ListUpload<T = unknown> = InGroup<ListRequest & { readonly content: string } & T>
 type Write<TKind extends Kind> = [Written<Requests[TKind]>, Operation]
 
 /** The input and the answer of each route. */
 export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly payMany: [Written<PaymentBatch>, { readonly operations: readonly Operation[] }]
+  readonly checkList: [ListUpload, ListCheck]
+  readonly payList: [ListUpload<Optional<{ digest: string; wait: number }>>, ListBatch]
+  readonly listBatches: [Paged<Optional<{ unfinished: boolean }>>, Page<ListBatch>]
+  readonly getBatch: [InGroup<{ readonly id: string } & Optional<{ wait: number }>>, ListBatch]
+  readonly listBatchRows: [Paged<{ readonly id: string }>, Page<ListRow>]
+  readonly cancelBatch: [InGroup<{ readonly id: string }>, ListBatch]
   readonly getMember: [object, Member]
   readonly listParties: [InGroup, Page<Party>]
   readonly listRedemptions: [Paged, Page<Payment>]

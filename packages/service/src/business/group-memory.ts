@@ -84,7 +84,7 @@ export interface Debt {
   readonly hasTerms: boolean
 }
 
-/** `to` is a member, `MEMBER/ACCOUNT` or an address. Both methods find the debts whose creditor or present owner is that member. */
+/** `to` is a member, `MEMBER/ACCOUNT` or an address. The methods find the debts whose creditor or present owner is that member. */
 export interface Debts {
   /**
    * The debts whose number is in the reference, whatever their amount and asset. A number that can be ordinary text, such as a year,
@@ -92,6 +92,8 @@ export interface Debts {
    */
   namedBy(payment: Pick<Terms, 'to' | 'reference' | 'amount'>): readonly Debt[]
   withNumber(invoice: { readonly to: string; readonly invoiceNumber: string }): readonly Debt[]
+  withAmount(payment: Pick<Terms, 'to' | 'amount'>): Debt | undefined
+  readonly isEmpty: boolean
 }
 
 /** It is empty for a claim that is no debt with terms. */

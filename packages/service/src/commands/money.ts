@@ -3,7 +3,7 @@
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/internal/text'
-import type { Asset, Operation, Party } from '../api/types.ts'
+import type { Operation, Party } from '../api/types.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
@@ -19,7 +19,7 @@ import {
   timeText,
 } from './desk.ts'
 import { perform } from './perform.ts'
-import { type DecimalMark, typedUnits } from './typed-amount.ts'
+import { type DecimalMark, requestMoney, typedUnits } from './typed-amount.ts'
 
 /** An amount and an asset as the user has typed them. */
 export interface TypedMoney {
@@ -32,12 +32,6 @@ interface Money {
   readonly amount: string
   readonly asset: string
 }
-
-/** The name of an asset depends on the time and the folder, so its id keeps a repeated request the same. */
-export const requestMoney = (units: bigint, asset: Asset): Money => ({
-  amount: amountText(units, asset),
-  asset: asset.token ?? asset.assetId ?? asset.name,
-})
 
 /** Every spelling of the same money gives the same request. Throws `CLI_USAGE` and `SERVICE_NOT_FOUND`. */
 export async function moneyOf({ client, group }: Desk, typed: TypedMoney): Promise<Money> {

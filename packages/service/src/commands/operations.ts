@@ -22,9 +22,15 @@ const STATES: Readonly<Record<State, string>> = {
 }
 
 /** Nine digits of its id. A position in the list could mean another operation by the time that it is typed. */
-function numberOf({ id }: Operation): string {
+export function numberOf({ id }: Pick<Operation, 'id'>): string {
   const digits = String(BigInt(`0x${id}`) % 10n ** 9n).padStart(9, '0')
   return digits.replaceAll(/\B(?=(?:\d{3})+$)/g, '-')
+}
+
+/** A filter for the operation or the batch that has this number or id. */
+export function isNamed(number: string): (one: Pick<Operation, 'id' | 'approvalId'>) => boolean {
+  const digits = number.normalize('NFKC').replaceAll(/[ -]/g, '')
+  return (one) => [one.id, one.approvalId, numberOf(one).replaceAll('-', '')].includes(digits)
 }
 
 const read = (
@@ -56,10 +62,7 @@ export async function printOperations(desk: Desk, all: boolean, limit: number): 
 
 /** `number` is that of the list, or the id. Throws `SERVICE_NOT_FOUND`. */
 async function unfinishedNamed(desk: Desk, number: string): Promise<Operation> {
-  const digits = number.normalize('NFKC').replaceAll(/[ -]/g, '')
-  const [found, other] = (await read(desk, true, Infinity)).items.filter((one) =>
-    [one.id, one.approvalId, numberOf(one).replaceAll('-', '')].includes(digits),
-  )
+  const [found, other] = (await read(desk, true, Infinity)).items.filter(isNamed(number))
   if (other !== undefined)
     fail('SERVICE_NOT_FOUND', 'two operations have this number; name the id that --json shows')
   return (
@@ -97,7 +100,11 @@ export async function approveOperation(
     )
   if (operation.state !== 'succeeded')
     return reportUnsuccessful(desk, operation, '"bcos-ts operations --all" shows the outcome.')
-  show(desk, `${operation.text}: approved and done.`, operation)
+  const done =
+    operation.kind === 'payList'
+      ? `. "bcos-ts lists show ${numberOf(operation)}" has its results`
+      : ' and done'
+  show(desk, `${operation.text}: approved${done}.`, operation)
   return EXIT_OK
 }
 

@@ -24,17 +24,12 @@ export type Step = <TKind extends Kind>(
   upload?: ServiceCall['upload'],
 ) => Promise<Operation>
 
-interface WaitingDesk extends Desk {
-  /** When the queue before the operation has last moved. The time of `--wait` counts from then. */
-  readonly lastProgressMs?: () => number
-}
-
 /** Thrown by a step that has not succeeded. */
 class Stopped extends Error {}
 
 const isOutage = (error: unknown): boolean => problemOf(error).code === 'SERVICE_UNAVAILABLE'
 
-export const isWaiting = ({ outcome, state }: Operation): boolean =>
+const isWaiting = ({ outcome, state }: Operation): boolean =>
   outcome === 'unknown' && state !== 'awaitingApproval'
 
 /** An operation without effect is an answer too. Throws all other errors. */
@@ -53,15 +48,14 @@ async function findOperation(desk: Desk, key: string): Promise<Operation | undef
  * request, or for one that is refused.
  */
 export async function follow(
-  { clock, timers, waitSeconds, lastProgressMs }: WaitingDesk,
+  { clock, timers, waitSeconds }: Desk,
   send: (timing: { readonly wait: number }, isFirst: boolean) => Promise<Operation>,
   onWaiting: (operation: Operation) => void,
 ): Promise<Operation> {
-  const startMs = clock.nowMs()
-  const endMs = () => Math.max(startMs, lastProgressMs?.() ?? startMs) + 1000 * waitSeconds
+  const endMs = clock.nowMs() + 1000 * waitSeconds
   const timing = { wait: Math.min(POLL_SECONDS, waitSeconds) }
   let operation = await send(timing, true).catch(unlessFailed)
-  while (isWaiting(operation) && clock.nowMs() < endMs()) {
+  while (isWaiting(operation) && clock.nowMs() < endMs) {
     const last = operation
     onWaiting(last)
     operation = await send(timing, false)
@@ -76,16 +70,16 @@ export async function follow(
 }
 
 /** Sends a write with its key, and follows it. */
-export function submit<TKind extends Kind>(
-  desk: WaitingDesk,
-  write: Pick<ServiceCall, 'key' | 'upload' | 'auditor' | 'list' | 'run'> & {
+function submit<TKind extends Kind>(
+  desk: Desk,
+  write: Pick<ServiceCall, 'key' | 'upload' | 'auditor'> & {
     readonly kind: TKind
     readonly request: Requests[TKind]
     readonly isRetry: boolean
   },
   onWaiting: (operation: Operation) => void,
 ): Promise<Operation> {
-  const { kind, request, isRetry, run, ...options } = write
+  const { kind, request, isRetry, ...options } = write
   const input: Requests[Kind] = request
   return follow(
     desk,
@@ -93,7 +87,7 @@ export function submit<TKind extends Kind>(
       desk.client.call<Kind>(
         kind,
         { group: desk.group, ...input, ...timing, retry: isRetry && isFirst },
-        isFirst ? { ...options, run } : options,
+        options,
       ),
     onWaiting,
   )

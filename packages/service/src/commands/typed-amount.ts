@@ -4,6 +4,7 @@
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { Asset } from '../api/types.ts'
+import { amountText } from '../business/amounts.ts'
 import { safe } from './desk.ts'
 
 type Unit = Pick<Asset, 'name' | 'decimals' | 'isHidden'>
@@ -86,6 +87,15 @@ export function typedUnits(typed: string, unit: Unit, place: string, mark?: Deci
     refuse(`is more than ${unit.name} can count`)
   return units
 }
+
+/** The name of an asset depends on the time and the folder, so its id keeps a repeated request the same. */
+export const requestMoney = (
+  units: bigint,
+  asset: Asset,
+): { readonly amount: string; readonly asset: string } => ({
+  amount: amountText(units, asset),
+  asset: asset.token ?? asset.assetId ?? asset.name,
+})
 
 /** The digits and separators between the signs of the currency. */
 function numberIn(text: string, unit: Unit, refuse: (reason: string) => never): string {

@@ -93,7 +93,10 @@ export async function checkNamedDebts(
 }
 
 /** Another amount can be interest or a fee, so only the amount of a repaid invoice stops a payment. */
-async function assertNotRepaid({ group, store }: ActionScope, payment: Payment): Promise<void> {
+export async function assertNotRepaid(
+  { group, store }: ActionScope,
+  payment: Payment,
+): Promise<void> {
   for (const number of store.invoices.repaidWith(payment)) {
     const claim = await findClaim(group, number)
     if (claim?.ending !== 'repaid') continue
@@ -116,6 +119,7 @@ function memberAt(to: string, holderOf: HolderOf): string {
 class DebtIndex implements Debts {
   /** The debts by the member that is their creditor or owner, and then by their folded number. */
   readonly #debts = new Map<string, Map<string, Debt[]>>()
+  readonly #byAmount = new Map<string, Debt>()
   readonly #holderOf: HolderOf
   #lengthMax = 0
 
@@ -131,6 +135,7 @@ class DebtIndex implements Debts {
         const same = numbers.get(folded) ?? []
         same.push(debt)
         this.#debts.set(member, numbers.set(folded, same))
+        this.#byAmount.set(`${member} ${debt.amount}`, debt)
       }
     }
   }
@@ -147,6 +152,14 @@ class DebtIndex implements Debts {
 
   withNumber({ to, invoiceNumber }: Parameters<Debts['withNumber']>[0]): readonly Debt[] {
     return this.#numbersOf(to)?.get(foldedNumber(invoiceNumber)) ?? []
+  }
+
+  withAmount({ to = '', amount }: Payment): Debt | undefined {
+    return this.#byAmount.get(`${memberAt(to, this.#holderOf)} ${amount}`)
+  }
+
+  get isEmpty(): boolean {
+    return this.#debts.size === 0
   }
 
   #numbersOf(to = ''): ReadonlyMap<string, readonly Debt[]> | undefined {

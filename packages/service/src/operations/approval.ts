@@ -51,7 +51,7 @@ function countedOf({ terms, timeMs }: Pick<Asked, 'terms' | 'timeMs'>, asset: Kn
 /** `undefined` unless one caller may do this alone. Save the operation at once, because that adds it to the sum of the day. */
 export function allowanceFor(
   rule: StoredRule | undefined,
-  store: OperationStore,
+  store: Pick<OperationStore, 'counter'>,
   asked: Asked,
 ): Pick<OperationRecord, 'counted'> | undefined {
   if (rule === undefined || isExempt(rule, asked)) return {}

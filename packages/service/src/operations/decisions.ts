@@ -40,8 +40,8 @@ function presentUsers(
 }
 
 /** The web console checks the role for a vote when the vote is cast. */
-const rightToRequest = ({ kind }: AwaitingRecord): Right | undefined =>
-  isKind(kind) ? ROUTES[kind].right : undefined
+const rightToRequest = ({ kind, terms }: AwaitingRecord): Right | undefined =>
+  isKind(kind) ? ROUTES[kind].right : terms.batch && ROUTES.payList.right
 
 export const declined = (reason: string): Ending => ({
   as: 'declined',

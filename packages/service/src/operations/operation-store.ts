@@ -7,10 +7,10 @@
  */
 import { rmSync } from 'node:fs'
 import type { Clock } from '@bcos-ts/common'
+import { ListIndex } from '../lists/list-index.ts'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
 import { IdFilter } from './id-filter.ts'
 import { InvoiceIndex } from './invoice-index.ts'
-import { ListIndex } from './list-index.ts'
 import { isFinished, type OperationRecord } from './record.ts'
 
 /** The block limit of a transaction is at most this far above the scanned height. */
@@ -57,7 +57,7 @@ export class OperationStore {
     this.#group = group
     this.#clock = clock
     this.invoices = new InvoiceIndex(journal, group, (id) => this.get(id))
-    this.lists = new ListIndex(journal, group, clock, this)
+    this.lists = new ListIndex(journal, group, this)
   }
 
   static async open(

@@ -19,7 +19,6 @@ import {
   isStillApproved,
   lapsed,
 } from './decisions.ts'
-import { isListRow } from './list-index.ts'
 import {
   ACTIONS,
   type Ending,
@@ -49,7 +48,6 @@ export interface Submission {
   readonly isReset?: true | undefined
   readonly auditor?: string | undefined
   readonly list?: Operation['terms']['list']
-  readonly run?: string | undefined
   readonly upload?: { readonly file: string; readonly digest: string } | undefined
   readonly knownActors?: readonly Actor[] | undefined
 }
@@ -98,10 +96,9 @@ export class Operations {
   /** It starts nothing. Throws `SERVICE_KEY_REUSED`, and the error of a wrong request. */
   async check(submission: Submission): Promise<CheckedSubmission> {
     const { store } = this.#parts
-    const { kind, key, request, upload, list, run } = submission
+    const { kind, key, request, upload } = submission
     const digest = digestOf(kind, request, upload?.digest)
     let id = this.idOf(key)
-    store.lists.assertCurrent({ id, key, list, run })
     const isNeeded = (): boolean => this.#isNeeded(store.get(id), digest, submission.isRetry)
     const height = isNeeded() ? this.scanner.height() : undefined
     if (height instanceof Promise) {
@@ -123,13 +120,73 @@ export class Operations {
     }
     const start = async (): Promise<void> => {
       await this.#slices.enter()
-      if (isListRow(submission)) {
-        const newTerms = () => (isNeeded() ? checked?.terms : undefined)
-        await store.lists.admit({ id, key, list, run }, newTerms, accept)
-      } else await (kind === 'setApprovalRule' ? this.#ruleChanges.run('', 1, accept) : accept())
+      await (kind === 'setApprovalRule' ? this.#ruleChanges.run('', 1, accept) : accept())
       await store.durable()
     }
     return { id, digest, start }
+  }
+
+  /**
+   * Checks a row of a batch. The result stores its operation at once, and asks no second person. Call that only while the key has
+   * no operation that may take effect.
+   */
+  async checkRow(
+    row: Pick<Submission, 'kind' | 'key' | 'request' | 'auditor' | 'list'>,
+    {
+      requestedBy,
+      approvedBy,
+      counted,
+    }: Pick<OperationRecord, 'requestedBy' | 'approvedBy' | 'counted'>,
+  ): Promise<() => Promise<void>> {
+    const { kind, key, request } = row
+    const { group } = this.#parts.scope
+    await this.scanner.height()
+    const { terms } = await this.#resolve(row)
+    await this.#slices.enter()
+    return () => {
+      const id = this.idOf(key)
+      const digest = digestOf(kind, request, undefined)
+      const operation = {
+        id,
+        group: group.number,
+        key,
+        digest,
+        kind,
+        terms,
+        timeMs: group.nowMs(),
+        counted,
+      }
+      const actor = { name: requestedBy, credential: '', isPerson: false }
+      return this.#apply(id, {
+        type: 'requested',
+        operation,
+        actor,
+        needsApproval: false,
+        approvedBy,
+      })
+    }
+  }
+
+  /** Stores an operation that only asks two people for their consent. It is visible when this returns. */
+  requestConsent(
+    asked: Pick<OperationRecord, 'id' | 'digest' | 'terms'>,
+    actor: Actor,
+  ): Promise<void> {
+    const { group } = this.#parts.scope
+    const operation = {
+      ...asked,
+      group: group.number,
+      key: '',
+      kind: 'vote',
+      timeMs: group.nowMs(),
+    } as const
+    return this.#apply(asked.id, { type: 'requested', operation, actor, needsApproval: true })
+  }
+
+  /** Declines such an operation unless it is decided. That is visible when this returns. */
+  async withdrawConsent(id: string, reason: string): Promise<void> {
+    const record = this.#parts.store.getUnfinished(id)
+    if (record !== undefined) await this.#end(record, declined(reason), Infinity)
   }
 
   /** Waits for the outcome, but not for people. With the `digest` of a request, it throws if the chain has another one for its key. */
@@ -237,16 +294,7 @@ export class Operations {
       const known = store.get(id)
       if (known?.state === 'succeeded' && !stillHolds(known)) continue
       this.#assertRoomFor(actor)
-      const operation = {
-        id,
-        group,
-        key: '',
-        digest,
-        kind: 'vote',
-        terms: { vote: text },
-        timeMs,
-      } as const
-      await this.#apply(id, { type: 'requested', operation, actor, needsApproval: true })
+      await this.requestConsent({ id, digest, terms: { vote: text } }, actor)
       return this.outcome(id, 0)
     }
   }
@@ -371,7 +419,7 @@ export class Operations {
     isReset,
     auditor,
     list,
-  }: Submission): Promise<Resolved> {
+  }: Omit<Submission, 'actor' | 'isRetry'>): Promise<Resolved> {
     const { scope, store } = this.#parts
     const { account, reference, arguments: values, artifact } = recordOf(request)
     const checked = await ACTIONS[kind].check(request, { ...scope, store })

@@ -23,7 +23,7 @@ export interface OnChainRequest {
   readonly key: string
   /** Of the request. It is empty if no key of the member can decrypt it from a transaction. */
   readonly digest: string
-  readonly kind: Operation['kind']
+  readonly kind: Exclude<Operation['kind'], 'payList'>
   readonly terms: Terms
   readonly requestedBy: string
   readonly approvedBy: readonly string[]
@@ -148,8 +148,9 @@ export function versionOf({ id, digest, terms, rule }: OperationRecord): string 
   return hash('sha256', JSON.stringify([id, digest, terms, rule])).slice(0, 32)
 }
 
-function textOf(kind: Operation['kind'], terms: Terms): string {
+function textOf(kind: OnChainRequest['kind'], terms: Terms): string {
   if (kind === 'unreadable') return 'An operation whose viewing key is missing'
+  if (terms.batch !== undefined) return terms.vote ?? ''
   if (kind === 'vote') return `Allow this vote of the member: ${terms.vote}`
   return ACTIONS[kind].text(terms) + (terms.isReset ? ' (reset by the owner of the folder)' : '')
 }
@@ -188,7 +189,8 @@ export function shownOperation(record: OperationRecord): Operation {
   return {
     id,
     key: key || undefined,
-    kind,
+    // Earlier releases fail on an unknown kind, so the journal has the consent to a batch as that to a vote.
+    kind: terms.batch === undefined ? kind : 'payList',
     outcome: OUTCOMES[state],
     state,
     approvalId: state === 'awaitingApproval' ? `${id}.${versionOf(record)}` : undefined,

@@ -25,3 +25,16 @@ export class Slices {
     }
   }
 }
+
+const ITEMS_AT_ONCE = 200
+
+/** Maps a long list, and lets other requests run in between. */
+export async function mapInSlices<TItem, TResult>(
+  items: readonly TItem[],
+  map: (item: TItem) => TResult,
+): Promise<TResult[]> {
+  const results: TResult[] = []
+  for (const item of items)
+    if (results.push(map(item)) % ITEMS_AT_ONCE === 0) await new Promise(setImmediate)
+  return results
+}

@@ -54,6 +54,8 @@ interface Requested {
   readonly operation: NewOperation
   readonly actor: Actor
   readonly needsApproval: boolean
+  /** The people who have approved the batch of a row. */
+  readonly approvedBy?: readonly string[]
 }
 
 interface Committed {
@@ -165,7 +167,7 @@ const CLEARED = {
 
 function afterRequest(
   before: OperationRecord | undefined,
-  { operation, actor, needsApproval }: Requested,
+  { operation, actor, needsApproval, approvedBy = [] }: Requested,
 ): OperationRecord | undefined {
   if (before !== undefined && !isFinished(before)) return undefined
   const { id, group, key, digest, kind, terms, payload, rule, timeMs, counted } = operation
@@ -187,7 +189,7 @@ function afterRequest(
     state: 'awaitingApproval',
     lastRound: round + (REPEATED.has(kind) ? REPEATS : 0),
     requestedBy: actor.name,
-    approvedBy: [],
+    approvedBy,
     signers: [actor],
     firstVersion: before && (before.firstVersion ?? versionOf(before)),
     signedUntil: undefined,

@@ -2,120 +2,167 @@
  * What the user reads about the rows of a list, before and after they are paid.
  * @module
  */
-import { recordOf } from '@bcos-ts/common'
-import { EXIT_FAILURE, EXIT_OK, tableOf } from '@bcos-ts/shell'
-import type { Asset } from '../../api/types.ts'
-import { amountText, moneyText } from '../../business/amounts.ts'
-import { counted, type Desk, safe, show, timeText } from '../desk.ts'
+import { EXIT_FAILURE, EXIT_OK, tableOf } from '@bcos-ts/shell/internal/client'
+import type { ListBatch, ListCheck, ListRow, ListTotal, RowStatus } from '../../api/list-types.ts'
+import { moneyText } from '../../business/amounts.ts'
+import { groupsOf } from '../../lists/groups.ts'
+import { SHOWN_MAX } from '../../lists/refusal.ts'
+import { counted, type Desk, safe, show, signerOf, timeText } from '../desk.ts'
 import { EXIT_UNFINISHED } from '../perform.ts'
-import { groupsOf } from './groups.ts'
-import { isOpen, type Row, type Status } from './rows.ts'
-import { linesText, paymentText, rangesOf, SHOWN_MAX } from './texts.ts'
 
 const TABLE_ROWS_MAX = 100
 
-const STATUS_TEXTS: Readonly<Record<Status, string>> = {
+const STATUS_TEXTS: Readonly<Record<RowStatus, string>> = {
   paid: 'paid',
   paidBefore: 'paid before',
-  changed: 'left out as a possible change of an ordered payment',
   awaitingApproval: 'awaiting a second person',
   unknown: 'with an unknown outcome',
   noEffect: 'without effect',
   notStarted: 'not started',
-  unchecked: 'not ordered by this command, but possibly by another one',
+  cancelled: 'cancelled',
 }
 
-/** Shows the rows as they were read. A table of thousands of rows would take minutes, so a long list gets plain lines. */
-export function showRows({ terminal, isJson }: Desk, rows: readonly Row[]): void {
+const FUNDING_TEXTS = {
+  enough: 'suffices',
+  short: 'is too low',
+  uncertain: 'is checked again after the rows that have begun',
+} as const
+
+export function countsText(counts: Readonly<Partial<Record<string, number>>>): string {
+  const texts = Object.entries(STATUS_TEXTS).flatMap(([status, text]) => {
+    const count = counts[status] ?? 0
+    return count === 0 && status !== 'paid' ? [] : `${count.toLocaleString('en')} ${text}`
+  })
+  return texts.join(', ')
+}
+
+/** Such as `2-40, 43`. */
+function rangesOf(rows: readonly ListRow[]): string {
+  const ranges: [first: number, last: number][] = []
+  for (const { line } of rows) {
+    const range = ranges.at(-1)
+    if (range?.[1] === line - 1) range[1] = line
+    else ranges.push([line, line])
+  }
+  const shown = ranges.slice(0, SHOWN_MAX).map(([a, b]) => (a === b ? a : `${a}-${b}`))
+  return shown.join(', ') + (ranges.length > SHOWN_MAX ? ' and more' : '')
+}
+
+const rowText = ({ line, amount, asset, to }: ListRow): string =>
+  `Line ${line}, ${moneyText(amount, asset)} to ${to}`
+const resultText = ({ status, problem }: ListRow): string =>
+  STATUS_TEXTS[status] + (problem === undefined ? '' : ` (${problem.message})`)
+
+function tell({ terminal, isJson }: Desk, text: string): void {
+  terminal[isJson ? 'say' : 'print'](text)
+}
+
+/** A table of thousands of rows would take minutes, so a long list gets plain lines. */
+export function showRows(desk: Desk, rows: readonly ListRow[], isWithResults = false): void {
   if (rows.length === 0) return
-  const head = ['line', 'receiver', 'amount', 'reference']
-  if (rows.some(({ serial }) => serial !== '')) head.push('serial number')
-  const cells = rows.map(({ line, request, units, asset, serial }) =>
-    [String(line), request.to, moneyOf(units, asset), request.reference ?? '', serial.toUpperCase()]
-      .slice(0, head.length)
-      .map(safe),
-  )
-  terminal[isJson ? 'say' : 'print'](
+  const columns: (readonly [string, (row: ListRow) => string])[] = [
+    ['line', ({ line }) => String(line)],
+    ['receiver', ({ to }) => to],
+    ['amount', ({ amount, asset }) => moneyText(amount, asset)],
+    ['reference', ({ reference = '' }) => reference],
+  ]
+  if (rows.some(({ serial }) => serial !== undefined))
+    columns.push(['serial number', ({ serial = '' }) => serial.toUpperCase()])
+  if (rows.some(({ receivable }) => receivable !== undefined))
+    columns.push([
+      'repays invoice',
+      ({ invoiceNumber = '', owner }) => invoiceNumber + (owner ? `, to ${owner}` : ''),
+    ])
+  if (isWithResults) columns.push(['result', resultText])
+  const head = columns.map(([name]) => name)
+  const cells = rows.map((row) => columns.map(([, cellOf]) => safe(cellOf(row))))
+  tell(
+    desk,
     rows.length > TABLE_ROWS_MAX
       ? [head, ...cells].map((one) => one.join('  ')).join('\n')
-      : tableOf(terminal, head, cells),
+      : tableOf(desk.terminal, head, cells),
   )
 }
 
-export const moneyOf = (units: bigint, asset: Asset): string =>
-  moneyText(amountText(units, asset), asset.name)
+const dayOf = ({ time = '' }: ListRow): string => timeText(time).slice(0, 10)
 
-const rowText = ({ line, units, asset, request }: Row): string =>
-  `Line ${line}, ${moneyOf(units, asset)} to ${request.to}`
-
-const timeOf = ({ operation }: Row): string => timeText(operation?.time ?? '')
-const dayOf = (row: Row): string => timeOf(row).slice(0, 10)
-
-export function paidBeforeLines(rows: readonly Row[]): readonly string[] {
-  const paid = rows.filter(({ status }) => status === 'paidBefore')
+function paidBeforeLines(paid: readonly ListRow[]): readonly string[] {
+  if (paid.length === 0) return []
   const lines =
     paid.length <= SHOWN_MAX
-      ? paid.map((row) => `${rowText(row)}, was paid on ${timeOf(row)}.`)
+      ? paid.map((row) => `${rowText(row)}, was paid on ${timeText(row.time ?? '')}.`)
       : groupsOf(paid, dayOf).map((same) => `Paid on ${dayOf(same[0])}: lines ${rangesOf(same)}.`)
-  const advice =
-    'These rows are not paid again. If some are new debts, put only those into another file, and pay it with --batch and a new name.'
-  return [...lines, ...(paid.length > 0 ? [advice] : []), ...leftOutLines(rows)]
+  return [
+    ...lines,
+    'These rows are not paid again. If some are new debts, put only those into another file, and pay it with --batch and a new name.',
+  ]
 }
 
-function leftOutLines(rows: readonly Row[]): readonly string[] {
-  const lines = rows.flatMap((row) => {
-    const { status, request, operation, possiblePayment } = row
-    const payment = possiblePayment ?? operation
-    if (status !== 'changed' || payment === undefined) return []
-    const cells =
-      (payment.terms.list?.period ?? row.period) === row.period
-        ? ''
-        : ', with another title or further column'
-    return `${rowText(row)}${request.reference ? ` for "${request.reference}"` : ''}, is left out: it ${possiblePayment ? 'may have been' : 'was'} ordered as ${paymentText(payment)}${cells}.`
-  })
-  const advice =
-    'If you have changed or removed a paid row, undo that, run the same command again, and settle any difference separately. Do not restore an unpaid row that is not owed. A row that is exactly such a payment needs nothing more. Move a row to a new list only if it is none of these payments.'
-  return lines.length === 0 ? [] : [...lines, advice]
+function totalText(
+  { rows, amount, asset, dueRows, dueAmount, balance, funding }: ListTotal,
+  paidCount: number,
+): string {
+  const all = `${counted(rows, 'payment')} of ${moneyText(amount, asset)} in all, ${paidCount.toLocaleString('en')} paid before.`
+  if (funding === undefined) return all
+  return `${all} To pay: ${dueRows.toLocaleString('en')} of ${moneyText(dueAmount, asset)}. The balance of ${moneyText(balance, asset)} ${FUNDING_TEXTS[funding]}.`
 }
 
-export function report(desk: Desk, rows: readonly Row[]): number {
+/** Shows the rows as they were read, and what paying them would do. */
+export function showCheck(
+  desk: Desk,
+  { rows, notes, totals, replacedRows, needsApproval }: ListCheck,
+): void {
+  const paid = rows.filter(({ status }) => status === 'paidBefore')
+  for (const line of paidBeforeLines(paid)) tell(desk, safe(line))
+  for (const note of notes) desk.terminal.say(safe(note))
+  showRows(
+    desk,
+    rows.filter(({ status }) => status !== 'paidBefore'),
+  )
+  for (const total of totals)
+    tell(desk, safe(totalText(total, paid.filter(({ asset }) => asset === total.asset).length)))
+  if (replacedRows > 0)
+    tell(
+      desk,
+      `This file replaces ${counted(replacedRows, 'row')} of its earlier version that have not begun.`,
+    )
+  if (needsApproval) tell(desk, 'A second person approves the whole list.')
+}
+
+/** Resolves with the exit code, which is 0 only if each row has a payment. */
+export function report(desk: Desk, batch: ListBatch, results: readonly ListRow[]): number {
   const { terminal } = desk
+  const isAsked = batch.state === 'awaitingApproval'
+  const rows = results.map((row): ListRow =>
+    isAsked && row.status === 'notStarted' ? { ...row, status: 'awaitingApproval' } : row,
+  )
   const left = rows.filter(({ status }) => status !== 'paid' && status !== 'paidBefore')
-  const reasonOf = ({ status, problem }: Row): string =>
-    STATUS_TEXTS[status] + (problem === undefined ? '' : ` (${problem.message})`)
-  for (const same of groupsOf(left, reasonOf).slice(0, SHOWN_MAX)) {
-    const place = same.length === 1 ? rowText(same[0]) : `Lines ${rangesOf(same)}`
-    terminal.say(safe(`${place}: ${reasonOf(same[0])}.`))
-  }
-  const unread = rows.filter(({ operation }) => recordOf(operation?.result)['isReferencePrivate'])
+  for (const same of groupsOf(left, resultText).slice(0, SHOWN_MAX))
+    terminal.say(
+      safe(
+        `${same.length === 1 ? rowText(same[0]) : `Lines ${rangesOf(same)}`}: ${resultText(same[0])}.`,
+      ),
+    )
+  const unread = rows.filter(({ isReferencePrivate }) => isReferencePrivate)
   if (unread.length > 0)
     terminal.say(
-      `The reference has not reached the receiver of ${linesText(unread)}, for which no key is known.`,
+      `The reference has not reached the receiver of ${unread.length === 1 ? 'line' : 'lines'} ${rangesOf(unread)}, for which no key is known.`,
     )
-  const counts = Object.entries(STATUS_TEXTS).flatMap(([name, text]) => {
-    const count = rows.filter(({ status }) => status === name).length
-    return count === 0 && name !== 'paid' ? [] : [`${count.toLocaleString('en')} ${text}`]
-  })
+  const counts = Object.fromEntries(
+    groupsOf(rows, ({ status }) => status).map((same) => [same[0].status, same.length]),
+  )
+  const withAccount = (row: ListRow) => ({ ...row, ...signerOf(desk) })
+  const hasEnded = left.every(({ status }) => status === 'noEffect' || status === 'cancelled')
+  const purpose = hasEnded ? 'pay the other rows' : 'learn the outcome'
   const advice =
-    left.some(isOpen) && left.every(({ status }) => status !== 'unchecked')
-      ? ' Run the same command again to continue; no row is paid twice.'
-      : ''
-  show(desk, `${counted(rows.length, 'row')}: ${counts.join(', ')}.${advice}`, {
-    list: rows[0]?.list.id,
-    items: rows.map(({ line, serial, status, key, request, asset, operation, problem }) => ({
-      line,
-      serial: serial || undefined,
-      status,
-      ...request,
-      asset: asset.name,
-      key,
-      time: operation?.time,
-      transaction: operation?.transaction,
-      problem,
-    })),
+    left.length === 0 || batch.state === 'replaced'
+      ? ''
+      : ` Run the same command again to ${purpose}; no row is paid twice.`
+  show(desk, `${counted(rows.length, 'row')}: ${countsText(counts)}.${advice}`, {
+    list: batch.list,
+    batch: batch.id,
+    items: rows.map(withAccount),
   })
   if (left.length === 0) return EXIT_OK
-  return left.every(({ status }) => status === 'noEffect' || status === 'changed')
-    ? EXIT_FAILURE
-    : EXIT_UNFINISHED
+  return hasEnded ? EXIT_FAILURE : EXIT_UNFINISHED
 }

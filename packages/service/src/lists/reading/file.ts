@@ -2,9 +2,9 @@
  * Finds the payments, the titles and the totals in the file of a list.
  * @module
  */
-import { readBytes, UsageError } from '@bcos-ts/shell'
-import { counted, safe } from '../desk.ts'
-import type { DecimalMark } from '../typed-amount.ts'
+import { UsageError } from '@bcos-ts/shell/internal/client'
+import { counted, safe } from '../../commands/desk.ts'
+import type { DecimalMark } from '../../commands/typed-amount.ts'
 import {
   type Column,
   COLUMNS,
@@ -40,7 +40,7 @@ const SIGNATURE =
 
 export interface ReadingOptions {
   readonly columns?: string | undefined
-  readonly skippedLines?: string | undefined
+  readonly skipLines?: string | undefined
   readonly sheet?: string | undefined
   readonly decimalMark?: DecimalMark | undefined
   /** A line that names a receiver is never taken for a total or a remark. */
@@ -48,9 +48,10 @@ export interface ReadingOptions {
 }
 
 /** The texts of one payment. `damage` says why they cannot be trusted. */
-export interface ListRow extends Readonly<Record<Exclude<Column, 'receiver'> | 'to', string>> {
+export interface FileRow extends Readonly<Record<Exclude<Column, 'receiver'> | 'to', string>> {
   readonly line: number
   readonly damage: string | undefined
+  readonly invoice: string
   /** What 0.2.0 has read as the reference. */
   readonly formerReference: string
   /** What 0.2.0 has read as receiver, amount and asset, if it took other columns. */
@@ -65,8 +66,8 @@ export interface ListRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly others: readonly (readonly [column: string, cell: string])[]
 }
 
-export interface ListFile {
-  readonly rows: readonly ListRow[]
+export interface ListFile extends Pick<Layout, 'repaysAll'> {
+  readonly rows: readonly FileRow[]
   /** The units in the header, and in the name of the sheet. */
   readonly units: readonly string[]
   readonly remarks: readonly Remark[]
@@ -90,8 +91,12 @@ const refusalOf =
   }
 
 /** Reads a workbook or a text. Throws `CLI_USAGE`. */
-export async function openList(file: string, options: ReadingOptions): Promise<ListFile> {
-  const [bytes, refuse] = [await readBytes(file), refusalOf(file)]
+export async function openList(
+  file: string,
+  bytes: Uint8Array,
+  options: ReadingOptions,
+): Promise<ListFile> {
+  const refuse = refusalOf(file)
   if (![0x50, 0x4b, 3, 4].every((byte, at) => bytes[at] === byte))
     return readList(file, bytes, options)
   const { workbookSheet } = await import('./workbook.ts')
@@ -140,9 +145,7 @@ function findHeader(
 
 function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile {
   const [lines, named] = [
-    withoutSkipped(sheet.lines, options.skippedLines).filter(
-      (line) => !isPageNumber(line, options),
-    ),
+    withoutSkipped(sheet.lines, options.skipLines).filter((line) => !isPageNumber(line, options)),
     namedColumns(options.columns),
   ]
   const start = findHeader(lines, named, options, refuse)
@@ -169,7 +172,7 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   const table = { ...layout, header, delimiter: sheet.delimiter, at, hasDecimalPoint }
   const remarks = titleRemarks(titles, table, options, refuse)
   const title = remarks.map(({ words }) => words).join('')
-  const rows: ListRow[] = []
+  const rows: FileRow[] = []
   for (const line of below) {
     const row = rowOf(line, table)
     const cells = namesReceiver(row.to, options) ? undefined : remarkCells(line, row, table)
@@ -182,7 +185,14 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   }
   if (rows.length === 0) refuse('it has no payment')
   const units = [...layout.units, ...unitsIn(sheet.name ?? '')]
-  return { rows, remarks, title, units, notes: notesOf(table, remarks) }
+  return {
+    rows,
+    remarks,
+    title,
+    units,
+    repaysAll: layout.repaysAll,
+    notes: notesOf(table, remarks),
+  }
 }
 
 /** "acme: 600" looks like a note, but is a mistyped payment. */
@@ -220,13 +230,22 @@ function titleRemarks(
   return titles.map(({ line }, index) => remarkOf(line, titleCells(titles, index), refuse))
 }
 
-function notesOf({ header = [], roles, at }: Table, remarks: readonly Remark[]): readonly string[] {
-  const read = [...at].flatMap(([role, index]) =>
+const columnsOf = ({ at, invoice }: Pick<Table, 'at' | 'invoice'>) => [
+  ...at,
+  ['invoice', invoice] as const,
+]
+
+function notesOf(
+  { header = [], roles, invoice, ...table }: Table,
+  remarks: readonly Remark[],
+): readonly string[] {
+  const at = columnsOf({ ...table, invoice })
+  const read = at.flatMap(([role, index]) =>
     header[index] && plain(header[index]) !== role ? [`"${header[index]}" as ${role}`] : [],
   )
   const unread = [
     ...header
-      .filter((name, index) => name !== '' && ![...at.values()].includes(index))
+      .filter((name, index) => name !== '' && !at.some(([, one]) => one === index))
       .map((name) => `"${name}"`),
     ...remarks.filter((one) => !isCheck(one)).map(({ line }) => `line ${line}`),
   ]
@@ -239,7 +258,7 @@ function notesOf({ header = [], roles, at }: Table, remarks: readonly Remark[]):
 }
 
 /** The cells to read of a total, a signature or a note. An unused row of a template has none, and a payment gives `undefined`. */
-function remarkCells(line: Line, row: ListRow, table: Table): readonly string[] | undefined {
+function remarkCells(line: Line, row: FileRow, table: Table): readonly string[] | undefined {
   if (line.damage !== undefined || faultOf(line, table) !== undefined) return undefined
   const cells = shownCells(line)
   if (isTotalLabel(row.to) || (/^[\d\s/—-]*$/.test(row.to) && cells.some(isTotalLabel)))
@@ -252,7 +271,7 @@ function remarkCells(line: Line, row: ListRow, table: Table): readonly string[] 
 /** Only the total of the amounts is checked, not that of other columns. A number in the place of the receiver is a count. */
 function totalCells(
   cells: readonly string[],
-  row: ListRow,
+  row: FileRow,
   { at }: Table,
 ): readonly string[] | undefined {
   const { to, amount, asset, damage } = row
@@ -266,17 +285,17 @@ function totalCells(
   ]
 }
 
-const isUnused = (first: string, { to, amount, asset, reference, serial }: ListRow): boolean =>
+const isUnused = (first: string, { to, amount, asset, reference, serial }: FileRow): boolean =>
   to + reference === '' &&
   /^[0.,-]*$/.test(amount) &&
   /^[\w.-]*$/.test(serial) &&
   [serial, asset, amount].includes(first)
 
-const isNote = (first: string, { to, amount }: ListRow): boolean =>
+const isNote = (first: string, { to, amount }: FileRow): boolean =>
   (to + amount === '' || SIGNATURE.test(first) || /\p{L} ?:|^[#*(]/u.test(first)) &&
   !isAmount(amount)
 
-function rowOf(line: Line, table: Table): ListRow {
+function rowOf(line: Line, table: Table): FileRow {
   const [{ cells, facts }, { at, roles, header }] = [line, table]
   const [to = '', amount = '', asset = '', reference = '', serial = ''] = Array.from(
     at.values(),
@@ -289,6 +308,7 @@ function rowOf(line: Line, table: Table): ListRow {
     asset,
     reference,
     serial,
+    invoice: cells[table.invoice] ?? '',
     formerReference: cells[table.formerReference] ?? '',
     formerMoney: table.formerMoney.map((index) => cells[index] ?? ''),
     occasion: table.unread.flatMap((index) => cells[index] || []),
@@ -306,8 +326,9 @@ function rowOf(line: Line, table: Table): ListRow {
   }
 }
 
-function faultOf({ facts }: Line, { at }: Table): string | undefined {
-  const [role, index = -1] = [...at].find(([, one]) => facts?.[one]?.fault !== undefined) ?? []
+function faultOf({ facts }: Line, table: Table): string | undefined {
+  const [role, index = -1] =
+    columnsOf(table).find(([, one]) => facts?.[one]?.fault !== undefined) ?? []
   return role && `the cell of its ${role} ${facts?.[index]?.fault}`
 }
 

@@ -2,38 +2,52 @@
  * Turns the rows of a list into payments. It checks them against the names of the group, and against the rest of their file.
  * @module
  */
+import { Buffer } from 'node:buffer'
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { hasWording } from '@bcos-ts/common/internal'
-import { parseAmount } from '@bcos-ts/sdk'
-import { UsageError } from '@bcos-ts/shell'
+import { parseAmount } from '@bcos-ts/sdk/internal/text'
+import { UsageError } from '@bcos-ts/shell/internal/client'
+import type { ListCheck, ListRequest } from '../../api/list-types.ts'
 import type { Asset, Party, Requests } from '../../api/types.ts'
-import { comparable, isLasting } from '../../operations/list-index.ts'
-import { counted, type Desk, partyName, safe, signerOf } from '../desk.ts'
-import { requestMoney } from '../money.ts'
-import { digestOf } from '../pending-key.ts'
-import { codesOf, type DecimalMark, isSignOf, readingsOf, typedUnits } from '../typed-amount.ts'
+import { partyName } from '../../commands/desk.ts'
+import { digestOf } from '../../commands/pending-key.ts'
+import {
+  codesOf,
+  type DecimalMark,
+  isSignOf,
+  readingsOf,
+  requestMoney,
+  typedUnits,
+} from '../../commands/typed-amount.ts'
+import { comparable, isLasting } from '../keys.ts'
 import type { Refuse } from './columns.ts'
-import { type ListFile, type ListRow, openList, type ReadingOptions } from './file.ts'
-import { SHOWN_MAX } from './texts.ts'
+import { type FileRow, type ListFile, openList } from './file.ts'
 import { isCheck, isTotalLabel, skipAdvice, wrongTotals } from './totals.ts'
 import { plain, unitsIn, withoutUnits } from './words.ts'
 
+const RECEIVERS_SHOWN = 20
 const REFERENCE_MAX = 200
 const ASSETS_MAX = 100
 const LOST_DIGITS = /^\d(?:[.,]\d+)?E\+\d+$/i
 
-/** The options of `pay --list`. */
-export interface ListOptions extends Omit<ReadingOptions, 'isReceiver'> {
-  readonly file: string
-  /** For rows that name none. */
-  readonly asset: string | undefined
-  readonly batch: string | undefined
-  /** The id of the list that the file continues. */
-  readonly continued?: string | undefined
-  readonly isAgreed: boolean
+/** What the reader asks about the group. */
+export interface GroupNames {
+  parties(): Promise<readonly Party[]>
+  /** Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */
+  asset(name: string): Promise<Asset>
+  assets(): Promise<readonly Asset[]>
 }
 
-export interface ListedPayment extends Pick<ListRow, 'line' | 'serial' | 'formerReference'> {
+/** `payments` are the rows without a fault. */
+export interface Reading
+  extends Pick<ListCheck, 'refusals' | 'notes'>, Pick<ListFile, 'repaysAll'> {
+  readonly payments: readonly ListedPayment[]
+}
+
+export interface ListedPayment extends Pick<
+  FileRow,
+  'line' | 'serial' | 'invoice' | 'formerReference'
+> {
   readonly request: Requests['pay']
   readonly asset: Asset
   readonly units: bigint
@@ -69,74 +83,99 @@ interface Known {
   readonly samples: readonly Asset[]
 }
 
-/** Prints the wrong rows, and then throws `CLI_USAGE`. */
-export async function paymentsOf(
-  desk: Desk,
-  options: ListOptions,
-): Promise<Pick<ListFile, 'notes'> & { readonly payments: readonly ListedPayment[] }> {
-  const { items: parties } = await desk.client.call('listParties', { group: desk.group })
+/** `content` is the file in Base64. `account` is `undefined` for the main account. */
+export async function readPayments(
+  { content, ...request }: ListRequest & { readonly content: string },
+  names: GroupNames,
+): Promise<Reading> {
+  const parties = await names.parties()
   const receivers = new Map<string, string>()
   for (const { name, address } of parties)
     receivers.set(partyName(name), partyName(name)).set(address, partyName(name))
   const isReceiver = (text: string): boolean => receivers.has(partyName(text))
-  const list = await openList(options.file, { ...options, isReceiver })
+  let list: ListFile
+  try {
+    list = await openList(request.name, Buffer.from(content, 'base64'), { ...request, isReceiver })
+  } catch (error) {
+    const message = usageTextOf(error).replace(`${request.name}: `, '')
+    return { payments: [], refusals: [{ message }], notes: [], repaysAll: false }
+  }
   const rows = list.rows.map((row) => ({
     ...row,
-    asset: (row.asset || (options.asset ?? '')).normalize('NFKC'),
+    asset: (row.asset || (request.asset ?? '')).normalize('NFKC'),
   }))
-  const known = { parties, receivers, ...(await assetsOf(desk, rows, options.asset)) }
-  const serials = new Map<string, number>()
+  const known = { parties, receivers, ...(await assetsOf(names, rows, request.asset)) }
+  const file = { ...request, title: list.title, serials: new Map<string, number>() }
   const payments: ListedPayment[] = []
   const problems: string[] = []
   for (const row of rows) {
-    const refuse: Refuse = (reason) => {
-      throw new UsageError(`line ${row.line}`, reason)
-    }
     try {
-      const { to, asset, units, reference } = checkRow(row, known, options.decimalMark, refuse)
-      const formerReference = row.formerReference.replaceAll(/\s+/g, ' ')
-      const formerAsset = known.assets.get(formerAssetOf(row, options.asset))
-      payments.push({
-        line: row.line,
-        request: { to, ...requestMoney(units, asset), reference, ...signerOf(desk) },
-        asset,
-        units,
-        serial: serialOf(row, serials, refuse),
-        period: digestOfCells([...row.occasion, list.title]),
-        details: digestOfCells(row.details) || undefined,
-        formerReference,
-        formerReadings: formerPaymentsOf(row, receivers, known.samples).map(({ request }) => ({
-          to: request.to,
-          amount: request.amount,
-          reference: formerReference,
-        })),
-        formerPayments: formerPaymentsOf(
-          row,
-          receivers,
-          typeof formerAsset === 'object' ? [formerAsset] : [],
-        ),
-      })
+      payments.push(paymentOf(row, file, known))
     } catch (error) {
-      if (!isBcosError(error, 'CLI_USAGE')) throw error
-      problems.push(messageOf(error))
+      problems.push(usageTextOf(error))
     }
   }
   problems.push(...wrongUnits(list, payments))
   if (problems.length === 0) problems.push(...wrongTotals(list.remarks, payments))
-  if (problems.length === 0) return { payments, notes: list.notes }
-  for (const problem of problems.slice(0, SHOWN_MAX)) desk.terminal.say(safe(problem))
-  const shown = problems.length > SHOWN_MAX ? ` (the first ${SHOWN_MAX} are shown)` : ''
-  throw new UsageError(
-    options.file,
-    `nothing was paid; correct ${counted(problems.length, 'row')}${shown}`,
-  )
+  return {
+    payments,
+    refusals: problems.map(refusalOf),
+    notes: list.notes,
+    repaysAll: list.repaysAll,
+  }
 }
 
-const formerAssetOf = ({ formerMoney }: ListRow, usual = ''): string =>
+/** Throws every error that is not about the file. */
+function usageTextOf(error: unknown): string {
+  if (isBcosError(error, 'CLI_USAGE')) return messageOf(error)
+  throw error
+}
+
+function refusalOf(text: string): Reading['refusals'][number] {
+  const [start = '', line] = /^line (\d+): /.exec(text) ?? []
+  return { line: line === undefined ? undefined : Number(line), message: text.slice(start.length) }
+}
+
+/** `serials` has the lines of the serial numbers above. Throws `CLI_USAGE`. */
+function paymentOf(
+  row: FileRow,
+  file: ListRequest & { readonly title: string; readonly serials: Map<string, number> },
+  known: Known,
+): ListedPayment {
+  const refuse: Refuse = (reason) => {
+    throw new UsageError(`line ${row.line}`, reason)
+  }
+  const { to, asset, units, reference } = checkRow(row, known, file.decimalMark, refuse)
+  const formerReference = row.formerReference.replaceAll(/\s+/g, ' ')
+  const formerAsset = known.assets.get(formerAssetOf(row, file.asset))
+  return {
+    line: row.line,
+    request: { to, ...requestMoney(units, asset), reference, account: file.account },
+    asset,
+    units,
+    serial: serialOf(row, file.serials, refuse),
+    invoice: row.invoice.replaceAll(/\s+/g, ' '),
+    period: digestOfCells([...row.occasion, file.title]),
+    details: digestOfCells(row.details) || undefined,
+    formerReference,
+    formerReadings: formerPaymentsOf(row, known.receivers, known.samples).map(({ request }) => ({
+      to: request.to,
+      amount: request.amount,
+      reference: formerReference,
+    })),
+    formerPayments: formerPaymentsOf(
+      row,
+      known.receivers,
+      typeof formerAsset === 'object' ? [formerAsset] : [],
+    ),
+  }
+}
+
+const formerAssetOf = ({ formerMoney }: FileRow, usual = ''): string =>
   formerMoney.length === 0 ? '' : (formerMoney[2] || usual).normalize('NFKC')
 
 function formerPaymentsOf(
-  { formerMoney: [name = '', typed = ''] }: ListRow,
+  { formerMoney: [name = '', typed = ''] }: FileRow,
   receivers: Known['receivers'],
   assets: readonly Asset[],
 ): ListedPayment['formerPayments'] {
@@ -151,12 +190,12 @@ function formerPaymentsOf(
 }
 
 async function assetsOf(
-  { client, group }: Desk,
-  rows: readonly ListRow[],
+  group: GroupNames,
+  rows: readonly FileRow[],
   usual: string | undefined,
 ): Promise<Pick<Known, 'assets' | 'assetNames' | 'samples'>> {
   const find = (asset: string): Promise<Asset | string> =>
-    client.call('getAsset', { group, asset }).catch((error: unknown) => {
+    group.asset(asset).catch((error: unknown) => {
       if (isBcosError(error, 'SERVICE_NOT_FOUND') || isBcosError(error, 'SERVICE_INVALID_REQUEST'))
         return messageOf(error)
       throw error
@@ -178,7 +217,7 @@ async function assetsOf(
   for (const name of [...names].filter((one) => one !== '').slice(0, ASSETS_MAX))
     assets.set(name, await meaningOf(name))
   const hasOthers = rows.some(({ others, formerMoney }) => others.length + formerMoney.length > 0)
-  const all = hasOthers ? (await client.call('listAssets', { group })).items : []
+  const all = hasOthers ? await group.assets() : []
   const samples = [...new Map(all.map((one) => [one.decimals, one])).values()]
   return { assets, samples, assetNames: new Set(all.map(({ name }) => plain(name))) }
 }
@@ -201,7 +240,7 @@ function wrongUnits({ units, remarks }: ListFile, payments: readonly ListedPayme
 }
 
 function checkRow(
-  row: ListRow,
+  row: FileRow,
   known: Known,
   mark: DecimalMark | undefined,
   refuse: Refuse,
@@ -263,7 +302,7 @@ function isPlainFormat(format: string, asset: Asset): boolean {
 }
 
 /** `seen` has the lines of the serial numbers above. */
-function serialOf(row: ListRow, seen: Map<string, number>, refuse: Refuse): string {
+function serialOf(row: FileRow, seen: Map<string, number>, refuse: Refuse): string {
   const serial = comparable(row.serial.replace(/^[#(（]?(\d+)(?:[.,]0*|[)）、])?$/, '$1'))
   if (LOST_DIGITS.test(serial))
     refuse(`the serial number "${row.serial}" has lost its digits; give its cell the format Text`)
@@ -279,7 +318,7 @@ function serialOf(row: ListRow, seen: Map<string, number>, refuse: Refuse): stri
 }
 
 /** A reference that a spreadsheet has damaged would make a paid row look like a new one. */
-function referenceOf(row: ListRow, refuse: Refuse): string | undefined {
+function referenceOf(row: FileRow, refuse: Refuse): string | undefined {
   const reference = row.reference.replaceAll(/\s+/g, ' ')
   if (reference.length > REFERENCE_MAX) refuse(`a reference can have ${REFERENCE_MAX} characters`)
   if (LOST_DIGITS.test(reference))
@@ -292,13 +331,13 @@ function referenceOf(row: ListRow, refuse: Refuse): string | undefined {
 }
 
 /** A member chooses its own display name, and could choose that of another company. So such a name is never paid. */
-function whyNoReceiver({ to, amount, line }: ListRow, { parties, receivers }: Known): string {
+function whyNoReceiver({ to, amount, line }: FileRow, { parties, receivers }: Known): string {
   if (to === '') return 'it has no receiver; if it is a total, write "Total" in that cell'
   const shown = parties.find(({ displayName }) => comparable(displayName) === comparable(to))
   if (shown !== undefined)
     return `"${to}" is a display name, which a member chooses itself; write ${shown.name.split('/')[0]} if you mean that member`
   const hint = /\p{Nd}/u.test(amount)
-    ? `there are ${[...new Set(receivers.values())].slice(0, SHOWN_MAX).join(', ')}`
+    ? `there are ${[...new Set(receivers.values())].slice(0, RECEIVERS_SHOWN).join(', ')}`
     : skipAdvice(line)
   return `"${to}" is no member and no named account; ${hint}`
 }

@@ -1,8 +1,8 @@
 /** Groups the items by their names, in their order. */
-export function groupsOf<T>(
+export function groupsBy<T>(
   items: readonly T[],
   nameOf: (item: T) => string,
-): readonly (readonly [T, ...T[]])[] {
+): Map<string, [T, ...T[]]> {
   const groups = new Map<string, [T, ...T[]]>()
   for (const item of items) {
     const name = nameOf(item)
@@ -10,5 +10,10 @@ export function groupsOf<T>(
     if (group === undefined) groups.set(name, [item])
     else group.push(item)
   }
-  return [...groups.values()]
+  return groups
 }
+
+export const groupsOf = <T>(
+  items: readonly T[],
+  nameOf: (item: T) => string,
+): readonly (readonly [T, ...T[]])[] => [...groupsBy(items, nameOf).values()]

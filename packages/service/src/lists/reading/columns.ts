@@ -2,8 +2,8 @@
  * Finds the header of a list, and what each column means.
  * @module
  */
-import { UsageError } from '@bcos-ts/shell'
-import { safe } from '../desk.ts'
+import { UsageError } from '@bcos-ts/shell/internal/client'
+import { safe } from '../../commands/desk.ts'
 import { deniesDebt, isDecisive } from './doubts.ts'
 import { anyOf, isDate, plain, unitsIn, withoutUnits } from './words.ts'
 
@@ -15,7 +15,8 @@ export type Column = (typeof COLUMNS)[number]
 /** The cells of a `detail` and of an `unknown` column must not name another receiver or currency. */
 type Role = Column | 'date' | 'ignore' | 'detail' | 'unknown'
 export type Refuse = (reason: string) => never
-export type NamedColumns = readonly (readonly [role: Column | 'ignore', column: string])[]
+type NamedRole = Column | 'invoice' | 'ignore'
+export type NamedColumns = readonly (readonly [role: NamedRole, column: string])[]
 
 export const NAME_THEM =
   'name the columns by header or letter, as in --columns "receiver=B,amount=D"'
@@ -115,6 +116,11 @@ const HEADERS: readonly (readonly [Role, RegExp])[] = [
   ],
 ]
 
+/** The header of the column that repays invoices. Exports have the longer headers also for invoices outside the chain. */
+const INVOICE = /^(?:invoice|发票)$/
+const INVOICE_NUMBER =
+  /^(?:(?:vendor|supplier)?inv(?:oice)?(?:no|nr|num|number|id|ref|reference)|发票(?:编?号|号码)|rechnungs?(?:nr|nummer)|(?:numero|no?)(?:de)?facture)$/
+
 /** What templates say in a header about filling in its column. */
 const INSTRUCTIONS =
   /必[填输]项?|选填|小写|单位|(?:保留|精确到)?(?:小数点后[两二2]位|[两二2]位小数)|\b(?:required|mandatory|optional|pflichtfeld|units?|in|en)\b|[,;:*()[\]【】]/g
@@ -145,7 +151,7 @@ export const roleOf = (header: string): Role => HEADERS[rankOf(header)]?.[0] ?? 
 
 /** Reads the value of `--columns`. Throws `CLI_USAGE`. */
 export function namedColumns(option: string | undefined): NamedColumns {
-  const roles = [...COLUMNS, 'ignore'] as const
+  const roles = [...COLUMNS, 'invoice', 'ignore'] as const
   return (option?.split(/[,，](?=\s*\w+\s*=)/) ?? []).map((part) => {
     const [, name, column = ''] = /^\s*(\w+)\s*=(.+)$/s.exec(part) ?? []
     const role = roles.find((one) => one === name?.toLowerCase())
@@ -172,7 +178,7 @@ export function indexesOf(column: string, header: readonly string[]): readonly n
 
 export function isHeader(cells: readonly string[], named: NamedColumns): boolean {
   const texts = [...new Set(cells)]
-  const roles = new Set(texts.map(roleOf))
+  const roles = new Set<string>(texts.map(roleOf))
   for (const [role, column] of named)
     if (!/^\d+$/.test(column) && texts.some((one) => lettersOf(one) === lettersOf(column)))
       roles.add(role)
@@ -191,6 +197,32 @@ export interface Layout {
   readonly units: readonly string[]
   /** The user has named the columns of receiver and amount. */
   readonly isNamed: boolean
+  /** The column with the numbers of invoices, or -1. It also keeps its role, because the keys of the rows depend on the roles. */
+  readonly invoice: number
+  /** The header of that column says that each of its invoices is repaid. */
+  readonly repaysAll: boolean
+}
+
+function indexOf(column: string, header: readonly string[], refuse: Refuse): number {
+  const [at, second] = indexesOf(column, header)
+  if (at === undefined || at >= header.length)
+    return refuse(`it has no column "${column}"; ${NAME_THEM}`)
+  if (second !== undefined) refuse(`it has two columns "${column}"; name one by its letter`)
+  return at
+}
+
+function invoiceColumnOf(
+  header: readonly string[],
+  named: NamedColumns,
+  refuse: Refuse,
+): Pick<Layout, 'invoice' | 'repaysAll'> {
+  const [, column] = named.find(([role]) => role === 'invoice') ?? []
+  if (column !== undefined) return { invoice: indexOf(column, header, refuse), repaysAll: false }
+  const chosen = chosenRoles(header, named, refuse)
+  const find = (form: RegExp): number =>
+    header.findIndex((name, at) => !chosen.has(at) && form.test(lettersOf(splitHeader(name)[0])))
+  const invoice = find(INVOICE)
+  return { invoice: invoice < 0 ? find(INVOICE_NUMBER) : invoice, repaysAll: invoice >= 0 }
 }
 
 function chosenRoles(
@@ -200,10 +232,8 @@ function chosenRoles(
 ): Map<number, Role> {
   const chosen = new Map<number, Role>()
   for (const [role, column] of named) {
-    const [at, second] = indexesOf(column, header)
-    if (at === undefined || at >= header.length)
-      return refuse(`it has no column "${column}"; ${NAME_THEM}`)
-    if (second !== undefined) refuse(`it has two columns "${column}"; name one by its letter`)
+    if (role === 'invoice') continue
+    const at = indexOf(column, header, refuse)
     if (chosen.has(at) || (role !== 'ignore' && [...chosen.values()].includes(role)))
       refuse(`--columns has "${column}" or ${role} twice`)
     chosen.set(at, role)
@@ -211,7 +241,7 @@ function chosenRoles(
   return chosen
 }
 
-function rolesOf(header: readonly string[], named: NamedColumns, refuse: Refuse): readonly Role[] {
+function rolesOf(header: readonly string[], named: NamedColumns, refuse: Refuse): Role[] {
   const chosen = chosenRoles(header, named, refuse)
   const known = new Map(Array.from(new Set(header), (name) => [name, rankOf(name)]))
   const ranks = header.map((name) => known.get(name) ?? -1)
@@ -255,6 +285,8 @@ export function layoutOf(
   if (!hasName('amount') && rows.some((row) => mayBeValueDate(amount, row[amountAt])))
     refuse(`the column "${amount}" may hold dates; ${NAME_THEM}`)
   const chosen = chosenRoles(names, named, refuse)
+  const invoices = invoiceColumnOf(names, named, refuse)
+  if (roles[invoices.invoice] === 'unknown') roles[invoices.invoice] = 'detail'
   const doubtful = names.filter(
     (name, at) =>
       header !== undefined && !chosen.has(at) && isDoubtful(name, rows, at, { roles, isNamed }),
@@ -275,6 +307,7 @@ export function layoutOf(
   return {
     roles,
     isNamed,
+    ...invoices,
     formerReference: formerReference ?? -1,
     formerMoney: formerMoney.every((at, index) => at === read[index]) ? [] : formerMoney,
     unread: names.flatMap((name, at) => (read.includes(at) || isCounter(name, at) ? [] : at)),

@@ -2,14 +2,14 @@
  * A spreadsheet can save a reference that looks like a date or a number in another form, such as `Mar-27` for `2027-03`.
  * @module
  */
-import { comparable } from '../../operations/list-index.ts'
+import { comparable } from './keys.ts'
 
 const MONTH_PATTERNS = 'jan feb mar|mrz apr ma[iy] jun jul aug sep o[ck]t nov de[cz]'.split(' ')
 const MONTHS = MONTH_PATTERNS.map((one) => new RegExp(`^(?:${one})`))
 const MONTH = new RegExp(`(?:${MONTH_PATTERNS.join('|')})[a-z]{0,6}`, 'g')
 
 /** The form of a date or a number: its order, separators and length. Other texts have none. */
-export function formOf(reference: string | undefined): string | undefined {
+function formOf(reference: string | undefined): string | undefined {
   const form = comparable(reference).replaceAll(MONTH, 'M').replaceAll(/\d/g, '9')
   if (!form.includes('9') || !/^[9M年月日.,/:%+-]+$/.test(form)) return undefined
   return `${form.replaceAll('99', '9')} ${form.length}`
@@ -31,5 +31,12 @@ export function meaningOf(reference: string | undefined): string {
 }
 
 /** Only a date that begins with its year shows which of its numbers is the month. */
-export const monthOf = (reference: string | undefined): string | undefined =>
+const monthOf = (reference: string | undefined): string | undefined =>
   /^20\d\d[-/.年]0?(\d\d?)[-/.月]\d\d?日?$/.exec(comparable(reference))?.[1]
+
+/** For two references with one {@link meaningOf}. Two dates in the same form are equal only if their texts are. */
+export function isSameReference(one: string | undefined, other: string | undefined): boolean {
+  if (comparable(one) === comparable(other)) return true
+  const months = [monthOf(one), monthOf(other)]
+  return formOf(one) !== formOf(other) && (months.includes(undefined) || months[0] === months[1])
+}

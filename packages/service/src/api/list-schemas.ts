@@ -1,0 +1,203 @@
+/**
+ * The forms of lists and their batches.
+ * @module
+ */
+import { z } from 'zod'
+import {
+  assetId,
+  AUDITED,
+  BY_ACCOUNT,
+  flag,
+  list,
+  named,
+  Problem,
+  shownAmount,
+  text,
+  time,
+} from './fields.ts'
+import type * as Api from './list-types.ts'
+
+export const LIST_BYTES_MAX: number = 4 * 1024 * 1024
+export const BATCH_NAME_MAX = 1000
+
+export const LIST_PARAMETERS: Readonly<Record<keyof Api.ListRequest, z.ZodType>> = {
+  name: text('The name of the file, such as payments.csv.', 255),
+  account: BY_ACCOUNT.account,
+  asset: text('The asset of rows that name none.').optional(),
+  batch: text('The name of the list. A new name pays every row.', BATCH_NAME_MAX).optional(),
+  continue: text('The id of the list that this file continues.').optional(),
+  columns: text('Such as "receiver=Name,amount=D,ignore=Fee".', 4000).optional(),
+  skipLines: text('Lines to leave out, such as 2,40-42.', 4000).optional(),
+  sheet: text('The sheet of a workbook.').optional(),
+  decimalMark: z.enum(['.', ',']).describe('For amounts such as 1,234.').optional(),
+  keepsInvoiceOpen: flag('Pays rows that name an open invoice as instalments.'),
+}
+
+const count = (description: string): z.ZodNumber => z.int32().describe(description)
+const STATUSES = {
+  notStarted: count('Rows that can still be cancelled.'),
+  awaitingApproval: count('Rows that an earlier release has sent to a second person one by one.'),
+  unknown: count('Rows that have begun.'),
+  paid: count('Rows that have been paid since the batch was stored.'),
+  paidBefore: count('Rows that were paid before.'),
+  noEffect: count('Rows that have failed or were refused.'),
+  cancelled: count('Rows that this batch will not pay.'),
+}
+
+export const ListRow: z.ZodType<Api.ListRow> = named(
+  'ListRow',
+  'One payment of a list.',
+  z.object({
+    line: z.int32(),
+    to: z.string(),
+    amount: shownAmount,
+    asset: z.string(),
+    reference: z.string().optional(),
+    serial: z.string().optional(),
+    receivable: count('The row repays this invoice to its present owner.').optional(),
+    invoiceNumber: z.string().optional(),
+    owner: z.string().describe('Who owned that invoice when the file was read.').optional(),
+    status: z.object(STATUSES).keyof(),
+    key: z.string().describe('The idempotency key of its operation.'),
+    time: time.optional(),
+    transaction: z.string().optional(),
+    isReferencePrivate: flag('The receiver has no key for the reference.'),
+    problem: Problem.optional(),
+  }),
+)
+
+const totals = list(
+  named(
+    'ListTotal',
+    'The rows of one asset.',
+    z.object({
+      asset: z.string(),
+      assetId,
+      issuer: z.string().optional(),
+      ...AUDITED,
+      rows: z.int32(),
+      amount: shownAmount,
+      dueRows: count('The rows that the batch orders. The others are paid or have begun.'),
+      dueAmount: shownAmount,
+      balance: shownAmount.describe('In a check: what the account has.').optional(),
+      funding: z
+        .enum(['enough', 'short', 'uncertain'])
+        .describe('In a check. If uncertain, the batch decides after the rows that have begun.')
+        .optional(),
+    }),
+  ),
+)
+
+const ListDoubt = named(
+  'ListDoubt',
+  'An earlier payment, and the line that resembles it.',
+  z.object({
+    kind: z
+      .enum(['equal', 'rewritten', 'similar', 'serial', 'changed', 'twin', 'missing'])
+      .describe(
+        'rewritten: it differs in a date, title or number. similar: it shares the receiver. changed: the file lacks the payment, and the line could be its changed form. twin: the earlier file had more such rows.',
+      ),
+    line: z.int32().optional(),
+    payment: named(
+      'EarlierPayment',
+      'A payment, or a row that waits in a batch.',
+      z.object({
+        to: z.string(),
+        amount: shownAmount,
+        asset: z.string(),
+        reference: z.string().optional(),
+        list: z
+          .string()
+          .describe('The name of its list. It is empty for 0.2.0, and absent for a single payment.')
+          .optional(),
+        time,
+      }),
+    ),
+  }),
+)
+
+const ListStop = named(
+  'ListStop',
+  'Why nothing is paid until the file is corrected, or one of the choices is taken.',
+  z.object({
+    reason: z
+      .enum(['sameOrNew', 'changedPayment', 'paidElsewhere'])
+      .describe(
+        'sameOrNew: continue skips the paid rows, and batch pays every row. changedPayment: restore the paid rows. paidElsewhere: remove the paid rows, or call them new debts with the choice.',
+      ),
+    doubts: list(ListDoubt).describe('Up to 20.'),
+    doubtCount: z.int32(),
+    continue: z.string().describe('A value for the parameter of this name.').optional(),
+    batch: z.string().describe('A value for the parameter of this name.').optional(),
+  }),
+)
+
+export const ListCheck: z.ZodType<Api.ListCheck> = named(
+  'ListCheck',
+  'What paying a file would do.',
+  z.object({
+    digest: z
+      .string()
+      .describe('For payList. It is absent after a refusal or a stop, and for too low a balance.')
+      .optional(),
+    list: z.string().describe('The id of the list.').optional(),
+    resumes: z.string().describe('The unfinished batch that has these rows already.').optional(),
+    rows: list(ListRow),
+    refusals: list(
+      named(
+        'ListRefusal',
+        'A wrong row or total.',
+        z.object({ line: z.int32().optional(), message: z.string() }),
+      ),
+    ),
+    stop: ListStop.optional(),
+    totals,
+    notes: list(z.string()).describe('How the file was read.'),
+    needsApproval: z.boolean(),
+    replacedRows: count('Rows of an earlier version that wait, and that this file cancels.'),
+  }),
+)
+
+const SUMMARY = {
+  id: z.string(),
+  name: z.string().describe('The name of the list, or else that of its file.'),
+  totals,
+}
+
+export const BatchSummary: z.ZodType<Api.BatchSummary> = named(
+  'BatchSummary',
+  'The batch of a list that an operation allows.',
+  z.object(SUMMARY),
+)
+
+export const ListBatch: z.ZodType<Api.ListBatch> = named(
+  'ListBatch',
+  'A stored order to pay the rows of a file. Its rows never change.',
+  z.object({
+    ...SUMMARY,
+    list: z.string().describe('The id of the list, for the parameter continue.'),
+    file: z.string(),
+    account: z.string(),
+    state: z
+      .enum([
+        'awaitingApproval',
+        'running',
+        'finished',
+        'declined',
+        'cancelled',
+        'replaced',
+        'stopped',
+      ])
+      .describe('replaced: by a later version of the file. stopped: problem has the cause.'),
+    outcome: z
+      .enum(['paid', 'incomplete', 'unknown'])
+      .describe('paid: each row has one payment. unknown: rows may still be paid.'),
+    counts: named('RowCounts', 'The rows in each status.', z.object(STATUSES)),
+    approvalId: z.string().describe('For approveOperation and declineOperation.').optional(),
+    requestedBy: z.string(),
+    approvedBy: list(z.string()),
+    endedBy: z.string().describe('Who has cancelled or replaced it.').optional(),
+    problem: Problem.optional(),
+    time,
+  }),
+)

@@ -1,0 +1,134 @@
+/**
+ * What the service takes and answers about lists. A *list* is a file of payments with its later versions. A *batch* is one stored
+ * order to pay a version.
+ * @module
+ */
+import type { Optional, Problem } from './types.ts'
+
+/** How a file is read, and which list it belongs to. `name` is the name of the file. */
+export interface ListRequest extends Optional<{
+  account: string
+  asset: string
+  batch: string
+  continue: string
+  columns: string
+  skipLines: string
+  sheet: string
+  decimalMark: '.' | ','
+  keepsInvoiceOpen: boolean
+}> {
+  readonly name: string
+}
+
+export type RowStatus =
+  | 'notStarted'
+  | 'awaitingApproval'
+  | 'unknown'
+  | 'paid'
+  | 'paidBefore'
+  | 'noEffect'
+  | 'cancelled'
+
+/** One payment of a list. With `receivable`, it repays that invoice to its present owner. */
+export interface ListRow extends Optional<{
+  reference: string
+  serial: string
+  receivable: number
+  invoiceNumber: string
+  owner: string
+  time: string
+  transaction: string
+  isReferencePrivate: boolean
+  problem: Problem
+}> {
+  readonly line: number
+  readonly to: string
+  readonly amount: string
+  readonly asset: string
+  readonly status: RowStatus
+  readonly key: string
+}
+
+/** The rows of one asset. The `due` ones are those that the batch orders. */
+export interface ListTotal extends Optional<{
+  assetId: string
+  issuer: string
+  auditor: string
+  notice: string
+  /** Only a check has it. */
+  balance: string
+  funding: 'enough' | 'short' | 'uncertain'
+}> {
+  readonly asset: string
+  readonly rows: number
+  readonly amount: string
+  readonly dueRows: number
+  readonly dueAmount: string
+}
+
+/** A payment of an earlier list, a row that waits in a batch, or a single payment. */
+export interface EarlierPayment extends Optional<{ reference: string; list: string }> {
+  readonly to: string
+  readonly amount: string
+  readonly asset: string
+  readonly time: string
+}
+
+/** Why a file could repeat or lose a payment. `line` is absent if the file lacks that payment. */
+export interface ListDoubt extends Optional<{ line: number }> {
+  readonly kind: 'equal' | 'rewritten' | 'similar' | 'serial' | 'changed' | 'twin' | 'missing'
+  readonly payment: EarlierPayment
+}
+
+/** Nothing is paid until the user corrects the file, or takes the choice `continue` or `batch`. */
+export interface ListStop extends Optional<{ continue: string; batch: string }> {
+  readonly reason: 'sameOrNew' | 'changedPayment' | 'paidElsewhere'
+  readonly doubts: readonly ListDoubt[]
+  readonly doubtCount: number
+}
+
+/** What paying a file would do. It can be paid if it has a `digest`. */
+export interface ListCheck extends Optional<{
+  stop: ListStop
+  digest: string
+  list: string
+  resumes: string
+}> {
+  readonly rows: readonly ListRow[]
+  readonly refusals: readonly (Optional<{ line: number }> & { readonly message: string })[]
+  readonly totals: readonly ListTotal[]
+  readonly notes: readonly string[]
+  readonly needsApproval: boolean
+  readonly replacedRows: number
+}
+
+export type BatchState =
+  | 'awaitingApproval'
+  | 'running'
+  | 'finished'
+  | 'declined'
+  | 'cancelled'
+  | 'replaced'
+  | 'stopped'
+
+/** What a person approves with a batch. */
+export interface BatchSummary {
+  readonly id: string
+  /** The name of the list, or else that of its file. */
+  readonly name: string
+  readonly totals: readonly ListTotal[]
+}
+
+/** A stored order to pay the rows of a file. Its rows never change. */
+export interface ListBatch
+  extends BatchSummary, Optional<{ approvalId: string; endedBy: string; problem: Problem }> {
+  readonly list: string
+  readonly file: string
+  readonly account: string
+  readonly state: BatchState
+  readonly outcome: 'paid' | 'incomplete' | 'unknown'
+  readonly counts: Readonly<Record<RowStatus, number>>
+  readonly requestedBy: string
+  readonly approvedBy: readonly string[]
+  readonly time: string
+}

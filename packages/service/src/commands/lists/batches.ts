@@ -1,0 +1,138 @@
+/**
+ * The commands that list, show and cancel the batches of lists.
+ * @module
+ */
+import { sleep } from '@bcos-ts/common'
+import { isTty } from '@bcos-ts/shell/internal/client'
+import type { BatchState, ListBatch, ListRow } from '../../api/list-types.ts'
+import { moneyText } from '../../business/amounts.ts'
+import { fail, problemOf } from '../../errors.ts'
+import { counted, type Desk, readPages, safe, show, showList, timeText } from '../desk.ts'
+import { isNamed, numberOf } from '../operations.ts'
+import { countsText, showRows } from './report.ts'
+
+const ROWS_AT_ONCE = 2000
+const UNFINISHED_SHOWN = 5
+const POLL_SECONDS = { terminal: 1, log: 2 }
+const LOG_PERIOD_MS = 10_000
+
+const STATES: Readonly<Record<BatchState, string>> = {
+  awaitingApproval: 'awaits a second person',
+  running: 'is running',
+  finished: 'has finished',
+  declined: 'was declined',
+  cancelled: 'was cancelled',
+  replaced: 'was replaced by a later version',
+  stopped: 'has stopped',
+}
+
+const stateText = ({ state, endedBy, problem }: ListBatch): string =>
+  STATES[state] +
+  (endedBy === undefined ? '' : ` (${endedBy})`) +
+  (problem === undefined ? '' : `: ${problem.message}`)
+
+const batchText = (batch: ListBatch): string =>
+  `The batch ${numberOf(batch)} of the list "${batch.name}" ${stateText(batch)}.`
+
+const read = ({ client, group }: Desk, unfinished: boolean, limit: number) =>
+  readPages(limit, (paging) => client.call('listBatches', { group, unfinished, ...paging }))
+
+export async function rowsOf(
+  { client, group }: Desk,
+  { id }: ListBatch,
+): Promise<readonly ListRow[]> {
+  const page = ({ cursor }: { readonly cursor: string | undefined }) =>
+    client.call('listBatchRows', { group, id, cursor, limit: ROWS_AT_ONCE })
+  return (await readPages(Infinity, page)).items
+}
+
+/** After "nothing was paid", the user must not believe that an earlier run has stopped too. */
+export async function sayUnfinished(desk: Desk): Promise<void> {
+  for (const batch of (await read(desk, true, UNFINISHED_SHOWN)).items)
+    desk.terminal.say(
+      safe(
+        `${batchText(batch)} It goes on unless you run "bcos-ts lists cancel ${numberOf(batch)}".`,
+      ),
+    )
+}
+
+const leftOf = ({ counts }: ListBatch): number => counts.notStarted + counts.unknown
+
+/** Waits until the batch has finished, waits for a person, or has had no outcome of a row for the time of `--wait`. */
+export async function followBatch(desk: Desk, first: ListBatch): Promise<ListBatch> {
+  const { client, group, clock, timers, terminal, waitSeconds } = desk
+  const wait = Math.min(POLL_SECONDS[isTty(terminal.errors) ? 'terminal' : 'log'], waitSeconds)
+  let batch = first
+  let movedMs = clock.nowMs()
+  let shownMs = clock.nowMs()
+  while (
+    leftOf(batch) > 0 &&
+    batch.state !== 'awaitingApproval' &&
+    clock.nowMs() - movedMs < 1000 * waitSeconds
+  ) {
+    const last = batch
+    batch = await client
+      .call('getBatch', { group, id: last.id, wait })
+      .catch(async (error: unknown) => {
+        await sleep(timers, 1000 * wait)
+        return { ...last, problem: problemOf(error) }
+      })
+    if (leftOf(batch) < leftOf(last)) movedMs = clock.nowMs()
+    if (!isTty(terminal.errors) && clock.nowMs() - shownMs < LOG_PERIOD_MS) continue
+    shownMs = clock.nowMs()
+    const done = (leftOf(first) - leftOf(batch)).toLocaleString('en')
+    terminal.status(
+      safe(
+        `${done} of ${counted(leftOf(first), 'row')} done${batch.problem ? `: ${batch.problem.message}` : ''} …`,
+      ),
+    )
+  }
+  terminal.clearStatus()
+  if (batch.state !== 'finished' && (batch.state !== 'running' || batch.problem))
+    terminal.say(safe(batchText(batch)))
+  return batch
+}
+
+export async function printBatches(desk: Desk, all: boolean, limit: number): Promise<void> {
+  showList(desk, await read(desk, !all, limit), {
+    head: ['number', 'time', 'by', 'list', 'total', 'state', 'rows'],
+    empty: all ? 'This member has no batch yet.' : 'No batch is unfinished.',
+    cellsOf: (batch) => [
+      numberOf(batch),
+      timeText(batch.time),
+      batch.requestedBy,
+      batch.name,
+      batch.totals.map(({ amount, asset }) => moneyText(amount, asset)).join(', '),
+      stateText(batch),
+      countsText(batch.counts),
+    ],
+  })
+}
+
+/** Throws `SERVICE_NOT_FOUND`. */
+async function batchNamed(desk: Desk, number: string): Promise<ListBatch> {
+  for (const unfinished of [true, false]) {
+    const [found, other] = (await read(desk, unfinished, Infinity)).items.filter(isNamed(number))
+    if (other !== undefined)
+      fail('SERVICE_NOT_FOUND', 'two batches have this number; name the id that --json shows')
+    if (found !== undefined) return found
+  }
+  return fail(
+    'SERVICE_NOT_FOUND',
+    safe(`no batch has the number ${number}; "bcos-ts lists --all" lists them`),
+  )
+}
+
+export async function printBatch(desk: Desk, number: string): Promise<void> {
+  const batch = await batchNamed(desk, number)
+  const items = await rowsOf(desk, batch)
+  if (!desk.isJson) showRows(desk, items, true)
+  show(desk, `${batchText(batch)} Its rows: ${countsText(batch.counts)}.`, { ...batch, items })
+}
+
+export async function cancelBatch(desk: Desk, number: string): Promise<void> {
+  const { id } = await batchNamed(desk, number)
+  const batch = await desk.client.call('cancelBatch', { group: desk.group, id }, { key: id })
+  const begun = batch.outcome === 'unknown' ? ' The rows that have begun still finish.' : ''
+  show(desk, `${batchText(batch)} Its rows: ${countsText(batch.counts)}.${begun}`, batch)
+}

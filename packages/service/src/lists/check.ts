@@ -1,0 +1,184 @@
+/**
+ * Works out what paying a file would do. It changes nothing.
+ * @module
+ */
+import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
+import type { Scope } from '../business/action.ts'
+import { amountText, unitsOf } from '../business/amounts.ts'
+import { digestOf } from '../commands/pending-key.ts'
+import { MAIN } from '../host.ts'
+import { allowanceFor } from '../operations/approval.ts'
+import type { StoredRow } from './batch-store.ts'
+import type { Batch } from './batch.ts'
+import { decide, type Decision } from './decision.ts'
+import { waitingEntryOf } from './entries.ts'
+import { History, type HistoryParts } from './history.ts'
+import { meaningsOf } from './invoice-rows.ts'
+import { type ListedFile, listedFileOf } from './listed-file.ts'
+import { planOf, shownRow } from './plan.ts'
+import type { Reading } from './reading/payments.ts'
+import { assetsOf, balanceOf, type ListedAsset, totalOf, unitsIn } from './totals.ts'
+
+export interface CheckParts extends Scope, Omit<HistoryParts, 'waiting'> {
+  /** The id that a new batch would get. */
+  readonly batchId: string
+  /** The unfinished batches of the account. */
+  readonly unfinished: readonly Batch[]
+}
+
+export interface Checked extends Pick<CheckParts, 'batchId' | 'nowMs'> {
+  /** Its rows are those to store, with their orders. */
+  readonly check: Omit<ListCheck, 'rows'> & { readonly rows: readonly StoredRow[] }
+  readonly file: ListedFile
+  readonly decision: Decision
+  readonly replaced: readonly Batch[]
+}
+
+/** `reading` is the content of the file. Throws `SERVICE_INVALID_REQUEST`, `SERVICE_NOT_FOUND` and `SERVICE_REFUSED`. */
+export async function checkList(
+  parts: CheckParts,
+  request: ListRequest,
+  reading: Reading,
+): Promise<Checked> {
+  const { unfinished } = parts
+  const file = await listedFileOf(request, reading.payments)
+  const waiting = unfinished.flatMap(({ rows, record }) =>
+    rows
+      .filter(({ order }) => order !== undefined)
+      .map((row) => waitingEntryOf(row, record.timeMs)),
+  )
+  const history = await History.open({ ...parts, waiting }, file)
+  const decision = await decide(history)
+  const { list, resumed, stop } = decision
+  const assets = await assetsOf(parts, file)
+  const options = {
+    keepsInvoiceOpen: request.keepsInvoiceOpen === true,
+    repaysAll: reading.repaysAll,
+  }
+  const plan = await planOf({
+    ...parts,
+    file,
+    decision,
+    history,
+    meanings: await meaningsOf(parts, list.open, options),
+    auditors: new Map(assets.map(({ id, auditor }) => [id, auditor])),
+  })
+  const isEarlier = ({ record }: Batch): boolean =>
+    list.earlierBatches.some(({ id }) => id === record.id)
+  const replaced = resumed === undefined && stop === undefined ? unfinished.filter(isEarlier) : []
+  const others = unfinished.filter((batch) => batch.record.state === 'running' && !isEarlier(batch))
+  const totals = await Promise.all(
+    assets.map((asset) =>
+      fundedTotal(parts, { ...asset, account: file.account }, plan.rows, others),
+    ),
+  )
+  const allowed = countedRows(parts, { account: file.account, assets, replaced }, plan.rows)
+  const isPayable =
+    resumed !== undefined ||
+    (stop === undefined &&
+      plan.refusals.length === 0 &&
+      totals.every(({ funding }) => funding !== 'short'))
+  const check = {
+    digest: isPayable
+      ? digestOf([
+          list.id,
+          file.edition,
+          assets.map(({ auditor }) => auditor),
+          ...repaidInvoices(plan.rows),
+        ])
+      : undefined,
+    list: list.id,
+    resumes: resumed?.id,
+    rows: allowed ?? plan.rows,
+    // A stop comes first, because a row of an earlier list can name an invoice that it has repaid.
+    refusals: stop === undefined ? plan.refusals : [],
+    stop,
+    totals,
+    notes: reading.notes,
+    needsApproval:
+      resumed === undefined ? allowed === undefined : resumed.state === 'awaitingApproval',
+    replacedRows: replaced.reduce((sum, { record }) => sum + record.counts.notStarted, 0),
+  }
+  return { check, file, decision, replaced, batchId: parts.batchId, nowMs: parts.nowMs }
+}
+
+/** The answer for a file with wrong rows, which is not compared with the past. */
+export const refusedCheck = ({ payments, refusals, notes }: Reading): ListCheck => ({
+  rows: payments.map(shownRow),
+  refusals,
+  totals: [],
+  notes,
+  needsApproval: false,
+  replacedRows: 0,
+})
+
+const repaidInvoices = (rows: readonly StoredRow[]): readonly string[] =>
+  rows.flatMap(({ line, receivable }) => (receivable === undefined ? [] : `${line} ${receivable}`))
+
+async function fundedTotal(
+  scope: Scope,
+  listed: ListedAsset & Pick<ListedFile, 'account'>,
+  rows: readonly StoredRow[],
+  others: readonly Batch[],
+): Promise<ListTotal> {
+  const { asset, id, account = MAIN } = listed
+  const total = totalOf(listed, rows)
+  if (total.dueRows === 0) return total
+  const balance = await balanceOf(scope, account, asset, id)
+  const due = others.reduce(
+    (sum, other) => sum + unitsIn(other.rows, asset, 'notStarted'),
+    unitsOf(total.dueAmount, { ...asset, isHidden: false }),
+  )
+  // The balance may already lack the payments that are on their way.
+  const doubt = balance < due ? 'short' : 'uncertain'
+  const funding =
+    balance >= due + unitsIn(rows, asset, 'unknown', 'awaitingApproval') ? 'enough' : doubt
+  return { ...total, balance: amountText(balance, asset), funding }
+}
+
+/** The rows, each with its part of the sum of the day. `undefined` unless one caller may pay the totals of all assets alone. */
+function countedRows(
+  { store, operations, nowMs }: CheckParts,
+  {
+    account,
+    assets,
+    replaced,
+  }: Pick<ListedFile, 'account'> & {
+    readonly assets: readonly ListedAsset[]
+    readonly replaced: readonly Batch[]
+  },
+  rows: readonly StoredRow[],
+): readonly StoredRow[] | undefined {
+  const freed = replaced.flatMap((batch) => batch.rows.flatMap(({ order }) => order?.counted ?? []))
+  const counter = (name: string): bigint =>
+    freed.reduce(
+      (sum, one) => (one.counter === name ? sum - BigInt(one.units) : sum),
+      store.counter(name),
+    )
+  const counters = new Map<
+    string,
+    { readonly name: string; readonly asset: ListedAsset['asset'] }
+  >()
+  for (const { asset } of assets) {
+    const due = unitsIn(rows, asset, 'notStarted')
+    const terms = { account, amount: amountText(due, asset) }
+    const allowance =
+      due === 0n
+        ? {}
+        : allowanceFor(operations.rule, { counter }, { kind: 'pay', terms, asset, timeMs: nowMs })
+    if (allowance === undefined) return undefined
+    if (allowance.counted !== undefined)
+      counters.set(asset.name, { name: allowance.counted.counter, asset })
+  }
+  return rows.map((row) => {
+    const { name, asset } = counters.get(row.asset) ?? {}
+    if (row.order === undefined || name === undefined || asset === undefined) return row
+    return {
+      ...row,
+      order: {
+        ...row.order,
+        counted: { counter: name, units: String(unitsOf(row.amount, asset)) },
+      },
+    }
+  })
+}

@@ -1,0 +1,125 @@
+/**
+ * How a file relates to one list: which rows are paid, which payments it lacks, and which waiting rows it would replace.
+ * @module
+ */
+import type { ListDoubt } from '../api/list-types.ts'
+import { type BatchRecord, isUnfinished, outcomeOf } from './batch-store.ts'
+import type { Entry } from './entries.ts'
+import { groupsBy } from './groups.ts'
+import type { EarlierList } from './history.ts'
+import type { ListedFile, Row } from './listed-file.ts'
+import { type Pairing, pairingOf } from './pairs.ts'
+
+/** An entry, and the row that resembles it. */
+export interface Doubt {
+  readonly kind: ListDoubt['kind']
+  readonly entry: Entry
+  readonly row?: Row
+}
+
+/** One order to pay a version of a file: a batch, or a payment whose batch is not known. */
+interface Order {
+  readonly file: string
+  readonly edition: string
+  readonly rows: number
+  readonly timeMs: number
+  readonly isOfBatch: boolean
+}
+
+/** `pairs` and `rewritten` are about the payments. */
+export interface Comparison extends EarlierList, Pairing {
+  /** The rows without a payment. */
+  readonly open: readonly Row[]
+  /** The open rows that wait in a batch. */
+  readonly kept: Pairing
+  /** How many rows are paid or wait. */
+  readonly sharedCount: number
+  /** The open rows that have the receiver of an entry, and its amount or its reference. */
+  readonly similar: readonly Doubt[]
+  /** The payments of earlier versions of this file that no row has. */
+  readonly missing: readonly Entry[]
+  /** The unfinished batches of earlier versions of this file. */
+  readonly earlierBatches: readonly BatchRecord[]
+  /** The latest order for a file of this name, if it had exactly these rows. The user has answered all questions before it. */
+  readonly accepted: Order | undefined
+  readonly last: Order | undefined
+  /** When a row was last ordered. */
+  readonly lastMs: number
+  /** The list has ended with unpaid rows, or has not ended. */
+  readonly isIncomplete: boolean
+  /** Its user has not been told how its last batch has ended, and may believe that it has stopped early. */
+  readonly isUnreported: boolean
+}
+
+export async function compare(file: ListedFile, list: EarlierList): Promise<Comparison> {
+  const { batch, payments, waiting, batches } = list
+  const { pairs, rewritten } = await pairingOf(batch, payments, file.rows)
+  const open = file.rows.filter((row) => !pairs.has(row))
+  const kept = await pairingOf(batch, waiting, file.rows, open)
+  const shared = new Set([...pairs.values(), ...kept.pairs.values()])
+  const unpaired = [...payments, ...waiting].filter((entry) => !shared.has(entry))
+  const similar = similarOf(
+    open.filter((row) => !kept.pairs.has(row)),
+    unpaired,
+  )
+  const orders = ordersOf(list)
+  // A named list can hold several files that have nothing in common.
+  const related = [...shared, ...similar.map(({ entry }) => entry)]
+  const versions = new Set([file.name, ...related.map(({ terms }) => terms.list?.file)])
+  const isAlone = related.length === 0 && !orders.some((one) => one.file === file.name)
+  const isVersion = (name: string | undefined): boolean =>
+    versions.has(name) || (isAlone && file.continued !== undefined)
+  const latest = orders.findLast((one) => one.file === file.name)
+  return {
+    ...list,
+    pairs,
+    rewritten,
+    open,
+    kept,
+    sharedCount: shared.size,
+    similar,
+    missing: unpaired.filter(({ operation, terms }) => operation && isVersion(terms.list?.file)),
+    earlierBatches: batches.filter((one) => isUnfinished(one) && isVersion(one.file)),
+    accepted: latest?.edition === file.edition ? latest : undefined,
+    last: orders.at(-1),
+    lastMs: Math.max(...[payments, waiting].map((entries) => entries.at(-1)?.timeMs ?? 0)),
+    isIncomplete: isIncomplete(list),
+    isUnreported: batches.at(-1)?.isReported === false,
+  }
+}
+
+function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Doubt[] {
+  const byMoney = groupsBy(entries, ({ money }) => money)
+  const bySubject = groupsBy(entries, ({ subject }) => subject)
+  bySubject.delete('')
+  return rows.flatMap((row) => {
+    const [entry] = bySubject.get(row.subject) ?? byMoney.get(row.money) ?? []
+    return entry === undefined ? [] : { kind: 'similar', row, entry }
+  })
+}
+
+/** The oldest first. */
+function ordersOf({ payments, batches }: EarlierList): readonly Order[] {
+  const stored = new Set<unknown>(batches.map(({ id }) => id))
+  const unstored = payments.flatMap(({ terms: { list }, timeMs }) =>
+    list === undefined || stored.has(list.batchId)
+      ? []
+      : { ...list, timeMs, isOfBatch: list.batchId !== undefined },
+  )
+  return [...unstored, ...batches.map((one) => ({ ...one, isOfBatch: true }))].toSorted(
+    (a, b) => a.timeMs - b.timeMs,
+  )
+}
+
+function isIncomplete({ payments, batches }: EarlierList): boolean {
+  const last = batches.at(-1)
+  if (last !== undefined) return batches.some(isUnfinished) || outcomeOf(last) !== 'paid'
+  return (
+    payments.length < (payments.at(-1)?.terms.list?.rows ?? 0) ||
+    payments.some(({ operation }) => operation?.state !== 'succeeded')
+  )
+}
+
+/** The list with which a file shares most rows, or else the latest. */
+export const likeliest = (lists: readonly Comparison[]): Comparison | undefined =>
+  lists.toSorted((a, b) => b.sharedCount - a.sharedCount || b.lastMs - a.lastMs)[0]

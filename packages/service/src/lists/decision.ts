@@ -1,0 +1,92 @@
+/**
+ * Decides whether a file continues a list, begins one, or must stop. Only `pairs.ts` says that a row is paid. A likeness can only stop.
+ *
+ * 1. A file with the rows of an unfinished batch resumes that batch.
+ * 2. A file that continues a list replaces the rows that have not begun. It stops if it may have changed a payment.
+ * 3. Every other file is new. It stops if it may be an earlier list, or repeats a payment.
+ * @module
+ */
+import type { ListStop } from '../api/list-types.ts'
+import { fail } from '../errors.ts'
+import { MAIN } from '../host.ts'
+import { type BatchRecord, isUnfinished } from './batch-store.ts'
+import { compare, type Comparison, likeliest } from './comparison.ts'
+import { stopOfContinued } from './continued-list.ts'
+import { RECENT_MS, SAME_DAY_MS } from './entries.ts'
+import type { History } from './history.ts'
+import { ID_LENGTH, type ListName } from './listed-file.ts'
+import { stopOfNew } from './new-list.ts'
+
+export interface Decision {
+  /** The list that the file continues or begins. */
+  readonly list: Comparison
+  readonly resumed?: BatchRecord | undefined
+  readonly stop?: ListStop | undefined
+}
+
+/** Throws `SERVICE_INVALID_REQUEST` if `continued` names no list that the file can continue. */
+export async function decide(history: History): Promise<Decision> {
+  const { file } = history
+  const own = await compare(
+    file,
+    await history.withBareKeys(await history.read(await namedList(history))),
+  )
+  const isNamed = own.batch !== ''
+  const isRelated = own.sharedCount + own.missing.length + own.earlierBatches.length > 0
+  if (file.continued !== undefined || (isNamed && isRelated)) return continueList(history, own)
+  const others: Comparison[] = []
+  for (const name of await history.candidates())
+    if (name.id !== own.id) others.push(await compare(file, await history.read(name)))
+  const same = isNamed
+    ? undefined
+    : likeliest([own, ...others].filter((list) => isContinuedByName(history, list)))
+  if (same !== undefined)
+    return continueList(
+      history,
+      same === own ? own : await compare(file, await history.withBareKeys(same)),
+    )
+  const begun = others.filter(({ payments, waiting }) => payments.length + waiting.length > 0)
+  return { list: own, stop: await stopOfNew(history, own, begun) }
+}
+
+const refuse = (reason: string): never => fail('SERVICE_INVALID_REQUEST', `--continue: ${reason}`)
+
+async function namedList(history: History): Promise<ListName> {
+  const { own, continued, account = MAIN } = history.file
+  const id = continued?.slice(0, ID_LENGTH) ?? own.id
+  if (id === own.id) return own
+  const list =
+    (await history.find(id)) ??
+    refuse('there is no such list; without this option, the command names the choices')
+  if (list.account !== account) refuse(`that list needs --account ${list.account}`)
+  if (own.batch !== '' && own.batch !== list.batch)
+    refuse('that list is not the one of --batch; remove one of the two options')
+  return list
+}
+
+/** Whether a file without `--batch` and `--continue` belongs to this list. */
+function isContinuedByName({ file, nowMs }: History, list: Comparison): boolean {
+  const ageMs = nowMs - list.lastMs
+  if (list.sharedCount === 0) return false
+  // Release 0.2.0 has kept neither names, nor serial numbers, nor dates.
+  if (list.last === undefined)
+    return (
+      ageMs < SAME_DAY_MS && [...list.pairs.keys()].every((row) => row.serial + row.period === '')
+    )
+  if (list.last.file !== file.name) return false
+  const isInterrupted = list.accepted !== undefined && (list.isIncomplete || list.isUnreported)
+  return list.batches.some(isUnfinished) || ageMs < (isInterrupted ? RECENT_MS : SAME_DAY_MS)
+}
+
+async function continueList(history: History, list: Comparison): Promise<Decision> {
+  const { edition, name, continued } = history.file
+  const resumed = list.earlierBatches.find(
+    (batch) =>
+      batch.edition === edition &&
+      (continued !== undefined || batch.file === name) &&
+      (batch.state === 'awaitingApproval' || batch.state === 'running'),
+  )
+  return resumed === undefined
+    ? { list, stop: await stopOfContinued(history, list) }
+    : { list, resumed }
+}

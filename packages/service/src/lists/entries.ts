@@ -1,0 +1,83 @@
+/**
+ * An *entry* is what a row is compared with: an earlier payment, or a row that waits in a batch.
+ * @module
+ */
+import type { EarlierPayment } from '../api/list-types.ts'
+import type { Terms } from '../api/types.ts'
+import { shortNameIn } from '../business/names.ts'
+import { partyName } from '../commands/desk.ts'
+import type { OperationRecord } from '../operations/record.ts'
+import { bareAsset } from '../operations/request-identity.ts'
+import type { StoredRow } from './batch-store.ts'
+import { comparable, isListRow, listedTerms } from './keys.ts'
+import { meaningOf } from './references.ts'
+
+/** A working day is shorter than the time between two daily lists. */
+export const SAME_DAY_MS: number = 12 * 3_600_000
+/** An interrupted list can wait for a long weekend. After that, its file could be the list of the next week. */
+export const RECENT_MS: number = 4 * 86_400_000
+
+/** The texts by which rows and entries are compared. */
+export interface Traits {
+  readonly member: string
+  /** The receiver and the amount. */
+  readonly money: string
+  /** The receiver and the reference. It is empty without a reference. */
+  readonly subject: string
+  /** The receiver, the amount, the asset and the reference. It is equal for the usual forms of one date. */
+  readonly debt: string
+}
+
+export interface Entry extends Traits {
+  readonly key: string
+  /** As its row had them. A single payment and a row of 0.2.0 have no `list`. */
+  readonly terms: Terms
+  readonly timeMs: number
+  /** A row that waits has none. */
+  readonly operation?: OperationRecord
+}
+
+export function traitsOf({ to = '', amount, asset = '', reference }: Terms): Traits {
+  const receiver = partyName(to)
+  const meaning = meaningOf(reference)
+  return {
+    member: receiver.split('/')[0] ?? '',
+    money: `${receiver} ${amount}`,
+    subject: comparable(reference) && `${receiver} ${meaning}`,
+    debt: `${receiver} ${amount} ${shortNameIn(bareAsset(asset))} ${meaning}`,
+  }
+}
+
+export function entryOf(operation: OperationRecord, key: string = operation.key): Entry {
+  const terms = listedTerms(operation.terms)
+  return { key, terms, timeMs: operation.timeMs, operation, ...traitsOf(terms) }
+}
+
+export function waitingEntryOf(
+  { key, to, amount, asset, reference, order }: StoredRow,
+  timeMs: number,
+): Entry {
+  const terms = listedTerms({ to, amount, asset, reference, ...(order && { list: order.list }) })
+  return { key, terms, timeMs, ...traitsOf(terms) }
+}
+
+/** A row that release 0.2.0 has paid. */
+export const isFormer = ({ key, terms }: Entry): boolean =>
+  terms.list === undefined && isListRow({ kind: 'pay', key })
+
+export const isSingle = (entry: Entry): boolean =>
+  entry.terms.list === undefined && !isFormer(entry)
+
+export function shownEntry(entry: Entry): EarlierPayment {
+  const { to = '', amount = '', asset = '', reference, list } = entry.terms
+  const name = list && (list.batch || list.file)
+  const time = new Date(entry.timeMs).toISOString()
+  return {
+    to,
+    amount,
+    asset,
+    reference: reference || undefined,
+    list: isFormer(entry) ? '' : name,
+    time,
+  }
+}

@@ -1,0 +1,205 @@
+/**
+ * Reads from the journal the lists and the payments that have something in common with a file. No row of the account may begin
+ * while it is used.
+ * @module
+ */
+import { parseAmount } from '@bcos-ts/sdk/internal/text'
+import { WAIT_SECONDS } from '../api/routes.ts'
+import { partyName } from '../commands/desk.ts'
+import { MAIN } from '../host.ts'
+import type { OperationStore } from '../operations/operation-store.ts'
+import type { Operations } from '../operations/operations.ts'
+import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
+import { mapInSlices } from '../operations/slices.ts'
+import type { BatchRecord, BatchStore } from './batch-store.ts'
+import { type Entry, entryOf, isFormer, isSingle, RECENT_MS, SAME_DAY_MS } from './entries.ts'
+import { groupsBy, groupsOf } from './groups.ts'
+import { contentIn, contentOf, keyMaker } from './keys.ts'
+import { FORMER_LIST, hintsOf } from './list-index.ts'
+import type { ListedFile, ListName } from './listed-file.ts'
+
+/** Of the finished lists that a file resembles, only this many are read whole. Of the others, the hinted payments count. */
+const LISTS_READ_MAX = 6
+
+export interface EarlierList extends ListName {
+  /** What is paid or may still be paid, the oldest first. */
+  readonly payments: readonly Entry[]
+  /** The rows that wait in its batches. */
+  readonly waiting: readonly Entry[]
+  /** The oldest first. A lost journal, and releases before batches, leave none. */
+  readonly batches: readonly BatchRecord[]
+}
+
+export interface HistoryParts {
+  readonly store: OperationStore
+  readonly operations: Operations
+  readonly batches: BatchStore
+  readonly nowMs: number
+  /** The rows that wait in the batches of the account. */
+  readonly waiting: readonly Entry[]
+}
+
+const byTime = (a: Entry, b: Entry): number => a.timeMs - b.timeMs
+
+export class History {
+  readonly file: ListedFile
+  readonly nowMs: number
+  /** The entries that share a receiver and an amount, a serial number, a key or its name with the file, and all waiting rows. */
+  readonly entries: Entry[] = []
+  readonly #parts: HistoryParts
+  readonly #waiting: ReadonlyMap<string, readonly Entry[]>
+  readonly #formerByBatch = new Map<string, Promise<readonly Entry[]>>()
+
+  private constructor(parts: HistoryParts, file: ListedFile) {
+    this.nowMs = parts.nowMs
+    this.#parts = parts
+    this.file = file
+    this.#waiting = groupsBy(parts.waiting, ({ terms }) => terms.list?.id ?? '')
+  }
+
+  static async open(parts: HistoryParts, file: ListedFile): Promise<History> {
+    const { store, operations, nowMs } = parts
+    const history = new History(parts, file)
+    await operations.scanner.scan()
+    await operations.scanner.seenBlocks.assertNoneLost()
+    await store.lists.complete()
+    const hinted = await history.#settled(() => hintedBy(store, file))
+    const amounts = new Set(file.rows.map(({ request }) => request.amount))
+    const singles = (await store.lists.unbatchedSince(nowMs - RECENT_MS, amounts))
+      .filter(({ terms }) => (terms.account ?? MAIN) === (file.account ?? MAIN))
+      .map((one) => entryOf(one))
+      .filter(isSingle)
+    for (const entry of [...hinted, ...singles, ...parts.waiting]) history.entries.push(entry)
+    return history
+  }
+
+  /** The lists of the account that are unfinished or recent, and those with the most {@link entries}. */
+  async candidates(): Promise<readonly ListName[]> {
+    const { name, account = MAIN } = this.file
+    const places = this.entries.flatMap(({ terms, operation }) => (operation && terms.list) ?? [])
+    const weightOf = (same: Readonly<typeof places>): number =>
+      same.some(({ file }) => file === name) ? places.length + same.length : same.length
+    const hinted = groupsOf(places, ({ id }) => id)
+      .toSorted((a, b) => weightOf(b) - weightOf(a))
+      .slice(0, LISTS_READ_MAX)
+      .map(([place]) => place)
+    const unreported = (await this.#parts.batches.since(this.nowMs - RECENT_MS))
+      .filter((one) => one.account === account && one.file === name && !one.isReported)
+      .slice(-LISTS_READ_MAX)
+      .map(({ list, listName }) => ({ id: list, batch: listName }))
+    const waiting = Array.from(this.#waiting.values()).flatMap(([first]) => first?.terms.list ?? [])
+    const all = [...hinted, ...unreported, ...waiting]
+    return [...new Map(all.map(({ id, batch }) => [id, { id, batch }])).values()]
+  }
+
+  /** The name and the account of a list, if the journal knows it. */
+  async find(id: string): Promise<(ListName & { readonly account: string }) | undefined> {
+    const [record] = await this.#parts.batches.ofList(id)
+    if (record !== undefined) return { id, batch: record.listName, account: record.account }
+    const [{ terms } = {}] = await this.#parts.store.lists.ofList(id, '', 1)
+    return terms?.list && { id, batch: terms.list.batch, account: terms.account ?? MAIN }
+  }
+
+  async read({ id, batch }: ListName): Promise<EarlierList> {
+    const { store, batches } = this.#parts
+    return {
+      id,
+      batch,
+      payments: (await this.#settled(() => store.lists.ofList(id))).toSorted(byTime),
+      waiting: this.#waiting.get(id) ?? [],
+      batches: await batches.ofList(id),
+    }
+  }
+
+  /** Adds the payments that show their list only by their keys. Read a list in this way before it is paid. */
+  async withBareKeys(list: EarlierList): Promise<EarlierList> {
+    const former = this.#formerByBatch.get(list.batch) ?? this.#readBareKeys(list.batch)
+    this.#formerByBatch.set(list.batch, former)
+    return { ...list, payments: [...(await former), ...list.payments] }
+  }
+
+  /** The {@link entries} that do not belong to this list. */
+  outside({ payments, waiting }: EarlierList): readonly Entry[] {
+    const own = new Set([...payments, ...waiting].map(({ key }) => key))
+    return this.entries.filter(({ key }) => !own.has(key))
+  }
+
+  /** Whether a key belongs to a payment. */
+  isUsed(key: string): boolean {
+    const { store, operations } = this.#parts
+    return mayTakeEffect(store.get(operations.idOf(key)))
+  }
+
+  /** These are rows of 0.2.0, and payments whose viewing key is missing. Other payments with the key of a row join {@link entries}. */
+  async #readBareKeys(batch: string): Promise<readonly Entry[]> {
+    const { store, operations } = this.#parts
+    const presentKey = keyMaker()
+    const formerKey = keyMaker()
+    const keys = await mapInSlices(this.file.rows, (row) => [
+      presentKey(contentOf(batch, row), row.serial),
+      formerKey(contentOf(batch, row, row.formerReference)),
+    ])
+    const found = await this.#settled(async () => {
+      const records = await mapInSlices([...new Set(keys.flat())], (key) => {
+        const record = store.get(operations.idOf(key))
+        return record === undefined ? [] : [{ ...record, key }]
+      })
+      return records.flat()
+    })
+    for (const entry of found) if (!isFormer(entry)) this.entries.push(entry)
+    const bare = found.filter(isFormer)
+    const inBatch = (entry: Entry): boolean => isFormer(entry) && this.#isInBatch(batch, entry)
+    const lastMs = [...bare, ...this.entries.filter(inBatch)].reduce(
+      (last, one) => Math.max(last, one.timeMs),
+      0,
+    )
+    const ofThatDay = (
+      lastMs === 0 ? [] : await this.#settled(() => store.lists.ofList(FORMER_LIST))
+    ).filter((one) => Math.abs(one.timeMs - lastMs) < SAME_DAY_MS && inBatch(one))
+    return [...new Map([...bare, ...ofThatDay].map((one) => [one.key, one])).values()].toSorted(
+      byTime,
+    )
+  }
+
+  #isInBatch(batch: string, { key, terms: { to = '', amount = '0', reference } }: Entry): boolean {
+    return this.file.rowOfEachAsset.some((row) => {
+      const request = { ...row.request, to: partyName(to), reference }
+      const units = parseAmount(amount, row.asset.decimals) ?? 0n
+      return contentOf(batch, { request, units }) === contentIn(key)
+    })
+  }
+
+  /** The payments among these operations. A corrected row gets a new key, so the failure of its earlier form must be final. */
+  async #settled(read: () => Promise<readonly OperationRecord[]>): Promise<readonly Entry[]> {
+    const { operations } = this.#parts
+    const records = await read()
+    const failed = records.filter((one) => isFinished(one) && !mayTakeEffect(one))
+    const reopened = await operations.checkEndings(
+      failed.map(({ id }) => id),
+      'all',
+    )
+    await Promise.all(Array.from(reopened, (id) => operations.outcome(id, WAIT_SECONDS)))
+    const present = reopened.size === 0 ? records : await read()
+    return mapInSlices(present.filter(mayTakeEffect), (one) => entryOf(one))
+  }
+}
+
+async function hintedBy(
+  store: OperationStore,
+  file: ListedFile,
+): Promise<readonly OperationRecord[]> {
+  const place = { ...file.own, file: file.name, edition: file.edition, rows: 0, period: '' }
+  const hints = await mapInSlices(
+    file.rows,
+    ({ request, serial, formerReference, formerReadings }) => {
+      const readings =
+        formerReference === (request.reference ?? '') ? [] : [{ reference: formerReference }]
+      return hintsOf({ ...request, list: { ...place, serial } }).concat(
+        ...[...readings, ...formerReadings].map((one) => hintsOf({ ...request, ...one })),
+      )
+    },
+  )
+  const find = store.lists.finder()
+  const records = await mapInSlices([...new Set(hints.flat())], find)
+  return [...new Map(records.flat().map((one) => [one.id, one])).values()]
+}

@@ -1,0 +1,151 @@
+/**
+ * Finds the payments of lists in the journal. The index comes only from the operations, so a scan of the chain restores it.
+ *
+ * A *hint* is a digest of something that two files can have in common. It leads to the latest payment that has it.
+ * If that one has had no effect, it also leads to the latest paid one and to an unfinished one.
+ * @module
+ */
+import { hash } from 'node:crypto'
+import type { Terms } from '../api/types.ts'
+import { MAIN } from '../host.ts'
+import { mayTakeEffect, type OperationRecord } from '../operations/record.ts'
+import { below, type Change, type Journal, padded } from '../store/journal.ts'
+import { comparable, contentIn, isLasting, isListRow, listedTerms } from './keys.ts'
+
+/** Stands for the list of all rows that 0.2.0 has paid, which name none. */
+export const FORMER_LIST = 'former'
+
+const digestsOf = (account: string, facts: readonly unknown[]): readonly string[] =>
+  facts.map((one) => hash('sha256', JSON.stringify([account, one])).slice(0, 24))
+
+export function hintsOf(terms: Terms): readonly string[] {
+  const { account = MAIN, to, amount, reference, list } = listedTerms(terms)
+  const facts = [['row', to, amount, comparable(reference)]]
+  // This hint finds a row whose reference has changed, as a date does in a spreadsheet.
+  facts.push(['date', to, amount])
+  if (list !== undefined) facts.push(['file', list.file], ['edition', list.edition])
+  if (isLasting(list?.serial ?? '')) facts.push(['serial', list?.serial])
+  return digestsOf(account, facts)
+}
+
+interface Records {
+  get(id: string): OperationRecord | undefined
+  unfinished(): readonly OperationRecord[]
+}
+
+export class ListIndex {
+  readonly #journal: Journal
+  readonly #group: number
+  readonly #prefix: string
+  readonly #records: Records
+  #isComplete = false
+
+  constructor(journal: Journal, group: number, records: Records) {
+    this.#journal = journal
+    this.#group = group
+    this.#prefix = `listed/${group}/`
+    this.#records = records
+  }
+
+  /** They must be written together with the operation. */
+  changesOf({ id, kind, key, terms, timeMs, state }: OperationRecord): readonly Change[] {
+    if (!isListRow({ kind, key })) return []
+    const latest = `${padded(timeMs)} ${id}`
+    const indexes = state === 'succeeded' ? ['hint', 'paid'] : ['hint']
+    const cursor: Change = [`${this.#prefix}cursor`, `list/${this.#group}/${padded(timeMs)}`]
+    return [
+      ...(this.#isComplete ? [cursor] : []),
+      [`${this.#prefix}row/${terms.list?.id ?? FORMER_LIST}/${id}`, id],
+      ...(terms.list?.formerContents ?? []).map((content): Change => [
+        `${this.#prefix}former/${content}/${id}`,
+        id,
+      ]),
+      ...hintsOf(terms)
+        .flatMap((hint) =>
+          indexes.map((name): Change => [`${this.#prefix}${name}/${hint}`, latest]),
+        )
+        .filter(([place]) => (this.#journal.get(place) ?? '') < latest),
+    ]
+  }
+
+  /** Whether a later release has ordered the row to which 0.2.0 gives this key. */
+  async hasOrderFor(formerKey: string): Promise<boolean> {
+    const range = below(`${this.#prefix}former/${contentIn(formerKey)}/`)
+    for await (const [, id] of this.#journal.entries(range))
+      if (mayTakeEffect(this.#records.get(id))) return true
+    return false
+  }
+
+  /** The operations of a list, also those without effect, in the order of their ids. */
+  async ofList(
+    list: string,
+    after = '',
+    limit: number = Infinity,
+  ): Promise<readonly OperationRecord[]> {
+    const { gt, lt } = below(`${this.#prefix}row/${list}/`)
+    const records: OperationRecord[] = []
+    for await (const [, id] of this.#journal.entries({ gt: gt + after, lt })) {
+      const record = this.#records.get(id)
+      // Another list can have repeated a payment that was without effect.
+      if (record === undefined || (record.terms.list?.id ?? FORMER_LIST) !== list) continue
+      if (records.push(record) === limit) break
+    }
+    return records
+  }
+
+  /** The payments outside of batches that were requested since a time, and have one of these amounts. */
+  async unbatchedSince(
+    timeMs: number,
+    amounts: Pick<ReadonlySet<string>, 'has'>,
+  ): Promise<readonly OperationRecord[]> {
+    const { gt, lt } = below(`list/${this.#group}/`)
+    const records: OperationRecord[] = []
+    for await (const [, text] of this.#journal.entries({ gt: gt + padded(timeMs), lt })) {
+      // A member can have millions of payments, so only the few with such an amount are parsed.
+      if (!amounts.has(/"amount":"([\d.]+)"/.exec(text)?.[1] ?? '')) continue
+      const record: OperationRecord = JSON.parse(text)
+      if (
+        record.kind === 'pay' &&
+        record.terms.list?.batchId === undefined &&
+        mayTakeEffect(record)
+      )
+        records.push(record)
+    }
+    return records
+  }
+
+  /** The result gives the operations to which a hint leads. Use it for one search. */
+  finder(): (hint: string) => readonly OperationRecord[] {
+    const latestIn = (name: string, hint: string): OperationRecord | undefined => {
+      const id = this.#journal.get(`${this.#prefix}${name}/${hint}`)?.split(' ')[1]
+      return id === undefined ? undefined : this.#records.get(id)
+    }
+    let unfinished: ReadonlyMap<string, OperationRecord> | undefined
+    return (hint) => {
+      const latest = latestIn('hint', hint)
+      if (latest === undefined || mayTakeEffect(latest)) return latest ? [latest] : []
+      unfinished ??= new Map(
+        this.#records
+          .unfinished()
+          .filter(isListRow)
+          .flatMap((one) => hintsOf(one.terms).map((its) => [its, one])),
+      )
+      return [unfinished.get(hint), latestIn('paid', hint), latest].filter(
+        (one) => one !== undefined,
+      )
+    }
+  }
+
+  /** Call it before a search. Release 0.2.0 keeps no index, so this adds the operations since the last indexed one. */
+  async complete(): Promise<void> {
+    if (this.#isComplete) return
+    const [cursor, { gt, lt }] = [`${this.#prefix}cursor`, below(`list/${this.#group}/`)]
+    let last = this.#journal.get(cursor) ?? gt
+    for await (const [place, text] of this.#journal.entries({ gt: last, lt })) {
+      last = place
+      if (text.includes('"list-')) void this.#journal.write(this.changesOf(JSON.parse(text)))
+    }
+    await this.#journal.write([[cursor, last]])
+    this.#isComplete = true
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * A file that has been read, with what identifies it and its rows.
+ * @module
+ */
+import { parse } from 'node:path'
+import { foldedName } from '@bcos-ts/sdk/internal/text'
+import type { ListRequest } from '../api/list-types.ts'
+import { digestOf } from '../commands/pending-key.ts'
+import { mapInSlices } from '../operations/slices.ts'
+import { type Traits, traitsOf } from './entries.ts'
+import { groupsOf } from './groups.ts'
+import { contentOf, isLasting } from './keys.ts'
+import type { ListedPayment } from './reading/payments.ts'
+
+export const ID_LENGTH = 12
+const FILE_NAME_MAX = 80
+
+export interface Row extends ListedPayment, Traits {}
+
+/** A list. `batch` is its name, or an empty text. */
+export interface ListName {
+  readonly id: string
+  readonly batch: string
+}
+
+export interface ListedFile {
+  /** Without its extension, and with the name of a chosen sheet. */
+  readonly name: string
+  /** A digest of the rows, whatever their order. */
+  readonly edition: string
+  readonly rows: readonly Row[]
+  readonly rowOfEachAsset: readonly Row[]
+  /** It is `undefined` for the main account. */
+  readonly account: string | undefined
+  /** The list that the request names, or else the one that this file would begin. */
+  readonly own: ListName
+  /** The value of `--continue`: the id of a list, which a confirmation can follow. */
+  readonly continued: string | undefined
+  /** How many rows equal each row in all cells. */
+  readonly copies: ReadonlyMap<Row, number>
+  /** The same, if dates and serial numbers are ignored. */
+  readonly dateCopies: ReadonlyMap<Row, number>
+}
+
+export const shortDigest = (value: unknown): string => digestOf(value).slice(0, ID_LENGTH)
+export const listIdOf = (name: unknown, account: string | undefined): string =>
+  shortDigest([name, account])
+
+const countsOf = (rows: readonly Row[], nameOf: (row: Row) => string): ReadonlyMap<Row, number> =>
+  new Map(groupsOf(rows, nameOf).flatMap((same) => same.map((row) => [row, same.length])))
+
+export async function listedFileOf(
+  request: ListRequest,
+  payments: readonly ListedPayment[],
+): Promise<ListedFile> {
+  const { account, sheet } = request
+  const given = [parse(request.name).name, sheet ?? []].flat().join(', ')
+  const name = given.length > FILE_NAME_MAX ? shortDigest(given) : given
+  const rows = await mapInSlices(payments, (one) => ({
+    ...one,
+    ...traitsOf({ ...one.request, asset: one.asset.name }),
+  }))
+  const cells = await mapInSlices(
+    rows,
+    (row) => `${contentOf('', row)} ${row.serial} ${row.period}`,
+  )
+  const edition = shortDigest(cells.toSorted())
+  const batch = foldedName(request.batch ?? '')
+  return {
+    name,
+    edition,
+    rows,
+    rowOfEachAsset: [...new Map(rows.map((row) => [row.request.asset, row])).values()],
+    account,
+    own: { id: listIdOf(batch || [name, edition], account), batch },
+    continued: request.continue,
+    copies: countsOf(rows, (row) =>
+      isLasting(row.serial) ? row.serial : `${row.debt} ${row.period}`,
+    ),
+    dateCopies: countsOf(rows, (row) => `${row.debt} ${row.details}`),
+  }
+}

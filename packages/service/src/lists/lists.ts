@@ -1,0 +1,317 @@
+/**
+ * The entrance for the lists of one group. It decides about a file and reserves its rows in one step, one file at a time for each
+ * account.
+ * @module
+ */
+import type { Timers } from '@bcos-ts/common'
+import { KeyedQueue } from '@bcos-ts/common/internal'
+import { foldedName } from '@bcos-ts/sdk/internal/text'
+import type { ListBatch, ListCheck, ListRequest, ListRow } from '../api/list-types.ts'
+import type { Page } from '../api/types.ts'
+import type { Scope } from '../business/action.ts'
+import { digestOf } from '../commands/pending-key.ts'
+import { fail, problemOf, ServiceError } from '../errors.ts'
+import type { Actor } from '../host.ts'
+import { MAIN } from '../host.ts'
+import { assertMayDecide } from '../operations/decisions.ts'
+import type { OperationStore } from '../operations/operation-store.ts'
+import type { Operations } from '../operations/operations.ts'
+import { shownOperation } from '../operations/record.ts'
+import { bareKey } from '../operations/request-identity.ts'
+import type { Journal } from '../store/journal.ts'
+import {
+  type BatchRecord,
+  BatchStore,
+  cursorOf,
+  isUnfinished,
+  nameOf,
+  outcomeOf,
+  type StoredRow,
+} from './batch-store.ts'
+import { Batch, type BatchParts } from './batch.ts'
+import { type Checked, checkList, refusedCheck } from './check.ts'
+import { FormerCommands } from './former-commands.ts'
+import { inspect, PAY_AGAIN } from './inspection.ts'
+import { batchWithSameRows, consentOf, newBatch } from './new-batch.ts'
+import { resultOf } from './plan.ts'
+import { ListReader } from './reading/reader.ts'
+import { refuseList } from './refusal.ts'
+
+/** The rows of unfinished batches are in memory. */
+const UNFINISHED_ROWS_MAX = 100_000
+
+export interface ListsParts extends Scope {
+  readonly store: OperationStore
+  readonly operations: Operations
+  readonly journal: Journal
+  readonly timers: Timers
+  readonly hasThreads: boolean
+}
+
+type Upload = ListRequest & { readonly content: string }
+
+const withoutOrder = (row: StoredRow): StoredRow => ({ ...row, order: undefined })
+
+export class Lists {
+  readonly formerCommands: FormerCommands
+  readonly #parts: ListsParts
+  readonly #batches: BatchStore
+  readonly #reader: ListReader
+  readonly #accounts = new KeyedQueue()
+  readonly #unfinished = new Map<string, Batch>()
+  readonly #batchParts: BatchParts
+  #isStopped = false
+
+  constructor(parts: ListsParts) {
+    const exclusively = <T>(account: string, task: () => Promise<T> | T): Promise<T> =>
+      this.#accounts.run(account, 1, async () => task())
+    this.#parts = parts
+    this.#batches = new BatchStore(parts.journal, parts.group.number)
+    this.#reader = new ListReader(parts, parts.hasThreads)
+    this.#batchParts = {
+      ...parts,
+      batches: this.#batches,
+      exclusively,
+      inspect: (batch) => {
+        const others = this.#unfinishedOf(batch.record.account).filter(
+          (one) => one !== batch && one.record.state === 'running',
+        )
+        return inspect(parts, batch, others)
+      },
+      onFinished: ({ record }) => void this.#unfinished.delete(record.id),
+    }
+    this.formerCommands = new FormerCommands({
+      ...parts,
+      exclusively,
+      hasBatch: (account) => this.#unfinishedOf(account).length > 0,
+    })
+  }
+
+  /** Continues the batches that were unfinished at the last stop. Call it before any other method. */
+  async resume(): Promise<void> {
+    const resumed: Batch[] = []
+    for (const record of await this.#batches.unfinished())
+      resumed.push(new Batch(this.#batchParts, record, await this.#batches.rows(record.id)))
+    if (this.#isStopped) return
+    const message = `the journal was copied or restored, so this batch may have been paid or cancelled since. ${PAY_AGAIN}`
+    for (const batch of resumed) this.#unfinished.set(batch.record.id, batch)
+    for (const batch of resumed) {
+      if (batch.record.journal !== this.#parts.store.journalId)
+        batch.end({
+          state: 'stopped',
+          problem: problemOf(new ServiceError('SERVICE_REFUSED', message)),
+        })
+      void batch.run()
+    }
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    for (const batch of this.#unfinished.values()) batch.stop()
+  }
+
+  async check(upload: Upload): Promise<ListCheck> {
+    const check = await this.#withCheck(upload, '', (checked) => checked.check)
+    return { ...check, rows: check.rows.map(withoutOrder) }
+  }
+
+  /** Resolves with the id of the batch, when that is durable. With a `digest`, it pays only the rows of that check. */
+  async pay(
+    { digest, ...upload }: Upload & Pick<ListCheck, 'digest'>,
+    key: string,
+    actor: Actor,
+  ): Promise<string> {
+    // No idempotency key has a blank, so no other operation has this id.
+    const id = this.#parts.operations.idOf(`list ${bareKey(key)}`)
+    const requestDigest = digestOf(
+      Object.entries({ ...upload, group: undefined }).toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    )
+    const earlierAnswer = (): string | undefined => {
+      const [batchId, known = requestDigest] = this.#batches.answerTo(id) ?? []
+      if (known !== requestDigest)
+        fail(
+          'SERVICE_KEY_REUSED',
+          'this idempotency key belongs to another file, or to other options',
+        )
+      return batchId
+    }
+    const answer =
+      earlierAnswer() ??
+      (await this.#withCheck(upload, id, (checked) => {
+        const batchId = earlierAnswer() ?? this.#store(checked, digest, actor)
+        this.#batches.noteAnswer(id, batchId, requestDigest)
+        return batchId
+      }))
+    await this.#parts.store.durable()
+    return typeof answer === 'string' ? answer : refuseList(answer)
+  }
+
+  /** Waits for the outcome, but not for people. */
+  async outcome(id: string, waitSeconds: number, { name }: Actor): Promise<ListBatch> {
+    const { store, timers } = this.#parts
+    const batch = this.#unfinished.get(id)
+    if (batch !== undefined && batch.record.state !== 'awaitingApproval' && waitSeconds > 0) {
+      const cancels: (() => void)[] = []
+      await new Promise<void>(
+        (resolve) =>
+          void cancels.push(batch.whenFinished(resolve), timers.after(1000 * waitSeconds, resolve)),
+      )
+      for (const cancel of cancels) cancel()
+    }
+    const record = this.#get(id)
+    if (!isUnfinished(record) && !record.isReported && name === record.requestedBy)
+      this.#batches.save({ ...record, isReported: true })
+    const shown = this.#shown(record)
+    await store.durable()
+    return shown
+  }
+
+  /** Throws `SERVICE_FORBIDDEN`. */
+  async cancel(id: string, actor: Actor): Promise<ListBatch> {
+    const record = this.#get(id)
+    this.#assertMayEnd(record, actor)
+    await this.#batchParts.exclusively(record.account, () =>
+      this.#unfinished.get(id)?.end({ state: 'cancelled', endedBy: actor.name }),
+    )
+    return this.outcome(id, 0, actor)
+  }
+
+  async list(
+    cursor: string | undefined,
+    limit: number,
+    isOnlyUnfinished: boolean,
+  ): Promise<Page<ListBatch>> {
+    const found = isOnlyUnfinished
+      ? Array.from(this.#unfinished.values(), ({ record }) => record)
+          .filter((record) => cursor === undefined || cursorOf(record) < cursor)
+          .toSorted((a, b) => (cursorOf(a) < cursorOf(b) ? 1 : -1))
+          .slice(0, limit)
+      : await this.#batches.page(cursor, limit)
+    const last = found.length === limit ? found.at(-1) : undefined
+    return { items: found.map((record) => this.#shown(record)), next: last && cursorOf(last) }
+  }
+
+  async rows(id: string, limit: number, cursor = '0'): Promise<Page<ListRow>> {
+    if (!/^\d{1,9}$/.test(cursor))
+      fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
+    const first = Number(cursor)
+    const count = this.#get(id).rows
+    const stored = await this.#batches.rows(id, first, limit)
+    const begun = this.#unfinished.get(id)?.begun
+    const shown = (row: StoredRow, at: number): ListRow => {
+      const operation = begun?.get(first + at)
+      return { ...withoutOrder(row), ...(operation && resultOf(operation)) }
+    }
+    return {
+      items: stored.map(shown),
+      next: first + limit < count ? String(first + limit) : undefined,
+    }
+  }
+
+  /** Calls `use` before any other file or row of the account has its turn. A file with wrong rows gives only its check. */
+  async #withCheck<T>(
+    upload: Upload,
+    batchId: string,
+    use: (checked: Checked) => T,
+  ): Promise<T | ListCheck> {
+    const account = foldedName(upload.account ?? MAIN)
+    const request = { ...upload, account: account === MAIN ? undefined : account }
+    if (upload.batch?.trim() === '') fail('SERVICE_INVALID_REQUEST', 'batch: the name is empty')
+    const reading = await this.#reader.read(request)
+    if (reading.refusals.length > 0) return refusedCheck(reading)
+    return this.#accounts.run(account, 1, async () => {
+      const parts = {
+        ...this.#parts,
+        batches: this.#batches,
+        batchId,
+        nowMs: this.#parts.group.nowMs(),
+        unfinished: this.#unfinishedOf(account),
+      }
+      return use(await checkList(parts, request, reading))
+    })
+  }
+
+  /** Returns the id of the batch that pays the file. All its changes are in one write. */
+  #store(checked: Checked, digest: string | undefined, actor: Actor): string {
+    const { check, replaced, batchId: id } = checked
+    const { store, operations } = this.#parts
+    if (this.#isStopped) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
+    if (check.digest === undefined) refuseList(check)
+    if ((digest ?? check.digest) !== check.digest)
+      fail(
+        'SERVICE_REFUSED',
+        'nothing was paid, because the file would now pay something else than its check has shown; check it again',
+      )
+    const known = batchWithSameRows(checked)
+    if (known !== undefined) return known.id
+    for (const { record } of replaced)
+      if (record.counts.notStarted > 0) this.#assertMayEnd(record, actor)
+    this.#assertRoomFor(actor, check.rows.length, replaced)
+    const { record, rows } = newBatch(checked, actor, store.journalId)
+    for (const batch of replaced) batch.end({ state: 'replaced', endedBy: actor.name })
+    for (const { counter, units } of rows.flatMap(({ order }) => order?.counted ?? []))
+      store.setCounter(counter, store.counter(counter) + BigInt(units))
+    this.#batches.add(record, rows)
+    this.formerCommands.outdateRuns()
+    // The caller waits until all is durable, and so learns of a failed write.
+    if (check.needsApproval)
+      operations.requestConsent(consentOf(record, rows), actor).catch(() => {})
+    if (!isUnfinished(record)) return id
+    const batch = new Batch(this.#batchParts, record, rows)
+    this.#unfinished.set(id, batch)
+    void batch.run()
+    return id
+  }
+
+  #assertMayEnd({ requestedBy }: BatchRecord, actor: Actor): void {
+    if (actor.name !== requestedBy) assertMayDecide(this.#parts.operations.rule, actor)
+  }
+
+  #assertRoomFor({ name }: Actor, count: number, replaced: readonly Batch[]): void {
+    const own = [...this.#unfinished.values()].filter(
+      (batch) => batch.record.requestedBy === name && !replaced.includes(batch),
+    )
+    if (own.reduce((sum, { rows }) => sum + rows.length, count) > UNFINISHED_ROWS_MAX)
+      fail(
+        'SERVICE_BUSY',
+        `the unfinished lists of one caller can have ${UNFINISHED_ROWS_MAX.toLocaleString('en')} rows`,
+      )
+  }
+
+  #unfinishedOf(account: string): readonly Batch[] {
+    return [...this.#unfinished.values()].filter(({ record }) => record.account === account)
+  }
+
+  #get(id: string): BatchRecord {
+    return this.#batches.get(id) ?? fail('SERVICE_NOT_FOUND', 'the group has no such batch')
+  }
+
+  #shown(record: BatchRecord): ListBatch {
+    const { id, list, file, account, state, totals, requestedBy, approvedBy, endedBy } = record
+    const batch = this.#unfinished.get(id)
+    const begun = [...(batch?.begun.values() ?? [])]
+    const awaitingApproval = begun.filter((one) => one?.state === 'awaitingApproval').length
+    const consent = state === 'awaitingApproval' ? this.#parts.store.getUnfinished(id) : undefined
+    return {
+      id,
+      name: nameOf(record),
+      list,
+      file,
+      account,
+      state,
+      outcome: outcomeOf(record),
+      totals,
+      counts: {
+        ...record.counts,
+        awaitingApproval,
+        unknown: record.counts.unknown - awaitingApproval,
+      },
+      approvalId: consent && shownOperation(consent).approvalId,
+      requestedBy,
+      approvedBy: consent?.approvedBy ?? approvedBy,
+      endedBy,
+      problem: record.problem ?? batch?.outage ?? begun.find((one) => one?.problem)?.problem,
+      time: new Date(record.timeMs).toISOString(),
+    }
+  }
+}

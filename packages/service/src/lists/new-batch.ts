@@ -1,0 +1,85 @@
+/**
+ * What the journal gets for a file that can be paid.
+ * @module
+ */
+import type { ListTotal } from '../api/list-types.ts'
+import { moneyText } from '../business/amounts.ts'
+import { counted } from '../commands/desk.ts'
+import { digestOf } from '../commands/pending-key.ts'
+import type { Actor } from '../host.ts'
+import { MAIN } from '../host.ts'
+import type { OperationRecord } from '../operations/record.ts'
+import { type BatchRecord, nameOf, outcomeOf, type StoredRow } from './batch-store.ts'
+import type { Checked } from './check.ts'
+
+/** The batch that is paying this file, or that has paid all of it. */
+export function batchWithSameRows({ file, decision, replaced }: Checked): BatchRecord | undefined {
+  const { list, resumed } = decision
+  const last = list.batches.at(-1)
+  const isSame = last?.edition === file.edition && last.file === file.name
+  const isPaid = isSame && outcomeOf(last) === 'paid' && list.open.length + replaced.length === 0
+  return resumed ?? (isPaid ? last : undefined)
+}
+
+/** A row that an earlier release has sent to a second person has begun. */
+const storedRow = (row: StoredRow): StoredRow =>
+  row.status === 'awaitingApproval' ? { ...row, status: 'unknown' } : row
+const storedTotal = (total: ListTotal): ListTotal => ({
+  ...total,
+  balance: undefined,
+  funding: undefined,
+})
+
+export function newBatch(
+  { check, file, decision: { list }, batchId, nowMs }: Checked,
+  actor: Actor,
+  journal: string,
+): { readonly record: BatchRecord; readonly rows: StoredRow[] } {
+  const rows = check.rows.map(storedRow)
+  const counts = {
+    notStarted: 0,
+    awaitingApproval: 0,
+    unknown: 0,
+    paid: 0,
+    paidBefore: 0,
+    noEffect: 0,
+    cancelled: 0,
+  }
+  for (const { status } of rows) counts[status] += 1
+  const unapproved = counts.notStarted + counts.unknown > 0 ? 'running' : 'finished'
+  const record: BatchRecord = {
+    id: batchId,
+    list: list.id,
+    listName: list.batch,
+    file: file.name,
+    edition: file.edition,
+    rows: rows.length,
+    account: file.account ?? MAIN,
+    state: check.needsApproval ? 'awaitingApproval' : unapproved,
+    totals: check.totals.map(storedTotal),
+    counts,
+    requestedBy: actor.name,
+    approvedBy: [],
+    timeMs: nowMs,
+    journal,
+    isReported: false,
+  }
+  return { record, rows }
+}
+
+/** The operation by which two people allow exactly these rows. It has the id of the batch. */
+export function consentOf(
+  record: BatchRecord,
+  rows: readonly StoredRow[],
+): Pick<OperationRecord, 'id' | 'digest' | 'terms'> {
+  const { id, account, totals } = record
+  const name = nameOf(record)
+  const sums = totals
+    .filter(({ dueRows }) => dueRows > 0)
+    .map(
+      ({ dueRows, dueAmount, asset }) =>
+        `${counted(dueRows, 'payment')} of ${moneyText(dueAmount, asset)}`,
+    )
+  const vote = `Allow the list ${JSON.stringify(name)}: ${sums.join(' and ')} in all`
+  return { id, digest: digestOf(rows), terms: { account, batch: { id, name, totals }, vote } }
+}

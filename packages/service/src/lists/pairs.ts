@@ -1,0 +1,113 @@
+/**
+ * Finds the rows of a file that are entries of one list. A row is an entry only in one of two forms:
+ *
+ * - *Exact:* receiver, amount, asset, reference, serial number, title and all further cells are equal.
+ * - *Rewritten:* it differs only as a new export or a spreadsheet changes a row. That counts only with the consent of the user.
+ * @module
+ */
+import { mapInSlices } from '../operations/slices.ts'
+import type { Entry } from './entries.ts'
+import { groupsBy } from './groups.ts'
+import { contentIn, contentOf, isLasting } from './keys.ts'
+import type { Row } from './listed-file.ts'
+import { isSameReference } from './references.ts'
+
+/** Each entry belongs to at most one row. */
+export interface Pairing {
+  readonly pairs: ReadonlyMap<Row, Entry>
+  readonly rewritten: ReadonlySet<Row>
+}
+
+/** `batch` is the name of the list. `candidates` are the rows that can still get an entry, and `all` are those of the whole file. */
+export async function pairingOf(
+  batch: string,
+  entries: readonly Entry[],
+  all: readonly Row[],
+  candidates: readonly Row[] = all,
+): Promise<Pairing> {
+  const pairs = new Map<Row, Entry>()
+  const money = new Set(entries.map((entry) => entry.money))
+  const hasUnreadable = entries.some(({ terms }) => terms.to === undefined)
+  const rows = candidates.filter((row) => hasUnreadable || money.has(row.money))
+  const pair = async (find: (row: Row) => Entry | undefined): Promise<Row[]> => {
+    const open = rows.filter((row) => !pairs.has(row))
+    await mapInSlices(open, (row) => {
+      const entry = find(row)
+      if (entry !== undefined) pairs.set(row, entry)
+    })
+    return open.filter((row) => pairs.has(row))
+  }
+  await pair(exactFinder(batch, entries, all))
+  const paired = new Set(pairs.values())
+  const left = entries.filter((entry) => !paired.has(entry))
+  const rewritten =
+    left.length === 0
+      ? []
+      : await pair(rewrittenFinder(batch, left, all, keptEditions(entries, all)))
+  return { pairs, rewritten: new Set(rewritten) }
+}
+
+function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row[]) {
+  // The numbers 1, 2, 3 and so on only count the rows, and change when rows are sorted or added.
+  const isCounted = all.every(({ serial }, at) => serial === String(at + 1))
+  const formOf = (content: string, { serial, period }: Pick<Row, 'serial' | 'period'>): string =>
+    `${content} ${isCounted && !isLasting(serial) ? '' : serial} ${period}`
+  // Only its key is known of a row of 0.2.0, and of a payment whose viewing key is missing.
+  const byForm = groupsBy(entries.toReversed(), ({ key, terms: { list } }) =>
+    list === undefined ? contentIn(key) : formOf(contentIn(key), list),
+  )
+  const hasBareKeys = entries.some(({ terms }) => terms.list === undefined)
+  return (row: Row): Entry | undefined => {
+    const content = contentOf(batch, row)
+    const bare = hasBareKeys ? [contentOf(batch, row, row.formerReference), content] : []
+    return [formOf(content, row), ...bare]
+      .map((form) => byForm.get(form))
+      .find((same) => same?.length)
+      ?.pop()
+  }
+}
+
+/** An accounting program can give all rows new serial numbers in each export. These editions have not been numbered again. */
+function keptEditions(entries: readonly Entry[], all: readonly Row[]): ReadonlySet<unknown> {
+  const serials = new Set(all.map(({ serial }) => serial).filter(isLasting))
+  return new Set(
+    entries.flatMap(({ terms: { list } }) =>
+      list && serials.has(list.serial) ? list.edition : [],
+    ),
+  )
+}
+
+const rewrittenForm = (debt: string, details = '', serial = ''): string =>
+  `${debt}\n${details}\n${serial}`
+
+/**
+ * The title, the dates in their own columns, and the form of a date in the reference do not count. Neither do further columns that
+ * only one side has, nor the serial numbers of an export of which the file has kept none.
+ */
+function rewrittenFinder(
+  batch: string,
+  entries: readonly Entry[],
+  all: readonly Row[],
+  kept: ReadonlySet<unknown>,
+) {
+  const hasDetails = all.some(({ details }) => details !== undefined)
+  const byForm = groupsBy(entries.toReversed(), ({ debt, terms: { list } }) =>
+    rewrittenForm(
+      debt,
+      hasDetails ? list?.details : '',
+      kept.has(list?.edition) && isLasting(list?.serial) ? list?.serial : '',
+    ),
+  )
+  return (row: Row): Entry | undefined => {
+    const fits = ({ key, terms: { reference = '' } }: Entry): boolean =>
+      isSameReference(row.request.reference, reference) &&
+      contentOf(batch, row, reference) === contentIn(key)
+    for (const serial of [row.serial, ''])
+      for (const details of [row.details, '']) {
+        const same = byForm.get(rewrittenForm(row.debt, details, serial)) ?? []
+        const at = same.findLastIndex(fits)
+        if (at >= 0) return same.splice(at, 1)[0]
+      }
+    return undefined
+  }
+}

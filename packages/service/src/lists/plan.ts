@@ -1,0 +1,139 @@
+/**
+ * Turns a file and the decision about it into the rows of a batch, each with its idempotency key.
+ * @module
+ */
+import { assert } from '@bcos-ts/common'
+import type { ListPlace } from '../api/list-place.ts'
+import type { ListCheck, ListRow, RowStatus } from '../api/list-types.ts'
+import type { State } from '../api/types.ts'
+import type { OperationRecord } from '../operations/record.ts'
+import { mapInSlices } from '../operations/slices.ts'
+import type { StoredRow } from './batch-store.ts'
+import type { Decision } from './decision.ts'
+import type { History } from './history.ts'
+import type { Meaning } from './invoice-rows.ts'
+import { contentOf, formerContentsOf, keyMaker } from './keys.ts'
+import type { ListedFile, Row } from './listed-file.ts'
+import type { ListedPayment } from './reading/payments.ts'
+
+export interface PlanParts {
+  readonly batchId: string
+  readonly file: ListedFile
+  readonly decision: Decision
+  readonly history: History
+  /** For each open row. */
+  readonly meanings: ReadonlyMap<Row, Meaning>
+  /** The present auditor of each hidden asset, by the `asset` of a request. */
+  readonly auditors: ReadonlyMap<string, string | undefined>
+}
+
+const STATUSES: Readonly<Record<State, RowStatus>> = {
+  awaitingApproval: 'awaitingApproval',
+  preparing: 'unknown',
+  sent: 'unknown',
+  succeeded: 'paid',
+  failed: 'noEffect',
+  refused: 'noEffect',
+  declined: 'noEffect',
+}
+
+/** What a row shows of its operation. */
+export function resultOf(operation: OperationRecord): Partial<ListRow> & Pick<ListRow, 'status'> {
+  const { state, timeMs, transaction, result, problem, terms } = operation
+  return {
+    status: STATUSES[state],
+    time: new Date(timeMs).toISOString(),
+    transaction: state === 'succeeded' ? transaction : undefined,
+    isReferencePrivate: result?.isReferencePrivate,
+    problem,
+    ...(terms.receivable !== undefined && {
+      receivable: terms.receivable,
+      invoiceNumber: terms.invoiceNumber,
+    }),
+  }
+}
+
+export const shownRow = ({ line, request, asset, serial }: ListedPayment): ListRow => ({
+  line,
+  to: request.to,
+  amount: request.amount,
+  asset: asset.name,
+  reference: request.reference,
+  serial: serial || undefined,
+  status: 'notStarted',
+  key: '',
+})
+
+/** `rows` has one for each row of the file, in its order. */
+export async function planOf(
+  parts: PlanParts,
+): Promise<Pick<ListCheck, 'refusals'> & { readonly rows: StoredRow[] }> {
+  const { file, decision, history, meanings, auditors } = parts
+  const { list, resumed } = decision
+  const keptKeyOf = (row: Row): string | undefined =>
+    list.kept.rewritten.has(row) ? undefined : list.kept.pairs.get(row)?.key
+  const replaced = new Set<unknown>(list.earlierBatches.map(({ id }) => id))
+  const reserved = new Set([
+    ...file.rows.map(keptKeyOf),
+    ...history.entries
+      .filter(({ terms }) => !replaced.has(terms.list?.batchId))
+      .map(({ key }) => key),
+  ])
+  const nextKey = keyMaker((key) => reserved.has(key) || history.isUsed(key))
+  const refusals: ListCheck['refusals'][number][] = []
+  const rows = await mapInSlices(file.rows, (row): StoredRow => {
+    const { operation, key: paidKey = '' } = list.pairs.get(row) ?? {}
+    if (operation !== undefined) {
+      const result = resultOf(operation)
+      return {
+        ...shownRow(row),
+        ...result,
+        key: paidKey,
+        status: result.status === 'paid' ? 'paidBefore' : result.status,
+      }
+    }
+    const key = keptKeyOf(row) ?? nextKey(contentOf(list.batch, row), row.serial)
+    const meaning = meanings.get(row)
+    assert(meaning !== undefined, 'each open row has a meaning')
+    if ('refusal' in meaning) {
+      // The rows of a resumed batch are ordered already. The service checks each of them again when it begins.
+      if (resumed === undefined) refusals.push({ line: row.line, message: meaning.refusal })
+      return { ...shownRow(row), key }
+    }
+    const { kind, request, ...invoice } = meaning
+    const place = {
+      ...placeOf(parts, row, key),
+      ...(kind !== 'pay' && { to: row.request.to }),
+      ...(request.reference !== row.request.reference && {
+        reference: row.request.reference ?? '',
+      }),
+    }
+    const order = { kind, request, list: place, auditor: auditors.get(row.request.asset) }
+    return { ...shownRow(row), ...invoice, reference: request.reference, key, order }
+  })
+  return { rows, refusals }
+}
+
+const unlessOne = (count = 1): number | undefined => (count > 1 ? count : undefined)
+
+function placeOf(
+  { batchId, file, decision: { list } }: PlanParts,
+  row: Row,
+  key: string,
+): ListPlace {
+  return {
+    id: list.id,
+    batch: list.batch,
+    file: file.name,
+    edition: file.edition,
+    rows: file.rows.length,
+    serial: row.serial,
+    period: row.period,
+    details: row.details,
+    copies: unlessOne(file.copies.get(row)),
+    dateCopies: unlessOne(file.dateCopies.get(row)),
+    batchId,
+    isChosen: file.continued === undefined ? undefined : true,
+    formerContents: formerContentsOf([file.own.batch, list.batch], row, key),
+  }
+}

@@ -1,0 +1,17 @@
+/**
+ * The thread that reads one uploaded list.
+ * @module
+ */
+import type { WorkerChannel } from '@bcos-ts/common'
+import { serveThread } from '@bcos-ts/common/threads'
+import { type GroupNames, readPayments } from './payments.ts'
+import type { ListThread } from './reader.ts'
+
+await serveThread((_: undefined, service: WorkerChannel<GroupNames>): ListThread => ({
+  read: (upload) =>
+    readPayments(upload, {
+      parties: () => service.call('parties'),
+      asset: (name) => service.call('asset', name),
+      assets: () => service.call('assets'),
+    }),
+}))

@@ -1,0 +1,65 @@
+/**
+ * Reads uploaded lists on threads of their own, so that no file can stall the other requests of the service.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { isBcosError, systemTimers } from '@bcos-ts/common'
+import { KeyedQueue } from '@bcos-ts/common/internal'
+import { findProgram } from '@bcos-ts/common/internal/files'
+import { Thread } from '@bcos-ts/common/threads'
+import type { Scope } from '../../business/action.ts'
+import { listAssets, shownAsset } from '../../business/balances.ts'
+import { fail } from '../../errors.ts'
+import type { GroupNames, Reading, readPayments } from './payments.ts'
+
+const THREADS_MAX = 2
+const DEADLINE_SECONDS = 120
+
+type Upload = Parameters<typeof readPayments>[0]
+
+export interface ListThread {
+  read(upload: Upload): Promise<Reading>
+}
+
+export class ListReader {
+  readonly #names: GroupNames
+  readonly #program: URL | undefined
+  readonly #queue = new KeyedQueue()
+
+  /** A service with a simulated clock has no threads, and neither has one that runs without their built program. */
+  constructor(scope: Scope, hasThreads: boolean) {
+    const program = findProgram(() => new URL('./list-thread.js', import.meta.url))
+    this.#program = hasThreads && program && existsSync(program) ? program : undefined
+    this.#names = {
+      parties: () => scope.group.parties.list(),
+      asset: async (name) => shownAsset(await scope.names.asset(name)),
+      assets: async () => (await listAssets(scope)).items,
+    }
+  }
+
+  /** Throws `SERVICE_TOO_LARGE` for a file that needs too much time or memory. */
+  async read(upload: Upload): Promise<Reading> {
+    const entry = this.#program
+    if (entry !== undefined)
+      return this.#queue.run('', THREADS_MAX, () => this.#readOnThread(entry, upload))
+    return (await import('./payments.ts')).readPayments(upload, this.#names)
+  }
+
+  async #readOnThread(entry: URL, upload: Upload): Promise<Reading> {
+    const thread = new Thread<ListThread>({ entry, name: 'list', offers: this.#names })
+    const cancel = systemTimers.after(1000 * DEADLINE_SECONDS, () => void thread.stop(0))
+    try {
+      await thread.opened()
+      return await thread.call('read', upload).catch((error: unknown) => {
+        if (!isBcosError(error, 'THREAD_ENDED')) throw error
+        return fail(
+          'SERVICE_TOO_LARGE',
+          `the file needs too much memory, or more than ${DEADLINE_SECONDS} seconds; save its rows as "CSV UTF-8"`,
+        )
+      })
+    } finally {
+      cancel()
+      void thread.stop()
+    }
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * The sums of a batch for each asset, and whether the balance and the approval rule allow them.
+ * @module
+ */
+import type { ListRow, ListTotal } from '../api/list-types.ts'
+import type { Scope } from '../business/action.ts'
+import { amountText, unitsOf } from '../business/amounts.ts'
+import { listBalances } from '../business/balances.ts'
+import { auditorOf } from '../business/money.ts'
+import type { KnownAsset } from '../business/names.ts'
+import { partyText } from '../business/party-text.ts'
+import { fail } from '../errors.ts'
+import { MAIN } from '../host.ts'
+import type { ListedFile } from './listed-file.ts'
+
+/** An asset of a file. `id` is what its requests call it. */
+export interface ListedAsset extends Pick<ListTotal, 'assetId' | 'auditor' | 'notice'> {
+  readonly id: string
+  readonly asset: KnownAsset
+}
+
+export function assetsOf(scope: Scope, file: ListedFile): Promise<readonly ListedAsset[]> {
+  return Promise.all(
+    file.rowOfEachAsset.map(async ({ request, asset: { assetId } }) => ({
+      id: request.asset,
+      assetId,
+      asset: await scope.names.asset(request.asset),
+      ...(await auditorOf(scope, request)),
+    })),
+  )
+}
+
+/** The sum of those rows in this asset that have one of the statuses. */
+export const unitsIn = (
+  rows: readonly ListRow[],
+  asset: KnownAsset,
+  ...statuses: ListRow['status'][]
+): bigint =>
+  rows.reduce(
+    (sum, row) =>
+      row.asset === asset.name && statuses.includes(row.status)
+        ? sum + unitsOf(row.amount, asset)
+        : sum,
+    0n,
+  )
+
+export function totalOf(
+  { asset, assetId, auditor, notice }: ListedAsset,
+  all: readonly ListRow[],
+): ListTotal {
+  const rows = all.filter((row) => row.asset === asset.name)
+  const due = rows.filter(({ status }) => status === 'notStarted')
+  const sumOf = (some: readonly ListRow[]): string =>
+    amountText(
+      some.reduce((sum, { amount }) => sum + unitsOf(amount, asset), 0n),
+      asset,
+    )
+  return {
+    asset: asset.name,
+    assetId,
+    issuer: partyText(asset.issuer),
+    auditor,
+    notice,
+    rows: rows.length,
+    amount: sumOf(rows),
+    dueRows: due.length,
+    dueAmount: sumOf(due),
+  }
+}
+
+/** Throws `SERVICE_NOT_FOUND` and `SERVICE_REFUSED`. */
+export async function balanceOf(
+  scope: Scope,
+  account: string,
+  asset: KnownAsset,
+  assetId: string,
+): Promise<bigint> {
+  const found = (await listBalances(scope, assetId)).items.find((one) => one.account === account)
+  if (found === undefined && account !== MAIN)
+    fail('SERVICE_NOT_FOUND', `the service has no account "${account}"`)
+  if (found?.problem !== undefined) fail('SERVICE_REFUSED', found.problem)
+  return unitsOf(found?.amount ?? '0', asset)
+}
