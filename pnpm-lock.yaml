@@ -1705,6 +1705,9 @@ importers:
       '@bcos-ts/solidity':
         specifier: workspace:^
         version: link:../solidity
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../testing
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25

@@ -187,17 +187,36 @@ describe('with a second person', { concurrent: false }, () => {
     })
   })
 
-  it('a list repeats a row without effect, and its text cannot control the terminal', async () => {
-    expect(await payList('bank-b,1,,a\nbank-b,8,,Late\u001B[2J\u202E')).toMatchObject({
+  it('a list is one request, can be requested again, and its text cannot control the terminal', async () => {
+    const first = await payList('bank-b,1,,a\nbank-b,8,,Late\u001B[2J\u202E')
+    expect(first).toEqual({
       exitCode: 3,
+      text: expect.stringContaining('2 awaiting a second person'),
     })
-    const { text } = await run((desk) => commands.printOperations(desk, false, 50))
+    const [number = ''] = /\d{3}-\d{3}-\d{3}/.exec(first.text) ?? []
+    const { text } = await run((desk) => commands.printBatch(desk, number))
     expect(text).toContain(String.raw`Late\u001b[2J\u202e`)
     await decide(commands.declineOperation)
-    expect((await payList('bank-b,8,,LATE\u001B[2J\u202E\nbank-b,1,,a')).text).toContain(
-      '0 paid, 1 paid before, 1 awaiting a second person',
+    const again = () => payList('bank-b,8,,LATE\u001B[2J\u202E\nbank-b,1,,a')
+    await again()
+    expect((await run((desk) => commands.printBatches(desk, true, 2))).text).toMatch(
+      /awaits a second.*was declined/s,
     )
-    await decide(commands.approveOperation)
+    expect((await decide(commands.approveOperation)).text).toContain(
+      '2 payments of 9.00 usd in all: approved',
+    )
+    expect(await again()).toMatchObject({ exitCode: 0 })
     expect(await received()).toBe(9)
+  })
+
+  it('a list can be cancelled by its number', async () => {
+    const [number = ''] =
+      /\d{3}-\d{3}-\d{3}/.exec((await payList('bank-b,7,,c', { batch: 'c' })).text) ?? []
+    expect((await run((desk) => commands.cancelBatch(desk, number))).text).toContain(
+      '0 paid, 1 cancelled',
+    )
+    expect((await run((desk) => commands.printOperations(desk, false, 50))).text).toContain(
+      'No operation',
+    )
   })
 })

@@ -440,6 +440,55 @@ describe('a payment that names an open invoice', () => {
     expect(Number((await moneyOfBuyer('eur')).amount)).toBe(before - 100)
   })
 
+  describe('in a list', () => {
+    const uploadOf = (text: string, more = {}) => ({
+      group,
+      name: 'debts',
+      asset: 'eur',
+      content: btoa(text),
+      ...more,
+    })
+    const check = (text: string, more = {}) => buyer.service.call('checkList', uploadOf(text, more))
+
+    it('is refused, unless a column repays it or the list pays an instalment', async () => {
+      await shownInvoice('L-41', token)
+      for (const [list, cause] of [
+        ['seller,100,,goods L-41', 'names the open invoice'],
+        ['to,amount,Invoice No\nseller,40,L-41', 'is for exactly 100 eur'],
+        ['to,amount,Invoice No\nseller,100,L-41\nseller,100,l41', 'line 2 already repays'],
+        ['to,amount,Invoice No\nseller,100,L-14', 'has this amount'],
+        ['to,amount,invoice\nbank,7,L-41', 'has no open invoice'],
+      ] as const)
+        expect((await check(list)).refusals).toMatchObject([
+          { message: expect.stringContaining(cause) },
+        ])
+      expect(await check('to,amount,Invoice No\nseller,7,outside')).toHaveProperty(
+        'digest',
+        expect.any(String),
+      )
+      const { rows } = await check('to,amount,memo,invoice\nseller,40,part,L-41', {
+        keepsInvoiceOpen: true,
+      })
+      expect(rows).toMatchObject([{ reference: 'L-41 part' }])
+    })
+
+    it('repays the present owner, and no other list pays it again', async () => {
+      const receivable = await shownInvoice('L-42', token)
+      await move(seller, bank.account.address, receivable)
+      await shown(buyer, receivable)
+      const list = 'to,amount,invoice\nseller,100,L-42'
+      expect((await check(list)).rows).toMatchObject([{ receivable, owner: 'bank' }])
+      const payList = () => buyer.service.call('payList', uploadOf(list), { key: 'debts' })
+      await expect.poll(payList).toMatchObject({ outcome: 'paid' })
+      const { items } = await bank.service.call('listPayments', { group, limit: 1 })
+      expect(items).toMatchObject([{ kind: 'repayment', amount: '100', invoice: { receivable } }])
+      expect((await check(list)).rows).toMatchObject([{ status: 'paidBefore', receivable }])
+      expect((await check(list, { batch: 'next' })).refusals).toMatchObject([
+        { message: expect.stringContaining('has repaid') },
+      ])
+    })
+  })
+
   it('is found although it was requested before its invoice came', async () => {
     const people = ['ann', 'bo'].map((name) => ({ name, credential: name, isPerson: true }))
     const [ann, bo] = people.map((one) => new ServiceClient(buyer.service.gateway, one))

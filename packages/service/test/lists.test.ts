@@ -13,7 +13,7 @@ import { commands, type Desk, type ServiceClient } from '../src/internal.ts'
 import { below } from '../src/store/journal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { cancelLatest, interruptedAfter, runCommand } from './run-command.ts'
-import { HoldingLink, quickTime, write } from './support.ts'
+import { expectBalance, HoldingLink, quickTime, write } from './support.ts'
 
 type Options = Partial<ListOptions>
 const afterDays = (days: number) => ({ days })
@@ -340,30 +340,28 @@ describe('the identity of a list', { concurrent: false }, () => {
   })
 
   it.each([
-    { added: 5, seen: '11', result: '2 paid, 2 cancelled', left: '8' },
-    { added: 4, seen: '8', result: '4 paid.', left: '0' },
+    { added: 5, funding: 'is checked again', result: '2 paid, 2 cancelled', left: '8' },
+    { added: 4, funding: 'suffices', result: '4 paid.', left: '0' },
   ])('finishes begun rows before it checks the balance for two of $added', async (one) => {
-    const [asset, link] = [`scarce${one.added}`, new HoldingLink(members.nodeUrl)]
+    const asset = `scarce${one.added}`
+    const link = new HoldingLink(members.nodeUrl)
     const payer = members.open('total', { parts: { transport: link, time: quickTime } })
     await write(payer, 'createAsset', { name: asset, decimals: 0, isPublic: true })
     await write(payer, 'issue', { asset, amount: '11' })
-    const [begun, options] = [`shop,1,,${asset}\nshop,2,,${asset}\n`, { asset, batch: asset }]
+    const begun = `shop,1,,${asset}\nshop,2,,${asset}\n`
+    const options = { asset, batch: asset }
     link.isHolding = true
     await run(asset, begun, options, { client: payer, waitSeconds: 0 })
+    await until('both rows have begun', () => link.held.length >= 2)
     const call = payer.call.bind(payer)
-    const left = async () => (await call('listBalances', { group, asset })).items[0]?.amount
-    // The begun rows take effect just after the command has read the balance, or just before.
-    payer.call = async (name, ...rest) => {
-      if (name !== 'listBalances' || !link.isHolding) return call(name, ...rest)
-      link.isHolding = one.seen === '11'
-      await until('the balance is the one to see', async () => (await left()) === one.seen)
-      return call(name, ...rest).finally(() => (link.isHolding = false))
-    }
+    // The begun rows take effect just after the batch is stored.
+    payer.call = (name, ...rest) =>
+      call(name, ...rest).finally(() => (link.isHolding &&= name !== 'payList'))
     const all = begun + `shop,${one.added},,added\n`.repeat(2)
     const { text } = await run(asset, all, options, { client: payer })
-    expect(text).toContain('is checked again after the rows that have begun')
+    expect(text).toContain(one.funding)
     expect(text).toContain(one.result)
-    expect(await left()).toBe(one.left)
+    await expectBalance(payer, asset, one.left)
     await payer.gateway.close()
   })
 

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { expect, it, onTestFinished } from 'vitest'
-import { possibleKeys } from '../src/commands/lists/pairs.ts'
-import { hintsOf } from '../src/operations/list-index.ts'
+import { contentOf, keyMaker } from '../src/lists/keys.ts'
+import { hintsOf } from '../src/lists/list-index.ts'
 import { OperationStore } from '../src/operations/operation-store.ts'
 import { Journal } from '../src/store/journal.ts'
 
@@ -19,19 +19,12 @@ it('finds the row of a list in a journal of 0.3.0, under the key that it gets to
 
   const asset = '0x49a9ae29fbb09c526758d9831ed74edcf9d7e9e9'
   const request = { to: 'shop', amount: '5', asset, reference: 'Rent' }
-  const [key, formerKey = ''] = possibleKeys('2027-03', [
-    Object({ request, units: 5n, serial: 'a1' }),
+  const row = { request, units: 5n }
+  const found = await lists.ofList('b52caf9bba52')
+  expect(found).toMatchObject([
+    { key: keyMaker()(contentOf('2027-03', row), 'a1'), state: 'succeeded' },
   ])
-  const { items } = await lists.find({ list: 'b52caf9bba52' }, String)
-  expect(items).toMatchObject([{ key, state: 'succeeded' }])
-  const hints = hintsOf(items[0]!.terms)
-  expect((await lists.find({ hints }, String)).items).toEqual(hints.map(() => items[0]))
-  const former = { id: '', key: formerKey, list: undefined, run: undefined }
-  await expect(
-    lists.admit(
-      former,
-      () => request,
-      async () => {},
-    ),
-  ).rejects.toThrow('an equal row')
+  const hints = hintsOf(found[0]!.terms)
+  expect(hints.flatMap(lists.finder())).toEqual(hints.map(() => found[0]))
+  expect(await lists.hasOrderFor(keyMaker()(contentOf('2027-03', row, '')))).toBe(true)
 })

@@ -122,16 +122,21 @@ export class ApprovalSteps {
     const amount = this.#model.amountOf('above')
     await group.encode({ do: 'pay', asset: 'token', to: 'alice', amount }, group)
     const row = { group: this.#group, to: 'alice', asset: this.#asset, amount: String(amount) }
-    const decide = async (key: string, act: 'approve' | 'decline'): Promise<void> => {
+    const listOf = (one: typeof row) =>
+      new ListCommands(this.#parts, this.#service.client(ACTORS.ann), [one], this.#time)
+    await listOf({ ...row, amount: String(this.#model.amountOf('limit')) }).splitPayment()
+    await listOf(row).payBesideDeclinedDuplicate(async (original, duplicate, key) => {
+      const bo = this.#service.client(ACTORS.bo)
+      await bo.call('declineOperation', { group: this.#group, id: duplicate }, { key })
+      await bo.call('approveOperation', { group: this.#group, id: original }, { key })
+      await until(this.#parts.time, 'an approved list is paid', async () => {
+        const { outcome } = await bo.call('getBatch', { group: this.#group, id: original })
+        return outcome === 'paid'
+      })
       const request: Request = { key, what: 'payment', by: 'ann', amount }
       this.#model.submit(request, false)
-      this.#ids.set(request, (await this.#operationOf(request))?.id ?? '')
-      await this.#decide(request, { kind: 'approval', act, by: 'bo', which: 0 })
-    }
-    const list = new ListCommands(this.#parts, this.#service.client(ACTORS.ann), [row], this.#time)
-    await list.payBesideDeclinedDuplicate(async (original, duplicate) => {
-      await decide(duplicate, 'decline')
-      await decide(original, 'approve')
+      this.#model.approve(request, 'bo', false)
+      await this.#compare(request, await this.#operationOf(request), 'the list')
     })
     return 'duplicate list'
   }

@@ -12,7 +12,7 @@ import {
   ServiceClient,
 } from '@bcos-ts/service/internal'
 import { digestOf } from '../../../service/src/commands/pending-key.ts'
-import { interruptedAfter, runCommand } from '../../../service/test/run-command.ts'
+import { cancelLatest, interruptedAfter, runCommand } from '../../../service/test/run-command.ts'
 import type { NetworkInit } from './network.ts'
 import type { ServiceAction } from './plan.ts'
 import { until } from './time.ts'
@@ -50,26 +50,24 @@ export class ListCommands {
     this.#batch = `list${rows[0]?.amount}`
   }
 
-  /** The rival runs after the command has decided which rows are open. */
+  /** The rival runs while rows of the list still wait. */
   async payBeside(rival: Exclude<ServiceAction['rival'], 'urgent' | undefined>): Promise<void> {
-    let last: Command = rival === 'renamed' ? { batch: `${this.#batch}b` } : {}
-    const client = interruptedAfter(rival === 'renamed' ? 0 : 1, this.#client, async () => {
+    let last: Command = {}
+    await this.#interrupt(rival === 'renamed' ? 0 : 1, {}, async () => {
       if (rival === 'former') return this.#payAsFormerCommand()
-      if (rival === 'renumbered') {
-        const { text } = await this.#run({ prefix: 'B' })
-        last = { prefix: 'B', continued: offeredListIn(text) }
-      }
+      if (rival === 'renamed') return this.#run({ batch: `${this.#batch}b` })
+      const { text } = await this.#run({ prefix: 'B' })
+      last = { prefix: 'B', continued: offeredListIn(text) }
       return this.#run(last)
     })
-    await this.#run({ client })
     await this.#finish(last)
   }
 
-  /** Another clerk pays the last row in a list of its own. The first clerk then removes that row, and later adds it again. */
+  /** A clerk cancels a list, and another one pays its last row in a list of its own. The first clerk then removes that row, and later adds it again. */
   async payBesideUrgentRow(): Promise<void> {
     const rows = this.#invoices('A')
-    const urgent = { prefix: 'B', batch: `${this.#batch}b`, rows: rows.slice(-1) }
-    await this.#run({ rows, client: interruptedAfter(1, this.#client, () => this.#finish(urgent)) })
+    await this.#interrupt(1, { rows }, () => cancelLatest(this.#client, rows[0]!.group))
+    await this.#finish({ prefix: 'B', batch: `${this.#batch}b`, rows: rows.slice(-1) })
     await this.#run({ rows })
     await this.#run({ rows: rows.filter((_, at) => at !== 1) })
     await this.#finish({ rows: rows.slice(0, -1) })
@@ -85,24 +83,42 @@ export class ListCommands {
     for (const prefix of ['A', 'B']) {
       const continued = offeredListIn((await this.#run({ prefix, rows })).text)
       const { exitCode, text } = await this.#run({ prefix, rows, continued })
-      if (exitCode !== 1)
+      if (exitCode !== 2)
         this.#init.report('once', 'a list takes the payment of another invoice for a row', text)
     }
   }
 
-  /** Under an approval rule, the clerk requests the list twice. `decide` gets the idempotency keys of both requests. */
+  /** Under an approval rule, the clerk requests the list twice. `decide` gets the ids of both batches, and the key of the first one's row. */
   async payBesideDeclinedDuplicate(
-    decide: (original: string, duplicate: string) => Promise<void>,
+    decide: (original: string, duplicate: string, key: string) => Promise<void>,
   ): Promise<void> {
     const rows = this.#invoices('A')
-    const request = async (batch = this.#batch): Promise<string> =>
-      /list-[\da-f]{40}-\d+/.exec((await this.#run({ rows, batch, isJson: true })).text)?.[0] ?? ''
+    const request = async (
+      batch = this.#batch,
+    ): Promise<{ batch: string; items: { key: string }[] }> =>
+      JSON.parse(/^\{.*/m.exec((await this.#run({ rows, batch, isJson: true })).text)?.[0] ?? '')
     const original = await request()
     const stopped = await this.#run({ rows, batch: `${this.#batch}b` })
-    await decide(original, await request(/--batch (\S+)/.exec(stopped.text)?.[1]))
+    const duplicate = await request(/--batch (\S+)/.exec(stopped.text)?.[1])
+    await decide(original.batch, duplicate.batch, original.items[0]!.key)
     const { text } = await this.#run({ rows, batch: '' })
     if (!text.includes('0 paid, 1 paid before'))
       this.#init.report('once', 'a declined duplicate hides the payment of a list', text)
+  }
+
+  /** Each row is within the limit of the approval rule, and their sum is not. The clerk then cancels the list. */
+  async splitPayment(): Promise<void> {
+    const { group } = this.#rows[0]!
+    const rows = this.#invoices('S').flatMap((row) => [row, row])
+    await this.#run({ rows, prefix: 'S', batch: `${this.#batch}s` })
+    const [batch] = (await this.#client.call('listBatches', { group })).items
+    if (batch?.state !== 'awaitingApproval')
+      this.#init.report(
+        'approval',
+        'a list above the limit needs no second person',
+        JSON.stringify(batch),
+      )
+    await cancelLatest(this.#client, group)
   }
 
   /** Adds two rows to an interrupted list. The balance covers them only as long as the begun rows are held back. */
@@ -117,12 +133,16 @@ export class ListCommands {
     await this.#run({ waitSeconds: 0 })
     const client = new ServiceClient(this.#client.gateway, LOCAL_ACTOR)
     client.call = (name, ...rest) =>
-      this.#client.call(name, ...rest).finally(() => name === 'listBalances' && hold(false))
+      this.#client.call(name, ...rest).finally(() => name === 'checkList' && hold(false))
     const { text } = await this.#run({ client, rows: [...this.#rows, half, half] })
     if (text.includes('suffices'))
       this.#init.report('once', 'a resumed list calls too low a balance sufficient', text)
     hold(false)
     await this.#finish({})
+  }
+
+  #interrupt(count: number, command: Command, meanwhile: () => Promise<unknown>): Promise<unknown> {
+    return interruptedAfter(count, `${this.#batch}A`, () => this.#run(command), meanwhile)
   }
 
   #invoices(series: string): readonly Row[] {

@@ -6,6 +6,7 @@ import { Prng } from '@bcos-ts/testing/simulator'
 import type { Features } from './alliances.ts'
 import { AGENT_SERVICE } from './steps/agent-service.ts'
 import { BACKUPS } from './steps/backups.ts'
+import { BATCHES } from './steps/batches.ts'
 import { BUSINESS } from './steps/business.ts'
 import { CHAINS } from './steps/chains.ts'
 import { CHEATS } from './steps/cheats.ts'
@@ -29,6 +30,7 @@ export const MOVES: Moves = {
   ...INVOICES,
   ...DEBTS,
   ...LISTS,
+  ...BATCHES,
   ...CHAINS,
   ...PLACES,
   ...READINGS,

@@ -99,10 +99,10 @@ function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Do
 }
 
 /** The oldest first. */
-function ordersOf({ payments, batches }: EarlierList): readonly Order[] {
-  const stored = new Set<unknown>(batches.map(({ id }) => id))
+function ordersOf({ id, payments, batches }: EarlierList): readonly Order[] {
+  const stored = new Set<unknown>(batches.map((batch) => batch.id))
   const unstored = payments.flatMap(({ terms: { list }, timeMs }) =>
-    list === undefined || stored.has(list.batchId)
+    list?.id !== id || stored.has(list.batchId)
       ? []
       : { ...list, timeMs, isOfBatch: list.batchId !== undefined },
   )

@@ -39,7 +39,7 @@ export async function decide(history: History): Promise<Decision> {
     if (name.id !== own.id) others.push(await compare(file, await history.read(name)))
   const same = isNamed
     ? undefined
-    : likeliest([own, ...others].filter((list) => isContinuedByName(history, list)))
+    : likeliest([...others, own].filter((list) => isContinuedByName(history, list)))
   if (same !== undefined)
     return continueList(
       history,

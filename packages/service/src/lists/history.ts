@@ -12,9 +12,16 @@ import type { Operations } from '../operations/operations.ts'
 import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { mapInSlices } from '../operations/slices.ts'
 import type { BatchRecord, BatchStore } from './batch-store.ts'
-import { type Entry, entryOf, isFormer, isSingle, RECENT_MS, SAME_DAY_MS } from './entries.ts'
+import {
+  type Entry,
+  entryOf,
+  isComparedSingle,
+  isFormer,
+  RECENT_MS,
+  SAME_DAY_MS,
+} from './entries.ts'
 import { groupsBy, groupsOf } from './groups.ts'
-import { contentIn, contentOf, keyMaker } from './keys.ts'
+import { contentIn, contentOf, isLasting, keyMaker } from './keys.ts'
 import { FORMER_LIST, hintsOf } from './list-index.ts'
 import type { ListedFile, ListName } from './listed-file.ts'
 
@@ -68,7 +75,7 @@ export class History {
     const singles = (await store.lists.unbatchedSince(nowMs - RECENT_MS, amounts))
       .filter(({ terms }) => (terms.account ?? MAIN) === (file.account ?? MAIN))
       .map((one) => entryOf(one))
-      .filter(isSingle)
+      .filter(isComparedSingle)
     for (const entry of [...hinted, ...singles, ...parts.waiting]) history.entries.push(entry)
     return history
   }
@@ -111,11 +118,12 @@ export class History {
     }
   }
 
-  /** Adds the payments that show their list only by their keys. Read a list in this way before it is paid. */
+  /** Adds the payments that belong to a list by their keys alone. Read a list in this way before it is paid. */
   async withBareKeys(list: EarlierList): Promise<EarlierList> {
     const former = this.#formerByBatch.get(list.batch) ?? this.#readBareKeys(list.batch)
     this.#formerByBatch.set(list.batch, former)
-    return { ...list, payments: [...(await former), ...list.payments] }
+    const found = (await former).filter(({ terms }) => terms.list?.id !== list.id)
+    return { ...list, payments: [...found, ...list.payments].toSorted(byTime) }
   }
 
   /** The {@link entries} that do not belong to this list. */
@@ -130,7 +138,7 @@ export class History {
     return mayTakeEffect(store.get(operations.idOf(key)))
   }
 
-  /** These are rows of 0.2.0, and payments whose viewing key is missing. Other payments with the key of a row join {@link entries}. */
+  /** These are rows of 0.2.0, payments whose viewing key is missing, and those with the serial number of their row. Other payments with the key of a row join {@link entries}. */
   async #readBareKeys(batch: string): Promise<readonly Entry[]> {
     const { store, operations } = this.#parts
     const presentKey = keyMaker()
@@ -147,9 +155,9 @@ export class History {
       return records.flat()
     })
     for (const entry of found) if (!isFormer(entry)) this.entries.push(entry)
-    const bare = found.filter(isFormer)
+    const bare = found.filter((entry) => isFormer(entry) || isLasting(entry.terms.list?.serial))
     const inBatch = (entry: Entry): boolean => isFormer(entry) && this.#isInBatch(batch, entry)
-    const lastMs = [...bare, ...this.entries.filter(inBatch)].reduce(
+    const lastMs = [...found.filter(isFormer), ...this.entries.filter(inBatch)].reduce(
       (last, one) => Math.max(last, one.timeMs),
       0,
     )

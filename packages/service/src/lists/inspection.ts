@@ -8,7 +8,7 @@ import { fail, problemOf, ServiceError } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { Batch } from './batch.ts'
-import { entryOf, isSingle, traitsOf } from './entries.ts'
+import { entryOf, isComparedSingle, isSingle, traitsOf } from './entries.ts'
 import { groupsBy } from './groups.ts'
 import { balanceOf, unitsIn } from './totals.ts'
 
@@ -33,7 +33,7 @@ export async function inspect(
       'SERVICE_REFUSED',
       `an earlier release has paid a list of this account meanwhile. ${PAY_AGAIN}`,
     )
-  const singles = groupsBy(since, ({ debt }) => debt)
+  const singles = groupsBy(since.filter(isComparedSingle), ({ debt }) => debt)
   const message =
     'a single payment has paid the same amount with this receiver and reference since the list was stored'
   for (const [index, row] of singles.size === 0 ? [] : batch.rows.entries())

@@ -31,7 +31,7 @@ export async function stopOfNew(
   const suspects = others.filter(
     (list) => repeatedLists.has(list.id) || (!isDeclared && mayBeSameList(history, list)),
   )
-  const same = likeliest(own.payments.length > 0 && !isNamed ? [own, ...suspects] : suspects)
+  const same = likeliest(own.payments.length > 0 && !isNamed ? [...suspects, own] : suspects)
   if (same !== undefined) return sameOrNew(history, same, repeated)
   return repeated.length === 0
     ? undefined

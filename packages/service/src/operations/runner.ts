@@ -397,7 +397,10 @@ const actionOf = (kind: string): Action =>
 
 function refusal(cause: unknown): Ending {
   const code = isBcosError(cause, 'SERVICE_NOT_READY') ? 'SERVICE_NOT_READY' : 'SERVICE_REFUSED'
-  return { as: 'refused', problem: problemOf(new ServiceError(code, messageOf(cause))) }
+  return {
+    as: 'refused',
+    problem: problemOf(new ServiceError(code, messageOf(cause), problemOf(cause))),
+  }
 }
 
 function bytesOf(

@@ -1,0 +1,323 @@
+// @module-tag system
+import { cpSync, renameSync, rmSync } from 'node:fs'
+import { until } from '@bcos-ts/common/internal/testing'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { Prng } from '@bcos-ts/testing/simulator'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { Actor } from '../src/index.ts'
+import { type Api, type ListBatch, LOCAL_ACTOR, ServiceClient } from '../src/internal.ts'
+import { GROUP as group, type Members, startMembers } from './members.ts'
+import { cancelLatest, interruptedAfter } from './run-command.ts'
+import { quickTime, write } from './support.ts'
+
+type Options = Partial<Api['payList'][0]>
+
+const person = (name: string): Actor => ({ name, credential: name, isPerson: true })
+const ann = person('ann')
+const bo = person('bo')
+const erp = { ...person('erp'), isPerson: false }
+let members: Members
+let client: ServiceClient
+let keys = 0
+
+const open = (): ServiceClient => members.open('bank', { parts: { time: quickTime } })
+const as = (actor: Actor): ServiceClient => new ServiceClient(client.gateway, actor)
+const uploadOf = (name: string, text: string, options?: Options) => ({
+  group,
+  name,
+  asset: 'cny',
+  content: btoa(text),
+  ...options,
+})
+const check = (...given: Parameters<typeof uploadOf>) =>
+  client.call('checkList', uploadOf(...given))
+const store = (
+  name: string,
+  text: string,
+  options?: Options,
+  actor = LOCAL_ACTOR,
+): Promise<ListBatch> =>
+  as(actor).call('payList', { ...uploadOf(name, text, options), wait: 0 }, { key: `list${keys++}` })
+const rowsOf = async ({ id }: ListBatch) =>
+  (await client.call('listBatchRows', { group, id })).items
+
+async function ended({ id }: ListBatch): Promise<ListBatch> {
+  const read = () => client.call('getBatch', { group, id, wait: 1 })
+  await until('the batch has ended', async () => (await read()).outcome !== 'unknown')
+  return read()
+}
+
+const balance = async (): Promise<number> =>
+  Number((await client.call('listBalances', { group, asset: 'cny' })).items[0]?.amount)
+
+/** Stops the service, does something to its journal, and starts it again. */
+async function restart(change: (journal: string) => void = () => {}): Promise<void> {
+  await client.gateway.close()
+  change(memberPath(members.initOf('bank').folder, 'journal'))
+  client = open()
+}
+
+/** Stores a list, and runs `meanwhile` when `count` rows are paid. */
+async function interrupt(
+  count: number,
+  given: Parameters<typeof store>,
+  meanwhile: () => Promise<unknown>,
+): Promise<ListBatch> {
+  let batch: ListBatch | undefined
+  const pay = async () => {
+    batch = await store(...given)
+    await ended(batch).catch(() => {})
+  }
+  await interruptedAfter(count, given[0], pay, async () => {
+    await until('the batch is stored', () => batch !== undefined)
+    await meanwhile()
+  })
+  return ended(batch!)
+}
+
+beforeAll(async () => {
+  members = await startMembers(['bank', 'shop', 'mill'])
+  client = open()
+  for (const name of ['shop', 'mill'])
+    await write(members.open(name), 'openAccount', { name: 'main' })
+  await write(client, 'createAsset', { name: 'cny', decimals: 0, isPublic: true })
+  await write(client, 'issue', { asset: 'cny', amount: '100000000' })
+})
+afterAll(() => members.stop())
+
+describe('a batch', { concurrent: false }, () => {
+  it('is checked without an effect, with each refused row', async () => {
+    expect(await check('a.csv', 'shop,1,,x\nnobody,2\nshop,-3')).toMatchObject({
+      rows: [{ line: 1, to: 'shop', amount: '1', asset: 'cny', reference: 'x' }],
+      refusals: [
+        { line: 2, message: expect.stringContaining('no member') },
+        { line: 3, message: expect.stringContaining('negative') },
+      ],
+    })
+    await expect(store('a.csv', 'shop,1\nnobody,2')).rejects.toThrow(/nothing was paid.*\nline 2/)
+    expect((await client.call('listBatches', { group })).items).toEqual([])
+  })
+
+  it('pays only the rows of its check, and once for its key', async () => {
+    const { digest } = await check('b', 'shop,11')
+    await expect(store('b', 'shop,12', { digest })).rejects.toThrow('check it again')
+    const pay = (text: string) => client.call('payList', uploadOf('b', text), { key: 'b' })
+    const { id } = await ended(await pay('shop,11'))
+    expect(await pay('shop,11')).toMatchObject({ id, outcome: 'paid', counts: { paid: 1 } })
+    await expect(pay('shop,13')).rejects.toMatchObject({ code: 'SERVICE_KEY_REUSED' })
+  })
+
+  it('finishes after a restart without its file', async () => {
+    const before = await balance()
+    const batch = await interrupt(1, ['c', 'shop,21\nmill,22\nshop,23'], restart)
+    expect(batch).toMatchObject({ state: 'finished', counts: { paid: 3 } })
+    expect(before - (await balance())).toBe(66)
+  })
+
+  it('does not go on in an old copy of its journal, where it may have been cancelled since', async () => {
+    const before = await balance()
+    const list = 'shop,31\nmill,32'
+    const batch = await interrupt(1, ['d', list], () =>
+      restart((journal) => {
+        cpSync(journal, `${journal}.copy`, { recursive: true })
+        rmSync(journal, { recursive: true })
+        renameSync(`${journal}.copy`, journal)
+      }),
+    )
+    expect(batch).toMatchObject({
+      state: 'stopped',
+      outcome: 'incomplete',
+      problem: { message: expect.stringContaining('same file again') },
+    })
+    expect(await ended(await store('d', list))).toMatchObject({
+      counts: { paid: 1, paidBefore: 1 },
+    })
+    expect(before - (await balance())).toBe(63)
+  })
+
+  it('cancels the rows that have not begun, and says who did', async () => {
+    const batch = await interrupt(1, ['e', 'shop,41\nmill,42'], () => cancelLatest(as(bo), group))
+    expect(batch).toMatchObject({ state: 'cancelled', endedBy: 'bo', outcome: 'incomplete' })
+    expect(await rowsOf(batch)).toMatchObject([
+      { status: 'paid', transaction: expect.any(String) },
+      { status: 'cancelled' },
+    ])
+  })
+
+  it('stops at a row that equals a recent single payment, also under a new name', async () => {
+    await write(client, 'pay', { to: 'shop', amount: '51', asset: 'cny', reference: 'F-1' })
+    for (const list of ['shop,51,,f-1', 'to,amount,Invoice No\nshop,51,F-1'])
+      expect((await check('f', list, { batch: 'f' })).stop).toMatchObject({
+        reason: 'paidElsewhere',
+        doubts: [{ kind: 'equal' }],
+      })
+    const { stop } = await check('f', 'shop,51,,F-1')
+    expect(await ended(await store('f', 'shop,51,,F-1', { batch: stop?.batch }))).toMatchObject({
+      outcome: 'paid',
+    })
+  })
+
+  it('gives a row without a reference the number of its invoice', async () => {
+    const list = 'to,amount,Invoice No\nshop,52,G-1\nshop,52,G-2'
+    const batch = await ended(await store('g', list))
+    expect(await rowsOf(batch)).toMatchObject([{ reference: 'G-1' }, { reference: 'G-2' }])
+    await restart((journal) => rmSync(journal, { recursive: true }))
+    expect((await check('g', list)).rows).toMatchObject([
+      { status: 'paidBefore' },
+      { status: 'paidBefore' },
+    ])
+  })
+})
+
+interface Debt {
+  readonly to: string
+  readonly amount: number
+  readonly month: number
+}
+
+/** Each debt has its own amount, except for twins. So the balance tells which were paid. */
+describe('a list under random edits', { concurrent: false }, () => {
+  it.each([1, 2, 3, 4, 5, 6])(
+    'has exactly one payment for each row after a success, with seed %i',
+    async (seed) => {
+      const random = new Prng(seed)
+      let amounts = 1000 * seed
+      const newDebt = (): Debt => ({
+        to: random.pick(['shop', 'mill']),
+        amount: ++amounts,
+        month: 1 + random.below(9),
+      })
+      let debts = Array.from({ length: 5 }, newDebt)
+      const form = { isSaved: false, day: 1, series: 0 }
+      const edits = [
+        () => (debts = debts.toReversed()),
+        () => (debts = [newDebt(), ...debts]),
+        () => (debts = [...debts, { ...random.pick(debts) }]),
+        () => (debts = debts.with(random.below(debts.length), newDebt())),
+        () => (debts = debts.toSpliced(random.below(debts.length), Number(debts.length > 1))),
+        () => (form.isSaved = !form.isSaved),
+        () => (form.day += 1),
+        () => (form.series += 1),
+      ]
+      const serials = new Map<Debt, number>()
+      const lineOf = (debt: Debt): string => {
+        if (!serials.has(debt)) serials.set(debt, serials.size)
+        const serial = seed % 2 === 0 ? `S${seed}-${form.series}-${serials.get(debt)}` : ''
+        const month = form.isSaved ? `2027/${debt.month}/1` : `2027-0${debt.month}`
+        return [serial, debt.to, debt.amount, month, `2027-01-${10 + form.day}`].join()
+      }
+      const name = `random${seed}`
+      let list: string | undefined
+      let successes = 0
+      for (let round = 0; round < 12; round++) {
+        const earlier = [debts, { ...form }] as const
+        for (let count = round === 0 ? 0 : random.below(3); count > 0; count--) random.pick(edits)()
+        const text = ['Payment ID,to,amount,memo,Value Date', ...debts.map(lineOf)].join('\n')
+        const options = { batch: name, continue: list }
+        const checked = await check(name, text, options)
+        if (checked.stop !== undefined) {
+          ;[debts] = earlier
+          Object.assign(form, earlier[1])
+          continue
+        }
+        list = checked.list
+        const count = random.pick([1, 1, 2, Infinity])
+        const isLost = random.chance(0.3)
+        const end = async () => {
+          await cancelLatest(client, group)
+          if (isLost) await restart((journal) => rmSync(journal, { recursive: true }))
+        }
+        const [batch] = await interruptedAfter(
+          count,
+          name,
+          () =>
+            store(name, text, options)
+              .then(ended)
+              .catch(() => undefined),
+          end,
+        )
+        if (batch?.outcome !== 'paid') continue
+        successes += 1
+        const { items } = await client.call('listPayments', { group, limit: 200 })
+        const paid = items.map(({ amount }) => Number(amount))
+        for (const { amount } of debts)
+          expect(
+            paid.filter((one) => one === amount),
+            text,
+          ).toHaveLength(debts.filter((one) => one.amount === amount).length)
+      }
+      expect(successes).toBeGreaterThan(0)
+    },
+  )
+})
+
+describe('a batch under an approval rule', { concurrent: false }, () => {
+  const decide = (actor: Actor, name: 'approveOperation' | 'declineOperation', id = '') =>
+    as(actor).call(name, { group, id }, { key: id, knownActors: [ann, bo, erp] })
+
+  beforeAll(async () => {
+    const rule = {
+      group,
+      people: ['ann', 'bo'],
+      limits: [{ asset: 'cny', amount: '100', perDay: '250' }],
+    }
+    await client.call('setApprovalRule', rule, { key: 'rule', knownActors: [ann, bo] })
+  })
+
+  it('needs one approval when its total is above the limit, and its rows name both people', async () => {
+    const batch = await store('h.csv', 'shop,61\nmill,62', {}, ann)
+    expect((await client.call('listOperations', { group, unfinished: true })).items).toMatchObject([
+      {
+        kind: 'payList',
+        text: 'Allow the list "h": 2 payments of 123 cny in all',
+        approvalId: batch.approvalId,
+      },
+    ])
+    await expect(decide(ann, 'approveOperation', batch.approvalId)).rejects.toThrow(
+      'another person',
+    )
+    await restart()
+    await decide(bo, 'approveOperation', batch.approvalId)
+    expect(await ended(batch)).toMatchObject({ outcome: 'paid', approvedBy: ['bo'] })
+    const [latest] = (await client.call('listOperations', { group })).items
+    expect(latest).toMatchObject({ kind: 'pay', requestedBy: 'ann', approvedBy: ['bo'] })
+  })
+
+  it('needs a new approval after a change, and the old one allows nothing', async () => {
+    const before = await balance()
+    const first = await store('i', 'shop,63\nmill,64', {}, ann)
+    const second = await store('i', 'shop,63\nmill,6400', {}, ann)
+    await expect(decide(bo, 'approveOperation', first.approvalId)).rejects.toThrow('it is declined')
+    await expect(store('i', 'shop,63', {}, erp)).rejects.toMatchObject({
+      code: 'SERVICE_FORBIDDEN',
+    })
+    await decide(bo, 'declineOperation', second.id)
+    expect([await ended(first), await ended(second)]).toMatchObject([
+      { state: 'replaced' },
+      { state: 'declined' },
+    ])
+    expect(await balance()).toBe(before)
+  })
+
+  it('does not pay a row that was paid singly while it waited', async () => {
+    const batch = await store('j', 'shop,65,,urgent\nmill,66', {}, ann)
+    await write(as(ann), 'pay', { to: 'shop', amount: '65', asset: 'cny', reference: 'Urgent' })
+    await decide(bo, 'approveOperation', batch.approvalId)
+    expect(await rowsOf(await ended(batch))).toMatchObject([
+      { status: 'noEffect', problem: { message: expect.stringContaining('single payment') } },
+      { status: 'paid' },
+    ])
+  })
+
+  it('counts towards the day while it waits, and frees what is cancelled', async () => {
+    const needsApproval = async (amount: number) =>
+      (await check('l', `mill,${amount},,l`)).needsApproval
+    // The single payment above has used 65 of the 250.
+    await interrupt(1, ['k', 'shop,9,,k\nshop,90,,k', {}, ann], async () => {
+      expect([await needsApproval(86), await needsApproval(87)]).toEqual([false, true])
+      await cancelLatest(as(ann), group)
+    })
+    await ended(await store('m', 'mill,99,,m', {}, ann))
+    expect([await needsApproval(77), await needsApproval(78)]).toEqual([false, true])
+  })
+})
