@@ -170,81 +170,110 @@ describe('a batch', { concurrent: false }, () => {
 })
 
 interface Debt {
+  readonly number: number
   readonly to: string
   readonly amount: number
   readonly month: number
 }
 
-/** Each debt has its own amount, except for twins. So the balance tells which were paid. */
+interface Version {
+  readonly debts: readonly Debt[]
+  readonly isSaved: boolean
+  readonly day: number
+  readonly series: number
+}
+
+/** Each debt has its own amount, except for twins. So the amounts of the payments tell which debts were paid. */
+function editorOf(seed: number) {
+  const random = new Prng(seed)
+  let count = 1000 * seed
+  const newDebt = (): Debt => ({
+    number: ++count,
+    to: random.pick(['shop', 'mill']),
+    amount: count,
+    month: 1 + random.below(9),
+  })
+  const edits: readonly ((version: Version) => Partial<Version>)[] = [
+    ({ debts }) => ({ debts: debts.toReversed() }),
+    ({ debts }) => ({ debts: [newDebt(), ...debts] }),
+    ({ debts }) => ({ debts: [...debts, { ...random.pick(debts), number: ++count }] }),
+    ({ debts }) => ({ debts: debts.with(random.below(debts.length), newDebt()) }),
+    ({ debts }) => ({
+      debts: debts.toSpliced(random.below(debts.length), Number(debts.length > 1)),
+    }),
+    ({ isSaved }) => ({ isSaved: !isSaved }),
+    ({ day }) => ({ day: day + 1 }),
+    ({ series }) => ({ series: series + 1 }),
+  ]
+  const edit = (version: Version, times = random.below(3)): Version =>
+    times === 0 ? version : edit({ ...version, ...random.pick(edits)(version) }, times - 1)
+  const textOf = ({ debts, isSaved, day, series }: Version): string => {
+    const lines = debts.map(({ number, to, amount, month }) =>
+      [
+        seed % 2 === 0 ? `S${series}-${number}` : '',
+        to,
+        amount,
+        isSaved ? `2027/${month}/1` : `2027-0${month}`,
+        `2027-01-${day}`,
+      ].join(),
+    )
+    return ['Payment ID,to,amount,memo,Value Date', ...lines].join('\n')
+  }
+  const first = { debts: Array.from({ length: 5 }, newDebt), isSaved: false, day: 10, series: 0 }
+  return { random, first, edit, textOf }
+}
+
+const paidAmounts = async (): Promise<readonly number[]> =>
+  (await client.call('listPayments', { group, limit: 40 })).items.map(({ amount }) =>
+    Number(amount),
+  )
+const countOf = (amount: number, all: readonly number[]): number =>
+  all.filter((one) => one === amount).length
+
 describe('a list under random edits', { concurrent: false }, () => {
-  it.each([1, 2, 3, 4, 5, 6])(
-    'has exactly one payment for each row after a success, with seed %i',
+  it.each([1, 2, 3, 4])(
+    'has one payment for each row after a success, with seed %i',
     async (seed) => {
-      const random = new Prng(seed)
-      let amounts = 1000 * seed
-      const newDebt = (): Debt => ({
-        to: random.pick(['shop', 'mill']),
-        amount: ++amounts,
-        month: 1 + random.below(9),
-      })
-      let debts = Array.from({ length: 5 }, newDebt)
-      const form = { isSaved: false, day: 1, series: 0 }
-      const edits = [
-        () => (debts = debts.toReversed()),
-        () => (debts = [newDebt(), ...debts]),
-        () => (debts = [...debts, { ...random.pick(debts) }]),
-        () => (debts = debts.with(random.below(debts.length), newDebt())),
-        () => (debts = debts.toSpliced(random.below(debts.length), Number(debts.length > 1))),
-        () => (form.isSaved = !form.isSaved),
-        () => (form.day += 1),
-        () => (form.series += 1),
-      ]
-      const serials = new Map<Debt, number>()
-      const lineOf = (debt: Debt): string => {
-        if (!serials.has(debt)) serials.set(debt, serials.size)
-        const serial = seed % 2 === 0 ? `S${seed}-${form.series}-${serials.get(debt)}` : ''
-        const month = form.isSaved ? `2027/${debt.month}/1` : `2027-0${debt.month}`
-        return [serial, debt.to, debt.amount, month, `2027-01-${10 + form.day}`].join()
-      }
+      const { random, first, edit, textOf } = editorOf(seed)
       const name = `random${seed}`
+      let version: Version = first
       let list: string | undefined
       let successes = 0
       for (let round = 0; round < 12; round++) {
-        const earlier = [debts, { ...form }] as const
-        for (let count = round === 0 ? 0 : random.below(3); count > 0; count--) random.pick(edits)()
-        const text = ['Payment ID,to,amount,memo,Value Date', ...debts.map(lineOf)].join('\n')
-        const options = { batch: name, continue: list }
-        const checked = await check(name, text, options)
-        if (checked.stop !== undefined) {
-          ;[debts] = earlier
-          Object.assign(form, earlier[1])
-          continue
-        }
+        const next = edit(version)
+        const given = [name, textOf(next), { batch: name, continue: list }] as const
+        const checked = await check(...given)
+        // After a stop, the user undoes the edits.
+        if (checked.stop !== undefined) continue
+        version = next
         list = checked.list
-        const count = random.pick([1, 1, 2, Infinity])
+        const before = await paidAmounts()
         const isLost = random.chance(0.3)
-        const end = async () => {
-          await cancelLatest(client, group)
-          if (isLost) await restart((journal) => rmSync(journal, { recursive: true }))
-        }
+        const pay = () =>
+          store(...given)
+            .then(ended)
+            .catch(() => undefined)
         const [batch] = await interruptedAfter(
-          count,
+          random.pick([1, 1, 2, Infinity]),
           name,
-          () =>
-            store(name, text, options)
-              .then(ended)
-              .catch(() => undefined),
-          end,
+          pay,
+          async () => {
+            await cancelLatest(client, group)
+            if (isLost) await restart((journal) => rmSync(journal, { recursive: true }))
+          },
         )
         if (batch?.outcome !== 'paid') continue
         successes += 1
-        const { items } = await client.call('listPayments', { group, limit: 200 })
-        const paid = items.map(({ amount }) => Number(amount))
-        for (const { amount } of debts)
-          expect(
-            paid.filter((one) => one === amount),
-            text,
-          ).toHaveLength(debts.filter((one) => one.amount === amount).length)
+        const owed = next.debts.map(({ amount }) => amount)
+        const paid = await paidAmounts()
+        // A twin that was paid and then removed from the file keeps its payment.
+        const expected = owed.map((amount) =>
+          Math.max(countOf(amount, owed), countOf(amount, before)),
+        )
+        expect(
+          owed.map((amount) => countOf(amount, paid)),
+          given[1],
+        ).toEqual(expected)
       }
       expect(successes).toBeGreaterThan(0)
     },

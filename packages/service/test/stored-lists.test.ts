@@ -26,5 +26,5 @@ it('finds the row of a list in a journal of 0.3.0, under the key that it gets to
   ])
   const hints = hintsOf(found[0]!.terms)
   expect(hints.flatMap(lists.finder())).toEqual(hints.map(() => found[0]))
-  expect(await lists.hasOrderFor(keyMaker()(contentOf('2027-03', row, '')))).toBe(true)
+  expect(await lists.hasOrderFor(keyMaker()(contentOf('2027-03', row)))).toBe(true)
 })

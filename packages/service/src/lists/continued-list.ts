@@ -9,7 +9,7 @@ import { groupsBy } from './groups.ts'
 import type { History } from './history.ts'
 import { isLasting } from './keys.ts'
 import { type ListedFile, type Row, shortDigest } from './listed-file.ts'
-import { finalDoubts, repeatedPayments } from './repetitions.ts'
+import { finalDoubts, repeatedPayments, unpaired } from './repetitions.ts'
 import { sameOrNew, stopOf } from './stops.ts'
 
 export async function stopOfContinued(
@@ -99,6 +99,9 @@ function possibleTwins(
   )
 }
 
+const since = (entries: readonly Entry[], timeMs = 0): readonly Entry[] =>
+  entries.filter((entry) => entry.timeMs >= timeMs)
+
 /** The open rows that equal a payment outside the list, unless the user has already called them new debts. */
 function paidElsewhere(history: History, list: Comparison): readonly Doubt[] {
   const { file, nowMs } = history
@@ -106,12 +109,16 @@ function paidElsewhere(history: History, list: Comparison): readonly Doubt[] {
   // Earlier releases let an unnamed list count the payment of another unnamed list as its own.
   const answeredMs =
     accepted?.isOfBatch === true || list.batch !== '' ? accepted?.timeMs : undefined
-  const since = (timeMs = 0) => history.outside(list).filter((entry) => entry.timeMs >= timeMs)
   const rows = open.filter((row) => !kept.pairs.has(row))
-  return repeatedPayments(rows, since(answeredMs ?? namedMs(file, list)), history, {
-    isRenumbered: ({ timeMs }) => file.continued !== undefined && nowMs - timeMs < RECENT_MS,
-    misread: since(answeredMs),
-  })
+  return repeatedPayments(
+    rows,
+    since(history.outside(list), answeredMs ?? namedMs(file, list)),
+    history,
+    {
+      isRenumbered: ({ timeMs }) => file.continued !== undefined && nowMs - timeMs < RECENT_MS,
+      misread: since(unpaired(history, list), answeredMs),
+    },
+  )
 }
 
 /** When a name has declared the rows of the list to be new debts. That covers neither `--continue` nor added rows. */

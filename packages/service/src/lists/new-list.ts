@@ -6,7 +6,7 @@ import type { ListStop } from '../api/list-types.ts'
 import { type Comparison, likeliest } from './comparison.ts'
 import { isFormer, isSingle, RECENT_MS, SAME_DAY_MS } from './entries.ts'
 import type { History } from './history.ts'
-import { finalDoubts, repeatedPayments } from './repetitions.ts'
+import { finalDoubts, repeatedPayments, unpaired } from './repetitions.ts'
 import { freeName, isDeclaredNew, sameOrNew, stopOf } from './stops.ts'
 
 /** `others` are the lists that the file resembles. */
@@ -25,7 +25,9 @@ export async function stopOfNew(
   )
   const repeated = [
     ...finalDoubts(history, own),
-    ...repeatedPayments(own.open, counted, history, { misread: earlier }),
+    ...repeatedPayments(own.open, counted, history, {
+      misread: isDeclared ? [] : unpaired(history, own),
+    }),
   ]
   const repeatedLists = new Set(repeated.map(({ entry }) => entry.terms.list?.id))
   const suspects = others.filter(

@@ -63,6 +63,12 @@ export function repeatedPayments(
   })
 }
 
+/** The entries that are no row of the file. One of 0.2.0 can belong to the same list. */
+export function unpaired({ entries }: History, { pairs }: Comparison): readonly Entry[] {
+  const keys = new Set(Array.from(pairs.values(), ({ key }) => key))
+  return entries.filter(({ key }) => !keys.has(key))
+}
+
 /** No choice pays these open rows: they repeat a serial number, or the user has already taken the other choice for this file. */
 export function finalDoubts(history: History, list: Comparison): readonly Doubt[] {
   const { file, nowMs } = history

@@ -97,7 +97,7 @@ async function upload(
   const path = `business/list-batches?${sheet.query}&wait=0&digest=${checked.digest}`
   const { status, body, text: said } = await office.ask<ListBatch>('cy', path, text)
   if (status >= 300) throw new Violation('access', 'honest staff cannot pay a list', said)
-  const due = Number(body.totals[0]?.dueAmount)
+  const due = Number(checked.totals[0]?.dueAmount)
   if (model.rule !== undefined && due > model.rule.limit && !checked.needsApproval)
     world.report('consent', 'a list above the limit needs no second person', said)
   return body
@@ -129,6 +129,13 @@ async function finish(world: World, sheet: Sheet, batch: ListBatch): Promise<voi
       JSON.stringify(await batchOf(world, batch.id)),
     )
   for (const order of sheet.orders) order.isReported = true
+  // A payment has the form of the month that its row had when it was paid.
+  for (const { amount, reference, status } of await listOf<ListRow>(
+    world,
+    `business/list-batches/${batch.id}/rows`,
+  ))
+    if (status === 'paid' && reference === 'Mar-27')
+      Object.assign(world.model.orderOf(amount)!.payment!, { reference })
 }
 
 async function restartMember(
