@@ -81,10 +81,10 @@ describe('the service of an agent', () => {
     await expectShop('1.00')
   })
 
-  it('leaves the service to commands while it lacks the PIN of an account', async () => {
+  it('leaves the service to commands while it cannot reach the HSM of an account', async () => {
     const file = bank.pathOf('keys/service/vault.pem')
     writeFileSync(file, 'pkcs11:token=bank;object=vault?module-path=/missing/module.so')
-    await until('the agent says why', () => logOf().includes('the agent lacks the PIN'))
+    await until('the agent says why', () => logOf().includes('vault.pem does not open'))
     rmSync(file)
     await expectShop('1.00')
     await until('the agent runs the service', () => addressOf() !== '')

@@ -7,7 +7,6 @@ import { every, type Logger, messageOf, type Startable, systemTimers } from '@bc
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'
 import type { AnyCall, Greeting, RunningService } from './call.ts'
-import { fail } from './errors.ts'
 import type { ServiceInit } from './host.ts'
 import { shareService } from './open.ts'
 import { Service } from './service.ts'
@@ -31,7 +30,7 @@ interface Session {
   readonly upkeep: Upkeep
   service?: Service
   shared?: RunningService
-  failure?: Error
+  failure?: unknown
 }
 
 /**
@@ -97,7 +96,8 @@ export class AgentService implements Startable {
 
   async #open(session: Session): Promise<void> {
     const { connection } = session
-    assertPins(connection)
+    // A command or a web console may have the PIN or the variables that the agent lacks, and then takes the service over.
+    connection.keys.assertHsmsReached()
     const service = await Service.open(connection, (error) => (session.failure = error))
     if (service !== undefined) {
       session.service = service
@@ -113,9 +113,9 @@ export class AgentService implements Startable {
   }
 
   async #check(session: Session): Promise<void> {
-    if (session.failure !== undefined) throw session.failure
     const hasAddress = existsSync(memberPath(this.#init.folder, 'serviceAddress'))
     if (hasAddress && isCurrent(session)) return
+    if (session.failure !== undefined) throw session.failure
     this.#parts.logger.info('The files of the service have changed, so it reads them again')
     await this.#close()
   }
@@ -136,17 +136,14 @@ export class AgentService implements Startable {
   }
 }
 
-/** Without its PIN, the agent leaves the service to a command or a web console that has it. Throws `SERVICE_UNAVAILABLE`. */
-function assertPins({ keys }: Connection): void {
-  const file = keys.fileWithoutPin()
-  if (file !== undefined)
-    fail(
-      'SERVICE_UNAVAILABLE',
-      `the agent lacks the PIN for ${file}. Add pin-source to the URI in that file, or start the agent with BCOS_TS_PIN`,
-    )
+/** Whether the open service can stay. It notes a failure in the session. */
+function isCurrent(session: Session): boolean {
+  if (session.failure !== undefined) return false
+  try {
+    session.connection.keys.assertHsmsReached()
+  } catch (error) {
+    session.failure = error
+    return false
+  }
+  return session.service?.isInPlace === true
 }
-
-const isCurrent = ({ service, connection, failure }: Session): boolean =>
-  failure === undefined &&
-  service?.isInPlace === true &&
-  connection.keys.fileWithoutPin() === undefined

@@ -16,7 +16,7 @@ import {
   openKeyFile,
   privateKeyToPem,
 } from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri, readPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { publicViewingKey } from '@bcos-ts/privacy'
 import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
 import {
@@ -44,8 +44,8 @@ export class Keys {
   /** The new files whose backup has not ended. Nothing uses or lists them, and no other key waits for them. */
   readonly #unsaved = new Map<string, Promise<unknown>>()
   readonly #creations = new SerialQueue()
-  /** The folder of the accounts when no file in it has lacked a PIN. The agent asks often, so only a change has them read again. */
-  #stampWithPins: string | undefined
+  /** The keys in an HSM that have opened, and the folder of the accounts when all of them had. */
+  readonly #reached = { uris: new Set<string>(), stamp: '' }
 
   constructor(init: ServiceInit) {
     this.#init = init
@@ -130,15 +130,21 @@ export class Keys {
     return address
   }
 
-  /** The file of an account in an HSM whose PIN this process cannot know. */
-  fileWithoutPin(): string | undefined {
-    if (process.env['BCOS_TS_PIN'] !== undefined) return undefined
+  /** Throws `SERVICE_UNAVAILABLE` until this process has reached the HSM of each account once. It is cheap while no file changes. */
+  assertHsmsReached(): void {
     const stamp = stampOf(this.#accounts)
-    if (stamp === this.#stampWithPins) return undefined
-    const files = pemFilesIn(this.#accounts).map((name) => join(this.#accounts, name))
-    const found = files.find(lacksPinSource)
-    if (found === undefined) this.#stampWithPins = stamp
-    return found
+    if (stamp === this.#reached.stamp) return
+    for (const file of pemFilesIn(this.#accounts).map((name) => join(this.#accounts, name))) {
+      const uri = uriIn(file)
+      if (uri === undefined || this.#reached.uris.has(uri)) continue
+      try {
+        openPrivateKey(uri)
+      } catch (error) {
+        fail('SERVICE_UNAVAILABLE', `the key of ${file} does not open: ${messageOf(error)}`)
+      }
+      this.#reached.uris.add(uri)
+    }
+    this.#reached.stamp = stamp
   }
 
   async isInHardware(address: string, suite: CryptoSuite): Promise<boolean> {
@@ -248,13 +254,14 @@ export function addressOfKey(text: string, suite: CryptoSuite): string | undefin
   }
 }
 
-function lacksPinSource(file: string): boolean {
+/** The PKCS#11 address in the file of an account, if it has one. */
+function uriIn(file: string): string | undefined {
   try {
     const text = readFileSync(file, 'utf8').trim()
-    return isPkcs11Uri(text) && readPkcs11Uri(text).pinFile === undefined
+    return isPkcs11Uri(text) ? text : undefined
   } catch {
     // The operation that needs the account reports what is wrong with its file.
-    return false
+    return undefined
   }
 }
 
