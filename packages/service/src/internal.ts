@@ -23,4 +23,6 @@ export type { Desk } from './commands/desk.ts'
 /** The commands of a member. */
 export { commands }
 export type { DecimalMark } from './commands/typed-amount.ts'
+/** Tests hold the rows of a batch back in it. */
+export { Operations } from './operations/operations.ts'
 export { restoreJournal } from './operations/restore-journal.ts'

@@ -203,7 +203,7 @@ describe('with a second person', { concurrent: false }, () => {
       /awaits a second.*was declined/s,
     )
     expect((await decide(commands.approveOperation)).text).toContain(
-      '2 payments of 9.00 usd in all: approved',
+      '2 payments of 9.00 usd in all: approved. Its rows: 2 paid',
     )
     expect(await again()).toMatchObject({ exitCode: 0 })
     expect(await received()).toBe(9)

@@ -1,8 +1,9 @@
 import { PassThrough, Writable } from 'node:stream'
 import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
+// The bank test runs the built service, also when it loads this file from its source.
+import { Operations } from '@bcos-ts/service/internal'
 import { exitCodeOf, Terminal } from '@bcos-ts/shell'
 import { commands, type Desk, type ServiceClient } from '../src/internal.ts'
-import { Operations } from '../src/operations/operations.ts'
 
 /** Runs a command of a member. With `isLost`, its terminal is gone. With `answer`, a person types that. */
 export async function runCommand(

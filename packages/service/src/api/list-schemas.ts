@@ -57,6 +57,7 @@ export const ListRow: z.ZodType<Api.ListRow> = named(
     receivable: count('The row repays this invoice to its present owner.').optional(),
     invoiceNumber: z.string().optional(),
     owner: z.string().describe('Who owned that invoice when the file was read.').optional(),
+    keepsInvoiceOpen: flag('The row names an open invoice, and does not end it.'),
     status: z.object(STATUSES).keyof(),
     key: z.string().describe('The idempotency key of its operation.'),
     time: time.optional(),

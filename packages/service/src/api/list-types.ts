@@ -36,6 +36,7 @@ export interface ListRow extends Optional<{
   receivable: number
   invoiceNumber: string
   owner: string
+  keepsInvoiceOpen: boolean
   time: string
   transaction: string
   isReferencePrivate: boolean

@@ -9,6 +9,8 @@ import type { Operation, Page, State } from '../api/types.ts'
 import { fail } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { type Desk, readPages, safe, show, showList, timeText } from './desk.ts'
+import { followAllowed } from './lists/batches.ts'
+import { isNamed, numberOf } from './numbers.ts'
 import { follow, progressOf, reportUnsuccessful } from './perform.ts'
 
 const STATES: Readonly<Record<State, string>> = {
@@ -19,18 +21,6 @@ const STATES: Readonly<Record<State, string>> = {
   failed: 'no effect',
   refused: 'no effect',
   declined: 'declined',
-}
-
-/** Nine digits of its id. A position in the list could mean another operation by the time that it is typed. */
-export function numberOf({ id }: Pick<Operation, 'id'>): string {
-  const digits = String(BigInt(`0x${id}`) % 10n ** 9n).padStart(9, '0')
-  return digits.replaceAll(/\B(?=(?:\d{3})+$)/g, '-')
-}
-
-/** A filter for the operation or the batch that has this number or id. */
-export function isNamed(number: string): (one: Pick<Operation, 'id' | 'approvalId'>) => boolean {
-  const digits = number.normalize('NFKC').replaceAll(/[ -]/g, '')
-  return (one) => [one.id, one.approvalId, numberOf(one).replaceAll('-', '')].includes(digits)
 }
 
 const read = (
@@ -100,11 +90,8 @@ export async function approveOperation(
     )
   if (operation.state !== 'succeeded')
     return reportUnsuccessful(desk, operation, '"bcos-ts operations --all" shows the outcome.')
-  const done =
-    operation.kind === 'payList'
-      ? `. "bcos-ts lists show ${numberOf(operation)}" has its results`
-      : ' and done'
-  show(desk, `${operation.text}: approved${done}.`, operation)
+  if (operation.kind === 'payList') return followAllowed(desk, operation)
+  show(desk, `${operation.text}: approved and done.`, operation)
   return EXIT_OK
 }
 

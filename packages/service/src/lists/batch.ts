@@ -91,7 +91,12 @@ export class Batch {
       this.#change({}, [index], { status: 'noEffect', problem })
   }
 
-  async run(): Promise<void> {
+  /** An unexpected error shows as the problem of the batch. The next start of the service tries again. */
+  start(): void {
+    this.#run().catch((error: unknown) => (this.#outage = problemOf(error)))
+  }
+
+  async #run(): Promise<void> {
     const begun = Array.from(this.begun, ([index, operation]) => ({
       operation,
       ended: this.#follow(index),

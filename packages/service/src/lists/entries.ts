@@ -68,9 +68,6 @@ export const isFormer = ({ key, terms }: Entry): boolean =>
 export const isSingle = (entry: Entry): boolean =>
   entry.terms.list === undefined && !isFormer(entry)
 
-/** Equal amounts without a reference are usual, so only a single payment with a reference is compared with rows. */
-export const isComparedSingle = (entry: Entry): boolean => isSingle(entry) && entry.subject !== ''
-
 export function shownEntry(entry: Entry): EarlierPayment {
   const { to = '', amount = '', asset = '', reference, list } = entry.terms
   const name = list && (list.batch || list.file)

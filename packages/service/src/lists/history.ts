@@ -12,18 +12,12 @@ import type { Operations } from '../operations/operations.ts'
 import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { mapInSlices } from '../operations/slices.ts'
 import type { BatchRecord, BatchStore } from './batch-store.ts'
-import {
-  type Entry,
-  entryOf,
-  isComparedSingle,
-  isFormer,
-  RECENT_MS,
-  SAME_DAY_MS,
-} from './entries.ts'
+import { type Entry, entryOf, isFormer, RECENT_MS, SAME_DAY_MS } from './entries.ts'
 import { groupsBy, groupsOf } from './groups.ts'
 import { contentIn, contentOf, isLasting, keyMaker } from './keys.ts'
 import { FORMER_LIST, hintsOf } from './list-index.ts'
 import type { ListedFile, ListName } from './listed-file.ts'
+import { paymentsSince } from './recent-payments.ts'
 
 /** Of the finished lists that a file resembles, only this many are read whole. Of the others, the hinted payments count. */
 const LISTS_READ_MAX = 6
@@ -71,11 +65,15 @@ export class History {
     await operations.scanner.seenBlocks.assertNoneLost()
     await store.lists.complete()
     const hinted = await history.#settled(() => hintedBy(store, file))
-    const amounts = new Set(file.rows.map(({ request }) => request.amount))
-    const singles = (await store.lists.unbatchedSince(nowMs - RECENT_MS, amounts))
-      .filter(({ terms }) => (terms.account ?? MAIN) === (file.account ?? MAIN))
-      .map((one) => entryOf(one))
-      .filter(isComparedSingle)
+    const named = file.rows.flatMap(({ request, invoice }) => [
+      request,
+      { ...request, reference: invoice },
+    ])
+    const { singles } = await paymentsSince(
+      store.lists,
+      { account: file.account, timeMs: nowMs - RECENT_MS },
+      named,
+    )
     for (const entry of [...hinted, ...singles, ...parts.waiting]) history.entries.push(entry)
     return history
   }

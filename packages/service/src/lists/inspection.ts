@@ -5,11 +5,11 @@
 import type { Scope } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
-import { MAIN } from '../host.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { Batch } from './batch.ts'
-import { entryOf, isComparedSingle, isSingle, traitsOf } from './entries.ts'
+import { traitsOf } from './entries.ts'
 import { groupsBy } from './groups.ts'
+import { paymentsSince } from './recent-payments.ts'
 import { balanceOf, unitsIn } from './totals.ts'
 
 /** The advice for a batch that has stopped. */
@@ -25,15 +25,13 @@ export async function inspect(
   others: readonly Batch[],
 ): Promise<void> {
   const { account, timeMs, totals } = batch.record
-  const since = (await scope.store.lists.unbatchedSince(timeMs, { has: () => true }))
-    .filter(({ terms }) => (terms.account ?? MAIN) === account)
-    .map((one) => entryOf(one))
-  if (!since.every(isSingle))
+  const recent = await paymentsSince(scope.store.lists, { account, timeMs }, batch.rows)
+  if (recent.hasFormerRows)
     fail(
       'SERVICE_REFUSED',
       `an earlier release has paid a list of this account meanwhile. ${PAY_AGAIN}`,
     )
-  const singles = groupsBy(since.filter(isComparedSingle), ({ debt }) => debt)
+  const singles = groupsBy(recent.singles, ({ debt }) => debt)
   const message =
     'a single payment has paid the same amount with this receiver and reference since the list was stored'
   for (const [index, row] of singles.size === 0 ? [] : batch.rows.entries())

@@ -24,7 +24,8 @@ export interface InvoiceOptions {
 
 export type Meaning =
   | { readonly refusal: string }
-  | (Pick<RowOrder, 'kind' | 'request'> & Pick<ListRow, 'receivable' | 'invoiceNumber' | 'owner'>)
+  | (Pick<RowOrder, 'kind' | 'request'> &
+      Pick<ListRow, 'receivable' | 'invoiceNumber' | 'owner' | 'keepsInvoiceOpen'>)
 
 /** Takes the open rows of one file. Throws `SERVICE_UNAVAILABLE` while the index is behind. */
 export async function meaningsOf(
@@ -109,11 +110,9 @@ function asPayment(row: Row, debts: Debts, options: InvoiceOptions, instalmentOf
     ? namingText(row).slice(0, REFERENCE_MAX) || undefined
     : request.reference
   const [named] = debts.namedBy({ ...request, reference: namingText(row) })
+  const kept = named && { keepsInvoiceOpen: true }
   if (options.keepsInvoiceOpen)
-    return {
-      kind: 'pay',
-      request: { ...request, reference, ...(named && { keepsInvoiceOpen: true }) },
-    }
+    return { kind: 'pay', request: { ...request, reference, ...kept }, ...kept }
   if (named !== undefined)
     return {
       refusal: `${namedDebtError(named, `add ${KEEP}`).message}. A list repays the invoices whose numbers are in its column "invoice"`,

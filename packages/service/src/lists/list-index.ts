@@ -93,25 +93,20 @@ export class ListIndex {
     return records
   }
 
-  /** The payments outside of batches that were requested since a time, and have one of these amounts. */
-  async unbatchedSince(
+  /** The payments outside of batches that were requested since a time: rows of earlier releases, and single ones with these amounts. */
+  async *unbatchedSince(
     timeMs: number,
-    amounts: Pick<ReadonlySet<string>, 'has'>,
-  ): Promise<readonly OperationRecord[]> {
+    amounts: ReadonlySet<string>,
+  ): AsyncGenerator<OperationRecord> {
     const { gt, lt } = below(`list/${this.#group}/`)
-    const records: OperationRecord[] = []
     for await (const [, text] of this.#journal.entries({ gt: gt + padded(timeMs), lt })) {
-      // A member can have millions of payments, so only the few with such an amount are parsed.
-      if (!amounts.has(/"amount":"([\d.]+)"/.exec(text)?.[1] ?? '')) continue
-      const record: OperationRecord = JSON.parse(text)
-      if (
-        record.kind === 'pay' &&
-        record.terms.list?.batchId === undefined &&
-        mayTakeEffect(record)
-      )
-        records.push(record)
+      // A member can have millions of payments, so only the few that can matter are parsed.
+      const mayMatter = text.includes('"key":"list-')
+        ? !text.includes('"batchId":')
+        : amounts.has(/"amount":"([\d.]+)"/.exec(text)?.[1] ?? '')
+      const record: OperationRecord | undefined = mayMatter ? JSON.parse(text) : undefined
+      if (record?.kind === 'pay' && mayTakeEffect(record)) yield record
     }
-    return records
   }
 
   /** The result gives the operations to which a hint leads. Use it for one search. */

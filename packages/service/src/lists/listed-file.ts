@@ -56,10 +56,11 @@ export async function listedFileOf(
   const { account, sheet } = request
   const given = [parse(request.name).name, sheet ?? []].flat().join(', ')
   const name = given.length > FILE_NAME_MAX ? shortDigest(given) : given
-  const rows = await mapInSlices(payments, (one) => ({
-    ...one,
-    ...traitsOf({ ...one.request, asset: one.asset.name }),
-  }))
+  const assets = new Map(payments.map(({ request: { asset: id }, asset }) => [id, asset]))
+  const rows = await mapInSlices(payments, (one) => {
+    const asset = assets.get(one.request.asset) ?? one.asset
+    return { ...one, asset, ...traitsOf({ ...one.request, asset: asset.name }) }
+  })
   const cells = await mapInSlices(
     rows,
     (row) => `${contentOf('', row)} ${row.serial} ${row.period}`,

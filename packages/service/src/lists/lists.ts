@@ -101,7 +101,7 @@ export class Lists {
           state: 'stopped',
           problem: problemOf(new ServiceError('SERVICE_REFUSED', message)),
         })
-      void batch.run()
+      batch.start()
     }
   }
 
@@ -150,7 +150,7 @@ export class Lists {
   async outcome(id: string, waitSeconds: number, { name }: Actor): Promise<ListBatch> {
     const { store, timers } = this.#parts
     const batch = this.#unfinished.get(id)
-    if (batch !== undefined && batch.record.state !== 'awaitingApproval' && waitSeconds > 0) {
+    if (batch !== undefined && store.getUnfinished(id) === undefined && waitSeconds > 0) {
       const cancels: (() => void)[] = []
       await new Promise<void>(
         (resolve) =>
@@ -259,7 +259,7 @@ export class Lists {
     if (!isUnfinished(record)) return id
     const batch = new Batch(this.#batchParts, record, rows)
     this.#unfinished.set(id, batch)
-    void batch.run()
+    batch.start()
     return id
   }
 

@@ -21,10 +21,11 @@ export interface ListedAsset extends Pick<ListTotal, 'assetId' | 'auditor' | 'no
 
 export function assetsOf(scope: Scope, file: ListedFile): Promise<readonly ListedAsset[]> {
   return Promise.all(
-    file.rowOfEachAsset.map(async ({ request, asset: { assetId } }) => ({
+    file.rowOfEachAsset.map(async ({ request, asset: { assetId, name } }) => ({
       id: request.asset,
       assetId,
-      asset: await scope.names.asset(request.asset),
+      // The name of an asset can change at any time, and the totals find their rows by it.
+      asset: { ...(await scope.names.asset(request.asset)), name },
       ...(await auditorOf(scope, request)),
     })),
   )

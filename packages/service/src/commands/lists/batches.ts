@@ -3,12 +3,14 @@
  * @module
  */
 import { sleep } from '@bcos-ts/common'
-import { isTty } from '@bcos-ts/shell/internal/client'
+import { EXIT_FAILURE, EXIT_OK, isTty } from '@bcos-ts/shell/internal/client'
 import type { BatchState, ListBatch, ListRow } from '../../api/list-types.ts'
+import type { Operation } from '../../api/types.ts'
 import { moneyText } from '../../business/amounts.ts'
 import { fail, problemOf } from '../../errors.ts'
 import { counted, type Desk, readPages, safe, show, showList, timeText } from '../desk.ts'
-import { isNamed, numberOf } from '../operations.ts'
+import { isNamed, numberOf } from '../numbers.ts'
+import { EXIT_UNFINISHED } from '../perform.ts'
 import { countsText, showRows } from './report.ts'
 
 const ROWS_AT_ONCE = 2000
@@ -91,6 +93,17 @@ export async function followBatch(desk: Desk, first: ListBatch): Promise<ListBat
   if (batch.state !== 'finished' && (batch.state !== 'running' || batch.problem))
     terminal.say(safe(batchText(batch)))
   return batch
+}
+
+/** Follows the batch that an operation has allowed. Resolves with the exit code. */
+export async function followAllowed(desk: Desk, operation: Operation): Promise<number> {
+  const allowed = await desk.client.call('getBatch', { group: desk.group, id: operation.id })
+  const batch = await followBatch(desk, allowed)
+  show(desk, `${operation.text}: approved. Its rows: ${countsText(batch.counts)}.`, {
+    ...operation,
+    batch,
+  })
+  return { paid: EXIT_OK, incomplete: EXIT_FAILURE, unknown: EXIT_UNFINISHED }[batch.outcome]
 }
 
 export async function printBatches(desk: Desk, all: boolean, limit: number): Promise<void> {

@@ -12,7 +12,7 @@ import { fail, problemOf } from '../../errors.ts'
 import { refusalIn } from '../../lists/refusal.ts'
 import { acceptedAuditor } from '../auditor.ts'
 import { counted, type Desk, safe, sayIssuers, show, signerOf } from '../desk.ts'
-import { numberOf } from '../operations.ts'
+import { numberOf } from '../numbers.ts'
 import { EXIT_UNFINISHED } from '../perform.ts'
 import { followBatch, rowsOf, sayUnfinished } from './batches.ts'
 import { report, showCheck } from './report.ts'
@@ -76,7 +76,7 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
   }
   if (batch.outcome === 'unknown')
     terminal.say(
-      `The list is stored as batch ${numberOf(batch)}, and goes on without this command. "bcos-ts lists cancel ${numberOf(batch)}" cancels the rows that have not begun.`,
+      `The list is stored as batch ${numberOf(batch)}. Ctrl-C does not cancel it; "bcos-ts lists cancel ${numberOf(batch)}" does.`,
     )
   batch = await followBatch(desk, batch)
   return report(desk, batch, await resultsOf(desk, batch, check))

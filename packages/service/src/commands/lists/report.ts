@@ -73,6 +73,11 @@ export function showRows(desk: Desk, rows: readonly ListRow[], isWithResults = f
       'repays invoice',
       ({ invoiceNumber = '', owner }) => invoiceNumber + (owner ? `, to ${owner}` : ''),
     ])
+  if (rows.some(({ keepsInvoiceOpen }) => keepsInvoiceOpen))
+    columns.push([
+      'instalment',
+      ({ keepsInvoiceOpen }) => (keepsInvoiceOpen ? 'keeps its invoice open' : ''),
+    ])
   if (isWithResults) columns.push(['result', resultText])
   const head = columns.map(([name]) => name)
   const cells = rows.map((row) => columns.map(([, cellOf]) => safe(cellOf(row))))
@@ -143,7 +148,7 @@ export function report(desk: Desk, batch: ListBatch, results: readonly ListRow[]
         `${same.length === 1 ? rowText(same[0]) : `Lines ${rangesOf(same)}`}: ${resultText(same[0])}.`,
       ),
     )
-  const unread = rows.filter(({ isReferencePrivate }) => isReferencePrivate)
+  const unread = rows.filter((row) => row.status === 'paid' && row.isReferencePrivate)
   if (unread.length > 0)
     terminal.say(
       `The reference has not reached the receiver of ${unread.length === 1 ? 'line' : 'lines'} ${rangesOf(unread)}, for which no key is known.`,

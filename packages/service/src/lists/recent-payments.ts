@@ -1,0 +1,37 @@
+/**
+ * Finds what an account has paid outside of batches, by reading the journal from a time on.
+ * @module
+ */
+import type { Terms } from '../api/types.ts'
+import { MAIN } from '../host.ts'
+import { mapInSlices } from '../operations/slices.ts'
+import { type Entry, entryOf, isSingle, traitsOf } from './entries.ts'
+import type { ListIndex } from './list-index.ts'
+
+export interface RecentPayments {
+  /** Those with the receiver and the reference of a row. Equal amounts without a reference are usual, so they are left out. */
+  readonly singles: readonly Entry[]
+  /** A command of an earlier release has ordered a row of a list. */
+  readonly hasFormerRows: boolean
+}
+
+export async function paymentsSince(
+  index: ListIndex,
+  { account = MAIN, timeMs }: { readonly account: string | undefined; readonly timeMs: number },
+  rows: readonly Terms[],
+): Promise<RecentPayments> {
+  const named = rows.filter(({ reference }) => reference)
+  const subjects = new Set(await mapInSlices(named, (row) => traitsOf(row).subject))
+  const singles: Entry[] = []
+  let hasFormerRows = false
+  for await (const record of index.unbatchedSince(
+    timeMs,
+    new Set(named.map(({ amount = '' }) => amount)),
+  )) {
+    if ((record.terms.account ?? MAIN) !== account) continue
+    const entry = entryOf(record)
+    if (!isSingle(entry)) hasFormerRows = true
+    else if (subjects.has(entry.subject)) singles.push(entry)
+  }
+  return { singles, hasFormerRows }
+}
