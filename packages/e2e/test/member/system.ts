@@ -171,6 +171,8 @@ function cheapenPasswords(): void {
 }
 
 process.env['BCOS_TS_CORES'] = '1'
+// Each program waits for the end of the parent process.
+process.setMaxListeners(0)
 // Each program would tune the collector for itself alone.
 replace(v8, { setFlagsFromString: () => {} })
 simulateTime()
