@@ -30,7 +30,7 @@ interface Session {
   readonly upkeep: Upkeep
   service?: Service
   shared?: RunningService
-  failure?: unknown
+  failure?: Error
 }
 
 /**
@@ -142,7 +142,7 @@ function isCurrent(session: Session): boolean {
   try {
     session.connection.keys.assertHsmsReached()
   } catch (error) {
-    session.failure = error
+    session.failure = new Error(messageOf(error))
     return false
   }
   return session.service?.isInPlace === true
