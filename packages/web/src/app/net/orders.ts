@@ -3,7 +3,7 @@
  * @module
  */
 import { messageOf, recordOf } from '@bcos-ts/common'
-import type { Operation, Terms } from '@bcos-ts/service/internal'
+import type { Operation, Problem, Terms } from '@bcos-ts/service/internal'
 import { memberOf } from './server.ts'
 import { type Query, readService, serviceUrl } from './service.ts'
 
@@ -13,6 +13,10 @@ const WAIT_SECONDS = 10
 const ANSWER_MS = 40_000
 const TOO_MANY_REQUESTS = 429
 const SERVER_ERROR = 500
+
+/** After these statuses, a write may have taken effect or not. */
+export const leavesOutcomeOpen = ({ status }: Response): boolean =>
+  status === TOO_MANY_REQUESTS || status >= SERVER_ERROR
 
 /** What the user is asked to confirm, and the request that does it. */
 export interface Draft {
@@ -40,6 +44,8 @@ export interface OrderProgress {
   readonly operation?: Operation | undefined
   /** What the service or the browser has said. */
   readonly cause?: string | undefined
+  /** The open invoice that a refused payment names. */
+  readonly receivable?: number | undefined
   readonly isFileLost?: boolean
 }
 
@@ -47,7 +53,12 @@ function progressOf(operation: Operation): OrderProgress {
   const { state, outcome, problem } = operation
   if (state === 'succeeded') return { outcome: 'done', operation }
   if (state === 'awaitingApproval') return { outcome: 'waiting', operation }
-  return { outcome: outcome === 'unknown' ? outcome : 'never', operation, cause: problem?.message }
+  return {
+    outcome: outcome === 'unknown' ? outcome : 'never',
+    operation,
+    cause: problem?.message,
+    receivable: problem?.receivable,
+  }
 }
 
 /** The operation of a key, if the service has one. */
@@ -73,15 +84,15 @@ async function write(groupId: number, request: Write, isRepeated: boolean): Prom
     // An upload takes as long as it needs.
     ...(typeof body === 'string' && { signal: AbortSignal.timeout(ANSWER_MS) }),
   })
-  const answer: Operation & { readonly operation?: Operation } = await response.json()
+  const answer: Operation & Partial<Problem> & { readonly operation?: Operation } =
+    await response.json()
   if (response.ok) return progressOf(answer)
   const cause = memberOf(answer, 'message') || memberOf(answer, 'reason')
-  if (response.status === TOO_MANY_REQUESTS || response.status >= SERVER_ERROR)
-    return { outcome: 'unknown', cause }
+  if (leavesOutcomeOpen(response)) return { outcome: 'unknown', cause }
   const isOther = recordOf(answer)['code'] === 'SERVICE_KEY_REUSED'
   const known = answer.operation ?? (isRepeated ? await findOperation(groupId, key) : undefined)
   return known === undefined || isOther
-    ? { outcome: 'never', cause }
+    ? { outcome: 'never', cause, receivable: answer.receivable }
     : { ...progressOf(known), cause }
 }
 

@@ -14,6 +14,7 @@ export interface Reads {
   readonly assets: Api['listAssets'][1]
   readonly balances: Api['listBalances'][1]
   readonly documents: Api['listDocuments'][1]
+  readonly 'list-batches': Api['listBatches'][1]
   readonly offers: Api['listOffers'][1]
   readonly operations: Api['listOperations'][1]
   readonly parties: Api['listParties'][1]
@@ -21,6 +22,7 @@ export interface Reads {
   readonly receivables: Api['listReceivables'][1]
   readonly statement: Api['getStatement'][1]
   readonly [path: `documents/${string}`]: Api['getDocument'][1]
+  readonly [path: `receivables/${number}`]: Api['getReceivable'][1]
   readonly [path: `operations/${string}`]: Api['getOperation'][1]
 }
 
@@ -32,8 +34,8 @@ export function serviceUrl(groupId: number, path: string, parameters: Query = {}
 }
 
 /** Throws an error with the cause of a refusal. */
-export async function fetchService(url: string): Promise<Response> {
-  const response = await fetch(url)
+export async function fetchService(url: string, request?: RequestInit): Promise<Response> {
+  const response = await fetch(url, request)
   if (response.ok) return response
   const body: unknown = await response.json().catch(() => ({}))
   throw new Error(memberOf(body, 'message') || `status ${response.status}`)

@@ -5,7 +5,7 @@ import { fetchService, type Query, readService, serviceUrl } from '../net/servic
 import { assetChoices, Choice, CHOICES_MS, partyChoices } from '../parts/business/fields.tsx'
 import { Gaps } from '../parts/business/list.tsx'
 import { Reference } from '../parts/business/money-panels.tsx'
-import { assetText, useWords } from '../parts/business/words.ts'
+import { assetText, invoiceText, useWords } from '../parts/business/words.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionLink } from '../parts/references.tsx'
@@ -134,8 +134,11 @@ function Answer({ query }: { readonly query: Query }) {
   )
 }
 
-function Movements({ start, end, opening, movements, closing, timeZone }: Statement) {
-  const [t, s, { b, exactParty }] = [useText(), useStatementText(), useWords()]
+function Movements({ start, end, opening, movements, closing, timeZone, accountId }: Statement) {
+  const t = useText()
+  const s = useStatementText()
+  const words = useWords()
+  const { b, exactParty } = words
   const [first, setFirst] = useState(0)
   const balanceRow = (key: 'opening' | 'closing', time: string, { balance, locked }: Holding) => ({
     key,
@@ -166,7 +169,10 @@ function Movements({ start, end, opening, movements, closing, timeZone }: Statem
         .filter(Boolean)
         .join(' · '),
       <bdi key="party">{exactParty(one.party?.name)}</bdi>,
-      <Reference key="reference" payment={one} />,
+      <>
+        <Reference payment={one} />
+        {one.invoice && <p class="note long">{invoiceText(words, one.invoice)}</p>}
+      </>,
       changeText(one),
       groupedAmount(one.balance),
     ],
@@ -200,6 +206,9 @@ function Movements({ start, end, opening, movements, closing, timeZone }: Statem
           all: movements.length,
         })}
       />
+      <p class="note">
+        {s('accountId')} <bdi class="code long">{accountId}</bdi>
+      </p>
       <p class="note">{s('notes', { zone: timeZone })}</p>
     </>
   )

@@ -4,6 +4,7 @@ import { useTask } from '../state/action.tsx'
 import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
 import { type TextName, type Translate, useFormats, useText } from '../state/language.ts'
+import { COMMAND_USER } from '../state/session.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { Loading, Panel } from './layout.tsx'
 import { Pager, Table } from './table.tsx'
@@ -53,6 +54,11 @@ const NAMES: Readonly<Record<string, TextName>> = {
 const pageBefore = (before: number | undefined) =>
   callServer<ActionPage>(`actions?before=${before ?? ''}`)
 
+function userText(t: Translate, user: string | null | undefined) {
+  if (user === COMMAND_USER) return t('logCommand')
+  return user === '' ? t('logLink') : user
+}
+
 /** What the users of this console have done, newest first. */
 export function ActionsPanel() {
   const t = useText()
@@ -78,7 +84,7 @@ export function ActionsPanel() {
             key,
             cells: [
               time && formats.time(Date.parse(time)),
-              <bdi key="user">{user === '' ? t('logLink') : user}</bdi>,
+              <bdi key="user">{userText(t, user)}</bdi>,
               actionText(t, action),
               Object.entries(details).map(([name, value]) => (
                 <div key={name} class="code">

@@ -47,11 +47,14 @@ interface Page {
 }
 
 const businessPages = () => import('../pages/business-pages.ts')
+const listPages = () => import('../pages/list-pages.ts')
 const AlliancePage = onDemand(
   async () => (await import('../pages/administration-pages.ts')).AlliancePage,
 )
+const BatchPage = onDemand(async () => (await listPages()).BatchPage)
 const DeskPage = onDemand(async () => (await businessPages()).DeskPage)
 const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
+const ListPage = onDemand(async () => (await listPages()).ListPage)
 const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')).ProblemsPage)
 const PerformancePage = onDemand(
   async () => (await import('../pages/administration-pages.ts')).PerformancePage,
@@ -99,6 +102,8 @@ const PAGES: Readonly<Record<string, Page>> = {
     needs: 'administrator',
   },
   password: { view: PasswordPage, parent: 'settings' },
+  list: { view: ListPage, parent: 'desk', needs: 'pay' },
+  batch: { view: BatchPage, parent: 'desk', needs: 'read' },
   statement: { view: StatementPage, parent: 'tokens', needs: 'read' },
   hidden: { view: HiddenPage, parent: 'tokens' },
   block: { view: BlockPage, parent: 'blocks' },

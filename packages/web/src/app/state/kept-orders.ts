@@ -8,6 +8,10 @@ import { forget, readStored, store, storedNames } from './storage.ts'
 
 const KEY_BYTES = 16
 
+/** A new idempotency key. */
+export const newKey = (): string =>
+  `page-${toHex(crypto.getRandomValues(new Uint8Array(KEY_BYTES)))}`
+
 const isOrder = (value: unknown): value is Order => typeof recordOf(value)['key'] === 'string'
 
 const requestOf = ({ path, body, upload }: Draft): string =>
@@ -29,8 +33,7 @@ export class KeptOrders {
   /** A user who enters an unsettled request again gets its key, and so cannot pay twice. */
   orderFor(draft: Draft): Order {
     const same = this.all().find((one) => requestOf(one) === requestOf(draft))
-    const key = `page-${toHex(crypto.getRandomValues(new Uint8Array(KEY_BYTES)))}`
-    return { key, ...same, ...draft }
+    return { key: newKey(), ...same, ...draft }
   }
 
   /** Returns `false` if the browser keeps nothing. */

@@ -10,7 +10,7 @@ const REFRESH_MS = 3000
 /** Without a new block, only one of so many turns asks the service. */
 const IDLE_TURNS = 4
 /** These change without a block. */
-const OFF_CHAIN: ReadonlySet<string> = new Set(['operations', 'approval-rule'])
+const OFF_CHAIN: ReadonlySet<string> = new Set(['operations', 'approval-rule', 'list-batches'])
 
 /** Counts the changes that the user has made on a page. Its lists are read again after each. */
 export const ChangesContext = createContext(0)

@@ -3,6 +3,9 @@ import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import type { Role } from './role.tsx'
 
+/** The service has this name for the user of the link, and for the commands. */
+export const COMMAND_USER = '(commands)'
+
 /** Who has logged in. */
 export interface Session {
   /** Empty for the link of the command. */

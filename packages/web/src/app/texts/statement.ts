@@ -1,6 +1,7 @@
 /** Texts of the page of statements. They load with it. */
 export const en = {
   account: 'Account',
+  accountId: 'Account number for your accounting program:',
   balance: 'Balance',
   camt: 'Save as camt.053',
   closing: 'Closing balance',
@@ -28,6 +29,7 @@ export const en = {
 
 export const zh: typeof en = {
   account: '账户',
+  accountId: '供财务软件使用的账号：',
   balance: '余额',
   camt: '保存为 camt.053',
   closing: '期末余额',

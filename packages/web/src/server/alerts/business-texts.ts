@@ -18,6 +18,7 @@ const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
   redeem: ['Redeeming money', '赎回'],
   issue: ['Issuing money', '发行'],
   pay: ['A payment', '付款'],
+  payList: ['Approving a list of payments', '批准付款清单'],
   sendDocument: ['Sending a document', '发送文档'],
   createReceivable: ['Creating a receivable', '登记应收账款'],
   confirmReceivable: ['Confirming a receivable', '确认应收账款'],
@@ -65,7 +66,10 @@ function issuerText({ operation, payment, offer }: Message): Pair {
 
 function receiptText({ kind, terms, state }: Operation, money: Money): Pair {
   const [en, zh] = OPERATIONS[kind]
-  const facts = [terms.to, terms.asset && money(terms.amount, terms.asset)].filter(Boolean)
+  const totals = terms.batch?.totals.map(({ dueAmount, asset }) => money(dueAmount, asset)) ?? []
+  const facts = [terms.to, terms.asset && money(terms.amount, terms.asset), ...totals].filter(
+    Boolean,
+  )
   const outcome = state === 'succeeded' ? '成功' : '未生效'
   return facts.length === 0
     ? [`${en}: ${state}`, `${zh}：${outcome}`]

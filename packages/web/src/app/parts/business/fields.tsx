@@ -10,7 +10,7 @@ import { readAmount } from '../../state/amounts.ts'
 import { Form, type FormValues } from '../form.tsx'
 import { Field, Loading } from '../layout.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
-import { useConfirm } from './orders.tsx'
+import { useConfirm } from './draft-button.tsx'
 import { assetText, useWords, type Words } from './words.ts'
 
 /** The lists in a form change seldom. */

@@ -2,8 +2,8 @@
  * The forms of a clerk.
  * @module
  */
-import type { Asset, Balance, Receivable } from '@bcos-ts/service/internal'
-import { useRef } from 'preact/hooks'
+import type { Asset, Balance, Receivable, Terms } from '@bcos-ts/service/internal'
+import { useRef, useState } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import type { FormValues } from '../form.tsx'
@@ -18,10 +18,11 @@ import {
   moneyIn,
   partyChoices,
 } from './fields.tsx'
-import { durationText, owedTerms } from './terms.tsx'
+import { durationText, owedTerms, repaymentOf, termsLine } from './terms.tsx'
 import { accountOf, useWords, type Words } from './words.ts'
 
 const OFFER_MINUTES = [1440, 60, 3 * 1440, 7 * 1440, 29 * 1440]
+const WAYS = ['whole', 'instalment', 'rest', 'inFull'] as const
 
 interface FormProps {
   readonly onDone: () => void
@@ -144,22 +145,82 @@ export function ShareForm({ onDone, receivable: { number, owner } }: ReceivableP
   )
 }
 
+function offerOf(
+  receivable: Receivable,
+  values: FormValues,
+  offered: Pick<Terms, 'amount' | 'asset' | 'isRepayment'>,
+): Draft {
+  const minutes = Number(values.text('minutes'))
+  const body = { receivable: receivable.number, ...offered, minutes, ...noted(values) }
+  const terms = { ...owedTerms(receivable), ...body, to: receivable.owner.name }
+  return { kind: 'makeOffer', path: 'offers', body, terms }
+}
+
+function ValidityField() {
+  const { b } = useWords()
+  return (
+    <Field label={b('validFor')}>
+      <select name="minutes">
+        {OFFER_MINUTES.map((minutes) => (
+          <option key={minutes} value={minutes}>
+            {durationText(b, minutes)}
+          </option>
+        ))}
+      </select>
+    </Field>
+  )
+}
+
+/** Pays an invoice with terms, in one of four ways. */
 export function RepaymentForm({ onDone, receivable }: ReceivableProps) {
-  const { b, money } = useWords()
+  const words = useWords()
+  const { b } = words
   const { value, error } = useService('balances', {}, CHOICES_MS)
-  const { number, amount, asset, invoiceNumber = '', dueDate = '', documentName: name } = receivable
+  const [way, setWay] = useState<(typeof WAYS)[number]>('whole')
+  const { asset, invoiceNumber, owner } = receivable
+  const owed = value?.items.find((one) => one.asset.name === asset)?.asset
+  const isPart = way === 'instalment' || way === 'rest'
   const draftOf = (values: FormValues): Draft => {
-    const body = { receivable: number, amount, asset, ...noted(values) }
-    const terms = { ...body, invoiceNumber, dueDate, name }
-    return { kind: 'repayReceivable', path: 'repayments', body, terms }
+    if (!isPart)
+      return repaymentOf(receivable, {
+        ...noted(values),
+        paysInFull: way === 'inFull' || undefined,
+      })
+    const money = moneyIn(words, values, owed && [owed])
+    if (way === 'rest') return offerOf(receivable, values, { ...money, isRepayment: true })
+    // The reference lets the service count this payment for the invoice.
+    const body = {
+      to: owner.name,
+      ...money,
+      ...noted(values),
+      reference: invoiceNumber,
+      keepsInvoiceOpen: true,
+    }
+    return { kind: 'pay', path: 'payments', body, terms: { ...owedTerms(receivable), ...body } }
   }
+  // Only a hidden asset has offers.
+  const ways = WAYS.filter((one) => one !== 'rest' || owed?.isHidden)
   return (
     <DraftForm {...{ draftOf, onDone, error }}>
-      <p>{b('termsLine', { number: invoiceNumber, money: money(receivable), date: dueDate })}</p>
+      <p class="long">{termsLine(words, receivable)}</p>
+      <fieldset class="boxes ways">
+        <legend>{b('repayWay')}</legend>
+        {ways.map((one) => (
+          <label key={one}>
+            <input type="radio" name="way" checked={one === way} onChange={() => setWay(one)} />
+            {b(`way_${one}`)}
+          </label>
+        ))}
+      </fieldset>
+      <input type="hidden" name="asset" value={asset} />
+      {isPart && <AmountField label={b('amount')} />}
+      {way === 'rest' && <ValidityField />}
       <AccountField balances={value?.items} />
-      <Field label={b('reference')} hint={b('referenceHint')}>
-        <input name="reference" defaultValue={invoiceNumber} maxLength={100} autoComplete="off" />
-      </Field>
+      {!isPart && (
+        <Field label={b('reference')} hint={b('referenceHint')}>
+          <input name="reference" defaultValue={invoiceNumber} maxLength={100} autoComplete="off" />
+        </Field>
+      )}
     </DraftForm>
   )
 }
@@ -173,33 +234,14 @@ export function OfferForm({
   const { b } = words
   const { value, error } = useService('balances', {}, CHOICES_MS)
   const assets = value?.items.map(({ asset }) => asset).filter(({ isHidden }) => isHidden)
-  const { number, owner } = receivable
-  const draftOf = (values: FormValues): Draft => {
-    const minutes = Number(values.text('minutes'))
-    const body = {
-      receivable: number,
-      ...moneyIn(words, values, assets),
-      minutes,
-      isRepayment,
-      ...noted(values),
-    }
-    const terms = { ...owedTerms(receivable), ...body, to: owner.name }
-    return { kind: 'makeOffer', path: 'offers', body, terms }
-  }
+  const draftOf = (values: FormValues): Draft =>
+    offerOf(receivable, values, { ...moneyIn(words, values, assets), isRepayment })
   return (
     <DraftForm {...{ draftOf, onDone, error }}>
       <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} />
       <AmountField label={b(isRepayment ? 'amount' : 'price')} />
       <AccountField balances={value?.items} />
-      <Field label={b('validFor')}>
-        <select name="minutes">
-          {OFFER_MINUTES.map((minutes) => (
-            <option key={minutes} value={minutes}>
-              {durationText(b, minutes)}
-            </option>
-          ))}
-        </select>
-      </Field>
+      <ValidityField />
     </DraftForm>
   )
 }

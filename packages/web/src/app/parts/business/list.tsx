@@ -17,6 +17,32 @@ export function usePaging(limit: number): Paging {
   return { query: { limit, cursor: cursors.at(-1) }, cursors, setCursors }
 }
 
+export function CursorPager(props: {
+  readonly label: string
+  readonly paging: Paging
+  readonly next: string | undefined
+}) {
+  const t = useText()
+  const {
+    label,
+    paging: { cursors, setCursors },
+    next,
+  } = props
+  const move = (step: -1 | 1): void => {
+    if (step < 0) setCursors(cursors.slice(0, -1))
+    else if (next !== undefined && !cursors.includes(next)) setCursors([...cursors, next])
+  }
+  return (
+    <Pager
+      label={label}
+      hasPrevious={cursors.length > 0}
+      hasNext={next !== undefined}
+      onMove={move}
+      text={t('pageNumber', { n: cursors.length + 1 })}
+    />
+  )
+}
+
 /** What an answer of the service may lack. */
 export function Gaps({ gaps = [] }: { readonly gaps: readonly string[] | undefined }) {
   const t = useText()
@@ -47,29 +73,18 @@ export function ListPanel<T>(props: {
   readonly class?: string
   readonly row: (item: T) => ComponentChildren
 }) {
-  const t = useText()
   const { title, answer, paging, empty, row } = props
   const { items = [], gaps = [], next } = answer.value ?? {}
-  const { cursors = [], setCursors } = paging ?? {}
+  const { cursors = [] } = paging ?? {}
   const isEmpty = items.length + cursors.length === 0 && next === undefined
   if (empty === undefined && isEmpty && answer.error === undefined) return null
-  const move = (step: -1 | 1): void => {
-    if (step < 0) setCursors?.(cursors.slice(0, -1))
-    else if (next !== undefined && !cursors.includes(next)) setCursors?.([...cursors, next])
-  }
   return (
     <Panel title={title} actions={props.actions}>
       <Loading error={answer.error} isQuiet={answer.value !== undefined} />
       <Gaps gaps={gaps} />
       {items.length > 0 && <ul class={props.class ?? 'items'}>{items.map(row)}</ul>}
       {answer.value !== undefined && isEmpty && <p class="empty">{empty}</p>}
-      <Pager
-        label={title}
-        hasPrevious={cursors.length > 0}
-        hasNext={next !== undefined}
-        onMove={move}
-        text={t('pageNumber', { n: cursors.length + 1 })}
-      />
+      {paging !== undefined && <CursorPager label={title} {...{ paging, next }} />}
     </Panel>
   )
 }

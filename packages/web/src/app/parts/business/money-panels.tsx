@@ -12,7 +12,7 @@ import { filled } from '../filled.ts'
 import { Ago, TransactionLink } from '../references.tsx'
 import { DocumentButton } from './document.tsx'
 import { Item, ListPanel, usePaging } from './list.tsx'
-import { assetText, type BusinessText, useWords } from './words.ts'
+import { assetText, type BusinessText, invoiceText, useWords } from './words.ts'
 
 export function BalancesPanel() {
   const [t, { b, party, money }] = [useText(), useWords()]
@@ -76,7 +76,10 @@ export function Reference({
 }
 
 export function PaymentsPanel({ size }: { readonly size: number }) {
-  const [t, { b, party, money }, paging] = [useText(), useWords(), usePaging(size)]
+  const t = useText()
+  const words = useWords()
+  const { b, party, money } = words
+  const paging = usePaging(size)
   const answer = useService('payments', paging.query)
   const row = (one: Payment) => (
     <Item
@@ -88,6 +91,7 @@ export function PaymentsPanel({ size }: { readonly size: number }) {
       details={
         <>
           {one.issuer && <span>{b('issuedBy', { issuer: party(one.issuer.name) })}</span>}
+          {one.invoice && <bdi>{invoiceText(words, one.invoice)}</bdi>}
           {(one.reference ?? one.referenceProblem) !== undefined && (
             <span class="cause">
               {b('reference')}: <Reference payment={one} />

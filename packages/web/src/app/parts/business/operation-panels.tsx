@@ -2,20 +2,21 @@
  * The operations of the member: those that wait for a second person, and the latest ones.
  * @module
  */
-import type { Operation, State } from '@bcos-ts/service/internal'
+import type { Operation, State, Terms } from '@bcos-ts/service/internal'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
-import { useSession } from '../../state/session.ts'
+import { COMMAND_USER, useSession } from '../../state/session.ts'
+import { cut } from '../chain-lists.tsx'
 import { Badge } from '../layout.tsx'
 import { Ago, TransactionLink } from '../references.tsx'
+import { BatchLink, People } from './batches.tsx'
+import { Cause } from './cause.tsx'
+import { DraftButton } from './draft-button.tsx'
 import { Item, ListPanel, usePaging } from './list.tsx'
-import { Cause } from './orders.tsx'
-import { DraftButton } from './trade-panels.tsx'
 import { operationText, useWords } from './words.ts'
 
-/** The service has this name for the user of the link. */
-const LINK_USER = '(commands)'
 const UNFINISHED_LISTED = 100
+const OPERATIONS_READ = 50
 
 const STATES = {
   awaitingApproval: ['warning', 'stateWaiting'],
@@ -27,9 +28,11 @@ const STATES = {
   declined: ['bad', 'stateDeclined'],
 } as const satisfies Record<State, unknown>
 
+const listName = ({ batch, file }: NonNullable<Terms['list']>): string => cut(batch || file)
+
 function Details({ operation }: { readonly operation: Operation }) {
-  const { b, list } = useWords()
-  const { requestedBy, approvedBy, terms, transaction, time } = operation
+  const { b } = useWords()
+  const { terms, transaction, time } = operation
   const ago = <Ago ms={Date.parse(time)} />
   return (
     <>
@@ -38,8 +41,9 @@ function Details({ operation }: { readonly operation: Operation }) {
       ) : (
         <TransactionLink hash={transaction}>{ago}</TransactionLink>
       )}
-      <span>{b('byUser', { user: requestedBy })}</span>
-      {approvedBy.length > 0 && <span>{b('approvedBy', { users: list(approvedBy) })}</span>}
+      {terms.list && <bdi>{b('fromList', { name: listName(terms.list) })}</bdi>}
+      <People {...operation} />
+      {terms.batch && <BatchLink id={terms.batch.id}>{b('readRows')}</BatchLink>}
       {(terms.account ?? 'main') !== 'main' && (
         <span>{b('inAccount', { account: terms.account ?? '' })}</span>
       )}
@@ -49,62 +53,120 @@ function Details({ operation }: { readonly operation: Operation }) {
   )
 }
 
+/** The buttons of a second person. */
+export function Decision(
+  props: Pick<Operation, 'kind' | 'terms' | 'requestedBy' | 'approvedBy'> & {
+    readonly approvalId: string
+  },
+) {
+  const { b } = useWords()
+  const user = useSession().user || COMMAND_USER
+  const { approvalId, kind, terms, requestedBy, approvedBy } = props
+  const draftOf = (isApproved: boolean): Draft => ({
+    kind,
+    terms,
+    path: `operations/${approvalId}/${isApproved ? 'approval' : 'refusal'}`,
+    decision: { isApproved, requestedBy },
+  })
+  return (
+    <>
+      {[requestedBy, ...approvedBy].includes(user) ? (
+        <Badge tone="warning">{b('waitsForOther')}</Badge>
+      ) : (
+        <DraftButton isMain draft={draftOf(true)}>
+          {b('approveIt')}
+        </DraftButton>
+      )}
+      <DraftButton draft={draftOf(false)}>{b('declineIt')}</DraftButton>
+    </>
+  )
+}
+
 export function ApprovalsPanel() {
-  const [words, paging] = [useWords(), usePaging(UNFINISHED_LISTED)]
+  const words = useWords()
   const { b } = words
-  const user = useSession().user || LINK_USER
+  const paging = usePaging(UNFINISHED_LISTED)
   const { value, ...rest } = useService('operations', { ...paging.query, unfinished: true })
   const items = value?.items.filter(({ state }) => state === 'awaitingApproval') ?? []
-  const row = (one: Operation) => {
-    const { id, approvalId = id, kind, terms, requestedBy, approvedBy } = one
-    const draftOf = (isApproved: boolean): Draft => ({
-      kind,
-      terms,
-      path: `operations/${approvalId}/${isApproved ? 'approval' : 'refusal'}`,
-      decision: { isApproved, requestedBy },
-    })
-    return (
-      <Item
-        key={id}
-        text={operationText(words, one, words.exactParty)}
-        details={<Details operation={one} />}
-      >
-        {[requestedBy, ...approvedBy].includes(user) ? (
-          <Badge tone="warning">{b('waitsForOther')}</Badge>
-        ) : (
-          <DraftButton isMain draft={draftOf(true)}>
-            {b('approveIt')}
-          </DraftButton>
-        )}
-        <DraftButton draft={draftOf(false)}>{b('declineIt')}</DraftButton>
-      </Item>
-    )
-  }
+  const row = (one: Operation) => (
+    <Item
+      key={one.id}
+      text={operationText(words, one, words.exactParty)}
+      details={<Details operation={one} />}
+    >
+      <Decision {...one} approvalId={one.approvalId ?? one.id} />
+    </Item>
+  )
   const answer = { ...rest, value: value && { ...value, items } }
   return <ListPanel title={b('approvals')} {...{ answer, paging, row }} />
 }
 
-export function OperationsPanel({ size }: { readonly size: number }) {
-  const [words, paging] = [useWords(), usePaging(size)]
+/**
+ * A page of operations in which the newest row of each batch stands for all its rows.
+ * Its cursor is the place among those entries, a space, and the cursor of the service.
+ */
+function useFoldedOperations(size: number, place = '0') {
+  const [start, cursor] = place.split(' ')
+  const { value, ...rest } = useService('operations', {
+    limit: OPERATIONS_READ,
+    cursor: cursor || undefined,
+  })
+  if (value === undefined) return { ...rest, value }
+  const batchIds = value.items.map(({ terms }) => terms.list?.batchId)
+  const entries = value.items.filter(
+    (_, at) => batchIds[at] === undefined || batchIds.indexOf(batchIds[at]) === at,
+  )
+  const end = Number(start) + size
+  const next = end < entries.length ? `${end} ${cursor ?? ''}` : value.next && `0 ${value.next}`
+  return { ...rest, value: { ...value, items: entries.slice(Number(start), end), next } }
+}
+
+function OperationItem({ operation }: { readonly operation: Operation }) {
+  const words = useWords()
   const { b } = words
-  const row = (one: Operation) => {
-    const [tone, name] = STATES[one.state]
+  const {
+    kind,
+    state,
+    problem,
+    time,
+    requestedBy,
+    terms: { list },
+  } = operation
+  if (list?.batchId !== undefined)
     return (
       <Item
-        key={one.id}
-        text={operationText(words, one)}
+        text={<BatchLink id={list.batchId}>{b('rowsOfList', { name: listName(list) })}</BatchLink>}
         details={
           <>
-            <Details operation={one} />
-            {one.problem !== undefined && <Cause text={one.problem.message} />}
+            <Ago ms={Date.parse(time)} />
+            <People requestedBy={requestedBy} approvedBy={[]} />
           </>
         }
-      >
-        <Badge tone={tone}>{b(name)}</Badge>
-      </Item>
+      />
     )
-  }
-  const answer = useService('operations', paging.query)
+  const [tone, name] = STATES[state]
+  return (
+    <Item
+      text={operationText(words, operation)}
+      details={
+        <>
+          <Details operation={operation} />
+          {problem !== undefined && <Cause text={problem.message} />}
+        </>
+      }
+    >
+      <Badge tone={tone}>
+        {b(kind === 'payList' && state === 'succeeded' ? 'stateAllowed' : name)}
+      </Badge>
+    </Item>
+  )
+}
+
+export function OperationsPanel({ size }: { readonly size: number }) {
+  const { b } = useWords()
+  const paging = usePaging(size)
+  const answer = useFoldedOperations(size, paging.query.cursor)
+  const row = (one: Operation) => <OperationItem key={one.id} operation={one} />
   return (
     <ListPanel title={b('operations')} empty={b('noOperations')} {...{ answer, paging, row }} />
   )

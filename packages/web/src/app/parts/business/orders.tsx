@@ -3,8 +3,8 @@
  * @module
  */
 import { systemClock } from '@bcos-ts/common'
-import { type ComponentChildren, createContext } from 'preact'
-import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import {
   awaitOperation,
   type Draft,
@@ -19,20 +19,16 @@ import { useText } from '../../state/language.ts'
 import { ChangesContext } from '../../state/service.ts'
 import { useSession } from '../../state/session.ts'
 import { TransactionLink } from '../references.tsx'
+import { Cause } from './cause.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
+import { ConfirmContext } from './draft-button.tsx'
+import { NamedInvoice } from './named-invoice.tsx'
 import { TermsList } from './terms.tsx'
 import { type BusinessText, operationText, useWords } from './words.ts'
 
 const PAUSE_MS = 2000
 /** After this time, the user may have paid in another way. An order that has never arrived then needs a new confirmation. */
 const FRESH_MS = 600_000
-
-const ConfirmContext = createContext<(draft: Draft) => void>(() => {})
-
-/** Shows the confirmation of a draft. */
-export function useConfirm(): (draft: Draft) => void {
-  return useContext(ConfirmContext)
-}
 
 /** The surroundings of a page that writes. It first settles the orders that were left unsettled. */
 export function Orders(props: {
@@ -146,13 +142,15 @@ function OrderDialog(props: DialogProps) {
     if (isSeen.current) kept.drop(order)
     props.onClose()
   }
-  const button = buttonOf(order, stage)
+  const named = namedInvoiceOf(order, stage)
+  const button = named === undefined ? buttonOf(order, stage) : undefined
   return (
     <Dialog title={operationText(words, order, words.exactParty)} onClose={close}>
       <TermsList {...order} />
       <div role="status" class="outcome">
-        {stage !== 'asking' && <OutcomeNotice stage={stage} />}
+        {stage !== 'asking' && <OutcomeNotice stage={stage} kind={order.kind} />}
       </div>
+      {named !== undefined && <NamedInvoice number={named} payment={order} />}
       <div class="row">
         {button !== undefined && (
           <button type="button" class="main" onClick={send}>
@@ -167,6 +165,10 @@ function OrderDialog(props: DialogProps) {
   )
 }
 
+/** The invoice that has stopped a payment of this user. */
+const namedInvoiceOf = ({ path }: Order, stage: Stage): number | undefined =>
+  path === 'payments' && typeof stage === 'object' ? stage.receivable : undefined
+
 function buttonOf({ decision }: Order, stage: Stage): BusinessText | undefined {
   if (stage === 'asking' || stage === 'notArrived') {
     if (decision === undefined) return 'confirm'
@@ -178,41 +180,24 @@ function buttonOf({ decision }: Order, stage: Stage): BusinessText | undefined {
 
 const TONES = { done: 'good', waiting: 'warning', unknown: 'warning', never: 'bad' } as const
 
-function OutcomeNotice({ stage }: { readonly stage: Exclude<Stage, 'asking'> }) {
+function OutcomeNotice({
+  stage,
+  kind,
+}: Pick<Order, 'kind'> & { readonly stage: Exclude<Stage, 'asking'> }) {
   const { b } = useWords()
   if (stage === 'sending') return <p class="notice">{b('orderSending')}</p>
   if (typeof stage === 'string') return <p class="notice warning">{b(`order_${stage}`)}</p>
   const { outcome, operation, cause, isFileLost } = stage
   if (operation?.state === 'declined') return <p class="notice">{b('orderDeclined')}</p>
+  const after = kind === 'payList' && outcome === 'done' ? 'allowed' : outcome
   return (
     <div class={`notice ${TONES[outcome]}`}>
       <strong>{b(`order_${outcome}`)}</strong>{' '}
-      {b(isFileLost === true ? 'fileLost' : `after_${outcome}`)}{' '}
+      {b(isFileLost === true ? 'fileLost' : `after_${after}`)}{' '}
       {operation?.transaction !== undefined && outcome !== 'unknown' && (
         <TransactionLink hash={operation.transaction}>{b('showTransaction')}</TransactionLink>
       )}
       {cause !== undefined && <Cause text={cause} />}
     </div>
-  )
-}
-
-/** The service words its causes in English. The frequent ones have a translation. */
-const CAUSES: readonly (readonly [RegExp, BusinessText])[] = [
-  [/^the account has only (?<value>.+)/, 'causeBalance'],
-  [/^(?<value>\S+) has no account in .+ yet/, 'causeNoAccount'],
-  [/^no open offer has this price/, 'causeNoOffer'],
-  [/^another person must approve/, 'causeOwnRequest'],
-  [/^only these users decide.*: (?<value>.+)/, 'causeNotListed'],
-  [/^(?<value>.+) has declined it$/, 'causeDeclined'],
-  [/^Failed to fetch|^NetworkError|^Load failed/, 'causeNoAnswer'],
-]
-
-export function Cause({ text }: { readonly text: string }) {
-  const { b } = useWords()
-  const [pattern, name] = CAUSES.find(([one]) => one.test(text)) ?? []
-  return (
-    <p class="cause" lang={name === undefined ? 'en' : undefined}>
-      {name === undefined ? text : b(name, { value: pattern?.exec(text)?.groups?.['value'] ?? '' })}
-    </p>
   )
 }

@@ -7,14 +7,14 @@ import { useState } from 'preact/hooks'
 import { useService } from '../../state/service.ts'
 import { Badge } from '../layout.tsx'
 import { DocumentButton } from './document.tsx'
+import { DraftButton } from './draft-button.tsx'
 import { FormButton } from './fields.tsx'
 import { OfferForm, RepaymentForm, ShareForm } from './forms.tsx'
 import { Item, ListPanel, usePaging } from './list.tsx'
-import { owedTerms } from './terms.tsx'
-import { DraftButton } from './trade-panels.tsx'
-import { accountOf, useWords } from './words.ts'
+import { owedTerms, termsLine } from './terms.tsx'
+import { accountOf, type BusinessText, useWords } from './words.ts'
 
-const VIEWS = ['allInvoices', 'awaitingUs', 'openInvoices', 'dueInvoices'] as const
+const VIEWS = ['openInvoices', 'awaitingUs', 'dueInvoices'] as const
 type View = (typeof VIEWS)[number]
 
 const TONES = {
@@ -32,25 +32,34 @@ interface Props {
 function filterOf(view: View): ReceivableFilter {
   // Swedish dates have the form 2027-03-31.
   if (view === 'dueInvoices') return { dueBy: new Intl.DateTimeFormat('sv').format() }
-  if (view === 'awaitingUs') return { awaiting: true }
-  return view === 'openInvoices' ? { open: true } : {}
+  return view === 'awaitingUs' ? { awaiting: true } : { open: true }
 }
 
-export function ReceivablesPanel({
-  mayAct,
-  size,
-}: {
+interface PanelProps {
   readonly mayAct: boolean
   readonly size: number
-}) {
-  const [{ b }, paging] = [useWords(), usePaging(size)]
-  const [view, setView] = useState<View>('allInvoices')
+}
+
+const isOpen = ({ state = 'unconfirmed' }: Receivable): boolean =>
+  state === 'unconfirmed' || state === 'confirmed'
+const isOwn = ({ debtor, owner }: Receivable): boolean => debtor.isOwn || owner.isOwn
+
+function ownSentenceOf({ owner, isConfirmed }: Receivable): BusinessText {
+  if (owner.isOwn) return isConfirmed ? 'owedToUs' : 'awaitedByUs'
+  return isConfirmed ? 'owedByUs' : 'askedOfUs'
+}
+
+/** What the member must confirm, what it owes, and what it is owed. */
+export function OwnInvoicesPanel({ mayAct, size }: PanelProps) {
+  const { b } = useWords()
+  const paging = usePaging(size)
+  const [view, setView] = useState<View>('openInvoices')
   const answer = useService('receivables', { ...paging.query, ...filterOf(view) })
   const choose = (index: number): void => {
     paging.setCursors([])
     setView(VIEWS[index] ?? view)
   }
-  const actions = mayAct && (
+  const actions = (
     <select
       aria-label={b('whichInvoices')}
       onChange={({ currentTarget }) => choose(currentTarget.selectedIndex)}
@@ -62,38 +71,57 @@ export function ReceivablesPanel({
   )
   return (
     <ListPanel
-      title={b('receivables')}
-      empty={b(view === 'allInvoices' ? 'noReceivables' : 'noSuchInvoice')}
-      row={(one) => <ReceivableItem key={one.number} receivable={one} mayAct={mayAct} />}
+      title={b('ownInvoices')}
+      empty={b(view === 'openInvoices' ? 'noOpenInvoices' : 'noSuchInvoice')}
+      row={(one) => (
+        <ReceivableItem
+          key={one.number}
+          receivable={one}
+          sentence={ownSentenceOf(one)}
+          mayAct={mayAct}
+        />
+      )}
       {...{ answer, paging, actions }}
     />
   )
 }
 
-function ReceivableItem({ receivable, mayAct }: Props & { readonly mayAct: boolean }) {
-  const { b, party, money } = useWords()
-  const {
-    number,
-    creditor,
-    debtor,
-    owner,
-    invoiceNumber,
-    dueDate = '',
-    hasTerms,
-    state = 'unconfirmed',
-  } = receivable
-  const isOpen = state === 'unconfirmed' || state === 'confirmed'
-  const names = { n: String(number), debtor: party(debtor.name), owner: party(owner.name) }
-  const terms =
-    invoiceNumber === undefined
-      ? b('termsHidden')
-      : b('termsLine', { number: invoiceNumber, money: money(receivable), date: dueDate })
+/** All receivables of the group. The member's own ones have their buttons in {@link OwnInvoicesPanel}. */
+export function ReceivablesPanel({ mayAct, size }: PanelProps) {
+  const { b } = useWords()
+  const paging = usePaging(size)
+  const answer = useService('receivables', paging.query)
+  const row = (one: Receivable) => (
+    <ReceivableItem
+      key={one.number}
+      receivable={one}
+      sentence={isOpen(one) ? 'receivableLine' : 'endedLine'}
+      mayAct={mayAct && isOpen(one) && !isOwn(one)}
+    />
+  )
+  return (
+    <ListPanel title={b('receivables')} empty={b('noReceivables')} {...{ answer, paging, row }} />
+  )
+}
+
+function ReceivableItem({
+  receivable,
+  sentence,
+  mayAct,
+}: Props & { readonly sentence: BusinessText; readonly mayAct: boolean }) {
+  const words = useWords()
+  const { b, party } = words
+  const { number, creditor, debtor, owner, hasTerms, state = 'unconfirmed' } = receivable
   return (
     <Item
-      text={b(isOpen ? 'receivableLine' : 'endedLine', names)}
+      text={b(sentence, {
+        n: String(number),
+        debtor: party(debtor.name),
+        owner: party(owner.name),
+      })}
       details={
         <>
-          {hasTerms && <bdi>{terms}</bdi>}
+          {hasTerms && <bdi class="terms">{termsLine(words, receivable)}</bdi>}
           <DocumentButton id={receivable.document} name={receivable.documentName} />
           {creditor.name !== owner.name && (
             <span>{b('invoicedBy', { from: party(creditor.name) })}</span>
@@ -102,7 +130,7 @@ function ReceivableItem({ receivable, mayAct }: Props & { readonly mayAct: boole
       }
     >
       <Badge tone={TONES[state]}>{b(state)}</Badge>
-      {mayAct && isOpen && <Actions receivable={receivable} />}
+      {mayAct && <Actions receivable={receivable} />}
     </Item>
   )
 }

@@ -9,8 +9,8 @@ import { Loading, Panel } from '../layout.tsx'
 import { AmountField, amountIn, Boxes, CHOICES_MS, DraftForm } from './fields.tsx'
 import { accountOf, assetText, ruleText, useWords, type Words } from './words.ts'
 
-const asChoices = (names: readonly string[]) =>
-  [...new Set(names)].map((one) => [one, one] as const)
+const asChoices = (names: readonly string[], textOf = (name: string) => name) =>
+  [...new Set(names)].map((one) => [one, textOf(one)] as const)
 
 async function namesAt(path: string): Promise<readonly string[]> {
   return (await callServer<readonly { readonly name: string }[]>(path)).map(({ name }) => name)
@@ -68,7 +68,7 @@ export function RulePanel({ assets }: { readonly assets: readonly Asset[] | unde
         <Boxes
           legend={b('rulePeople')}
           name="person"
-          choices={asChoices([...(users.value ?? []), ...rule.people])}
+          choices={asChoices([...(users.value ?? []), ...rule.people], words.user)}
           chosen={rule.people}
         />
         {assets.map(({ name }) => {

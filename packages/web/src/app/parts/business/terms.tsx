@@ -3,7 +3,7 @@ import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import { cut } from '../chain-lists.tsx'
 import { AuditorNotice, Facts } from '../layout.tsx'
-import { assetText, type BusinessText, useWords, type Words } from './words.ts'
+import { assetText, dueText, type BusinessText, useWords, type Words } from './words.ts'
 
 const ASSETS_MS = 30_000
 
@@ -13,6 +13,38 @@ type Fact = readonly [name: BusinessText, value: string | undefined]
 export function owedTerms(receivable: Receivable): Terms {
   const { debtor, documentName: name, invoiceNumber, dueDate, amount, asset } = receivable
   return { debtor: debtor.name, name, invoiceNumber, dueDate, owedAmount: amount, owedAsset: asset }
+}
+
+/** The number, amount and due date of an invoice that has terms. */
+export function termsLine({ b, money }: Words, receivable: Receivable): string {
+  const { invoiceNumber: number, dueDate: date = '' } = receivable
+  return number === undefined
+    ? b('termsHidden')
+    : b('termsLine', { number, money: money(receivable), date })
+}
+
+/** The repayment of an invoice with terms. */
+export function repaymentOf(
+  { number, amount, asset, invoiceNumber, dueDate, documentName: name }: Receivable,
+  others: Pick<Terms, 'account' | 'reference' | 'paysInFull'>,
+): Draft {
+  const body = { receivable: number, amount, asset, ...others }
+  const terms = { ...body, invoiceNumber, dueDate, name }
+  return { kind: 'repayReceivable', path: 'repayments', body, terms }
+}
+
+function batchFacts(words: Words, { batch }: Terms): readonly Fact[] {
+  if (batch === undefined) return []
+  const { b, exactParty, list } = words
+  const assets = batch.totals.flatMap(({ asset, issuer }) =>
+    issuer === undefined
+      ? []
+      : b('assetOf', { asset: assetText(asset), issuer: exactParty(issuer) }),
+  )
+  return [
+    ['youPay', dueText(words, batch.totals)],
+    ['asset', list(assets)],
+  ]
 }
 
 function invoiceFacts({ money }: Words, terms: Terms): readonly Fact[] {
@@ -79,6 +111,7 @@ export function durationText(b: Words['b'], minutes = 60): string {
 
 const NOTES: Partial<Record<Draft['kind'], BusinessText>> = {
   pay: 'notePay',
+  payList: 'noteList',
   issue: 'noteIssue',
   createAsset: 'noteAsset',
   makeOffer: 'noteOffer',
@@ -89,8 +122,12 @@ const NOTES: Partial<Record<Draft['kind'], BusinessText>> = {
   cancelReceivable: 'noteCancellation',
 }
 
-const noteOf = ({ kind, terms }: Draft) =>
-  terms.isRepayment ? 'noteOfferedRepayment' : NOTES[kind]
+function noteOf({ kind, terms }: Draft): BusinessText | undefined {
+  if (terms.keepsInvoiceOpen) return 'noteInstalment'
+  if (!terms.isRepayment) return NOTES[kind]
+  if (terms.owedAmount === undefined) return 'noteOfferedRepayment'
+  return kind === 'acceptOffer' ? 'noteAcceptedRest' : 'noteOfferedRest'
+}
 
 /** All that a person must know to confirm or approve an operation. */
 export function TermsList(draft: Draft) {
@@ -101,13 +138,14 @@ export function TermsList(draft: Draft) {
   const issuer = exactParty(draft.terms.issuer ?? known?.issuer?.name) || undefined
   const facts: readonly Fact[] = [
     ...exchangeOf(words, draft),
+    ...batchFacts(words, draft.terms),
     ...invoiceFacts(words, draft.terms),
     ['asset', issuer && b('assetOf', { asset: assetText(asset ?? ''), issuer })],
     ['readers', draft.upload && list(draft.upload.to.split(',').map(exactParty))],
     ['ownAccount', account === 'main' ? undefined : account],
     ['reference', reference],
     ['callArguments', values && JSON.stringify(values)],
-    ['requestedBy', draft.decision?.requestedBy],
+    ['requestedBy', draft.decision && words.user(draft.decision.requestedBy)],
   ]
   const note = noteOf(draft)
   const { notice = known?.notice } = draft.terms
@@ -124,6 +162,9 @@ export function TermsList(draft: Draft) {
         ])}
       />
       <AuditorNotice text={notice} />
+      {draft.terms.batch?.totals.map((total) => (
+        <AuditorNotice key={total.asset} text={total.notice} />
+      ))}
       {note !== undefined && <p class="note">{b(note)}</p>}
     </>
   )

@@ -3,42 +3,26 @@
  * @module
  */
 import type { Offer } from '@bcos-ts/service/internal'
-import type { ComponentChildren } from 'preact'
 import type { Draft } from '../../net/orders.ts'
 import { useFormats } from '../../state/language.ts'
 import { useService } from '../../state/service.ts'
 import { cut } from '../chain-lists.tsx'
 import { filled } from '../filled.ts'
 import { Badge } from '../layout.tsx'
+import { DraftButton } from './draft-button.tsx'
 import { Item, ListPanel } from './list.tsx'
-import { useConfirm } from './orders.tsx'
-import { owedTerms } from './terms.tsx'
+import { owedTerms, termsLine } from './terms.tsx'
 import { accountOf, useWords } from './words.ts'
 
-export function DraftButton(props: {
-  readonly draft: Draft
-  readonly isMain?: boolean
-  readonly children: ComponentChildren
-}) {
-  const confirm = useConfirm()
-  return (
-    <button
-      type="button"
-      class={props.isMain === true ? 'main' : undefined}
-      onClick={() => confirm(props.draft)}
-    >
-      {props.children}
-    </button>
-  )
-}
-
-function sentenceOf({ isRepayment, to }: Offer) {
-  if (isRepayment) return 'repaymentOffer'
+function sentenceOf({ isRepayment, to, receivable }: Offer) {
+  if (isRepayment) return receivable?.hasTerms ? 'restOffer' : 'repaymentOffer'
   return to.isOwn ? 'offerToUs' : 'offerOfUs'
 }
 
 export function OffersPanel() {
-  const [{ b, party, money }, { time }] = [useWords(), useFormats()]
+  const words = useWords()
+  const { b, party, money } = words
+  const { time } = useFormats()
   const row = (one: Offer) => (
     <Item
       key={one.id}
@@ -57,9 +41,14 @@ export function OffersPanel() {
           ),
       })}
       details={
-        one.state === 'open'
-          ? b('validUntil', { time: time(Date.parse(one.expiresAt)) })
-          : b('offerOver')
+        <>
+          {one.receivable?.hasTerms && <bdi>{termsLine(words, one.receivable)}</bdi>}
+          <span>
+            {one.state === 'open'
+              ? b('validUntil', { time: time(Date.parse(one.expiresAt)) })
+              : b('offerOver')}
+          </span>
+        </>
       }
     >
       <OfferActions offer={one} />
@@ -70,7 +59,7 @@ export function OffersPanel() {
 
 function OfferActions({ offer }: { readonly offer: Offer }) {
   const { b } = useWords()
-  const { id, state, from, to, amount, asset, receivable, isRepayment } = offer
+  const { id, state, from, to, amount, asset, receivable, isRepayment = false } = offer
   const ending = { offer: id, account: accountOf(from.isOwn && state !== 'open' ? from : to) }
   const release: Draft = {
     kind: 'releaseOffer',
@@ -86,9 +75,10 @@ function OfferActions({ offer }: { readonly offer: Offer }) {
     amount,
     asset,
     buyer: from.name,
+    isRepayment,
     account: accountOf(to),
   }
-  const terms = { ...(receivable && owedTerms(receivable)), ...body, isRepayment }
+  const terms = { ...(receivable && owedTerms(receivable)), ...body }
   return (
     <>
       {receivable?.owner.address === to.address && amount !== undefined && (

@@ -2,12 +2,20 @@
  * Parties, money and operations in the language of the page.
  * @module
  */
-import type { ApprovalRule, Operation, Party, Terms } from '@bcos-ts/service/internal'
+import type {
+  ApprovalRule,
+  ListTotal,
+  Operation,
+  PaidInvoice,
+  Party,
+  Terms,
+} from '@bcos-ts/service/internal'
 import { useContext } from 'preact/hooks'
 import { groupedAmount } from '../../state/amounts.ts'
 import { useChain } from '../../state/chain.ts'
 import { type Translate, translatorOf, WordingContext } from '../../state/language.ts'
 import { displayNameOf } from '../../state/names.ts'
+import { COMMAND_USER } from '../../state/session.ts'
 import { zh } from '../../texts/business-zh.ts'
 import { en } from '../../texts/business.ts'
 import { cut } from '../chain-lists.tsx'
@@ -26,6 +34,8 @@ export interface Words {
   readonly exactParty: (name: string | undefined) => string
   readonly money: (money: Pick<Terms, 'amount' | 'asset'>) => string
   readonly list: (items: readonly string[]) => string
+  /** Who has requested or decided something. */
+  readonly user: (name: string) => string
 }
 
 export function useWords(): Words {
@@ -50,6 +60,7 @@ export function useWords(): Words {
         ? b('hiddenMoney', { asset: assetText(asset) })
         : `${groupedAmount(amount)}\u00A0${assetText(asset)}`,
     list: (items) => items.join(language === 'zh' ? '、' : ', '),
+    user: (name) => (name === COMMAND_USER ? b('commandUser') : name),
   }
 }
 
@@ -59,6 +70,46 @@ export const assetText = (name: string): string => (isAddress(name) ? shortText(
 /** The account of the service that a party stands for; `undefined` for the main one. */
 export const accountOf = ({ name }: Party): string | undefined => name.split('/')[1]
 
+/** The rows that a batch orders, with their sum in each asset. */
+export function dueText({ b, money, list }: Words, totals: readonly ListTotal[]): string {
+  const due = totals.filter(({ dueRows }) => dueRows > 0)
+  return (
+    list(
+      due.map(({ dueRows: n, dueAmount: amount, asset }) =>
+        b(n === 1 ? 'rowWithTotal' : 'rowsWithTotal', { n, money: money({ amount, asset }) }),
+      ),
+    ) || b('nothing')
+  )
+}
+
+export function invoiceText({ b, party }: Words, invoice: PaidInvoice): string {
+  const { invoiceNumber: number, receivable, creditor } = invoice
+  const names = { n: String(receivable), creditor: party(creditor.name) }
+  return number === undefined ? b('receivableOf', names) : b('invoiceOf', { ...names, number })
+}
+
+/** The sentence of an operation, if its terms need another one than its kind has. */
+function variantOf({
+  kind,
+  terms,
+}: Pick<Operation, 'kind' | 'terms'>): BusinessText | false | undefined {
+  const isRest = terms.owedAmount !== undefined
+  const variants: Partial<Record<typeof kind, BusinessText | false>> = terms.isRepayment
+    ? {
+        makeOffer: isRest ? 'do_offerRest' : 'do_offerRepayment',
+        acceptOffer: isRest ? 'do_acceptRest' : 'do_acceptRepayment',
+      }
+    : {
+        createAsset: terms.isPublic === true && 'do_createPublicAsset',
+        issue: terms.to !== undefined && 'do_issueTo',
+        acceptOffer: terms.buyer !== undefined && 'do_sellTo',
+        openAccount: terms.asset !== undefined && 'do_openInAsset',
+        pay: terms.keepsInvoiceOpen === true && 'do_payInstalment',
+        repayReceivable: terms.paysInFull === true && 'do_repayInFull',
+      }
+  return variants[kind]
+}
+
 /** What an operation does, as an order. `party` says how exactly it names others. */
 export function operationText(
   words: Words,
@@ -67,15 +118,18 @@ export function operationText(
 ): string {
   const { b, money, list } = words
   if (kind === 'setApprovalRule') return ruleText(words, terms.rule, terms.renewed)
-  const { to, buyer, debtor, name, receivable, decimals, account, contract } = terms
-  const variants: Partial<Record<typeof kind, BusinessText | false>> = {
-    createAsset: terms.isPublic === true && 'do_createPublicAsset',
-    issue: to !== undefined && 'do_issueTo',
-    makeOffer: terms.isRepayment === true && 'do_offerRepayment',
-    acceptOffer: terms.isRepayment ? 'do_acceptRepayment' : buyer !== undefined && 'do_sellTo',
-    openAccount: terms.asset !== undefined && 'do_openInAsset',
-  }
-  return b(variants[kind] || `do_${kind}`, {
+  const {
+    to,
+    buyer,
+    debtor,
+    batch,
+    name = batch?.name,
+    receivable,
+    decimals,
+    account,
+    contract,
+  } = terms
+  return b(variantOf({ kind, terms }) || `do_${kind}`, {
     money: money(terms),
     to: list((to ?? buyer ?? '').split(',').map(party)),
     debtor: party(debtor),
@@ -87,11 +141,12 @@ export function operationText(
     contract: cut(String(contract)),
     method: cut(String(terms.function)),
     vote: String(terms.vote),
+    totals: dueText(words, batch?.totals ?? []),
   })
 }
 
 export function ruleText(
-  { b, money, list }: Words,
+  { b, money, list, user }: Words,
   rule: ApprovalRule | undefined,
   renewed: readonly string[] = [],
 ): string {
@@ -106,9 +161,9 @@ export function ruleText(
         }),
   )
   return [
-    b('ruleTwoOf', { people: list(people) }),
+    b('ruleTwoOf', { people: list(people.map(user)) }),
     limits.length > 0 ? b('ruleLimits', { limits: list(allowed) }) : '',
     exemptAccounts.length > 0 ? b('ruleExempt', { accounts: list(exemptAccounts) }) : '',
-    renewed.length > 0 ? b('ruleRenewed', { people: list(renewed) }) : '',
+    renewed.length > 0 ? b('ruleRenewed', { people: list(renewed.map(user)) }) : '',
   ].join('')
 }

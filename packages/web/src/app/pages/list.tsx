@@ -1,0 +1,141 @@
+import { messageOf } from '@bcos-ts/common'
+import type { ListRequest } from '@bcos-ts/service/internal'
+import type { ComponentChildren } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { checkList } from '../net/lists.ts'
+import { useWords } from '../parts/business/words.ts'
+import { PageTitle, Panel } from '../parts/layout.tsx'
+import { type Checked, CheckView, withoutPlace } from '../parts/lists/check.tsx'
+import { ListFields, requestIn } from '../parts/lists/fields.tsx'
+import type { StopChoice } from '../parts/lists/stop.tsx'
+import { ListCause, type ListText, useListText } from '../parts/lists/words.tsx'
+import { useChain } from '../state/chain.ts'
+
+const FILE_BYTES_MAX = 4 * 1024 * 1024
+
+/** At most one member is set. */
+interface Reading {
+  readonly notice?: ListText
+  /** Why the service cannot read the file at all. */
+  readonly cause?: string
+  readonly checked?: Checked
+}
+
+async function read(groupId: number, file: File, request: ListRequest): Promise<Reading> {
+  if (file.size > FILE_BYTES_MAX) return { notice: 'fileTooLarge' }
+  // A browser refuses to read a file that was saved again after it was chosen.
+  const content = await file.arrayBuffer().catch(() => undefined)
+  if (content === undefined) return { notice: 'fileChanged' }
+  const upload = { request, content }
+  try {
+    return { checked: { upload, check: await checkList(groupId, upload) } }
+  } catch (error) {
+    return { cause: withoutPlace(messageOf(error), file.name) }
+  }
+}
+
+/** A clerk checks a file of payments, and pays it. */
+export function ListPage() {
+  const l = useListText()
+  const { b } = useWords()
+  const [file, setFile] = useState<File>()
+  const input = useRef<HTMLInputElement>(null)
+  const choose = ({ currentTarget }: { readonly currentTarget: HTMLInputElement }): void => {
+    setFile(currentTarget.files?.[0] ?? file)
+    // The browser then reports a corrected file of the same name too.
+    currentTarget.value = ''
+  }
+  const chooser = (
+    <div class="list">
+      <button
+        type="button"
+        class={file === undefined ? 'main' : undefined}
+        onClick={() => input.current?.click()}
+      >
+        {l(file === undefined ? 'chooseFile' : 'chooseAgain')}
+      </button>
+      {file !== undefined && (
+        <strong class="long">
+          <bdi>{file.name}</bdi>
+        </strong>
+      )}
+    </div>
+  )
+  return (
+    <>
+      <PageTitle title={b('payList')} />
+      <input ref={input} type="file" hidden accept=".csv,.tsv,.txt,.xlsx" onChange={choose} />
+      {file === undefined ? (
+        <Panel>
+          <p>{l('introduction')}</p>
+          <pre>{l('example')}</pre>
+          <p class="note">{l('aboutFiles')}</p>
+          {chooser}
+        </Panel>
+      ) : (
+        // The fields of one file, such as its lines to skip, must not apply to another one.
+        <ChosenFile key={file.name} {...{ file, chooser }} />
+      )}
+    </>
+  )
+}
+
+function ChosenFile({
+  file,
+  chooser,
+}: {
+  readonly file: File
+  readonly chooser: ComponentChildren
+}) {
+  const l = useListText()
+  const { groupId } = useChain()
+  const form = useRef<HTMLFormElement>(null)
+  const [{ notice, cause, checked }, setReading] = useState<Reading>({})
+  const turn = useRef(0)
+  /** Drops the shown check and the one on its way, so that nobody pays what the fields no longer say. */
+  const reset = (reason: ListText): number => {
+    setReading({ notice: reason })
+    return ++turn.current
+  }
+  const check = async (choice?: StopChoice): Promise<void> => {
+    const own = reset('checking')
+    const reading = await read(groupId, file, { ...requestIn(form.current, file.name), ...choice })
+    if (own === turn.current) setReading(reading)
+  }
+  useEffect(() => void check(), [file])
+  const causes = checked?.check.refusals.map(({ message }) => message) ?? [cause ?? '']
+  const isBad = notice === 'fileTooLarge' || notice === 'fileChanged'
+  return (
+    <>
+      <Panel>
+        {chooser}
+        <form
+          ref={form}
+          class="stack"
+          onInput={() => reset('fieldsChanged')}
+          onSubmit={(event) => {
+            event.preventDefault()
+            void check()
+          }}
+        >
+          <ListFields causes={causes} />
+          <button type="submit" class={notice === 'fieldsChanged' ? 'main' : undefined}>
+            {l('checkAgain')}
+          </button>
+        </form>
+        <div role="status" class="outcome">
+          {notice !== undefined && <p class={isBad ? 'notice bad' : 'notice'}>{l(notice)}</p>}
+          {cause !== undefined && (
+            <div class="notice bad">
+              <strong>{l('notRead')}</strong>
+              <ListCause text={cause} />
+            </div>
+          )}
+        </div>
+      </Panel>
+      {checked !== undefined && (
+        <CheckView {...checked} onChoose={(choice) => void check(choice)} />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,159 @@
+/**
+ * What paying a file would do, and the button that does it.
+ * @module
+ */
+import type { ListCheck } from '@bcos-ts/service/internal'
+import { useState } from 'preact/hooks'
+import { payList, type Upload } from '../../net/lists.ts'
+import { useChain } from '../../state/chain.ts'
+import { linkTo } from '../../state/route.ts'
+import { TermsList } from '../business/terms.tsx'
+import { operationText, useWords } from '../business/words.ts'
+import { AuditorNotice, Panel } from '../layout.tsx'
+import { Table } from '../table.tsx'
+import { BatchButton } from './batch-button.tsx'
+import { Paged, RowsTable, Totals } from './rows.tsx'
+import { type StopChoice, StopPanel } from './stop.tsx'
+import { ListCause, useListText } from './words.tsx'
+
+export interface Checked {
+  readonly upload: Upload
+  readonly check: ListCheck
+}
+
+/** The service names the place of a refusal before its cause. */
+export const withoutPlace = (message: string, place: string): string =>
+  message.startsWith(`${place}: `) ? message.slice(place.length + 2) : message
+
+function RefusalsPanel({ upload, check: { refusals } }: Checked) {
+  const l = useListText()
+  const show = (shown: ListCheck['refusals']) => (
+    <Table
+      label={l('refusals')}
+      columns={[{ title: l('line'), kind: 'number' }, { title: l('reason') }]}
+      rows={shown.map(({ line, message }, key) => ({
+        key,
+        cells: [
+          line ?? false,
+          <ListCause
+            key="cause"
+            text={withoutPlace(message, line === undefined ? upload.request.name : `line ${line}`)}
+          />,
+        ],
+      }))}
+    />
+  )
+  return (
+    <Panel title={l('refusals')}>
+      <p class="notice bad">{l('refusalsAdvice')}</p>
+      <Paged label={l('refusals')} items={refusals} show={show} />
+    </Panel>
+  )
+}
+
+/** What paying does besides paying the totals. */
+function Effects({ check: { needsApproval, replacedRows } }: Pick<Checked, 'check'>) {
+  const l = useListText()
+  return (
+    <>
+      {replacedRows > 0 && <p class="notice warning">{l('replacesRows', { n: replacedRows })}</p>}
+      <p>{l(needsApproval ? 'needsApproval' : 'needsNoApproval')}</p>
+    </>
+  )
+}
+
+function PayButton({ upload, check, digest }: Checked & { readonly digest: string }) {
+  const l = useListText()
+  const words = useWords()
+  const { groupId } = useChain()
+  const [isAccepted, setAccepted] = useState(false)
+  const { name, batch = name, account } = upload.request
+  const { totals, needsApproval } = check
+  const draft = {
+    kind: 'payList',
+    path: '',
+    terms: { account, batch: { id: '', name: batch, totals } },
+  } as const
+  const notices = [...new Set(totals.flatMap(({ notice }) => notice ?? []))]
+  return (
+    <>
+      <Effects check={check} />
+      {notices.map((notice) => (
+        <AuditorNotice key={notice} text={notice} />
+      ))}
+      {notices.length > 0 && (
+        <label>
+          <input type="checkbox" checked={isAccepted} onChange={() => setAccepted(!isAccepted)} />{' '}
+          {l('acceptAuditor')}
+        </label>
+      )}
+      <BatchButton
+        text={l(needsApproval ? 'askForApproval' : 'payRows')}
+        title={operationText(words, draft)}
+        class="main"
+        isDisabled={notices.length > 0 && !isAccepted}
+        advice="unknownPayment"
+        write={(key) => payList(groupId, upload, digest, key)}
+        onDone={({ id }) => location.assign(linkTo(groupId, 'batch', id))}
+      >
+        <TermsList {...draft} />
+        <Effects check={check} />
+      </BatchButton>
+    </>
+  )
+}
+
+function TotalsPanel({ upload, check }: Checked) {
+  const l = useListText()
+  const { money } = useWords()
+  const { totals, digest, replacedRows } = check
+  const isIdle = replacedRows === 0 && totals.every(({ dueRows }) => dueRows === 0)
+  return (
+    <Panel title={l('toPay')}>
+      <Totals totals={totals} />
+      {totals.map(
+        ({ asset, balance: amount, funding = 'enough' }) =>
+          funding !== 'enough' && (
+            <p key={asset} class={`notice ${funding === 'short' ? 'bad' : 'warning'}`}>
+              {l(`funding_${funding}`, { money: money({ amount, asset }) })}
+            </p>
+          ),
+      )}
+      {isIdle && <p class="notice good">{l('nothingDue')}</p>}
+      {!isIdle && digest !== undefined && <PayButton {...{ upload, check, digest }} />}
+    </Panel>
+  )
+}
+
+export function CheckView({
+  upload,
+  check,
+  onChoose,
+}: Checked & { readonly onChoose: (choice: StopChoice) => void }) {
+  const l = useListText()
+  const { refusals, stop, rows, notes } = check
+  const isRefused = refusals.length > 0
+  return (
+    <>
+      {isRefused && <RefusalsPanel {...{ upload, check }} />}
+      {stop !== undefined && <StopPanel {...{ stop, rows, onChoose }} />}
+      {!isRefused && stop === undefined && <TotalsPanel {...{ upload, check }} />}
+      {rows.length > 0 && (
+        <Panel title={l('rowsAsRead')}>
+          {notes.length > 0 && (
+            <div class="note long">
+              {notes.map((note) => (
+                <ListCause key={note} text={note} />
+              ))}
+            </div>
+          )}
+          <Paged
+            label={l('rowsAsRead')}
+            items={rows}
+            show={(shown) => <RowsTable label={l('rows')} rows={shown} />}
+          />
+        </Panel>
+      )}
+    </>
+  )
+}

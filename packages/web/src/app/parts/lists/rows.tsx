@@ -1,0 +1,148 @@
+/**
+ * The rows and the totals of a list.
+ * @module
+ */
+import type { ListRow, ListTotal, RowStatus } from '@bcos-ts/service/internal'
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import { useFormats, useText } from '../../state/language.ts'
+import { useWords } from '../business/words.ts'
+import { Badge } from '../layout.tsx'
+import { TransactionLink } from '../references.tsx'
+import { Pager, Table } from '../table.tsx'
+import { ListCause, useListText } from './words.tsx'
+
+export const PAGE_ROWS = 100
+
+export const ROW_TONES = {
+  paid: 'good',
+  paidBefore: 'good',
+  unknown: 'plain',
+  notStarted: 'plain',
+  awaitingApproval: 'warning',
+  noEffect: 'bad',
+  cancelled: 'warning',
+} as const satisfies Record<RowStatus, unknown>
+
+/** Shows many items a page at a time. */
+export function Paged<T>(props: {
+  readonly label: string
+  readonly items: readonly T[]
+  readonly show: (items: readonly T[]) => ComponentChildren
+}) {
+  const t = useText()
+  const { label, items, show } = props
+  const [first, setFirst] = useState(0)
+  const last = Math.floor((items.length - 1) / PAGE_ROWS) * PAGE_ROWS
+  const to = Math.min(first + PAGE_ROWS, items.length)
+  return (
+    <>
+      {show(items.slice(first, to))}
+      <Pager
+        label={label}
+        hasPrevious={first > 0}
+        hasNext={first < last}
+        onMove={(step) => setFirst(first + step * PAGE_ROWS)}
+        onEnd={(end) => setFirst(end === 'first' ? 0 : last)}
+        text={t('range', { from: first + 1, to, all: items.length })}
+      />
+    </>
+  )
+}
+
+function Result({ row }: { readonly row: ListRow }) {
+  const l = useListText()
+  const { b } = useWords()
+  const formats = useFormats()
+  const { status, time, transaction, problem, isReferencePrivate } = row
+  return (
+    <>
+      <span class="list">
+        <Badge tone={ROW_TONES[status]}>{l(`row_${status}`)}</Badge>
+        {transaction !== undefined && (
+          <TransactionLink hash={transaction}>
+            {time === undefined ? undefined : formats.time(Date.parse(time))}
+          </TransactionLink>
+        )}
+      </span>
+      {problem !== undefined && <ListCause text={problem.message} />}
+      {isReferencePrivate === true && <p class="note">{b('referenceNotSent')}</p>}
+    </>
+  )
+}
+
+export function RowsTable({
+  label,
+  rows,
+}: {
+  readonly label: string
+  readonly rows: readonly ListRow[]
+}) {
+  const l = useListText()
+  const { b, exactParty, money } = useWords()
+  const hasSerials = rows.some(({ serial }) => serial !== undefined)
+  const cellsOf = (row: ListRow) => [
+    row.line,
+    hasSerials && <bdi class="long">{row.serial?.toUpperCase()}</bdi>,
+    <bdi key="to" class="long">
+      {exactParty(row.owner ?? row.to)}
+    </bdi>,
+    money(row),
+    <>
+      {row.reference !== undefined && <bdi class="long">{row.reference}</bdi>}
+      {row.receivable !== undefined && (
+        <p class="note long">
+          {l('repays', {
+            number: row.invoiceNumber ?? '',
+            n: String(row.receivable),
+            creditor: exactParty(row.to),
+          })}
+        </p>
+      )}
+    </>,
+    <Result key="result" row={row} />,
+  ]
+  return (
+    <Table
+      label={label}
+      columns={[
+        { title: l('line'), kind: 'number' },
+        { title: l('serial') },
+        { title: b('receiver') },
+        { title: b('amount'), kind: 'number' },
+        { title: b('reference') },
+        { title: l('state') },
+      ]}
+      rows={rows.map((row) => ({ key: row.line, cells: cellsOf(row) }))}
+    />
+  )
+}
+
+/** What a batch orders in each asset. */
+export function Totals({ totals }: { readonly totals: readonly ListTotal[] }) {
+  const l = useListText()
+  const { b, exactParty, money } = useWords()
+  return (
+    <ul class="balances">
+      {totals.map(
+        ({ asset, assetId = asset, issuer, rows, amount, dueRows, dueAmount, balance }) => (
+          <li key={assetId}>
+            <strong>{money({ amount: dueAmount, asset })}</strong>
+            <div class="details">
+              <span>{dueRows === 1 ? l('oneRow') : l('rowCount', { n: dueRows })}</span>
+              {issuer !== undefined && <span>{b('issuedBy', { issuer: exactParty(issuer) })}</span>}
+              {balance !== undefined && (
+                <span>{l('balance', { money: money({ amount: balance, asset }) })}</span>
+              )}
+            </div>
+            {dueRows < rows && (
+              <p class="details">
+                {l('wholeFile', { n: rows - dueRows, money: money({ amount, asset }) })}
+              </p>
+            )}
+          </li>
+        ),
+      )}
+    </ul>
+  )
+}

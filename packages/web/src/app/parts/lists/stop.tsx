@@ -1,0 +1,111 @@
+/**
+ * Why a file could repeat or lose a payment, and the choices of the user. None of them is recommended.
+ * @module
+ */
+import type { ListDoubt, ListRow, ListStop } from '@bcos-ts/service/internal'
+import { useFormats } from '../../state/language.ts'
+import { useWords } from '../business/words.ts'
+import { Panel } from '../layout.tsx'
+import { Table } from '../table.tsx'
+import { useListText } from './words.tsx'
+
+/** One of the two parameters with which a stopped file is checked again. */
+export type StopChoice = Pick<ListStop, 'continue' | 'batch'>
+
+function Payment({
+  to,
+  amount,
+  asset,
+  reference,
+}: Pick<ListRow, 'to' | 'amount' | 'asset' | 'reference'>) {
+  const l = useListText()
+  const { exactParty, money } = useWords()
+  return (
+    <p class="long">
+      {l('moneyTo', { money: money({ amount, asset }), to: exactParty(to) })}
+      {reference !== undefined && (
+        <>
+          {' '}
+          · <bdi>{reference}</bdi>
+        </>
+      )}
+    </p>
+  )
+}
+
+function Doubts({
+  doubts,
+  rows,
+}: {
+  readonly doubts: readonly ListDoubt[]
+  readonly rows: readonly ListRow[]
+}) {
+  const l = useListText()
+  const { b } = useWords()
+  const formats = useFormats()
+  const cellsOf = ({ kind, line, payment }: ListDoubt) => {
+    const row = rows.find((one) => one.line === line)
+    return [
+      line ?? '–',
+      row === undefined ? '–' : <Payment {...row} />,
+      <>
+        <Payment {...payment} />
+        <p class="details">
+          <span>{formats.time(Date.parse(payment.time))}</span>
+          <bdi>
+            {payment.list === undefined
+              ? l('singlePayment')
+              : b('fromList', { name: payment.list })}
+          </bdi>
+        </p>
+      </>,
+      l(`doubt_${kind}`),
+    ]
+  }
+  return (
+    <Table
+      label={l('doubts')}
+      columns={[
+        { title: l('line'), kind: 'number' },
+        { title: l('inThisFile') },
+        { title: l('earlierPayment') },
+        { title: l('likeness') },
+      ]}
+      rows={doubts.map((doubt, key) => ({ key, cells: cellsOf(doubt) }))}
+    />
+  )
+}
+
+export function StopPanel(props: {
+  readonly stop: ListStop
+  readonly rows: readonly ListRow[]
+  readonly onChoose: (choice: StopChoice) => void
+}) {
+  const l = useListText()
+  const { stop, rows, onChoose } = props
+  const { reason, doubts, doubtCount } = stop
+  const choice = (parameter: keyof StopChoice) => {
+    const value = stop[parameter]
+    if (value === undefined) return null
+    const meaning = reason === 'paidElsewhere' ? 'newDebts' : parameter
+    return (
+      <div>
+        <button type="button" onClick={() => onChoose({ [parameter]: value })}>
+          {l(`choose_${meaning}`)}
+        </button>
+        <p class="note">{l(`meaning_${meaning}`, { name: value })}</p>
+      </div>
+    )
+  }
+  return (
+    <Panel title={l(`stop_${reason}`)}>
+      <p class="notice warning">{l(`advice_${reason}`)}</p>
+      <Doubts {...{ doubts, rows }} />
+      {doubtCount > doubts.length && <p>{l('moreDoubts', { n: doubtCount - doubts.length })}</p>}
+      <div class="choices">
+        {choice('continue')}
+        {choice('batch')}
+      </div>
+    </Panel>
+  )
+}
