@@ -1,6 +1,6 @@
 // @module-tag essential
 /**
- * Clerks finance an invoice in a real browser, in an alliance of real processes. Nobody types an address.
+ * Clerks finance an invoice and close a month in a real browser, in an alliance of real processes. Nobody types an address.
  * `BCOS_TS_SCREENSHOTS=FOLDER` also writes a picture of each page, in both sizes and languages.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
@@ -11,19 +11,25 @@ import { createInterface } from 'node:readline'
 import { setWebPassword, type WebRole } from '@bcos-ts/web'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
+import { errorsOf, openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { invitationsIn, TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
+import {
+  cancelWorkbook,
+  confirmInvoices,
+  Month,
+  payInParts,
+  payList,
+  readStatement,
+  repeatList,
+} from './business-pages/month.ts'
+import { check, dialog, follow, panel, press, sees, WIDE } from './business-pages/pages.ts'
 import { COMMAND } from './chain-kit.ts'
 
 /** Machines of continuous integration can be slow. */
 const PATIENCE_MS = 300_000
 const PASSWORD = 'a long password'
 const INVOICE = 'Invoice 2026-0417\n1,200 battery packs\n48,300,000.00 cny, due in 90 days'
-const [WIDE, PHONE] = [
-  { width: 1280, height: 824 },
-  { width: 375, height: 740 },
-]
 const MEMBERS = {
   bank: ['Harbour Bank', { admin: 'administrator', chen: 'clerk', wu: 'clerk', ops: 'operator' }],
   supplier: ['Delta Batteries', { li: 'clerk' }],
@@ -34,17 +40,8 @@ type Member = keyof typeof MEMBERS
 
 const reason = whyNoBrowser()
 const note = reason === undefined ? '' : ` (skipped: ${reason})`
-const pictures = process.env['BCOS_TS_SCREENSHOTS']
 
-const panel = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true })
-const dialog = (page: Page): Locator => page.getByRole('dialog')
-const press = (place: Page | Locator, name: string): Promise<void> =>
-  place.getByRole('button', { name, exact: true }).click()
-const follow = (page: Page, name: string): Promise<void> =>
-  page.getByRole('navigation').getByRole('link', { name, exact: true }).click()
 const menuOf = (page: Page): Promise<string[]> => page.locator('nav.pages a').allTextContents()
-const sees = (place: Page | Locator, text: string | RegExp): Promise<void> =>
-  place.getByText(text).first().waitFor()
 
 /** Confirms the open dialog, and closes it after its outcome. */
 async function confirm(page: Page, outcome = 'Done.', button = 'Confirm'): Promise<void> {
@@ -66,27 +63,7 @@ async function enterPayment(page: Page, amount: string): Promise<void> {
   await press(dialog(page), 'Continue')
 }
 
-/** The page has no barriers, and fits a phone in both languages. */
-async function check(page: Page, name: string): Promise<void> {
-  expect(await barriersOf(page), name).toEqual([])
-  await page.setViewportSize(PHONE)
-  for (const [language, next] of Object.entries({ '': '中文', '-zh': 'English' })) {
-    expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth'), name).toBe(0)
-    if (pictures !== undefined) {
-      await page.setViewportSize(WIDE)
-      await page.screenshot({ path: join(pictures, `${name}${language}.png`) })
-      await page.setViewportSize(PHONE)
-      const fullPage = (await dialog(page).count()) === 0
-      await page.screenshot({ path: join(pictures, `${name}-phone${language}.png`), fullPage })
-    }
-    // A dialog covers the button.
-    await page.locator('header button', { hasText: next }).dispatchEvent('click')
-    await page.locator('header button', { hasText: next }).waitFor({ state: 'detached' })
-  }
-  await page.setViewportSize(WIDE)
-}
-
-describe.skipIf(reason !== undefined)(`an invoice in a browser${note}`, () => {
+describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
   let alliance: TestAlliance
   let backups: string
   const machines = new Map<string, Machine>()
@@ -251,14 +228,16 @@ describe.skipIf(reason !== undefined)(`an invoice in a browser${note}`, () => {
     await confirm(supplier)
 
     const buyer = await logIn('buyer', 'zhao')
-    await press(panel(buyer, 'Receivables'), name)
+    await press(panel(buyer, 'Our open invoices'), name)
     await sees(dialog(buyer), '1,200 battery packs')
     const saving = buyer.waitForEvent('download')
     await dialog(buyer).getByRole('link', { name: 'Save the file' }).click()
     expect((await saving).suggestedFilename()).toBe(name)
     expect(readFileSync(await (await saving).path(), 'utf8')).toBe(INVOICE)
     await press(dialog(buyer), 'Close')
-    await panel(buyer, 'Receivables').getByLabel('Show').selectOption('Awaiting our confirmation')
+    await panel(buyer, 'Our open invoices')
+      .getByLabel('Show')
+      .selectOption('Awaiting our confirmation')
     await press(buyer, 'Confirm the debt')
     await sees(dialog(buyer), /48,300,000.00\scny.*2026-07-16/)
     await check(buyer, 'web-debt')
@@ -387,7 +366,7 @@ describe.skipIf(reason !== undefined)(`an invoice in a browser${note}`, () => {
     await machines.get('bank')?.do('pay', 'buyer', '900000', 'cny')
     const page = await logIn('buyer', 'zhao')
     await sees(panel(page, 'Balances'), '48,351,643.07 cny')
-    await sees(panel(page, 'Receivables'), 'River Motors owes Harbour Bank')
+    await sees(panel(page, 'Our open invoices'), 'you owe Harbour Bank')
     await check(page, 'web-owed')
     await press(page, 'Repay')
     await press(dialog(page), 'Continue')
@@ -397,5 +376,31 @@ describe.skipIf(reason !== undefined)(`an invoice in a browser${note}`, () => {
     await sees(panel(page, 'Receivables'), 'Repaid')
     await follow(page, 'Overview')
     await sees(page, /repaid receivable 1.* to Harbour Bank/)
+    await page.close()
   })
+
+  describe.each(['en', 'zh'] as const)(
+    'a month without a terminal, in the language %s',
+    (language) => {
+      let month: Month
+
+      beforeAll(async () => {
+        const [own, approver, creditor] = await Promise.all([
+          logIn('bank', 'chen'),
+          logIn('bank', 'wu'),
+          logIn('supplier', 'li'),
+        ])
+        month = await Month.begin(language, { clerk: own, approver, creditor })
+      })
+
+      afterAll(() => month.end())
+
+      it('begins with the own open invoices', () => confirmInvoices(month))
+      it('ends an invoice with an instalment and a smaller last amount', () => payInParts(month))
+      it('pays a corrected list after one approval', () => payList(month))
+      it('pays no row of that list again', () => repeatList(month))
+      it('cancels the rows of a workbook', () => cancelWorkbook(month))
+      it('ends with a statement that names the invoices', () => readStatement(month))
+    },
+  )
 })

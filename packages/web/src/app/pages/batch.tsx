@@ -17,7 +17,7 @@ import { useFormats } from '../state/language.ts'
 import { ChangesContext, useHasRight } from '../state/service.ts'
 import { useAnswer, useRepeatedAnswer } from '../state/use-answer.ts'
 
-const REFRESH_MS = 1500
+const REFRESH_MS = 2000
 const STATUSES: readonly RowStatus[] = [
   'paid',
   'paidBefore',
@@ -158,13 +158,14 @@ function ProgressPanel({ batch, onChange }: Props & { readonly onChange: () => v
   )
 }
 
-function RowsPanel({ batch: { id, counts } }: Props) {
+function RowsPanel({ batch: { id, state, outcome } }: Props) {
   const l = useListText()
   const { groupId } = useChain()
   const paging = usePaging(PAGE_ROWS)
-  const { value, error } = useAnswer(
+  const { value, error } = useRepeatedAnswer(
     () => readRows(groupId, id, paging.query),
-    [paging.query.cursor, JSON.stringify(counts)],
+    [paging.query.cursor, state, outcome],
+    REFRESH_MS,
   )
   return (
     <Panel title={l('rows')}>

@@ -130,11 +130,16 @@ function Answer({ query }: { readonly query: Query }) {
       <Loading error={saving.error ?? error} isQuiet={value !== undefined} />
       <Gaps gaps={value?.gaps} />
       {value !== undefined && <Movements {...value} />}
+      {value !== undefined && (
+        <p class="note">
+          {s('accountId')} <bdi class="code long">{value.accountId}</bdi>
+        </p>
+      )}
     </Panel>
   )
 }
 
-function Movements({ start, end, opening, movements, closing, timeZone, accountId }: Statement) {
+function Movements({ start, end, opening, movements, closing, timeZone }: Statement) {
   const t = useText()
   const s = useStatementText()
   const words = useWords()
@@ -206,9 +211,6 @@ function Movements({ start, end, opening, movements, closing, timeZone, accountI
           all: movements.length,
         })}
       />
-      <p class="note">
-        {s('accountId')} <bdi class="code long">{accountId}</bdi>
-      </p>
       <p class="note">{s('notes', { zone: timeZone })}</p>
     </>
   )
