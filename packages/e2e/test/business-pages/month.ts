@@ -62,7 +62,7 @@ export class Month {
   csv(buyer: string): string {
     return this.say([
       `receiver,amount,asset,reference,invoice\nsupplier,64000,cny,,${this.listed}\n${buyer},1200000,cny,Fleet,\nsupplier,1250.50,cny,Chargers,\n`,
-      `收款方,金额,资产,备注,invoice\nsupplier,64000,cny,,${this.listed}\n${buyer},1200000,cny,车队,\nsupplier,1250.50,cny,充电器,\n`,
+      `收款方,金额,资产,备注,发票\nsupplier,64000,cny,,${this.listed}\n${buyer},1200000,cny,车队,\nsupplier,1250.50,cny,充电器,\n`,
     ])
   }
 

@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { checkList } from '../net/lists.ts'
 import { useWords } from '../parts/business/words.ts'
 import { PageTitle, Panel } from '../parts/layout.tsx'
-import { type Checked, CheckView, withoutPlace } from '../parts/lists/check.tsx'
+import { type Checked, CheckView } from '../parts/lists/check.tsx'
 import { ListFields, requestIn } from '../parts/lists/fields.tsx'
 import type { StopChoice } from '../parts/lists/stop.tsx'
 import { ListCause, type ListText, useListText } from '../parts/lists/words.tsx'
@@ -13,7 +13,6 @@ import { useChain } from '../state/chain.ts'
 
 const FILE_BYTES_MAX = 4 * 1024 * 1024
 
-/** At most one member is set. */
 interface Reading {
   readonly notice?: ListText
   /** Why the service cannot read the file at all. */
@@ -28,9 +27,12 @@ async function read(groupId: number, file: File, request: ListRequest): Promise<
   if (content === undefined) return { notice: 'fileChanged' }
   const upload = { request, content }
   try {
-    return { checked: { upload, check: await checkList(groupId, upload) } }
+    const check = await checkList(groupId, upload)
+    const [first] = check.refusals
+    const isUnread = first !== undefined && first.line === undefined && check.rows.length === 0
+    return isUnread ? { cause: first.message } : { checked: { upload, check } }
   } catch (error) {
-    return { cause: withoutPlace(messageOf(error), file.name) }
+    return { cause: messageOf(error) }
   }
 }
 
@@ -100,7 +102,14 @@ function ChosenFile({
   const check = async (choice?: StopChoice): Promise<void> => {
     const own = reset('checking')
     const reading = await read(groupId, file, { ...requestIn(form.current, file.name), ...choice })
-    if (own === turn.current) setReading(reading)
+    if (own === turn.current)
+      setReading({
+        ...(choice &&
+          reading.checked && {
+            notice: choice.batch === undefined ? 'chosen_continue' : 'chosen_batch',
+          }),
+        ...reading,
+      })
   }
   useEffect(() => void check(), [file])
   const causes = checked?.check.refusals.map(({ message }) => message) ?? [cause ?? '']

@@ -54,6 +54,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   cancelInvoice: '作废',
   cancelled: '已作废',
   causeBalance: '账户余额只有 {value}。',
+  causeCancelled: '{value} 已取消该清单。',
   causeDeclined: '{value} 已拒绝。',
   causeInstalments:
     '已有其他付款注明了这张发票：{value}。请再次点击“还款”，提出支付尾款，或在这些付款之外仍支付全额。',
@@ -64,6 +65,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   causeNoRest: '尾款必须小于 {value}。',
   causeNotListed: '只有以下用户可以复核，且其密码须与设置规则时相同：{value}。',
   causeOwnRequest: '您经办的操作必须由他人批准。',
+  causeReplaced: '{value} 已用新版本取代该清单。',
   choose: '请选择……',
   chooseAsset: '请选择资产。',
   claimOwedBy: '{debtor} 所欠的 {n} 号应收账款',

@@ -58,6 +58,7 @@ export const en = {
   cancelInvoice: 'Cancel the claim',
   cancelled: 'Cancelled',
   causeBalance: 'The account has only {value}.',
+  causeCancelled: '{value} has cancelled the list.',
   causeDeclined: '{value} has declined it.',
   causeInstalments:
     'Other payments name this invoice: {value}. Press “Repay” again, and offer the rest, or pay the whole amount besides them.',
@@ -70,6 +71,7 @@ export const en = {
   causeNotListed:
     'Only these users decide, with the password that they had when the rule was set: {value}.',
   causeOwnRequest: 'Another person must approve what you have requested.',
+  causeReplaced: '{value} has replaced the list with a later version.',
   choose: 'Choose …',
   chooseAsset: 'Choose an asset.',
   claimOwedBy: 'receivable {n}, which {debtor} owes',

@@ -2,7 +2,7 @@ import type { en } from './lists.ts'
 
 export const zh: typeof en = {
   aboutCancelling: '尚未开始的行不再支付。已经开始的行会继续完成，已付的款项不会撤回。',
-  aboutFiles: '“发票”列（invoice）中填有号码的行会偿还该发票。一个文件最多 20,000 行、4 MiB。',
+  aboutFiles: '“发票”列中填有号码的行会偿还该发票。一个文件最多 20,000 行、4 MiB。',
   acceptAuditor: '我已了解谁能看到这些付款，并表示接受',
   advice_changedPayment:
     '未支付任何款项。以下付款已随本清单的较早版本提交，而此文件修改或删除了它们。请将这些行恢复为付款时的内容，再重新选择文件。差额请另起一行处理。',
@@ -10,6 +10,8 @@ export const zh: typeof en = {
     '未支付任何款项。以下各行与本清单之外的付款相似。如果正是这些付款，请删除这些行，再重新选择文件。',
   advice_sameOrNew:
     '在您作出选择之前，不会支付任何款项。此文件与之前提交的清单相似，只有您知道它们是否为同一批应付款。',
+  advice_serial:
+    '同一流水号只会支付一次。请删除已支付的行，并为每笔新的应付款使用新的流水号。如果每次导出都重复使用这些编号，请在“列”中填写 ignore= 加该列的表头。',
   approvedBy: '复核人',
   asInFile: '以文件为准',
   askForApproval: '提交复核',
@@ -31,23 +33,32 @@ export const zh: typeof en = {
     '找不到包含收款方和金额的表头。请在上方“列”中用表头或列字母指明收款方（receiver）和金额（amount），例如 receiver=B,amount=D。',
   causeHidden: '该行被隐藏或筛选掉了。如需支付请取消隐藏，否则请在上方“跳过的行”中填入其行号。',
   causeInvoice:
-    '备注中提到了未结清的发票 {cell}，而普通付款不会结清发票。如需还款，请在 invoice 列中填写发票号码；如为分期付款，请勾选上方的相应选项。',
+    '备注中提到了未结清的发票 {cell}，而普通付款不会结清发票。如需还款，请在“发票”列中填写其号码；如为分期付款，请勾选上方的“分期付款”。',
+  causeInvoiceAmount: '发票“{cell}”的金额为 {money}。请更正该行，或勾选上方的“分期付款”。',
+  causeInvoiceTwice: '第 {n} 行已经偿还发票“{cell}”。',
   causeLine:
     '第 {n} 行可能是付款或合计，但无法理解。如果与付款无关，请在上方“跳过的行”中填入其行号。',
   causeLostDigits:
     '电子表格丢失了“{cell}”的部分数字。请将单元格设为能显示全部数字的格式，并重新录入。',
   causeNoAsset: '该行没有注明资产。请在上方选择“资产”。',
+  causeNoInvoice:
+    '{name} 没有未结清的发票“{cell}”。请更正号码；如果该发票不在链上，请勾选上方的“分期付款”。',
   causeNoNumber: '金额“{cell}”不是有效数字。请写成 1250.50 的形式。',
   causeNoPayment: '“{cell}”不是成员。如果该行不是付款，请在上方“跳过的行”中填入其行号。',
   causeNoReceiver: '该行没有收款方。如果是合计行，请在该单元格中填写“合计”。',
   causeNotPositive: '金额“{cell}”必须大于 0。',
+  causeOtherInvoice:
+    '{name} 没有未结清的发票“{cell}”，但其发票“{other}”的金额与此相同。请更正号码；如果该发票不在链上，请勾选上方的“分期付款”。',
+  causeOutdated: '该文件现在要支付的内容与页面显示的不同。请关闭此对话框，点击“重新检查”。',
   causeReceiver: '“{cell}”既不是成员，也不是已命名的账户。可用的名称有：{names}。',
   causeSerial: '第 {n} 行的流水号同样是“{cell}”。请更正其中一个。',
   causeSheets: '工作簿中有以下工作表：{names}。请在上方“工作表”中填写其中一个。',
   causeSplit:
     '“{cell}”可能是被逗号拆开的一个金额。请写成 1250.00 的形式；如果确为两个单元格，请填写上方的“列”。',
   causeStruck: '该行带有删除线。请删除该行，或去掉删除线。',
+  causeTooLow: '{asset} 余额不足以支付剩余各行。',
   causeTotal: '该行的合计为 {stated}，但各行之和为 {sum}。',
+  causeUnconfirmed: '发票“{cell}”尚未确认。请先在工作台点击“确认债务”。',
   causeUnit: '金额“{cell}”所带的单位与 {asset} 不符。请只填写数字。',
   checkAgain: '重新检查',
   checking: '正在读取文件……',
@@ -56,6 +67,8 @@ export const zh: typeof en = {
   choose_batch: '这是一份新清单',
   choose_continue: '这是同一份清单',
   choose_newDebts: '这些是新的应付款',
+  chosen_batch: '您已将其作为新清单。',
+  chosen_continue: '您已选择继续较早的那份清单。',
   columnAs: '{header} 列为{role}',
   doubt_changed: '该行可能是那笔付款修改后的内容。',
   doubt_equal: '两者完全相同。',
@@ -76,14 +89,15 @@ export const zh: typeof en = {
   field_batch: '清单名称',
   field_columns: '列',
   field_decimalMark: '小数点符号',
-  field_instalments: '提到未结清发票的行是分期付款',
+  field_instalments: '分期付款，或支付不在链上的发票',
   field_sheet: '工作表',
   field_skipLines: '跳过的行',
   fieldsChanged: '设置已更改，请点击“重新检查”。',
   file: '文件',
   fileChanged: '文件在选择之后发生了变化，请重新选择。',
   fileTooLarge: '文件超过 4 MiB。请只将付款所在的工作表另存为“CSV UTF-8”，或拆分清单。',
-  funding_short: '账户余额只有 {money}，因此不会支付任何一行。',
+  formerList: '0.2.0 版的清单',
+  funding_short: '账户余额为 {money}，不足以支付这些行和正在付款的其他清单，因此不会支付任何一行。',
   funding_uncertain: '账户余额为 {money}。是否足够，取决于已经开始的付款。',
   inThisFile: '此文件中',
   introduction:
@@ -152,5 +166,6 @@ export const zh: typeof en = {
   unknownCancellation: '请重试，或关闭此对话框查看进度。',
   unknownPayment: '请重试，或在工作台的“最近的付款清单”中查看。同一文件不会重复支付任何一行。',
   unpaidRows: '未支付的行',
+  unreadablePayment: '一笔缺少查看密钥的付款',
   wholeFile: '整个文件合计 {money}，其中 {n} 行此前已提交。',
 }

@@ -11,6 +11,8 @@ export const en = {
     'Nothing is paid. The rows below look like payments that were made outside this list. If they are those payments, remove the rows, and choose the file again.',
   advice_sameOrNew:
     'Nothing is paid until you choose. This file looks like a list that was ordered before, and only you know whether these are the same debts.',
+  advice_serial:
+    'A serial number is paid only once. Remove the rows that are paid, and give each new debt a new number. If every export repeats the numbers, enter ignore= and their header in “Columns”.',
   approvedBy: 'Approved by',
   asInFile: 'As the file says',
   askForApproval: 'Ask for approval',
@@ -35,24 +37,36 @@ export const en = {
   causeHidden:
     'This row is hidden or filtered out. Show it to pay it, or enter it in “Lines to skip” above.',
   causeInvoice:
-    'The reference names the open invoice {cell}, and a payment would not end it. To repay it, write its number in a column “invoice”. For an instalment, tick that box above.',
+    'The reference names the open invoice {cell}, and a payment would not end it. To repay it, write its number in a column “invoice”. For an instalment, tick “Pay instalments” above.',
+  causeInvoiceAmount:
+    'The invoice “{cell}” is for exactly {money}. Correct the row, or tick “Pay instalments” above.',
+  causeInvoiceTwice: 'Line {n} already repays the invoice “{cell}”.',
   causeLine:
     'Line {n} may be a payment or a total, and is not understood. If it does not concern the payments, enter it in “Lines to skip” above.',
   causeLostDigits:
     'The spreadsheet has dropped digits of “{cell}”. Give its cell a format that shows them all, and enter it again.',
   causeNoAsset: 'This row names no asset. Choose the “Asset” above.',
+  causeNoInvoice:
+    '{name} has no open invoice “{cell}”. Correct the number. If the invoice is not on the chain, tick “Pay instalments” above.',
   causeNoNumber: 'The amount “{cell}” is no number. Write it as 1250.50.',
   causeNoPayment:
     '“{cell}” is no member. If this line is no payment, enter it in “Lines to skip” above.',
   causeNoReceiver: 'This row has no receiver. If it is a total, write “Total” in that cell.',
   causeNotPositive: 'The amount “{cell}” must be above 0.',
+  causeOtherInvoice:
+    '{name} has no open invoice “{cell}”, but its open invoice “{other}” has this amount. Correct the number. If the invoice is not on the chain, tick “Pay instalments” above.',
+  causeOutdated:
+    'The file would now pay something else than the page shows. Close this box, and press “Check again”.',
   causeReceiver: '“{cell}” is no member and no named account. There are: {names}.',
   causeSerial: 'Line {n} has the same serial number “{cell}”. Correct one of them.',
   causeSheets: 'The workbook has these sheets: {names}. Enter one of them in “Sheet” above.',
   causeSplit:
     '“{cell}” may be one amount that its comma has split. Write it as 1250.00. If these are two cells, fill in “Columns” above.',
   causeStruck: 'This row is struck through. Remove the row, or that format.',
+  causeTooLow: 'The balance of {asset} is too low for the remaining rows.',
   causeTotal: 'This line states a total of {stated}, but the rows add up to {sum}.',
+  causeUnconfirmed:
+    'The invoice “{cell}” is not confirmed. First press “Confirm the debt” on the Desk.',
   causeUnit:
     'The amount “{cell}” has a unit that does not stand for {asset}. Write only the number.',
   checkAgain: 'Check again',
@@ -62,6 +76,8 @@ export const en = {
   choose_batch: 'It is a new list',
   choose_continue: 'It is the same list',
   choose_newDebts: 'These are new debts',
+  chosen_batch: 'You have called this a new list.',
+  chosen_continue: 'You have chosen to continue the earlier list.',
   columnAs: '{header} as {role}',
   doubt_changed: 'This line could be that payment, changed.',
   doubt_equal: 'The two are equal.',
@@ -82,7 +98,7 @@ export const en = {
   field_batch: 'Name of the list',
   field_columns: 'Columns',
   field_decimalMark: 'Decimal mark',
-  field_instalments: 'Rows that name an open invoice are instalments',
+  field_instalments: 'Pay instalments, and invoices that are not on the chain',
   field_sheet: 'Sheet',
   field_skipLines: 'Lines to skip',
   fieldsChanged: 'You have changed a field. Press “Check again”.',
@@ -90,7 +106,9 @@ export const en = {
   fileChanged: 'The file has changed since you chose it. Choose it again.',
   fileTooLarge:
     'This file has more than 4 MiB. Save only the sheet with the payments as “CSV UTF-8”, or split the list.',
-  funding_short: 'The account has only {money}, so no row is paid.',
+  formerList: 'list of release 0.2.0',
+  funding_short:
+    'The account has {money}. That does not cover these rows and the lists that are being paid, so no row is paid.',
   funding_uncertain:
     'The account has {money}. Whether that is enough depends on payments that have begun.',
   inThisFile: 'In this file',
@@ -165,5 +183,6 @@ export const en = {
   unknownPayment:
     'Try again, or look under “Recent lists” on the Desk. The same file pays no row twice.',
   unpaidRows: 'Rows that are not paid',
+  unreadablePayment: 'A payment whose viewing key is missing',
   wholeFile: 'The whole file has {money}. Rows that were ordered before: {n}.',
 }

@@ -16,8 +16,10 @@ const CAUSES: Causes<BusinessText> = [
   [/^other payments name receivable \d+: (?<value>.+?)\. To pay all/, 'causeInstalments'],
   [/^the rest of receivable \d+ must be less than (?<value>.+?), and/, 'causeNoRest'],
   [/^another person must approve/, 'causeOwnRequest'],
-  [/^only these users decide.*: (?<value>.+)/, 'causeNotListed'],
+  [/^only these users decide.*?: (?<value>.+)/, 'causeNotListed'],
   [/^(?<value>.+) has declined it$/, 'causeDeclined'],
+  [/^(?<value>.+) has cancelled the batch$/, 'causeCancelled'],
+  [/^(?<value>.+) has replaced the batch$/, 'causeReplaced'],
   [/^Failed to fetch|^NetworkError|^Load failed/, 'causeNoAnswer'],
 ]
 

@@ -21,11 +21,7 @@ export interface Checked {
   readonly check: ListCheck
 }
 
-/** The service names the place of a refusal before its cause. */
-export const withoutPlace = (message: string, place: string): string =>
-  message.startsWith(`${place}: `) ? message.slice(place.length + 2) : message
-
-function RefusalsPanel({ upload, check: { refusals } }: Checked) {
+function RefusalsPanel({ refusals }: Pick<ListCheck, 'refusals'>) {
   const l = useListText()
   const show = (shown: ListCheck['refusals']) => (
     <Table
@@ -33,13 +29,7 @@ function RefusalsPanel({ upload, check: { refusals } }: Checked) {
       columns={[{ title: l('line'), kind: 'number' }, { title: l('reason') }]}
       rows={shown.map(({ line, message }, key) => ({
         key,
-        cells: [
-          line ?? false,
-          <ListCause
-            key="cause"
-            text={withoutPlace(message, line === undefined ? upload.request.name : `line ${line}`)}
-          />,
-        ],
+        cells: [line ?? false, <ListCause key="cause" text={message} />],
       }))}
     />
   )
@@ -135,7 +125,7 @@ export function CheckView({
   const isRefused = refusals.length > 0
   return (
     <>
-      {isRefused && <RefusalsPanel {...{ upload, check }} />}
+      {isRefused && <RefusalsPanel refusals={refusals} />}
       {stop !== undefined && <StopPanel {...{ stop, rows, onChoose }} />}
       {!isRefused && stop === undefined && <TotalsPanel {...{ upload, check }} />}
       {rows.length > 0 && (

@@ -2,14 +2,14 @@
  * Why a file could repeat or lose a payment, and the choices of the user. None of them is recommended.
  * @module
  */
-import type { ListDoubt, ListRow, ListStop } from '@bcos-ts/service/internal'
+import type { EarlierPayment, ListDoubt, ListRow, ListStop } from '@bcos-ts/service/internal'
 import { useFormats } from '../../state/language.ts'
 import { useWords } from '../business/words.ts'
 import { Panel } from '../layout.tsx'
 import { Table } from '../table.tsx'
 import { useListText } from './words.tsx'
 
-/** One of the two parameters with which a stopped file is checked again. */
+/** One of the two parameters with which a stopped file is checked again. It replaces a name that the user has typed. */
 export type StopChoice = Pick<ListStop, 'continue' | 'batch'>
 
 function Payment({
@@ -20,6 +20,7 @@ function Payment({
 }: Pick<ListRow, 'to' | 'amount' | 'asset' | 'reference'>) {
   const l = useListText()
   const { exactParty, money } = useWords()
+  if (to === '') return <p>{l('unreadablePayment')}</p>
   return (
     <p class="long">
       {l('moneyTo', { money: money({ amount, asset }), to: exactParty(to) })}
@@ -43,6 +44,10 @@ function Doubts({
   const l = useListText()
   const { b } = useWords()
   const formats = useFormats()
+  const originOf = ({ list }: EarlierPayment): string => {
+    if (list === undefined) return l('singlePayment')
+    return list === '' ? l('formerList') : b('fromList', { name: list })
+  }
   const cellsOf = ({ kind, line, payment }: ListDoubt) => {
     const row = rows.find((one) => one.line === line)
     return [
@@ -52,11 +57,7 @@ function Doubts({
         <Payment {...payment} />
         <p class="details">
           <span>{formats.time(Date.parse(payment.time))}</span>
-          <bdi>
-            {payment.list === undefined
-              ? l('singlePayment')
-              : b('fromList', { name: payment.list })}
-          </bdi>
+          <bdi>{originOf(payment)}</bdi>
         </p>
       </>,
       l(`doubt_${kind}`),
@@ -90,7 +91,7 @@ export function StopPanel(props: {
     const meaning = reason === 'paidElsewhere' ? 'newDebts' : parameter
     return (
       <div>
-        <button type="button" onClick={() => onChoose({ [parameter]: value })}>
+        <button type="button" onClick={() => onChoose({ batch: undefined, [parameter]: value })}>
           {l(`choose_${meaning}`)}
         </button>
         <p class="note">{l(`meaning_${meaning}`, { name: value })}</p>
@@ -102,6 +103,7 @@ export function StopPanel(props: {
       <p class="notice warning">{l(`advice_${reason}`)}</p>
       <Doubts {...{ doubts, rows }} />
       {doubtCount > doubts.length && <p>{l('moreDoubts', { n: doubtCount - doubts.length })}</p>}
+      {doubts.some(({ kind }) => kind === 'serial') && <p>{l('advice_serial')}</p>}
       <div class="choices">
         {choice('continue')}
         {choice('batch')}
