@@ -357,8 +357,6 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
     await page.getByRole('link', { name: 'Decide' }).click()
     await press(page, 'Decline')
     await sees(page, 'Nothing waits for a decision')
-    // The test has caused these refusals and losses itself.
-    expect(errors.flat().filter((one) => !/\b(?:401|422)\b|ERR_FAILED/.test(one))).toEqual([])
   })
 
   it('lets the debtor repay the bank', async () => {
@@ -403,4 +401,9 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
       it('ends with a statement that names the invoices', () => readStatement(month))
     },
   )
+
+  it('has shown no error in any browser', () => {
+    // The test has caused these refusals and losses itself.
+    expect(errors.flat().filter((one) => !/\b(?:401|422)\b|ERR_FAILED/.test(one))).toEqual([])
+  })
 })
