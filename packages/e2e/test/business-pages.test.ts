@@ -377,6 +377,14 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
     await page.close()
   })
 
+  it('says in words that a command has paid', async () => {
+    const page = await logIn('supplier', 'li')
+    await sees(panel(page, 'Recent operations'), 'by the login link or a command')
+    await press(page, '中文')
+    await sees(panel(page, '最近的操作'), '经办：登录链接或命令行')
+    await page.close()
+  })
+
   describe.each(['en', 'zh'] as const)(
     'a month without a terminal, in the language %s',
     (language) => {

@@ -177,7 +177,6 @@ export async function payInParts(month: Month): Promise<void> {
   await sees(month.panel(creditor, ['Offers', '要约']), /5,000.00\scny/)
   await month.press(creditor, ['Accept the repayment', '接受还款'])
   for (const money of [/^3,000.00\scny/, /^5,000.00\scny/]) await sees(dialog(creditor), money)
-  await month.check(creditor, 'web-accept-rest')
   await month.confirm(creditor)
   await month.invoice(clerk, month.split).waitFor({ state: 'detached' })
 }
@@ -185,18 +184,17 @@ export async function payInParts(month: Month): Promise<void> {
 export async function payList(month: Month): Promise<void> {
   const { clerk, approver } = month.people
   await month.openLists()
-  await month.check(clerk, 'web-list-start')
   await month.choose('large.csv', 'x'.repeat(4 * 2 ** 20 + 1))
   await sees(clerk, /(?:more than|超过) 4 MiB/)
   await month.choose(month.fileName, month.csv('River Motors'))
   await month.sees(month.panel(clerk, ['Refused rows', '被拒绝的行']), [
-    'Write buyer if you mean',
-    '请填写 buyer',
+    'Write “buyer” if you mean',
+    '请填写“buyer”',
   ])
   await month.check(clerk, 'web-list-refused')
   await month.choose(month.fileName, month.csv('buyer'))
   await sees(month.panel(clerk, TO_PAY), /1,265,250.50\scny/)
-  await month.sees(clerk, [`Repays invoice ${month.listed}`, `的发票 ${month.listed}`])
+  await month.sees(clerk, [`Repays invoice ${month.listed}`, `偿还发票 ${month.listed}`])
   await month.check(clerk, 'web-list')
 
   // The first answer is lost.
@@ -207,18 +205,16 @@ export async function payList(month: Month): Promise<void> {
   await month.press(dialog(clerk), CONFIRM)
   await month.sees(dialog(clerk), ['The outcome is not known yet.', '结果尚不确定。'])
   await month.press(dialog(clerk), ['Try again', '重试'])
-  await month.sees(month.panel(clerk, PROGRESS), ['Waits for a colleague', '等待同事复核'])
+  await month.sees(month.panel(clerk, PROGRESS), ['Waits for approval', '等待复核'])
 
   const waiting = month.panel(approver, ['Waiting for a second person', '等待复核'])
   await sees(waiting, /1,265,250.50\scny/)
   expect(await waiting.getByRole('listitem').count()).toBe(1)
-  await month.check(approver, 'web-list-waiting')
   await waiting.getByRole('link', { name: month.say(['Read the rows', '查看各行']) }).click()
   await approver.getByRole('cell', { name: /1,200,000.00/ }).waitFor()
   expect(approver.url()).toBe(clerk.url())
   await month.check(approver, 'web-batch-waiting')
   await month.press(approver, APPROVE)
-  await month.check(approver, 'web-batch-approval')
   await month.confirm(approver, ['The list is approved', '清单已批准'], APPROVE)
   await month.sees(month.panel(clerk, PROGRESS), ['All paid', '全部已付'])
   const paid = clerk.getByRole('table').getByText(month.say(['Paid', '已支付']), { exact: true })
@@ -232,7 +228,6 @@ export async function repeatList(month: Month): Promise<void> {
   await month.choose(month.fileName, month.csv('buyer'))
   await month.sees(clerk, ['Every row of this file is paid', '每一行都已支付'])
   expect(await month.panel(clerk, TO_PAY).getByRole('button').count()).toBe(0)
-  await month.check(clerk, 'web-list-again')
 
   await month.choose(
     'later.csv',
@@ -242,27 +237,24 @@ export async function repeatList(month: Month): Promise<void> {
   await month.check(clerk, 'web-list-stop')
   await month.press(clerk, ['It is the same list', '这是同一份清单'])
   await sees(month.panel(clerk, TO_PAY), /^70.00\scny/)
-  await month.check(clerk, 'web-list-continued')
 }
 
 export async function cancelWorkbook(month: Month): Promise<void> {
   const { clerk } = month.people
   await clerk.locator('input[type=file]').setInputFiles(WORKBOOK)
   await sees(clerk, '"Bonus", "奖金"')
-  await month.check(clerk, 'web-list-sheets')
   await clerk.getByLabel('--sheet').fill(month.say(['Bonus', '奖金']))
   await clerk.getByLabel('--asset').selectOption('cny')
-  await clerk.getByLabel('--batch').fill(month.say(['Bonus <b>2026</b>', '年终奖']))
+  await clerk.getByLabel('--batch').fill(month.say(['<b>bonus</b>', '年终奖']))
   await month.press(clerk, ['Check again', '重新检查'])
   await month.sees(clerk, ['The rows agree with the total in line 6.', '各行与第 6 行的合计一致。'])
   await month.check(clerk, 'web-list-workbook')
   await month.press(clerk, ASK)
   await month.press(dialog(clerk), CONFIRM)
-  await month.sees(clerk.locator('h1'), ['List “Bonus <b>2026</b>”', '清单“年终奖”'])
+  await month.sees(clerk.locator('h1'), ['List “<b>bonus</b>”', '清单“年终奖”'])
   await month.press(clerk, ['Cancel the remaining rows', '取消剩余各行'])
   await month.press(dialog(clerk), CONFIRM)
   await month.sees(month.panel(clerk, PROGRESS), ['Cancelled: 3', '已取消：3'])
-  await month.check(clerk, 'web-batch-cancelled')
 }
 
 export async function readStatement(month: Month): Promise<void> {

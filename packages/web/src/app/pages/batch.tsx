@@ -15,6 +15,7 @@ import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { useFormats } from '../state/language.ts'
 import { ChangesContext, useHasRight } from '../state/service.ts'
+import { COMMAND_USER, useSession } from '../state/session.ts'
 import { useAnswer, useRepeatedAnswer } from '../state/use-answer.ts'
 
 const REFRESH_MS = 2000
@@ -107,8 +108,11 @@ function ProgressPanel({ batch, onChange }: Props & { readonly onChange: () => v
   const { b } = useWords()
   const { groupId } = useChain()
   const mayAct = useHasRight('pay')
+  const user = useSession().user || COMMAND_USER
   const { id, state, outcome, counts, problem, approvalId } = batch
   const progress = progressOf(batch)
+  // A second person declines instead of cancelling.
+  const mayDecide = mayAct && approvalId !== undefined && user !== batch.requestedBy
   return (
     <Panel title={l('progress')} actions={<BatchBadge {...batch} />}>
       <progress aria-label={l('progress')} value={progress.paid} max={progress.all} />
@@ -133,7 +137,7 @@ function ProgressPanel({ batch, onChange }: Props & { readonly onChange: () => v
           {l(`next_${state === 'awaitingApproval' || state === 'replaced' ? state : outcome}`)}
         </p>
       )}
-      {mayAct && state === 'awaitingApproval' && approvalId !== undefined && (
+      {mayDecide && (
         <div class="list">
           <Decision
             {...batch}
@@ -143,7 +147,7 @@ function ProgressPanel({ batch, onChange }: Props & { readonly onChange: () => v
           />
         </div>
       )}
-      {mayAct && counts.notStarted > 0 && (
+      {mayAct && !mayDecide && counts.notStarted > 0 && (
         <BatchButton
           text={l('cancelRows')}
           title={l('cancelRowsOf', { name: cut(batch.name) })}

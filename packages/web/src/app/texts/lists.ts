@@ -26,7 +26,7 @@ export const en = {
   causeCount: 'This line counts {stated} payments, but the list has {n}.',
   causeDecimals: 'The amount “{cell}” has too many decimals. {asset} has {n}.',
   causeDisplayName:
-    '“{cell}” is a display name, which any member could choose. Write {name} if you mean that member.',
+    '“{cell}” is a display name, which any member could choose. Write “{name}” if you mean that member.',
   causeEmpty: 'The file has no payment.',
   causeEncoding: 'The characters of this row cannot be read. Save the file as “CSV UTF-8”.',
   causeFormat: 'Save the file as “CSV UTF-8”, or as .xlsx without a password.',
@@ -88,7 +88,7 @@ export const en = {
   doubt_twin: 'The earlier file had more rows like this one.',
   doubts: 'Rows that resemble earlier payments',
   earlierPayment: 'Ordered before',
-  endedBy: 'Ended by',
+  endedBy: 'Cancelled by',
   example: 'receiver,amount,asset,reference\nacme,1250.00,cny,Rent for March',
   example_batch: 'optional, such as Wages March',
   example_columns: 'such as receiver=B,amount=D',
@@ -114,7 +114,7 @@ export const en = {
   inThisFile: 'In this file',
   introduction:
     'Choose a CSV file or a workbook (.xlsx) with one payment in each row. You see the rows and their total before anything is paid.',
-  likeness: 'Why it matters',
+  likeness: 'Comparison',
   line: 'Line',
   lineNumber: 'line {n}',
   list: 'List of payments',
@@ -145,6 +145,7 @@ export const en = {
     'Every row of this file is paid, or has begun. If these are new debts, enter a new name of the list above.',
   notRead: 'The file was not read.',
   oneRow: '1 row',
+  openBatch: 'Show its progress',
   ordered: 'Ordered',
   payRows: 'Pay these rows',
   progress: 'Progress',
@@ -152,9 +153,10 @@ export const en = {
   refusals: 'Refused rows',
   refusalsAdvice:
     'No row is paid while one is refused. Correct the file and choose it again, or change the fields above.',
-  repays: 'Repays invoice {number} of {creditor} (receivable {n})',
+  repays: 'Repays invoice {number} (receivable {n})',
   replacesRows: 'This file cancels the waiting rows of its earlier version: {n}.',
   requestedAt: 'Requested on',
+  resumes: 'This list is ordered already, and has not ended.',
   role_amount: 'amount',
   role_asset: 'asset',
   role_invoice: 'invoice',
@@ -184,5 +186,5 @@ export const en = {
     'Try again, or look under “Recent lists” on the Desk. The same file pays no row twice.',
   unpaidRows: 'Rows that are not paid',
   unreadablePayment: 'A payment whose viewing key is missing',
-  wholeFile: 'The whole file has {money}. Rows that were ordered before: {n}.',
+  wholeFile: 'The whole file has {money}. Rows that were paid or begun earlier: {n}.',
 }

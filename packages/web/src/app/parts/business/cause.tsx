@@ -2,11 +2,9 @@
  * The service words its causes in English. The frequent ones have a translation.
  * @module
  */
+import { type Causes, translatedCause } from '../../state/causes.ts'
 import { COMMAND_USER } from '../../state/session.ts'
 import { type BusinessText, useWords } from './words.ts'
-
-/** Each pattern has the name of its text. The named groups of the pattern fill that text. */
-export type Causes<TName> = readonly (readonly [RegExp, TName])[]
 
 const CAUSES: Causes<BusinessText> = [
   [/^the account has only (?<value>.+)/, 'causeBalance'],
@@ -22,16 +20,6 @@ const CAUSES: Causes<BusinessText> = [
   [/^(?<value>.+) has replaced the batch$/, 'causeReplaced'],
   [/^Failed to fetch|^NetworkError|^Load failed/, 'causeNoAnswer'],
 ]
-
-/** `undefined` if no pattern fits. */
-export function translatedCause<TName>(
-  text: string,
-  causes: Causes<TName>,
-  translate: (name: TName, values: Readonly<Record<string, string>>) => string,
-): string | undefined {
-  const found = causes.find(([pattern]) => pattern.test(text))
-  return found && translate(found[1], found[0].exec(text)?.groups ?? {})
-}
 
 /** A page that has further causes passes its own `translation`. */
 export function Cause(props: { readonly text: string; readonly translation?: string | undefined }) {

@@ -7,6 +7,7 @@ import { useState } from 'preact/hooks'
 import { payList, type Upload } from '../../net/lists.ts'
 import { useChain } from '../../state/chain.ts'
 import { linkTo } from '../../state/route.ts'
+import { BatchLink } from '../business/batches.tsx'
 import { TermsList } from '../business/terms.tsx'
 import { operationText, useWords } from '../business/words.ts'
 import { AuditorNotice, Panel } from '../layout.tsx'
@@ -72,7 +73,7 @@ function PayButton({ upload, check, digest }: Checked & { readonly digest: strin
         <AuditorNotice key={notice} text={notice} />
       ))}
       {notices.length > 0 && (
-        <label>
+        <label class="tick">
           <input type="checkbox" checked={isAccepted} onChange={() => setAccepted(!isAccepted)} />{' '}
           {l('acceptAuditor')}
         </label>
@@ -96,7 +97,14 @@ function PayButton({ upload, check, digest }: Checked & { readonly digest: strin
 function TotalsPanel({ upload, check }: Checked) {
   const l = useListText()
   const { money } = useWords()
-  const { totals, digest, replacedRows } = check
+  const { totals, digest, replacedRows, resumes } = check
+  if (resumes !== undefined)
+    return (
+      <p class="notice warning with-button">
+        <span>{l('resumes')}</span>
+        <BatchLink id={resumes}>{l('openBatch')}</BatchLink>
+      </p>
+    )
   const isIdle = replacedRows === 0 && totals.every(({ dueRows }) => dueRows === 0)
   return (
     <Panel title={l('toPay')}>
@@ -123,11 +131,12 @@ export function CheckView({
   const l = useListText()
   const { refusals, stop, rows, notes } = check
   const isRefused = refusals.length > 0
+  const isUndecided = isRefused || stop !== undefined
   return (
     <>
       {isRefused && <RefusalsPanel refusals={refusals} />}
       {stop !== undefined && <StopPanel {...{ stop, rows, onChoose }} />}
-      {!isRefused && stop === undefined && <TotalsPanel {...{ upload, check }} />}
+      {!isUndecided && <TotalsPanel {...{ upload, check }} />}
       {rows.length > 0 && (
         <Panel title={l('rowsAsRead')}>
           {notes.length > 0 && (
@@ -140,7 +149,7 @@ export function CheckView({
           <Paged
             label={l('rowsAsRead')}
             items={rows}
-            show={(shown) => <RowsTable label={l('rows')} rows={shown} />}
+            show={(shown) => <RowsTable label={l('rows')} rows={shown} isUndecided={isUndecided} />}
           />
         </Panel>
       )}

@@ -90,9 +90,11 @@ export function ListFields({ causes }: { readonly causes: readonly string[] }) {
               <option value=",">{l('markComma')}</option>
             </select>
           </Field>
-          <label>
-            <input type="checkbox" name="keepsInvoiceOpen" /> {l('field_instalments')}{' '}
-            <small>--keep-invoice-open</small>
+          <label class="tick">
+            <input type="checkbox" name="keepsInvoiceOpen" />
+            <span>
+              {l('field_instalments')} <small>--keep-invoice-open</small>
+            </span>
           </label>
         </div>
       </details>

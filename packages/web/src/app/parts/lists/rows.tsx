@@ -71,13 +71,13 @@ function Result({ row }: { readonly row: ListRow }) {
   )
 }
 
-export function RowsTable({
-  label,
-  rows,
-}: {
+export function RowsTable(props: {
   readonly label: string
   readonly rows: readonly ListRow[]
+  /** The service does not know what is paid while a file is refused or stopped. */
+  readonly isUndecided?: boolean
 }) {
+  const { label, rows, isUndecided = false } = props
   const l = useListText()
   const { b, exactParty, money } = useWords()
   const hasSerials = rows.some(({ serial }) => serial !== undefined)
@@ -92,15 +92,13 @@ export function RowsTable({
       {row.reference !== undefined && <bdi class="long">{row.reference}</bdi>}
       {row.receivable !== undefined && (
         <p class="note long">
-          {l('repays', {
-            number: row.invoiceNumber ?? '',
-            n: String(row.receivable),
-            creditor: exactParty(row.to),
-          })}
+          {l('repays', { number: row.invoiceNumber ?? '', n: String(row.receivable) })}
+          {(row.owner ?? row.to) !== row.to &&
+            ` · ${b('invoicedBy', { from: exactParty(row.to) })}`}
         </p>
       )}
     </>,
-    <Result key="result" row={row} />,
+    !isUndecided && <Result key="result" row={row} />,
   ]
   return (
     <Table
@@ -123,26 +121,30 @@ export function Totals({ totals }: { readonly totals: readonly ListTotal[] }) {
   const l = useListText()
   const { b, exactParty, money } = useWords()
   return (
-    <ul class="balances">
-      {totals.map(
-        ({ asset, assetId = asset, issuer, rows, amount, dueRows, dueAmount, balance }) => (
-          <li key={assetId}>
-            <strong>{money({ amount: dueAmount, asset })}</strong>
-            <div class="details">
-              <span>{dueRows === 1 ? l('oneRow') : l('rowCount', { n: dueRows })}</span>
-              {issuer !== undefined && <span>{b('issuedBy', { issuer: exactParty(issuer) })}</span>}
-              {balance !== undefined && (
-                <span>{l('balance', { money: money({ amount: balance, asset }) })}</span>
+    <div>
+      <ul class="balances">
+        {totals.map(
+          ({ asset, assetId = asset, issuer, rows, amount, dueRows, dueAmount, balance }) => (
+            <li key={assetId}>
+              <strong>{money({ amount: dueAmount, asset })}</strong>
+              <div class="details">
+                <span>{dueRows === 1 ? l('oneRow') : l('rowCount', { n: dueRows })}</span>
+                {issuer !== undefined && (
+                  <span>{b('issuedBy', { issuer: exactParty(issuer) })}</span>
+                )}
+                {balance !== undefined && (
+                  <span>{l('balance', { money: money({ amount: balance, asset }) })}</span>
+                )}
+              </div>
+              {dueRows < rows && (
+                <p class="details">
+                  {l('wholeFile', { n: rows - dueRows, money: money({ amount, asset }) })}
+                </p>
               )}
-            </div>
-            {dueRows < rows && (
-              <p class="details">
-                {l('wholeFile', { n: rows - dueRows, money: money({ amount, asset }) })}
-              </p>
-            )}
-          </li>
-        ),
-      )}
-    </ul>
+            </li>
+          ),
+        )}
+      </ul>
+    </div>
   )
 }

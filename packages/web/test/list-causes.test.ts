@@ -1,0 +1,59 @@
+// @module-tag system
+/** The pages recognise the service's causes by their words, so these are the real answers about wrong files. */
+import type { ListCheck } from '@bcos-ts/service/internal'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { GROUP } from '../../service/test/members.ts'
+import { listCauseText } from '../src/app/parts/lists/causes.ts'
+import { zh } from '../src/app/texts/lists-zh.ts'
+import { type MemberConsole, startMemberConsole } from './member-console.ts'
+import { send } from './support.ts'
+
+const HEADER = 'receiver,amount,asset,reference\n'
+let test: MemberConsole
+
+beforeAll(async () => {
+  test = await startMemberConsole()
+})
+afterAll(() => test.stop())
+
+const inChinese = (text: string): string =>
+  listCauseText(text, (name, values) =>
+    zh[name].replaceAll(/\{(\w+)\}/g, (_, key: string) => String(values[key])),
+  ) ?? text
+
+it.each([
+  [`${HEADER}nobody,5,usd`, '“nobody”既不是成员'],
+  [`${HEADER}nobody,,usd`, '“nobody”不是成员'],
+  [`${HEADER},5,usd`, '该行没有收款方'],
+  [`${HEADER}bank-b,5`, '该行没有注明资产'],
+  [`${HEADER}bank-b,5,gold`, '群组中没有资产“gold”'],
+  [`${HEADER}bank-b,1.250,usd`, '金额“1.250”有两种读法'],
+  [`${HEADER}bank-b,five,usd`, '金额“five”不是有效数字'],
+  [`${HEADER}bank-b,-5,usd`, '金额“-5”必须大于 0'],
+  [`${HEADER}bank-b,1.23456,usd`, '金额“1.23456”的小数位过多，usd 只有 2 位小数'],
+  [`${HEADER}bank-b,5 €,usd`, '金额“5 €”所带的单位与 usd 不符'],
+  [`${HEADER}bank-b,1,250,usd,rent`, '“1,250”可能是被逗号拆开'],
+  [`${HEADER}bank-b,5,usd,1.2E+17`, '丢失了“1.2E+17”的部分数字'],
+  [`${HEADER}bank-b,5,usd\nTotal,6`, '该行的合计为 6，但各行之和为 5'],
+  [`${HEADER}bank-b,5,usd\n2 payments`, '该行写明共 2 笔，但清单中有 1 笔'],
+  [`bank-b,7\n${HEADER}bank-b,5,usd`, '第 1 行可能是付款或合计'],
+  [
+    'payment id,to,amount,asset\nP-2027-1,bank-b,5,usd\nP-2027-1,bank-b,6,usd',
+    '第 2 行的流水号同样是',
+  ],
+  ['to,amount,asset,status\nbank-b,5,usd,paid', '无法理解 "status" 列'],
+  ['who,what\nx,y', '找不到包含收款方和金额的表头'],
+  [HEADER, '文件中没有付款'],
+  ['\0', '请将文件另存为'],
+  [
+    '付款表\n收款人,金额,币种,日期\nbank-b,5,usd,2027-03-01\n合计,5',
+    '已识别："收款人" 列为收款方, "金额" 列为金额, "币种" 列为资产。不属于付款内容："日期", 第 1 行。所有行都会立即支付，与其中的日期无关。各行与第 4 行的合计一致。',
+  ],
+])('words the answer about %j in Chinese', async (body, expected) => {
+  const path = `/api/v1/groups/${GROUP}/list-checks?name=list.csv`
+  const answer = await send(test.web.port, path, { headers: test.link, body })
+  const { refusals, notes }: ListCheck = JSON.parse(answer.body)
+  expect([...refusals.map(({ message }) => message), ...notes].map(inChinese).join('')).toContain(
+    expected,
+  )
+})
