@@ -1,20 +1,19 @@
-// @module-tag system
-/** The pages recognise the service's causes by their words, so these are the real answers about wrong files. */
-import type { ListCheck } from '@bcos-ts/service/internal'
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { GROUP } from '../../service/test/members.ts'
+/** The pages recognise the service's causes by their words, so the service's own reader answers here. */
+import { Buffer } from 'node:buffer'
+import { expect, it } from 'vitest'
+import { type GroupNames, readPayments } from '../../service/src/lists/reading/payments.ts'
 import { listCauseText } from '../src/app/parts/lists/causes.ts'
 import { zh } from '../src/app/texts/lists-zh.ts'
-import { type MemberConsole, startMemberConsole } from './member-console.ts'
-import { send } from './support.ts'
 
 const HEADER = 'receiver,amount,asset,reference\n'
-let test: MemberConsole
-
-beforeAll(async () => {
-  test = await startMemberConsole()
-})
-afterAll(() => test.stop())
+const USD = { name: 'usd', decimals: 2, isHidden: false }
+const NAMES: GroupNames = {
+  parties: async () => [
+    { name: 'bank-b', displayName: 'Bank B', address: `0x${'b'.repeat(40)}`, isOwn: false },
+  ],
+  asset: async () => USD,
+  assets: async () => [USD],
+}
 
 const inChinese = (text: string): string =>
   listCauseText(text, (name, values) =>
@@ -26,7 +25,7 @@ it.each([
   [`${HEADER}nobody,,usd`, '“nobody”不是成员'],
   [`${HEADER},5,usd`, '该行没有收款方'],
   [`${HEADER}bank-b,5`, '该行没有注明资产'],
-  [`${HEADER}bank-b,5,gold`, '群组中没有资产“gold”'],
+  [`${HEADER}Bank B,5,usd`, '请填写“bank-b”'],
   [`${HEADER}bank-b,1.250,usd`, '金额“1.250”有两种读法'],
   [`${HEADER}bank-b,five,usd`, '金额“five”不是有效数字'],
   [`${HEADER}bank-b,-5,usd`, '金额“-5”必须大于 0'],
@@ -50,9 +49,8 @@ it.each([
     '已识别："收款人" 列为收款方, "金额" 列为金额, "币种" 列为资产。不属于付款内容："日期", 第 1 行。所有行都会立即支付，与其中的日期无关。各行与第 4 行的合计一致。',
   ],
 ])('words the answer about %j in Chinese', async (body, expected) => {
-  const path = `/api/v1/groups/${GROUP}/list-checks?name=list.csv`
-  const answer = await send(test.web.port, path, { headers: test.link, body })
-  const { refusals, notes }: ListCheck = JSON.parse(answer.body)
+  const content = Buffer.from(body).toString('base64')
+  const { refusals, notes } = await readPayments({ name: 'list.csv', content }, NAMES)
   expect([...refusals.map(({ message }) => message), ...notes].map(inChinese).join('')).toContain(
     expected,
   )
