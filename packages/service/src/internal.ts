@@ -22,7 +22,7 @@ export type { InvoiceFlags } from './commands/invoices.ts'
 export type { Desk } from './commands/desk.ts'
 /** The commands of a member. */
 export { commands }
-export type { DecimalMark } from './commands/typed-amount.ts'
+export type { DecimalMark } from './business/typed-amount.ts'
 /** Tests hold the rows of a batch back in it. */
 export { Operations } from './operations/operations.ts'
 export { restoreJournal } from './operations/restore-journal.ts'

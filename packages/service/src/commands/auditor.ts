@@ -5,10 +5,11 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { memberPath } from '@bcos-ts/shell/internal/client'
+import { digestOf } from '../digest.ts'
 import { fail } from '../errors.ts'
 import { createDurably } from '../store/files.ts'
-import { type Desk, safe } from './desk.ts'
-import { digestOf } from './pending-key.ts'
+import { safe } from '../text.ts'
+import type { Desk } from './desk.ts'
 
 /** Resolves with the key that a payment must carry. The folder remembers each notice that its user has accepted. Throws `SERVICE_REFUSED`. */
 export async function acceptedAuditor(desk: Desk, asset: string): Promise<string> {

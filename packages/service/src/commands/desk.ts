@@ -11,10 +11,9 @@ import { partyText } from '../business/party-text.ts'
 import type { ServiceClient } from '../client.ts'
 import { fail } from '../errors.ts'
 import { MAIN } from '../host.ts'
+import { safe } from '../text.ts'
 
 const PAGE_MAX = 200
-/** Besides control characters, these break a line, turn text around, or cannot be seen. */
-const UNSAFE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 
 /** The service of a member, a terminal, and the options that all commands have. */
 export interface DeskInit {
@@ -59,20 +58,7 @@ export const signerOf = ({ account }: Desk): { readonly account: string | undefi
   account: account === MAIN ? undefined : account,
 })
 
-/** One spelling of a member or its account. */
-export const partyName = (text: string): string => foldedName(text).replace(/\/main$/, '')
-
-/** Text of other members and of files, as one line that cannot control the terminal. The escapes are also those of JSON. */
-export function safe(text: string): string {
-  return text.replaceAll(UNSAFE, (found) =>
-    found.replaceAll(/[^]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`),
-  )
-}
-
 export const timeText = (iso: string): string => utcTime(Date.parse(iso))
-
-export const counted = (count: number, noun: string): string =>
-  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 
 /** Prints the result as a sentence, or for a script as JSON. */
 export function show({ terminal, isJson }: Desk, sentence: string, value: unknown): void {

@@ -16,17 +16,8 @@ import {
 import type { Operation } from '../api/types.ts'
 import { partyText } from '../business/party-text.ts'
 import { OWNER_ONLY } from '../store/files.ts'
-import {
-  counted,
-  type Desk,
-  partyName,
-  readPages,
-  safe,
-  show,
-  showList,
-  signerOf,
-  timeText,
-} from './desk.ts'
+import { counted, partyName, safe } from '../text.ts'
+import { type Desk, readPages, show, showList, signerOf, timeText } from './desk.ts'
 import { perform, type Step } from './perform.ts'
 
 /** One name of a file on every system: no path, no hidden file, no option, and nothing invisible. */

@@ -6,20 +6,13 @@ import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { Operation, Party } from '../api/types.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
+import { type DecimalMark, requestMoney, typedUnits } from '../business/typed-amount.ts'
 import { fail } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { labelsOf, noteOf } from '../statements/notes.ts'
-import {
-  type Desk,
-  partyName,
-  readPages,
-  sayIssuers,
-  showList,
-  signerOf,
-  timeText,
-} from './desk.ts'
+import { partyName } from '../text.ts'
+import { type Desk, readPages, sayIssuers, showList, signerOf, timeText } from './desk.ts'
 import { perform } from './perform.ts'
-import { type DecimalMark, requestMoney, typedUnits } from './typed-amount.ts'
 
 /** An amount and an asset as the user has typed them. */
 export interface TypedMoney {

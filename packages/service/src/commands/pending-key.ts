@@ -2,13 +2,13 @@
  * The idempotency key of a command whose outcome has not been shown. The same command finds it again, so it takes effect once.
  * @module
  */
-import { createHash, randomUUID } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { removeFile } from '@bcos-ts/common/internal/files'
 import { memberPath } from '@bcos-ts/shell/internal/client'
+import { digestOf } from '../digest.ts'
 import { fail } from '../errors.ts'
-import { bareAsset } from '../operations/request-identity.ts'
 import { createDurably } from '../store/files.ts'
 
 const KEY = /^command-[\da-f-]{36}$/
@@ -20,12 +20,6 @@ export interface PendingKey {
   /** After this, the same command is a new one. */
   forget(): void
 }
-
-const withBareAsset = (name: string, value: unknown): unknown =>
-  name === 'asset' && typeof value === 'string' ? bareAsset(value) : value
-
-export const digestOf = (value: unknown): string =>
-  createHash('sha256').update(JSON.stringify(value, withBareAsset)).digest('hex').slice(0, 40)
 
 /** The key is durable when this returns. Throws `CLI_FILE_UNWRITABLE` and `SERVICE_DAMAGED`. */
 export function pendingKey(folder: string, request: unknown): PendingKey {

@@ -7,8 +7,9 @@ import { EXIT_OK, isTty } from '@bcos-ts/shell/internal/client'
 import type { Kind, Operation, Problem, Requests } from '../api/types.ts'
 import type { ServiceCall } from '../call.ts'
 import { fail, operationOf, problemOf } from '../errors.ts'
+import { safe } from '../text.ts'
 import { acceptedAuditor } from './auditor.ts'
-import { type Desk, safe, sayIssuers, show, timeText } from './desk.ts'
+import { type Desk, sayIssuers, show, timeText } from './desk.ts'
 import { hasPendingKeys, pendingKey } from './pending-key.ts'
 
 /** The exit code of a command that may still take effect. */

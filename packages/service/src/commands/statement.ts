@@ -16,7 +16,8 @@ import { partyText } from '../business/party-text.ts'
 import { statementFile, wholeStatement } from '../statements/files.ts'
 import { labelsOf, noteOf } from '../statements/notes.ts'
 import { OWNER_ONLY } from '../store/files.ts'
-import { counted, type Desk, safe, sayIssuers, show } from './desk.ts'
+import { counted, safe } from '../text.ts'
+import { type Desk, sayIssuers, show } from './desk.ts'
 
 interface Given extends StatementRequest {
   readonly csv?: string | undefined

@@ -8,16 +8,8 @@ import { moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
 import { owedText } from '../invoices/terms-text.ts'
-import {
-  counted,
-  type Desk,
-  partyName,
-  safe,
-  sayIssuers,
-  showList,
-  signerOf,
-  timeText,
-} from './desk.ts'
+import { counted, partyName, safe } from '../text.ts'
+import { type Desk, sayIssuers, showList, signerOf, timeText } from './desk.ts'
 import { receivableOf } from './invoices.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'

@@ -5,9 +5,9 @@
 import { isBcosError } from '@bcos-ts/common'
 import { Connection } from '../business/connection.ts'
 import type { Group } from '../business/group.ts'
-import { safe } from '../commands/desk.ts'
 import { fail } from '../errors.ts'
 import type { NamedMember, ServiceInit } from '../host.ts'
+import { safe } from '../text.ts'
 
 /** The agent and the terminal. Addresses have `0x`. */
 export interface EmergencyParts {

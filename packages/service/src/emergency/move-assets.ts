@@ -14,9 +14,9 @@ import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
 import { shippedAssetAt } from '../business/shipped-assets.ts'
 import { lineOf } from '../business/successors.ts'
-import { safe } from '../commands/desk.ts'
 import { ServiceError, unlessOutage } from '../errors.ts'
 import { invoiceContracts } from '../invoices/claims.ts'
+import { safe } from '../text.ts'
 import type { Emergency } from './emergency.ts'
 
 const INDEX_MS = 120_000

@@ -5,7 +5,7 @@
 import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
 import type { Scope } from '../business/action.ts'
 import { amountText, unitsOf } from '../business/amounts.ts'
-import { digestOf } from '../commands/pending-key.ts'
+import { digestOf } from '../digest.ts'
 import { MAIN } from '../host.ts'
 import { allowanceFor } from '../operations/approval.ts'
 import type { StoredRow } from './batch-store.ts'

@@ -5,12 +5,12 @@
  */
 import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import { WAIT_SECONDS } from '../api/routes.ts'
-import { partyName } from '../commands/desk.ts'
 import { MAIN } from '../host.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { Operations } from '../operations/operations.ts'
 import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { mapInSlices } from '../operations/slices.ts'
+import { partyName } from '../text.ts'
 import type { BatchRecord, BatchStore } from './batch-store.ts'
 import { type Entry, entryOf, isFormer, RECENT_MS, SAME_DAY_MS } from './entries.ts'
 import { groupsBy, groupsOf } from './groups.ts'

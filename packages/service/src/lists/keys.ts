@@ -4,7 +4,7 @@
  * @module
  */
 import type { Terms } from '../api/types.ts'
-import { digestOf } from '../commands/pending-key.ts'
+import { digestOf } from '../digest.ts'
 import { bareAsset } from '../operations/request-identity.ts'
 import type { ListedPayment } from './reading/payments.ts'
 

@@ -5,7 +5,7 @@
 import { parse } from 'node:path'
 import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { ListRequest } from '../api/list-types.ts'
-import { digestOf } from '../commands/pending-key.ts'
+import { digestOf } from '../digest.ts'
 import { mapInSlices } from '../operations/slices.ts'
 import { type Traits, traitsOf } from './entries.ts'
 import { groupsOf } from './groups.ts'

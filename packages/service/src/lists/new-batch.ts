@@ -4,11 +4,11 @@
  */
 import type { ListTotal } from '../api/list-types.ts'
 import { moneyText } from '../business/amounts.ts'
-import { counted } from '../commands/desk.ts'
-import { digestOf } from '../commands/pending-key.ts'
+import { digestOf } from '../digest.ts'
 import type { Actor } from '../host.ts'
 import { MAIN } from '../host.ts'
 import type { OperationRecord } from '../operations/record.ts'
+import { counted } from '../text.ts'
 import { type BatchRecord, nameOf, outcomeOf, type StoredRow } from './batch-store.ts'
 import type { Checked } from './check.ts'
 

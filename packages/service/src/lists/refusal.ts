@@ -11,8 +11,8 @@ import type {
   ListStop,
 } from '../api/list-types.ts'
 import { moneyText } from '../business/amounts.ts'
-import { counted } from '../commands/desk.ts'
 import { fail } from '../errors.ts'
+import { counted } from '../text.ts'
 
 export const SHOWN_MAX = 20
 

@@ -7,7 +7,8 @@ import type { ListBatch, ListCheck, ListRow, ListTotal, RowStatus } from '../../
 import { moneyText } from '../../business/amounts.ts'
 import { groupsOf } from '../../lists/groups.ts'
 import { SHOWN_MAX } from '../../lists/refusal.ts'
-import { counted, type Desk, safe, show, signerOf, timeText } from '../desk.ts'
+import { counted, safe } from '../../text.ts'
+import { type Desk, show, signerOf, timeText } from '../desk.ts'
 import { EXIT_UNFINISHED } from '../perform.ts'
 
 const TABLE_ROWS_MAX = 100

@@ -3,7 +3,7 @@
  * @module
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
-import { safe } from '../../commands/desk.ts'
+import { safe } from '../../text.ts'
 import { deniesDebt, isDecisive } from './doubts.ts'
 import { anyOf, isDate, plain, unitsIn, withoutUnits } from './words.ts'
 

@@ -3,8 +3,8 @@
  * @module
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
-import { counted, safe } from '../../commands/desk.ts'
-import type { DecimalMark } from '../../commands/typed-amount.ts'
+import type { DecimalMark } from '../../business/typed-amount.ts'
+import { counted, safe } from '../../text.ts'
 import {
   type Column,
   COLUMNS,

@@ -9,8 +9,6 @@ import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { ListCheck, ListRequest } from '../../api/list-types.ts'
 import type { Asset, Party, Requests } from '../../api/types.ts'
-import { partyName } from '../../commands/desk.ts'
-import { digestOf } from '../../commands/pending-key.ts'
 import {
   codesOf,
   type DecimalMark,
@@ -18,7 +16,9 @@ import {
   readingsOf,
   requestMoney,
   typedUnits,
-} from '../../commands/typed-amount.ts'
+} from '../../business/typed-amount.ts'
+import { digestOf } from '../../digest.ts'
+import { partyName } from '../../text.ts'
 import { comparable, isLasting } from '../keys.ts'
 import type { Refuse } from './columns.ts'
 import { type FileRow, type ListFile, openList } from './file.ts'

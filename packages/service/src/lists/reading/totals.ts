@@ -4,8 +4,8 @@
  */
 import type { Asset } from '../../api/types.ts'
 import { amountText } from '../../business/amounts.ts'
-import { counted } from '../../commands/desk.ts'
-import { isSignOf, readingsOf } from '../../commands/typed-amount.ts'
+import { isSignOf, readingsOf } from '../../business/typed-amount.ts'
+import { counted } from '../../text.ts'
 import { type Refuse, roleOf } from './columns.ts'
 import type { Line } from './lines.ts'
 import { COUNT, isAmount, plain, TOTAL, unitsIn, withoutUnits } from './words.ts'

@@ -4,8 +4,8 @@
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { Asset } from '../api/types.ts'
-import { amountText } from '../business/amounts.ts'
-import { safe } from './desk.ts'
+import { safe } from '../text.ts'
+import { amountText } from './amounts.ts'
 
 type Unit = Pick<Asset, 'name' | 'decimals' | 'isHidden'>
 
