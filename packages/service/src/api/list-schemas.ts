@@ -18,7 +18,7 @@ import {
 import type * as Api from './list-types.ts'
 
 export const LIST_BYTES_MAX: number = 4 * 1024 * 1024
-export const BATCH_NAME_MAX = 1000
+const BATCH_NAME_MAX = 1000
 
 export const LIST_PARAMETERS: Readonly<Record<keyof Api.ListRequest, z.ZodType>> = {
   name: text('The name of the file, such as payments.csv.', 255),
