@@ -139,11 +139,18 @@ function Answer({ query }: { readonly query: Query }) {
   )
 }
 
-function Movements({ start, end, opening, movements, closing, timeZone }: Statement) {
-  const t = useText()
-  const s = useStatementText()
+function Labels({ movement }: { readonly movement: Movement }) {
   const words = useWords()
-  const { b, exactParty } = words
+  return (
+    <>
+      <Reference payment={movement} />
+      {movement.invoice && <p class="note long">{invoiceText(words, movement.invoice)}</p>}
+    </>
+  )
+}
+
+function Movements({ start, end, opening, movements, closing, timeZone }: Statement) {
+  const [t, s, { b, exactParty }] = [useText(), useStatementText(), useWords()]
   const [first, setFirst] = useState(0)
   const balanceRow = (key: 'opening' | 'closing', time: string, { balance, locked }: Holding) => ({
     key,
@@ -174,10 +181,7 @@ function Movements({ start, end, opening, movements, closing, timeZone }: Statem
         .filter(Boolean)
         .join(' · '),
       <bdi key="party">{exactParty(one.party?.name)}</bdi>,
-      <>
-        <Reference payment={one} />
-        {one.invoice && <p class="note long">{invoiceText(words, one.invoice)}</p>}
-      </>,
+      <Labels key="labels" movement={one} />,
       changeText(one),
       groupedAmount(one.balance),
     ],

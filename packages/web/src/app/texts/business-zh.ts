@@ -65,6 +65,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   causeNoRest: '尾款必须小于 {value}。',
   causeNotListed: '只有以下用户可以复核，且其密码须与设置规则时相同：{value}。',
   causeOwnRequest: '您经办的操作必须由他人批准。',
+  causeRepaid: '备注中提到的 {value} 号应收账款已按此金额偿还。如需支付其他款项，请更换备注。',
   causeReplaced: '{value} 已用新版本取代该清单。',
   choose: '请选择……',
   chooseAsset: '请选择资产。',

@@ -71,6 +71,8 @@ export const en = {
   causeNotListed:
     'Only these users decide, with the password that they had when the rule was set: {value}.',
   causeOwnRequest: 'Another person must approve what you have requested.',
+  causeRepaid:
+    'The reference names receivable {value}, which you have repaid with this amount. To pay something else, give another reference.',
   causeReplaced: '{value} has replaced the list with a later version.',
   choose: 'Choose …',
   chooseAsset: 'Choose an asset.',

@@ -101,6 +101,7 @@ export const zh: typeof en = {
   funding_short: '账户余额为 {money}，不足以支付这些行和正在付款的其他清单，因此不会支付任何一行。',
   funding_uncertain: '账户余额为 {money}。是否足够，取决于已经开始的付款。',
   inThisFile: '此文件中',
+  instalment: '分期付款，发票保持未结清',
   introduction:
     '请选择 CSV 文件或工作簿（.xlsx），每行一笔付款。付款之前，您会先看到各行及其合计。',
   likeness: '比较结果',

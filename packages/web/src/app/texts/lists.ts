@@ -112,6 +112,7 @@ export const en = {
   funding_uncertain:
     'The account has {money}. Whether that is enough depends on payments that have begun.',
   inThisFile: 'In this file',
+  instalment: 'An instalment; the invoice stays open',
   introduction:
     'Choose a CSV file or a workbook (.xlsx) with one payment in each row. You see the rows and their total before anything is paid.',
   likeness: 'Comparison',

@@ -11,6 +11,7 @@ const CAUSES: Causes<BusinessText> = [
   [/^(?<value>\S+) has no account in .+ yet/, 'causeNoAccount'],
   [/^no open offer has this price/, 'causeNoOffer'],
   [/^the reference names the open invoice .*? \(no\. (?<value>".*?"), /, 'causeNamedInvoice'],
+  [/^the reference names invoice (?<value>\d+), which this member has repaid/, 'causeRepaid'],
   [/^other payments name receivable \d+: (?<value>.+?)\. To pay all/, 'causeInstalments'],
   [/^the rest of receivable \d+ must be less than (?<value>.+?), and/, 'causeNoRest'],
   [/^another person must approve/, 'causeOwnRequest'],

@@ -166,8 +166,12 @@ export function OperationsPanel({ size }: { readonly size: number }) {
   const { b } = useWords()
   const paging = usePaging(size)
   const answer = useFoldedOperations(size, paging.query.cursor)
-  const row = (one: Operation) => <OperationItem key={one.id} operation={one} />
   return (
-    <ListPanel title={b('operations')} empty={b('noOperations')} {...{ answer, paging, row }} />
+    <ListPanel
+      title={b('operations')}
+      empty={b('noOperations')}
+      row={(one) => <OperationItem key={one.id} operation={one} />}
+      {...{ answer, paging }}
+    />
   )
 }

@@ -1,4 +1,4 @@
-import type { Receivable, Terms } from '@bcos-ts/service/internal'
+import type { Asset, Receivable, Terms } from '@bcos-ts/service/internal'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import { cut } from '../chain-lists.tsx'
@@ -129,6 +129,9 @@ function noteOf({ kind, terms }: Draft): BusinessText | undefined {
   return kind === 'acceptOffer' ? 'noteAcceptedRest' : 'noteOfferedRest'
 }
 
+const noticesOf = ({ notice, batch }: Terms, asset: Asset | undefined) =>
+  batch?.totals.map((total) => total.notice) ?? [notice ?? asset?.notice]
+
 /** All that a person must know to confirm or approve an operation. */
 export function TermsList(draft: Draft) {
   const words = useWords()
@@ -148,7 +151,7 @@ export function TermsList(draft: Draft) {
     ['requestedBy', draft.decision && words.user(draft.decision.requestedBy)],
   ]
   const note = noteOf(draft)
-  const { notice = known?.notice } = draft.terms
+  const notices = noticesOf(draft.terms, known)
   return (
     <>
       <Facts
@@ -161,9 +164,8 @@ export function TermsList(draft: Draft) {
           ),
         ])}
       />
-      <AuditorNotice text={notice} />
-      {draft.terms.batch?.totals.map((total) => (
-        <AuditorNotice key={total.asset} text={total.notice} />
+      {notices.map((notice) => (
+        <AuditorNotice key={notice} text={notice} />
       ))}
       {note !== undefined && <p class="note">{b(note)}</p>}
     </>

@@ -58,7 +58,7 @@ function namesText(l: TranslateList, names: string): string {
     (all, header: string, word?: string, line?: string) => {
       if (line !== undefined) return l('lineNumber', { n: line })
       const role = ROLES.find((one) => one === word)
-      return role === undefined ? all : l('columnAs', { header, role: l(`role_${role}`) })
+      return role === undefined ? all : l('columnAs', { header, role: l(`role_${role}`, {}) })
     },
   )
 }

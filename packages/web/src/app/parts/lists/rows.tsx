@@ -90,6 +90,7 @@ export function RowsTable(props: {
     money(row),
     <>
       {row.reference !== undefined && <bdi class="long">{row.reference}</bdi>}
+      {row.keepsInvoiceOpen === true && <p class="note">{l('instalment')}</p>}
       {row.receivable !== undefined && (
         <p class="note long">
           {l('repays', { number: row.invoiceNumber ?? '', n: String(row.receivable) })}
