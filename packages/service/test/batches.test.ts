@@ -196,7 +196,9 @@ function editorOf(seed: number) {
   const edits: readonly ((version: Version) => Partial<Version>)[] = [
     ({ debts }) => ({ debts: debts.toReversed() }),
     ({ debts }) => ({ debts: [newDebt(), ...debts] }),
-    ({ debts }) => ({ debts: [...debts, { ...random.pick(debts), number: ++count }] }),
+    ({ debts }) => ({
+      debts: [...debts, { ...debts[random.below(debts.length)]!, number: ++count }],
+    }),
     ({ debts }) => ({ debts: debts.with(random.below(debts.length), newDebt()) }),
     ({ debts }) => ({
       debts: debts.toSpliced(random.below(debts.length), Number(debts.length > 1)),
@@ -206,7 +208,9 @@ function editorOf(seed: number) {
     ({ series }) => ({ series: series + 1 }),
   ]
   const edit = (version: Version, times = random.below(3)): Version =>
-    times === 0 ? version : edit({ ...version, ...random.pick(edits)(version) }, times - 1)
+    times === 0
+      ? version
+      : edit({ ...version, ...edits[random.below(edits.length)]!(version) }, times - 1)
   const textOf = ({ debts, isSaved, day, series }: Version): string => {
     const lines = debts.map(({ number, to, amount, month }) =>
       [

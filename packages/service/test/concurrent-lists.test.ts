@@ -19,7 +19,7 @@ function run(name: string, content: string, options?: Partial<ListOptions>, desk
   const file = join(folder, name)
   writeFileSync(file, content)
   const all = { file, asset: 'cny', batch: undefined, isAgreed: true, ...options }
-  return runCommand((desk) => commands.payList(desk, all), { client, folder, ...desk })
+  return runCommand((opened) => commands.payList(opened, all), { client, folder, ...desk })
 }
 
 const balance = async (): Promise<number> =>

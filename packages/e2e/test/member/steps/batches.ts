@@ -6,7 +6,7 @@ import { rmSync } from 'node:fs'
 import type { ListBatch, ListCheck, ListRow, Problem } from '@bcos-ts/service/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Violation } from '../../bank/findings.ts'
-import { LIMIT, type Name, type Order, type Payment } from '../model.ts'
+import { LIMIT, type Order, type Payment } from '../model.ts'
 import { listOf } from '../orders.ts'
 import { ServiceChild } from '../programs.ts'
 import { within } from '../system.ts'
@@ -103,25 +103,19 @@ async function upload(
   return body
 }
 
-async function decide(
-  world: World,
-  sheet: Sheet,
-  { approvalId }: ListBatch,
-  by: Name,
-  isYes: boolean,
-) {
+async function decide(world: World, sheet: Sheet, { approvalId }: ListBatch, isYes: boolean) {
   if (approvalId === undefined) return
   for (const order of isYes ? sheet.orders : [])
-    for (const one of ['cy', by] as const) world.model.support(order, one)
+    for (const one of ['cy', 'bo'] as const) world.model.support(order, one)
   await world.office.ask(
-    by,
+    'bo',
     `business/operations/${approvalId}/${isYes ? 'approval' : 'refusal'}`,
     {},
   )
 }
 
 async function finish(world: World, sheet: Sheet, batch: ListBatch): Promise<void> {
-  await decide(world, sheet, batch, 'bo', true)
+  await decide(world, sheet, batch, true)
   if (!(await within(60, async () => (await batchOf(world, batch.id)).outcome === 'paid')))
     throw new Violation(
       'progress',
@@ -153,7 +147,7 @@ async function restartMember(
 async function meet(world: World, sheet: Sheet, batch: ListBatch, fate: (typeof FATES)[number]) {
   const { home, office } = world
   if (fate === 'edit') return
-  await decide(world, sheet, batch, 'bo', fate !== 'decline' && fate !== 'cancel')
+  await decide(world, sheet, batch, fate !== 'decline' && fate !== 'cancel')
   if (fate === 'cancel')
     await office.ask('cy', `business/list-batches/${batch.id}/cancellation`, {})
   if (fate === 'kill') await ServiceChild.of(home.folder)?.crash()
