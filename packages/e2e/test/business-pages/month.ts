@@ -59,10 +59,11 @@ export class Month {
     for (const page of Object.values(this.people)) await page.close()
   }
 
+  /** Both months have the same total and no equal row, because an equal row would stop the second list. */
   csv(buyer: string): string {
     return this.say([
       `receiver,amount,asset,reference,invoice\nsupplier,64000,cny,,${this.listed}\n${buyer},1200000,cny,Fleet,\nsupplier,1250.50,cny,Chargers,\n`,
-      `收款方,金额,资产,备注,发票\nsupplier,64000,cny,,${this.listed}\n${buyer},1200000,cny,车队,\nsupplier,1250.50,cny,充电器,\n`,
+      `收款方,金额,资产,备注,发票\nsupplier,46000,cny,,${this.listed}\n${buyer},1218000,cny,车队,\nsupplier,1250.50,cny,充电器,\n`,
     ])
   }
 
@@ -130,7 +131,7 @@ export class Month {
 
 export async function confirmInvoices(month: Month): Promise<void> {
   const { clerk, approver } = month.people
-  await month.sendInvoice(month.listed, '64,000')
+  await month.sendInvoice(month.listed, month.say(['64,000', '46,000']))
   await month.sendInvoice(month.split, '5,000')
   expect(await clerk.locator('main h2').first().textContent()).toBe(month.say(OWN_INVOICES))
   for (const number of [month.listed, month.split]) {
@@ -211,7 +212,7 @@ export async function payList(month: Month): Promise<void> {
   await sees(waiting, /1,265,250.50\scny/)
   expect(await waiting.getByRole('listitem').count()).toBe(1)
   await waiting.getByRole('link', { name: month.say(['Read the rows', '查看各行']) }).click()
-  await approver.getByRole('cell', { name: /1,200,000.00/ }).waitFor()
+  await approver.getByRole('cell', { name: month.say(['1,200,000.00', '1,218,000.00']) }).waitFor()
   expect(approver.url()).toBe(clerk.url())
   await month.check(approver, 'web-batch-waiting')
   await month.press(approver, APPROVE)
@@ -267,7 +268,7 @@ export async function readStatement(month: Month): Promise<void> {
   ])
   const operations = month.panel(clerk, ['Recent operations', '最近的操作'])
   await month.sees(operations, ['Payments of the list', '”中的付款'])
-  expect(await operations.textContent()).not.toMatch(/1,200,000|\(commands\)/)
+  expect(await operations.textContent()).not.toMatch(/1,2\d\d,000|\(commands\)/)
   await month.check(clerk, 'web-desk')
   await clerk.getByRole('link', { name: month.say(['Statement', '对账单']) }).click()
   await clerk.locator('[name=account]').selectOption('bank')
@@ -276,7 +277,7 @@ export async function readStatement(month: Month): Promise<void> {
   await month.sees(clerk, ['Account number for your accounting program', '供财务软件使用的账号'])
   const lines = (hasText: string | RegExp) => clerk.getByRole('row').filter({ hasText })
   for (const [number, amount] of [
-    [month.listed, '−64,000.00'],
+    [month.listed, month.say(['−64,000.00', '−46,000.00'])],
     [month.split, '−3,000.00'],
   ] as const)
     expect(
