@@ -1,4 +1,4 @@
-import type { ListPlace } from './api/list-place.ts'
+import type { ListPlace } from './api/list-types.ts'
 import type { RouteName } from './api/types.ts'
 import type { Actor } from './host.ts'
 import type { FormerService, SettingsContent } from './store/settings.ts'

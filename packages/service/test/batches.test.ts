@@ -157,6 +157,17 @@ describe('a batch', { concurrent: false }, () => {
     })
   })
 
+  it('takes another invoice of the same amount for another debt, and knows each again', async () => {
+    const listOf = (month: string) => `to,amount,Invoice No\nshop,53,H-${month}`
+    for (const month of ['1', '2', '3'])
+      expect(await ended(await store(`month${month}`, listOf(month)))).toMatchObject({
+        counts: { paid: 1 },
+      })
+    expect((await check('other', listOf('2'))).stop?.doubts).toMatchObject([
+      { payment: { reference: 'H-2', list: 'month2' } },
+    ])
+  })
+
   it('gives a row without a reference the number of its invoice', async () => {
     const list = 'to,amount,Invoice No\nshop,52,G-1\nshop,52,G-2'
     const batch = await ended(await store('g', list))

@@ -3,7 +3,7 @@
  * order to pay a version.
  * @module
  */
-import type { Optional, Problem } from './types.ts'
+import type { Optional, Problem } from './basic-types.ts'
 
 /** How a file is read, and which list it belongs to. `name` is the name of the file. */
 export interface ListRequest extends Optional<{
@@ -132,4 +132,24 @@ export interface ListBatch
   readonly requestedBy: string
   readonly approvedBy: readonly string[]
   readonly time: string
+}
+
+/** Where a payment of a list comes from. The mark of its transaction has it too, so it outlasts the journal. */
+export interface ListPlace {
+  readonly id: string
+  readonly batch: string
+  readonly file: string
+  readonly edition: string
+  readonly rows: number
+  readonly serial: string
+  readonly period: string
+  readonly details?: string | undefined
+  readonly copies?: number | undefined
+  readonly dateCopies?: number | undefined
+  readonly batchId?: string | undefined
+  readonly to?: string | undefined
+  readonly reference?: string | undefined
+  readonly invoice?: string | undefined
+  readonly isChosen?: boolean | undefined
+  readonly formerContents?: readonly string[] | undefined
 }

@@ -30,8 +30,7 @@ import {
   whole,
 } from './fields.ts'
 import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
-import { ListPlace } from './list-place.ts'
-import { BatchSummary } from './list-schemas.ts'
+import { BatchSummary, ListPlace } from './list-schemas.ts'
 import { Party } from './party-schema.ts'
 import type * as Api from './types.ts'
 

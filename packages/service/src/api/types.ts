@@ -2,23 +2,20 @@
  * What the service takes and answers. `schemas.ts` describes and checks each value.
  * @module
  */
-import type { ServiceErrorCode } from '../error-guide.ts'
-import type { ListPlace } from './list-place.ts'
-import type { BatchSummary, ListBatch, ListCheck, ListRequest, ListRow } from './list-types.ts'
+import type { Optional, Problem } from './basic-types.ts'
+import type {
+  BatchSummary,
+  ListBatch,
+  ListCheck,
+  ListPlace,
+  ListRequest,
+  ListRow,
+} from './list-types.ts'
 
-export type Optional<T> = { readonly [TName in keyof T]?: T[TName] | undefined }
+export type { Problem }
 
 /** What a route needs. The web console gives each role some of them. */
 export type Right = 'read' | 'pay' | 'contracts' | 'manage'
-
-/** Why a request or an operation has not succeeded. */
-export interface Problem {
-  readonly code: ServiceErrorCode
-  readonly message: string
-  readonly remedy: string
-  /** The open invoice that a refused payment names. */
-  readonly receivable?: number | undefined
-}
 
 /** The organisation whose service answers. */
 export interface Member {

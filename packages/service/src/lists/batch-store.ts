@@ -2,8 +2,7 @@
  * The batches of one group in the journal (protocol/service §3). Changes within one turn of the event loop become durable together.
  * @module
  */
-import type { ListPlace } from '../api/list-place.ts'
-import type { ListBatch, ListRow } from '../api/list-types.ts'
+import type { ListBatch, ListPlace, ListRow } from '../api/list-types.ts'
 import type { Requests } from '../api/types.ts'
 import type { OperationRecord } from '../operations/record.ts'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
@@ -21,8 +20,8 @@ export interface StoredRow extends ListRow {
   readonly order?: RowOrder | undefined
 }
 
-export interface BatchRecord extends Omit<ListBatch, 'name' | 'time' | 'outcome' | 'approvalId'> {
-  /** The name of the list, or an empty text. */
+export interface BatchRecord extends Omit<ListBatch, 'time' | 'outcome' | 'approvalId'> {
+  /** The name of the list in the form that its keys have, or an empty text. */
   readonly listName: string
   readonly edition: string
   readonly rows: number
@@ -32,8 +31,6 @@ export interface BatchRecord extends Omit<ListBatch, 'name' | 'time' | 'outcome'
   /** The requester has been told how it has ended. */
   readonly isReported: boolean
 }
-
-export const nameOf = ({ listName, file }: BatchRecord): string => listName || file
 
 export const isUnfinished = ({ state, counts }: BatchRecord): boolean =>
   state === 'awaitingApproval' || counts.notStarted + counts.unknown > 0

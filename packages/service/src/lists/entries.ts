@@ -76,7 +76,7 @@ export function shownEntry(entry: Entry): EarlierPayment {
     to,
     amount,
     asset,
-    reference: reference || undefined,
+    reference: reference || list?.invoice,
     list: isFormer(entry) ? '' : name,
     time,
   }

@@ -197,10 +197,10 @@ async function hintedBy(
   const place = { ...file.own, file: file.name, edition: file.edition, rows: 0, period: '' }
   const hints = await mapInSlices(
     file.rows,
-    ({ request, serial, formerReference, formerReadings }) => {
+    ({ request, serial, invoice, formerReference, formerReadings }) => {
       const readings =
         formerReference === (request.reference ?? '') ? [] : [{ reference: formerReference }]
-      return hintsOf({ ...request, list: { ...place, serial } }).concat(
+      return hintsOf({ ...request, list: { ...place, serial, invoice } }).concat(
         ...[...readings, ...formerReadings].map((one) => hintsOf({ ...request, ...one })),
       )
     },

@@ -25,6 +25,7 @@ export function hintsOf(terms: Terms): readonly string[] {
   facts.push(['date', to, amount])
   if (list !== undefined) facts.push(['file', list.file], ['edition', list.edition])
   if (isLasting(list?.serial ?? '')) facts.push(['serial', list?.serial])
+  if (list?.invoice) facts.push(['invoice', to, amount, comparable(list.invoice)])
   return digestsOf(account, facts)
 }
 

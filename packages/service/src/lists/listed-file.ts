@@ -34,6 +34,8 @@ export interface ListedFile {
   readonly account: string | undefined
   /** The list that the request names, or else the one that this file would begin. */
   readonly own: ListName
+  /** The name of the list as its user has typed it. */
+  readonly title: string | undefined
   /** The value of `--continue`: the id of a list, which a confirmation can follow. */
   readonly continued: string | undefined
   /** How many rows equal each row in all cells. */
@@ -74,6 +76,7 @@ export async function listedFileOf(
     rowOfEachAsset: [...new Map(rows.map((row) => [row.request.asset, row])).values()],
     account,
     own: { id: listIdOf(batch || [name, edition], account), batch },
+    title: request.batch,
     continued: request.continue,
     copies: countsOf(rows, (row) =>
       isLasting(row.serial) ? row.serial : `${row.debt} ${row.period}`,

@@ -24,7 +24,6 @@ import {
   BatchStore,
   cursorOf,
   isUnfinished,
-  nameOf,
   outcomeOf,
   type StoredRow,
 } from './batch-store.ts'
@@ -294,7 +293,7 @@ export class Lists {
     const consent = state === 'awaitingApproval' ? this.#parts.store.getUnfinished(id) : undefined
     return {
       id,
-      name: nameOf(record),
+      name: record.name,
       list,
       file,
       account,

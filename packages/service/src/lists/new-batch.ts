@@ -9,7 +9,7 @@ import type { Actor } from '../host.ts'
 import { MAIN } from '../host.ts'
 import type { OperationRecord } from '../operations/record.ts'
 import { counted } from '../text.ts'
-import { type BatchRecord, nameOf, outcomeOf, type StoredRow } from './batch-store.ts'
+import { type BatchRecord, outcomeOf, type StoredRow } from './batch-store.ts'
 import type { Checked } from './check.ts'
 
 /** The batch that is paying this file, or that has paid all of it. */
@@ -50,6 +50,7 @@ export function newBatch(
   const record: BatchRecord = {
     id: batchId,
     list: list.id,
+    name: file.title ?? (list.batch || file.name),
     listName: list.batch,
     file: file.name,
     edition: file.edition,
@@ -72,8 +73,7 @@ export function consentOf(
   record: BatchRecord,
   rows: readonly StoredRow[],
 ): Pick<OperationRecord, 'id' | 'digest' | 'terms'> {
-  const { id, account, totals } = record
-  const name = nameOf(record)
+  const { id, name, account, totals } = record
   const sums = totals
     .filter(({ dueRows }) => dueRows > 0)
     .map(

@@ -3,8 +3,7 @@
  * @module
  */
 import { assert } from '@bcos-ts/common'
-import type { ListPlace } from '../api/list-place.ts'
-import type { ListCheck, ListRow, RowStatus } from '../api/list-types.ts'
+import type { ListCheck, ListPlace, ListRow, RowStatus } from '../api/list-types.ts'
 import type { State } from '../api/types.ts'
 import type { OperationRecord } from '../operations/record.ts'
 import { mapInSlices } from '../operations/slices.ts'
@@ -132,6 +131,7 @@ function placeOf(
     details: row.details,
     copies: unlessOne(file.copies.get(row)),
     dateCopies: unlessOne(file.dateCopies.get(row)),
+    invoice: row.invoice || undefined,
     batchId,
     isChosen: file.continued === undefined ? undefined : true,
     formerContents: formerContentsOf([file.own.batch, list.batch], row, key),

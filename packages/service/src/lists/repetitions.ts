@@ -5,6 +5,7 @@
 import type { Terms } from '../api/types.ts'
 import type { Comparison, Doubt } from './comparison.ts'
 import { type Entry, isFormer, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
+import { groupsBy } from './groups.ts'
 import type { History } from './history.ts'
 import { comparable, isLasting } from './keys.ts'
 import type { Row } from './listed-file.ts'
@@ -32,30 +33,58 @@ export function repeatedSerials(rows: readonly Row[], entries: readonly Entry[])
 const textOf = ({ to, amount, reference }: Terms): string =>
   [to, amount, comparable(reference)].join()
 
-/** The rows with the receiver, the amount, the asset and the reference of an entry. Two serial numbers make two debts. */
+const invoiceOf = (money: string, invoice = ''): string => `${money} ${comparable(invoice)}`
+
+/** The rows with the receiver, the amount, the asset and the reference of an entry. Two serial numbers, or two invoices, make two debts. */
 export function repeatedPayments(
   rows: readonly Row[],
   entries: readonly Entry[],
   history: History,
   { isRenumbered = () => false, misread = [] }: Options = {},
 ): readonly Doubt[] {
-  const byDebt = (isWanted: (entry: Entry) => boolean) =>
-    latestBy(entries.filter(isWanted), ({ debt }) => debt)
-  const all = byDebt(() => true)
-  const unnumbered = byDebt((entry) => !isLasting(entry.terms.list?.serial) || isRenumbered(entry))
-  const former = byDebt(isFormer)
-  const singles = byDebt(isSingle)
+  const byDebt = groupsBy(
+    entries.toSorted((a, b) => b.timeMs - a.timeMs),
+    ({ debt }) => debt,
+  )
+  const byInvoice = latestBy(entries, ({ money, terms }) => invoiceOf(money, terms.list?.invoice))
   const byReading = latestBy(misread.filter(isFormer), ({ terms }) => textOf(terms))
   const paidRightly = new Set(history.entries.map(({ debt }) => debt))
-  return rows.flatMap((row) => {
-    const under = (reference: string, found: ReadonlyMap<string, Entry>) =>
-      found.size === 0
-        ? undefined
-        : found.get(traitsOf({ ...row.request, asset: row.asset.name, reference }).debt)
-    const equal =
-      (isLasting(row.serial) ? unnumbered : all).get(row.debt) ??
-      under(row.formerReference, former) ??
-      (row.invoice === '' ? undefined : under(row.invoice, singles))
+  /** Equal rows ask the same question, and a file can have thousands of them. */
+  const answers = new Map<string, Entry | undefined>()
+  const find = (
+    debt: string,
+    question: string,
+    fits: (entry: Entry) => boolean,
+  ): Entry | undefined => {
+    const name = `${question} ${debt}`
+    if (!answers.has(name)) answers.set(name, byDebt.get(debt)?.find(fits))
+    return answers.get(name)
+  }
+  const equalTo = (row: Row): Entry | undefined => {
+    const hasSerial = isLasting(row.serial)
+    const hasInvoice = row.invoice !== ''
+    const debtWith = (reference: string): string =>
+      traitsOf({ ...row.request, asset: row.asset.name, reference }).debt
+    const mayBeSame = (entry: Entry): boolean =>
+      !(hasSerial && isLasting(entry.terms.list?.serial) && !isRenumbered(entry)) &&
+      !(hasInvoice && entry.terms.list?.invoice)
+    const ofInvoice = () =>
+      byInvoice.get(invoiceOf(row.money, row.invoice)) ??
+      find(debtWith(row.invoice), 'single', isSingle)
+    return (
+      find(row.debt, `${hasSerial} ${hasInvoice}`, mayBeSame) ??
+      find(
+        row.formerReference === (row.request.reference ?? '')
+          ? row.debt
+          : debtWith(row.formerReference),
+        'former',
+        isFormer,
+      ) ??
+      (hasInvoice ? ofInvoice() : undefined)
+    )
+  }
+  return (entries.length + misread.length === 0 ? [] : rows).flatMap((row) => {
+    const equal = equalTo(row)
     if (equal !== undefined) return { kind: 'equal', row, entry: equal }
     const readings = paidRightly.has(row.debt) ? [] : row.formerReadings
     const [entry] = readings.flatMap((reading) => byReading.get(textOf(reading)) ?? [])

@@ -4,8 +4,9 @@
  */
 import type { Operation, PaymentBatch } from '../api/types.ts'
 import { fail, operationOf, problemOf, ServiceError } from '../errors.ts'
-import type { CheckedSubmission, Operations, Submission } from './operations.ts'
+import type { CheckedSubmission, Operations } from './operations.ts'
 import { bareKey } from './request-identity.ts'
+import type { Submission } from './submission.ts'
 
 /** It starts none unless all are valid. While one outcome is unknown, it reports no failure of another. */
 export async function payMany(

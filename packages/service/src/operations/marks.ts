@@ -111,7 +111,9 @@ export class Marks {
       JSON.stringify(record.ending ? [...facts, record.ending.as] : facts) +
       padding +
       paddingOf(terms.reference) +
-      paddingOf(terms.invoiceNumber)
+      paddingOf(terms.invoiceNumber) +
+      paddingOf(terms.list?.invoice) +
+      paddingOf(terms.list?.reference)
     const head = Buffer.from(
       this.fingerprint + record.id + record.round.toString(16).padStart(2 * ROUND_BYTES, '0'),
       'hex',

@@ -2,15 +2,14 @@
  * The entrance for all writes in one group: idempotency keys, the second person, and the wait for an outcome.
  * @module
  */
-import { messageOf, recordOf, sleep, type Timers } from '@bcos-ts/common'
+import { messageOf, sleep, type Timers } from '@bcos-ts/common'
 import { KeyedQueue } from '@bcos-ts/common/internal'
-import type { Kind, Operation, Page, Requests } from '../api/types.ts'
-import type { Payload } from '../business/action.ts'
+import type { Operation, Page } from '../api/types.ts'
 import type { Vote } from '../call.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
-import { allowanceFor, renewedPeople, shownRule, storedRuleOf } from './approval.ts'
+import { allowanceFor } from './approval.ts'
 import {
   approvalOf,
   assertMayDecide,
@@ -20,7 +19,6 @@ import {
   lapsed,
 } from './decisions.ts'
 import {
-  ACTIONS,
   type Ending,
   isFinished,
   mayTakeEffect,
@@ -32,33 +30,16 @@ import { Runner } from './runner.ts'
 import { Scanner, type ScannerParts } from './scanner.ts'
 import { Slices } from './slices.ts'
 import { hasForeignEnding, type OperationEvent, step } from './step.ts'
+import { type Resolved, resolveSubmission, type Submission } from './submission.ts'
 
 const UNFINISHED_MAX = 10_000
 const [CATCH_UP_TRIES, CATCH_UP_MS] = [50, 100]
 /** How long after its request an approved vote can be cast. */
 const VOTE_MS = 7 * 86_400_000
 
-/** A write as its caller has sent it. */
-export interface Submission {
-  readonly kind: Kind
-  readonly key: string
-  readonly request: Requests[Kind]
-  readonly actor: Actor
-  readonly isRetry: boolean
-  readonly isReset?: true | undefined
-  readonly auditor?: string | undefined
-  readonly list?: Operation['terms']['list']
-  readonly upload?: { readonly file: string; readonly digest: string } | undefined
-  readonly knownActors?: readonly Actor[] | undefined
-}
-
 export interface CheckedSubmission extends Pick<OperationRecord, 'id' | 'digest'> {
   /** Stores the operation unless its key is known, and resolves when that is durable. Throws `SERVICE_KEY_REUSED` and `SERVICE_BUSY`. */
   start(): Promise<void>
-}
-
-type Resolved = Pick<OperationRecord, 'terms' | 'payload' | 'rule'> & {
-  readonly asset: Parameters<typeof allowanceFor>[2]['asset']
 }
 
 interface OperationsParts extends ScannerParts {
@@ -411,41 +392,9 @@ export class Operations {
     )
   }
 
-  async #resolve({
-    kind,
-    request,
-    upload,
-    knownActors = [],
-    isReset,
-    auditor,
-    list,
-  }: Omit<Submission, 'actor' | 'isRetry'>): Promise<Resolved> {
+  #resolve(submission: Omit<Submission, 'actor' | 'isRetry'>): Promise<Resolved> {
     const { scope, store } = this.#parts
-    const { account, reference, arguments: values, artifact } = recordOf(request)
-    const checked = await ACTIONS[kind].check(request, { ...scope, store })
-    if (auditor !== undefined && checked.notice !== undefined && checked.auditor !== auditor)
-      fail('SERVICE_REFUSED', `${checked.notice}; type the command again to check that auditor`)
-    const rule = checked.rule && (await storedRuleOf(checked.rule, scope, knownActors))
-    const terms = {
-      account:
-        checked.account ??
-        scope.group.accountNamed(typeof account === 'string' ? account : undefined),
-      ...checked,
-      ...(rule && { rule: shownRule(rule), renewed: renewedPeople(this.rule, rule), isReset }),
-      ...(typeof reference === 'string' && { reference }),
-      ...(list && { list }),
-    }
-    const payload: Payload = {
-      arguments: Array.isArray(values) ? values : undefined,
-      artifact,
-      upload: upload?.file,
-    }
-    return {
-      terms,
-      rule,
-      payload,
-      asset: terms.asset === undefined ? undefined : await scope.names.asset(terms.asset),
-    }
+    return resolveSubmission(submission, { ...scope, store }, this.rule)
   }
 
   #assertRoomFor({ name }: Actor): void {

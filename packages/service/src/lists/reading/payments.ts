@@ -154,7 +154,7 @@ function paymentOf(
     asset,
     units,
     serial: serialOf(row, file.serials, refuse),
-    invoice: row.invoice.replaceAll(/\s+/g, ' '),
+    invoice: row.invoice.replaceAll(/\s+/g, ' ').slice(0, REFERENCE_MAX),
     period: digestOfCells([...row.occasion, file.title]),
     details: digestOfCells(row.details) || undefined,
     formerReference,

@@ -1,0 +1,72 @@
+/**
+ * Turns a write, as its caller has sent it, into the terms of an operation.
+ * @module
+ */
+import { recordOf } from '@bcos-ts/common'
+import type { Kind, Operation, Requests } from '../api/types.ts'
+import type { ActionScope, Payload } from '../business/action.ts'
+import type { KnownAsset } from '../business/names.ts'
+import { fail } from '../errors.ts'
+import type { Actor } from '../host.ts'
+import type { StoredRule } from '../store/settings.ts'
+import { renewedPeople, shownRule, storedRuleOf } from './approval.ts'
+import { ACTIONS, type OperationRecord } from './record.ts'
+
+/** A write as its caller has sent it. */
+export interface Submission {
+  readonly kind: Kind
+  readonly key: string
+  readonly request: Requests[Kind]
+  readonly actor: Actor
+  readonly isRetry: boolean
+  readonly isReset?: true | undefined
+  readonly auditor?: string | undefined
+  readonly list?: Operation['terms']['list']
+  readonly upload?: { readonly file: string; readonly digest: string } | undefined
+  readonly knownActors?: readonly Actor[] | undefined
+}
+
+export type Resolved = Pick<OperationRecord, 'terms' | 'payload' | 'rule'> & {
+  readonly asset: KnownAsset | undefined
+}
+
+/** `present` is the approval rule of the group. Throws the error of a wrong request. */
+export async function resolveSubmission(
+  {
+    kind,
+    request,
+    upload,
+    knownActors = [],
+    isReset,
+    auditor,
+    list,
+  }: Omit<Submission, 'actor' | 'isRetry'>,
+  scope: ActionScope,
+  present: StoredRule | undefined,
+): Promise<Resolved> {
+  const { account, reference, arguments: values, artifact } = recordOf(request)
+  const checked = await ACTIONS[kind].check(request, scope)
+  if (auditor !== undefined && checked.notice !== undefined && checked.auditor !== auditor)
+    fail('SERVICE_REFUSED', `${checked.notice}; type the command again to check that auditor`)
+  const rule = checked.rule && (await storedRuleOf(checked.rule, scope, knownActors))
+  const terms = {
+    account:
+      checked.account ??
+      scope.group.accountNamed(typeof account === 'string' ? account : undefined),
+    ...checked,
+    ...(rule && { rule: shownRule(rule), renewed: renewedPeople(present, rule), isReset }),
+    ...(typeof reference === 'string' && { reference }),
+    ...(list && { list }),
+  }
+  const payload: Payload = {
+    arguments: Array.isArray(values) ? values : undefined,
+    artifact,
+    upload: upload?.file,
+  }
+  return {
+    terms,
+    rule,
+    payload,
+    asset: terms.asset === undefined ? undefined : await scope.names.asset(terms.asset),
+  }
+}
