@@ -104,6 +104,22 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     ],
     method: 'Medians of three lists of 300 payments, in an alliance of four members.',
   },
+  member: {
+    title: 'a member of an alliance',
+    columns: {
+      balanceMs: 'CPU ms for `balance`',
+      idleMs: 'CPU ms in an idle minute',
+      memoryMiB: 'MiB when idle',
+    },
+    runs: [
+      {
+        row: 'node, agent and service',
+        command: `node scripts/bench-member.mjs --idle-seconds {60|1} --rounds {3|1} ${PORTS}`,
+      },
+    ],
+    method:
+      'Medians of three rounds. `balance` includes the command. Memory is resident, so it counts the shared pages of Node.js three times.',
+  },
   listing: {
     title: 'CPU seconds to list hidden payments',
     columns: { first: 'the first time', again: 'again', start: 'start of the command alone' },

@@ -3,6 +3,7 @@
  * files were moved.
  * @module
  */
+import { ALLOCATOR } from './process-options.ts'
 
 export const HALF_A_SECOND = 'sleep 0.5 2>/dev/null || sleep 1'
 
@@ -178,4 +179,11 @@ done
 is_own || rm -f ${[stopped.pidFile, ...leftovers].join(' ')}
 echo " $name stopped$other"
 `
+}
+
+/** Exports the variables of the allocator, unless the user has set them. */
+export function allocatorLines(): string {
+  return Object.entries(ALLOCATOR)
+    .map(([name, value]) => `export ${name}="\${${name}:-${value}}"`)
+    .join('\n')
 }

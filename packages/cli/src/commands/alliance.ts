@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
 import {
   type Approvals,
   decodeInvitation,
@@ -344,6 +345,8 @@ function addAgent({ alliance, terminal, clock }: Parts): void {
     .argument('<settings>', 'settings.json in the folder of the agent')
     .action(async (settings: string) => {
       runInBackground()
+      const { HEAP_GROWTH, YOUNG_ALONE } = await import('@bcos-ts/provision/process-options')
+      setFlagsFromString(`${HEAP_GROWTH} ${YOUNG_ALONE}`)
       const folder = dirname(dirname(resolve(settings)))
       const logger = printLogger(terminal, clock)
       const { runAgent } = await import('@bcos-ts/provision')

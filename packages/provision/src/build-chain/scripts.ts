@@ -3,8 +3,9 @@
  * moved.
  * @module
  */
-import { ALLOCATOR, YOUNG_ROOM } from '../process-options.ts'
+import { YOUNG_ROOM } from '../process-options.ts'
 import {
+  allocatorLines,
   EXIT_STILL_STARTING,
   HALF_A_SECOND,
   KEEP_OWNER,
@@ -106,10 +107,7 @@ export function hostScripts(): readonly PlannedFile[] {
 
 /** Additional environment variables of a node: see `nodeEnvironment`. */
 function environmentLines(): string {
-  const allocator = Object.entries(ALLOCATOR).map(
-    ([name, value]) => `export ${name}="\${${name}:-${value}}"`,
-  )
-  return [`export NODE_OPTIONS="${YOUNG_ROOM} $NODE_OPTIONS"`, ...allocator].join('\n')
+  return `export NODE_OPTIONS="${YOUNG_ROOM} $NODE_OPTIONS"\n${allocatorLines()}`
 }
 
 function startScript(launcher: string): string {

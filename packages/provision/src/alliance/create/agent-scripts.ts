@@ -3,6 +3,7 @@
  * @module
  */
 import {
+  allocatorLines,
   type BackgroundProcess,
   startProcessScript,
   stopProcessScript,
@@ -14,7 +15,7 @@ export function startAgentScript(): string {
   return startProcessScript(AGENT, {
     remark:
       'Starts the agent of this organisation in the background; does nothing when it runs already.',
-    prepare: 'rm -f control.json',
+    prepare: `${allocatorLines()}\nrm -f control.json`,
     command: '../bcos-ts alliance agent "$folder/settings.json"',
     isReady: '[ -s control.json ]',
     seconds: 60,
