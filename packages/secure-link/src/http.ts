@@ -2,11 +2,10 @@
  * A small plain HTTP server with limits, for consoles and control interfaces. Node.js only.
  * @module
  */
-import { Buffer } from 'node:buffer'
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
-import { finished } from 'node:stream'
 import { BcosError, fromUtf8, listenAdvice, messageOf } from '@bcos-ts/common'
+import { readBodyBytes } from './body-bytes.ts'
 
 /** Where a server listens, and its limits. */
 export interface HttpListenerInit {
@@ -143,23 +142,6 @@ export async function readBody(
 ): Promise<string | undefined> {
   const bytes = await readBodyBytes(request, bytesMax)
   return bytes && fromUtf8(bytes)
-}
-
-/** The same as {@link readBody}, for a body that is no text. */
-export function readBodyBytes(
-  request: IncomingMessage,
-  bytesMax: number,
-): Promise<Uint8Array | undefined> {
-  return new Promise((resolve) => {
-    const pieces: Uint8Array[] = []
-    let length = 0
-    request.on('data', (piece: Uint8Array) => {
-      length += piece.length
-      if (length > bytesMax) resolve(undefined)
-      else pieces.push(piece)
-    })
-    finished(request, (error) => resolve(error ? undefined : Buffer.concat(pieces)))
-  })
 }
 
 /** Answers with JSON, which clients must not cache. */

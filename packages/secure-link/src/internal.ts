@@ -2,5 +2,6 @@
  * For the other packages of bcos-ts. It can change in any release.
  * @module
  */
+export { readBodyBytes } from './body-bytes.ts'
 export { isAddressRange, isLoopback, shareOf, TrustedProxies } from './client-address.ts'
 export { serveLoopback } from './loopback-server.ts'

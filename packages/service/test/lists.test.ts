@@ -507,6 +507,7 @@ describe('the identity of a list', { concurrent: false }, () => {
     await client.gateway.close()
     const journal = new ClassicLevel(memberPath(folder, 'journal'))
     for (const part of ['hint', 'paid', 'row']) await journal.clear(below(`listed/1/${part}/`))
+    await journal.del('listed/1/cursor')
     await journal.close()
     client = open()
     const begun = '流水号,收款人,金额,转账备注\nB1,shop,61,货款\nB2,shop,61,运费'

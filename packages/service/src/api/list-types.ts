@@ -20,6 +20,7 @@ export interface ListRequest extends Optional<{
   readonly name: string
 }
 
+/** Where a row stands. */
 export type RowStatus =
   | 'notStarted'
   | 'awaitingApproval'
@@ -103,6 +104,7 @@ export interface ListCheck extends Optional<{
   readonly replacedRows: number
 }
 
+/** Where a batch stands. Rows that have begun can still finish in its last four states. */
 export type BatchState =
   | 'awaitingApproval'
   | 'running'

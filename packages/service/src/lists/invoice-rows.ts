@@ -39,10 +39,9 @@ export async function meaningsOf(
   const slices = new Slices()
   for (const row of rows) {
     await slices.enter()
-    let meaning = meaningOf(row, debts, options)
-    if (!('refusal' in meaning))
-      meaning = (await refusalOf(scope, row, meaning, repaidIn)) ?? meaning
-    meanings.set(row, meaning)
+    const meaning = meaningOf(row, debts, options)
+    const repaid = 'refusal' in meaning ? {} : meaning
+    meanings.set(row, (await refusalOf(scope, row, repaid, repaidIn)) ?? meaning)
   }
   return meanings
 }

@@ -3,10 +3,15 @@
  * the count of equal rows. So a file has the same keys after a lost journal. Any change to this file would pay existing lists twice.
  * @module
  */
-import type { Terms } from '../api/types.ts'
+import type { Requests, Terms } from '../api/types.ts'
 import { digestOf } from '../digest.ts'
 import { bareAsset } from '../operations/request-identity.ts'
-import type { ListedPayment } from './reading/payments.ts'
+
+/** What the key of a row depends on, besides its list and its serial number. */
+export interface RowContent {
+  readonly request: Requests['pay']
+  readonly units: bigint
+}
 
 /** A spreadsheet drops the zeros before a number, an encoding drops accents, and people change the case and the width of letters. */
 export const comparable = (reference = ''): string =>
@@ -37,7 +42,7 @@ export const listedTerms = (terms: Terms): Terms => ({
 /** The digest in the key of a row. `batch` is the name of the list, or an empty text. */
 export function contentOf(
   batch: string,
-  { request, units }: Pick<ListedPayment, 'request' | 'units'>,
+  { request, units }: RowContent,
   reference: string | undefined = request.reference,
 ): string {
   const { to, asset, account } = request
@@ -64,7 +69,10 @@ export function keyMaker(
 /** The contents that 0.2.0 would give a row in these lists; `undefined` if it would find the row under this key. */
 export function formerContentsOf(
   batches: readonly string[],
-  row: ListedPayment,
+  row: RowContent & {
+    readonly formerReference: string
+    readonly formerPayments: readonly RowContent[]
+  },
   key: string,
 ): readonly string[] | undefined {
   const readings = row.formerPayments.map(({ request, units }) => ({

@@ -19,7 +19,7 @@ import {
 } from '../../business/typed-amount.ts'
 import { digestOf } from '../../digest.ts'
 import { partyName } from '../../text.ts'
-import { comparable, isLasting } from '../keys.ts'
+import { comparable, isLasting, type RowContent } from '../keys.ts'
 import type { Refuse } from './columns.ts'
 import { type FileRow, type ListFile, openList } from './file.ts'
 import { isCheck, isTotalLabel, skipAdvice, wrongTotals } from './totals.ts'
@@ -58,7 +58,7 @@ export interface ListedPayment extends Pick<
   /** What 0.2.0 may have paid for this row, if it took other columns. */
   readonly formerReadings: readonly Pick<Requests['pay'], 'to' | 'amount' | 'reference'>[]
   /** The same readings in the asset that 0.2.0 would pay. */
-  readonly formerPayments: readonly Pick<ListedPayment, 'request' | 'units'>[]
+  readonly formerPayments: readonly RowContent[]
 }
 
 /** It ignores order and punctuation, and is empty for empty cells. */
