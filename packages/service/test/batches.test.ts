@@ -157,6 +157,31 @@ describe('a batch', { concurrent: false }, () => {
     })
   })
 
+  it('keeps the serial numbers of a new export from every other list', async () => {
+    const listOf = (serial: string) => `Payment ID,to,amount\n${serial},shop,54`
+    const { list } = await ended(await store('n', listOf('N1')))
+    expect(await store('n', listOf('N2'), { continue: list })).toMatchObject({
+      counts: { paidBefore: 1 },
+    })
+    expect((await check('o', listOf('N2'), { batch: 'o' })).stop).toMatchObject({
+      doubts: [{ kind: 'serial' }],
+      batch: undefined,
+    })
+  })
+
+  it('asks about the file that another account has just paid', async () => {
+    await write(client, 'openAccount', { name: 'payroll' })
+    await ended(await store('p', 'shop,55,,P', { batch: 'p' }))
+    const { stop } = await check('p', 'shop,55,,P', { batch: 'p', account: 'payroll' })
+    expect(stop).toMatchObject({
+      doubts: [{ payment: { account: 'main' } }],
+      batch: expect.any(String),
+    })
+    expect(
+      (await check('p', 'shop,55,,P', { batch: stop?.batch, account: 'payroll' })).stop,
+    ).toBeUndefined()
+  })
+
   it('takes another invoice of the same amount for another debt, and knows each again', async () => {
     const listOf = (month: string) => `to,amount,Invoice No\nshop,53,H-${month}`
     for (const month of ['1', '2', '3'])
@@ -325,6 +350,16 @@ describe('a batch under an approval rule', { concurrent: false }, () => {
     expect(await ended(batch)).toMatchObject({ outcome: 'paid', approvedBy: ['bo'] })
     const [latest] = (await client.call('listOperations', { group })).items
     expect(latest).toMatchObject({ kind: 'pay', requestedBy: 'ann', approvedBy: ['bo'] })
+  })
+
+  it('declines the rows that an earlier release has sent for approval when it is cancelled', async () => {
+    const [{ key } = { key: '' }] = (await check('q', 'shop,670')).rows
+    const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
+    await write(as(ann), 'pay', { to: 'shop', amount: '670', asset }, key)
+    const batch = await store('q', 'shop,670', {}, ann)
+    expect(batch.counts).toMatchObject({ awaitingApproval: 1 })
+    await cancelLatest(as(ann), group)
+    expect(await ended(batch)).toMatchObject({ outcome: 'incomplete', counts: { noEffect: 1 } })
   })
 
   it('needs a new approval after a change, and the old one allows nothing', async () => {

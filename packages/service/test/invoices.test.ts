@@ -385,6 +385,13 @@ describe('a payment that names an open invoice', () => {
     await expect(pay('12 chairs', { amount: '100' })).rejects.toThrow('names the open invoice')
   })
 
+  it('stops for the last digits of a number only with the amount of the invoice', async () => {
+    await shownInvoice('INV-7101')
+    await pay('Invoice 7101')
+    for (const reference of ['Invoice 7101', 'INV-7100/7101'])
+      await expect(pay(reference, { amount: '100' })).rejects.toThrow('names the open invoice')
+  })
+
   it('can be an instalment, after which the owner accepts the rest', async () => {
     const receivable = await shownInvoice('A-32')
     const part = await pay('A-32', { amount: '40', asset: 'cny', keepsInvoiceOpen: true })
@@ -454,6 +461,7 @@ describe('a payment that names an open invoice', () => {
       await shownInvoice('L-41', token)
       for (const [list, cause] of [
         ['seller,100,,goods L-41', 'names the open invoice'],
+        ['to,amount,reference,Description\nseller,100,March,L-41', 'names the open invoice'],
         ['to,amount,Invoice No\nseller,40,L-41', 'is for exactly 100 eur'],
         ['to,amount,Invoice No\nseller,100,L-41\nseller,100,l41', 'line 2 already repays'],
         ['to,amount,Invoice No\nseller,100,L-14', 'has this amount'],

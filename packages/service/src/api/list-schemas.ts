@@ -111,6 +111,7 @@ const ListDoubt = named(
           .string()
           .describe('The name of its list. It is empty for 0.2.0, and absent for a single payment.')
           .optional(),
+        account: z.string().describe('The account that pays it.').optional(),
         time,
       }),
     ),

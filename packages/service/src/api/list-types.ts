@@ -69,7 +69,11 @@ export interface ListTotal extends Optional<{
 }
 
 /** A payment of an earlier list, a row that waits in a batch, or a single payment. */
-export interface EarlierPayment extends Optional<{ reference: string; list: string }> {
+export interface EarlierPayment extends Optional<{
+  reference: string
+  list: string
+  account: string
+}> {
   readonly to: string
   readonly amount: string
   readonly asset: string

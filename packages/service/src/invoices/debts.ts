@@ -18,6 +18,8 @@ import { knownTerms } from './sealed-terms.ts'
 import { termsText } from './terms-text.ts'
 
 const AT_ONCE = 32
+/** A day, a month or a year. */
+const USUAL_DIGITS = /^(?:\d\d?|20\d\d)$/
 /** The pause before the next attempt to read missing terms doubles up to this time. */
 const PAUSE_MS_MAX = 300_000
 
@@ -116,9 +118,12 @@ function memberAt(to: string, holderOf: HolderOf): string {
   return holderOf(to.toLowerCase()) ?? to.toLowerCase()
 }
 
+const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? []
+
 class DebtIndex implements Debts {
   /** The debts by the member that is their creditor or owner, and then by their folded number. */
   readonly #debts = new Map<string, Map<string, Debt[]>>()
+  /** By member and amount, and also with the last digits of the number. */
   readonly #byAmount = new Map<string, Debt>()
   readonly #holderOf: HolderOf
   #lengthMax = 0
@@ -136,6 +141,7 @@ class DebtIndex implements Debts {
         same.push(debt)
         this.#debts.set(member, numbers.set(folded, same))
         this.#byAmount.set(`${member} ${debt.amount}`, debt)
+        this.#byAmount.set(`${member} ${debt.amount} ${digitsIn(folded).at(-1)}`, debt)
       }
     }
   }
@@ -147,6 +153,12 @@ class DebtIndex implements Debts {
     for (const { folded, isClear } of numbersIn(reference, this.#lengthMax))
       for (const debt of numbers.get(folded) ?? [])
         if (isClear || debt.amount === amount) named.add(debt)
+    // People write "Invoice 101" for INV-101.
+    const money = `${memberAt(to ?? '', this.#holderOf)} ${amount}`
+    for (const digits of this.#byAmount.has(money) ? digitsIn(foldedNumber(reference)) : []) {
+      const debt = this.#byAmount.get(`${money} ${digits}`)
+      if (debt !== undefined && !USUAL_DIGITS.test(digits)) named.add(debt)
+    }
     return [...named]
   }
 

@@ -33,11 +33,20 @@ export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Pr
     )
 }
 
-/** Throws `SERVICE_REFUSED` if a payment has kept the invoice open, unless the repayment insists. */
-export async function assertNoInstalment(scope: ActionScope, repayment: Terms): Promise<void> {
+/** Throws `SERVICE_REFUSED` if a payment has kept the invoice open, unless the repayment insists. `insisting` says how it does. */
+export async function assertNoInstalment(
+  scope: ActionScope,
+  repayment: Terms,
+  insisting?: string,
+): Promise<void> {
   const { receivable = 0, paysInFull } = repayment
   if (paysInFull !== true)
-    await assertNone(scope, repayment, await scope.store.invoices.paymentsKeeping(receivable))
+    await assertNone(
+      scope,
+      repayment,
+      await scope.store.invoices.paymentsKeeping(receivable),
+      insisting,
+    )
 }
 
 /** A payment can be older than its invoice. Nothing would stop it once the repayment has ended that invoice. */
@@ -57,6 +66,7 @@ async function assertNone(
   scope: Scope,
   repayment: Terms,
   payments: readonly StoredOperation[],
+  insisting = 'add --in-full (paysInFull in the API)',
 ): Promise<void> {
   if (payments.length === 0) return
   const { receivable = 0, amount, asset } = repayment
@@ -68,6 +78,6 @@ async function assertNone(
   if (payments.length > shown.length) shown.push(`and ${payments.length - shown.length} more`)
   fail(
     'SERVICE_REFUSED',
-    `other payments name receivable ${receivable}: ${shown.join(', ')}. To pay all of ${moneyText(amount, asset)} besides them, add --in-full (paysInFull in the API). Otherwise ${restAdvice(receivable, isHidden)}. If nothing is left to pay, the owner cancels the invoice`,
+    `other payments name receivable ${receivable}: ${shown.join(', ')}. To pay all of ${moneyText(amount, asset)} besides them, ${insisting}. Otherwise ${restAdvice(receivable, isHidden)}. If nothing is left to pay, the owner cancels the invoice`,
   )
 }

@@ -54,9 +54,18 @@ export class BatchStore {
     return text === undefined ? undefined : JSON.parse(text)
   }
 
-  add(record: BatchRecord, rows: readonly StoredRow[]): void {
-    const { id, list, timeMs } = record
+  /** `renumbered` are the paid rows whose payments have other serial numbers. */
+  add(
+    record: BatchRecord,
+    rows: readonly StoredRow[],
+    renumbered: readonly Pick<ListRow, 'serial' | 'key'>[],
+  ): void {
+    const { id, list, account, timeMs } = record
     void this.#journal.write([
+      ...renumbered.map(({ serial, key }): Change => [
+        this.#key('batchSerial', `${account}/${serial}`),
+        key,
+      ]),
       [this.#key('batchTime', padded(timeMs) + id), id],
       [this.#key('batchOfList', `${list}/${padded(timeMs)}${id}`), id],
     ])
@@ -103,6 +112,11 @@ export class BatchStore {
   page(cursor: string | undefined, limit: number): Promise<readonly BatchRecord[]> {
     const { gt, lt } = below(this.#key('batchTime', ''))
     return this.#list({ gt, lt: cursor === undefined ? lt : gt + cursor, reverse: true, limit })
+  }
+
+  /** The key of the payment for which a continued list has accepted another serial number. */
+  renumbered(account: string, serial: string): string | undefined {
+    return this.#journal.get(this.#key('batchSerial', `${account}/${serial}`))
   }
 
   /** The batch that has answered a request, and the digest of that request. `keyId` stands for its idempotency key. */

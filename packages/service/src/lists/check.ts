@@ -11,7 +11,7 @@ import { allowanceFor } from '../operations/approval.ts'
 import type { StoredRow } from './batch-store.ts'
 import type { Batch } from './batch.ts'
 import { decide, type Decision } from './decision.ts'
-import { waitingEntryOf } from './entries.ts'
+import { type Entry, waitingEntryOf } from './entries.ts'
 import { History, type HistoryParts } from './history.ts'
 import { meaningsOf } from './invoice-rows.ts'
 import { type ListedFile, listedFileOf } from './listed-file.ts'
@@ -19,10 +19,11 @@ import { planOf, shownRow } from './plan.ts'
 import type { Reading } from './reading/payments.ts'
 import { assetsOf, balanceOf, type ListedAsset, totalOf, unitsIn } from './totals.ts'
 
-export interface CheckParts extends Scope, Omit<HistoryParts, 'waiting'> {
+export interface CheckParts
+  extends Scope, Pick<HistoryParts, 'store' | 'operations' | 'batches' | 'nowMs'> {
   /** The id that a new batch would get. */
   readonly batchId: string
-  /** The unfinished batches of the account. */
+  /** The unfinished batches of all accounts. */
   readonly unfinished: readonly Batch[]
 }
 
@@ -34,20 +35,30 @@ export interface Checked extends Pick<CheckParts, 'batchId' | 'nowMs'> {
   readonly replaced: readonly Batch[]
 }
 
+const waitingIn = ({ rows, record }: Batch): readonly Entry[] =>
+  rows.filter(({ order }) => order !== undefined).map((row) => waitingEntryOf(row, record.timeMs))
+
 /** `reading` is the content of the file. Throws `SERVICE_INVALID_REQUEST`, `SERVICE_NOT_FOUND` and `SERVICE_REFUSED`. */
 export async function checkList(
   parts: CheckParts,
   request: ListRequest,
   reading: Reading,
 ): Promise<Checked> {
-  const { unfinished } = parts
   const file = await listedFileOf(request, reading.payments)
-  const waiting = unfinished.flatMap(({ rows, record }) =>
-    rows
-      .filter(({ order }) => order !== undefined)
-      .map((row) => waitingEntryOf(row, record.timeMs)),
+  const account = file.account ?? MAIN
+  const unfinished = parts.unfinished.filter(({ record }) => record.account === account)
+  const elsewhere = parts.unfinished.filter(
+    ({ record }) => record.account !== account && record.file === file.name,
   )
-  const history = await History.open({ ...parts, waiting }, file)
+  const history = await History.open(
+    {
+      ...parts,
+      waiting: unfinished.flatMap(waitingIn),
+      otherAccounts: parts.group.accountNames().filter((name) => name !== account),
+      waitingElsewhere: elsewhere.flatMap(waitingIn),
+    },
+    file,
+  )
   const decision = await decide(history)
   const { list, resumed, stop } = decision
   const assets = await assetsOf(parts, file)
@@ -73,20 +84,17 @@ export async function checkList(
     ),
   )
   const allowed = countedRows(parts, { account: file.account, assets, replaced }, plan.rows)
+  const isFunded = totals.every(({ funding }) => funding !== 'short')
   const isPayable =
-    resumed !== undefined ||
-    (stop === undefined &&
-      plan.refusals.length === 0 &&
-      totals.every(({ funding }) => funding !== 'short'))
+    resumed !== undefined || (stop === undefined && plan.refusals.length === 0 && isFunded)
+  const agreed = [
+    list.id,
+    file.edition,
+    assets.map(({ auditor }) => auditor),
+    repaidInvoices(plan.rows),
+  ]
   const check = {
-    digest: isPayable
-      ? digestOf([
-          list.id,
-          file.edition,
-          assets.map(({ auditor }) => auditor),
-          ...repaidInvoices(plan.rows),
-        ])
-      : undefined,
+    digest: isPayable ? digestOf(agreed) : undefined,
     list: list.id,
     resumes: resumed?.id,
     rows: allowed ?? plan.rows,

@@ -5,6 +5,7 @@
 import type { EarlierPayment } from '../api/list-types.ts'
 import type { Terms } from '../api/types.ts'
 import { shortNameIn } from '../business/names.ts'
+import { MAIN } from '../host.ts'
 import type { OperationRecord } from '../operations/record.ts'
 import { bareAsset } from '../operations/request-identity.ts'
 import { partyName } from '../text.ts'
@@ -57,7 +58,13 @@ export function waitingEntryOf(
   { key, to, amount, asset, reference, order }: StoredRow,
   timeMs: number,
 ): Entry {
-  const terms = listedTerms({ to, amount, asset, reference, ...(order && { list: order.list }) })
+  const terms = listedTerms({
+    to,
+    amount,
+    asset,
+    reference,
+    ...(order && { list: order.list, account: order.request.account ?? MAIN }),
+  })
   return { key, terms, timeMs, ...traitsOf(terms) }
 }
 
@@ -78,6 +85,7 @@ export function shownEntry(entry: Entry): EarlierPayment {
     asset,
     reference: reference || list?.invoice,
     list: isFormer(entry) ? '' : name,
+    account: entry.terms.account,
     time,
   }
 }

@@ -75,7 +75,7 @@ export class FormerCommands {
       if (hasBatch(account) || (list === undefined && (await store.lists.hasOrderFor(key))))
         fail(
           'SERVICE_REFUSED',
-          'a newer release has already ordered an equal row or an unfinished list, which this command cannot find; run the list with that release',
+          'this key belongs to a row of a list, and a batch has already ordered an equal row, or is unfinished. If an earlier release has sent it, run the list with the present one',
         )
       this.outdateRuns(run)
       return start()

@@ -38,6 +38,9 @@ export interface HistoryParts {
   readonly nowMs: number
   /** The rows that wait in the batches of the account. */
   readonly waiting: readonly Entry[]
+  readonly otherAccounts: readonly string[]
+  /** The rows that wait in their batches of a file with the same name. */
+  readonly waitingElsewhere: readonly Entry[]
 }
 
 const byTime = (a: Entry, b: Entry): number => a.timeMs - b.timeMs
@@ -75,7 +78,41 @@ export class History {
       named,
     )
     for (const entry of [...hinted, ...singles, ...parts.waiting]) history.entries.push(entry)
+    for (const entry of await history.#renumbered()) history.entries.push(entry)
     return history
+  }
+
+  /** The latest recent payment, or the waiting rows, of a file of this name in each other account. */
+  ofOtherAccounts(): readonly Entry[] {
+    const { store, otherAccounts, waitingElsewhere } = this.#parts
+    const list = {
+      ...this.file.own,
+      file: this.file.name,
+      edition: '',
+      rows: 0,
+      serial: '',
+      period: '',
+    }
+    const paid = otherAccounts
+      .flatMap((account) => hintsOf({ account, list }))
+      .flatMap(store.lists.finder())
+    const recent = paid.filter((one) => mayTakeEffect(one) && this.nowMs - one.timeMs < RECENT_MS)
+    return [...recent.map((one) => entryOf(one)), ...waitingElsewhere]
+  }
+
+  /** The payments that a new export has given serial numbers of this file, each with its new number. */
+  async #renumbered(): Promise<readonly Entry[]> {
+    const { store, operations, batches } = this.#parts
+    const found = await mapInSlices(this.file.rows, ({ serial }): Entry[] => {
+      const key = isLasting(serial)
+        ? batches.renumbered(this.file.account ?? MAIN, serial)
+        : undefined
+      const record = key === undefined ? undefined : store.get(operations.idOf(key))
+      const list = record?.terms.list
+      if (record === undefined || list === undefined || !mayTakeEffect(record)) return []
+      return [entryOf({ ...record, terms: { ...record.terms, list: { ...list, serial } } })]
+    })
+    return found.flat()
   }
 
   /** The lists of the account that are unfinished or recent, and those with the most {@link entries}. */

@@ -46,8 +46,8 @@ export async function meaningsOf(
   return meanings
 }
 
-const namingText = ({ invoice, request }: Row): string =>
-  `${invoice} ${request.reference ?? ''}`.trim()
+const namingText = ({ invoice, request, remarks }: Row): string =>
+  [invoice, request.reference, remarks].filter(Boolean).join(' and ')
 
 /** What earlier payments and the rows above have done for the same invoice. `repaidIn` has the line that repays each receivable. */
 async function refusalOf(
@@ -61,7 +61,8 @@ async function refusalOf(
     return { refusal: `line ${above} already repays the invoice "${invoiceNumber}"` }
   const terms = { ...row.request, asset: row.asset.name, receivable, invoiceNumber }
   try {
-    if (receivable !== undefined) await assertNoInstalment(scope, terms)
+    if (receivable !== undefined)
+      await assertNoInstalment(scope, terms, `run "bcos-ts invoice repay ${receivable} --in-full"`)
     else if (namingText(row) !== '')
       await assertNotRepaid(scope, { ...terms, reference: namingText(row) })
   } catch (error) {
@@ -101,23 +102,38 @@ function meaningOf(row: Row, debts: Debts, options: InvoiceOptions): Meaning {
   }
 }
 
-/** The number in the column of invoices becomes the reference of a row that has none, and begins that of an instalment. */
+/** The number in the column of invoices becomes the reference of a row that has none. That of an instalment begins with its invoice. */
 function asPayment(row: Row, debts: Debts, options: InvoiceOptions, instalmentOf?: Debt): Meaning {
-  const { request, invoice } = row
-  const isNamed = request.reference === undefined || instalmentOf !== undefined
-  const reference = isNamed
-    ? namingText(row).slice(0, REFERENCE_MAX) || undefined
-    : request.reference
-  const [named] = debts.namedBy({ ...request, reference: namingText(row) })
-  const kept = named && { keepsInvoiceOpen: true }
-  if (options.keepsInvoiceOpen)
-    return { kind: 'pay', request: { ...request, reference, ...kept }, ...kept }
+  const { request, invoice, remarks } = row
+  const usual = { ...request, reference: request.reference ?? (invoice || undefined) }
+  const [inReference] = debts.namedBy(usual)
+  const named =
+    inReference ??
+    instalmentOf ??
+    debts.namedBy({ ...request, reference: invoice })[0] ??
+    // Further columns have all kinds of numbers, so they count only with the amount of the invoice.
+    debts
+      .namedBy({ ...request, reference: remarks })
+      .find(({ amount }) => amount === request.amount)
+  if (options.keepsInvoiceOpen && named !== undefined) {
+    const text =
+      inReference === undefined
+        ? `${named.invoiceNumber} ${usual.reference ?? ''}`
+        : (usual.reference ?? '')
+    const reference = text.trim().slice(0, REFERENCE_MAX)
+    return {
+      kind: 'pay',
+      request: { ...request, reference, keepsInvoiceOpen: true },
+      keepsInvoiceOpen: true,
+    }
+  }
   if (named !== undefined)
     return {
       refusal: `${namedDebtError(named, `add ${KEEP}`).message}. A list repays the invoices whose numbers are in its column "invoice"`,
     }
-  const refusal = invoice === '' ? undefined : whyNoOtherInvoice(row, debts, options)
-  return refusal === undefined ? { kind: 'pay', request: { ...request, reference } } : { refusal }
+  const refusal =
+    invoice === '' || options.keepsInvoiceOpen ? undefined : whyNoOtherInvoice(row, debts, options)
+  return refusal === undefined ? { kind: 'pay', request: usual } : { refusal }
 }
 
 /** The number is that of no open invoice. It can belong to an invoice outside the chain, or be mistyped. */

@@ -31,7 +31,7 @@ import { Batch, type BatchParts } from './batch.ts'
 import { type Checked, checkList, refusedCheck } from './check.ts'
 import { FormerCommands } from './former-commands.ts'
 import { inspect, PAY_AGAIN } from './inspection.ts'
-import { batchWithSameRows, consentOf, newBatch } from './new-batch.ts'
+import { batchWithSameRows, consentOf, newBatch, renumberedRows } from './new-batch.ts'
 import { resultOf } from './plan.ts'
 import { ListReader } from './reading/reader.ts'
 import { refuseList } from './refusal.ts'
@@ -169,9 +169,14 @@ export class Lists {
   async cancel(id: string, actor: Actor): Promise<ListBatch> {
     const record = this.#get(id)
     this.#assertMayEnd(record, actor)
+    const batch = this.#unfinished.get(id)
     await this.#batchParts.exclusively(record.account, () =>
-      this.#unfinished.get(id)?.end({ state: 'cancelled', endedBy: actor.name }),
+      batch?.end({ state: 'cancelled', endedBy: actor.name }),
     )
+    // An earlier release has sent such rows to a second person one by one.
+    for (const operation of batch?.begun.values() ?? [])
+      if (operation?.state === 'awaitingApproval')
+        await this.#parts.operations.decline(operation.id, actor)
     return this.outcome(id, 0, actor)
   }
 
@@ -224,7 +229,7 @@ export class Lists {
         batches: this.#batches,
         batchId,
         nowMs: this.#parts.group.nowMs(),
-        unfinished: this.#unfinishedOf(account),
+        unfinished: [...this.#unfinished.values()],
       }
       return use(await checkList(parts, request, reading))
     })
@@ -250,7 +255,7 @@ export class Lists {
     for (const batch of replaced) batch.end({ state: 'replaced', endedBy: actor.name })
     for (const { counter, units } of rows.flatMap(({ order }) => order?.counted ?? []))
       store.setCounter(counter, store.counter(counter) + BigInt(units))
-    this.#batches.add(record, rows)
+    this.#batches.add(record, rows, renumberedRows(checked))
     this.formerCommands.outdateRuns()
     // The caller waits until all is durable, and so learns of a failed write.
     if (check.needsApproval)

@@ -8,9 +8,10 @@ import { digestOf } from '../digest.ts'
 import type { Actor } from '../host.ts'
 import { MAIN } from '../host.ts'
 import type { OperationRecord } from '../operations/record.ts'
-import { counted } from '../text.ts'
+import { counted, safe } from '../text.ts'
 import { type BatchRecord, outcomeOf, type StoredRow } from './batch-store.ts'
 import type { Checked } from './check.ts'
+import { isLasting } from './keys.ts'
 
 /** The batch that is paying this file, or that has paid all of it. */
 export function batchWithSameRows({ file, decision, replaced }: Checked): BatchRecord | undefined {
@@ -19,6 +20,15 @@ export function batchWithSameRows({ file, decision, replaced }: Checked): BatchR
   const isSame = last?.edition === file.edition && last.file === file.name
   const isPaid = isSame && outcomeOf(last) === 'paid' && list.open.length + replaced.length === 0
   return resumed ?? (isPaid ? last : undefined)
+}
+
+/** The paid rows of a new export. No other list may pay their new serial numbers either. */
+export function renumberedRows({
+  decision: { list },
+}: Checked): readonly Pick<StoredRow, 'serial' | 'key'>[] {
+  return [...list.pairs].flatMap(([{ serial }, { key, terms }]) =>
+    isLasting(serial) && serial !== terms.list?.serial ? { serial, key } : [],
+  )
 }
 
 /** A row that an earlier release has sent to a second person has begun. */
@@ -80,6 +90,6 @@ export function consentOf(
       ({ dueRows, dueAmount, asset }) =>
         `${counted(dueRows, 'payment')} of ${moneyText(dueAmount, asset)}`,
     )
-  const vote = `Allow the list ${JSON.stringify(name)}: ${sums.join(' and ')} in all`
+  const vote = `Allow the list ${safe(JSON.stringify(name))}: ${sums.join(' and ')} in all`
   return { id, digest: digestOf(rows), terms: { account, batch: { id, name, totals }, vote } }
 }

@@ -28,6 +28,10 @@ export async function stopOfNew(
     ...repeatedPayments(own.open, counted, history, {
       misread: isDeclared ? [] : unpaired(history, own),
     }),
+    // The user may have noticed that the list has had the wrong account.
+    ...repeatedPayments(own.open, isDeclared ? [] : history.ofOtherAccounts(), history, {
+      isRenumbered: () => true,
+    }),
   ]
   const repeatedLists = new Set(repeated.map(({ entry }) => entry.terms.list?.id))
   const suspects = others.filter(

@@ -12,6 +12,7 @@ import type {
 } from '../api/list-types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { fail } from '../errors.ts'
+import { MAIN } from '../host.ts'
 import { counted } from '../text.ts'
 
 export const SHOWN_MAX = 20
@@ -26,7 +27,15 @@ const RELATIONS: Readonly<Record<ListDoubt['kind'], string>> = {
   missing: 'lacks',
 }
 
-function paymentText({ amount, asset, to, reference, list, time }: EarlierPayment): string {
+function paymentText({
+  amount,
+  asset,
+  to,
+  reference,
+  list,
+  account = MAIN,
+  time,
+}: EarlierPayment): string {
   const origin =
     list === undefined
       ? 'a single payment'
@@ -35,7 +44,7 @@ function paymentText({ amount, asset, to, reference, list, time }: EarlierPaymen
         : `the list "${list}"`
   const money =
     to === '' ? 'a payment whose viewing key is missing' : `${moneyText(amount, asset)} to ${to}`
-  return `${money}${reference === undefined ? '' : ` for "${reference}"`}, in ${origin} of ${utcTime(Date.parse(time))}`
+  return `${money}${reference === undefined ? '' : ` for "${reference}"`}, in ${origin} of ${utcTime(Date.parse(time))}${account === MAIN ? '' : `, from the account ${account}`}`
 }
 
 const SERIALS =

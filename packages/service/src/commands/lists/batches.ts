@@ -2,12 +2,14 @@
  * The commands that list, show and cancel the batches of lists.
  * @module
  */
+import { parse } from 'node:path'
 import { sleep } from '@bcos-ts/common'
 import { EXIT_FAILURE, EXIT_OK, isTty } from '@bcos-ts/shell/internal/client'
-import type { BatchState, ListBatch, ListRow } from '../../api/list-types.ts'
+import type { BatchState, ListBatch, ListCheck, ListRow } from '../../api/list-types.ts'
 import type { Operation } from '../../api/types.ts'
 import { moneyText } from '../../business/amounts.ts'
 import { fail, problemOf } from '../../errors.ts'
+import { LOCAL_ACTOR } from '../../host.ts'
 import { counted, safe } from '../../text.ts'
 import { type Desk, readPages, show, showList, timeText } from '../desk.ts'
 import { isNamed, numberOf } from '../numbers.ts'
@@ -15,7 +17,6 @@ import { EXIT_UNFINISHED } from '../perform.ts'
 import { countsText, showRows } from './report.ts'
 
 const ROWS_AT_ONCE = 2000
-const UNFINISHED_SHOWN = 5
 const POLL_SECONDS = { terminal: 1, log: 2 }
 const LOG_PERIOD_MS = 10_000
 
@@ -25,13 +26,13 @@ const STATES: Readonly<Record<BatchState, string>> = {
   finished: 'has finished',
   declined: 'was declined',
   cancelled: 'was cancelled',
-  replaced: 'was replaced by a later version',
+  replaced: 'was replaced with a later version',
   stopped: 'has stopped',
 }
 
 const stateText = ({ state, endedBy, problem }: ListBatch): string =>
   STATES[state] +
-  (endedBy === undefined ? '' : ` (${endedBy})`) +
+  (endedBy === undefined ? '' : ` by ${endedBy === LOCAL_ACTOR.name ? 'a command' : endedBy}`) +
   (problem === undefined ? '' : `: ${problem.message}`)
 
 const batchText = (batch: ListBatch): string =>
@@ -50,8 +51,14 @@ export async function rowsOf(
 }
 
 /** After "nothing was paid", the user must not believe that an earlier run has stopped too. */
-export async function sayUnfinished(desk: Desk): Promise<void> {
-  for (const batch of (await read(desk, true, UNFINISHED_SHOWN)).items)
+export async function sayUnfinished(
+  desk: Desk,
+  file: string,
+  { list, stop }: ListCheck,
+): Promise<void> {
+  const isRelated = (batch: ListBatch): boolean =>
+    batch.file === parse(file).name || batch.list === list || batch.list === stop?.continue
+  for (const batch of (await read(desk, true, Infinity)).items.filter(isRelated))
     desk.terminal.say(
       safe(
         `${batchText(batch)} It goes on unless you run "bcos-ts lists cancel ${numberOf(batch)}".`,

@@ -50,7 +50,7 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
   if (check.digest === undefined) return refuse(desk, file, check)
   if (!(await agree(desk, check, isAgreed))) {
     terminal.say('Nothing was paid.')
-    await sayUnfinished(desk)
+    await sayUnfinished(desk, file, check)
     return EXIT_FAILURE
   }
   let batch
@@ -113,7 +113,7 @@ function explain(error: unknown): never {
 async function refuse(desk: Desk, file: string, check: ListCheck): Promise<never> {
   const { lines, summary, isAboutFile } = refusalIn(check)
   for (const line of lines) desk.terminal.say(safe(line))
-  await sayUnfinished(desk)
+  await sayUnfinished(desk, file, check)
   if (isAboutFile) throw new UsageError(file, safe(summary))
   return fail('SERVICE_REFUSED', safe(summary))
 }

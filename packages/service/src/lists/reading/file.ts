@@ -140,7 +140,9 @@ function findHeader(
   }
   const [[to = '', amount = ''] = []] = top
   if (/\p{Nd}/u.test(amount) || hasReceiver([to])) return -1
-  return refuse(`no header with a receiver and an amount was found; ${NAME_THEM}`)
+  return refuse(
+    `no header with a receiver and an amount was found in the first ${TITLES_MAX} lines; ${NAME_THEM}`,
+  )
 }
 
 function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile {

@@ -27,6 +27,7 @@ import { plain, unitsIn, withoutUnits } from './words.ts'
 
 const RECEIVERS_SHOWN = 20
 const REFERENCE_MAX = 200
+const REMARKS_MAX = 1000
 const ASSETS_MAX = 100
 const LOST_DIGITS = /^\d(?:[.,]\d+)?E\+\d+$/i
 
@@ -53,6 +54,8 @@ export interface ListedPayment extends Pick<
   readonly units: bigint
   /** A digest of the titles and of the row's unread cells, or an empty text. */
   readonly period: string
+  /** The texts of further columns, which can have the number of an invoice. */
+  readonly remarks: string
   /** A digest of the unread cells that are no dates. */
   readonly details: string | undefined
   /** What 0.2.0 may have paid for this row, if it took other columns. */
@@ -157,6 +160,10 @@ function paymentOf(
     invoice: row.invoice.replaceAll(/\s+/g, ' ').slice(0, REFERENCE_MAX),
     period: digestOfCells([...row.occasion, file.title]),
     details: digestOfCells(row.details) || undefined,
+    remarks: row.others
+      .map(([, cell]) => cell.slice(0, REFERENCE_MAX))
+      .join(' and ')
+      .slice(0, REMARKS_MAX),
     formerReference,
     formerReadings: formerPaymentsOf(row, known.receivers, known.samples).map(({ request }) => ({
       to: request.to,
