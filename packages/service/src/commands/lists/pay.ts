@@ -44,7 +44,8 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
     skipLines: skippedLines,
     content: Buffer.from(await bytesOf(file)).toString('base64'),
   }
-  const checkFile = () => client.call('checkList', upload).catch(explain)
+  const checkFile = () =>
+    during(desk, 'Checking the list …', client.call('checkList', upload)).catch(explain)
   const check = await checkFile()
   if (check.stop === undefined && check.refusals.length === 0) showCheck(desk, check)
   if (check.digest === undefined) return refuse(desk, file, check)
@@ -55,11 +56,12 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
   }
   let batch
   try {
-    batch = await client.call(
+    const stored = client.call(
       'payList',
       { ...upload, digest: check.digest, wait: 0 },
       { key: randomUUID() },
     )
+    batch = await during(desk, 'Storing the list …', stored)
   } catch (error) {
     const problem = problemOf(error)
     if (problem.code === 'SERVICE_UNAVAILABLE') {
@@ -81,6 +83,12 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
     )
   batch = await followBatch(desk, batch)
   return report(desk, batch, await resultsOf(desk, batch, check))
+}
+
+/** A list of 20,000 rows takes seconds. A log gets no such line. */
+function during<T>({ terminal }: Desk, status: string, work: Promise<T>): Promise<T> {
+  if (isTty(terminal.errors)) terminal.status(status)
+  return work.finally(() => terminal.clearStatus())
 }
 
 /** No other command needs the rest of that package. */
