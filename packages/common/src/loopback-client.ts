@@ -99,3 +99,34 @@ export async function callLoopback(
     cancel()
   }
 }
+
+/**
+ * Posts several lines in one request, and passes on the result of each as soon as it arrives. It needs Node.js. Rejects if the
+ * answer ends early, or has not ended before the deadline; the calls without a result may then still take effect.
+ */
+export async function callLoopbackLines(
+  { url, authorization }: LoopbackTarget,
+  lines: readonly string[],
+  onResult: (index: number, result: unknown) => void,
+): Promise<void> {
+  const { request } = process.getBuiltinModule('node:http')
+  const options = {
+    method: 'POST',
+    headers: { Authorization: authorization },
+    signal: AbortSignal.timeout(DEADLINE_MS),
+  }
+  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(`${url}lines`, options, resolve).on('error', reject).end(lines.join('\n'))
+  })
+  if (answer.statusCode !== 200) throw new Error(`status ${answer.resume().statusCode}`)
+  let rest = ''
+  for await (const piece of answer.setEncoding('utf8')) {
+    const [first, ...others] = String(piece).split('\n')
+    const parts = [rest + first, ...others]
+    rest = parts.pop() ?? ''
+    for (const part of parts) {
+      const [index, result]: [number, unknown] = JSON.parse(part)
+      onResult(index, result)
+    }
+  }
+}

@@ -5,10 +5,15 @@
  */
 import { readFileSync } from 'node:fs'
 import { errorOf, messageOf, type PlainError, recordOf } from '@bcos-ts/common'
-import { callLoopback } from '@bcos-ts/common/internal/loopback'
+import { callLoopback, callLoopbackLines } from '@bcos-ts/common/internal/loopback'
 import { memberPath } from '@bcos-ts/shell/internal/client'
 import type { AnyCall, RunningService } from './call.ts'
 import { fail, ServiceError } from './errors.ts'
+
+/** A group of calls is sent at once when it has this many characters. */
+const GROUP_LENGTH = 2 ** 20
+
+type Target = Parameters<typeof callLoopback>[0]
 
 interface Answer {
   readonly result?: unknown
@@ -20,16 +25,17 @@ export async function findService(
   folder: string,
   onLost: () => void,
 ): Promise<RunningService | undefined> {
-  let post: (call: AnyCall) => Promise<Answer>
+  let target: Target
   let greeting: Answer
   try {
-    post = posterOf(folder)
-    greeting = await post({ name: 'greet' })
+    target = targetOf(folder)
+    greeting = await post(target, { name: 'greet' })
   } catch {
     return undefined
   }
   if (recordOf(greeting.result)['isReady'] === false) return undefined
   const isOlder = greeting.error !== undefined
+  const send = isOlder ? (call: AnyCall) => post(target, call) : groupingPoster(target)
   const lost = (cause: unknown): never => {
     onLost()
     throw new ServiceError(
@@ -40,24 +46,57 @@ export async function findService(
   return {
     close: async () => {},
     answer: async (call) => {
-      const { result, error } = await post(isOlder ? await forOlder(call) : call).catch(lost)
+      const { result, error } = await send(isOlder ? await forOlder(call) : call).catch(lost)
       if (error === undefined) return result
       throw errorOf(error)
     },
   }
 }
 
-function posterOf(folder: string): (call: AnyCall) => Promise<Answer> {
+function targetOf(folder: string): Target {
   const { port, token }: { port: number; token: string } = JSON.parse(
     readFileSync(memberPath(folder, 'serviceAddress'), 'utf8'),
   )
   // The gateway repeats a call whose connection has ended.
-  const target = { url: `http://127.0.0.1:${port}/`, authorization: token, isKeptAlive: true }
-  return async (call) => {
-    const { status, body } = await callLoopback(target, call)
-    if (status !== 200) throw new Error(`status ${status}`)
-    return recordOf(body)
+  return { url: `http://127.0.0.1:${port}/`, authorization: token, isKeptAlive: true }
+}
+
+async function post(target: Target, call: AnyCall): Promise<Answer> {
+  const { status, body } = await callLoopback(target, call)
+  if (status !== 200) throw new Error(`status ${status}`)
+  return recordOf(body)
+}
+
+interface WaitingCall {
+  readonly line: string
+  resolve(answer: Answer): void
+  reject(error: unknown): void
+}
+
+/** The calls of one turn of the event loop share a request, so that a busy API needs neither a connection nor a request for each. */
+function groupingPoster(target: Target): (call: AnyCall) => Promise<Answer> {
+  let group: WaitingCall[] = []
+  let length = 0
+  const flush = async (): Promise<void> => {
+    const calls = group
+    group = []
+    length = 0
+    if (calls.length === 0) return
+    const lines = calls.map(({ line }) => line)
+    const failure = await callLoopbackLines(target, lines, (index, answer) =>
+      calls[index]?.resolve(recordOf(answer)),
+    ).catch((error: unknown) => error)
+    // This changes nothing for a call that has its answer.
+    const cause = failure ?? new Error('its answer has ended early')
+    for (const call of calls) call.reject(cause)
   }
+  return (call) =>
+    new Promise((resolve, reject) => {
+      const line = JSON.stringify(call)
+      if (group.push({ line, resolve, reject }) === 1) setImmediate(() => void flush())
+      length += line.length
+      if (length >= GROUP_LENGTH) void flush()
+    })
 }
 
 /** A service up to 0.3.0 checks no input, and has no batches. Throws `SERVICE_REFUSED`. */

@@ -38,16 +38,20 @@ export async function shareService(
 ): Promise<RunningService> {
   const file = memberPath(folder, 'serviceAddress')
   const token = `Bearer ${randomBytes(32).toString('hex')}`
+  const answerLine = async (text: string): Promise<object> => {
+    try {
+      return { result: await service.answer(JSON.parse(text)) }
+    } catch (error) {
+      return { error: plainErrorOf(error) }
+    }
+  }
   try {
     const listener = await serveLoopback({
       authorization: token,
       bodyBytesMax: BODY_BYTES_MAX,
       refuse: (status) => ({ status, body: {} }),
-      answer: (text) =>
-        service.answer(JSON.parse(text)).then(
-          (result) => ({ status: 200, body: { result } }),
-          (error: unknown) => ({ status: 200, body: { error: plainErrorOf(error) } }),
-        ),
+      answer: async (text) => ({ status: 200, body: await answerLine(text) }),
+      answerLine,
     })
     const address = JSON.stringify({ port: listener.port, token })
     const close = async (): Promise<void> => {
