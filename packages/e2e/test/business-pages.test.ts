@@ -1,4 +1,3 @@
-// @module-tag essential
 /**
  * Clerks finance an invoice and close a month in a real browser, in an alliance of real processes. Nobody types an address.
  * `BCOS_TS_SCREENSHOTS=FOLDER` also writes a picture of each page, in both sizes and languages.
@@ -71,6 +70,8 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
   const commands: ChildProcess[] = []
   const errors: (readonly string[])[] = []
   let browser: Browser
+  /** The asset and the rule, which a month also needs when it runs alone. */
+  let treasury: Promise<void> | undefined
   let clerk: Page
   let supplier: Page
 
@@ -147,7 +148,7 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
     await alliance.dispose()
   })
 
-  it('lets an administrator issue an asset, and require a second person', async () => {
+  async function setUpTreasury(): Promise<void> {
     const page = await logIn('bank', 'admin')
     await follow(page, 'Treasury')
     await panel(page, 'Create an asset').getByLabel('Name').fill('CNY')
@@ -166,252 +167,268 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
     await sees(rule, /two of chen, wu; .* 1,000,000.00\scny \(5,000,000.00\scny a day\)/)
     await check(page, 'web-rule')
     await page.close()
-  })
+  }
 
-  it('pays once after a double click, a lost answer and a reload', async () => {
-    const page = (clerk = await logIn('bank', 'chen'))
-    await sees(panel(page, 'Balances'), '90,000,000.00 cny')
-    await sees(panel(page, 'Balances'), 'issued by Harbour Bank')
-    expect(await menuOf(page)).toEqual(['Desk', 'Overview', 'Documents', 'Assets', 'Transactions'])
-    await enterPayment(page, '1.250,50')
-    await sees(dialog(page), '"1.250,50" is ambiguous')
-    await check(page, 'web-pay')
-    await dialog(page).getByLabel('Amount').fill('１２５，０００．５')
-    await press(dialog(page), 'Continue')
-    await sees(dialog(page), /Pay 125,000.50\scny to River Motors \(buyer\)/)
-    await dialog(page).getByRole('button', { name: 'Confirm' }).dblclick()
-    await sees(dialog(page), /^Done/)
-    await press(dialog(page), 'Close')
+  describe('the financing of an invoice', { tags: 'essential' }, () => {
+    it('lets an administrator issue an asset, and require a second person', () =>
+      (treasury = setUpTreasury()))
 
-    await page.route(/\/payments\?wait/, async (route) => {
-      await route.fetch()
-      await route.abort()
-    })
-    for (const isEnteredAgain of [true, false]) {
-      await enterPayment(page, '8000')
-      if (isEnteredAgain) await press(dialog(page), 'Confirm')
-      await sees(dialog(page), 'The outcome is not known yet.')
+    it('pays once after a double click, a lost answer and a reload', async () => {
+      const page = (clerk = await logIn('bank', 'chen'))
+      await sees(panel(page, 'Balances'), '90,000,000.00 cny')
+      await sees(panel(page, 'Balances'), 'issued by Harbour Bank')
+      expect(await menuOf(page)).toEqual([
+        'Desk',
+        'Overview',
+        'Documents',
+        'Assets',
+        'Transactions',
+      ])
+      await enterPayment(page, '1.250,50')
+      await sees(dialog(page), '"1.250,50" is ambiguous')
+      await check(page, 'web-pay')
+      await dialog(page).getByLabel('Amount').fill('１２５，０００．５')
+      await press(dialog(page), 'Continue')
+      await sees(dialog(page), /Pay 125,000.50\scny to River Motors \(buyer\)/)
+      await dialog(page).getByRole('button', { name: 'Confirm' }).dblclick()
+      await sees(dialog(page), /^Done/)
       await press(dialog(page), 'Close')
-    }
-    await sees(page, /The outcome of this is not known yet: Pay 8,000.00/)
-    await page.unrouteAll({ behavior: 'wait' })
-    await page.reload()
-    await sees(dialog(page), /^Done/)
-    await press(dialog(page), 'Close')
-    await sees(panel(page, 'Balances'), '89,866,999.50 cny')
-  })
 
-  it('says plainly that a payment has had no effect', async () => {
-    const page = (supplier = await logIn('supplier', 'li'))
-    await enterPayment(page, '5')
-    await press(dialog(page), 'Confirm')
-    await sees(dialog(page), 'Not done.')
-    await sees(dialog(page), 'The account has only 0.00 cny.')
-    await check(page, 'web-not-done')
-    await press(dialog(page), 'Close')
-  })
-
-  it('sends an invoice, whose debtor reads and confirms it', async () => {
-    await press(supplier, 'Send an invoice')
-    const name = 'invoice-2026-0417.txt'
-    const file = join(alliance.folder, name)
-    writeFileSync(file, INVOICE)
-    await dialog(supplier).getByLabel('File of the invoice').setInputFiles(file)
-    await dialog(supplier).getByLabel('Debtor').selectOption({ label: 'River Motors (buyer)' })
-    await dialog(supplier).getByRole('checkbox', { name: 'Harbour Bank' }).check()
-    await dialog(supplier).getByLabel('Invoice number').fill('2026-0417')
-    await chooseCny(dialog(supplier))
-    await dialog(supplier).getByLabel('Amount').fill('48,300,000')
-    await dialog(supplier).getByLabel('Due date').fill('2026-07-16')
-    await check(supplier, 'web-invoice')
-    await press(dialog(supplier), 'Continue')
-    await confirm(supplier)
-
-    const buyer = await logIn('buyer', 'zhao')
-    await press(panel(buyer, 'Our open invoices'), name)
-    await sees(dialog(buyer), '1,200 battery packs')
-    const saving = buyer.waitForEvent('download')
-    await dialog(buyer).getByRole('link', { name: 'Save the file' }).click()
-    expect((await saving).suggestedFilename()).toBe(name)
-    expect(readFileSync(await (await saving).path(), 'utf8')).toBe(INVOICE)
-    await press(dialog(buyer), 'Close')
-    await panel(buyer, 'Our open invoices')
-      .getByLabel('Show')
-      .selectOption('Awaiting our confirmation')
-    await press(buyer, 'Confirm the debt')
-    await sees(dialog(buyer), /48,300,000.00\scny.*2026-07-16/)
-    await check(buyer, 'web-debt')
-    await confirm(buyer)
-    await buyer.close()
-  })
-
-  it('buys the receivable with the approval of a second person', async () => {
-    await press(clerk, 'Buy')
-    await chooseCny(dialog(clerk))
-    await dialog(clerk).getByLabel('Price').fill('47,318,642.57')
-    await press(dialog(clerk), 'Continue')
-    await sees(
-      dialog(clerk),
-      /You pay47,318,642.57\scnyYou receivereceivable 1, which River Motors/,
-    )
-    await check(clerk, 'web-buy')
-    await confirm(clerk, 'It waits for a second person.')
-    await sees(clerk, 'Waits for a colleague')
-    expect(await clerk.getByRole('button', { name: 'Approve' }).count()).toBe(0)
-
-    const second = await logIn('bank', 'wu')
-    await sees(panel(second, 'Waiting for a second person'), /Offer 47,318,642.57\scny to Delta/)
-    await sees(panel(second, 'Receivables'), 'invoice-2026-0417.txt')
-    await sees(panel(second, 'Recent payments'), '125,000.50')
-    await check(second, 'web-clerk')
-    await press(second, 'Approve')
-    await confirm(second, 'Done.', 'Approve')
-    await second.close()
-
-    await follow(supplier, 'Overview')
-    await sees(supplier, 'Open offers to you: 1')
-    await check(supplier, 'web-overview-offer')
-    await supplier.getByRole('link', { name: 'Decide' }).click()
-    await sees(supplier, /Harbour Bank offers 47,318,642.57\scny for receivable 1/)
-    await check(supplier, 'web-offer')
-    await press(supplier, 'Sell')
-    await sees(dialog(supplier), /You givereceivable 1.*You receive47,318,642.57\scny/)
-    await confirm(supplier)
-    await sees(panel(supplier, 'Balances'), '47,318,642.57 cny')
-    await sees(panel(clerk, 'Receivables'), 'River Motors owes Harbour Bank')
-    await Promise.all([clerk.close(), supplier.close()])
-  })
-
-  it('shows an auditor price and invoice on all pages after one click, until the logout', async () => {
-    const page = await logIn('authority', 'wang')
-    const sale = /Delta Batteries.* sold receivable 1.* to Harbour Bank.* for 47,318,642.57 cny/
-    await sees(page, /sold receivable 1.* for a hidden amount of cny/)
-    await press(page, 'Unlock')
-    await sees(page, sale)
-    await sees(panel(page, 'Receivables'), 'invoice-2026-0417.txt')
-    await check(page, 'web-auditor')
-    await page.getByRole('row', { name: sale }).getByRole('link').first().click()
-    await sees(page.locator('.headline'), sale)
-    await page.getByRole('cell', { name: '47,318,642.57' }).waitFor()
-    await press(page, 'invoice-2026-0417.txt')
-    await sees(dialog(page), '48,300,000.00 cny')
-    await check(page, 'web-document')
-    await press(dialog(page), 'Close')
-    await check(page, 'web-sale')
-
-    await page.reload()
-    await follow(page, 'Documents')
-    await sees(page.getByRole('table', { name: 'Documents' }), 'invoice-2026-0417.txt')
-    await check(page, 'web-documents')
-    await follow(page, 'Assets')
-    for (const name of ['90,000,000.00', '47,318,642.57'])
-      await page.getByRole('cell', { name }).first().waitFor()
-    await follow(page, 'Audit')
-    await page.getByLabel('Amount at least').fill('125,000.50')
-    await page.getByLabel('Amount at most').fill('50,000,000')
-    await press(page, 'Find')
-    await expect
-      .poll(() => page.locator('.index-list .amount').allTextContents())
-      .toEqual(['47,318,642.57', '125,000.50'])
-    await check(page, 'web-audit-unlocked')
-    const saving = page.waitForEvent('download')
-    await press(page, 'Export as CSV')
-    expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(
-      /,47318642.57,cny,.*,4731864257,/,
-    )
-
-    await page.locator('header .menu summary').click()
-    await press(page, 'Log out')
-    await logIn('authority', 'wang', page)
-    await page.getByRole('button', { name: 'Unlock' }).waitFor()
-    await page.close()
-  })
-
-  it('shows an operator the backups and the inbox', async () => {
-    await machines
-      .get('supplier')
-      ?.do(
-        'console',
-        'alliance',
-        '-g',
-        'business',
-        '-c',
-        'setSystemConfigByKey tx_count_limit 2000',
-      )
-    const page = await logIn('bank', 'ops')
-    await sees(panel(page, 'State of the backups'), backups)
-    await sees(panel(page, 'Needs a decision'), 'tx_count_limit')
-    renameSync(backups, `${backups}-away`)
-    writeFileSync(backups, '')
-    await press(page, 'Back up now')
-    await sees(page, 'The backup has failed:')
-    rmSync(backups)
-    renameSync(`${backups}-away`, backups)
-    await press(page, 'Back up now')
-    await sees(page, 'The last backup is complete and was read back.')
-    await check(page, 'web-operator')
-
-    await follow(page, 'Overview')
-    await sees(page, /sold receivable 1.* for a hidden amount of cny/)
-    expect(await page.getByRole('button', { name: 'Unlock' }).count()).toBe(0)
-    await page.getByRole('link', { name: 'Decide' }).click()
-    await press(page, 'Decline')
-    await sees(page, 'Nothing waits for a decision')
-  })
-
-  it('lets the debtor repay the bank', async () => {
-    await machines.get('supplier')?.do('pay', 'buyer', '47,318,642.57', 'cny')
-    await machines.get('bank')?.do('pay', 'buyer', '900000', 'cny')
-    const page = await logIn('buyer', 'zhao')
-    await sees(panel(page, 'Balances'), '48,351,643.07 cny')
-    await sees(panel(page, 'Our open invoices'), 'you owe Harbour Bank')
-    await check(page, 'web-owed')
-    await press(page, 'Repay')
-    await press(dialog(page), 'Continue')
-    await sees(dialog(page), /You pay48,300,000.00\scny/)
-    await check(page, 'web-repay')
-    await confirm(page)
-    await sees(panel(page, 'Receivables'), 'Repaid')
-    await follow(page, 'Overview')
-    await sees(page, /repaid receivable 1.* to Harbour Bank/)
-    await page.close()
-  })
-
-  it('says in words that a command has paid', async () => {
-    const page = await logIn('supplier', 'li')
-    await sees(panel(page, 'Recent operations'), 'by the login link or a command')
-    await press(page, '中文')
-    await sees(panel(page, '最近的操作'), '经办：登录链接或命令行')
-    await page.close()
-  })
-
-  describe.each(['en', 'zh'] as const)(
-    'a month without a terminal, in the language %s',
-    (language) => {
-      let month: Month
-
-      beforeAll(async () => {
-        const [own, approver, creditor] = await Promise.all([
-          logIn('bank', 'chen'),
-          logIn('bank', 'wu'),
-          logIn('supplier', 'li'),
-        ])
-        month = await Month.begin(language, { clerk: own, approver, creditor })
+      await page.route(/\/payments\?wait/, async (route) => {
+        await route.fetch()
+        await route.abort()
       })
+      for (const isEnteredAgain of [true, false]) {
+        await enterPayment(page, '8000')
+        if (isEnteredAgain) await press(dialog(page), 'Confirm')
+        await sees(dialog(page), 'The outcome is not known yet.')
+        await press(dialog(page), 'Close')
+      }
+      await sees(page, /The outcome of this is not known yet: Pay 8,000.00/)
+      await page.unrouteAll({ behavior: 'wait' })
+      await page.reload()
+      await sees(dialog(page), /^Done/)
+      await press(dialog(page), 'Close')
+      await sees(panel(page, 'Balances'), '89,866,999.50 cny')
+    })
 
-      afterAll(() => month.end())
+    it('says plainly that a payment has had no effect', async () => {
+      const page = (supplier = await logIn('supplier', 'li'))
+      await enterPayment(page, '5')
+      await press(dialog(page), 'Confirm')
+      await sees(dialog(page), 'Not done.')
+      await sees(dialog(page), 'The account has only 0.00 cny.')
+      await check(page, 'web-not-done')
+      await press(dialog(page), 'Close')
+    })
 
-      it('begins with the own open invoices', () => confirmInvoices(month))
-      it('ends an invoice with an instalment and a smaller last amount', () => payInParts(month))
-      it('pays a corrected list after one approval', () => payList(month))
-      it('pays no row of that list again', () => repeatList(month))
-      it('cancels the rows of a workbook', () => cancelWorkbook(month))
-      it('ends with a statement that names the invoices', () => readStatement(month))
-    },
-  )
+    it('sends an invoice, whose debtor reads and confirms it', async () => {
+      await press(supplier, 'Send an invoice')
+      const name = 'invoice-2026-0417.txt'
+      const file = join(alliance.folder, name)
+      writeFileSync(file, INVOICE)
+      await dialog(supplier).getByLabel('File of the invoice').setInputFiles(file)
+      await dialog(supplier).getByLabel('Debtor').selectOption({ label: 'River Motors (buyer)' })
+      await dialog(supplier).getByRole('checkbox', { name: 'Harbour Bank' }).check()
+      await dialog(supplier).getByLabel('Invoice number').fill('2026-0417')
+      await chooseCny(dialog(supplier))
+      await dialog(supplier).getByLabel('Amount').fill('48,300,000')
+      await dialog(supplier).getByLabel('Due date').fill('2026-07-16')
+      await check(supplier, 'web-invoice')
+      await press(dialog(supplier), 'Continue')
+      await confirm(supplier)
 
-  it('has shown no error in any browser', () => {
-    // The test has caused these refusals and losses itself.
-    expect(errors.flat().filter((one) => !/\b(?:401|422)\b|ERR_FAILED/.test(one))).toEqual([])
+      const buyer = await logIn('buyer', 'zhao')
+      await press(panel(buyer, 'Our open invoices'), name)
+      await sees(dialog(buyer), '1,200 battery packs')
+      const saving = buyer.waitForEvent('download')
+      await dialog(buyer).getByRole('link', { name: 'Save the file' }).click()
+      expect((await saving).suggestedFilename()).toBe(name)
+      expect(readFileSync(await (await saving).path(), 'utf8')).toBe(INVOICE)
+      await press(dialog(buyer), 'Close')
+      await panel(buyer, 'Our open invoices')
+        .getByLabel('Show')
+        .selectOption('Awaiting our confirmation')
+      await press(buyer, 'Confirm the debt')
+      await sees(dialog(buyer), /48,300,000.00\scny.*2026-07-16/)
+      await check(buyer, 'web-debt')
+      await confirm(buyer)
+      await buyer.close()
+    })
+
+    it('buys the receivable with the approval of a second person', async () => {
+      await press(clerk, 'Buy')
+      await chooseCny(dialog(clerk))
+      await dialog(clerk).getByLabel('Price').fill('47,318,642.57')
+      await press(dialog(clerk), 'Continue')
+      await sees(
+        dialog(clerk),
+        /You pay47,318,642.57\scnyYou receivereceivable 1, which River Motors/,
+      )
+      await check(clerk, 'web-buy')
+      await confirm(clerk, 'It waits for a second person.')
+      await sees(clerk, 'Waits for a colleague')
+      expect(await clerk.getByRole('button', { name: 'Approve' }).count()).toBe(0)
+
+      const second = await logIn('bank', 'wu')
+      await sees(panel(second, 'Waiting for a second person'), /Offer 47,318,642.57\scny to Delta/)
+      await sees(panel(second, 'Receivables'), 'invoice-2026-0417.txt')
+      await sees(panel(second, 'Recent payments'), '125,000.50')
+      await check(second, 'web-clerk')
+      await press(second, 'Approve')
+      await confirm(second, 'Done.', 'Approve')
+      await second.close()
+
+      await follow(supplier, 'Overview')
+      await sees(supplier, 'Open offers to you: 1')
+      await check(supplier, 'web-overview-offer')
+      await supplier.getByRole('link', { name: 'Decide' }).click()
+      await sees(supplier, /Harbour Bank offers 47,318,642.57\scny for receivable 1/)
+      await check(supplier, 'web-offer')
+      await press(supplier, 'Sell')
+      await sees(dialog(supplier), /You givereceivable 1.*You receive47,318,642.57\scny/)
+      await confirm(supplier)
+      await sees(panel(supplier, 'Balances'), '47,318,642.57 cny')
+      await sees(panel(clerk, 'Receivables'), 'River Motors owes Harbour Bank')
+      await Promise.all([clerk.close(), supplier.close()])
+    })
+
+    it('shows an auditor price and invoice on all pages after one click, until the logout', async () => {
+      const page = await logIn('authority', 'wang')
+      const sale = /Delta Batteries.* sold receivable 1.* to Harbour Bank.* for 47,318,642.57 cny/
+      await sees(page, /sold receivable 1.* for a hidden amount of cny/)
+      await press(page, 'Unlock')
+      await sees(page, sale)
+      await sees(panel(page, 'Receivables'), 'invoice-2026-0417.txt')
+      await check(page, 'web-auditor')
+      await page.getByRole('row', { name: sale }).getByRole('link').first().click()
+      await sees(page.locator('.headline'), sale)
+      await page.getByRole('cell', { name: '47,318,642.57' }).waitFor()
+      await press(page, 'invoice-2026-0417.txt')
+      await sees(dialog(page), '48,300,000.00 cny')
+      await check(page, 'web-document')
+      await press(dialog(page), 'Close')
+      await check(page, 'web-sale')
+
+      await page.reload()
+      await follow(page, 'Documents')
+      await sees(page.getByRole('table', { name: 'Documents' }), 'invoice-2026-0417.txt')
+      await check(page, 'web-documents')
+      await follow(page, 'Assets')
+      for (const name of ['90,000,000.00', '47,318,642.57'])
+        await page.getByRole('cell', { name }).first().waitFor()
+      await follow(page, 'Audit')
+      await page.getByLabel('Amount at least').fill('125,000.50')
+      await page.getByLabel('Amount at most').fill('50,000,000')
+      await press(page, 'Find')
+      await expect
+        .poll(() => page.locator('.index-list .amount').allTextContents())
+        .toEqual(['47,318,642.57', '125,000.50'])
+      await check(page, 'web-audit-unlocked')
+      const saving = page.waitForEvent('download')
+      await press(page, 'Export as CSV')
+      expect(readFileSync(await (await saving).path(), 'utf8')).toMatch(
+        /,47318642.57,cny,.*,4731864257,/,
+      )
+
+      await page.locator('header .menu summary').click()
+      await press(page, 'Log out')
+      await logIn('authority', 'wang', page)
+      await page.getByRole('button', { name: 'Unlock' }).waitFor()
+      await page.close()
+    })
+
+    it('shows an operator the backups and the inbox', async () => {
+      await machines
+        .get('supplier')
+        ?.do(
+          'console',
+          'alliance',
+          '-g',
+          'business',
+          '-c',
+          'setSystemConfigByKey tx_count_limit 2000',
+        )
+      const page = await logIn('bank', 'ops')
+      await sees(panel(page, 'State of the backups'), backups)
+      await sees(panel(page, 'Needs a decision'), 'tx_count_limit')
+      renameSync(backups, `${backups}-away`)
+      writeFileSync(backups, '')
+      await press(page, 'Back up now')
+      await sees(page, 'The backup has failed:')
+      rmSync(backups)
+      renameSync(`${backups}-away`, backups)
+      await press(page, 'Back up now')
+      await sees(page, 'The last backup is complete and was read back.')
+      await check(page, 'web-operator')
+
+      await follow(page, 'Overview')
+      await sees(page, /sold receivable 1.* for a hidden amount of cny/)
+      expect(await page.getByRole('button', { name: 'Unlock' }).count()).toBe(0)
+      await page.getByRole('link', { name: 'Decide' }).click()
+      await press(page, 'Decline')
+      await sees(page, 'Nothing waits for a decision')
+    })
+
+    it('lets the debtor repay the bank', async () => {
+      await machines.get('supplier')?.do('pay', 'buyer', '47,318,642.57', 'cny')
+      await machines.get('bank')?.do('pay', 'buyer', '900000', 'cny')
+      const page = await logIn('buyer', 'zhao')
+      await sees(panel(page, 'Balances'), '48,351,643.07 cny')
+      await sees(panel(page, 'Our open invoices'), 'you owe Harbour Bank')
+      await check(page, 'web-owed')
+      await press(page, 'Repay')
+      await press(dialog(page), 'Continue')
+      await sees(dialog(page), /You pay48,300,000.00\scny/)
+      await check(page, 'web-repay')
+      await confirm(page)
+      await sees(panel(page, 'Receivables'), 'Repaid')
+      await follow(page, 'Overview')
+      await sees(page, /repaid receivable 1.* to Harbour Bank/)
+      await page.close()
+    })
+
+    it('says in words that a command has paid', async () => {
+      const page = await logIn('supplier', 'li')
+      await sees(panel(page, 'Recent operations'), 'by the login link or a command')
+      await press(page, '中文')
+      await sees(panel(page, '最近的操作'), '经办：登录链接或命令行')
+      await page.close()
+    })
+  })
+
+  function testMonth(language: 'en' | 'zh'): void {
+    let month: Month
+
+    beforeAll(async () => {
+      await (treasury ??= setUpTreasury())
+      const [own, approver, creditor] = await Promise.all([
+        logIn('bank', 'chen'),
+        logIn('bank', 'wu'),
+        logIn('supplier', 'li'),
+      ])
+      month = await Month.begin(language, { clerk: own, approver, creditor })
+    })
+
+    afterAll(() => month.end())
+
+    it('begins with the own open invoices', () => confirmInvoices(month))
+    it('ends an invoice with an instalment and a smaller last amount', () => payInParts(month))
+    it('pays a corrected list after one approval', () => payList(month))
+    it('pays no row of that list again', () => repeatList(month))
+    it('cancels the rows of a workbook', () => cancelWorkbook(month))
+    it('ends with a statement that names the invoices', () => readStatement(month))
+
+    it('has shown no error in any browser', () => {
+      // The test has caused these refusals and losses itself.
+      expect(errors.flat().filter((one) => !/\b(?:401|422)\b|ERR_FAILED/.test(one))).toEqual([])
+    })
+  }
+
+  describe('a month without a terminal, in English', { tags: 'essential' }, () => {
+    testMonth('en')
+  })
+  describe('a month without a terminal, in Chinese', { tags: 'long' }, () => {
+    testMonth('zh')
   })
 })

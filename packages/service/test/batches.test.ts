@@ -271,53 +271,52 @@ const countOf = (amount: number, all: readonly number[]): number =>
   all.filter((one) => one === amount).length
 
 describe('a list under random edits', { concurrent: false }, () => {
-  it.each([1, 2, 3, 4])(
-    'has one payment for each row after a success, with seed %i',
-    async (seed) => {
-      const { random, first, edit, textOf } = editorOf(seed)
-      const name = `random${seed}`
-      let version: Version = first
-      let list: string | undefined
-      let successes = 0
-      for (let round = 0; round < 12; round++) {
-        const next = edit(version)
-        const given = [name, textOf(next), { batch: name, continue: list }] as const
-        const checked = await check(...given)
-        // After a stop, the user undoes the edits.
-        if (checked.stop !== undefined) continue
-        version = next
-        list = checked.list
-        const before = await paidAmounts()
-        const isLost = random.chance(0.3)
-        const pay = () =>
-          store(...given)
-            .then(ended)
-            .catch(() => undefined)
-        const [batch] = await interruptedAfter(
-          random.pick([1, 1, 2, Infinity]),
-          name,
-          pay,
-          async () => {
-            await cancelLatest(client, group)
-            if (isLost) await restart((journal) => rmSync(journal, { recursive: true }))
-          },
-        )
-        if (batch?.outcome !== 'paid') continue
-        successes += 1
-        const owed = next.debts.map(({ amount }) => amount)
-        const paid = await paidAmounts()
-        // A twin that was paid and then removed from the file keeps its payment.
-        const expected = owed.map((amount) =>
-          Math.max(countOf(amount, owed), countOf(amount, before)),
-        )
-        expect(
-          owed.map((amount) => countOf(amount, paid)),
-          given[1],
-        ).toEqual(expected)
-      }
-      expect(successes).toBeGreaterThan(0)
-    },
-  )
+  async function editAndPay(seed: number): Promise<void> {
+    const { random, first, edit, textOf } = editorOf(seed)
+    const name = `random${seed}`
+    let version: Version = first
+    let list: string | undefined
+    let successes = 0
+    for (let round = 0; round < 12; round++) {
+      const next = edit(version)
+      const given = [name, textOf(next), { batch: name, continue: list }] as const
+      const checked = await check(...given)
+      // After a stop, the user undoes the edits.
+      if (checked.stop !== undefined) continue
+      version = next
+      list = checked.list
+      const before = await paidAmounts()
+      const isLost = random.chance(0.3)
+      const pay = () =>
+        store(...given)
+          .then(ended)
+          .catch(() => undefined)
+      const [batch] = await interruptedAfter(
+        random.pick([1, 1, 2, Infinity]),
+        name,
+        pay,
+        async () => {
+          await cancelLatest(client, group)
+          if (isLost) await restart((journal) => rmSync(journal, { recursive: true }))
+        },
+      )
+      if (batch?.outcome !== 'paid') continue
+      successes += 1
+      const owed = next.debts.map(({ amount }) => amount)
+      const paid = await paidAmounts()
+      // A twin that was paid and then removed from the file keeps its payment.
+      const expected = owed.map((amount) =>
+        Math.max(countOf(amount, owed), countOf(amount, before)),
+      )
+      expect(
+        owed.map((amount) => countOf(amount, paid)),
+        given[1],
+      ).toEqual(expected)
+    }
+    expect(successes).toBeGreaterThan(0)
+  }
+  it.each([1, 2])('has one payment for each row after a success, with seed %i', editAndPay)
+  it.each([3, 4])('does so with the further seed %i', { tags: 'long' }, editAndPay)
 })
 
 describe('a batch under an approval rule', { concurrent: false }, () => {

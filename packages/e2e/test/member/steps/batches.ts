@@ -43,7 +43,7 @@ class Sheet {
       amount: model.unique(ROW_AMOUNT),
       reference: '2027-03',
     }
-    const order = model.order('cy', { payment: payment ?? usual })
+    const order = model.order('ann', { payment: payment ?? usual })
     this.orders.unshift(order)
     return order
   }
@@ -85,7 +85,7 @@ async function upload(
 ): Promise<ListBatch | undefined> {
   const { office, model } = world
   const check = async () =>
-    (await office.ask<ListCheck>('cy', `business/list-checks?${sheet.query}`, text)).body
+    (await office.ask<ListCheck>('ann', `business/list-checks?${sheet.query}`, text)).body
   let checked = await check()
   if (checked.stop?.reason === 'sameOrNew') {
     sheet.continued = checked.stop.continue!
@@ -93,9 +93,9 @@ async function upload(
   }
   if (checked.stop?.reason === 'changedPayment') return undefined
   if (checked.totals.some(({ funding }) => funding === 'short')) skip()
-  if (!checked.needsApproval) for (const order of sheet.orders) model.support(order, 'cy')
+  if (!checked.needsApproval) for (const order of sheet.orders) model.support(order, 'ann')
   const path = `business/list-batches?${sheet.query}&wait=0&digest=${checked.digest}`
-  const { status, body, text: said } = await office.ask<ListBatch>('cy', path, text)
+  const { status, body, text: said } = await office.ask<ListBatch>('ann', path, text)
   if (status >= 300) throw new Violation('access', 'honest staff cannot pay a list', said)
   const due = Number(checked.totals[0]?.dueAmount)
   if (model.rule !== undefined && due > model.rule.limit && !checked.needsApproval)
@@ -106,7 +106,7 @@ async function upload(
 async function decide(world: World, sheet: Sheet, { approvalId }: ListBatch, isYes: boolean) {
   if (approvalId === undefined) return
   for (const order of isYes ? sheet.orders : [])
-    for (const one of ['cy', 'bo'] as const) world.model.support(order, one)
+    for (const one of ['ann', 'bo'] as const) world.model.support(order, one)
   await world.office.ask(
     'bo',
     `business/operations/${approvalId}/${isYes ? 'approval' : 'refusal'}`,
@@ -149,7 +149,7 @@ async function meet(world: World, sheet: Sheet, batch: ListBatch, fate: (typeof 
   if (fate === 'edit') return
   await decide(world, sheet, batch, fate !== 'decline' && fate !== 'cancel')
   if (fate === 'cancel')
-    await office.ask('cy', `business/list-batches/${batch.id}/cancellation`, {})
+    await office.ask('ann', `business/list-batches/${batch.id}/cancellation`, {})
   if (fate === 'kill') await ServiceChild.of(home.folder)?.crash()
   if (fate === 'reboot') await restartMember(world)
   if (fate === 'kill' || fate === 'reboot')
@@ -158,11 +158,6 @@ async function meet(world: World, sheet: Sheet, batch: ListBatch, fate: (typeof 
     await restartMember(world, () =>
       rmSync(memberPath(home.folder, 'journal'), { recursive: true }),
     )
-}
-
-/** The people of these steps decide only under a rule that lists them both. */
-function skipWithoutStaff({ model: { rule } }: World): void {
-  if (rule !== undefined && !(rule.people.includes('cy') && rule.people.includes('bo'))) skip()
 }
 
 export const BATCHES: Moves = {
@@ -174,7 +169,6 @@ export const BATCHES: Moves = {
       edits: Array.from({ length: random.below(4) }, () => random.pick(EDITS)),
     }),
     async take(world, { fate, edits }) {
-      skipWithoutStaff(world)
       const sheet = new Sheet(world)
       for (let count = 0; count < 3; count++) sheet.add()
       await meet(world, sheet, (await upload(world, sheet))!, fate)
@@ -196,7 +190,6 @@ export const BATCHES: Moves = {
     draw: (random) => ({ which: drawRecent(random) }),
     async take(world, { which }) {
       const { model, office } = world
-      skipWithoutStaff(world)
       const owed = (await invoices(world, 'open=true')).filter(
         ({ number, debtor, owner }) => debtor.isOwn && !owner.isOwn && model.debts.has(number),
       )
@@ -206,7 +199,7 @@ export const BATCHES: Moves = {
       const textOf = (column: string) =>
         `to,amount,asset,${column}\nrival,${debt.amount},${debt.asset.name},${invoiceNumber}`
       const named = await office.ask<Problem>(
-        'cy',
+        'ann',
         `business/list-batches?${sheet.query}`,
         textOf('reference'),
       )
