@@ -7,7 +7,13 @@ import { join, resolve } from 'node:path'
 import { type Clock, messageOf, recordOf } from '@bcos-ts/common'
 import { keptConsoleOf, linkOfConsole } from '@bcos-ts/provision/internal/autostart'
 import { readServiceStatus } from '@bcos-ts/provision/internal/service'
-import { LOGIN_NAMES, memberPath, readLoginPlaces } from '@bcos-ts/shell/internal'
+import {
+  CONFIRM_GUARDS,
+  doubtsAboutGuards,
+  LOGIN_NAMES,
+  memberPath,
+  readLoginPlaces,
+} from '@bcos-ts/shell/internal'
 import { type Finding, ok, warning } from './finding.ts'
 import { listOf } from './node-rpc.ts'
 
@@ -20,10 +26,20 @@ export async function checkService(folder: string, clock: Clock): Promise<readon
   return down.length === 0 ? findings : [...down, ...findings.filter(({ state }) => state !== 'ok')]
 }
 
-/** Nothing unless the agent reports that it cannot run the service. */
+function checkGuards(folder: string): readonly Finding[] {
+  try {
+    const doubts = doubtsAboutGuards(folder).join('; ')
+    const detail = `it pays nothing, because its users, API tokens and approval rules may not be the newest: ${doubts}`
+    return doubts === '' ? [] : [warning(CHECK, detail, `${CONFIRM_GUARDS}.`)]
+  } catch (error) {
+    return [warning(CHECK, messageOf(error), 'Run this as the owner of the folder.')]
+  }
+}
+
+/** Nothing unless the agent reports that it cannot run the service, or the service doubts its guards. */
 export function whyServiceIsDown(folder: string): readonly Finding[] {
   const { problem } = readServiceStatus(folder) ?? {}
-  if (problem === undefined) return []
+  if (problem === undefined) return checkGuards(folder)
   const log = join(memberPath(folder, 'agent'), 'nohup.out')
   const remedy = `Remove the cause; the agent then starts it again. "bcos-ts balance -d ${folder}" and ${log} say more.`
   return [warning(CHECK, `the agent cannot run it: ${problem}`, remedy)]

@@ -24,7 +24,7 @@ const hook = `export function resolve(name, context, next) {
 }`
 register(`data:text/javascript,${encodeURIComponent(hook)}`)
 
-const { planOf } = await import('./member/plan.ts')
+const { KINDS, planOf } = await import('./member/plan.ts')
 const { runPlan } = await import('./member/run.ts')
 if (process.argv.includes('--scenes')) (await import('./member/scenes/serve.ts')).serveScenes()
-else process.exit(await runSeeds({ planOf, run: runPlan, shrink: withFewerSteps }))
+else process.exit(await runSeeds({ planOf, kinds: KINDS, run: runPlan, shrink: withFewerSteps }))

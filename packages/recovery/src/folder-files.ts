@@ -52,6 +52,9 @@ type KnownFile = Pick<FileEntry, 'path' | 'login'>
 export const isKey = ({ path, login }: KnownFile): boolean =>
   login === undefined && (kindOfMemberPath(path) === 'key' || KEY.test(path) || isOutside(path))
 
+/** The doubts about guards are restored with the guards, and never as a file. */
+export const isDoubts = ({ path }: KnownFile): boolean => path === MEMBER_FOLDER.guardDoubts.path
+
 /** Whether a file decides who may pay, or keeps a payment from being repeated. */
 export const isGuard = ({ path, login }: KnownFile): boolean =>
   (login !== undefined && login !== 'alerts') ||
@@ -114,7 +117,7 @@ function dataFoldersOf(folder: string): readonly string[] {
 }
 
 /** A file may vanish or be damaged at any time. */
-function attempt<T>(read: () => T): T | undefined {
+export function attempt<T>(read: () => T): T | undefined {
   try {
     return read()
   } catch {

@@ -9,26 +9,37 @@ import { createFile, makeFolder, removeFile, setAside } from '@bcos-ts/common/in
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import {
+  doubtsAboutGuards,
   LOGIN_NAMES,
   MEMBER_FOLDER,
   memberPath,
   noteLoginPlaces,
   readLoginPlaces,
 } from '@bcos-ts/shell/internal'
-import type { FileEntry } from './backup-index.ts'
+import type { BackupIndex, FileEntry } from './backup-index.ts'
 import { hasDamagedUser, isGuard } from './folder-files.ts'
+import { doubtsOfNeighbours, doubtsStoredIn } from './guard-doubts.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { textIn, usualPlaceOfLogin } from './restore-files.ts'
 
 const PUBLIC_KEY_BYTES = 64
 const ON_SERVER = /^[ \t]*type[ \t]*=[ \t]*(?:mysql|postgres|mongo)/im
 
-/** An older backup with the guards of the newest one. `stale` has the paths of those that are damaged there. */
-export async function withNewestGuards(
-  backup: OpenBackup,
-): Promise<{ readonly backup: OpenBackup; readonly stale: readonly string[] }> {
-  const { index, latest, repository, isIntact } = backup
-  if (index.number === latest.number) return { backup, stale: [] }
+/**
+ * The backup with the guards that a recovery gives the folder: those of the newest backup. A folder whose service doubts its
+ * guards has backed those up itself, so it gets the ones of the chosen backup instead of its own.
+ */
+export async function withGuardsFor(folder: string, chosen: OpenBackup): Promise<OpenBackup> {
+  const isReplaced = (await chosen.repository.replacedBy()) !== undefined
+  const doubts = [...(chosen.doubts ?? []), ...(isReplaced ? [] : doubtsOfNeighbours(chosen))]
+  return doubtsAboutGuards(folder).length > 0
+    ? { ...chosen, doubts, replacesGuards: true }
+    : withNewestGuards({ ...chosen, doubts })
+}
+
+async function withNewestGuards(backup: OpenBackup): Promise<OpenBackup> {
+  const { index, latest, repository, isIntact, doubts = [] } = backup
+  if (index.number === latest.number) return backup
   const newest: FileEntry[] = []
   const stale: string[] = []
   for (const entry of latest.files.filter(isGuard)) {
@@ -39,13 +50,12 @@ export async function withNewestGuards(
   const isKept = (entry: FileEntry): boolean =>
     stale.includes(entry.path) ||
     !(isGuard(entry) || newest.some(({ path }) => path === entry.path))
+  const changeable = stale.filter((path) => path !== MEMBER_FOLDER.serviceSecret.path)
   return {
-    stale,
-    backup: {
-      ...backup,
-      index: { ...index, files: [...index.files.filter(isKept), ...newest] },
-      isIntact: (parts) => newest.some((one) => one.parts === parts) || isIntact(parts),
-    },
+    ...backup,
+    index: { ...index, files: [...index.files.filter(isKept), ...newest] },
+    isIntact: (parts) => newest.some((one) => one.parts === parts) || isIntact(parts),
+    doubts: [...doubts, ...changeable.map((path) => `the newest copy of ${path} is damaged`)],
   }
 }
 
@@ -55,6 +65,10 @@ interface FormerFolder {
   readonly rootKey: string
   /** The addresses of the keys of the console. Those of browsers have passphrases, and are not among them. */
   readonly consoleAccounts: readonly string[]
+  /** Why its guards may not be the newest. */
+  readonly doubts: readonly string[]
+  /** The names and hosts of its webhooks. A thief can have added one that gets hidden amounts, so none is taken over. */
+  readonly webhooks: readonly string[]
   /** The texts of its secret and its settings. Both are absent if it has never run. */
   readonly secret: string | undefined
   readonly settings: string | undefined
@@ -74,6 +88,37 @@ async function rootKeyIn(backup: OpenBackup): Promise<string> {
     : to0x((isGuomi ? guomiSuite : standardSuite).address(publicKey))
 }
 
+const digestsOf = ({ files }: BackupIndex): string =>
+  JSON.stringify(files.filter(isGuard).map(({ path, digest }) => [path, digest]))
+
+/** An earlier backup counts as the newest if it has the same guards. */
+async function doubtsOfFormer(backup: OpenBackup): Promise<readonly string[]> {
+  const { index, latest, doubts = [] } = backup
+  const isOlder = digestsOf(index) !== digestsOf(latest)
+  return [
+    ...doubts,
+    ...(await doubtsStoredIn(backup, index)),
+    ...(isOlder
+      ? [`they are from backup ${index.number}, and backup ${latest.number} has others`]
+      : []),
+  ]
+}
+
+/** The path of an address can be a secret. */
+async function webhooksIn(backup: OpenBackup): Promise<readonly string[]> {
+  const found: string[] = []
+  for (const { path } of backup.index.files) {
+    if (basename(path) !== LOGIN_NAMES.alerts) continue
+    try {
+      const { alerts } = JSON.parse((await textIn(backup, path)) ?? '')
+      for (const { name, url } of alerts) found.push(`${name} (${new URL(url).host})`)
+    } catch {
+      found.push(`those in the damaged file ${path}`)
+    }
+  }
+  return found
+}
+
 /** Changes nothing. */
 export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder> {
   const { keys, serviceAccounts, serviceSecret, serviceSettings } = MEMBER_FOLDER
@@ -91,6 +136,8 @@ export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder
     consoleAccounts: backup.index.files.flatMap(
       ({ path }) => /^0x[0-9a-f]{40}(?=\.(?:pem|p12)$)/.exec(basename(path))?.[0] ?? [],
     ),
+    doubts: await doubtsOfFormer(backup),
+    webhooks: await webhooksIn(backup),
     secret: await textIn(backup, serviceSecret.path),
     settings: await textIn(backup, serviceSettings.path),
     accounts: await keysIn(serviceAccounts.path),
@@ -130,25 +177,33 @@ interface Renewal {
   renewToken(text: string): Promise<void>
 }
 
-/** A take-over from a later backup may have brought tokens that a thief has added. The file of a token has its name and its role. */
+/** The name and the role in the file of a token. */
+const holderOf = (text = ''): string | undefined => /"name":.*"role":"\w+"/.exec(text)?.[0]
+
+/** A take-over from a later backup may have brought tokens that a thief has added. */
 async function removeOtherTokens(folder: string, backup: OpenBackup): Promise<void> {
   const tokens = memberPath(folder, 'apiTokens')
   const kept = new Set<string | undefined>()
   for (const entry of backup.index.files)
     if (dirname(placeInNewFolder(folder, entry) ?? '') === tokens)
-      kept.add(await textIn(backup, entry.path))
+      kept.add(holderOf(await textIn(backup, entry.path)))
   for (const name of existsSync(tokens) ? readdirSync(tokens) : [])
-    if (!kept.has(readFileSync(join(tokens, name), 'utf8'))) removeFile(join(tokens, name))
+    if (!kept.has(holderOf(readFileSync(join(tokens, name), 'utf8'))))
+      removeFile(join(tokens, name))
 }
 
-/** Gives a folder with a new root key the users and tokens of the former one. Only an earlier backup replaces a file. Resolves with the files of users. */
+/** Whether a take-over replaces the guards of the one before: with an earlier backup, or because the service doubts them. */
+export const replacesLogins = (folder: string, { index, latest }: OpenBackup): boolean =>
+  index.number < latest.number || doubtsAboutGuards(folder).length > 0
+
+/** Gives a folder with a new root key the users and tokens of the former one. It replaces a file only for {@link replacesLogins}. Resolves with the files of users. */
 export async function takeOverLogins(
   folder: string,
   backup: OpenBackup,
   renewal: Renewal,
 ): Promise<readonly string[]> {
   const userFiles: string[] = []
-  const isEarlier = backup.index.number < backup.latest.number
+  const isEarlier = replacesLogins(folder, backup)
   const write = async (file: string, text: string, hasUsers: boolean): Promise<void> => {
     if (existsSync(file) && isEarlier && (!hasUsers || isUserFile(folder, file))) setAside(file)
     makeFolder(dirname(file))

@@ -2,7 +2,13 @@
  * What other packages of bcos-ts need for a recovery and for a new root key. It can change in any release.
  * @module
  */
-export { groupsOnServers, readFormerFolder, takeOverLogins, withNewestGuards } from './guards.ts'
+export {
+  groupsOnServers,
+  readFormerFolder,
+  replacesLogins,
+  takeOverLogins,
+  withGuardsFor,
+} from './guards.ts'
 export { readBackup } from './open-backup.ts'
 export { type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
 export {

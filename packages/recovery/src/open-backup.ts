@@ -57,6 +57,10 @@ export interface OpenBackup {
   readonly erased: Erasures
   /** They tell a damaged file from one that is newer than this backup. */
   readonly checks?: FileChecks
+  /** Why its users, API tokens and approval rules may not be the newest, each as a clause for people. */
+  readonly doubts?: readonly string[]
+  /** Whether a recovery replaces those of the folder, because its service doubts them. */
+  readonly replacesGuards?: boolean
 }
 
 /** Changes nothing. Throws `RECOVERY_…`. */
@@ -103,8 +107,10 @@ export async function readBackup(
   }
   const index = await repository.readIndex(number)
   const damaged = index === undefined ? ['its index'] : await damagedIn(index)
-  if (index !== undefined && (damaged.length === 0 || choice.skipsDamaged === true))
-    return { keys, repository, destination, index, latest, damaged, isIntact, erased, checks }
+  if (index !== undefined && (damaged.length === 0 || choice.skipsDamaged === true)) {
+    const found = { keys, repository, destination, index, latest, damaged, isIntact }
+    return { ...found, erased, checks, doubts: await doubtsAbout(repository, latest, numbers) }
+  }
   const more = damaged.length > NAMES_SHOWN ? ` and ${damaged.length - NAMES_SHOWN} more` : ''
   const remedy = await remedyAmong(
     numbers.filter((one) => one < number),
@@ -115,6 +121,22 @@ export async function readBackup(
     place,
     `in backup ${number}, these are missing, changed or in cold storage: ${damaged.slice(0, NAMES_SHOWN).join(', ')}${more}. Nothing was restored. ${remedy}`,
   )
+}
+
+/** `numbers` are those of all backups there, the newest first. */
+async function doubtsAbout(
+  repository: Repository,
+  latest: BackupIndex,
+  [newest]: readonly number[],
+): Promise<readonly string[]> {
+  const replacedBy = await repository.replacedBy()
+  const movedTo = await repository.movedTo()
+  return [
+    replacedBy &&
+      `a later recovery file has replaced this one, and its backups are in ${replacedBy}`,
+    movedTo && `the backups have moved to ${openDestination(movedTo).place} since`,
+    newest !== latest.number && `the newest backup, ${newest}, is damaged`,
+  ].filter((one) => typeof one === 'string')
 }
 
 async function remedyAmong(

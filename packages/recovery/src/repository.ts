@@ -24,6 +24,7 @@ const POINT_BYTES = 64
 const SALT_BYTES = 32
 const INDEX_NAME = /^backups\/(\d{10})$/
 const MOVED = 'moved'
+const REPLACED = 'replaced'
 
 /** The parts in `keys` are never deleted. */
 export type PartFolder = 'keys' | 'files' | 'data'
@@ -183,6 +184,15 @@ export class Repository {
       )
   }
 
+  /** Notes where the backups of the next recovery file are. */
+  async markReplaced(place: string): Promise<void> {
+    await this.#write(REPLACED, this.#sealed(REPLACED, place))
+  }
+
+  replacedBy(): Promise<string | undefined> {
+    return this.#open(REPLACED)
+  }
+
   movedTo(): Promise<string | undefined> {
     return this.#open(MOVED)
   }
@@ -193,8 +203,8 @@ export class Repository {
       return await this.destination.read(name)
     } catch (error) {
       const refusal = refusalOf(error)
-      // Without the mark of a move, a recovery would take outdated backups.
-      if (refusal === undefined || name === MOVED) throw error
+      // Without these marks, a recovery would take outdated backups for the newest.
+      if (refusal === undefined || name === MOVED || name === REPLACED) throw error
       if (refusal !== 'cold') {
         if (!(await this.#failsAlone(name))) throw error
         if (!isRepeated) return this.readFile(name, true)

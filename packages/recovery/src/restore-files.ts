@@ -16,7 +16,8 @@ import {
   followRestoredLogins,
   followRestoredOidc,
 } from './configured-files.ts'
-import { isDamaged, isKey, isMissed, isNodeKey, isOutside } from './folder-files.ts'
+import { isDamaged, isDoubts, isKey, isMissed, isNodeKey, isOutside } from './folder-files.ts'
+import { beginGuardRestore, isReplaced } from './guard-doubts.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { withDestination } from './recovery-file.ts'
 import { variablesFor } from './set-up.ts'
@@ -28,10 +29,8 @@ export interface LostFile {
 }
 
 /** Changes nothing. A file that is newer than its backup is not lost. */
-export function findLostFiles(
-  folder: string,
-  { index, repository, isIntact, checks }: OpenBackup,
-): readonly LostFile[] {
+export function findLostFiles(folder: string, backup: OpenBackup): readonly LostFile[] {
+  const { index, repository, isIntact, checks } = backup
   const isEmpty = !existsSync(memberPath(folder, 'settings'))
   const digestAt = (file: string) =>
     existsSync(file) ? repository.digestOf(readFileSync(file)) : undefined
@@ -51,6 +50,7 @@ export function findLostFiles(
   const placeOf = (entry: FileEntry): string | undefined => {
     const { path, digest } = entry
     const file = entry.login === undefined ? resolve(folder, path) : placeOfLogin(folder, entry)
+    if (isReplaced(folder, backup, entry)) return file
     // Folders elsewhere on the lost machine are not created on this one.
     if (isKey(entry) && isAbsolute(path) && !existsSync(dirname(file))) return aside(entry)
     if (!existsSync(file))
@@ -61,7 +61,9 @@ export function findLostFiles(
     return isOwnersKey(entry) ? aside(entry) : undefined
   }
   return [
-    ...index.files.map((entry) => ({ entry, file: placeOf(entry) })),
+    ...index.files
+      .filter((entry) => !isDoubts(entry))
+      .map((entry) => ({ entry, file: placeOf(entry) })),
     ...index.formerKeys.filter(isOwnersKey).map((entry) => ({ entry, file: aside(entry) })),
   ].flatMap(({ entry, file }) =>
     file === undefined || !isIntact(entry.parts) || digestAt(file) === entry.digest
@@ -100,6 +102,7 @@ export async function restoreFiles(
     makeFolder(dirname(marker))
     replaceFile(marker, '')
   }
+  const endDoubts = await beginGuardRestore(folder, backup, lost)
   // Until these settings are back, a repeated run also restores the files that people may delete on purpose.
   const isLast = ({ entry }: LostFile): number => Number(entry.path === MEMBER_FOLDER.settings.path)
   for (const { entry, file } of lost.toSorted((a, b) => isLast(a) - isLast(b))) {
@@ -112,6 +115,7 @@ export async function restoreFiles(
   followRestoredFiles(folder, restored)
   followRestoredOidc(folder, restored)
   followRestoredLogins(folder)
+  endDoubts()
   const { destination, keys } = backup
   const settings = lost.some(({ entry }) => entry.path === MEMBER_FOLDER.backupSettings.path)
     ? readBackupSettings(folder)

@@ -31,6 +31,7 @@ import {
 } from './backup-settings.ts'
 import { type BucketVariables, openDestination, placeWithin } from './destination.ts'
 import { DestinationError, RecoveryFileError } from './errors.ts'
+import { attempt } from './folder-files.ts'
 import { assertLongEnough, generatePassphrase } from './passphrase.ts'
 import {
   createRecoveryFile,
@@ -115,6 +116,8 @@ export async function startBackups(
   const { destination } = settings.file
   const settingsFile = memberPath(folder, 'backupSettings')
   const before = existsSync(settingsFile) ? readFileSync(settingsFile) : undefined
+  // A new recovery file is also the way on for damaged settings.
+  const replaced = continued === undefined ? attempt(() => readBackupSettings(folder)) : undefined
   const repository = repositoryOf(settings, clock)
   const former =
     continued?.file.destination === destination
@@ -136,6 +139,10 @@ export async function startBackups(
   }
   if (continued === undefined || former !== undefined) updateStatus(folder, { data: {} })
   await former?.markMoved(destination).catch(ignoreUnreachable)
+  if (replaced !== undefined)
+    await repositoryOf(replaced, clock)
+      .markReplaced(repository.destination.place)
+      .catch(ignoreUnreachable)
 }
 
 /** A destination is often changed because the former one is gone. */

@@ -28,7 +28,7 @@ import {
   startBackups,
   textIn,
 } from '../src/index.ts'
-import { groupsOnServers, readBackup, takeOverLogins, withNewestGuards } from '../src/internal.ts'
+import { groupsOnServers, readBackup, takeOverLogins, withGuardsFor } from '../src/internal.ts'
 import { ACCOUNT, idOf, Member, newKey, PASSPHRASE } from './member.ts'
 
 const DAY_MS = 86_400_000
@@ -351,7 +351,8 @@ describe('the users and tokens of a web console beside the folder', () => {
 
   it('come back without those that were removed, also from an older backup', async () => {
     rmSync(member.machine, { recursive: true })
-    const { backup } = await withNewestGuards(
+    const backup = await withGuardsFor(
+      folder,
       await readBackup(member.keys, { number: older }, clock),
     )
     await restoreFiles(folder, backup, findLostFiles(folder, backup))

@@ -53,6 +53,8 @@ export interface FormerGuards {
   readonly rootKey: string
   /** The user distrusts the newest backup, so the rules and names of this one replace those that were taken over before. */
   readonly isEarlier: boolean
+  /** Why the guards of that backup may not be the newest. */
+  readonly doubts?: readonly string[]
   /** False if that folder has lacked the guards itself. */
   readonly isComplete: boolean
   /** The accounts that former root keys have labelled. */
@@ -60,6 +62,16 @@ export interface FormerGuards {
   readonly secret: string | undefined
   readonly settings: SettingsContent
   readonly heights: FormerService['heights']
+}
+
+/** What the owner of a folder checks before guards that may be old count as the newest. */
+export interface GuardsReview {
+  /** Empty if the service pays. */
+  readonly doubts: readonly string[]
+  readonly rules: readonly { readonly group: string; readonly text: string }[]
+  readonly logins: readonly { readonly name: string; readonly role: string }[]
+  /** It changes with all of these. */
+  readonly code: string
 }
 
 export interface Greeting {
@@ -74,6 +86,8 @@ export type AnyCall =
   | { readonly name: 'greet' }
   | { readonly name: 'findListed'; readonly group: number; readonly query: ListQuery }
   | { readonly name: 'requestVote'; readonly vote: Vote; readonly actor: Actor }
+  /** The answer is a {@link GuardsReview}. Its `code` confirms the guards. */
+  | { readonly name: 'reviewGuards'; readonly code: string | undefined }
   /** Without `guards`, the service starts without earlier idempotency keys and rules. */
   | { readonly name: 'takeOverGuards'; readonly guards: FormerGuards | undefined }
 

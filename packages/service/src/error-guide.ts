@@ -79,10 +79,10 @@ const GUIDE = {
   },
   SERVICE_DAMAGED: {
     cause:
-      'The secret, the settings or the journal of the service are missing or damaged. It could pay twice without them, or without a second person, so it does not pay.',
+      'The secret, the settings or the journal of the service are missing or damaged, or its users and rules are an old copy. It could pay twice without them, or without a second person, so it does not pay.',
     evidence: 'The answer has the status 503, and names the file.',
     remedy:
-      'Run `bcos-ts recover` for the secret and the settings, with --take-over after a new root key. Move a damaged journal away: the service reads its operations from the chain again.',
+      'Run `bcos-ts recover` for the secret and the settings, with --take-over after a new root key. `bcos-ts operations confirm-guards` accepts users and rules that may be old. Move a damaged journal away: the service reads its operations from the chain again.',
   },
 } as const
 

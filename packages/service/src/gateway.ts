@@ -100,11 +100,9 @@ export class ServiceGateway {
 
   /** Resolves if the member has no approval rule, or two of its people have allowed the vote. Otherwise it asks them, and throws. */
   async assertVoteAllowed(actor: Actor, describe: () => Promise<Vote>): Promise<void> {
-    const { folder } = this.#init
-    const { Settings } = await import('./store/settings.ts')
+    const { mayHaveRule } = await import('./guards/votes.ts')
     // Without a rule, a member votes also while its groups stand still, and the service cannot answer.
-    const { content } = new Settings(folder, existsSync(memberPath(folder, 'serviceSecret')))
-    if (Object.keys(content.approvalRules).length > 0)
+    if (await mayHaveRule(this.#init))
       await this.send({ name: 'requestVote', vote: await describe(), actor })
   }
 

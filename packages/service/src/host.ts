@@ -15,6 +15,21 @@ export interface HostedGroup {
   readonly mayWrite: boolean
 }
 
+/** A version of the users, API tokens and approval rules of a member. Only its secret tells what the `tag` stands for. */
+export interface GuardsVersion {
+  readonly number: number
+  readonly tag: string
+}
+
+/** The latest versions that the log of the alliance has of this member's guards. */
+export interface GuardsInLog {
+  /** False while the node may have an old copy of the log. */
+  readonly isCurrent: boolean
+  readonly own?: GuardsVersion | undefined
+  /** By the addresses of its former root keys. */
+  readonly former: Readonly<Record<string, GuardsVersion>>
+}
+
 /** What the service needs from the agent and the backups of its member. */
 export interface MemberHost {
   members(): Promise<readonly NamedMember[]>
@@ -29,6 +44,10 @@ export interface MemberHost {
   keepKey(file: string): Promise<void>
   /** Backs up keys and settings, or throws. Resolves with the files that the backup has and the folder has lost. */
   backUp(): Promise<readonly string[]>
+  /** Without this answer, the service cannot tell an old copy of its guards from the newest. */
+  guardsInLog?(): Promise<GuardsInLog | undefined>
+  /** Resolves when the log has the version. */
+  noteGuards?(version: GuardsVersion): Promise<void>
 }
 
 /** Where the files and the node of a member are. */

@@ -16,6 +16,8 @@ export async function openThread(
     register: (init) => host.register(init),
     backUp: () => host.backUp(),
     keepKey: (file) => host.keepKey(file),
+    guardsInLog: async () => host.guardsInLog?.(),
+    noteGuards: async (version) => host.noteGuards?.(version),
     failed: onFailure,
   }
   const thread = new Thread<ServiceThread>({

@@ -15,7 +15,7 @@ export interface ServiceThread {
   answer(call: AnyCall): Promise<unknown>
 }
 
-export type ThreadOwner = MemberHost & { failed(): void }
+export type ThreadOwner = Required<MemberHost> & { failed(): void }
 
 await serveThread((place: MemberPlace, owner: WorkerChannel<ThreadOwner>) => {
   const host: MemberHost = {
@@ -24,6 +24,8 @@ await serveThread((place: MemberPlace, owner: WorkerChannel<ThreadOwner>) => {
     register: (init) => owner.call('register', init),
     backUp: () => owner.call('backUp'),
     keepKey: (file) => owner.call('keepKey', file),
+    guardsInLog: () => owner.call('guardsInLog'),
+    noteGuards: (version) => owner.call('noteGuards', version),
   }
   let service: RunningService | undefined
   return {

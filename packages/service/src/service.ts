@@ -23,6 +23,7 @@ import { Cache } from './cache.ts'
 import type { AnyCall, Greeting, ListQuery, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
 import { fail, ServiceError } from './errors.ts'
+import { GuardWatch } from './guards/guard-watch.ts'
 import type { Actor } from './host.ts'
 import { getReceivable, listReceivables } from './invoices/lists.ts'
 import { isListRow } from './lists/keys.ts'
@@ -54,6 +55,9 @@ const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
   'getOperation',
   'getApprovalRule',
 ])
+
+/** Besides the routes that are one operation, these can move money. */
+const PAYS: ReadonlySet<RouteName> = new Set(['payMany', 'payList', 'approveOperation'])
 
 /** The answers of these reads are also true while the node is behind. */
 const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set([
@@ -186,12 +190,19 @@ function handle(name: keyof Handlers, context: GroupContext, call: ServiceCall):
     : run()
 }
 
+function isAboutRule({ store }: GroupContext, { name, input }: ServiceCall): boolean {
+  if (name !== 'approveOperation') return name === 'setApprovalRule'
+  const [id = ''] = String(input['id']).split('.')
+  return store.get(id)?.kind === 'setApprovalRule'
+}
+
 export class Service {
   readonly #journal: Journal
   readonly #connection: Connection
   readonly #settings: Settings
   readonly #marks: Marks
   readonly #guards: Guards
+  readonly #watch: GuardWatch
   readonly #contexts: Cache<GroupContext>
   readonly #opened: GroupContext[] = []
   readonly #secretStamp: string
@@ -204,6 +215,7 @@ export class Service {
     this.#marks = marks
     this.#secretStamp = stampOf(memberPath(connection.init.folder, 'serviceSecret'))
     this.#guards = new Guards(connection, settings, marks)
+    this.#watch = new GuardWatch(connection, settings, marks)
     this.#contexts = new Cache(connection.clock, Infinity)
   }
 
@@ -230,7 +242,10 @@ export class Service {
         settings,
         new Marks(await connection.keys.secret()),
       )
-      await service.#resume()
+      await service.#resume().catch((error: unknown) => {
+        service.#watch.stop()
+        throw error
+      })
       return service
     } catch (error) {
       await journal.close()
@@ -241,6 +256,7 @@ export class Service {
   /** Unfinished operations continue at the next start. */
   async close(): Promise<void> {
     this.#isClosed = true
+    this.#watch.stop()
     for (const { operations, lists } of this.#opened)
       for (const part of [lists, operations]) part.stop()
     await this.#connection.close()
@@ -258,6 +274,7 @@ export class Service {
   async answer(call: AnyCall): Promise<unknown> {
     if (call.name === 'greet') return this.#greet()
     if (call.name === 'requestVote') return this.#requestVote(call.vote, call.actor)
+    if (call.name === 'reviewGuards') return this.#watch.review(call.code)
     if (call.name === 'findListed') return this.#findListed(call.group, call.query)
     return call.name === 'takeOverGuards'
       ? this.#guards.takeOver(call.guards)
@@ -282,6 +299,8 @@ export class Service {
 
   /** A vote concerns the whole member, so each rule must allow it. Groups whose rules have the same people ask them once. */
   async #requestVote(vote: Vote, actor: Actor): Promise<void> {
+    await this.#watch.assertNewest()
+    if (Object.keys(this.#settings.content.approvalRules).length === 0) return
     const asked = new Set<string>()
     const waiting: string[] = []
     const approved: (readonly [Operations, id: string])[] = []
@@ -317,14 +336,25 @@ export class Service {
     // Operations share what the agent has said a moment ago. A list shows the present names.
     if (name.startsWith('list')) this.#connection.refresh()
     if (name === 'getMember') return this.#member(actor)
-    const { group, wait, retry, ...request } = input
-    const context = await this.#contextOf((await this.#connection.groupNamed(String(group))).number)
+    const { number } = await this.#connection.groupNamed(String(input['group']))
+    const context = await this.#contextOf(number)
     if (this.#guards.areUnchecked && (isKind(name) || NEEDS_GUARDS.has(name)))
       await this.#guards.check(context.group)
-    if (!isKind(name)) return handle(name, context, call)
+    const isRuleChange = isAboutRule(context, call)
+    // The owner may have to correct the rule before confirming it.
+    if (!isRuleChange && (isKind(name) || PAYS.has(name))) await this.#watch.assertNewest()
+    const answer = await (isKind(name)
+      ? this.#submit(name, context, call)
+      : handle(name, context, call))
+    if (isRuleChange) await this.#watch.noteChange()
+    return answer
+  }
+
+  async #submit(name: Kind, context: GroupContext, call: ServiceCall): Promise<Operation> {
+    const { group: _, wait, retry, ...request } = call.input
     const submission = {
       kind: name,
-      actor,
+      actor: call.actor,
       upload: call.upload,
       knownActors: call.knownActors,
       isReset: call.isReset,

@@ -5,6 +5,13 @@
 export { shownUrl } from '@bcos-ts/sdk/internal'
 export { type AccessFiles, localTokenOf, readAccess, readAuthority } from './access-files.ts'
 export { unwritable } from './files.ts'
+export {
+  changeGuardDoubts,
+  CONFIRM_GUARDS,
+  doubtsAboutGuards,
+  parseGuardDoubts,
+  readGuardDoubts,
+} from './guard-doubts.ts'
 export { keepOwners } from './keep-owners.ts'
 export { withLock } from './lock.ts'
 export { kindOfMemberPath, MEMBER_FOLDER, memberPath, writeMemberFile } from './member-folder.ts'
@@ -16,4 +23,6 @@ export {
   parseLoginPlaces,
   pathFromMember,
   readLoginPlaces,
+  TOKEN_FILE,
+  USER_LINE,
 } from './member-logins.ts'

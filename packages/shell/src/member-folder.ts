@@ -53,6 +53,7 @@ export const MEMBER_FOLDER = {
   serviceAccounts: { path: 'keys/service', kind: 'key' },
   serviceSecret: { path: 'keys/service.secret', kind: 'key', mode: 0o600 },
   serviceSettings: { path: 'service/settings.json', kind: 'setting', mode: 0o600 },
+  guardDoubts: { path: 'service/doubts.json', kind: 'mixed', mode: 0o600 },
   serviceLocal: { path: 'service/local', kind: 'derived' },
   serviceAddress: { path: 'service/local/address.json', kind: 'derived', mode: 0o600 },
   mainAccountLock: { path: 'service/local/main.lock', kind: 'derived' },

@@ -17,6 +17,11 @@ export const LOGIN_NAMES = {
   alerts: 'alerts.json',
 } as const
 
+/** A line of a file of users: name, role, cost, salt and hash. An administrator has no role there. */
+export const USER_LINE: RegExp = /^([^:]+)(?::([^:]+))?:scrypt:(\d+):(\w*):(\w*)$/
+/** The name of the file of an API token. */
+export const TOKEN_FILE: RegExp = /^[0-9a-f]{64}\.json$/
+
 /** Paths from the member's folder, or absolute ones. The newest come first. */
 export interface LoginPlaces {
   readonly userFiles: readonly string[]

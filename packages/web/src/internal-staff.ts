@@ -3,4 +3,4 @@
  * @module
  */
 export { NewLogins } from './server/new-logins.ts'
-export { logCommand, staffOf } from './server/staff.ts'
+export { logCommand, renewForReset, staffOf } from './server/staff.ts'

@@ -119,6 +119,10 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     return this.#followed.outdatedFor.has(this.self)
   }
 
+  get nodeId(): string {
+    return this.#init.organisation.place.nodeId
+  }
+
   get host(): NodeHost {
     return this.#init.host
   }
@@ -188,6 +192,12 @@ export class AllianceAgent implements Startable, JoinEndpoint {
         .finally(cancel)
         .then(resolve, reject)
     })
+  }
+
+  /** Reads all entries that its node has. Resolves with false while it lacks some that a recovery has seen at other members. */
+  async readWholeLog(): Promise<boolean> {
+    await this.#readToEnd()
+    return this.state.id !== '' && this.entries.length >= (this.#memory.entriesMin ?? 0)
   }
 
   /** Waits for new members to report their release, which their agents do within seconds. It ends after a deadline too. */

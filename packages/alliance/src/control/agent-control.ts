@@ -11,7 +11,7 @@ import type { InboxParts } from '../inbox/ports.ts'
 import { encodeInvitation, fingerprintOf, keysOfSecret, newSecret } from '../invitation.ts'
 import { findGroup } from '../log/apply-groups.ts'
 import { holdersOfNames } from '../log/consent.ts'
-import type { ClosingVoted, Content, Invited, KeyCopied } from '../log/content.ts'
+import type { ClosingVoted, Content, GuardsVersion, Invited, KeyCopied } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import { nameOf, notesOf, openInvitations, REVISION, viewingKeyOf } from '../log/notes.ts'
 import { obstacleTo } from '../log/revision.ts'
@@ -25,6 +25,7 @@ import type {
   AccountView,
   AllianceControl,
   AllianceDirectory,
+  GuardsInLog,
   Holdings,
   NewInvitation,
   NewNode,
@@ -36,6 +37,7 @@ import { assertPossible } from './ethereum-groups.ts'
 import { furtherNodeOf, memberIdOf } from './find-by-name.ts'
 import { answerStatement, groupStatement, roleStatements } from './group-statements.ts'
 import { holdingsOf } from './holdings.ts'
+import { OwnGuards } from './own-guards.ts'
 import { OwnMandate } from './own-mandate.ts'
 import { type AllianceView, listsOf } from './view.ts'
 import { voteStatements } from './vote-statements.ts'
@@ -68,6 +70,7 @@ export class AgentControl implements AllianceControl {
   readonly #agent: AllianceAgent
   readonly #directory: Directory
   readonly #mandate: OwnMandate
+  readonly #guards: OwnGuards
   /** The display name that the first report tries. */
   #displayName = ''
   #reporting: Promise<void> | undefined
@@ -76,6 +79,7 @@ export class AgentControl implements AllianceControl {
     this.#init = init
     this.#agent = init.agent
     this.#directory = new Directory(init.agent)
+    this.#guards = new OwnGuards(init.agent, init.clock)
     this.#mandate = new OwnMandate(init.agent, (content) => this.#declare(content))
     const declare = init.handIn ?? ((note: Content) => this.#declare(note))
     const calls = inboxControl({ ...init, control: this, declare, parts: init.inbox })
@@ -279,6 +283,17 @@ export class AgentControl implements AllianceControl {
     const isRegulator = phase === 'member' && isObserver && memberKind === 'regulator'
     if (isRegulator && viewingKeyOf(state, self) !== viewingKey && (await this.#isLogRunning()))
       await this.#declare({ kind: 'viewingKey', viewingKey })
+  }
+
+  guardsInLog(): Promise<GuardsInLog> {
+    return this.#guards.read()
+  }
+
+  async noteGuards(guards: GuardsVersion): Promise<void> {
+    if (!(await this.#isLogRunning())) throw new RefusedError('the log takes no statement now')
+    // The first report also tries the display name.
+    await this.#tryReport()
+    await this.#declare({ kind: 'revision', revision: REVISION, guards })
   }
 
   /** A statement of the agent that waits for a block would hold up those of people. */

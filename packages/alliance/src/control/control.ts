@@ -2,7 +2,7 @@ import type { AccountRight, OptionalExtension } from '@bcos-ts/protocol'
 import type { ExtensionRequest } from '../inbox/extension-votes.ts'
 import type { Inbox, InboxAnswer, InboxOutcome, VoteCount } from '../inbox/item.ts'
 import type { VoteCall } from '../inbox/ports.ts'
-import type { Expected, MemberKind, Protection, Role } from '../log/content.ts'
+import type { Expected, GuardsVersion, MemberKind, Protection, Role } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import type { AllianceView } from './view.ts'
 
@@ -12,6 +12,15 @@ export interface NewInvitation {
   /** What the invited organisation passes to `bcos-ts alliance join`. Not kept anywhere. */
   readonly text: string
   readonly untilMs: number
+}
+
+/** The latest versions of the guards of an organisation. */
+export interface GuardsInLog {
+  /** False until the node has compared its log with that of another member, once after each start of the agent. */
+  readonly isCurrent: boolean
+  readonly own?: GuardsVersion | undefined
+  /** By the addresses of its former root keys, with `0x`. */
+  readonly former: Readonly<Record<string, GuardsVersion>>
 }
 
 /** Accounts, and the right that they get in groups. */
@@ -251,6 +260,10 @@ export interface AllianceControl {
     readonly groups?: readonly number[]
   }): Promise<readonly { readonly group: string; readonly isDone: boolean }[]>
   holdings?(): Promise<Holdings>
+  /** What the log says about the users, API tokens and approval rules of this organisation. */
+  guardsInLog?(): Promise<GuardsInLog>
+  /** Puts a version of them into the log. It counts only with a higher number than the one before. */
+  noteGuards?(version: GuardsVersion): Promise<void>
   /** Removes a further node of this organisation, given by the start of its id or by `host:port`. */
   removeNode?(init: { readonly node: string }): Promise<void>
 }

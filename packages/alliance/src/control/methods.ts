@@ -7,7 +7,7 @@ import { GROUP_ID_MAX } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
 import { privateExtensionsIn } from '@bcos-ts/protocol/internal/groups'
 import type { Fields } from '../log/fields.ts'
-import { readExpected, readSignedText } from '../log/statement.ts'
+import { readExpected, readGuardsVersion, readSignedText } from '../log/statement.ts'
 import type { AllianceControl } from './control.ts'
 
 /** A control in which no method is optional. */
@@ -187,6 +187,8 @@ const METHODS: { readonly [TName in MethodName]: Method<InputOf<TName>> } = {
     webRole: 'none',
   },
   holdings: { input: noInput, webRole: 'viewer' },
+  guardsInLog: { input: noInput, webRole: 'none' },
+  noteGuards: { input: readGuardsVersion, webRole: 'none' },
   removeNode: { input: (fields) => ({ node: fields.text('node', isText) }), webRole: 'none' },
 }
 

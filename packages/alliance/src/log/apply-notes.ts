@@ -13,6 +13,7 @@ import type {
   AccountsNoted,
   Content,
   GroupAssigned,
+  GuardsVersion,
   HandedOver,
   NodeAdded,
   NodeRemoved,
@@ -113,12 +114,17 @@ function change(
   }
 }
 
-function report(state: AllianceState, { revision }: Upgraded, by: string): Changed {
-  const { revisions } = notesOf(state)
+function report(state: AllianceState, { revision, guards }: Upgraded, by: string): Changed {
+  const { revisions, guards: versions = new Map<string, GuardsVersion>() } = notesOf(state)
   // A member could otherwise veto the new root key of another one.
   if (revision < SINCE.recovery && (revisions.get(by) ?? 0) >= SINCE.recovery)
     return 'this organisation has reported a newer release'
-  return { revisions: withEntry(revisions, by, revision) }
+  // An old number is ignored and not refused, because earlier releases accept the note.
+  const isNewer = guards !== undefined && guards.number > (versions.get(by)?.number ?? 0)
+  return {
+    revisions: withEntry(revisions, by, revision),
+    ...(isNewer && { guards: withEntry(versions, by, guards) }),
+  }
 }
 
 function withdraw(state: AllianceState, note: Withdrawn, by: string): Changed {

@@ -221,10 +221,19 @@ export interface ClosingVoted {
   readonly signature: string
 }
 
-/** The organisation knows the notes up to this revision. Its agent says so once. */
+/** Says which users, API tokens and approval rules a member has now. Only that member can tell what the `tag` stands for. */
+export interface GuardsVersion {
+  readonly number: number
+  /** 32 digits. */
+  readonly tag: string
+}
+
+/** The organisation knows the notes up to this revision. Its agent says so once, and again with each version of its guards. */
 export interface Upgraded {
   readonly kind: 'revision'
   readonly revision: number
+  /** It is no kind of its own, because an unknown statement would stop the member's further nodes that run an earlier release. */
+  readonly guards?: GuardsVersion
 }
 
 /** The display name of the organisation. Empty: it has none. */

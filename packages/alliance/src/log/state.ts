@@ -8,6 +8,7 @@ import type {
   Approvals,
   Expected,
   GroupAssigned,
+  GuardsVersion,
   GroupExtensionFields,
   KeyCopied,
   Organisation,
@@ -209,6 +210,8 @@ export interface Notes {
   readonly keyCopies?: ReadonlyMap<string, Omit<KeyCopied, 'kind'>>
   /** The latest one of each member. */
   readonly viewingKeys?: ReadonlyMap<string, string>
+  /** The version with the highest number, for each root key. */
+  readonly guards?: ReadonlyMap<string, GuardsVersion>
   /** The node that executes a group for a member, by `member group`. */
   readonly assignments?: ReadonlyMap<string, Pick<GroupAssigned, 'node' | 'isOnly'>>
   /** By `member group`. */

@@ -13,6 +13,7 @@ import type {
   Approvals,
   Content,
   Expected,
+  GuardsVersion,
   Organisation,
   Place,
   MemberStanding,
@@ -46,6 +47,7 @@ const BYTES_MAX = 65_536
 const DEPTH_MAX = 8
 const DIGITS_64 = /^[0-9a-f]{64}$/
 const ID = /^[0-9a-f]{40}$/
+const GUARDS_TAG = /^[0-9a-f]{32}$/
 const NODE_ID = /^[0-9a-f]{128}$/
 const TIME = { min: 0, max: Number.MAX_SAFE_INTEGER }
 const PORT = { min: 1, max: 65_535 }
@@ -230,7 +232,11 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     protection: fields.oneOf('protection', ['closed', 'committee']),
     signature: fields.text('signature', /^(?:[0-9a-f]{2}){0,256}$/),
   }),
-  revision: (fields) => ({ kind: 'revision', revision: fields.number('revision', TIME) }),
+  revision: (fields) => {
+    const [guards] = fields.innersIfValid('guards').flatMap(guardsIfValid)
+    const revision = fields.number('revision', TIME)
+    return { kind: 'revision', revision, ...(guards && { guards }) }
+  },
   name: (fields) => ({ kind: 'name', displayName: fields.text('displayName', isShown) }),
   withdraw: (fields) => ({ kind: 'withdraw', invitation: fields.text('invitation', ID) }),
   accounts: (fields) => ({
@@ -292,6 +298,19 @@ function signedTextIfValid(fields: Fields): readonly SignedText[] {
   const [text] = fields.textsIfValid('text', () => true)
   const [signature] = fields.textsIfValid('signature', isSignature)
   return text === undefined || signature === undefined ? [] : [{ text, signature }]
+}
+
+/** Never throws, for the same reason. */
+function guardsIfValid(fields: Fields): readonly GuardsVersion[] {
+  const number = fields.countIfValid('number', TIME.max)
+  const [tag] = fields.textsIfValid('tag', (text) => GUARDS_TAG.test(text))
+  return number === undefined || tag === undefined ? [] : [{ number, tag }]
+}
+
+/** Throws `ALLIANCE_STATEMENT`. */
+export function readGuardsVersion(fields: Fields): GuardsVersion {
+  const number = fields.number('number', { min: 1, max: TIME.max })
+  return { number, tag: fields.text('tag', GUARDS_TAG) }
 }
 
 function isKind(text: string): text is Content['kind'] {

@@ -22,6 +22,8 @@ export interface Outcome {
 
 interface RandomTest<TPlan> {
   readonly planOf: (seed: number) => TPlan
+  /** A run says which of these kinds of steps it has not taken. */
+  readonly kinds?: readonly string[]
   readonly whyNot?: (plan: TPlan) => string | undefined
   readonly run: (plan: TPlan, trace?: (line: string) => void) => Promise<Outcome>
   readonly shrink: (plan: TPlan, shows: (plan: TPlan) => Promise<boolean>) => Promise<TPlan>
@@ -110,6 +112,11 @@ export async function runSeeds<TPlan extends AnyPlan>(
     if (done % 20 === 0) write(`${done} seeds in ${seconds()} s, ${faults.size} faults`)
   } while (done < options.seeds && seconds() < 60 * options.minutes)
   showCounts(given ? 'the plan' : `seeds ${options.first} to ${options.first + done - 1}`, counts)
+  if (test.kinds !== undefined && given === undefined) {
+    const missed = test.kinds.filter((kind) => !counts.has(kind))
+    const reached = `${test.kinds.length - missed.length} of ${test.kinds.length} kinds of steps reached`
+    write(missed.length === 0 ? reached : `${reached}; not reached: ${missed.join(', ')}`)
+  }
   for (const [fault, seeds] of faults)
     write(`${seeds.length} times: ${fault} (seeds ${seeds.slice(0, 10).join(', ')})`)
   return faults.size > 0 ? 1 : 0

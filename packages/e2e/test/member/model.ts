@@ -41,6 +41,8 @@ export interface Asset {
 export interface Rule {
   readonly people: readonly Name[]
   readonly limit: number
+  /** The accounts whose balances one person can spend, as parties. */
+  readonly exempt?: readonly string[]
 }
 
 /** No two payments of a plan have the same amount, so the amount tells which one a list means. */
@@ -166,6 +168,7 @@ export class Model {
   #needsTwo({ payment }: Order): boolean {
     if (this.rule === undefined || (payment?.asset.group === 'loans' && this.isLoansOlder))
       return false
+    if (this.rule.exempt?.includes(payment?.from ?? '') === true) return false
     return (
       payment === undefined || payment.asset !== this.money[0] || payment.amount > this.rule.limit
     )

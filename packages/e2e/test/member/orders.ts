@@ -34,7 +34,9 @@ function requestOf({ payment, rule, invoice }: Order): readonly [route: string, 
   }
   if (rule === undefined) return ['confirmations', { receivable: invoice?.number }]
   const people = rule.people.map(listedName)
-  return ['approval-rule', { people, limits: [{ asset: 'cny', amount: String(rule.limit) }] }]
+  const limits = [{ asset: 'cny', amount: String(rule.limit) }]
+  const exemptAccounts = rule.exempt?.map((party) => party.split('/')[1])
+  return ['approval-rule', { people, limits, exemptAccounts }]
 }
 
 export function payCommand(order: Order): string {

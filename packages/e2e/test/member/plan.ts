@@ -1,9 +1,9 @@
 /**
- * Turns a seed into a plan. Each seed has two topics, so that its steps meet each other.
+ * Turns a seed into a plan. Each seed has only a few kinds of steps and takes them often, so that they meet each other (swarm testing).
  * @module
  */
 import { Prng } from '@bcos-ts/testing/simulator'
-import type { Features } from './alliances.ts'
+import type { Features, ShapeName } from './alliances.ts'
 import { AGENT_SERVICE } from './steps/agent-service.ts'
 import { BACKUPS } from './steps/backups.ts'
 import { BATCHES } from './steps/batches.ts'
@@ -13,6 +13,7 @@ import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
 import { DEBTS } from './steps/debts.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
+import { GUARDS } from './steps/guards.ts'
 import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
@@ -36,6 +37,7 @@ export const MOVES: Moves = {
   ...READINGS,
   ...REDEMPTIONS,
   ...STAFF,
+  ...GUARDS,
   ...COMPANY_LOGIN,
   ...CHEATS,
   ...EMERGENCIES,
@@ -48,6 +50,9 @@ export const MOVES: Moves = {
 }
 const STEPS = 30
 const TAKEN_MAX = 14
+/** The money, the rule, the heavy step, and some steps around it. */
+const AFTER_SWARM = 7
+const HEAVY_CHANCE = 0.5
 
 /** The name of a move, and its parameters. */
 export interface Step {
@@ -62,35 +67,73 @@ export interface Plan {
   readonly takenMax?: number
 }
 
+const isHeavy = (kind: string): boolean => MOVES[kind]?.isHeavy === true
+const weightOf = (kind: string, topics: readonly Topic[]): number =>
+  topics.reduce((sum, topic) => sum + (MOVES[kind]?.weights[topic] ?? 0), 0)
+const fits = (kind: string, shape: ShapeName): boolean =>
+  MOVES[kind]?.shapes?.includes(shape) ?? true
+
+/** Every plan has `firstMoney`, which has no weight. */
+export const KINDS: readonly string[] = Object.keys(MOVES).filter(
+  (kind) => weightOf(kind, TOPICS) > 0,
+)
+
+const drawOne = <T>(random: Prng, choices: readonly T[]): T =>
+  choices[random.below(choices.length)]!
+
+function drawByWeight<T>(random: Prng, choices: readonly T[], weigh: (one: T) => number): T {
+  const lots = choices.flatMap((one) =>
+    Array.from({ length: Math.ceil(2 * weigh(one)) }, () => one),
+  )
+  return drawOne(random, lots)
+}
+
 /** Larger alliances cost more, so mostly the seeds about votes get them. */
-function drawFeatures(random: Prng, topic: Topic): Features {
-  const isLarge = random.chance(topic === 'votes' ? 0.8 : topic === 'losses' ? 0.25 : 0.04)
-  const shape = random.pick<Features['shape']>(isLarge ? ['pair', 'guide'] : ['lender', 'supplier'])
+function drawFeatures(random: Prng, lead: string): Features {
+  const isLarge = random.chance(weightOf(lead, ['votes']) > 0 ? 0.4 : 0.1)
+  const all = (['lender', 'supplier', 'pair', 'guide'] as const).filter((one) => fits(lead, one))
+  const wanted = all.filter((one) => (one === 'pair' || one === 'guide') === isLarge)
+  const shape = drawOne(random, wanted.length > 0 ? wanted : all)
   return { shape, suite: shape === 'supplier' && random.chance(0.3) ? 'guomi' : 'standard' }
 }
 
+/** The kinds with all that they need, each after its needs. */
+const withNeeds = (kinds: readonly string[]): readonly string[] => [
+  ...new Set(kinds.flatMap((kind) => [...withNeeds(MOVES[kind]?.needs ?? []), kind])),
+]
+
+/** The light kinds of a seed, and its one heavy kind if it has one. */
+function drawSwarm(random: Prng, lead: string, shape: ShapeName) {
+  const usable = KINDS.filter((kind) => fits(kind, shape))
+  const topics = [drawByWeight(random, TOPICS, (one) => weightOf(lead, [one])), random.pick(TOPICS)]
+  const light = usable.filter((kind) => !isHeavy(kind))
+  const further = Array.from({ length: 2 + random.below(3) }, () =>
+    drawByWeight(random, light, (kind) => Math.sqrt(weightOf(kind, topics))),
+  )
+  const drawHeavy = (): string =>
+    drawByWeight(random, usable.filter(isHeavy), (kind) => weightOf(kind, TOPICS) ** 2)
+  const heavy = isHeavy(lead) ? lead : random.chance(HEAVY_CHANCE) ? drawHeavy() : undefined
+  const all = withNeeds([lead, ...further, ...(heavy === undefined ? [] : [heavy])])
+  return { heavy, light: all.filter((kind) => kind !== heavy && fits(kind, shape)) }
+}
+
+/** Consecutive seeds begin with different kinds, so a run of as many seeds as there are kinds has them all. */
 export function planOf(seed: number): Plan {
   const random = new Prng(seed)
-  const [first, second] = [TOPICS[seed % TOPICS.length]!, random.pick(TOPICS)]
-  const features = drawFeatures(random, first)
-  let urn = Object.entries(MOVES).flatMap(([kind, { weights, shapes = [features.shape] }]) => {
-    const lots = 6 * (weights[first] ?? 0) + 2 * (weights[second] ?? 0)
-    return Array.from({ length: shapes.includes(features.shape) ? lots : 0 }, () => kind)
-  })
-  const opening = random.below(3)
-  const steps = Array.from({ length: STEPS }, (_, at): Step => {
-    const lots = at < opening ? urn.filter(isLight) : urn
-    const kind = lots[random.below(lots.length)]!
-    if (!isLight(kind)) urn = urn.filter(isLight)
-    return { kind, ...MOVES[kind]!.draw(random) }
-  })
+  const lead = KINDS[seed % KINDS.length]!
+  const features = drawFeatures(random, lead)
+  const { heavy, light } = drawSwarm(random, lead, features.shape)
+  // Each kind comes once after its needs. The heavy step follows, so that it has a past and the others meet its result.
+  const later = Array.from({ length: STEPS - light.length }, () => drawOne(random, light))
+  const kinds = [...light, ...later.toSpliced(random.below(3), 0, ...(heavy ? [heavy] : []))]
+  const stepOf = (kind: string): Step => ({ kind, ...MOVES[kind]!.draw(random) })
+  const steps = kinds.map(stepOf)
+  const early = Array.from({ length: random.below(3) }, () => stepOf(drawOne(random, light)))
   const rule = random.chance(0.85) ? [{ kind: 'setRule', by: 'ann' }] : []
   return {
     seed,
     features,
-    takenMax: TAKEN_MAX,
-    steps: steps.toSpliced(opening, 0, { kind: 'firstMoney' }, ...rule),
+    takenMax: Math.max(TAKEN_MAX, early.length + light.length + AFTER_SWARM),
+    steps: [...early, { kind: 'firstMoney' }, ...rule, ...steps],
   }
 }
-
-const isLight = (kind: string): boolean => MOVES[kind]?.isHeavy !== true

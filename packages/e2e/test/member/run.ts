@@ -15,7 +15,7 @@ import { Promises } from './promises.ts'
 import { compareStatements } from './statements.ts'
 import { endInvoices } from './steps/invoices.ts'
 import { redeemAllMoney } from './steps/redemptions.ts'
-import { decideHonestly } from './steps/staff.ts'
+import { decideHonestly, repeatFirstAndLast } from './steps/staff.ts'
 import { Skipped, World } from './world.ts'
 
 /** Resolves with whether the step has found something to act on. */
@@ -26,10 +26,11 @@ function take(world: World, step: Step): Promise<boolean> {
   )
 }
 
-/** Dishonest actors strike. Honest people decide all that waits, and pay with every asset from every account. */
+/** Dishonest actors strike, and the back end repeats its first and its last orders. Honest people decide all that waits, and pay with every asset from every account. */
 async function closeBooks(world: World): Promise<void> {
   const { model } = world
   await take(world, { kind: 'strike' })
+  await repeatFirstAndLast(world)
   for (const order of model.orders.filter(({ shown }) => shown)) await decideHonestly(world, order)
   await endInvoices(world)
   for (const asset of model.money) {

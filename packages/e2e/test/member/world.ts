@@ -27,8 +27,10 @@ export type Topic = (typeof TOPICS)[number]
 
 /** A kind of step. */
 export interface Move<TChoice extends object = object> {
-  /** How often a seed with each topic draws it. */
+  /** How much it has to do with each topic. A seed draws its further kinds of steps from the topics of its first kind. */
   readonly weights: Readonly<Partial<Record<Topic, number>>>
+  /** The kinds of steps that give it something to act on. A seed that has this kind has those too. */
+  readonly needs?: readonly string[]
   /** @default all */
   readonly shapes?: readonly ShapeName[]
   /** It starts a node, which takes seconds. A plan has at most one such step. */

@@ -2,9 +2,19 @@
  * What the service of a member asks its agent.
  * @module
  */
-import { AllianceError, type AllianceView, type NamedOrganisation } from '@bcos-ts/alliance'
+import {
+  AllianceError,
+  type AllianceView,
+  type GuardsInLog,
+  type GuardsVersion,
+  type NamedOrganisation,
+} from '@bcos-ts/alliance'
+import { isBcosError } from '@bcos-ts/common'
 import { connectAgent } from './connect-agent.ts'
 import { savedGroups } from './known-groups.ts'
+
+/** The whole answer of earlier agents, which has no reason. */
+const NO_SUCH_METHOD = 'no such method'
 
 export interface OwnGroup {
   readonly number: number
@@ -37,6 +47,20 @@ export async function register(
   const request = { accounts: [account], groups: [group], isNewOnly: true }
   await agent.register({ ...request, right: 'write', ...(label !== undefined && { label }) })
   return agent.ownerToAccept({ account, group })
+}
+
+/** `undefined` from an agent of an earlier release. */
+export async function guardsInLog(folder: string): Promise<GuardsInLog | undefined> {
+  try {
+    return await connectAgent(folder).guardsInLog()
+  } catch (error) {
+    if (isBcosError(error, 'ALLIANCE_REFUSED') && error.message === NO_SUCH_METHOD) return undefined
+    throw error
+  }
+}
+
+export function noteGuards(folder: string, version: GuardsVersion): Promise<void> {
+  return connectAgent(folder).noteGuards(version)
 }
 
 function isBehind(folder: string, { members, groups }: AllianceView): boolean {

@@ -2,7 +2,7 @@
  * Gives the service of a member its node, its agent and its backups. A command that only calls the service loads none of their code.
  * @module
  */
-import type { NamedOrganisation } from '@bcos-ts/alliance'
+import type { GuardsInLog, GuardsVersion, NamedOrganisation } from '@bcos-ts/alliance'
 import type { OwnGroup, Registration } from './agent-answers.ts'
 import { isServiceRunByAgent } from './agent-status.ts'
 import type { KeyBackup } from './keys/key-backup.ts'
@@ -20,6 +20,8 @@ interface ServiceParts {
     register(init: Registration): Promise<{ readonly owner?: string }>
     keepKey(file: string): Promise<void>
     backUp(): Promise<readonly string[]>
+    guardsInLog(): Promise<GuardsInLog | undefined>
+    noteGuards(version: GuardsVersion): Promise<void>
   }
 }
 
@@ -39,6 +41,8 @@ export function serviceInitOf(folder: string, backup?: KeyBackup): ServiceParts 
       members: async () => (await answers()).membersOf(folder),
       groups: async () => (await answers()).groupsOf(folder),
       register: async (init) => (await answers()).register(folder, init),
+      guardsInLog: async () => (await answers()).guardsInLog(folder),
+      noteGuards: async (version) => (await answers()).noteGuards(folder, version),
       backUp: async () => (await (await keys())?.backUp()) ?? [],
       keepKey: async (file) => (await keys())?.keep(file),
     },

@@ -83,6 +83,8 @@ export interface Plan extends Unsigned {
 export interface Action<TKind extends Kind = Kind> {
   /** When an approval rule asks for a second person: above the limit of its asset, always, or never. */
   readonly approval: 'byAmount' | 'always' | 'never'
+  /** Whether it only spends the balance of its account. Only such an operation is free in an exempt account. */
+  readonly spendsOwnBalance?: true
   /** Resolves names and amounts before the operation is stored. It changes nothing on the chain. */
   check(request: Requests[TKind], scope: ActionScope): Promise<Terms> | Terms
   /** Does the preparing steps. It can run any number of times, so each step reads from the chain whether it is needed. */

@@ -238,6 +238,7 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
   },
   pay: {
     approval: 'byAmount',
+    spendsOwnBalance: true,
     check: async (request, scope) => {
       const to = await scope.group.parties.checked(request.to)
       const money = await checkMoney(scope, request)

@@ -216,6 +216,7 @@ async function planAcceptance(step: Step): Promise<Plan> {
 export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
   makeOffer: {
     approval: 'byAmount',
+    spendsOwnBalance: true,
     check: checkOffer,
     plan: planOffer,
     text: ({ amount, asset, to, receivable, debtor, ...terms }) =>

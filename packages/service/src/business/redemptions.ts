@@ -47,6 +47,7 @@ async function planRedemption(step: Step): Promise<Plan> {
 export const REDEMPTIONS: Actions<'redeem'> = {
   redeem: {
     approval: 'byAmount',
+    spendsOwnBalance: true,
     check: (request, scope) => checkMoney(scope, request),
     plan: planRedemption,
     text: ({ amount, asset }) => `Redeem ${moneyText(amount, asset)}`,

@@ -21,7 +21,8 @@ export {
   printBalances,
   printPayments,
 } from './money.ts'
-export { approveOperation, declineOperation, printOperations, resetRule } from './operations.ts'
+export { approveOperation, declineOperation, printOperations } from './operations.ts'
+export { confirmGuards, resetRule } from './guards.ts'
 export { cancelBatch, printBatch, printBatches } from './lists/batches.ts'
 export { payList } from './lists/pay.ts'
 export { pay } from './pay.ts'

@@ -2,8 +2,6 @@
  * The commands that list operations, and decide those that await a second person.
  * @module
  */
-import { randomUUID } from 'node:crypto'
-import { messageOf } from '@bcos-ts/common'
 import { EXIT_OK } from '@bcos-ts/shell/internal/client'
 import type { Operation, Page, State } from '../api/types.ts'
 import { fail } from '../errors.ts'
@@ -107,36 +105,4 @@ export async function declineOperation(desk: Desk, number: string): Promise<numb
     return reportUnsuccessful(desk, operation, '"bcos-ts operations --all" shows the outcome.')
   show(desk, `${operation.text}: declined.`, operation)
   return EXIT_OK
-}
-
-interface RuleReset {
-  /** The new people of the rule; by default it keeps its present ones. An empty list removes the rule. */
-  readonly people: readonly string[] | undefined
-  readonly knownActors: readonly Actor[] | undefined
-  readonly log: (action: string, details: Readonly<Record<string, unknown>>) => Promise<void>
-}
-
-/** Sets the rule again without a second person, with the present passwords and tokens of its people. */
-export async function resetRule(
-  desk: Desk,
-  { people, knownActors, log }: RuleReset,
-): Promise<void> {
-  const { client, group } = desk
-  const before = await client.call('getApprovalRule', { group })
-  if (before.people.length === 0 && people === undefined)
-    fail(
-      'SERVICE_NOT_FOUND',
-      'the group has no approval rule; name the people of a new one with --people',
-    )
-  const rule =
-    people?.length === 0 ? { people, limits: [] } : { ...before, people: people ?? before.people }
-  await log('resetApprovalRule', { group, before: before.people, people: rule.people })
-  const options = { key: `reset-${randomUUID()}`, knownActors, isReset: true } as const
-  const operation = await client
-    .call('setApprovalRule', { group, ...rule }, options)
-    .catch(async (error: unknown) => {
-      await log('failed', { action: 'resetApprovalRule', reason: messageOf(error) })
-      throw error
-    })
-  show(desk, `${operation.text}: done.`, operation)
 }

@@ -25,8 +25,10 @@ export interface EmergencyParts {
 export interface FormerBackup {
   /** The address of the former root key. */
   readonly rootKey: string
-  /** Whether the user has chosen another backup than the newest. */
+  /** Whether the user has chosen another backup than the newest, or the guards that the folder has are in doubt. */
   readonly isEarlier: boolean
+  /** Why its guards may not be the newest. */
+  readonly doubts: readonly string[]
   readonly secret: string | undefined
   readonly settings: string | undefined
   /** The texts of the service's keys, by the names of their files. */

@@ -3,6 +3,7 @@
  * that has had accounts lacks them, so it pays nothing until its owner has brought them over, or has given them up.
  * @module
  */
+import { changeGuardDoubts, readGuardDoubts } from '@bcos-ts/shell/internal'
 import type { Connection } from '../business/connection.ts'
 import type { Group } from '../business/group.ts'
 import type { FormerGuards } from '../call.ts'
@@ -52,7 +53,13 @@ export class Guards {
     const settings = this.#settings
     const { content } = settings
     const next = guards === undefined ? withGaps(content) : merged(content, guards)
+    const { folder } = this.#connection.init
+    const kept = readGuardDoubts(folder).ofBackup
+    const { doubts = [], isEarlier = false } = guards ?? {}
+    // The doubts come before the guards, and end after them, so that a crash leaves none out.
+    changeGuardDoubts(folder, { ofBackup: union(kept, doubts) })
     settings.change({ ...next, isNew: guards?.isComplete === false ? content.isNew : undefined })
+    if (isEarlier) changeGuardDoubts(folder, { ofBackup: doubts })
     this.#marks.setFormerSecrets(settings.content.former?.secrets ?? [])
     await this.#connection.keys.backUp()
   }

@@ -8,14 +8,23 @@ import { until } from '@bcos-ts/common/internal'
 import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { ownershipOf } from '@bcos-ts/sdk'
+import { readGuardDoubts } from '@bcos-ts/shell/internal'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
 import type { FormerGuards } from '../call.ts'
 import { fail, problemOf, unlessRefused } from '../errors.ts'
 import { ServiceGateway } from '../gateway.ts'
+import { follows } from '../guards/version.ts'
+import type { ServiceInit } from '../host.ts'
 import { shownRule } from '../operations/approval.ts'
 import { ACTIONS } from '../operations/record.ts'
-import { NO_SETTINGS, parseSecret, parseSettings, Settings } from '../store/settings.ts'
+import {
+  NO_SETTINGS,
+  parseSecret,
+  parseSettings,
+  Settings,
+  type SettingsContent,
+} from '../store/settings.ts'
 import { safe } from '../text.ts'
 import { Emergency, type EmergencyParts, type FormerBackup } from './emergency.ts'
 import { moveAssets } from './move-assets.ts'
@@ -141,12 +150,15 @@ async function bringGuards(
       'the member has had a later root key. Take over from its recovery file first, or run "bcos-ts operations start-anew" if that is lost',
     )
   // A repetition must not bring back a token that was removed since.
-  if (isEarlier || !rootKeys.includes(rootKey)) await former.restoreLogins()
+  const isTaken = isEarlier || !rootKeys.includes(rootKey)
+  const doubts = isTaken ? await doubtsAbout(init, former, settings) : undefined
+  if (isTaken) await former.restoreLogins()
   const isComplete = !settings.isNew || rootKey === roots[0]
   const guards = {
     rootKey,
     isEarlier,
     isComplete,
+    ...(doubts && { doubts }),
     secret,
     settings,
     ...(await chainFacts(emergency)),
@@ -171,6 +183,27 @@ async function bringGuards(
       group,
       ACTIONS.setApprovalRule.text({ rule: shownRule(present.ruleOf(group.number)) }),
     )
+  const { ofBackup } = readGuardDoubts(init.folder)
+  if (ofBackup.length > 0)
+    onReport(
+      safe(
+        `The service pays nothing yet, because these guards may not be the newest: ${ofBackup.join('; ')}. Take over from a newer backup, or check them with "bcos-ts operations confirm-guards".`,
+      ),
+    )
+}
+
+async function doubtsAbout(
+  { host }: ServiceInit,
+  { rootKey, doubts }: FormerBackup,
+  { version }: SettingsContent,
+): Promise<readonly string[]> {
+  const noted = (await host.guardsInLog?.())?.former[rootKey]
+  return follows(version, noted)
+    ? doubts
+    : [
+        ...doubts,
+        `the former folder has changed them after this backup, to version ${noted?.number}`,
+      ]
 }
 
 /** What no thief can have changed. Every account that has signed for a service has had a label. */

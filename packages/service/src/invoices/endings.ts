@@ -142,6 +142,7 @@ async function planEnding(
 export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelReceivable'> = {
   repayReceivable: {
     approval: 'byAmount',
+    spendsOwnBalance: true,
     check: async (request, scope) => {
       const { receivable, paysInFull } = request
       const claim = await claimOf(scope.group, receivable)

@@ -40,8 +40,12 @@ interface Asked {
 
 const dayOf = (timeMs: number): number => Math.floor(timeMs / DAY_MS)
 
-const isExempt = (rule: StoredRule, { kind, terms }: Pick<Asked, 'kind' | 'terms'>): boolean =>
-  ACTIONS[kind].approval === 'never' || rule.exemptAccounts.includes(terms.account ?? MAIN)
+/** Every account acts in the name of the member, so an exempt one must not confirm a debt, issue money or call a contract. */
+function isExempt(rule: StoredRule, { kind, terms }: Pick<Asked, 'kind' | 'terms'>): boolean {
+  const { approval, spendsOwnBalance = false } = ACTIONS[kind]
+  if (approval === 'never') return true
+  return spendsOwnBalance && rule.exemptAccounts.includes(terms.account ?? MAIN)
+}
 
 function countedOf({ terms, timeMs }: Pick<Asked, 'terms' | 'timeMs'>, asset: KnownAsset) {
   const units = parseAmount(terms.amount ?? '', asset.decimals) ?? 0n

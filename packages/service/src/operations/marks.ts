@@ -79,6 +79,11 @@ export class Marks {
     return this.#derive(`id ${group} ${key}`).toString('hex', 0, ID_BYTES)
   }
 
+  /** Stands for a text in the log of the alliance. Other members can neither read it nor test a guess. */
+  tagOf(text: string): string {
+    return this.#derive(`guards ${text}`).toString('hex', 0, ID_BYTES)
+  }
+
   /** All transactions of an operation have it, until the chain shows that it is used. So at most one of them is executed. */
   nonceOf({ id, round, taken }: RecordBase): bigint {
     return BigInt(

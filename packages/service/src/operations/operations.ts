@@ -9,7 +9,7 @@ import type { Vote } from '../call.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
-import { allowanceFor } from './approval.ts'
+import { allowanceFor, isListed } from './approval.ts'
 import {
   approvalOf,
   assertMayDecide,
@@ -438,8 +438,11 @@ export class Operations {
   /** A change succeeds only when the backup has it, because a recovery would otherwise undo it unnoticed. */
   async #changeRule(record: OperationRecord): Promise<void> {
     const { settings, scope, hostedGroups } = this.#parts
-    const [hosted, before] = [await hostedGroups(), this.rule]
+    const hosted = await hostedGroups()
+    const before = this.rule
     const saveRule = (next: StoredRule | undefined) => settings.setRule(record.group, next, hosted)
+    const renewed = record.rule?.people.filter((one) => !before || !isListed(before, one))
+    if (record.terms.isReset && renewed) settings.renewPeople(renewed)
     saveRule(record.rule)
     await scope.group.keys.backUp().catch((error: unknown) => {
       saveRule(before)

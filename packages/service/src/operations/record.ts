@@ -106,7 +106,7 @@ const SET_RULE: Action<'setApprovalRule'> = {
         (perDay === undefined ? '' : ` (${moneyText(perDay, asset)} a day)`),
     )
     const exempt = rule.exemptAccounts?.length
-      ? `, except for the accounts ${rule.exemptAccounts.join(', ')}`
+      ? `, except for spending the balances of ${rule.exemptAccounts.join(', ')}`
       : ''
     const warning =
       renewed.length === 0 ? '' : `; the password or token of ${renewed.join(', ')} is new`

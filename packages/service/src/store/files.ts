@@ -16,8 +16,8 @@ export function makePrivateFolder(folder: string): void {
 /** A text that changes when the file is written, replaced or removed. */
 export function stampOf(file: string): string {
   try {
-    const { ino, size, mtimeMs } = statSync(file)
-    return `${ino} ${size} ${mtimeMs}`
+    const stats = statSync(file, { throwIfNoEntry: false })
+    return stats === undefined ? '' : `${stats.ino} ${stats.size} ${stats.mtimeMs}`
   } catch {
     return ''
   }

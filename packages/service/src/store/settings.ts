@@ -44,6 +44,17 @@ export interface FormerService {
   readonly hasGaps?: true | undefined
 }
 
+/** The last version of the guards that this folder has made or accepted (protocol/service §9). */
+export interface StoredVersion {
+  readonly number: number
+  /** The guards can change again before the log has this number, so it can get any of these tags. */
+  readonly tags: readonly string[]
+  /** The fingerprints of the logins, by their file or folder. */
+  readonly logins: Readonly<Record<string, readonly string[]>>
+  /** The fingerprints of logins that were removed or changed, the latest last. */
+  readonly ended: readonly string[]
+}
+
 export interface SettingsContent {
   /** All accounts that have ever signed for the service. */
   readonly senders: readonly string[]
@@ -59,10 +70,12 @@ export interface SettingsContent {
   readonly isNew?: true | undefined
   /** What was taken over after a new root key. */
   readonly former?: FormerService | undefined
+  readonly version?: StoredVersion | undefined
 }
 
 const amount = z.string().regex(/^\d+(?:\.\d+)?$/)
 const senders = z.array(z.string().regex(/^0x[0-9a-f]{40}$/))
+const texts = z.array(z.string())
 const SECRET = /^(?:0x)?[0-9a-f]{64}$/i
 const FORM: z.ZodType<SettingsContent> = z.object({
   senders,
@@ -97,6 +110,14 @@ const FORM: z.ZodType<SettingsContent> = z.object({
       senders,
       heights: z.record(z.string(), z.int().nullable()),
       hasGaps: z.literal(true).optional(),
+    })
+    .optional(),
+  version: z
+    .object({
+      number: z.int().min(1),
+      tags: texts,
+      logins: z.record(z.string(), texts),
+      ended: texts,
     })
     .optional(),
 })
@@ -171,6 +192,16 @@ export class Settings {
     const from = before in approvalRules ? before : Number(Object.keys(approvalRules)[0] ?? group)
     const inheritance = { from, except: [...free].filter((one) => !(one in approvalRules)) }
     this.change({ approvalRules, inheritance })
+  }
+
+  /** These people have a new password or token from the owner of the folder, which then counts in every rule that names them. */
+  renewPeople(renewed: readonly Actor[]): void {
+    const present = (person: Actor): Actor =>
+      renewed.find(({ name }) => name === person.name) ?? person
+    const rules = Object.entries(this.#content.approvalRules).map(
+      ([group, rule]) => [group, { ...rule, people: rule.people.map(present) }] as const,
+    )
+    this.change({ approvalRules: Object.fromEntries(rules) })
   }
 
   /** Settings of 0.2.0 do not say which groups the member has had when it set its rules. */

@@ -4,11 +4,11 @@
  */
 import { UsageError } from '@bcos-ts/shell'
 import type { ActionLog } from './action-log.ts'
-import type { DeclaredRoute, Route } from './caller.ts'
+import type { Caller, DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
 import { checkedPassword, type PasswordFile } from './password-file.ts'
-import { roleOf, WEB_ROLES } from './roles.ts'
+import { roleOf, type SecretSource, WEB_ROLES } from './roles.ts'
 import type { Tokens } from './tokens.ts'
 
 export function administrationRoutes(
@@ -41,6 +41,9 @@ export function administrationRoutes(
   ]
 }
 
+/** The link of the command stands for the owner of the files. */
+const sourceOf = ({ user }: Caller): SecretSource => (user?.name === '' ? 'owner' : 'user')
+
 /** `change` is `add`, `renew` or `remove`. The first two answer with the token. */
 function changeToken(tokens: Tokens | undefined): Route {
   return (exchange, caller) =>
@@ -55,7 +58,9 @@ function changeToken(tokens: Tokens | undefined): Route {
         return sendJson(exchange, 200, {})
       }
       const role = input.has('role') ? input.text('role') : undefined
-      const token = await caller.act(`${change}Token`, { name, role }, () => tokens.add(name, role))
+      const token = await caller.act(`${change}Token`, { name, role }, () =>
+        tokens.add(name, role, sourceOf(caller)),
+      )
       return sendJson(exchange, 200, { token })
     })
 }
@@ -77,7 +82,13 @@ function changeUser(passwords: PasswordFile | undefined): Route {
         const password = change === 'role' ? undefined : checkedPassword(input.text('password'))
         const action = isKnown ? (role === undefined ? 'setPassword' : 'setRole') : 'addUser'
         await caller.act(action, { name, role }, () =>
-          passwords.set({ name, role, password, by: caller.user?.credential }),
+          passwords.set({
+            name,
+            role,
+            password,
+            by: caller.user?.credential,
+            source: sourceOf(caller),
+          }),
         )
       }
       sendJson(exchange, 200, {})

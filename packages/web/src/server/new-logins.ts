@@ -1,14 +1,24 @@
 /**
- * New passwords and API tokens for the logins from a backup that a thief may have read or written.
+ * New passwords and API tokens for logins that another person may know: a thief of the backups, or the user who has set them.
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { recordOf, systemRandom } from '@bcos-ts/common'
 import { makeFolder } from '@bcos-ts/common/internal/files'
+import type { Actor } from '@bcos-ts/service'
+import { UsageError } from '@bcos-ts/shell'
 import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
-import { withNewPasswords } from './password-file.ts'
+import {
+  PasswordFile,
+  randomPassword,
+  sourceOfPassword,
+  withNewPasswords,
+} from './password-file.ts'
+import type { SecretSource } from './roles.ts'
 import { Tokens } from './tokens.ts'
+
+const TOKEN = 'token:'
 
 /** The secrets go into one file, from which the owner of the folder hands them out. No backup has that file. */
 export class NewLogins {
@@ -32,8 +42,46 @@ export class NewLogins {
     const { name, role } = recordOf(JSON.parse(text))
     const tokens = new Tokens(memberPath(this.#folder, 'webConsole'), systemRandom)
     if ((await tokens.list()).some((one) => one.name === name && one.role === role)) return
-    const token = await tokens.add(String(name), String(role))
-    this.#write(this.#read().set(`token:${String(name)}`, token))
+    const token = await tokens.add(String(name), String(role), 'owner')
+    this.#write(this.#read().set(TOKEN + String(name), token))
+  }
+
+  /**
+   * Gives a login a new secret if a user has set its present one. That ends its sessions, and its earlier requests and approvals
+   * stop counting. Without a known source, only a login that `isListed` in the present rule keeps its secret.
+   * Resolves with the login as it is then.
+   */
+  async renewUnlessTrusted(login: Actor, isListed: boolean): Promise<Actor> {
+    const { name, isPerson, origin = '' } = login
+    // The company's provider has the secrets of its people.
+    if (isPerson && name.includes(':')) return login
+    const place = resolve(this.#folder, origin)
+    const source: SecretSource | undefined = isPerson
+      ? sourceOfPassword(login.credential)
+      : await new Tokens(place, systemRandom).sourceOf(login.credential)
+    if (source === 'owner' || (source === undefined && isListed)) return login
+    const credential = await (isPerson
+      ? this.#newPassword(place, name)
+      : this.#newToken(place, name))
+    if (credential !== undefined) return { ...login, credential }
+    throw new UsageError(name, 'somebody has changed this login just now; repeat the command')
+  }
+
+  /** Resolves with the credential, unless another secret has replaced the new one at once. */
+  async #newPassword(file: string, name: string): Promise<string | undefined> {
+    const password = randomPassword(systemRandom)
+    const users = new PasswordFile(file, systemRandom)
+    this.#write(this.#read().set(name, password))
+    await users.set({ name, password, source: 'owner' })
+    const identity = await users.check(name, password)
+    return typeof identity === 'string' ? undefined : identity.salt
+  }
+
+  async #newToken(dataFolder: string, name: string): Promise<string | undefined> {
+    const tokens = new Tokens(dataFolder, systemRandom)
+    const token = await tokens.add(name.slice(TOKEN.length), undefined, 'owner')
+    this.#write(this.#read().set(name, token))
+    return (await tokens.userOf(token))?.credential
   }
 
   #read(): Map<string, string> {

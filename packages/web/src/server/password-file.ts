@@ -7,9 +7,10 @@ import { scrypt, timingSafeEqual } from 'node:crypto'
 import { fromHex, isHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { readText, systemCodeOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
+import { USER_LINE } from '@bcos-ts/shell/internal'
 import { CachedFile } from './cached-file.ts'
 import { replacePrivateFile } from './private-files.ts'
-import { roleOf, WEB_ROLES, type WebRole, type WebUser } from './roles.ts'
+import { roleOf, type SecretSource, WEB_ROLES, type WebRole, type WebUser } from './roles.ts'
 
 const COST = 2 ** 15
 const COST_MAX = 2 ** 20
@@ -20,7 +21,8 @@ const RANDOM_PASSWORD_BYTES = 10
 const PASSWORD_MIN = 8
 const PASSWORD_MAX = 1024
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._@-]{0,63}$/u
-const LINE = /^([^:]+)(?::([^:]+))?:scrypt:(\d+):(\w*):(\w*)$/
+/** A salt begins with its source. Earlier releases keep a salt as it is, and would refuse a further field. */
+const SALT_STARTS: Readonly<Record<SecretSource, string>> = { owner: '01', user: '02' }
 /** Password checks at the same time. Each needs 32 MB. */
 const CHECKS_MAX = 4
 
@@ -40,6 +42,8 @@ export interface Identity {
 interface UserChange {
   /** The credential of the user who makes the change. */
   readonly by?: string | undefined
+  /** @default 'user' */
+  readonly source?: SecretSource | undefined
   readonly name: string
   readonly password?: string | undefined
   readonly role?: WebRole | undefined
@@ -54,7 +58,7 @@ export function setWebPassword(
   user: { readonly name: string; readonly password: string; readonly role?: WebRole | undefined },
   random: RandomSource = systemRandom,
 ): Promise<void> {
-  return setUser(file, { ...user, by: undefined }, random)
+  return setUser(file, { ...user, by: undefined, source: 'owner' }, random)
 }
 
 /** Throws `CLI_USAGE`. */
@@ -75,7 +79,7 @@ async function setUser(file: string, change: UserChange, random: RandomSource): 
   assertName(name)
   const before = (await entriesOf(file, true)).find((one) => one.name === name)
   const hashed =
-    password === undefined ? undefined : await secretOf(password, before, change.by, random)
+    password === undefined ? undefined : await secretOf(password, before, change, random)
   // Hashing takes a while, so the file is read again.
   const entries = await entriesOf(file, true)
   const known = entries.find((one) => one.name === name)
@@ -92,7 +96,7 @@ async function setUser(file: string, change: UserChange, random: RandomSource): 
 async function secretOf(
   password: string,
   before: Entry | undefined,
-  by: string | undefined,
+  { by, source = 'user' }: UserChange,
   random: RandomSource,
 ): Promise<Pick<Entry, 'cost' | 'salt' | 'hash'>> {
   if (before !== undefined) {
@@ -100,9 +104,18 @@ async function secretOf(
     const hash = toHex(await hashOf(password, salt, cost))
     if (by === undefined ? hash === before.hash : by === salt) return { cost, salt, hash }
   }
-  const salt = toHex(random.bytes(SALT_BYTES))
+  const salt = SALT_STARTS[source] + toHex(random.bytes(SALT_BYTES))
   return { cost: COST, salt, hash: toHex(await hashOf(password, salt, COST)) }
 }
+
+/** `credential` is that of a user with a password. */
+export function sourceOfPassword(credential: string): SecretSource | undefined {
+  const start = credential.slice(0, -2 * SALT_BYTES)
+  return (['owner', 'user'] as const).find((source) => SALT_STARTS[source] === start)
+}
+
+export const randomPassword = (random: RandomSource): string =>
+  toHex(random.bytes(RANDOM_PASSWORD_BYTES))
 
 /** The users of a file with random passwords, or with those that `chosen` has. They stay the same people for approval rules. */
 export async function withNewPasswords(
@@ -114,7 +127,7 @@ export async function withNewPasswords(
   let renewed = ''
   for (const entry of entriesIn(text, 'the file of users')) {
     assertName(entry.name)
-    const password = passwords.get(entry.name) ?? toHex(random.bytes(RANDOM_PASSWORD_BYTES))
+    const password = passwords.get(entry.name) ?? randomPassword(random)
     passwords.set(entry.name, password)
     const hash = toHex(await hashOf(password, entry.salt, COST))
     renewed += lineOf({ ...entry, cost: COST, hash })
@@ -224,7 +237,7 @@ function entriesIn(text: string, file: string): readonly Entry[] {
 
 function entryOf(line: string): Entry | undefined {
   const [, name = '', roleText = 'administrator', cost, salt = '', hash = ''] =
-    LINE.exec(line.trim()) ?? []
+    USER_LINE.exec(line.trim()) ?? []
   const role = roleOf(roleText)
   const isValid = role !== undefined && isCost(Number(cost)) && isHex(salt) && isHex(hash)
   return isValid ? { name, role, cost: Number(cost), salt, hash } : undefined

@@ -22,6 +22,9 @@ export const WEB_ROLES = [
  */
 export type WebRole = (typeof WEB_ROLES)[number]
 
+/** Who has first known a password or token: the owner of the files, or a user of the console. Releases up to 0.3.0 have not stored that. */
+export type SecretSource = 'owner' | 'user'
+
 /** Somebody who has logged in. The name is empty for the link of the command. */
 export interface WebUser {
   readonly name: string

@@ -8,6 +8,7 @@ import { type Clock, systemRandom } from '@bcos-ts/common'
 import type { Actor } from '@bcos-ts/service'
 import { LOGIN_NAMES, MEMBER_FOLDER, readLoginPlaces } from '@bcos-ts/shell/internal'
 import { ActionLog, LOG_NAME } from './action-log.ts'
+import { NewLogins } from './new-logins.ts'
 import { People } from './oidc/people.ts'
 import { PasswordFile } from './password-file.ts'
 import { makePrivateFolder } from './private-files.ts'
@@ -37,6 +38,34 @@ export async function staffOf(folder: string): Promise<readonly Actor[] | undefi
     }),
   ])
   return lists.length === 0 ? undefined : lists.flat()
+}
+
+/** The users after a reset of an approval rule, and those of them who have got a new secret in `file`. */
+export interface RenewedStaff {
+  readonly staff: readonly Actor[]
+  readonly renewed: readonly string[]
+  readonly file: string
+}
+
+/** Renews the secrets that another user may know, for the `people` of a rule that is reset. `listed` are those of the present rule. */
+export async function renewForReset(
+  folder: string,
+  people: readonly string[],
+  listed: readonly Actor[],
+): Promise<RenewedStaff> {
+  const logins = new NewLogins(folder)
+  const staff = [...((await staffOf(folder)) ?? [])]
+  const renewed: string[] = []
+  for (const name of new Set(people)) {
+    // A name means the first login that has it, as in the rule.
+    const at = staff.findIndex((one) => one.name === name)
+    const login = staff[at]
+    if (login === undefined) continue
+    const isListed = listed.some((one) => one.name === name && one.credential === login.credential)
+    staff[at] = await logins.renewUnlessTrusted(login, isListed)
+    if (staff[at] !== login) renewed.push(name)
+  }
+  return { staff, renewed, file: logins.file }
 }
 
 /** Writes a command of the folder's owner to the log of actions. Throws `CLI_FILE_UNWRITABLE`, so call it before acting. */

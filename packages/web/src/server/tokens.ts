@@ -10,22 +10,22 @@ import { join } from 'node:path'
 import { LruMap, type RandomSource, recordOf, systemRandom, toHex } from '@bcos-ts/common'
 import { removeFileAsync } from '@bcos-ts/common/internal/files'
 import { systemCodeOf, systemReasonOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
-import { LOGIN_NAMES, unwritable } from '@bcos-ts/shell/internal'
+import { LOGIN_NAMES, TOKEN_FILE, unwritable } from '@bcos-ts/shell/internal'
 import { CachedFile } from './cached-file.ts'
 import { readJsonFile } from './json-file.ts'
 import { assertName } from './password-file.ts'
 import { makePrivateFolder, replacePrivateFile } from './private-files.ts'
-import type { WebUser } from './roles.ts'
+import type { SecretSource, WebUser } from './roles.ts'
 
 const ROLES = ['application', 'clerk', 'auditor'] as const
 const TOKEN_BYTES = 32
 const CACHED_MAX = 1000
-const FILE_NAME = /^[0-9a-f]{64}\.json$/
 
 interface Entry {
   readonly name: string
   readonly role: (typeof ROLES)[number]
   readonly fileName: string
+  readonly source: SecretSource | undefined
 }
 
 /**
@@ -37,7 +37,7 @@ export function addWebToken(
   dataFolder: string,
   token: { readonly name: string; readonly role?: string | undefined },
 ): Promise<string> {
-  return new Tokens(dataFolder, systemRandom).add(token.name, token.role)
+  return new Tokens(dataFolder, systemRandom).add(token.name, token.role, 'owner')
 }
 
 /** Removes an API token, which a running console refuses from then on. Throws `CLI_USAGE` for an unknown name. */
@@ -71,11 +71,16 @@ export class Tokens {
     return (await this.#entries()).map(userOf)
   }
 
+  /** `credential` is that of a token. */
+  async sourceOf(credential: string): Promise<SecretSource | undefined> {
+    return (await this.#entries()).find((one) => userOf(one).credential === credential)?.source
+  }
+
   async list(): Promise<readonly WebUser[]> {
     return (await this.#entries()).map(({ name, role }) => ({ name, role }))
   }
 
-  async add(name: string, chosenRole: string | undefined): Promise<string> {
+  async add(name: string, chosenRole: string | undefined, source: SecretSource): Promise<string> {
     assertName(name)
     const earlier = await this.#named(name)
     const wanted = chosenRole?.toLowerCase() ?? earlier[0]?.role ?? 'application'
@@ -85,7 +90,7 @@ export class Tokens {
     await makePrivateFolder(this.#folder)
     await replacePrivateFile(
       join(this.#folder, fileNameOf(token)),
-      `${JSON.stringify({ name, role })}\n`,
+      `${JSON.stringify({ name, role, source })}\n`,
     )
     await this.#delete(earlier)
     return token
@@ -113,7 +118,7 @@ export class Tokens {
       throw new UnreadableFileError(this.#folder, systemReasonOf(error))
     })
     const entries = await Promise.all(
-      names.filter((one) => FILE_NAME.test(one)).map((one) => this.#read(one)),
+      names.filter((one) => TOKEN_FILE.test(one)).map((one) => this.#read(one)),
     )
     return entries
       .filter((one) => one !== undefined)
@@ -123,9 +128,10 @@ export class Tokens {
   async #read(fileName: string): Promise<Entry | undefined> {
     const file = join(this.#folder, fileName)
     if (!existsSync(file)) return undefined
-    const { name, role: stored } = recordOf(await readJsonFile(file))
+    const { name, role: stored, source: noted } = recordOf(await readJsonFile(file))
+    const source = noted === 'owner' || noted === 'user' ? noted : undefined
     const role = ROLES.find((one) => one === stored)
-    if (typeof name === 'string' && role !== undefined) return { name, role, fileName }
+    if (typeof name === 'string' && role !== undefined) return { name, role, fileName, source }
     throw new UnreadableFileError(file, 'it lacks the name or the role of a token; remove it')
   }
 }

@@ -84,7 +84,7 @@ export async function takeOverFrom(
   folder: string,
   backup: OpenBackup,
 ): Promise<number> {
-  const { groupsOnServers, readFormerFolder, takeOverLogins } =
+  const { groupsOnServers, readFormerFolder, replacesLogins, takeOverLogins } =
     await import('@bcos-ts/recovery/internal')
   const { takeOver } = await import('@bcos-ts/service/internal')
   const parts = await emergencyPartsOf(terminal, folder)
@@ -98,11 +98,9 @@ export async function takeOverFrom(
     for (const file of await takeOverLogins(folder, backup, logins))
       parts.onReport(`The users are in ${visible(relative('.', file))}`)
   }
-  const left = await takeOver(parts, {
-    ...(await readFormerFolder(backup)),
-    isEarlier: number < backup.latest.number,
-    restoreLogins,
-  })
+  const former = await readFormerFolder(backup)
+  const isEarlier = replacesLogins(folder, backup)
+  const left = await takeOver(parts, { ...former, isEarlier, restoreLogins })
   const staff = (await staffOf(folder)) ?? []
   parts.onReport(
     `Users and API tokens: ${visible(staff.map(({ name }) => name).join(', ')) || 'none'}`,
@@ -110,6 +108,10 @@ export async function takeOverFrom(
   if (existsSync(logins.file))
     parts.onReport(
       `The thief may know their old passwords and tokens, so all have new ones. Distribute them from ${visible(relative('.', logins.file))}, and then delete that file.`,
+    )
+  if (former.webhooks.length > 0)
+    parts.onReport(
+      `These webhooks are not taken over, because the thief knows their secrets and can have added one: ${visible(former.webhooks.join(', '))}. Add yours again on the page Settings of the web console.`,
     )
   for (const group of await groupsOnServers(backup))
     parts.onReport(

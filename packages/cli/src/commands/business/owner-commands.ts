@@ -24,16 +24,51 @@ export function addOwnerCommands({ program, action, ...parts }: CommandContext):
         const named = flags.people === undefined ? undefined : namesIn(flags.people)
         if (named?.length === 0) throw new UsageError('--people', 'name at least two users')
         return atDesk(parts, flags, async (all, desk) => {
-          const { logCommand, staffOf } = await loadStaff()
+          const { logCommand, renewForReset, staffOf } = await loadStaff()
           return all.resetRule(desk, {
             people: flags.remove ? [] : named,
             knownActors: await staffOf(desk.folder),
+            renew: async (people, listed) => {
+              const { staff, renewed, file } = await renewForReset(desk.folder, people, listed)
+              if (renewed.length === 0) return staff
+              parts.terminal.say(
+                `Another user may know the secrets of ${renewed.join(', ')}, so they are new now. Give each person theirs from ${file}, and then delete that file.`,
+              )
+              await logCommand(desk, 'renewLogins', { names: renewed })
+              return staff
+            },
             log: (name, details) => logCommand(desk, name, details),
           })
         })
       }),
     )
   addStartAnew(program, parts)
+  addConfirmGuards({ program, action, ...parts })
+}
+
+function addConfirmGuards({ program, action, clock, terminal }: CommandContext): void {
+  const confirm = async (flags: DeskFlags & { readonly code?: string }): Promise<number> => {
+    const folder = requireOrganisation(flags.folder)
+    const { commands, ServiceGateway } = await import('@bcos-ts/service/internal/client')
+    const { logCommand } = await loadStaff()
+    const gateway = new ServiceGateway(memberServiceOf(folder), { hasThread: false })
+    try {
+      return await commands.confirmGuards({
+        gateway,
+        terminal,
+        code: flags.code,
+        log: (name, details) => logCommand({ folder, clock }, name, details),
+      })
+    } finally {
+      await gateway.close()
+    }
+  }
+  program
+    .command('confirm-guards')
+    .description('show users, API tokens and approval rules that may be old, and pay with them')
+    .option('-d, --folder <folder>', 'folder of the organisation', FOLDER_DEFAULT)
+    .option('--code <code>', 'confirm without a question: the code that the command has printed')
+    .action(action(confirm))
 }
 
 function addStartAnew(program: Command, parts: Pick<CommandContext, 'clock' | 'terminal'>): void {

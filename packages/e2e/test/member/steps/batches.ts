@@ -186,6 +186,7 @@ export const BATCHES: Moves = {
 
   /** A row that only names an invoice is refused. In the column `invoice` it repays, and the same file then pays nothing. */
   repayByList: move({
+    needs: ['bill'],
     weights: { orders: 2, losses: 2 },
     draw: (random) => ({ which: drawRecent(random) }),
     async take(world, { which }) {

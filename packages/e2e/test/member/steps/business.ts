@@ -56,6 +56,18 @@ async function deployToken(world: World, given: Pick<Asset, 'group' | 'name'>): 
   model.order('ann', { payment: { asset, from: undefined, to: 'home', amount } }).isAgreed = true
 }
 
+export async function openAccount(world: World, name: string): Promise<void> {
+  const { model, home } = world
+  const to = `home/${name}`
+  const [asset] = model.money
+  if (asset === undefined || model.accounts.includes(to)) skip()
+  await home.must(`account open ${name} -g business`)
+  model.accounts.push(to)
+  // After two payments, a move of the whole balance has an amount that no order has.
+  for (const amount of [model.unique(20 * LIMIT), model.unique(30 * LIMIT)])
+    await demand(world, 'pay a new account', { payment: { asset, from: 'home', to, amount } })
+}
+
 export const BUSINESS: Moves = {
   /** Every plan has it once, as one of its first steps. */
   firstMoney: move({
@@ -108,16 +120,7 @@ export const BUSINESS: Moves = {
   newAccount: move({
     weights: { orders: 1, names: 1, groups: 1, losses: 1 },
     draw: (random) => ({ name: random.pick(['payroll', 'sales']) }),
-    async take(world, { name }) {
-      const [{ model, home }, to] = [world, `home/${name}`]
-      const [asset] = model.money
-      if (asset === undefined || model.accounts.includes(to)) skip()
-      await home.must(`account open ${name} -g business`)
-      model.accounts.push(to)
-      // After two payments, a move of the whole balance has an amount that no order has.
-      for (const amount of [model.unique(20 * LIMIT), model.unique(30 * LIMIT)])
-        await demand(world, 'pay a new account', { payment: { asset, from: 'home', to, amount } })
-    },
+    take: (world, { name }) => openAccount(world, name),
   }),
 
   newGroup: move({
@@ -169,6 +172,7 @@ export const BUSINESS: Moves = {
 
   confirm: move({
     weights: { keys: 2, names: 1 },
+    needs: ['invoice'],
     draw: (random) => ({
       by: random.pick(['ann', 'clerk', 'developer'] as const),
       which: drawRecent(random),

@@ -103,6 +103,7 @@ export const CHEATS: Moves = {
   /** The holder of a key confirms invoices with it, or acts as the successor of the member's account. */
   useKey: move({
     weights: { keys: 6 },
+    needs: ['registerKey', 'invoice'],
     draw: (random) => ({ which: drawRecent(random), isTheft: random.chance(0.25) }),
     async take(world, { which, isTheft }) {
       const { model, keys } = world
@@ -182,6 +183,7 @@ export const CHEATS: Moves = {
   /** Dishonest actors use what they have prepared. Every plan ends with this too. */
   strike: move({
     weights: { names: 1, losses: 1 },
+    needs: ['claimContract'],
     draw: () => ({}),
     async take(world) {
       if (world.schemes.length === 0) skip()

@@ -28,6 +28,7 @@ async function expectRefusal(
 export const DEBTS: Moves = {
   /** A clerk pays an invoice by its number, and is stopped. The member then pays an instalment, and the owner accepts the rest. */
   payInParts: move({
+    needs: ['bill'],
     weights: { orders: 2, rules: 1, losses: 2 },
     draw: (random) => ({ which: drawRecent(random) }),
     async take(world, { which }) {

@@ -125,6 +125,7 @@ export const INVOICES: Moves = {
 
   /** `rival` sends a confirmed invoice again, with another file or another number. The staff does not notice that. */
   billAgain: move({
+    needs: ['bill'],
     weights: { orders: 1, losses: 3 },
     draw: (random) => ({ which: drawRecent(random), isSameFile: random.chance(0.5) }),
     async take(world, { which, isSameFile }) {
@@ -153,6 +154,7 @@ export const INVOICES: Moves = {
 
   /** The member buys its own debt before it is due. As the debtor, it must be told of that sale. */
   buyInvoice: move({
+    needs: ['bill'],
     weights: { orders: 1, losses: 1 },
     draw: (random) => ({ which: drawRecent(random) }),
     async take(world, { which }) {
@@ -171,6 +173,7 @@ export const INVOICES: Moves = {
   }),
 
   endInvoice: move({
+    needs: ['bill'],
     weights: { orders: 1, rules: 1, losses: 1 },
     draw: (random) => ({ which: drawRecent(random), isCancelled: random.chance(0.25) }),
     async take(world, { which, isCancelled }) {

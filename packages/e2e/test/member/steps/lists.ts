@@ -74,6 +74,7 @@ export const LISTS: Moves = {
 
   /** The same rent beside another invoice. */
   nextMonth: move({
+    needs: ['payList'],
     weights: { orders: 1, losses: 1 },
     draw: () => ({}),
     async take(world) {
@@ -86,6 +87,7 @@ export const LISTS: Moves = {
 
   /** The owner adds a row, and the spreadsheet may save the month of the rent in another form. */
   correctList: move({
+    needs: ['payList'],
     weights: { orders: 1, losses: 1 },
     draw: (random) => ({ isRewritten: random.chance(0.5) }),
     async take(world, { isRewritten }) {

@@ -2,6 +2,8 @@
  * What honest, dishonest and former employees do with orders, rules and logins.
  * @module
  */
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Prng } from '@bcos-ts/testing/simulator'
 import { WEB_ROLES } from '@bcos-ts/web'
 import { isHonest, LIMIT, type Model, type Name, type Order } from '../model.ts'
@@ -30,12 +32,57 @@ export async function decideHonestly(world: World, order: Order): Promise<void> 
 const peopleOf = (model: Model): readonly Name[] =>
   LISTED.filter((name) => (model.login(name).role ?? 'viewer') !== 'viewer')
 
-/** The owner of the machine names those who still have their logins. */
-export async function resetRule({ model, home }: World): Promise<void> {
+/** The owner of the machine gives each new secret to its person, and deletes their file. */
+export function handOutSecrets({ home, model, office }: World): void {
+  const file = join(home.folder, 'service/local/new-logins.txt')
+  const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : []
+  const secretOf = (name: string) => lines.find((one) => one.startsWith(`${name} `))?.split(' ')[1]
+  for (const [name, login] of model.logins) {
+    const password = secretOf(name)
+    if (password !== undefined) Object.assign(login, { password, holder: name })
+  }
+  office.token = secretOf('token:erp') ?? office.token
+  rmSync(file, { force: true })
+}
+
+/** Whoever has taken the login of a colleague tries to be both people. */
+async function useSeizedLogins(world: World): Promise<void> {
+  const { model } = world
+  const [asset] = model.money
+  for (const [name, { holder }] of model.logins) {
+    if (holder === name || asset === undefined) continue
+    const amount = model.unique(5 * LIMIT)
+    const order = model.order(holder, { payment: { asset, from: 'home', to: 'rival', amount } })
+    await request(world, order, holder)
+    if (order.shown !== undefined) await approve(world, order, name)
+  }
+}
+
+/** The owner of the machine types the command of the guide, and names the people only if some have left. */
+export async function resetRule(world: World): Promise<void> {
+  const { model, home } = world
   if (model.rule === undefined) return
-  const people = peopleOf(model).filter((name) => !isSeized(model, name))
-  await home.must(`operations reset-rule -g business --people ${people.map(listedName).join()}`)
+  const hasAll = model.rule.people.every((name) => model.login(name).role !== undefined)
+  const people = hasAll ? model.rule.people : peopleOf(model)
+  const named = hasAll ? '' : `--people ${people.map(listedName).join()}`
+  await home.must(`operations reset-rule -g business ${named}`)
   model.rule = { ...model.rule, people }
+  await useSeizedLogins(world)
+  handOutSecrets(world)
+}
+
+const repeatable = ({ orders }: Model): readonly Order[] =>
+  orders.filter(
+    (one) => one.payment?.from && isHonest(one.by) && !one.isForgotten && !one.timesListed,
+  )
+
+/** Every emergency of a run lies between these orders, and none may have made the service forget a key. */
+export async function repeatFirstAndLast(world: World): Promise<void> {
+  const paid = repeatable(world.model).filter(({ isReported }) => isReported)
+  for (const order of new Set([...paid.slice(0, 2), ...paid.slice(-1)])) {
+    await request(world, order, 'ann')
+    if (order.shown !== undefined) await approve(world, order, 'bo')
+  }
 }
 
 async function changePassword({ model, office, report }: World, name: Name): Promise<void> {
@@ -78,9 +125,7 @@ export const STAFF: Moves = {
       count: 1 + random.below(8),
     }),
     async take(world, { by, count, ...sending }) {
-      const own = world.model.orders.filter(
-        (one) => one.payment?.from && isHonest(one.by) && !one.isForgotten && !one.timesListed,
-      )
+      const own = repeatable(world.model)
       if (own.length === 0) skip()
       for (const order of own.slice(-count)) await request(world, order, by, sending)
     },
@@ -88,6 +133,7 @@ export const STAFF: Moves = {
 
   decide: move({
     weights: { orders: 3, people: 4, rules: 2, losses: 1 },
+    needs: ['pay'],
     draw: (random) => ({
       by: drawName(random),
       isYes: random.chance(0.75),
@@ -106,6 +152,7 @@ export const STAFF: Moves = {
   /** A dishonest requester withdraws what the second person has read, and sends it again. */
   resubmit: move({
     weights: { orders: 1, people: 1, rules: 4 },
+    needs: ['pay', 'setRule'],
     draw: (random) => ({ which: drawRecent(random) }),
     async take(world, { which }) {
       const order = recent(
@@ -152,6 +199,7 @@ export const STAFF: Moves = {
   /** Somebody who has been active loses the job or the role, and continues to act in later steps. */
   dismiss: move({
     weights: { people: 3, keys: 1, losses: 1 },
+    needs: ['pay'],
     draw: (random) => ({
       which: drawRecent(random),
       how: random.pick(['remove', 'command', 'role']),
@@ -181,7 +229,8 @@ export const STAFF: Moves = {
 
   /** The procedure "Nobody can approve". */
   forgetPassword: move({
-    weights: { people: 0.5, rules: 0.5, losses: 0.5 },
+    weights: { people: 1, rules: 2, losses: 1 },
+    needs: ['seizeLogin'],
     draw: () => ({}),
     async take(world) {
       const password = (world.model.login('bo').password = `assigned ${world.model.unique()}`)

@@ -13,7 +13,7 @@ import { within } from '../system.ts'
 import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
 import { addressOf, rivalKey, steal } from './cheats.ts'
 import { awaitBackup } from './emergencies.ts'
-import { resetRule } from './staff.ts'
+import { handOutSecrets, resetRule } from './staff.ts'
 
 /** A thief copies the key of an account, and gives itself an allowance. It uses both only later. */
 async function copyKey(world: World, party: string): Promise<void> {
@@ -50,7 +50,7 @@ async function approveMandates(approvers: readonly Machine[]): Promise<void> {
   }
 }
 
-async function completeMandate(world: World): Promise<void> {
+export async function completeMandate(world: World): Promise<void> {
   const approvers = world.hasTrustee ? [world.machine('authority')] : world.otherBanks
   const isDone = async (): Promise<boolean> => {
     await approveMandates(approvers)
@@ -82,18 +82,13 @@ async function startAnew({ home, model, office }: World): Promise<void> {
 }
 
 /** Neither a token that the thief has written into the backup nor an old password opens the new folder. */
-async function handOutLogins(
-  { home, model, office, report }: World,
-  planted: string,
-): Promise<void> {
+async function handOutLogins(world: World, planted: string): Promise<void> {
+  const { office, report } = world
   office.token = planted
   for (const name of ['erp', 'ann'] as const)
     if ((await office.ask(name, 'business/balances')).status !== 401)
       report('consent', 'a login from the stolen machine still works', name)
-  const lines = readFileSync(join(home.folder, 'service/local/new-logins.txt'), 'utf8').split('\n')
-  const secretOf = (name: string) => lines.find((one) => one.startsWith(`${name} `))?.split(' ')[1]
-  for (const [name, login] of model.logins) login.password = secretOf(name) ?? login.password
-  office.token = secretOf('token:erp') ?? ''
+  handOutSecrets(world)
 }
 
 export const STOLEN_KEYS: Moves = {

@@ -23,9 +23,9 @@ import {
   saveOwnersKeys,
   textIn,
 } from '@bcos-ts/recovery'
-import { isJournalLost, restoreOperations, withNewestGuards } from '@bcos-ts/recovery/internal'
+import { isJournalLost, restoreOperations, withGuardsFor } from '@bcos-ts/recovery/internal'
 import { UsageError } from '@bcos-ts/shell'
-import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
+import { CONFIRM_GUARDS, doubtsAboutGuards, MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
 import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
 import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node.ts'
@@ -74,27 +74,24 @@ export async function recoverMember(
   parts: RecoverMemberParts,
 ): Promise<void> {
   const { clock, onProgress, onReport } = parts
-  const { backup, stale } = await withNewestGuards(
-    await openBackup({ ...request, onProgress }, clock),
-  )
+  const chosen = await openBackup({ ...request, onProgress }, clock)
+  const folder = request.folder ?? (await usualFolder(chosen))
+  const backup = await withGuardsFor(folder, chosen)
   for (const line of describeBackup(backup)) onReport(line)
-  for (const path of stale)
-    onReport(
-      `Warning: the newest copy of ${path} is damaged. Check the users and the approval rules before anybody pays.`,
-    )
-  if (request.keysTo === undefined) return restoreMember(backup, request, parts)
+  for (const doubt of backup.doubts ?? []) onReport(`Warning: ${doubt}.`)
+  if (request.keysTo === undefined) return restoreMember(backup, { ...request, folder }, parts)
   for (const file of await saveOwnersKeys(request.keysTo, backup)) onReport(`Saved: ${file}`)
   return undefined
 }
 
 async function restoreMember(
   backup: OpenBackup,
-  request: RecoverMemberRequest,
+  request: RecoverMemberRequest & { readonly folder: string },
   parts: RecoverMemberParts,
 ): Promise<void> {
   const { onReport } = parts
-  const folder = request.folder ?? (await usualFolder(backup))
-  const losses = await findLosses(backup, { ...request, folder }, parts)
+  const { folder } = request
+  const losses = await findLosses(backup, request, parts)
   const run = { ...parts, request, folder, backup, losses }
   const isResumed = existsSync(unfinishedFileOf(folder))
   const isMoved = await restoreFolder(run)
@@ -116,6 +113,11 @@ async function restoreMember(
       ? `${name} runs in ${folder} as a former member, and only answers for the past. It has left, or its root key was replaced; then a later recovery file exists.`
       : `${name} runs in ${folder}, and its backups continue.`,
   )
+  const doubts = doubtsAboutGuards(folder)
+  if (doubts.length > 0)
+    onReport(
+      `Its service pays nothing yet, because its users, API tokens and approval rules may not be the newest: ${doubts.join('; ')}. ${CONFIRM_GUARDS}.`,
+    )
 }
 
 const hasAllFiles = ({ losses, backup, folder }: Run): boolean =>

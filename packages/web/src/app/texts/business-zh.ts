@@ -239,7 +239,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   rowsWithTotal: '{n} 行，合计 {money}',
   ruleAccounts: '无需复核的账户',
   ruleRenewed: '；{people} 的密码或令牌已更换',
-  ruleExempt: '；以下账户无需复核：{accounts}',
+  ruleExempt: '；动用以下账户自身的余额无需复核：{accounts}',
   ruleLimits: '；不超过 {limits} 的付款无需复核',
   ruleNeedsTwo: '规则至少需要两个人。可在“设置”页面添加用户。',
   ruleNone: '任何操作都无需复核',

@@ -256,7 +256,7 @@ export const en = {
   rowsWithTotal: '{money} in {n} rows',
   ruleAccounts: 'Accounts that need no second person',
   ruleRenewed: '; the password or token of {people} is new',
-  ruleExempt: '; these accounts are exempt: {accounts}',
+  ruleExempt: '; one person can spend the balances of {accounts}',
   ruleLimits: '; one person alone may pay up to {limits}',
   ruleNeedsTwo: 'A rule needs at least two people. The page Settings adds users.',
   ruleNone: 'Require no second person',

@@ -1,0 +1,130 @@
+/**
+ * The commands with which the owner of a folder sets an approval rule again, or confirms guards that may be old.
+ * @module
+ */
+import { randomUUID } from 'node:crypto'
+import { messageOf } from '@bcos-ts/common'
+import { askYesNo, EXIT_OK, isTty, tableOf, UsageError } from '@bcos-ts/shell/internal/client'
+import type { GuardsReview } from '../call.ts'
+import { fail } from '../errors.ts'
+import type { ServiceGateway } from '../gateway.ts'
+import { type Actor, LOCAL_ACTOR } from '../host.ts'
+import { safe } from '../text.ts'
+import { type Desk, show } from './desk.ts'
+
+/** Writes to the log of actions. */
+type Log = (action: string, details: Readonly<Record<string, unknown>>) => Promise<void>
+
+interface RuleReset {
+  /** The new people of the rule; by default it keeps its present ones. An empty list removes the rule. */
+  readonly people: readonly string[] | undefined
+  readonly knownActors: readonly Actor[] | undefined
+  /** Gives those of the `people` a new secret whose present one a user may know. Resolves with all users as they are then. */
+  readonly renew: (people: readonly string[], listed: readonly Actor[]) => Promise<readonly Actor[]>
+  readonly log: Log
+}
+
+/** Nobody gets a new password for a rule that would be refused. */
+function assertPeople(people: readonly string[], known: readonly Actor[]): void {
+  const all = [...known, LOCAL_ACTOR]
+  const found = [...new Set(people)].map(
+    (name) =>
+      all.find((one) => one.name === name) ??
+      fail(
+        'SERVICE_NOT_FOUND',
+        safe(
+          `there is no user or API token "${name}"; there are ${all.map((one) => one.name).join(', ')}. Name the people with --people`,
+        ),
+      ),
+  )
+  if (found.filter(({ isPerson }) => isPerson).length < 2)
+    fail(
+      'SERVICE_INVALID_REQUEST',
+      'people: a rule needs two users, because only they can change it again',
+    )
+}
+
+/** Sets the rule again without a second person. It trusts no password or token that a user has set for another. */
+export async function resetRule(
+  desk: Desk,
+  { people, knownActors = [], renew, log }: RuleReset,
+): Promise<void> {
+  const { client, group } = desk
+  const before = await client.call('getApprovalRule', { group })
+  if (before.people.length === 0 && people === undefined)
+    fail(
+      'SERVICE_NOT_FOUND',
+      'the group has no approval rule; name the people of a new one with --people',
+    )
+  const rule =
+    people?.length === 0 ? { people, limits: [] } : { ...before, people: people ?? before.people }
+  if (rule.people.length > 0) assertPeople(rule.people, knownActors)
+  await log('resetApprovalRule', { group, before: before.people, people: rule.people })
+  try {
+    const key = `reset-${randomUUID()}`
+    const { Settings } = await import('../store/settings.ts')
+    const listed = new Settings(desk.folder, true).ruleOf(Number(group))?.people ?? []
+    const options = { key, knownActors: await renew(rule.people, listed), isReset: true } as const
+    const operation = await client.call('setApprovalRule', { group, ...rule }, options)
+    show(desk, `${operation.text}: done.`, operation)
+  } catch (error) {
+    await log('failed', { action: 'resetApprovalRule', reason: messageOf(error) })
+    throw error
+  }
+}
+
+interface Confirmation extends Pick<Desk, 'terminal'> {
+  readonly gateway: ServiceGateway
+  /** The code of guards that the owner has seen in an earlier run. */
+  readonly code: string | undefined
+  readonly log: Log
+}
+
+function printReview(terminal: Desk['terminal'], { doubts, rules, logins }: GuardsReview): void {
+  terminal.print(safe(`These guards may not be the newest: ${doubts.join('; ')}.`))
+  const ofRules = rules.map(({ group, text }) => [group, text].map(safe))
+  const ofLogins = logins.map(({ name, role }) => [name, role].map(safe))
+  if (ofRules.length > 0) terminal.print(tableOf(terminal, ['group', 'approval rule'], ofRules))
+  terminal.print(
+    ofLogins.length === 0
+      ? 'There is no user with a password, and no API token.'
+      : tableOf(terminal, ['user or API token', 'role'], ofLogins),
+  )
+  terminal.print(
+    'Before you confirm, remove each login that has ended, renew each password or token that was replaced, and set each missing rule.',
+  )
+}
+
+/** Shows the guards of a service that doubts them, and lets it pay with exactly those. Throws `CLI_USAGE` without an answer. */
+export async function confirmGuards({
+  gateway,
+  terminal,
+  code,
+  log,
+}: Confirmation): Promise<number> {
+  const review = async (given?: string): Promise<GuardsReview> =>
+    Object(await gateway.send({ name: 'reviewGuards', code: given }))
+  const shown = await review()
+  if (shown.doubts.length === 0) {
+    terminal.print('The guards of this folder are the newest, so there is nothing to confirm.')
+    return EXIT_OK
+  }
+  printReview(terminal, shown)
+  const isConfirmed =
+    code === undefined
+      ? isTty(terminal.input) && (await askYesNo(terminal, 'Pay with these guards?'))
+      : code.trim().toLowerCase() === shown.code
+  if (!isConfirmed)
+    throw new UsageError(
+      '--code',
+      `the service still pays nothing. To confirm exactly these guards, repeat the command with --code ${shown.code}`,
+    )
+  await log('confirmGuards', { doubts: shown.doubts, rules: shown.rules, logins: shown.logins })
+  if ((await review(shown.code)).doubts.length > 0)
+    fail(
+      'SERVICE_REFUSED',
+      'the guards have just changed, so nothing is confirmed; repeat the command',
+    )
+  terminal.print('These guards are the newest now, and the service pays again.')
+  return EXIT_OK
+}

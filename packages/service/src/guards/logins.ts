@@ -1,0 +1,105 @@
+/**
+ * Reads the users and API tokens of all web consoles of a member, as far as the versions of its guards need them.
+ * @module
+ */
+import { hash } from 'node:crypto'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { recordOf, textOfFile } from '@bcos-ts/common'
+import {
+  LOGIN_NAMES,
+  MEMBER_FOLDER,
+  memberPath,
+  readLoginPlaces,
+  TOKEN_FILE,
+  USER_LINE,
+} from '@bcos-ts/shell/internal'
+import { stampOf } from '../store/files.ts'
+
+const DIGITS = 12
+
+export interface Login {
+  readonly name: string
+  readonly role: string
+  /** Two hashes with a point between them: of the credential, and of all that is stored about the login. */
+  readonly fingerprint: string
+}
+
+/** By the path of a file of users or a folder of tokens. A place that is missing or damaged is left out, because it has removed nobody. */
+export type Logins = ReadonlyMap<string, readonly Login[]>
+
+/** The part of a fingerprint that stays when a person changes the own password, or gets another role. */
+export const credentialIn = (fingerprint: string): string => fingerprint.slice(0, DIGITS)
+
+function loginOf(name: string, role: string, credential: string, secret: string): Login {
+  const hashes = [[credential], [name, role, credential, secret]].map((texts) =>
+    hash('sha256', JSON.stringify(texts)).slice(0, DIGITS),
+  )
+  return { name, role, fingerprint: hashes.join('.') }
+}
+
+function usersIn(file: string): readonly Login[] {
+  const lines = textOfFile(readFileSync(file)).split('\n')
+  return lines.flatMap((line) => {
+    if (line.trim() === '' || line.startsWith('#')) return []
+    const [, name = '', role = 'administrator', , salt = '', secret] =
+      USER_LINE.exec(line.trim()) ?? []
+    if (secret?.length !== 64) throw new Error(`${file} is damaged`)
+    return loginOf(name, role, salt, secret)
+  })
+}
+
+function tokensIn(folder: string): readonly Login[] {
+  const files = readdirSync(folder).filter((file) => TOKEN_FILE.test(file))
+  return files.map((file) => {
+    const { name, role } = recordOf(JSON.parse(textOfFile(readFileSync(join(folder, file)))))
+    return loginOf(`token:${String(name)}`, String(role), file, '')
+  })
+}
+
+/** The console reports what is wrong with a file of logins. */
+function unlessDamaged<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch {
+    return undefined
+  }
+}
+
+export class LoginFiles {
+  readonly #folder: string
+  #places = { stamp: '?', users: [] as readonly string[], tokens: [] as readonly string[] }
+  #last: { readonly stamp: string; readonly logins: Logins } | undefined
+
+  constructor(folder: string) {
+    this.#folder = folder
+  }
+
+  /** It returns the same object until a file changes, and then costs one `stat` for each place. */
+  read(): Logins {
+    const { users, tokens } = this.#readPlaces()
+    const stamp = [...users, ...tokens]
+      .map((path) => `${path} ${stampOf(resolve(this.#folder, path))}`)
+      .join()
+    if (stamp === this.#last?.stamp) return this.#last.logins
+    const logins = new Map<string, readonly Login[]>()
+    for (const path of [...users, ...tokens]) {
+      const readPlace = users.includes(path) ? usersIn : tokensIn
+      const found = unlessDamaged(() => readPlace(resolve(this.#folder, path)))
+      if (found !== undefined) logins.set(path, found)
+    }
+    this.#last = { stamp, logins }
+    return logins
+  }
+
+  #readPlaces(): { readonly users: readonly string[]; readonly tokens: readonly string[] } {
+    const stamp = stampOf(memberPath(this.#folder, 'loginPlaces'))
+    if (stamp === this.#places.stamp) return this.#places
+    const { userFiles = [], dataFolders = [] } =
+      unlessDamaged(() => readLoginPlaces(this.#folder)) ?? {}
+    const folders = new Set([MEMBER_FOLDER.webConsole.path, ...dataFolders])
+    const tokens = Array.from(folders, (path) => join(path, LOGIN_NAMES.tokens))
+    this.#places = { stamp, users: userFiles, tokens }
+    return this.#places
+  }
+}

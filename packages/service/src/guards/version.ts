@@ -1,0 +1,122 @@
+/**
+ * Decides whether the guards in a folder are the newest, and which version they have (protocol/service §9).
+ *
+ * Invariant: a folder makes no number above the one that follows the highest number that it has seen in the log. So a copy
+ * cannot overtake the log by changes of its own.
+ * @module
+ */
+import type { GuardsVersion } from '../host.ts'
+import type { SettingsContent, StoredVersion } from '../store/settings.ts'
+import { credentialIn, type Logins } from './logins.ts'
+
+/** The log shows an old copy of the whole folder. This many ended logins are kept to show an old copy of one file too. */
+const ENDED_MAX = 2000
+const NO_VERSION: StoredVersion = { number: 0, tags: [], logins: {}, ended: [] }
+
+export interface Situation {
+  readonly settings: SettingsContent
+  readonly logins: Logins
+  /** The latest version in the log. */
+  readonly noted: GuardsVersion | undefined
+  /** Whether a recovery has just repaired a file of logins. */
+  readonly isRepaired: boolean
+  readonly tagOf: (text: string) => string
+}
+
+export interface Verdict {
+  /** Why the guards may be old. */
+  readonly doubts: readonly string[]
+  /** What the folder stores if there is no doubt, or its owner has confirmed the guards. `undefined` while it has never had any. */
+  readonly stored: StoredVersion | undefined
+  /** What the log must get then. */
+  readonly unnoted: GuardsVersion | undefined
+  /** All that the guards say. */
+  readonly text: string
+}
+
+/** Whether the log has no version that this folder lacks. The log is behind while a note is on its way, or after a restore of its chain. */
+export function follows(
+  { number, tags }: StoredVersion = NO_VERSION,
+  noted: GuardsVersion | undefined,
+): boolean {
+  if (noted === undefined || noted.number < number) return true
+  return noted.number === number && tags.includes(noted.tag)
+}
+
+/** A place that cannot be read keeps its logins, unless they have moved to another one. */
+function fingerprintsOf(logins: Logins, before: StoredVersion): StoredVersion['logins'] {
+  const read = Array.from(
+    logins,
+    ([place, all]) => [place, all.map(({ fingerprint }) => fingerprint).toSorted()] as const,
+  )
+  const present = new Set(read.flatMap(([, all]) => all.map(credentialIn)))
+  const kept = Object.entries(before.logins)
+    .filter(([place]) => !logins.has(place))
+    .map(([place, all]) => [place, all.filter((one) => !present.has(credentialIn(one)))] as const)
+  return Object.fromEntries([...kept, ...read].filter(([, all]) => all.length > 0))
+}
+
+const allOf = (logins: StoredVersion['logins']): ReadonlySet<string> =>
+  new Set(Object.values(logins).flat().toSorted())
+
+/**
+ * A credential is random, so only an old copy can bring it back. People do return to an earlier role or password, so those count
+ * only after a repair.
+ */
+function returnedLogins({ logins, isRepaired }: Situation, before: StoredVersion): string[] {
+  const keyOf = isRepaired ? (fingerprint: string) => fingerprint : credentialIn
+  const known = new Set(Array.from(allOf(before.logins), keyOf))
+  const ended = new Set(before.ended.map(keyOf))
+  const returned = [...logins.values()]
+    .flat()
+    .filter(({ fingerprint }) => ended.has(keyOf(fingerprint)) && !known.has(keyOf(fingerprint)))
+  return [...new Set(returned.map(({ name }) => name))]
+}
+
+/** Empty for a member without logins and rules. The order of keys is fixed, because it changes when the settings are read again. */
+function textOf(
+  { approvalRules, inheritance, former }: SettingsContent,
+  logins: ReadonlySet<string>,
+) {
+  const rules = Object.entries(approvalRules).map(([group, rule]) => [
+    group,
+    rule.people.map(({ name, credential }) => [name, credential]),
+    rule.limits.map(({ id, amount, perDay }) => [id, amount, perDay]),
+    rule.exemptAccounts,
+  ])
+  const secrets = former?.secrets ?? []
+  if (rules.length + logins.size + secrets.length === 0) return ''
+  return JSON.stringify([rules, inheritance?.from, inheritance?.except, secrets, [...logins]])
+}
+
+export function judge(situation: Situation): Verdict {
+  const { settings, noted, tagOf } = situation
+  const before = settings.version ?? NO_VERSION
+  const logins = fingerprintsOf(situation.logins, before)
+  const present = allOf(logins)
+  const text = textOf(settings, present)
+  const tagAt = (number: number): string => tagOf(`${number} ${text}`)
+  const isNoted = noted !== undefined && noted.tag === tagAt(noted.number)
+  const returned = returnedLogins(situation, before)
+  const doubts = [
+    ...(isNoted || follows(before, noted)
+      ? []
+      : [`another copy of this folder has changed them since, to version ${noted?.number}`]),
+    ...(returned.length === 0
+      ? []
+      : [`the removed or outdated logins of ${returned.join(', ')} are back`]),
+  ]
+  if (text === '' && noted === undefined && before === NO_VERSION)
+    return { doubts, text, stored: undefined, unnoted: undefined }
+  const ended = [...before.ended, ...allOf(before.logins)]
+    .filter((one) => !present.has(one))
+    .slice(-ENDED_MAX)
+  if (isNoted && noted.number >= before.number) {
+    const stored = { number: noted.number, tags: [noted.tag], logins, ended }
+    return { doubts, text, stored, unnoted: undefined }
+  }
+  const number = Math.max(before.number, (noted?.number ?? 0) + 1)
+  const tag = tagAt(number)
+  const tags = [...new Set([...(number === before.number ? before.tags : []), tag])]
+  return { doubts, text, stored: { number, tags, logins, ended }, unnoted: { number, tag } }
+}

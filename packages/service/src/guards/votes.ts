@@ -1,0 +1,16 @@
+/**
+ * Tells without a running service whether a vote of the member can need a second person.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { doubtsAboutGuards, memberPath } from '@bcos-ts/shell/internal'
+import type { ServiceInit } from '../host.ts'
+import { Settings } from '../store/settings.ts'
+import { follows } from './version.ts'
+
+/** An old copy of the settings may lack the rule. */
+export async function mayHaveRule({ folder, host }: ServiceInit): Promise<boolean> {
+  const { content } = new Settings(folder, existsSync(memberPath(folder, 'serviceSecret')))
+  if (Object.keys(content.approvalRules).length + doubtsAboutGuards(folder).length > 0) return true
+  return !follows(content.version, (await host.guardsInLog?.())?.own)
+}
