@@ -329,3 +329,26 @@ it('claims an account once when it is registered in an open group, and none of a
   }
   expect(declared).toEqual([{ kind: 'accounts', accounts: [X], groups: [2] }])
 })
+
+const noted = (number: unknown, tag: unknown): Content =>
+  Object({ kind: 'revision', revision: 1, guards: { number, tag } })
+
+describe('the version of the guards of a member', () => {
+  it('only grows, is no event, and changes nothing that an earlier release computes', () => {
+    const log = twoBanks()
+    const events = followed(log).events.length
+    const [first, second] = ['1'.repeat(32), '2'.repeat(32)]
+    for (const content of [noted(2, first), noted(2, second), noted(1, second), noted(3, 'odd')])
+      log.post(a, content)
+    log.post(b, noted(7, second))
+    const after = new FollowedLog(suite)
+    expect(log.entries.map((entry) => after.add(entry)).slice(-5)).toEqual(
+      Array.from({ length: 5 }),
+    )
+    expect([...(after.state.notes?.guards ?? [])]).toEqual([
+      [a.id, { number: 2, tag: first }],
+      [b.id, { number: 7, tag: second }],
+    ])
+    expect(after.events).toHaveLength(events)
+  })
+})

@@ -182,6 +182,16 @@ describe('an approval rule', () => {
     ).toMatchObject({ state: 'succeeded' })
   })
 
+  it('asks two people for all else that an exempt account does in the name of the member', async () => {
+    const account = 'petty'
+    await write(maker, 'createAsset', { name: 'voucher', decimals: 0, isPublic: true, account })
+    const artifact = { abi: [], bytecode: '0x00' }
+    expect([
+      await write(maker, 'issue', { asset: 'voucher', amount: '1', account }),
+      await write(maker, 'deploy', { name: 'Empty', artifact, account }),
+    ]).toMatchObject([WAITING, WAITING])
+  })
+
   it.each([
     [{ ...RULE, people: ['maker', 'erp'] }, /needs two users/],
     [{ ...RULE, people: ['maker', 'nobody'] }, /no user or API token "nobody"/],

@@ -11,6 +11,7 @@ export const PROCEDURES: Readonly<Record<string, string>> = {
   'The root key is stolen': 'loseRootKey',
   'The recovery file is lost': 'loseRecoveryFile',
   'Nobody can approve': 'forgetPassword',
+  'The guards are old': 'oldGuardFiles',
   'A second site': 'secondSite',
   'A member leaves': 'leave',
 }

@@ -182,7 +182,7 @@ export const ApprovalRule: z.ZodType<Api.ApprovalRule> = named(
       .max(200)
       .readonly(),
     exemptAccounts: z
-      .array(text('An account that needs no second person.'))
+      .array(text('An account whose own balance one person can spend.'))
       .max(200)
       .readonly()
       .optional(),
