@@ -70,7 +70,7 @@ export async function admit(
 
 /** Only these members ever need their backups. */
 const backupsOf = ({ name, backups }: Machine): string =>
-  ['home', 'spare', 'bank', 'supplier'].includes(name) ? backups : ''
+  ['home', 'spare', 'bank', 'supplier', 'newcomer'].includes(name) ? backups : ''
 
 async function found({ shape, suite }: Features, machines: readonly Machine[]): Promise<void> {
   const { banks, flags } = SHAPES[shape]

@@ -21,6 +21,7 @@ export const NOT_IN_TOUR: readonly string[] = [
   'changeTrustee',
   'leave',
   'oldSnapshot',
+  'plantRegulator',
   'reboot',
   'forkAndReturn',
   'sealInWrongYear',

@@ -18,7 +18,7 @@ import { time, within } from './system.ts'
 /** `home` is the honest member with staff. `spare` is its second machine, and the last two belong to `rival`. */
 const IN_PLANS = ['home', 'rival', 'ally', 'authority', 'spare', 'puppet', 'impostor'] as const
 const IN_SCENES = ['bank', 'buyer', 'supplier'] as const
-const NAMES = [...IN_PLANS, ...IN_SCENES] as const
+const NAMES = [...IN_PLANS, ...IN_SCENES, 'newcomer'] as const
 export type MachineName = (typeof NAMES)[number]
 const PORTS_EACH = 5
 const FIRST_PORT = Number(

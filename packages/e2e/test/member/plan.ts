@@ -22,6 +22,7 @@ import { REDEMPTIONS } from './steps/redemptions.ts'
 import { SOLE_SEALER } from './steps/sole-sealer.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
+import { TRUSTEES } from './steps/trustees.ts'
 import { UNATTENDED } from './steps/unattended.ts'
 import { type Moves, type Topic, TOPICS } from './world.ts'
 
@@ -42,6 +43,7 @@ export const MOVES: Moves = {
   ...BACKUPS,
   ...STOLEN_KEYS,
   ...MAJORITY,
+  ...TRUSTEES,
   ...UNATTENDED,
   ...AGENT_SERVICE,
   ...SOLE_SEALER,

@@ -13,7 +13,12 @@ import { move, type Moves, skip, type World } from '../world.ts'
 import { addressOf, rivalKey, steal } from './cheats.ts'
 
 /** Resolves with whether the machine has become a member with the name in `invite`. */
-async function voteIn(world: World, machine: Machine, invite: string, voters: readonly Machine[]) {
+export async function voteIn(
+  world: World,
+  machine: Machine,
+  invite: string,
+  voters: readonly Machine[],
+): Promise<boolean> {
   const [invitation] = invitationsIn((await world.rival.run(`alliance invite ${invite}`)).text)
   if (invitation === undefined) return false
   const joining = machine.begin(`alliance join ${invitation} ${machine.place}`)
