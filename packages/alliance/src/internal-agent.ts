@@ -3,3 +3,4 @@
  * @module
  */
 export { declareThroughMember } from './inbox/further-signer.ts'
+export { readTrusteeOffer } from './agent/check-invitation.ts'

@@ -10,6 +10,7 @@ export {
   type WebCall,
   webCallOf,
 } from './control/methods.ts'
+export { isNamedBy, type TrusteeChoice, type TrusteeOffer } from './control/trustee-choice.ts'
 export { Fields } from './log/fields.ts'
 export { SINCE } from './log/notes.ts'
 export { NO_BYTES, type PhraseName, sentenceOf } from './inbox/item.ts'

@@ -1,129 +1,16 @@
 /** What the log and the agents do so that no member is replaced without its consent (protocol/consent). */
 import { readFileSync } from 'node:fs'
 import { fromHex } from '@bcos-ts/common'
-import { encodeMandate, encodeMandates } from '@bcos-ts/protocol/internal/groups'
+import { encodeMandates } from '@bcos-ts/protocol/internal/groups'
 import { describe, expect, it } from 'vitest'
-import { checkConsent } from '../../doctor/src/consent.ts'
 import { decodeInvitation, keysOfSecret } from '../src/invitation.ts'
 import { agreedGroups } from '../src/log/agreed-group.ts'
 import { applyAll } from '../src/log/apply.ts'
-import { consentOf, mandateOfNewKey } from '../src/log/consent.ts'
-import type { Approvals } from '../src/log/content.ts'
+import { consentOf } from '../src/log/consent.ts'
 import { REVISION } from '../src/log/notes.ts'
-import type { ActualRoles } from '../src/log/plan.ts'
 import { stepsOf } from '../src/log/steps.ts'
-import { phraseOf } from '../src/phrase.ts'
-import { controlOf } from './inboxes.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
-
-const named = (name: string) => new TestOrganisation(name)
-const REGULATOR = { memberKind: 'regulator' } as const
-/** They stand for the keys in recovery files. */
-const [file, nextFile] = [named('file'), named('next-file')]
-
-/** Three banks, of which `c` has a recovery file. */
-class Alliance {
-  readonly log = new TestLog()
-  readonly a = named('a')
-  readonly b = named('b')
-  readonly c: TestOrganisation = Object.assign(named('bank-c'), { recoveryKey: file.id })
-  readonly regulator = named('regulator')
-  hasExtension = true
-
-  constructor({
-    approvals = 'majority',
-    revision = REVISION,
-    hasRegulator = true,
-  }: { approvals?: Approvals; revision?: number; hasRegulator?: boolean } = {}) {
-    const { log, a, b, c } = this
-    log.release = { revision }
-    log.found(a, approvals, { protection: 'closed' })
-    log.post(a, { kind: 'revision', revision })
-    for (const one of [b, c]) log.admit(one, [a, b])
-    if (hasRegulator) log.admit(this.regulator, [a, b], REGULATOR)
-  }
-
-  /** Group 1, when it has all that the log says. */
-  chain(): ActualRoles {
-    const closed = agreedGroups(this.log.state)[0]!
-    const nodes = (role: string) =>
-      closed.members.flatMap((one) => (one.role === role ? one.nodeId : []))
-    const all = new Set(closed.members.map(({ nodeId }) => nodeId))
-    const mandates = this.hasExtension
-      ? encodeMandates(consentOf(this.log.state).mandates)
-      : undefined
-    return {
-      sealers: nodes('sealer'),
-      observers: nodes('observer'),
-      current: all,
-      connected: all,
-      closed,
-      mandates,
-    }
-  }
-
-  at(one: TestOrganisation, actual = this.chain()) {
-    return controlOf(this.log, one, {
-      statuses: new Map([[1, { actual, isStalled: false, refusal: undefined }]]),
-    })
-  }
-
-  async runAgents(): Promise<this> {
-    for (const one of [this.a, this.b, this.c, this.regulator]) await this.at(one).keepMandate()
-    return this
-  }
-
-  /** A new key asks for the place of a member, and the two other banks vote for it. */
-  async voteForNewKey({ name, id: former }: TestOrganisation) {
-    const { log, a, b } = this
-    const next = named(name)
-    const invitation = decodeInvitation((await this.at(a).inviteNewKey({ name, hours: 1 })).text)
-    const mandate = mandateOfNewKey(log.state, {
-      member: next.id,
-      former,
-      recoveryKey: nextFile.id,
-    })
-    const text = mandate ? encodeMandate(mandate) : ''
-    log.release = { revision: REVISION, ...(mandate && { mandate: next.signText(text) }) }
-    const refusal = log.ask(next, keysOfSecret(invitation))
-    if (refusal !== undefined) throw new Error(refusal)
-    const request = log.lastId
-    for (const one of [a, b]) log.post(one, { kind: 'vote', request, isFor: true })
-    const consent = (by: TestOrganisation, signed = text) =>
-      log.post(next, { kind: 'consent', ...by.signText(signed), text })
-    return {
-      next,
-      text,
-      consent,
-      words: phraseOf(request),
-      isDone: () => log.state.members.has(next.id),
-    }
-  }
-
-  /** Resolves with the text of the item. */
-  async approve(by: TestOrganisation, words?: string): Promise<string | undefined> {
-    const control = this.at(by)
-    const [item] = (await control.inbox()).items
-    if (item) await control.decide({ id: item.id, isApproved: true, words })
-    return item?.text
-  }
-
-  remove({ id: member }: TestOrganisation): void {
-    for (const one of [this.a, this.b]) this.log.post(one, { kind: 'remove', member })
-  }
-
-  async shown() {
-    return (await this.at(this.c).view()).consent!
-  }
-
-  async doctor(actual?: ActualRoles): Promise<string> {
-    const { consent } = await this.at(this.c, actual).view()
-    const { state, detail } = checkConsent('alliance', consent, this.c.recoveryKey)
-    return `${state}: ${detail}`
-  }
-}
-
-const started = (init?: ConstructorParameters<typeof Alliance>[0]) => new Alliance(init).runAgents()
+import { Alliance, file, named, nextFile, REGULATOR, started } from './consenting.ts'
+import type { TestOrganisation } from './organisations.ts'
 
 describe('a new root key', () => {
   it('needs the recovery key beside the vote, and the next one needs the next recovery key', async () => {
@@ -234,8 +121,10 @@ describe('the trustee', () => {
     const all = await started()
     all.c.recoveryKey = nextFile.id
     await all.runAgents()
-    expect(await all.doctor()).toBe('warning: the present recovery file cannot give it yet')
-    expect(await all.approve(all.a)).toBeUndefined()
+    expect(await all.doctor()).toBe(
+      'warning: the present recovery file cannot give it yet; the trustee regulator can give it',
+    )
+    expect((await all.at(all.a).inbox()).items.map(({ kind }) => kind)).not.toContain('mandate')
     expect(await all.approve(all.regulator)).toContain(nextFile.id)
     expect(await all.doctor()).toMatch(/^ok/)
     expect((await all.voteForNewKey(all.c)).consent(file)).toMatch(/neither the recovery key/)
@@ -249,10 +138,6 @@ describe('the trustee', () => {
     await expect(all.at(all.a).consent(all.a.signText(text))).rejects.toThrow('neither')
     await all.at(all.c).proposeMandate({ trustee: 'regulator' })
     expect(await all.shown()).toMatchObject({ trustee: { name: 'regulator' }, waiting: undefined })
-  })
-
-  it('is not named by default where one bank can admit a regulator', async () => {
-    expect((await (await started({ approvals: 1 })).shown()).trustee).toBeUndefined()
   })
 
   it('is shown before it is signed, and a signed change ends only with another mandate', async () => {
@@ -295,6 +180,7 @@ describe('an older log', () => {
     const all = new Alliance({ revision: 7, approvals: 1 })
     const { log, a, b, c } = all
     all.hasExtension = false
+    c.trustee = undefined
     const earlier = await all.voteForNewKey(all.regulator)
     expect(log.post(c, { kind: 'mandate', ...c.signText('any') })).toMatch(/newer release/)
     for (const one of [a, b, c]) log.post(one, { kind: 'revision', revision: REVISION })

@@ -47,6 +47,7 @@ export function controlOf(
     suite,
     clock: { nowMs: () => log.nowMs },
     random: systemRandom,
+    trusteeChoice: { load: () => one.trustee, save: (choice) => void (one.trustee = choice) },
     ...(inbox && { inbox }),
   })
 }

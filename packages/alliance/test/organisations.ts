@@ -4,6 +4,7 @@ import { issueChainCa } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { consentDigest } from '@bcos-ts/protocol/internal/groups'
+import type { TrusteeChoice } from '../src/control/trustee-choice.ts'
 import { applyEntry, type Outcome } from '../src/log/apply.ts'
 import type {
   Asked,
@@ -30,6 +31,8 @@ export class TestOrganisation {
   readonly organisation: Organisation
   /** The address of the key in its recovery file. */
   recoveryKey: string | undefined
+  /** What it has answered when it joined. */
+  trustee: TrusteeChoice | undefined
 
   constructor(name: string, suite: CryptoSuite = standard) {
     const curve = suite.name === 'guomi' ? 'sm2' : 'secp256k1'

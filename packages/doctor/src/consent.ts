@@ -31,6 +31,7 @@ export function checkConsent(
       'Repeat this in a minute. If it stays, see "bcos-ts group list", and keep no assets in these groups.',
     )
   }
+  if (trustee?.isChosen === false) return unchosenTrustee(folder, trustee.name, recoveryKey)
   if (trustee === undefined)
     return ok(
       CHECK,
@@ -38,6 +39,18 @@ export function checkConsent(
     )
   const byFile = recoveryKey === undefined ? '' : 'the recovery file or '
   return ok(CHECK, `only ${byFile}the trustee ${trustee.name} gives it`)
+}
+
+function unchosenTrustee(folder: string, name: string, recoveryKey: string | undefined): Finding {
+  const other =
+    recoveryKey === undefined
+      ? `, or make a recovery file: bcos-ts alliance backup --backup-to DIR --folder ${folder}`
+      : ' or remove it there.'
+  return warning(
+    CHECK,
+    `${name} can give it as the trustee, and this organisation has not confirmed that`,
+    `Run "bcos-ts approve --folder ${folder}". Confirm the trustee${other}`,
+  )
 }
 
 function problemOfRules(consent: ConsentView): Finding | undefined {
@@ -72,10 +85,18 @@ function problemOfMandate(
         : 'The agent names them when the partners have joined. Repeat this then.',
     )
   }
+  const still = trustee === undefined ? '' : `; the trustee ${trustee.name} can give it`
   if (ownKey !== undefined && ownKey !== recoveryKey)
-    return warning(CHECK, 'the present recovery file cannot give it yet', show)
+    return warning(CHECK, `the present recovery file cannot give it yet${still}`, show)
   if (waiting !== undefined)
-    return warning(CHECK, 'a change of the recovery key or the trustee waits', show)
+    return warning(CHECK, `a change of the recovery key or the trustee waits${still}`, show)
+  if (ownKey === undefined && recoveryKey !== undefined) {
+    return warning(
+      CHECK,
+      `a recovery file that this folder does not know can give it${still}`,
+      `bcos-ts alliance backup --backup-to DIR --folder ${folder}`,
+    )
+  }
   if (trustee?.isMember !== false) return undefined
   return warning(
     CHECK,

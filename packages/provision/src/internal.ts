@@ -12,6 +12,7 @@ export {
 } from './alliance/recover/recover-organisation.ts'
 export { groupToVoteIn, withOrganisation } from './alliance/extension-options.ts'
 export { assertNextKey, nameNextKey } from './alliance/keys/next-node.ts'
+export { saveTrusteeChoice } from './alliance/trustee-choice.ts'
 export { signAsTrustee } from './alliance/keys/sign-as-trustee.ts'
 export { freePorts } from './local-chain/local-chain.ts'
 export { servePast } from './alliance/group-past.ts'

@@ -1,6 +1,10 @@
+import { type TrusteeOffer, trusteeOffer } from '../control/trustee-choice.ts'
 import { UntrustedError } from '../errors.ts'
+import { keysOfSecret } from '../invitation.ts'
 import { applyAll } from '../log/apply.ts'
+import { idOf } from '../log/statement.ts'
 import { InviterLog, type InviterLogInit } from './inviter-log.ts'
+import { readAll } from './ports.ts'
 
 /**
  * Asks the member that sent an invitation whether it is still valid, before anything is created. Throws
@@ -13,6 +17,18 @@ export async function checkInvitation(init: InviterLogInit): Promise<void> {
     const [first] = await inviter.read(0)
     const { id } = applyAll(first === undefined ? [] : [first], init.invitation.suite)
     assertAlliance(id, init)
+  } finally {
+    inviter.close()
+  }
+}
+
+/** Checks an invitation as {@link checkInvitation} does, and reads whom its organisation could choose as its trustee. */
+export async function readTrusteeOffer(init: InviterLogInit, nowMs: number): Promise<TrusteeOffer> {
+  const [inviter, { invitation }] = [new InviterLog(init), init]
+  try {
+    const state = applyAll(await readAll(inviter), invitation.suite)
+    assertAlliance(state.id, init)
+    return trusteeOffer(state, idOf(keysOfSecret(invitation).publicKey, invitation.suite), nowMs)
   } finally {
     inviter.close()
   }

@@ -37,6 +37,7 @@ import { furtherNodeOf, memberIdOf } from './find-by-name.ts'
 import { answerStatement, groupStatement, roleStatements } from './group-statements.ts'
 import { holdingsOf } from './holdings.ts'
 import { OwnMandate } from './own-mandate.ts'
+import type { ChoiceStore } from './trustee-choice.ts'
 import { type AllianceView, listsOf } from './view.ts'
 import { voteStatements } from './vote-statements.ts'
 
@@ -52,6 +53,8 @@ export interface AgentControlInit {
   readonly random: RandomSource
   /** An inbox without these parts has only the items of the log. */
   readonly inbox?: InboxParts
+  /** The trustee that the organisation has asked for. Without it, nobody is chosen. */
+  readonly trusteeChoice?: ChoiceStore
   /** For a further node, which cannot write to the log: how its signatures get there. */
   readonly handIn?: ((note: Content) => Promise<void>) | undefined
 }
@@ -76,9 +79,18 @@ export class AgentControl implements AllianceControl {
     this.#init = init
     this.#agent = init.agent
     this.#directory = new Directory(init.agent)
-    this.#mandate = new OwnMandate(init.agent, (content) => this.#declare(content))
+    this.#mandate = new OwnMandate({
+      ...init,
+      choice: init.trusteeChoice,
+      declare: async (content) => {
+        // Only the first report tries the display name.
+        if (content.kind === 'revision') await this.#tryReport()
+        await this.#declare(content)
+      },
+    })
     const declare = init.handIn ?? ((note: Content) => this.#declare(note))
-    const calls = inboxControl({ ...init, control: this, declare, parts: init.inbox })
+    const trustees = this.#mandate
+    const calls = inboxControl({ ...init, control: this, declare, trustees, parts: init.inbox })
     this.inbox = calls.inbox
     this.decide = calls.decide
     this.signVote = calls.signVote
@@ -192,7 +204,9 @@ export class AgentControl implements AllianceControl {
   }
 
   async vote(init: Parameters<AllianceControl['vote']>[0]): Promise<void> {
-    for (const content of voteStatements(this.#agent, init)) await this.#declare(content)
+    const { candidate, statements } = voteStatements(this.#agent, init)
+    if (init.isFor) this.#mandate.recognise(candidate)
+    for (const content of statements) await this.#declare(content)
   }
 
   /** Approves the next mandate of another member, as its trustee or as a bank. */
@@ -203,16 +217,17 @@ export class AgentControl implements AllianceControl {
   }
 
   consent({ text, signature }: { text: string; signature: string }): Promise<void> {
-    return this.#declare({ kind: 'consent', text, signature })
+    return this.#mandate.consent({ text, signature })
   }
 
-  proposeMandate({ trustee }: { trustee?: string | undefined }): Promise<void> {
-    return this.#mandate.propose(trustee)
+  proposeMandate(init: Parameters<Required<AllianceControl>['proposeMandate']>[0]): Promise<void> {
+    return this.#mandate.propose(init.trustee, init.keepsRecoveryKey)
   }
 
   /** Puts the recovery key, the trustee and the nodes of the organisation into the log, unless they are there. */
-  async keepMandate(): Promise<void> {
-    if (this.#mandate.isDue && (await this.#isLogRunning())) await this.#mandate.keep()
+  async keepMandate({ isUrgent = false }: { isUrgent?: boolean } = {}): Promise<void> {
+    if (this.#mandate.isDue(isUrgent) && (await this.#isLogRunning()))
+      await this.#mandate.keep(isUrgent)
   }
 
   async rename(init: { displayName: string }): Promise<void> {
@@ -418,7 +433,7 @@ export class AgentControl implements AllianceControl {
     if (!(await lacksOwner(this.#agent, init))) return {}
     // A further node has no root key.
     if (this.#init.handIn === undefined) {
-      await this.keepMandate()
+      await this.keepMandate({ isUrgent: true })
       await this.#mandate.bringTo(init.group)
     }
     return { owner: this.#agent.self }

@@ -14,6 +14,7 @@ import { nameOf, SINCE } from '../log/notes.ts'
 import type { ActualRoles } from '../log/plan.ts'
 import { obstacleIn } from '../log/revision.ts'
 import type { AllianceState, SignedMandate } from '../log/state.ts'
+import { dismissalDueMs, hasChosen } from '../log/trustees.ts'
 import type { GroupStatus } from './chain-view.ts'
 import type { OwnState } from './find-by-name.ts'
 
@@ -22,7 +23,16 @@ export interface ConsentView {
   /** The address of the key in a recovery file, 40 digits. */
   readonly recoveryKey: string | undefined
   /** One that is no member has no inbox. */
-  readonly trustee: { readonly name: string; readonly isMember: boolean } | undefined
+  readonly trustee:
+    | {
+        readonly name: string
+        readonly isMember: boolean
+        /** The address of the root key with which it signs at present, 40 digits. */
+        readonly key?: string
+        /** Whether this organisation has chosen or confirmed that key. */
+        readonly isChosen?: boolean
+      }
+    | undefined
   /** The mandate of this organisation that is not in force yet. */
   readonly waiting:
     | {
@@ -30,6 +40,8 @@ export interface ConsentView {
         readonly hasConsent: boolean
         /** The name of the next trustee, if that is another one. Empty for none. */
         readonly newTrustee?: string
+        /** If it only removes the trustee, and has its consent: from when it needs no approval. 0: already. */
+        readonly dueMs?: number
       }
     | undefined
   /** Whether this root key replaces an earlier one. */
@@ -86,13 +98,22 @@ function mandateView(
 ): Pick<ConsentView, 'recoveryKey' | 'trustee' | 'waiting'> {
   const { mandates } = consentOf(state)
   const [id, next] = [trusteeOf(mandates, member), signed?.mandate.trustee]
+  const dueMs = signed && dismissalDueMs(state, { votes: [], ...signed })
   return {
     recoveryKey: mandates.get(member)?.recoveryKey,
     trustee:
-      id === undefined ? undefined : { name: nameOf(state, id), isMember: state.members.has(id) },
+      id === undefined
+        ? undefined
+        : {
+            name: nameOf(state, id),
+            isMember: state.members.has(id),
+            key: id,
+            isChosen: hasChosen(state, member, id),
+          },
     waiting: signed && {
       text: signed.text,
       hasConsent: signed.consent !== undefined,
+      ...(dueMs !== undefined && { dueMs }),
       ...(next !== mandates.get(member)?.trustee && {
         newTrustee: next === undefined ? '' : nameOf(state, next),
       }),

@@ -228,8 +228,12 @@ export interface AllianceControl {
   /**
    * Names the key of the present recovery file and a trustee, which can consent to a new root key. An empty name stands for
    * no trustee, and without one the trustee stays. Once the organisation has either, a change waits for their consent.
+   * `keepsRecoveryKey`: the removal of a trustee that it has not chosen goes before a new recovery key that waits.
    */
-  proposeMandate?(init: { readonly trustee?: string | undefined }): Promise<void>
+  proposeMandate?(init: {
+    readonly trustee?: string | undefined
+    readonly keepsRecoveryKey?: boolean
+  }): Promise<void>
   /** Hands in the signature of a recovery key or a trustee, as hexadecimal digits, for a mandate that waits. */
   consent?(init: { readonly text: string; readonly signature: string }): Promise<void>
   /** Chooses which node of this organisation seals while both run. The groups follow within seconds. */

@@ -162,7 +162,10 @@ const METHODS: { readonly [TName in MethodName]: Method<InputOf<TName>> } = {
   },
   inviteNewKey: { input: readInvitation, webRole: 'none' },
   proposeMandate: {
-    input: (fields) => (fields.has('trustee') ? { trustee: fields.text('trustee', isAny) } : {}),
+    input: (fields) => ({
+      ...(fields.has('trustee') && { trustee: fields.text('trustee', isAny) }),
+      ...(fields.flag('keepsRecoveryKey') && { keepsRecoveryKey: true }),
+    }),
     webRole: 'none',
   },
   consent: { input: readSignedText, webRole: 'none' },

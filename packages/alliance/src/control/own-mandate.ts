@@ -2,62 +2,155 @@
  * Keeps the mandate of an organisation, and the list of its nodes, in the log.
  * @module
  */
+import { bareHex, type Clock, isBcosError } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
-import { decodeMandates, encodeMandate, encodeNodeList } from '@bcos-ts/protocol/internal/groups'
+import {
+  decodeMandates,
+  encodeMandate,
+  encodeNodeList,
+  isPrepared,
+  type Mandate,
+  trusteeOf,
+} from '@bcos-ts/protocol/internal/groups'
 import type { AllianceAgent } from '../agent/agent.ts'
 import { rulesOf } from '../agent/ports.ts'
 import { RefusedError } from '../errors.ts'
+import type { TrusteeAnswers } from '../inbox/trustee-items.ts'
 import { consentSteps } from '../log/consent-steps.ts'
-import { consentOf, isProtectedMember } from '../log/consent.ts'
+import { consentOf, isProtectedMember, mandateRule } from '../log/consent.ts'
 import type { Content } from '../log/content.ts'
-import { regulatorsOf } from '../log/group-roles.ts'
-import { furtherNodes, SINCE } from '../log/notes.ts'
+import { furtherNodes, REVISION, SINCE } from '../log/notes.ts'
 import { obstacleIn } from '../log/revision.ts'
-import type { AllianceState } from '../log/state.ts'
+import type { AllianceState, Member } from '../log/state.ts'
+import {
+  hasChosen,
+  isDismissal,
+  isDismissalDue,
+  ownSuccessorOf,
+  unchosenTrusteeOf,
+} from '../log/trustees.ts'
+import { sameName } from '../names.ts'
 import { memberIdOf, type OwnState } from './find-by-name.ts'
+import {
+  type ChoiceStore,
+  chosenMemberOf,
+  isBound,
+  namesakeOf,
+  standInFor,
+} from './trustee-choice.ts'
 
-export class OwnMandate {
+/** The log judges a notice by the time of its blocks. An agent whose clock is ahead must not fill it with attempts. */
+const RETRY_MS = 600_000
+const LACKS_FILE =
+  'a member keeps a recovery key or a trustee, and the alliance knows no recovery file of this one; make one with "bcos-ts alliance backup --backup-to DIR", or name another trustee'
+
+interface OwnMandateInit {
+  readonly agent: AllianceAgent
+  readonly clock: Clock
+  readonly declare: (content: Content) => Promise<void>
+  readonly choice: ChoiceStore | undefined
+}
+
+type Keys = Pick<Mandate, 'recoveryKey' | 'trustee'>
+
+export class OwnMandate implements TrusteeAnswers {
   readonly #agent: AllianceAgent
+  readonly #clock: Clock
   readonly #declare: (content: Content) => Promise<void>
+  readonly #choice: ChoiceStore | undefined
   /** A command and the regular call take turns, because each text has the next number. */
   readonly #turns = new SerialQueue()
+  #refusedMs = -Infinity
 
-  constructor(agent: AllianceAgent, declare: (content: Content) => Promise<void>) {
+  constructor({ agent, clock, declare, choice }: OwnMandateInit) {
     this.#agent = agent
+    this.#clock = clock
     this.#declare = declare
+    this.#choice = choice
   }
 
   /** Whether {@link keep} has anything to state. */
-  get isDue(): boolean {
-    const { state, self, phase } = this.#agent
-    const isPossible = phase === 'member' && state.members.has(self) && this.#isAdopted()
-    if (!isPossible || obstacleIn(state, SINCE.consent) !== undefined) return false
-    if (!consentOf(state).mandates.has(self) && isFounding(state)) return false
-    return (this.#dueMandate() ?? nextNodeList(this.#agent)) !== undefined
+  isDue(isUrgent = false): boolean {
+    if (!this.#isPossible()) return false
+    if (this.#dueDismissals().length > 0) return true
+    if (this.#isEarly(isUrgent)) return false
+    return (this.#dueChoice() ?? this.#dueMandate() ?? nextNodeList(this.#agent)) !== undefined
   }
 
-  /** States the first mandate, asks for the key of a new recovery file, and lists new nodes. */
-  keep(): Promise<void> {
+  /**
+   * States the first mandate, asks for the key of a new recovery file, lists new nodes, and completes dismissals.
+   * `isUrgent`: the organisation is about to get property, so it waits for no trustee.
+   */
+  keep(isUrgent = false): Promise<void> {
     return this.#turns.run(async () => {
-      if (!this.isDue) return
+      if (!this.isDue(isUrgent)) return
+      await this.#completeDismissals()
+      if (this.#isEarly(isUrgent)) return
+      await this.#note(this.#dueChoice())
       await this.#state('mandate', this.#dueMandate())
       await this.#state('nodes', nextNodeList(this.#agent))
     })
   }
 
-  /** See `AllianceControl.proposeMandate`. */
-  propose(name: string | undefined): Promise<void> {
+  /** Hands in a consent. If it completes a dismissal, that is in force afterwards. */
+  consent(signed: { readonly text: string; readonly signature: string }): Promise<void> {
     return this.#turns.run(async () => {
-      const { state, self } = this.#agent
+      await this.#declare({ kind: 'consent', ...signed })
+      if (this.#isPossible()) await this.#completeDismissals()
+    })
+  }
+
+  /** See `AllianceControl.proposeMandate`. */
+  propose(name: string | undefined, keepsRecoveryKey = false): Promise<void> {
+    return this.#turns.run(async () => {
       if (!this.#isAdopted()) {
         throw new RefusedError(
           'this alliance lacks the extension consent; a bank runs "bcos-ts extension propose consent" for each group first',
         )
       }
-      const trustee = name ? memberIdOf(state, name) : undefined
-      if (trustee === self) throw new RefusedError('a trustee is another member')
-      await this.#state('mandate', this.#nextMandate(name === undefined ? undefined : { trustee }))
+      const { state, self } = this.#agent
+      if (name === undefined) {
+        const recoveryKey = this.#agent.recoveryKey ?? latestOf(this.#agent)?.recoveryKey
+        const trustee = this.#trusteeWith(recoveryKey)
+        return this.#state('mandate', nextMandate(this.#agent, { recoveryKey, trustee }))
+      }
+      const key = bareHex(name)
+      if (name === '') await this.#proposeNone(keepsRecoveryKey)
+      else if (key === trusteeOf(consentOf(state).mandates, self)) await this.#proposeTrustee(key)
+      else await this.#proposeTrustee(state.members.has(key) ? key : memberIdOf(state, name))
+      this.forgetChoice()
     })
+  }
+
+  proposed(): string | undefined {
+    const { state, self } = this.#agent
+    const choice = this.#choice?.load()
+    if (choice === undefined || !this.#isPossible() || !isChoiceOpen(this.#agent)) return undefined
+    const { mandates } = consentOf(state)
+    const certain = chosenMemberOf(state, choice)
+    // The agent names that one by itself.
+    if (certain !== undefined && !isPrepared(mandates.get(self))) return undefined
+    const key = certain ?? namesakeOf(state, choice)
+    return key === self || key === trusteeOf(mandates, self) ? undefined : key
+  }
+
+  choose(key: string): Promise<void> {
+    return this.propose(key)
+  }
+
+  dismiss(): Promise<void> {
+    return this.propose('')
+  }
+
+  forgetChoice(): void {
+    if (this.#choice?.load() !== undefined) this.#choice.save(undefined)
+  }
+
+  /** The organisation has compared the words with a candidate, so it knows whose key that is. */
+  recognise({ id, name, replaces }: Member): void {
+    const choice = this.#choice?.load()
+    if (choice === undefined || replaces !== undefined || !sameName(choice.name, name)) return
+    if (!isBound(this.#agent.state, choice)) this.#choice?.save({ name, key: id })
   }
 
   /** Call it before the organisation gets property in a group, whose sealers could otherwise hold its mandate back. */
@@ -83,26 +176,106 @@ export class OwnMandate {
     return state.consent !== undefined || hasChain
   }
 
+  #isPossible(): boolean {
+    const { state, self, phase } = this.#agent
+    const isMember = phase === 'member' && state.members.has(self)
+    return isMember && this.#isAdopted() && obstacleIn(state, SINCE.consent) === undefined
+  }
+
+  /** While no group runs, the first mandate waits for the partners. A trustee that comes later needs the passphrase and the banks. */
+  #isEarly(isUrgent: boolean): boolean {
+    const { state, self, recoveryKey } = this.#agent
+    const isRunning = [...state.groups.values()].some(({ status }) => status === 'running')
+    if (isRunning || consentOf(state).mandates.has(self)) return false
+    if (isFounding(state)) return true
+    const choice = isUrgent || recoveryKey === undefined ? undefined : this.#choice?.load()
+    return choice !== undefined && chosenMemberOf(state, choice) === undefined
+  }
+
+  #chosen(): string | undefined {
+    const key = chosenMemberOf(this.#agent.state, this.#choice?.load())
+    return key === this.#agent.self ? undefined : key
+  }
+
+  #dueChoice(): string | undefined {
+    const key = this.#chosen()
+    return key === undefined || hasChosen(this.#agent.state, this.#agent.self, key)
+      ? undefined
+      : key
+  }
+
   /** The folder of a twin can have an earlier recovery file. So the agent asks by itself only for a key that was never in force. */
-  #dueMandate(): string | undefined {
+  #nextRecoveryKey(): string | undefined {
     const { state, self, recoveryKey } = this.#agent
     const isEarlier = consentOf(state).accepted.some(
       ({ mandate }) => mandate.member === self && mandate.recoveryKey === recoveryKey,
     )
-    return isEarlier ? undefined : this.#nextMandate()
+    return (isEarlier ? undefined : recoveryKey) ?? latestOf(this.#agent)?.recoveryKey
   }
 
-  /** `undefined` if the log has it. Only the first mandate gets the regulator, because a majority can admit another one. */
-  #nextMandate(chosen?: { readonly trustee: string | undefined }): string | undefined {
-    const { state, self: member } = this.#agent
-    const { mandates, waiting } = consentOf(state)
-    const present = mandates.get(member)
-    const latest = waiting.get(member)?.mandate ?? present
-    const { trustee } = chosen ?? latest ?? { trustee: regulatorFor(this.#agent) }
-    const recoveryKey = this.#agent.recoveryKey ?? latest?.recoveryKey
-    if (latest && latest.trustee === trustee && latest.recoveryKey === recoveryKey) return undefined
-    const number = (present?.number ?? 0) + 1
-    return encodeMandate({ alliance: state.id, member, number, recoveryKey, trustee })
+  /** A new recovery key would take the place of a dismissal that waits, and needs the approval of others. */
+  #dueMandate(): string | undefined {
+    const { state, self } = this.#agent
+    const waiting = consentOf(state).waiting.get(self)
+    if (waiting !== undefined && isDismissal(state, waiting)) return undefined
+    const recoveryKey = this.#nextRecoveryKey()
+    return nextMandate(this.#agent, { recoveryKey, trustee: this.#trusteeWith(recoveryKey) })
+  }
+
+  /** The trustee of a mandate for which nobody has named one now. */
+  #trusteeWith(recoveryKey: string | undefined): string | undefined {
+    const { state, self } = this.#agent
+    const [present, latest] = [consentOf(state).mandates.get(self), latestOf(this.#agent)]
+    if (present === undefined)
+      return this.#chosen() ?? (recoveryKey === undefined ? standInFor(state, self) : undefined)
+    if (!isPrepared(present)) return this.#chosen()
+    if (latest?.recoveryKey === recoveryKey) return latest?.trustee
+    // A new recovery file ends a stand-in and a declined trustee. It brings no other one, which a thief may have asked for.
+    const isUnwanted = present.recoveryKey === undefined || latest?.trustee === undefined
+    return isUnwanted && unchosenTrusteeOf(state, self) !== undefined ? undefined : present.trustee
+  }
+
+  async #proposeTrustee(key: string): Promise<void> {
+    const { state, self } = this.#agent
+    if (key === self) throw new RefusedError('a trustee is another member')
+    const { mandates } = consentOf(state)
+    // The mandate keeps the first root key of a trustee that has a new one.
+    const trustee = key === trusteeOf(mandates, self) ? mandates.get(self)?.trustee : key
+    if (!hasChosen(state, self, key)) await this.#note(key)
+    const recoveryKey = this.#nextRecoveryKey()
+    await this.#state('mandate', nextMandate(this.#agent, { recoveryKey, trustee }))
+  }
+
+  async #proposeNone(keepsRecoveryKey: boolean): Promise<void> {
+    const { state, self } = this.#agent
+    const present = consentOf(state).mandates.get(self)
+    const isKept = keepsRecoveryKey && unchosenTrusteeOf(state, self) !== undefined
+    const recoveryKey = isKept ? present?.recoveryKey : this.#nextRecoveryKey()
+    if (recoveryKey === undefined && (present === undefined || isPrepared(present)))
+      throw new RefusedError(LACKS_FILE)
+    await this.#state('mandate', nextMandate(this.#agent, { recoveryKey, trustee: undefined }))
+  }
+
+  #dueDismissals(): readonly Content[] {
+    const nowMs = this.#clock.nowMs()
+    return Math.abs(nowMs - this.#refusedMs) < RETRY_MS ? [] : dueDismissals(this.#agent, nowMs)
+  }
+
+  async #completeDismissals(): Promise<void> {
+    for (const content of this.#dueDismissals()) {
+      await this.#declare(content).catch((error: unknown) => {
+        if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
+        // The vote of another bank may have decided it.
+        if (content.kind !== 'dismiss') return
+        this.#refusedMs = this.#clock.nowMs()
+        throw error
+      })
+    }
+  }
+
+  async #note(trustee: string | undefined): Promise<void> {
+    if (trustee !== undefined)
+      await this.#declare({ kind: 'revision', revision: REVISION, trustee })
   }
 
   async #state(kind: 'mandate' | 'nodes', text: string | undefined): Promise<void> {
@@ -110,22 +283,45 @@ export class OwnMandate {
   }
 }
 
-/** The first mandate waits for the regulator that the founder names, but only while no group runs. */
 function isFounding({ members, groups }: AllianceState): boolean {
-  const all = [...groups.values()]
-  if (all.some(({ status }) => status === 'running')) return false
-  const expected = all.flatMap((one) => (one.status === 'proposed' ? (one.expected ?? []) : []))
+  const expected = [...groups.values()].flatMap((one) =>
+    one.status === 'proposed' ? (one.expected ?? []) : [],
+  )
   return members.size === 1 || expected.some(({ memberKind }) => memberKind === 'regulator')
 }
 
-/** The regulator of the earliest group that has one, or else the earliest one of the alliance. */
-function regulatorFor({ state, self }: OwnState): string | undefined {
-  // One bank may have admitted a regulator of its own.
-  if (state.approvals === 1) return undefined
-  const ofGroups = [...state.groups.values()].flatMap((group) => regulatorsOf(state, group))
-  const byKind = [...state.members.values()].find(({ memberKind }) => memberKind === 'regulator')
-  const regulator = ofGroups[0] ?? byKind?.id
-  return regulator === self ? undefined : regulator
+/** Whether the organisation has neither got a trustee of its choice nor changed its mandate since its start. */
+function isChoiceOpen({ state, self }: OwnState): boolean {
+  const { mandates, waiting } = consentOf(state)
+  const { number = 0, trustee } = mandates.get(self) ?? {}
+  const isSettled = trustee !== undefined && hasChosen(state, self, ownSuccessorOf(state, trustee))
+  return number <= 1 && !isSettled && !waiting.has(self)
+}
+
+/** The mandate that waits, or else the one in force. */
+function latestOf({ state, self }: OwnState): Mandate | undefined {
+  const { mandates, waiting } = consentOf(state)
+  return waiting.get(self)?.mandate ?? mandates.get(self)
+}
+
+/** `undefined` if the log has it. */
+function nextMandate(own: OwnState, { recoveryKey, trustee }: Keys): string | undefined {
+  const [{ state, self: member }, latest] = [own, latestOf(own)]
+  if (latest && latest.trustee === trustee && latest.recoveryKey === recoveryKey) return undefined
+  const number = (consentOf(state).mandates.get(member)?.number ?? 0) + 1
+  return encodeMandate({ alliance: state.id, member, number, recoveryKey, trustee })
+}
+
+/** While one member runs an earlier release, the log knows no `dismiss`. The agents of the banks then vote without asking anybody. */
+function dueDismissals({ state, self }: OwnState, nowMs: number): readonly Content[] {
+  return [...consentOf(state).waiting].flatMap(([member, waiting]): Content | [] => {
+    const { text, votes } = waiting
+    if (!isDismissalDue(state, waiting, nowMs)) return []
+    if (obstacleIn(state, SINCE.dismissal) === undefined)
+      return member === self ? { kind: 'dismiss', text } : []
+    const isAsked = mandateRule(state, member).voters.includes(self) && !votes.includes(self)
+    return isAsked ? { kind: 'mandateVote', text } : []
+  })
 }
 
 /** `undefined` if the log has it, or the member needs none. */

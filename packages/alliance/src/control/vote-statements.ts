@@ -8,7 +8,7 @@ import { RefusedError } from '../errors.ts'
 import { awaitedTrustee } from '../log/consent.ts'
 import type { Content } from '../log/content.ts'
 import { isUninvited } from '../log/notes.ts'
-import { admissionRule } from '../log/state.ts'
+import { admissionRule, type Member } from '../log/state.ts'
 import { isPhraseOf, publicIdOf } from '../phrase.ts'
 import type { AllianceControl } from './control.ts'
 
@@ -19,7 +19,7 @@ import type { AllianceControl } from './control.ts'
 export function voteStatements(
   agent: Pick<AllianceAgent, 'state' | 'self' | 'signText'>,
   { request: given, isFor, words = '' }: Parameters<AllianceControl['vote']>[0],
-): readonly Content[] {
+): { readonly candidate: Member; readonly statements: readonly Content[] } {
   const { state, self } = agent
   const request = [...state.requests.values()].find(({ id }) =>
     [id, publicIdOf(id)].includes(given),
@@ -40,7 +40,9 @@ export function voteStatements(
     )
   }
   const vote = { kind: 'vote', request: id, isFor } as const
-  if (!isFor || !request.signed || awaitedTrustee(state, request) !== self) return [vote]
+  if (!isFor || !request.signed || awaitedTrustee(state, request) !== self)
+    return { candidate, statements: [vote] }
   const consent = { kind: 'consent', ...agent.signText(request.signed.text) } as const
-  return admissionRule(state, candidate).voters.includes(self) ? [vote, consent] : [consent]
+  const isVoter = admissionRule(state, candidate).voters.includes(self)
+  return { candidate, statements: isVoter ? [vote, consent] : [consent] }
 }

@@ -19,18 +19,20 @@ export interface InboxControl extends Pick<
   readonly advanceExtensions: () => Promise<void>
 }
 
-interface Init extends Pick<ExtensionVotesInit, 'declare'>, Pick<MemberInboxInit, 'control'> {
+interface Init
+  extends Pick<ExtensionVotesInit, 'declare'>, Pick<MemberInboxInit, 'control' | 'trustees'> {
   readonly agent: Pick<AllianceAgent, 'state' | 'self' | 'assertCanSign'>
   readonly random: RandomSource
   readonly parts: InboxParts | undefined
 }
 
 /** Connects the inbox of an agent to its sources. */
-export function inboxControl({ agent, control, declare, random, parts }: Init): InboxControl {
+export function inboxControl(init: Init): InboxControl {
+  const { agent, control, declare, random, trustees, parts } = init
   const { votes, memory } = parts ?? {}
   const extensions =
     parts && new ExtensionVotes({ agent, declare, nodeId: parts.nodeId, chain: parts.extensions })
-  const inbox = new MemberInbox({ agent, control, random, votes, extensions, memory })
+  const inbox = new MemberInbox({ agent, control, trustees, random, votes, extensions, memory })
   const groupOf = ({ group }: Pick<VoteCall, 'group'>) =>
     agreedGroups(agent.state).find(({ number }) => number === group)
   const votesFor = (call: VoteCall) => (groupOf(call)?.protection === 'closed' ? votes : undefined)

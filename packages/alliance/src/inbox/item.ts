@@ -23,6 +23,15 @@ const TEXTS = {
   trustee: '; its trustee will be {name}',
   noTrustee: '; it will have no trustee',
   confirmByCall: '; a thief would ask this too, so call {name} and compare before you approve',
+  proposedTrustee: '{name} has joined, and becomes the trustee of this organisation if you approve',
+  unchosenTrustee: '{name} is the trustee of this organisation, and you have not confirmed that',
+  trusteePower:
+    '; together with most banks, it can give your name, money and documents to another root key, so call it and compare its root key {key} before you approve',
+  removalByFile: '; to decline removes it, and needs the passphrase of your recovery file',
+  removalUnsigned:
+    '; it stays until your recovery file has signed its removal, so run "bcos-ts alliance trustee --none" on your machine',
+  removalLacksFile:
+    '; it stands in for a recovery file, so make one with "bcos-ts alliance backup --backup-to DIR", which this trustee must approve',
   invitedBy: '; {by} invited it, and its node is at {endpoint}',
   withdrawn: '; the invitation was withdrawn, so it can only be declined',
   newGroup: '{by} proposes the group {group}',
@@ -109,6 +118,7 @@ export interface InboxItem {
     | 'call'
     | 'extension'
     | 'mandate'
+    | 'trustee'
   /** One English sentence without control characters. */
   readonly text: string
   readonly phrases: readonly Phrase[]
@@ -149,7 +159,7 @@ export interface VoteCount {
 
 /** What has become of an item. */
 export interface InboxOutcome extends VoteCount {
-  /** `counted`: it needs more votes. `agreed`: all have approved an extension, and some nodes must still sign it. */
+  /** `counted`: it needs more votes, or the recovery file for a change of the own trustee. `agreed`: all have approved an extension, and some nodes must still sign it. */
   readonly status: 'counted' | 'agreed' | 'decided' | 'declined'
   /** Those nodes. */
   readonly awaited?: readonly string[]

@@ -31,6 +31,7 @@ import { endpointOf } from '../names.ts'
 import { publicIdOf } from '../phrase.ts'
 import { type Phrase, phrase, type PhraseName } from './item.ts'
 import type { Pending } from './ports.ts'
+import { proposedTrusteeItem, type TrusteeAnswers, unchosenTrusteeItem } from './trustee-items.ts'
 
 /** The calls with which the older commands decide the same things. */
 export type LogControl = Pick<
@@ -40,6 +41,7 @@ export type LogControl = Pick<
 
 interface Source extends OwnState {
   readonly control: LogControl
+  readonly trustees: TrusteeAnswers
 }
 
 const JOINS = {
@@ -62,18 +64,23 @@ const LISTS = [
 ] as const
 const ROLES: readonly FullRole[] = ['sealer', 'writer', 'witness', 'observer', 'none']
 
-/** Also those that it has answered. Requests come first, because groups wait for their candidates. */
+/**
+ * Also those that it has answered.
+ * Requests and a first trustee come first, because groups wait for their candidates, and end the wait for that trustee.
+ */
 export function logItems(source: Source): readonly Pending[] {
   const { state, self } = source
   const groups = [...state.groups.values()].filter(({ status }) => status !== 'ended')
   const others = [...state.members.values()].filter(({ id }) => id !== self)
   return [
     ...requests(source),
+    ...proposedTrusteeItem(source),
     ...groups.flatMap((group) => groupItem(source, group)),
     ...groups.flatMap((group) => roleItems(source, group)),
     ...others.flatMap((member) => memberItems(source, member)),
     ...others.flatMap((member) => mandateItem(source, member)),
     ...closings(source),
+    ...unchosenTrusteeItem(source),
   ]
 }
 

@@ -30,6 +30,7 @@ import {
   type OpenVote,
   type Pending,
 } from './ports.ts'
+import { outcomeOfTrusteeAnswer, type TrusteeAnswers } from './trustee-items.ts'
 
 const ID_BYTES = 6
 const SALT_BYTES = 16
@@ -41,6 +42,7 @@ export interface MemberInboxInit {
   /** Its state is read again at each use. */
   readonly agent: OwnState
   readonly control: LogControl & { directory(): Promise<AllianceDirectory> }
+  readonly trustees: TrusteeAnswers
   readonly random: RandomSource
   /** Without these three, the inbox has only the items of the log, and forgets what was declined when it ends. */
   readonly votes?: ChainVotes | undefined
@@ -62,8 +64,11 @@ export class MemberInbox {
 
   async list(): Promise<Inbox> {
     const found = [this.#ofLog(), ...(await this.#ofChains())]
+    const all = found.flatMap(({ pending }) => pending)
     return {
-      items: found.flatMap(({ pending }) => pending.map((one) => this.#itemOf(one))),
+      items: all
+        .toSorted((a, b) => Number(a.isLast ?? false) - Number(b.isLast ?? false))
+        .map((one) => this.#itemOf(one)),
       moreFrom: [...new Set(found.flatMap(({ moreFrom }) => moreFrom))],
       unread: found.flatMap(({ unread }) => unread),
     }
@@ -80,6 +85,10 @@ export class MemberInbox {
       )
     }
     const { key, votes, votesNeeded } = item
+    if (item.kind === 'trustee') {
+      await (isApproved ? item.approve(words) : item.decline?.())
+      return outcomeOfTrusteeAnswer(this.#init.agent, isApproved)
+    }
     if (!isApproved) {
       if (item.decline) await item.decline()
       else this.#save([...this.#load().declined, ofLog ? OF_LOG + id : id].slice(-DECLINED_MAX))
@@ -94,8 +103,8 @@ export class MemberInbox {
   }
 
   #source(): Parameters<typeof logItems>[0] {
-    const { agent, control } = this.#init
-    return { state: agent.state, self: agent.self, control }
+    const { agent, control, trustees } = this.#init
+    return { state: agent.state, self: agent.self, control, trustees }
   }
 
   #ofLog(): Found {
@@ -189,8 +198,16 @@ export class MemberInbox {
   }
 
   #itemOf(pending: Pending): InboxItem {
-    const { key, approve: _approve, decline: _decline, isAnswered: _isAnswered, ...item } = pending
-    const phrases = [...item.phrases, countPhrase(item), phrase('end')]
+    const {
+      key,
+      approve: _approve,
+      decline: _decline,
+      isAnswered: _isAnswered,
+      isLast: _isLast,
+      ...item
+    } = pending
+    const count = item.kind === 'trustee' ? [] : [countPhrase(item)]
+    const phrases = [...item.phrases, ...count, phrase('end')]
     return { id: this.#idOf(key), text: sentenceOf(phrases), ...item, phrases }
   }
 

@@ -87,6 +87,8 @@ export interface Pending extends Omit<InboxItem, 'id' | 'text'> {
   readonly key: string
   /** Whether this organisation has voted on it. */
   readonly isAnswered?: boolean
+  /** It can wait for long, and must not get the answer that a script has for another item. */
+  readonly isLast?: boolean
   /** An item of the log resolves with nothing, because the log then shows the outcome. */
   readonly approve: (words: string) => Promise<InboxOutcome | void>
   /** Absent when declining only hides the item from this organisation. */

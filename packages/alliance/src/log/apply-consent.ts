@@ -21,6 +21,7 @@ import {
   withEntry,
   without,
 } from './state.ts'
+import { isDismissalDue } from './trustees.ts'
 
 const NOT_WAITING = 'no such mandate waits: it was decided, or its member has replaced it'
 
@@ -31,6 +32,7 @@ export function applyAboutConsent(
   suite: CryptoSuite,
 ): Change {
   if (content.kind === 'mandateVote') return applyVote(state, content.text, stated.by)
+  if (content.kind === 'dismiss') return applyDismissal(state, content.text, stated)
   const apply = { mandate: applyMandate, consent: applyConsent, nodes: applyNodes }[content.kind]
   return apply(state, content, stated, suite)
 }
@@ -83,7 +85,7 @@ function applyConsent(
   const trial = withAccepted(state, { ...signed, consent })
   if (typeof trial === 'string') return trial
   return request === undefined
-    ? settle(state, { votes: [], ...signed, consent })
+    ? settle(state, { votes: [], ...signed, consent, consentMs: timeMs })
     : settleRequest(state, { ...request, signed: { ...signed, consent } }, timeMs)
 }
 
@@ -92,6 +94,15 @@ function applyVote(state: AllianceState, text: string, by: string): Change {
   if (waiting === undefined) return NOT_WAITING
   if (waiting.mandate.member === by) return 'the other banks decide about this mandate'
   return settle(state, { ...waiting, votes: [...new Set([...waiting.votes, by])] })
+}
+
+/** It gives nobody more power, so it needs neither the banks nor the trustee. */
+function applyDismissal(state: AllianceState, text: string, { by, timeMs }: Stated): Change {
+  const waiting = consentOf(state).waiting.get(by)
+  if (waiting?.text !== text) return NOT_WAITING
+  return isDismissalDue(state, waiting, timeMs)
+    ? withAccepted(state, waiting)
+    : 'this mandate needs an approval, or the end of its notice'
 }
 
 function waitingWith(state: AllianceState, text: string): WaitingMandate | undefined {

@@ -113,12 +113,18 @@ function change(
   }
 }
 
-function report(state: AllianceState, { revision }: Upgraded, by: string): Changed {
-  const { revisions } = notesOf(state)
+function report(state: AllianceState, { revision, trustee = '' }: Upgraded, by: string): Changed {
+  const { revisions, trustees } = notesOf(state)
   // A member could otherwise veto the new root key of another one.
   if (revision < SINCE.recovery && (revisions.get(by) ?? 0) >= SINCE.recovery)
     return 'this organisation has reported a newer release'
-  return { revisions: withEntry(revisions, by, revision) }
+  const isKnown = state.members.has(trustee) || state.former.has(trustee)
+  return {
+    revisions: withEntry(revisions, by, revision),
+    ...(isKnown && {
+      trustees: new Map(trustees).set(by, new Set(trustees?.get(by)).add(trustee)),
+    }),
+  }
 }
 
 function withdraw(state: AllianceState, note: Withdrawn, by: string): Changed {

@@ -84,7 +84,7 @@ function refusalOf(
 function concernsOnlySelf({ id, place }: Member, content: Content): boolean {
   if (content.kind === 'revoke') return content.nodeId === place.nodeId
   if (content.kind === 'role' || content.kind === 'witness') return content.member === id
-  return ['move', 'leave', 'answer', 'mandate', 'nodes'].includes(content.kind)
+  return ['move', 'leave', 'answer', 'mandate', 'nodes', 'dismiss'].includes(content.kind)
 }
 
 function change(

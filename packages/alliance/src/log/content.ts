@@ -119,12 +119,19 @@ export interface MandateVoted {
   readonly text: string
 }
 
+/** A member puts its waiting mandate into force, which only takes its trustee away. */
+export interface Dismissed {
+  readonly kind: 'dismiss'
+  readonly text: string
+}
+
 /** The statements about the consent of members. */
 export type AboutConsent =
   | TextSigned<'mandate'>
   | TextSigned<'consent'>
   | TextSigned<'nodes'>
   | MandateVoted
+  | Dismissed
 
 /** A member approves or declines a request. */
 export interface Voted {
@@ -225,6 +232,8 @@ export interface ClosingVoted {
 export interface Upgraded {
   readonly kind: 'revision'
   readonly revision: number
+  /** A root key that the organisation has chosen as its trustee. It is no note of its own, which would stop its earlier agents. */
+  readonly trustee?: string
 }
 
 /** The display name of the organisation. Empty: it has none. */

@@ -263,6 +263,7 @@ const DEEDS: { readonly [K in Content['kind']]: Describe<K> } = {
     return isAdmitted ? [deed, { action: 'admitted', detail: 'replacedRootKey', subject }] : [deed]
   },
   nodes: () => [],
+  dismiss: () => [],
   keyCopy: () => [],
   viewingKey: () => [],
   assign: ({ group, node, isOnly }, { by, after }) => [

@@ -14,6 +14,7 @@ export const SINCE = {
   privateExtensions: 4,
   memberKinds: 7,
   consent: 8,
+  dismissal: 9,
 } as const
 /** That of this release. */
 export const REVISION: number = /* @__PURE__ */ latestRevision()

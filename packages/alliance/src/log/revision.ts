@@ -43,9 +43,13 @@ const KIND_FIELDS: ReadonlySet<string> = new Set([
 ])
 const KIND_STATEMENTS: ReadonlySet<Content['kind']> = new Set(['witness', 'assign'])
 
-/** Whether a statement came with `SINCE.consent`. */
+/** Whether a statement came with `SINCE.consent`, or adds to those. */
 export function isAboutConsent(content: Content): content is AboutConsent {
-  return ['mandate', 'consent', 'nodes', 'mandateVote'].includes(content.kind)
+  return ['mandate', 'consent', 'nodes', 'mandateVote', 'dismiss'].includes(content.kind)
+}
+
+function revisionNeededBy({ kind }: AboutConsent): number {
+  return kind === 'dismiss' ? SINCE.dismissal : SINCE.consent
 }
 
 function needsMemberKinds(content: Content): boolean {
@@ -62,7 +66,7 @@ export function obstacleToKind(state: AllianceState, content: Content): string |
 
 /** Why the newer parts of a statement would not count. */
 export function obstacleTo(state: AllianceState, content: Content): string | undefined {
-  if (isAboutConsent(content)) return obstacleIn(state, SINCE.consent)
+  if (isAboutConsent(content)) return obstacleIn(state, revisionNeededBy(content))
   if (needsMemberKinds(content)) return obstacleIn(state, SINCE.memberKinds)
   if (content.kind === 'group' && content.privateExtensions !== undefined)
     return obstacleIn(state, SINCE.privateExtensions)
@@ -151,7 +155,7 @@ function readingByAll(state: AllianceState, content: Content): readonly [Allianc
     ...state,
     revisionMin: Math.max(state.revisionMin ?? 0, revision),
   })
-  if (isAboutConsent(content)) return [needing(SINCE.consent), content]
+  if (isAboutConsent(content)) return [needing(revisionNeededBy(content)), content]
   if (needsMemberKinds(content)) {
     if (obstacleTo(state, content) === undefined) return [needing(SINCE.memberKinds), content]
     const kept = Object.entries(content).filter(([key]) => !KIND_FIELDS.has(key))

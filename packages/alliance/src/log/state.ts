@@ -65,6 +65,8 @@ export interface WaitingMandate extends SignedMandate {
   readonly votes: readonly string[]
   /** An earlier text with this number has a consent, which every chain accepts until another mandate has used the number. */
   readonly followsConsent?: boolean
+  /** When the log has got its consent. */
+  readonly consentMs?: number
 }
 
 /** Who can consent for each member (protocol/consent). */
@@ -209,6 +211,8 @@ export interface Notes {
   readonly keyCopies?: ReadonlyMap<string, Omit<KeyCopied, 'kind'>>
   /** The latest one of each member. */
   readonly viewingKeys?: ReadonlyMap<string, string>
+  /** By member: the root keys that it has ever chosen as its trustee. */
+  readonly trustees?: ReadonlyMap<string, ReadonlySet<string>>
   /** The node that executes a group for a member, by `member group`. */
   readonly assignments?: ReadonlyMap<string, Pick<GroupAssigned, 'node' | 'isOnly'>>
   /** By `member group`. */

@@ -230,7 +230,11 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     protection: fields.oneOf('protection', ['closed', 'committee']),
     signature: fields.text('signature', /^(?:[0-9a-f]{2}){0,256}$/),
   }),
-  revision: (fields) => ({ kind: 'revision', revision: fields.number('revision', TIME) }),
+  revision: (fields) => {
+    const [trustee] = fields.textsIfValid('trustee', (text) => ID.test(text))
+    const revision = fields.number('revision', TIME)
+    return { kind: 'revision', revision, ...(trustee && { trustee }) }
+  },
   name: (fields) => ({ kind: 'name', displayName: fields.text('displayName', isShown) }),
   withdraw: (fields) => ({ kind: 'withdraw', invitation: fields.text('invitation', ID) }),
   accounts: (fields) => ({
@@ -279,6 +283,7 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
   consent: (fields) => ({ kind: 'consent', ...readSignedText(fields) }),
   nodes: (fields) => ({ kind: 'nodes', ...readSignedText(fields) }),
   mandateVote: (fields) => ({ kind: 'mandateVote', text: fields.text('text', /./) }),
+  dismiss: (fields) => ({ kind: 'dismiss', text: fields.text('text', /./) }),
   removeNode: (fields) => ({ kind: 'removeNode', nodeId: fields.text('nodeId', NODE_ID) }),
 }
 

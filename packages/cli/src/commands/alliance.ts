@@ -7,7 +7,13 @@ import {
   isName,
   NAME_RULE,
 } from '@bcos-ts/alliance'
-import { invitePartner, invitePartners, partnersOf } from '@bcos-ts/alliance/internal'
+import {
+  invitePartner,
+  invitePartners,
+  partnersOf,
+  type TrusteeChoice,
+  type TrusteeOffer,
+} from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import type { OrganisationRequest } from '@bcos-ts/provision'
 import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
@@ -56,11 +62,18 @@ import {
 } from './alliance/member-commands.ts'
 import { requestReporter } from './alliance/print-view.ts'
 import { addRecovery } from './alliance/recovery.ts'
+import {
+  assertSameTrustee,
+  candidateTrustee,
+  founderTrustee,
+  type TrusteeFlags,
+  withTrusteeFlags,
+} from './alliance/trustee-question.ts'
 import { assertNewAgent, warnOfFewSealers } from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
 import { printLogger } from './print-logger.ts'
 
-interface NetworkFlags extends FolderFlag, BackupFlags {
+interface NetworkFlags extends FolderFlag, BackupFlags, TrusteeFlags {
   readonly displayName?: string
   readonly host?: string
   readonly ports?: string
@@ -114,10 +127,14 @@ export function addAlliance({ program, ...context }: CommandContext): void {
 async function create(
   request: OrganisationRequest & Pick<BackupFlags, 'passphraseTo'>,
   { terminal, clock }: Pick<Parts, 'terminal' | 'clock'>,
+  question: {
+    readonly chooseTrustee?: (offer: TrusteeOffer) => Promise<TrusteeChoice | undefined>
+  } = {},
 ): Promise<AllianceSettings> {
   const { createOrganisation } = await import('@bcos-ts/provision')
   const command = [process.execPath, MAIN_FILE]
   const settings = await createOrganisation(request, {
+    ...question,
     command,
     clock,
     onProgress: (text) => terminal.status(text),
@@ -137,7 +154,7 @@ function addCreate({ alliance, ...parts }: Parts): void {
     .command('create')
     .description('create an alliance with this organisation as its first member')
     .argument('<organisation>', 'name of this organisation')
-  withBackupFlags(withFoundingFlags(command))
+  withTrusteeFlags(withBackupFlags(withFoundingFlags(command)))
     .option('-t, --title <name>', 'name of the alliance', 'alliance')
     .option('-a, --approvals <majority|all|number>', 'votes that a new member needs', 'majority')
     .option('-g, --guomi', 'SM2, SM3 and SM4')
@@ -184,6 +201,7 @@ async function createAlliance(
     isGuomi: flags.guomi === true,
     origin,
     protection: flags.cppNodes === true ? 'committee' : 'closed',
+    trustee: await founderTrustee({ name, founding, approvals: origin.approvals }, flags, terminal),
   } as const
   const settings = await create(request, { terminal, clock })
   terminal.status('creating the alliance')
@@ -283,8 +301,29 @@ function addWithdraw({ alliance, terminal }: Parts): void {
     })
 }
 
+async function createCandidate(
+  invitation: string,
+  flags: NetworkFlags,
+  { terminal, clock }: Pick<Parts, 'terminal' | 'clock'>,
+): Promise<void> {
+  const { name, suite, untilMs } = decodeInvitation(invitation)
+  if (untilMs < clock.nowMs()) throw new InvitationError('it has expired')
+  const request = {
+    ...(await machineOf(flags)),
+    name,
+    isGuomi: suite.name === 'guomi',
+    hasClosedPorts: flags.backupTo !== undefined,
+    origin: { kind: 'candidate', invitation },
+  } as const
+  await create(
+    request,
+    { terminal, clock },
+    { chooseTrustee: (offer) => candidateTrustee(offer, flags, terminal) },
+  )
+}
+
 function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['action']): void {
-  withFormerFlags(withBackupFlags(alliance.command('join')), 'a new root key')
+  withFormerFlags(withTrusteeFlags(withBackupFlags(alliance.command('join'))), 'a new root key')
     .description('join an alliance with an invitation')
     .argument('<invitation>', 'the text from a member')
     .argument('[rest...]', 'its other parts, if an e-mail has wrapped it')
@@ -299,22 +338,12 @@ function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['a
         const text = [first, ...rest].join('')
         const { folder } = flags
         const invitation = decodeInvitation(text)
-        const origin = { kind: 'candidate', invitation: text } as const
         const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
         const named = await openNamedFile(flags, invitation.name, terminal)
-        if (!hasAskedWith(folder, text)) {
-          if (invitation.untilMs < clock.nowMs()) throw new InvitationError('it has expired')
-          const { name, suite } = invitation
-          const isGuomi = suite.name === 'guomi'
-          const request = {
-            ...(await machineOf(flags)),
-            name,
-            isGuomi,
-            hasClosedPorts: flags.backupTo !== undefined,
-            origin,
-          }
-          await create(request, { terminal, clock })
-        } else await continueBackups(flags, { terminal, clock })
+        if (hasAskedWith(folder, text)) {
+          assertSameTrustee(readSettings(folder).trustee, flags)
+          await continueBackups(flags, { terminal, clock })
+        } else await createCandidate(text, flags, { terminal, clock })
         const former = await consentToNewKey(flags, named, terminal)
         if (named !== undefined)
           terminal.say(

@@ -1,5 +1,6 @@
 import { connectAgent, followAgent } from '@bcos-ts/provision/organisation'
 import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/shell'
+import { completeTrusteeAnswer, type FileFlags } from './alliance/consent.ts'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
 import { assertNewAgent } from './alliance/warnings.ts'
 import { Answers } from './approve/answers.ts'
@@ -7,7 +8,7 @@ import { decideNamed, type ApprovalSession, printInbox } from './approve/decide.
 import { walkThrough } from './approve/walk.ts'
 import type { CommandContext } from './context.ts'
 
-interface ApproveFlags extends FolderFlag {
+interface ApproveFlags extends FolderFlag, FileFlags {
   readonly decline?: boolean
   readonly json?: boolean
 }
@@ -19,6 +20,8 @@ export function addApprove({ program, action, ...context }: CommandContext): voi
     .argument('[words...]', 'the words or digits that the organisation has read to you')
     .option('--decline', 'decline the item')
     .option('--json', 'print the items, or the outcome, as JSON')
+    .option('--recovery-file <file>', 'for a change of the own trustee: the file in force')
+    .option('--passphrase-file <file>', 'its passphrase (default: asked)')
     .option(...FOLDER_OPTION)
     .action(
       action(async (item: string | undefined, words: readonly string[], flags: ApproveFlags) => {
@@ -32,7 +35,15 @@ export function addApprove({ program, action, ...context }: CommandContext): voi
           context.terminal.clearStatus()
         }
         const answers = new Answers(context)
-        const session: ApprovalSession = { ...context, control, folder, isJson: json, answers }
+        const session: ApprovalSession = {
+          ...context,
+          control,
+          folder,
+          isJson: json,
+          answers,
+          signTrustee: (key, tell) =>
+            completeTrusteeAnswer({ ...flags, trustee: key }, context.terminal, tell),
+        }
         try {
           if (item !== undefined) return exitOf(await decideNamed(session, item, words, !decline))
           if (!json) return exitOf(await walkThrough(session))

@@ -19,6 +19,9 @@ const LONG_MS = 900_000
 // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
 const nowMs = (): number => performance.now()
 
+/** These commands have no terminal, so the option answers their question. */
+const TRUSTEE = '--trustee authority'
+
 /** Follows the guide, and keeps what a careful reader keeps: the recovery file and its passphrase. */
 function guideOf(members: GuideMembers, flags: string): (block: Block) => Promise<string> {
   const lines = new Map<string, string>()
@@ -30,14 +33,18 @@ function guideOf(members: GuideMembers, flags: string): (block: Block) => Promis
   const type = async (command: string): Promise<string> => {
     const name = typistOf(command)
     if (command.includes('alliance create')) {
-      const output = await members.type(name, command.replace('--backup-to', `${flags} $&`))
+      const output = await members.type(
+        name,
+        command.replace('--backup-to', `${flags} ${TRUSTEE} $&`),
+      )
       for (const [, to = '', line = ''] of output.matchAll(/this to (\S+)\. .*\n.* join (\S+)/g))
         lines.set(to, line)
       keepSecret(name, output)
       return output
     }
     if (command.includes('alliance join')) {
-      const job = members.start(name, command.replace(/\w+…/, lines.get(name) ?? ''))
+      const line = `${lines.get(name)} ${name === 'authority' ? '' : TRUSTEE}`
+      const job = members.start(name, command.replace(/\w+…/, line))
       const [, words = ''] = await job.printed(/Your words: (.*)\n/)
       joins.set(name, { job, words })
       keepSecret(name, job.output())

@@ -82,7 +82,8 @@ async function found({ shape, suite }: Features, machines: readonly Machine[]): 
   for (const [at, invitation] of invitationsIn(said).entries()) {
     const machine = others[at]!
     const approvers = machines.slice(0, Math.min(at + 1, banks.length, 2))
-    await admit(machine, { name: machine.name, invitation }, approvers)
+    const trustee = shape === 'guide' && machine.name === 'home' ? '--trustee authority' : ''
+    await admit(machine, { name: machine.name, invitation: `${invitation} ${trustee}` }, approvers)
   }
   for (const bank of machines.slice(1, banks.length)) await bank.must('group accept business', 30)
   for (const one of machines) await one.must('asset list', 60)

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Approvals, Protection } from '@bcos-ts/alliance'
+import type { TrusteeChoice } from '@bcos-ts/alliance/internal'
 import { messageOf, textOfFile } from '@bcos-ts/common'
 import { memberPath, UnreadableFileError } from '@bcos-ts/shell/internal/client'
 import type { Ports } from '../build-chain/host-list.ts'
@@ -26,6 +27,8 @@ export interface AllianceSettings {
   readonly isGuomi: boolean
   /** Of the alliance that it has created. @default 'open' */
   readonly protection?: Protection | undefined
+  /** The trustee that it has asked for at its start. The log says which one is in force. */
+  readonly trustee?: TrusteeChoice | undefined
   readonly origin:
     | {
         readonly kind: 'founder'

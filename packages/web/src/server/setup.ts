@@ -15,6 +15,8 @@ export type SetupRequest = {
   readonly displayName?: string
   /** A folder or a bucket. With it, the organisation gets backups and a recovery file. */
   readonly backupTo?: string
+  /** The name or the root key of the member that may consent to a new root key. */
+  readonly trustee?: string
 } & (
   | {
       readonly kind: 'create'
@@ -91,6 +93,7 @@ function requestOf(input: Input): SetupRequest {
     host: input.text('host'),
     ...(input.has('displayName') && { displayName: input.text('displayName') }),
     ...(input.has('backupTo') && { backupTo: input.text('backupTo') }),
+    ...(input.has('trustee') && { trustee: input.text('trustee') }),
   }
   if (input.text('kind') === 'join') {
     return { kind: 'join', ...common, invitation: input.text('invitation') }

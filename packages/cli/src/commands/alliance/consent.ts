@@ -38,6 +38,7 @@ export async function consentToNewKey(
   const former = named ?? (await openFoundFile(flags, consent.formerRecoveryKey, terminal))
   if (former !== undefined && named === undefined)
     terminal.print(`Found the former recovery file ${visible(former.path)}.`)
+  await passChoiceOn(flags.folder, consent, former)
   if (phase === 'asking' && !(await signWith(former, { ...flags, consent }, terminal)))
     terminal.say(
       `The new root key needs a consent beside the vote. ${waysOf(consent, 'repeat this command with --former-recovery-file FILE')}`,
@@ -45,11 +46,27 @@ export async function consentToNewKey(
   return former
 }
 
+/**
+ * The banks can invite a newcomer into the place of a member of their own. So the choice of the former root key counts only
+ * for an organisation that opens its recovery file.
+ */
+async function passChoiceOn(
+  folder: string,
+  { trustee, formerRecoveryKey }: ConsentView,
+  former: OpenedFile | undefined,
+): Promise<void> {
+  if (former === undefined || trustee?.isChosen !== true) return
+  const { recoveryKeyOf } = await import('@bcos-ts/recovery/internal')
+  const { saveTrusteeChoice } = await import('@bcos-ts/provision/internal')
+  if (recoveryKeyOf(former.keys.file) === formerRecoveryKey)
+    saveTrusteeChoice(folder, { name: trustee.name, key: trustee.key })
+}
+
 /** Resolves with whether no mandate lacks its consent any more. */
 async function signWith(
   file: OpenedFile | undefined,
   { folder, consent: { waiting, recoveryKey } }: FolderFlag & { readonly consent: ConsentView },
-  terminal: Terminal,
+  terminal: Pick<Terminal, 'print' | 'say'>,
 ): Promise<boolean> {
   if (waiting === undefined || waiting.hasConsent) return true
   if (file === undefined) return false
@@ -94,16 +111,40 @@ interface Change extends FormerFlags {
   readonly file: OpenedFile | undefined
 }
 
-/** Proposes the next mandate, signs it if the recovery file opens, and says what it still waits for. */
-async function changeMandate(change: Change, terminal: Terminal): Promise<void> {
-  const { folder, trustee } = change
+/** Proposes the next mandate, and signs it if the recovery file opens. Resolves with what holds then. */
+async function signChange(
+  { folder, trustee, file }: Change,
+  terminal: Pick<Terminal, 'print' | 'say'>,
+): Promise<ConsentView> {
   const control = connectAgent(folder)
-  await control.proposeMandate({ trustee })
+  const { recoveryKeyOf } = await import('@bcos-ts/recovery/internal')
+  const { recoveryKey } = consentIn(await control.view())
+  const keepsRecoveryKey = file !== undefined && recoveryKeyOf(file.keys.file) === recoveryKey
+  await control.proposeMandate({ trustee, keepsRecoveryKey })
   const consent = consentIn(await control.view())
   // The thief of the root key can have asked for a trustee, so the recovery key signs only one that this command names.
   if (trustee !== undefined || consent.waiting?.newTrustee === undefined)
-    await signWith(change.file, { folder, consent }, terminal)
-  printMandate(terminal, consentIn(await control.view()))
+    await signWith(file, { folder, consent }, terminal)
+  return consentIn(await control.view())
+}
+
+/** Also says what the change still waits for. */
+async function changeMandate(change: Change, terminal: Terminal): Promise<void> {
+  printMandate(terminal, await signChange(change, terminal))
+}
+
+/** Signs an answer from the inbox. Resolves with whether a declined trustee is gone, or an approved one has the signature. */
+export async function completeTrusteeAnswer(
+  flags: FolderFlag & FileFlags & { readonly trustee: string },
+  terminal: Terminal,
+  print: (line: string) => void,
+): Promise<boolean> {
+  const { folder, trustee } = flags
+  const file = await openFileInForce(flags, await connectAgent(folder).view(), terminal)
+  const output = { print, say: (line: string) => terminal.say(line) }
+  const consent = await signChange({ folder, trustee, file }, output)
+  printMandate(output, consent)
+  return consent.waiting === undefined || (trustee !== '' && consent.waiting.hasConsent)
 }
 
 function consentIn({ consent }: AllianceView): ConsentView {
@@ -113,18 +154,30 @@ function consentIn({ consent }: AllianceView): ConsentView {
 
 const keyText = (key: string | undefined): string => (key === undefined ? 'none' : `0x${key}`)
 
-function printMandate(terminal: Terminal, consent: ConsentView): void {
+function printMandate(terminal: Pick<Terminal, 'print'>, consent: ConsentView): void {
   const { recoveryKey, trustee, waiting } = consent
   terminal.print(
     `In force: recovery key ${keyText(recoveryKey)}, trustee ${trustee?.name ?? 'none'}.`,
   )
+  if (trustee?.key !== undefined) {
+    const rest = trustee.isChosen === true ? '' : ' You have not confirmed it; see: bcos-ts approve'
+    terminal.print(`${trustee.name} has the root key ${keyText(trustee.key)}.${rest}`)
+  }
+  if (waiting?.dueMs !== undefined) terminal.print(dismissalText(waiting.dueMs))
+  else printChange(terminal, consent)
+}
+
+function printChange(terminal: Pick<Terminal, 'print'>, consent: ConsentView): void {
+  const { trustee, waiting } = consent
   if (waiting === undefined) return
   const next = keyText(decodeMandate(waiting.text)?.recoveryKey)
   terminal.print(
     `A change waits, after which the recovery key is ${next}. Keep the recovery file that is in force until then.`,
   )
   const { newTrustee } = waiting
-  if (newTrustee !== undefined)
+  if (newTrustee === '' && trustee?.isChosen === false)
+    terminal.print(`It also removes ${trustee.name}, unless you confirm that trustee.`)
+  else if (newTrustee !== undefined)
     terminal.print(
       `It also changes the trustee to ${newTrustee || 'none'}. If you have not asked for that, your root key may be stolen.`,
     )
@@ -136,6 +189,13 @@ function printMandate(terminal: Terminal, consent: ConsentView): void {
       ? `Call ${approvers}. They compare that key, and run: bcos-ts approve`
       : waysOf(consent, `run "bcos-ts alliance trustee${named} --recovery-file FILE"`),
   )
+}
+
+function dismissalText(dueMs: number): string {
+  const start = 'A change waits, which removes the trustee.'
+  if (dueMs === 0)
+    return `${start} A member runs an earlier release, so it needs the trustee or most other banks. Their agents approve by themselves if they are upgraded. The others run: bcos-ts approve`
+  return `${start} It needs no approval from ${new Date(dueMs).toISOString()} on. Before that, the trustee or most other banks can run: bcos-ts approve. If you have not asked for it, your recovery file is stolen; make a new one at once.`
 }
 
 /**
@@ -177,10 +237,27 @@ async function viewIfRunning(folder: string): Promise<AllianceView | undefined> 
   }
 }
 
-interface TrusteeFlags extends FolderFlag {
-  readonly none?: boolean
+/** Where a command finds the recovery file in force. */
+export interface FileFlags {
   readonly recoveryFile?: string
   readonly passphraseFile?: string
+}
+
+interface TrusteeFlags extends FolderFlag, FileFlags {
+  readonly none?: boolean
+}
+
+async function openFileInForce(
+  { folder, recoveryFile, passphraseFile }: FolderFlag & FileFlags,
+  view: AllianceView,
+  terminal: Terminal,
+): Promise<OpenedFile | undefined> {
+  const given = { folder, formerRecoveryFile: recoveryFile, passphraseFile }
+  const { recoveryKey } = consentIn(view)
+  const named = await openNamedFile(given, view.self, terminal)
+  return (
+    named ?? (recoveryKey === undefined ? undefined : openFoundFile(given, recoveryKey, terminal))
+  )
 }
 
 async function changeTrustee(
@@ -193,20 +270,20 @@ async function changeTrustee(
     throw new UsageError('member', 'name either a member or --none')
   const view = await connectAgent(folder).view()
   const [trustee, consent] = [none === true ? '' : name, consentIn(view)]
-  if ((trustee ?? recoveryFile ?? passphraseFile) === undefined)
-    return printMandate(terminal, consent)
-  const given = { folder, formerRecoveryFile: recoveryFile, passphraseFile }
-  let file = await openNamedFile(given, view.self, terminal)
-  if (consent.recoveryKey !== undefined)
-    file ??= await openFoundFile(given, consent.recoveryKey, terminal)
-  return changeMandate({ folder, trustee, file }, terminal)
+  if ((trustee ?? recoveryFile ?? passphraseFile) !== undefined) {
+    const file = await openFileInForce(flags, view, terminal)
+    return changeMandate({ folder, trustee, file }, terminal)
+  }
+  printMandate(terminal, consent)
+  const own = view.members.find(({ isSelf }) => isSelf)?.id
+  if (own !== undefined) terminal.print(`The root key of this organisation is ${keyText(own)}.`)
 }
 
 export function addConsent({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('trustee')
     .description('show or change who can consent to a new root key of this organisation')
-    .argument('[member]', 'the next trustee')
+    .argument('[member]', 'name or root key of the next trustee')
     .option('--none', 'let only the recovery file consent')
     .option('--recovery-file <file>', 'the one in force, which consents to the change')
     .option('--passphrase-file <file>', 'its passphrase (default: asked)')

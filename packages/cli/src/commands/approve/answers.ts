@@ -2,6 +2,9 @@ import { createInterface, type Interface } from 'node:readline'
 import { isTty } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
 
+export const YES: RegExp = /^(?:y|yes|是)$/i
+export const NO: RegExp = /^(?:n|no|否)$/i
+
 /** An input that is no terminal may be inherited from a program that never writes to it. */
 const PATIENCE_MS = { first: 2000, later: 10_000 }
 

@@ -25,6 +25,8 @@ export interface ApprovalSession extends Pick<CommandContext, 'terminal' | 'cloc
   readonly folder: string
   readonly isJson: boolean
   readonly answers: Answers
+  /** Lets the recovery file sign for this root key as the trustee, or for none. Resolves with whether nothing is left to do here. */
+  readonly signTrustee: (key: string, tell: (line: string) => void) => Promise<boolean>
 }
 
 const NOTHING_WAITS = 'Nothing waits for a decision of this organisation.'
@@ -92,7 +94,7 @@ function wordsQuestion({ name }: InboxItem): string {
   return `Call ${name}, and type the words or digits that it reads to you: `
 }
 
-/** Resolves with `false` if a group has started, and does not run in time. */
+/** Resolves with `false` if a group has started and does not run in time, or if a declined trustee stays. */
 export async function decide(
   session: ApprovalSession,
   item: InboxItem,
@@ -101,6 +103,7 @@ export async function decide(
   const { control, terminal, isJson } = session
   const before = await control.view()
   const outcome = await control.decide({ ...answer, id: item.id })
+  if (item.kind === 'trustee') return reportTrustee(session, item, answer.isApproved, outcome)
   const after = await control.view()
   terminal.print(isJson ? JSON.stringify(outcome) : outcomeText(item, outcome, [before, after]))
   const started = after.groups.filter(
@@ -113,6 +116,24 @@ export async function decide(
   )
   let isFine = true
   for (const { name } of started) isFine = (await awaitGroup(session, name)) && isFine
+  return isFine
+}
+
+async function reportTrustee(
+  session: ApprovalSession,
+  { name, phrases }: InboxItem,
+  isApproved: boolean,
+  outcome: InboxOutcome,
+): Promise<boolean> {
+  const { control, terminal, isJson } = session
+  const tell = (line: string): void => terminal[isJson ? 'say' : 'print'](line)
+  const key = isApproved ? (phrases[0]?.values['key'] ?? name) : ''
+  const isOpen = outcome.status === 'counted'
+  const isFine = !isOpen || (await session.signTrustee(key ?? '', tell))
+  if (!isOpen) tell(isApproved ? `${name} is your trustee.` : `${name} is not your trustee.`)
+  const isRemoved = !isApproved && (await control.view()).consent?.trustee === undefined
+  if (isJson)
+    terminal.print(JSON.stringify(isRemoved ? { ...outcome, status: 'declined' } : outcome))
   return isFine
 }
 

@@ -5,12 +5,11 @@
 import type { InboxAnswer, InboxItem } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
 import { visible } from '@bcos-ts/shell'
+import { NO, YES } from './answers.ts'
 import { decide, type ApprovalSession, printGaps, printInbox } from './decide.ts'
 
 /** A person can try for ever. A pipe could be endless. */
 const PIPED_ATTEMPTS_MAX = 3
-const YES = /^(?:y|yes|是)$/i
-const NO = /^(?:n|no|否)$/i
 const LATER = /^(?:|later|skip)$/i
 
 type Result = 'done' | 'later' | 'failed' | 'ended'
@@ -73,6 +72,8 @@ function questionOf({ kind, name, isWithdrawn }: InboxItem): string {
   if (isWithdrawn === true) return 'Type no to decline it (Enter: later): '
   if (kind === 'request')
     return `Call ${name}, and type the words or digits that it reads to you (no: decline, Enter: later): `
+  if (kind === 'trustee')
+    return `Do you want ${name} as your trustee? Type yes or no (Enter: later): `
   return `${kind === 'group' ? 'Accept' : 'Approve'}? Type yes or no (Enter: later): `
 }
 

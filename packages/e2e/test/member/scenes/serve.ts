@@ -6,8 +6,9 @@ import { inspect } from 'node:util'
 import { BANKS } from './banks.ts'
 import { traced } from './support.ts'
 import { TRADE } from './trade.ts'
+import { TRUSTEES } from './trustees.ts'
 
-const SCENES = { ...TRADE, ...BANKS }
+const SCENES = { ...TRADE, ...BANKS, ...TRUSTEES }
 export type SceneName = keyof typeof SCENES
 
 async function play(name: SceneName): Promise<string> {

@@ -51,6 +51,7 @@ import { addressTowards, localAddresses, targetOf } from '../own-address.ts'
 import { backupsOfAgent, blockAnswerOf } from '../recover/backups.ts'
 import { saveKnownMembers } from '../recover/known-members.ts'
 import { type AllianceSettings, filesOf, readJson, readSettings } from '../settings.ts'
+import { saveTrusteeChoice } from '../trustee-choice.ts'
 import { FileNodeHost } from './file-node-host.ts'
 import { hasTwin } from './twin-files.ts'
 import { TwinHost } from './twin-host.ts'
@@ -115,7 +116,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     onReplaced,
   })
   const signer = { ...common, agent, keys, credentials }
-  const control = controlOf({ name, inbox: inboxPartsOf(node, suites) }, signer, furtherNodeOf)
+  const control = controlOf(folder, { name, inbox: inboxPartsOf(node, suites) }, signer)
   const server = controlServer(folder, control, agent)
   const reception = new JoinServer({
     ...common,
@@ -160,13 +161,18 @@ function extensionVotes(agent: AllianceAgent, control: AgentControl, logger: Log
 }
 
 function controlOf(
+  folder: string,
   init: Pick<AgentControlInit, 'name' | 'inbox'>,
   signer: Parameters<typeof declareThroughMember>[1] & Pick<AgentControlInit, 'agent'>,
-  furtherNodeOf: string | undefined,
 ): AgentControl {
+  const { furtherNodeOf } = readSettings(folder)
   const handIn: AgentControlInit['handIn'] =
     furtherNodeOf === undefined ? undefined : (note) => declareThroughMember(note, signer)
-  return new AgentControl({ ...signer, ...init, random: systemRandom, handIn })
+  const trusteeChoice: AgentControlInit['trusteeChoice'] = {
+    load: () => readSettings(folder).trustee,
+    save: (choice) => saveTrusteeChoice(folder, choice),
+  }
+  return new AgentControl({ ...signer, ...init, random: systemRandom, handIn, trusteeChoice })
 }
 
 interface FirstNode {

@@ -19,6 +19,8 @@ import {
   typedName,
 } from '@bcos-ts/alliance'
 import { checkInvitation } from '@bcos-ts/alliance/agent'
+import type { TrusteeChoice, TrusteeOffer } from '@bcos-ts/alliance/internal'
+import { readTrusteeOffer } from '@bcos-ts/alliance/internal/agent'
 import { type Clock, isBcosError, systemTimers } from '@bcos-ts/common'
 import type { BackupRequest } from '@bcos-ts/recovery'
 import { OutputExistsError, UsageError } from '@bcos-ts/shell'
@@ -34,13 +36,14 @@ import { openTokenKeys } from '../keys/token-keys.ts'
 import { localAddresses, publicAddress } from '../own-address.ts'
 import { type BackupsStarted, prepareBackups } from '../recover/backups.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
+import { saveTrusteeChoice } from '../trustee-choice.ts'
 import { choosePorts, parseAlliancePorts } from './choose-ports.ts'
 import { planOrganisation, textOf } from './plan-organisation.ts'
 
 /** A new organisation. Without host and ports, the address of this machine and free ports are used. */
 export interface OrganisationRequest extends Pick<
   AllianceSettings,
-  'name' | 'isGuomi' | 'origin' | 'protection'
+  'name' | 'isGuomi' | 'origin' | 'protection' | 'trustee'
 > {
   readonly folder: string
   /** Such as "Bank of China". */
@@ -64,6 +67,8 @@ export interface OrganisationParts {
   readonly onProgress: (text: string) => void
   /** Called with the recovery file and its generated passphrase, which is stored nowhere. */
   readonly onBackups?: (started: BackupsStarted) => void
+  /** Asks a candidate for its trustee, in place of that of the request. If it throws, nothing is created. */
+  readonly chooseTrustee?: (offer: TrusteeOffer) => Promise<TrusteeChoice | undefined>
 }
 
 /**
@@ -72,16 +77,12 @@ export interface OrganisationParts {
  */
 export async function createOrganisation(
   request: OrganisationRequest,
-  { command, clock, onProgress, onBackups }: OrganisationParts,
+  parts: OrganisationParts,
 ): Promise<AllianceSettings> {
+  const { command, clock, onProgress, onBackups } = parts
   const { folder, name, isGuomi, origin, protection } = request
-  if (!isName(name)) throw new UsageError(name, `${NAME_RULE}. A display name may contain spaces`)
   const displayName = typedName(request.displayName ?? '') || undefined
-  if (displayName !== undefined && !isDisplayName(displayName))
-    throw new UsageError('--display-name', DISPLAY_NAME_RULE)
-  if (origin.kind === 'founder' && !isTitle(origin.title))
-    throw new UsageError('--title', TITLE_RULE)
-  if (existsSync(folder)) throw new OutputExistsError(folder, '--folder')
+  assertNew({ ...request, displayName })
   const settings = {
     name,
     displayName,
@@ -99,16 +100,12 @@ export async function createOrganisation(
     nowMs,
     ...openTokenKeys(request, settings),
   })
-  if (origin.kind === 'candidate') {
-    onProgress('connecting to the member')
-    const credentials = nodeCredentials(
-      (file) => contentOf(files, `${MEMBER_FOLDER.conf.path}/${file}`),
-      settings,
-    )
-    const invitation = decodeInvitation(origin.invitation)
-    await checkInvitation({ invitation, credentials, timers: systemTimers })
-  }
+  const trustee =
+    origin.kind === 'founder'
+      ? request.trustee
+      : await askInviter({ ...settings, ...origin, trustee: request.trustee }, files, parts)
   await writeChain({ files }, folder)
+  if (trustee !== undefined) saveTrusteeChoice(folder, trustee)
   if (request.hasClosedPorts === true) closePorts(folder)
   await issueNodeCertificates(folder, { isGuomi, nowMs })
   const started = await startBackups?.(clock).catch((error: unknown) => {
@@ -120,6 +117,36 @@ export async function createOrganisation(
   onProgress('starting the node and the agent')
   startOrganisation(folder)
   return settings
+}
+
+function assertNew({ folder, name, displayName, origin }: OrganisationRequest): void {
+  if (!isName(name)) throw new UsageError(name, `${NAME_RULE}. A display name may contain spaces`)
+  if (displayName !== undefined && !isDisplayName(displayName))
+    throw new UsageError('--display-name', DISPLAY_NAME_RULE)
+  if (origin.kind === 'founder' && !isTitle(origin.title))
+    throw new UsageError('--title', TITLE_RULE)
+  if (existsSync(folder)) throw new OutputExistsError(folder, '--folder')
+}
+
+/** Checks the invitation of a candidate, and resolves with the trustee that it chooses. */
+async function askInviter(
+  settings: AllianceSettings & { readonly invitation: string },
+  files: readonly PlannedFile[],
+  { clock, onProgress, chooseTrustee }: OrganisationParts,
+): Promise<TrusteeChoice | undefined> {
+  onProgress('connecting to the member')
+  const credentials = nodeCredentials(
+    (file) => contentOf(files, `${MEMBER_FOLDER.conf.path}/${file}`),
+    settings,
+  )
+  const init = {
+    invitation: decodeInvitation(settings.invitation),
+    credentials,
+    timers: systemTimers,
+  }
+  if (chooseTrustee !== undefined) return chooseTrustee(await readTrusteeOffer(init, clock.nowMs()))
+  await checkInvitation(init)
+  return settings.trustee
 }
 
 /** Throws `CLI_USAGE`. */

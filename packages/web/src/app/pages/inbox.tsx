@@ -69,10 +69,10 @@ function AnswerForm(props: {
   const answer = (isApproved: boolean, words = ''): Promise<void> =>
     task.run(async () => {
       try {
-        return {
-          isGood: true,
-          text: outcomeText(await alliance.decide({ id, isApproved, words }), t),
-        }
+        const outcome = await alliance.decide({ id, isApproved, words })
+        return kind === 'trustee' && outcome.status === 'counted'
+          ? { isGood: false, text: t('outcomeNeedsFile') }
+          : { isGood: true, text: outcomeText(outcome, t) }
       } catch (error) {
         throw hasReason(error, 'wrongWords') ? new Error(t('wordsDiffer', { name })) : error
       } finally {

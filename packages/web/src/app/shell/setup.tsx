@@ -127,6 +127,7 @@ function SetupForms({ start }: { readonly start: (request: object) => Promise<vo
       displayName: text('displayName'),
       host: text('host'),
       backupTo: text('backupTo'),
+      trustee: text('trustee'),
       isGuomi: text('suite') === 'guomi',
     })
   const join = ({ text }: FormValues): Promise<void> =>
@@ -136,6 +137,7 @@ function SetupForms({ start }: { readonly start: (request: object) => Promise<vo
       displayName: text('displayName'),
       host: text('host'),
       backupTo: text('backupTo'),
+      trustee: text('trustee'),
     })
   return (
     <>
@@ -186,6 +188,9 @@ function SetupForm(props: {
         </Field>
         <Field label={t('backupTo')} hint={t('backupToHint')}>
           <input name="backupTo" autoComplete="off" autoCapitalize="none" />
+        </Field>
+        <Field label={t('ownTrustee')} hint={t('ownTrusteeHint')}>
+          <input name="trustee" autoComplete="off" autoCapitalize="none" />
         </Field>
         <Field label={t('ownAddress')} hint={t('ownAddressHint')}>
           <input name="host" autoComplete="off" />

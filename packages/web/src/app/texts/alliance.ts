@@ -62,6 +62,9 @@ export const en = {
     'When they have joined, they call you with their words. Type those in the inbox. The invitations are shown only here; the page Alliance makes new ones.',
   businessGroup:
     'Business group: documents kept for ten years, hidden settlement that the regulator audits, and tables that belong to their creators',
+  ownTrustee: 'Trustee',
+  ownTrusteeHint:
+    'A member that helps if you lose your recovery file. With most banks, it can also take your name and money. Empty: nobody, or without backups the regulator',
   backupTo: 'Destination of backups',
   backupToHint:
     'a folder on another disk, or a bucket; without it, the keys are lost with this machine',
@@ -141,6 +144,9 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   afterInvitations:
     '对方加入后会来电读出数字或单词，请在“待办”中输入。邀请只在此处显示；可在“联盟”页面重新生成。',
   businessGroup: '业务群组：文档保存十年，隐匿结算由监管方审计，表归其创建者所有',
+  ownTrustee: '受托人',
+  ownTrusteeHint:
+    '在恢复文件丢失时提供帮助的成员；它与多数银行联手也能拿走你的名称和资金。不填写则没有受托人，没有备份时由监管方暂代',
   backupTo: '备份位置',
   backupToHint: '另一块磁盘上的目录，或存储桶；不填写则密钥会随本机一起丢失',
   keepRecoveryFile:

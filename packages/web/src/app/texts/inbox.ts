@@ -9,6 +9,8 @@ export const en = {
   outcomeCounted: '{n} of {needed} votes. The others find it in their inbox.',
   outcomeDecided: 'It is decided.',
   outcomeDeclined: 'Declined.',
+  outcomeNeedsFile:
+    'This is not in force yet. It needs your recovery file: on the machine of this organisation, "bcos-ts alliance trustee" shows the next step.',
   votesUnread: 'Votes in {group} may be missing: {reason}',
   waitingDecisions: 'Needs a decision: {n}',
 }
@@ -21,6 +23,8 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   outcomeCounted: '已有 {n}/{needed} 票。其他成员会在各自的待办中看到该事项。',
   outcomeDecided: '已表决完成。',
   outcomeDeclined: '已拒绝。',
+  outcomeNeedsFile:
+    '此更改尚未生效，还需要恢复文件：请在本机构的机器上运行 “bcos-ts alliance trustee” 查看下一步。',
   votesUnread: '{group} 中的投票可能未全部列出：{reason}',
   waitingDecisions: '待办事项：{n} 项',
 }
@@ -43,6 +47,15 @@ export const PHRASES_ZH: Readonly<Record<PhraseName, string>> = {
   trustee: '；其受托人将是 {name}',
   noTrustee: '；它将没有受托人',
   confirmByCall: '；窃贼也会这样申请，批准前请致电 {name} 核对',
+  proposedTrustee: '{name} 已加入，经你批准后将成为本机构的受托人',
+  unchosenTrustee: '{name} 是本机构的受托人，而你尚未确认',
+  trusteePower:
+    '；它与多数银行联手，可以把你的名称、资金和文件交给另一把根密钥，批准前请致电核对其根密钥 {key}',
+  removalByFile: '；拒绝即移除该受托人，需要恢复文件的口令',
+  removalUnsigned:
+    '；恢复文件签名之前它仍是受托人，请在你的机器上运行 “bcos-ts alliance trustee --none”',
+  removalLacksFile:
+    '；它暂代恢复文件，请用 “bcos-ts alliance backup --backup-to DIR” 生成恢复文件，这需要该受托人批准',
   newKey: '有人申请用新的根密钥取代 {name}，其现有密钥将失效',
   invitedBy: '；邀请方是 {by}，其节点位于 {endpoint}',
   withdrawn: '；邀请已被撤回，只能拒绝',
