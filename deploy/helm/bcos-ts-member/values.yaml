@@ -11,7 +11,7 @@ member:
   invitationSecret: ''
   # Where other members reach the Service for peers. Default: its name inside the cluster.
   host: ''
-  # Further options of "alliance create" or "alliance join", such as --guomi or --backup-to=/backups.
+  # Further options of "alliance create" or "alliance join", such as --guomi, --backup-to=/backups or --trustee=NAME.
   options: []
 
 # Brings a member back whose volume is empty. It does nothing to a volume with data.
