@@ -160,7 +160,8 @@ function printMandate(terminal: Pick<Terminal, 'print'>, consent: ConsentView): 
     `In force: recovery key ${keyText(recoveryKey)}, trustee ${trustee?.name ?? 'none'}.`,
   )
   if (trustee?.key !== undefined) {
-    const rest = trustee.isChosen === true ? '' : ' You have not confirmed it; see: bcos-ts approve'
+    const isAnswered = trustee.isChosen === true || waiting?.dueMs !== undefined
+    const rest = isAnswered ? '' : ' You have not confirmed it; see: bcos-ts approve'
     terminal.print(`${trustee.name} has the root key ${keyText(trustee.key)}.${rest}`)
   }
   if (waiting?.dueMs !== undefined) terminal.print(dismissalText(waiting.dueMs))
