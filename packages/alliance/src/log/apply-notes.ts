@@ -114,16 +114,25 @@ function change(
   }
 }
 
-function report(state: AllianceState, { revision, guards }: Upgraded, by: string): Changed {
-  const { revisions, guards: versions = new Map<string, GuardsVersion>() } = notesOf(state)
+function report(state: AllianceState, note: Upgraded, by: string): Changed {
+  const { revision, guards, trustee = '' } = note
+  const {
+    revisions,
+    trustees,
+    guards: versions = new Map<string, GuardsVersion>(),
+  } = notesOf(state)
   // A member could otherwise veto the new root key of another one.
   if (revision < SINCE.recovery && (revisions.get(by) ?? 0) >= SINCE.recovery)
     return 'this organisation has reported a newer release'
-  // An old number is ignored and not refused, because earlier releases accept the note.
+  // An old number and an unknown key are ignored and not refused, because earlier releases accept the note.
   const isNewer = guards !== undefined && guards.number > (versions.get(by)?.number ?? 0)
+  const isKnown = state.members.has(trustee) || state.former.has(trustee)
   return {
     revisions: withEntry(revisions, by, revision),
     ...(isNewer && { guards: withEntry(versions, by, guards) }),
+    ...(isKnown && {
+      trustees: new Map(trustees).set(by, new Set(trustees?.get(by)).add(trustee)),
+    }),
   }
 }
 

@@ -119,12 +119,19 @@ export interface MandateVoted {
   readonly text: string
 }
 
+/** A member puts its waiting mandate into force, which only takes its trustee away. */
+export interface Dismissed {
+  readonly kind: 'dismiss'
+  readonly text: string
+}
+
 /** The statements about the consent of members. */
 export type AboutConsent =
   | TextSigned<'mandate'>
   | TextSigned<'consent'>
   | TextSigned<'nodes'>
   | MandateVoted
+  | Dismissed
 
 /** A member approves or declines a request. */
 export interface Voted {
@@ -228,12 +235,16 @@ export interface GuardsVersion {
   readonly tag: string
 }
 
-/** The organisation knows the notes up to this revision. Its agent says so once, and again with each version of its guards. */
+/**
+ * The organisation knows the notes up to this revision. Its agent says so once, and again with each of the optional members.
+ * Those are no notes of their own, because an unknown statement would stop the organisation's agents of earlier releases.
+ */
 export interface Upgraded {
   readonly kind: 'revision'
   readonly revision: number
-  /** It is no kind of its own, because an unknown statement would stop the member's further nodes that run an earlier release. */
   readonly guards?: GuardsVersion
+  /** A root key that the organisation has chosen as its trustee. */
+  readonly trustee?: string
 }
 
 /** The display name of the organisation. Empty: it has none. */

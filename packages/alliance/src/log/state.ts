@@ -66,6 +66,8 @@ export interface WaitingMandate extends SignedMandate {
   readonly votes: readonly string[]
   /** An earlier text with this number has a consent, which every chain accepts until another mandate has used the number. */
   readonly followsConsent?: boolean
+  /** When the log has got its consent. */
+  readonly consentMs?: number
 }
 
 /** Who can consent for each member (protocol/consent). */
@@ -212,6 +214,8 @@ export interface Notes {
   readonly viewingKeys?: ReadonlyMap<string, string>
   /** The version with the highest number, for each root key. */
   readonly guards?: ReadonlyMap<string, GuardsVersion>
+  /** By member: the root keys that it has ever chosen as its trustee. */
+  readonly trustees?: ReadonlyMap<string, ReadonlySet<string>>
   /** The node that executes a group for a member, by `member group`. */
   readonly assignments?: ReadonlyMap<string, Pick<GroupAssigned, 'node' | 'isOnly'>>
   /** By `member group`. */

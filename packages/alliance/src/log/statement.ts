@@ -234,8 +234,9 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
   }),
   revision: (fields) => {
     const [guards] = fields.innersIfValid('guards').flatMap(guardsIfValid)
+    const [trustee] = fields.textsIfValid('trustee', (text) => ID.test(text))
     const revision = fields.number('revision', TIME)
-    return { kind: 'revision', revision, ...(guards && { guards }) }
+    return { kind: 'revision', revision, ...(guards && { guards }), ...(trustee && { trustee }) }
   },
   name: (fields) => ({ kind: 'name', displayName: fields.text('displayName', isShown) }),
   withdraw: (fields) => ({ kind: 'withdraw', invitation: fields.text('invitation', ID) }),
@@ -285,6 +286,7 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
   consent: (fields) => ({ kind: 'consent', ...readSignedText(fields) }),
   nodes: (fields) => ({ kind: 'nodes', ...readSignedText(fields) }),
   mandateVote: (fields) => ({ kind: 'mandateVote', text: fields.text('text', /./) }),
+  dismiss: (fields) => ({ kind: 'dismiss', text: fields.text('text', /./) }),
   removeNode: (fields) => ({ kind: 'removeNode', nodeId: fields.text('nodeId', NODE_ID) }),
 }
 

@@ -23,6 +23,7 @@ export const NOT_IN_TOUR: readonly string[] = [
   'leave',
   'oldRecoveryFile',
   'oldSnapshot',
+  'plantRegulator',
   'reboot',
   'forkAndReturn',
   'sealInWrongYear',
