@@ -414,7 +414,16 @@ export class Service {
       )
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
       const { timers, init } = this.#connection
-      const operations = new Operations({ scope, store, marks, settings, hostedGroups, timers })
+      const assertGuards = (): Promise<void> => this.#watch.assertNewest()
+      const operations = new Operations({
+        scope,
+        store,
+        marks,
+        settings,
+        hostedGroups,
+        assertGuards,
+        timers,
+      })
       const parts = { ...scope, store, operations, journal: this.#journal }
       const lists = new Lists({ ...parts, timers, hasThreads: init.parts?.time === undefined })
       const context = { ...parts, lists, freshness: new Freshness(group, timers) }

@@ -6,8 +6,9 @@ import { changeGuardDoubts, doubtsAboutGuards, memberPath } from '@bcos-ts/shell
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { GuardsReview } from '../src/call.ts'
 import type { Actor, GuardsVersion, ServiceInit } from '../src/index.ts'
-import { LOCAL_ACTOR, ServiceClient, ServiceGateway } from '../src/internal.ts'
+import { commands, LOCAL_ACTOR, ServiceClient, ServiceGateway } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
+import { interruptedAfter, runCommand } from './run-command.ts'
 import { quickTime, write } from './support.ts'
 
 const knownActors: readonly Actor[] = ['ann', 'bo'].map((name) => ({
@@ -123,6 +124,26 @@ describe('a folder with an old copy of its guards', { concurrent: false }, () =>
     await expect(write(client, 'pay', PAYMENT)).rejects.toThrow('the file was replaced')
     await review((await review()).code)
     expect(await write(client, 'pay', PAYMENT)).toMatchObject({ state: 'succeeded' })
+  })
+
+  it('signs no further row of a batch until the guards are confirmed', async () => {
+    const file = join(folder, 'list')
+    writeFileSync(file, 'shop,11\nshop,12')
+    const options = { file, asset: 'usd', batch: undefined, isAgreed: true }
+    const payList = () => runCommand((desk) => commands.payList(desk, options), { client, folder })
+    const waiting = async () =>
+      (await client.call('listOperations', { group, unfinished: true })).items
+    const confirmLater = async () => {
+      await until('a row waits', async () => (await waiting())[0]?.problem?.code === OLD.code)
+      const held = await waiting()
+      await review((await review()).code)
+      return held
+    }
+    const [{ exitCode }, [held]] = await interruptedAfter(1, 'list', payList, async () => {
+      changeGuardDoubts(folder, { ofBackup: ['the file was replaced'] })
+      return [confirmLater()]
+    })
+    expect([exitCode, await held]).toMatchObject([0, [{ state: 'preparing' }]])
   })
 
   it('waits until its node has seen the log of another member', async () => {

@@ -46,6 +46,7 @@ export class GuardWatch {
   #last: { readonly inputs: readonly unknown[]; readonly verdict: Verdict } | undefined
   /** The local inputs at a time when the log had nothing left to get. */
   #settled: readonly unknown[] = []
+  #waiting: Promise<GuardsInLog | undefined> | undefined
   #noting: Promise<void> | undefined
   #retryMs = -Infinity
   #backedUpTag = ''
@@ -120,7 +121,13 @@ export class GuardWatch {
     return this.#log.get('', async () => this.#connection.init.host.guardsInLog?.())
   }
 
-  async #currentLog(): Promise<GuardsInLog | undefined> {
+  /** All callers share one wait. */
+  #currentLog(): Promise<GuardsInLog | undefined> {
+    this.#waiting ??= this.#awaitCurrentLog().finally(() => (this.#waiting = undefined))
+    return this.#waiting
+  }
+
+  async #awaitCurrentLog(): Promise<GuardsInLog | undefined> {
     for (let looks = 0; looks < LOG_LOOKS_MAX && !this.#isStopped; looks++) {
       this.#log.forget('')
       const log = await this.#readLog()

@@ -2,7 +2,7 @@
  * The entrance for all writes in one group: idempotency keys, the second person, and the wait for an outcome.
  * @module
  */
-import { messageOf, sleep, type Timers } from '@bcos-ts/common'
+import { messageOf, sleep } from '@bcos-ts/common'
 import { KeyedQueue } from '@bcos-ts/common/internal'
 import type { Operation, Page } from '../api/types.ts'
 import type { Vote } from '../call.ts'
@@ -26,8 +26,8 @@ import {
   shownOperation,
 } from './record.ts'
 import { bareKey, digestOf, spellingsOf } from './request-identity.ts'
-import { Runner } from './runner.ts'
-import { Scanner, type ScannerParts } from './scanner.ts'
+import { Runner, type RunnerParts } from './runner.ts'
+import { Scanner } from './scanner.ts'
 import { Slices } from './slices.ts'
 import { hasForeignEnding, type OperationEvent, step } from './step.ts'
 import { type Resolved, resolveSubmission, type Submission } from './submission.ts'
@@ -42,8 +42,7 @@ export interface CheckedSubmission extends Pick<OperationRecord, 'id' | 'digest'
   start(): Promise<void>
 }
 
-interface OperationsParts extends ScannerParts {
-  readonly timers: Timers
+interface OperationsParts extends Omit<RunnerParts, 'scanner'> {
   readonly hostedGroups: () => Promise<readonly number[]>
 }
 

@@ -57,13 +57,20 @@ interface Progress {
   isRefused: boolean
 }
 
+export interface RunnerParts extends ScannerParts {
+  readonly scanner: Scanner
+  readonly timers: Timers
+  /** Throws while the guards of the member may be old. */
+  readonly assertGuards: () => Promise<void>
+}
+
 export class Runner {
-  readonly #parts: ScannerParts & { readonly scanner: Scanner; readonly timers: Timers }
+  readonly #parts: RunnerParts
   readonly #publicPayments = new KeyedQueue()
   readonly #running = new Map<string, Progress>()
   #isStopped = false
 
-  constructor(parts: ScannerParts & { readonly scanner: Scanner; readonly timers: Timers }) {
+  constructor(parts: RunnerParts) {
     this.#parts = parts
   }
 
@@ -95,6 +102,10 @@ export class Runner {
     const { timers, scope } = this.#parts
     for (let record; (record = this.#current(id)) !== undefined;) {
       const { kind, terms } = record
+      if (!(await this.#isAllowed(record))) {
+        await sleep(timers, PAUSE_MS)
+        continue
+      }
       const isFree =
         kind === 'pay' &&
         (await scope.names.asset(terms.asset ?? '').then(
@@ -111,6 +122,15 @@ export class Runner {
         await sleep(timers, progress.isRefused ? REFUSED_PAUSE_MS : PAUSE_MS)
     }
     this.#running.delete(id)
+  }
+
+  /** An old copy of the folder also has operations and batches that were accepted under its guards. */
+  #isAllowed({ id, state }: OperationRecord): Promise<boolean> | boolean {
+    if (state !== 'preparing') return true
+    return this.#parts.assertGuards().then(
+      () => true,
+      (error: unknown) => (this.#parts.store.noteProblem(id, problemOf(error)), false),
+    )
   }
 
   async #runAlone(id: string, progress: Progress): Promise<void> {
