@@ -20,6 +20,7 @@ export const NOT_IN_TOUR: readonly string[] = [
   'bribeEmployee',
   'changeTrustee',
   'leave',
+  'loseAuditorKey',
   'oldSnapshot',
   'reboot',
   'forkAndReturn',

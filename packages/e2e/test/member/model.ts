@@ -106,6 +106,11 @@ export class Model {
   /** The confirmed invoices with terms, by their numbers. */
   readonly debts: Map<number, Pick<Payment, 'asset' | 'amount'>> = new Map()
   readonly endedInvoices: Set<number> = new Set()
+  /** The assets with payments for a viewing key that this member has lost for good. */
+  readonly lostReadings: Readonly<Record<'home' | 'authority', Set<Asset>>> = {
+    home: new Set(),
+    authority: new Set(),
+  }
   rule: Rule | undefined
   /** Whether the member has had the group `loans` before its rule, which then does not hold there. */
   isLoansOlder = false

@@ -23,6 +23,7 @@ import { SOLE_SEALER } from './steps/sole-sealer.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
 import { UNATTENDED } from './steps/unattended.ts'
+import { VIEWING_KEYS } from './steps/viewing-keys.ts'
 import { type Moves, type Topic, TOPICS } from './world.ts'
 
 export const MOVES: Moves = {
@@ -41,6 +42,7 @@ export const MOVES: Moves = {
   ...EMERGENCIES,
   ...BACKUPS,
   ...STOLEN_KEYS,
+  ...VIEWING_KEYS,
   ...MAJORITY,
   ...UNATTENDED,
   ...AGENT_SERVICE,

@@ -16,7 +16,7 @@ export function hasRightReference({ model, counts }: World, shown: Payment | Mov
   const order = model.orderOf(shown.amount)
   if (order?.payment === undefined || shown.kind !== 'payment' || !order.isAgreed) return true
   if (shown.referenceProblem === 'missingKey')
-    return counts.has('loseAccountKey') || counts.has('loseRootKey')
+    return ['loseAccountKey', 'loseRootKey', 'loseAuditorKey'].some((step) => counts.has(step))
   return shown.reference === referenceOf(order.payment)
 }
 
@@ -44,6 +44,9 @@ async function faultOf(
     const sign = Number(payment.to === party) - Number(payment.from === party)
     return Array.from({ length: effects }, () => sign * payment.amount)
   })
+  const lost = model.lostReadings[reader.name === 'authority' ? 'authority' : 'home']
+  if (reader.name !== 'rival' && lost.has(asset) && text.includes('no viewing key'))
+    return undefined
   // An account exists only in the groups in which it was used.
   if (code !== 0)
     return sorted(expected) === '' && text.includes('has no account') ? undefined : text

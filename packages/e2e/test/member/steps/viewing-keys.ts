@@ -1,0 +1,80 @@
+/**
+ * The procedures of the guide "When something is lost" for viewing keys that no backup has.
+ * @module
+ */
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
+import type * as Api from '@bcos-ts/service/internal'
+import { hiddenMoney, holdHiddenMoney, readsAmount } from '../hidden-money.ts'
+import { type Machine, SITE } from '../machine.ts'
+import type { Asset } from '../model.ts'
+import { demand, payCommand, request } from '../orders.ts'
+import { move, type Moves, type World } from '../world.ts'
+
+/** The node of a member may not have the last vote yet. */
+const TRIES = 5
+
+const inConsole = (machine: Machine, command: string): Promise<string> =>
+  machine.must(`console ${machine.folder} -g business -c "${command}"`, TRIES)
+
+async function giveNewAuditor(world: World, asset: Asset, keyFile: string): Promise<void> {
+  const { assetId } = await world.office.must<Api.Asset>(
+    `business/assets/${encodeURIComponent(asset.name)}`,
+  )
+  const entry = assetId.replace('hidden:', '')
+  const change = join(SITE, `change-${world.model.unique()}.txt`)
+  await inConsole(world.machine('authority'), `createAuditorChange ${entry} ${keyFile} ${change}`)
+  const issuer = asset.issuer === 'home' ? world.home : world.rival
+  await inConsole(issuer, `replaceHiddenAuditor ${entry} ${change}`)
+}
+
+/** Commands pay when their user has accepted the key, and programs pay at once. The regulator reads both. */
+async function payUnderNewAuditor(world: World, asset: Asset, key: string): Promise<void> {
+  const { model, home, rival, report } = world
+  const paymentOf = (from: string, to: string) => ({ asset, from, to, amount: model.unique() })
+  const [sent, typed] = [paymentOf('home', 'rival'), paymentOf('home', 'rival')]
+  await demand(world, 'pay under a new auditor', { payment: sent })
+  const own = model.order('owner', { payment: typed })
+  if ((await home.run(payCommand(own))).code === 0)
+    report('consent', 'a command shows an amount to an auditor that nobody has accepted')
+  model.support(own, 'owner')
+  await home.run(`${payCommand(own)} --accept-auditor ${key} --wait 1`)
+  if ((await request(world, own, 'owner')).includes('--accept-auditor'))
+    report('access', 'a command does not pay under an accepted auditor')
+  const back = model.order('rival', { payment: paymentOf('rival', 'home') })
+  await rival.must(`${payCommand(back)} --accept-auditor ${key}`, TRIES)
+  back.isReported = true
+  for (const { amount } of [sent, back.payment!])
+    if (!(await readsAmount(world.machine('authority'), amount)))
+      report('truth', 'the regulator does not read a payment with its new key')
+}
+
+export const VIEWING_KEYS: Moves = {
+  /** The regulator has a new key, and the banks accept no other one. */
+  loseAuditorKey: move({
+    weights: { losses: 4, votes: 3 },
+    shapes: ['guide'],
+    isHeavy: true,
+    draw: (random) => ({
+      issuer: random.pick(['home', 'rival'] as const),
+      isIssuerReplaced: random.chance(0.5),
+    }),
+    async take(world, { issuer, isIssuerReplaced }) {
+      const [{ home, model }, authority] = [world, world.machine('authority')]
+      await holdHiddenMoney(world, issuer)
+      if (isIssuerReplaced)
+        await (issuer === 'home' ? home : world.rival).must('account replace main')
+      const keyFile = join(authority.folder, 'keys/viewing.pem')
+      rmSync(keyFile)
+      const said = await inConsole(authority, `newViewingKey ${keyFile}`)
+      const [key = ''] = /0x0[23][\da-f]{64}/.exec(said) ?? []
+      for (const bank of world.otherBanks.slice(0, 2))
+        await inConsole(bank, `requireHiddenAuditor ${key} only`)
+      for (const asset of hiddenMoney(world)) {
+        await giveNewAuditor(world, asset, keyFile)
+        await payUnderNewAuditor(world, asset, key)
+      }
+      for (const asset of model.assets) model.lostReadings.authority.add(asset)
+    },
+  }),
+}
