@@ -76,6 +76,7 @@ it('a development node adds the extensions that the chosen ones need', async () 
       'ownership',
       'consent',
       'hidden_settlement',
+      'asset_creators',
     ]),
   )
 })

@@ -160,6 +160,8 @@ const TEXTS = {
     'it has ethereum without work_receipts: an Ethereum transaction above the limit of work gets no receipt and keeps its nonce unused, so the later transactions of its account cannot follow',
   noOwnership:
     'it lacks the extension ownership: any member can register a stolen key again, the assets of a lost key stay lost, a new root key loses its documents, and one party can lock a vault or erase a document before the regulator has it',
+  noAssetCreators:
+    'it lacks the extension asset_creators: if the regulator loses its viewing key, an asset of "asset create" cannot get a new auditor',
   noExtension: 'it lacks the extension {name}, which a new group would have',
   noExtensionRemedy:
     'Update all nodes of the group. Then vote: bcos-ts extension propose {name} -g {group}. Add --folder with the folder of an organisation, or --rpc with the address of a node.',
@@ -336,6 +338,7 @@ const MISSING: Partial<Record<ExtensionName, readonly [detail: Code, remedy: Cod
   direct_calls: ['noDirectCalls', 'noDirectCallsRemedy'],
   work_receipts: ['noWorkReceipts', 'noExtensionRemedy'],
   ownership: ['noOwnership', 'noExtensionRemedy'],
+  asset_creators: ['noAssetCreators', 'noExtensionRemedy'],
 }
 
 /** What it means that a group lacks an extension which a new group would have, and the remedy. */

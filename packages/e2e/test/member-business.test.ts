@@ -1,35 +1,9 @@
 // @module-tag essential
 /** The business rules of whole members. The member test replaces the clock of its process, so a child plays the scenes of `member/scenes`. */
-import { type ChildProcess, spawn } from 'node:child_process'
-import { on, once } from 'node:events'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { afterAll, beforeAll, describe, it } from 'vitest'
-import type { SceneName } from './member/scenes/serve.ts'
+import { beforeAll, describe, it } from 'vitest'
+import { scenesInChild } from './member/scenes/player.ts'
 
-const PACKAGE = join(import.meta.dirname, '..')
-let child: ChildProcess
-let answers: AsyncIterator<string[], undefined>
-
-const scene = (name: SceneName) => async (): Promise<void> => {
-  child.send(name)
-  const { value: [failure] = ['the process of the members has ended'] } = await answers.next()
-  if (failure !== '') throw new Error(failure)
-}
-
-beforeAll(() => {
-  const { scripts } = JSON.parse(readFileSync(join(PACKAGE, 'package.json'), 'utf8'))
-  const [, ...words] = scripts.members.split(' ')
-  child = spawn(process.execPath, [...words, '--scenes'], {
-    cwd: PACKAGE,
-    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-  })
-  answers = on(child, 'message', { close: ['exit'] })
-})
-
-afterAll(async () => {
-  if (child.kill()) await once(child, 'exit')
-})
+const scene = scenesInChild()
 
 describe('the services of an alliance', () => {
   beforeAll(scene('startTrade'))

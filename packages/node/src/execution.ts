@@ -138,11 +138,12 @@ export async function openChain(init: ChainInit): Promise<Chain> {
 /** A program may have written the file of an older group again, from today's template. Only the state says which rules it has. */
 function olderForms(genesis: GenesisParameters): readonly GenesisParameters[] {
   const { ethereum, extensions = [], terms } = genesis
-  const old = { ...genesis, extensions: extensions.filter((name) => name !== 'consent') }
+  const recent = { ...genesis, extensions: extensions.filter((name) => name !== 'asset_creators') }
+  const old = { ...recent, extensions: recent.extensions.filter((name) => name !== 'consent') }
   // Terms are newer than the other rules.
-  if (terms !== undefined) return [old]
+  if (terms !== undefined) return [recent, old]
   const older = { ...old, extensions: old.extensions.filter((name) => name !== 'ownership') }
   return ethereum
-    ? [old, older, { ...older, ethereum: { ...ethereum, hasDirectCalls: false } }]
-    : [old, older]
+    ? [recent, old, older, { ...older, ethereum: { ...ethereum, hasDirectCalls: false } }]
+    : [recent, old, older]
 }

@@ -15,6 +15,7 @@ import {
   ENABLE_EXTENSION,
   encodeExtensionProposal,
   extensionDigest,
+  type ExtensionName,
   GROUP_MEMBERS_ADDRESS,
   type Receipt,
   withHiddenTransfers,
@@ -48,9 +49,13 @@ export class HiddenGroup {
     return new HiddenGroup(await ClosedChain.open(all), init.sealers)
   }
 
-  async adoptOwnership(...committee: readonly Party[]): Promise<void> {
+  adoptOwnership(...committee: readonly Party[]): Promise<void> {
+    return this.adopt('ownership', ...committee)
+  }
+
+  async adopt(name: ExtensionName, ...committee: readonly Party[]): Promise<void> {
     const { suite, chain } = this.chain
-    const proposal = { name: 'ownership', value: '1', firstBlock: 1, lastBlock: 400 } as const
+    const proposal = { name, value: '1', firstBlock: 1, lastBlock: 400 } as const
     const digest = extensionDigest(toHex(chain.store.genesisHash()), proposal, suite)
     const signers = [
       ...this.#sealers.map((one) => one.nodeKeys),

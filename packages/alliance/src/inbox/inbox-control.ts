@@ -52,9 +52,10 @@ export function inboxControl({ agent, control, declare, random, parts }: Init): 
       const others = groupOf(request)?.members.flatMap(({ member }) =>
         member === self ? [] : member,
       )
-      const proposed = request.proposals.flatMap(
-        (text) => decodeExtensionProposal(text)?.name ?? [],
-      )
+      const proposed = request.proposals.flatMap((text) => {
+        const proposal = decodeExtensionProposal(text)
+        return proposal === undefined ? [] : [proposal.name, ...(proposal.extensions ?? [])]
+      })
       // These notes came with the same release as `table_owners`.
       const unaware = [...proposed, 'table_owners' as const].flatMap((name) =>
         membersUnawareOf(state, name, others ?? []),

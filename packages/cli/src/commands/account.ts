@@ -19,7 +19,7 @@ import {
 } from '@bcos-ts/shell'
 import { type Command, Option } from 'commander'
 import { addAccountCommands } from './alliance/account-commands.ts'
-import { addAccountReplacement } from './alliance/emergencies.ts'
+import { addAccountReplacement, addRecoveryAnswer } from './alliance/emergencies.ts'
 import { atDesk, type DeskFlags, reading, WAIT_OPTION } from './business/desk.ts'
 import type { CommandContext } from './context.ts'
 import { tokenPin } from './token-pin.ts'
@@ -99,6 +99,7 @@ export function addAccount(context: CommandContext): void {
     .action(async (folder: string | undefined) => listAccounts(terminal, folder))
   addOpen({ ...context, program: account })
   addAccountReplacement({ ...context, program: account })
+  addRecoveryAnswer({ ...context, program: account })
   addAccountCommands({ program: account, terminal })
 }
 

@@ -10,7 +10,6 @@ import {
   createViewingKey,
   HiddenWallet,
   publicViewingKey,
-  replaceHiddenAuditor,
   requireHiddenAuditor,
 } from '@bcos-ts/privacy'
 import { readText } from '@bcos-ts/shell'
@@ -19,6 +18,7 @@ import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'
 import { resultOutput, voteOutput } from '../native.ts'
 import type { Parameter } from '../parameter.ts'
+import { sendAuditorChange } from './hidden-creator.ts'
 import {
   AMOUNT,
   ASSET,
@@ -163,16 +163,21 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
     example: 'createAuditorChange cny new.pem change.txt auditor.pem',
     run: async (session, args) => {
       const old = args.optional('oldKeyFile')
+      const viewingKey = await viewingKeyIn(session, args.get('newKeyFile'))
       const change = await createAuditorChange(await readOnly(session), {
         asset: args.get('asset'),
-        viewingKey: await viewingKeyIn(session, args.get('newKeyFile')),
+        viewingKey,
         oldKey: old === undefined ? undefined : await viewingKeyIn(session, old),
       })
-      const first = old === undefined ? 'the group runs allowHiddenAuditor, and then ' : ''
+      const first =
+        old === undefined
+          ? 'the group runs allowHiddenAuditor or requireHiddenAuditor, and then '
+          : ''
       return save(
         args,
         to0x(change),
         `${first}the creator of the asset runs replaceHiddenAuditor with this file`,
+        [['newKey', to0x(publicViewingKey(viewingKey))]],
       )
     },
   },
@@ -201,7 +206,7 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
       const change = await bytesIn(args, 'createAuditorChange')
       return resultOutput(
         'replaceHiddenAuditor',
-        await replaceHiddenAuditor(await contract(session), args.get('asset'), change),
+        await sendAuditorChange(session, args.get('asset'), change),
       )
     },
   },

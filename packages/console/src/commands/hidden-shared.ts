@@ -184,10 +184,12 @@ export const fileOf = (command: string): Parameter => ({
   help: `the file of ${command}`,
 })
 
-export async function save(args: Arguments, text: string, next: string): Promise<Output> {
+export async function save(
+  args: Arguments,
+  text: string,
+  next: string,
+  more: readonly (readonly [string, string])[] = [],
+): Promise<Output> {
   await writeNew(args.get('file'), `${text}\n`, 0o600)
-  return fields([
-    ['file', args.get('file')],
-    ['next', next],
-  ])
+  return fields([['file', args.get('file')], ...more, ['next', next]])
 }

@@ -22,7 +22,7 @@ export async function hasOwnership(native: NativeContract): Promise<boolean> {
   return (await requiredHiddenAuditors(native)) !== undefined
 }
 
-function succeeds(attempt: Promise<unknown>): Promise<boolean> {
+export function succeeds(attempt: Promise<unknown>): Promise<boolean> {
   return attempt.then(
     () => true,
     (error: unknown) => (isBcosError(error) ? false : Promise.reject(error)),
@@ -30,7 +30,7 @@ function succeeds(attempt: Promise<unknown>): Promise<boolean> {
 }
 
 /** Its writes are only calls, so that a success is seen but does not change the group. */
-function onTrial(native: NativeContract): HiddenAssetContract {
+export function onTrial(native: NativeContract): HiddenAssetContract {
   return {
     account: native.account,
     read: (call) => native.read(call),

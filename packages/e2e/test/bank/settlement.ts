@@ -39,6 +39,7 @@ import type { AccountName, Deal, Features } from './plan.ts'
 import { contractOf, deploy } from './set-up.ts'
 import { canPauseBonds, hasOwnership, lockNewVault, seizeAuditor } from './settlement-cheats.ts'
 import { deedOf, type Offer, type Owner, SettlementModel, UNIT } from './settlement-model.ts'
+import { replaceShippedAuditor } from './shipped-issuer.ts'
 import { prepareOrder, type Sender } from './tampering.ts'
 
 const OWNERS = ['alice', 'bob'] as const
@@ -161,6 +162,8 @@ export class Settlement {
       for (const by of OWNERS) await demandDeal(act, by)
     }
     await this.#loseAuditorKey()
+    const orderingAs = (by: AccountName) => this.#contract({ by }, {})
+    if (await replaceShippedAuditor(this.#init, orderingAs)) this.model.happened.push('issuer')
     await this.#requireAnotherAuditor()
     for (const by of OWNERS) {
       await demandDeal('withdraw', by, Number(model.balance('backed', by)))

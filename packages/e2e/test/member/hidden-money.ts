@@ -2,6 +2,7 @@
  * What the steps for lost viewing keys share.
  * @module
  */
+import { join } from 'node:path'
 import type * as Api from '@bcos-ts/service/internal'
 import type { Machine } from './machine.ts'
 import type { Asset } from './model.ts'
@@ -46,4 +47,19 @@ export function readsAmount(machine: Machine, amount: number): Promise<boolean> 
     return items.some((one) => Number(one.amount) === amount)
   }
   return within(10, shows, 1000)
+}
+
+/** The regulator types what `account replace --all` has said, and the member continues with its answer. */
+export async function recoverHiddenMoney(world: World, said: string): Promise<void> {
+  const [{ home, model }, authority] = [world, world.machine('authority')]
+  const [, command] = /"bcos-ts (account answer [^"]+)"/.exec(said) ?? []
+  if (command !== undefined) {
+    await authority.must(command, 5)
+    await home.must(`account replace --all --answer ${join(authority.disk, 'home.answer')}`)
+  }
+  for (const order of model.orders) {
+    if (order.payment === undefined || order.payment.asset.token !== undefined) continue
+    order.isUnreadable = true
+    model.lostReadings.home.add(order.payment.asset)
+  }
 }

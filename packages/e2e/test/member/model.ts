@@ -87,6 +87,8 @@ export interface Order extends Content {
   isReported?: boolean
   /** The staff knows that the service has started anew without this key. */
   isForgotten?: boolean
+  /** Its amount was for a viewing key that the member has lost for good. */
+  isUnreadable?: boolean
   /** What the second person has read, while it waits for a decision. */
   shown?: Operation | undefined
 }

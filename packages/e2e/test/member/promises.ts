@@ -63,7 +63,9 @@ export class Promises {
 
   async #compareGroup(group: GroupName): Promise<void> {
     const world = this.#world
-    const orders = world.model.orders.filter(({ payment }) => payment?.asset.group === group)
+    const orders = world.model.orders.filter(
+      (one) => one.payment?.asset.group === group && !one.isUnreadable,
+    )
     if (orders.length === 0) return
     const moved = await this.#readLedger(group)
     for (const order of orders) if (order.payment?.asset.token) this.#checkOrder(order, moved)
@@ -125,7 +127,8 @@ export class Promises {
     const payment = this.#world.model.orderOf(shown.amount)?.payment
     const details = JSON.stringify(shown)
     for (const party of [shown.from, shown.to]) this.#checkParty(party, 'a payment', report)
-    if (this.#isSuccession(shown)) return
+    const isLost = shown.amount === undefined && this.#world.model.lostReadings.home.size > 0
+    if (isLost || this.#isSuccession(shown)) return
     if (payment === undefined)
       return report('truth', 'a payment is shown that nobody has ordered', details)
     if (shown.from?.name !== payment.from || shown.to?.name !== payment.to)

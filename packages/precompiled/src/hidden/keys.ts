@@ -44,12 +44,12 @@ import {
 } from './asset-rows.ts'
 import {
   assertRequiredAuditor,
-  decidesAlone,
   isClosed,
   presentGiver,
   requirementOf,
   voteOfGroup,
 } from './consent.ts'
+import { creatorOf, isOnlyVoter } from './creators.ts'
 import {
   addToCount,
   AWAITED_PRICES,
@@ -61,7 +61,6 @@ import {
   LOST_KEYS,
   putSettlementAccount,
   settlementAccountOf,
-  vaultManager,
 } from './settlement-rows.ts'
 import { chargeTransfer, chargeWork } from './transfers.ts'
 
@@ -207,13 +206,13 @@ export class KeyBook {
     const id = [asset, ZERO_ADDRESS] as const
     const old = this.#auditorOf(call, asset)
     const { issuer } = assetNamed(call, asset)
-    const creator = vaultManager(call, asset) ?? issuer
+    const creator = creatorOf(call, asset)
     const isCreator = call.sender === creator
     const isAllowed = hasConsent(call, asset, key)
     const hasOwners = hasOwnership(call.tables)
     this.#assertNew(key, old)
     assertRequiredAuditor(call, key)
-    if (hasOwners && isAllowed && isLost(link) && decidesAlone(call, creator))
+    if (hasOwners && isAllowed && isLost(link) && isOnlyVoter(call, creator))
       refuse('the creator of the asset is the only voter of the group, so this needs the old key')
     if ([isCreator, !isLost(link), isAllowed].filter(Boolean).length < 2)
       refuse(

@@ -31,6 +31,7 @@ export type ExtensionName =
   | 'work_receipts'
   | 'ownership'
   | 'consent'
+  | 'asset_creators'
   | OptionalExtension
 
 /** The facts about a group that decide which extensions it can get. */
@@ -139,6 +140,13 @@ export const EXTENSIONS: Readonly<Table> = {
     needs: 'closed_group',
     includedIn: ['closed_group'],
     allianceRevision: 8,
+  },
+  asset_creators: {
+    key: 'asset_creators',
+    value: '1',
+    needs: 'hidden_settlement',
+    includedIn: ['hidden_settlement'],
+    allianceRevision: 9,
   },
 }
 

@@ -14,7 +14,12 @@ export interface GroupExtensions {
 }
 
 const NAMES = extensionNames()
-const IN_TEMPLATE: readonly ExtensionName[] = ['direct_calls', 'ownership', 'consent']
+const IN_TEMPLATE: readonly ExtensionName[] = [
+  'direct_calls',
+  'ownership',
+  'consent',
+  'asset_creators',
+]
 
 /**
  * Asks the node if the group runs there, and otherwise reads its data. `client` is one of the node, if that runs. Throws

@@ -9,6 +9,14 @@ import { fail } from '../errors.ts'
 import type { NamedMember, ServiceInit } from '../host.ts'
 import { safe } from '../text.ts'
 
+/** The auditor's answer for one account in one asset. */
+export interface RecoveryAnswer {
+  readonly group: number
+  readonly account: string
+  readonly asset: string
+  readonly answer: string
+}
+
 /** The agent and the terminal. Addresses have `0x`. */
 export interface EmergencyParts {
   readonly init: ServiceInit
@@ -16,6 +24,8 @@ export interface EmergencyParts {
   readonly replace: (old: string, by: string) => Promise<void>
   /** The accounts of the member that only a former root key has registered, and that are not retired. */
   readonly inherited: () => Promise<readonly string[]>
+  /** What an auditor has sent for accounts whose viewing keys are lost. */
+  readonly answers?: readonly RecoveryAnswer[] | undefined
   readonly confirm: (warning: string) => Promise<boolean>
   readonly onProgress: (text: string) => void
   readonly onReport: (line: string) => void
@@ -44,6 +54,8 @@ export class Emergency {
   readonly left: string[] = []
   /** The numbers of the groups that are not ready. They delay no other group. */
   readonly skipped: Set<number> = new Set()
+  /** The public viewing key that waits for the answer of an auditor. */
+  announcedKey: string | undefined
 
   private constructor(parts: EmergencyParts) {
     this.parts = parts

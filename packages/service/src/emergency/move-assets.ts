@@ -18,6 +18,7 @@ import { ServiceError, unlessOutage } from '../errors.ts'
 import { invoiceContracts } from '../invoices/claims.ts'
 import { safe } from '../text.ts'
 import type { Emergency } from './emergency.ts'
+import { requestText, viewingKeyOfRetired } from './lost-viewing-keys.ts'
 
 const INDEX_MS = 120_000
 
@@ -41,6 +42,8 @@ export async function moveAssets(
       await emergency.attempt(group, `the assets of ${retired}`, () =>
         move(emergency, group, retired, successor),
       )
+  if (emergency.announcedKey !== undefined)
+    emergency.left.push(await requestText(emergency, emergency.announcedKey))
 }
 
 async function successorOf(
@@ -131,14 +134,15 @@ async function moveHidden(
     contract: group.contract(account, HIDDEN_ASSET_ADDRESS),
     viewingKey,
   })
+  const inherited = accountOfSuccessor(successor, retired)
   for (const asset of await hiddenAssetsOf(group, retired)) {
     emergency.parts.onProgress(safe(`moving ${asset} of ${retired}`))
     try {
-      const oldKey = await group.viewingKey(asset, retired)
+      const oldKey = await viewingKeyOfRetired(emergency, group, asset, inherited)
       if (oldKey === undefined) continue
       const { moved, locked } = await takeOverHidden(
         asset,
-        side(accountOfSuccessor(successor, retired), oldKey),
+        side(inherited, oldKey),
         side(successor, await group.open(asset, successor)),
       )
       const decimals = await hiddenAssetDecimals(group.hidden, asset)

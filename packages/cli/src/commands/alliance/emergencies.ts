@@ -8,7 +8,16 @@ import { bareHex, isBcosError } from '@bcos-ts/common'
 import { connectAgent, FOLDER_DEFAULT, readSettings } from '@bcos-ts/provision/organisation'
 import type { OpenBackup } from '@bcos-ts/recovery'
 import type { EmergencyParts } from '@bcos-ts/service/internal'
-import { askYesNo, EXIT_OK, isTty, type Terminal, UsageError, visible } from '@bcos-ts/shell'
+import {
+  askYesNo,
+  EXIT_OK,
+  isTty,
+  readText,
+  type Terminal,
+  UsageError,
+  visible,
+  writeNew,
+} from '@bcos-ts/shell'
 import { memberServiceOf } from '../business/desk.ts'
 import { loadStaff } from '../business/owner-commands.ts'
 import type { CommandContext } from '../context.ts'
@@ -158,7 +167,7 @@ export function addAccountReplacement({ program, terminal, action }: CommandCont
   const replace = async (
     old: Given,
     by: Given,
-    { folder, all }: FolderFlag & { readonly all?: true },
+    { folder, all, answer }: FolderFlag & { readonly all?: true; readonly answer?: string },
   ): Promise<number> => {
     if ((old === undefined) !== (all === true))
       throw new UsageError('account replace', 'name either an account or --all')
@@ -169,8 +178,9 @@ export function addAccountReplacement({ program, terminal, action }: CommandCont
       )
       return EXIT_OK
     }
-    const { replaceAccount, takeOver } = await import('@bcos-ts/service/internal')
-    const parts = await emergencyPartsOf(terminal, folder)
+    const { answersIn, replaceAccount, takeOver } = await import('@bcos-ts/service/internal')
+    const answers = answer === undefined ? [] : answersIn(await readText(answer), answer)
+    const parts = { ...(await emergencyPartsOf(terminal, folder)), answers }
     const code = reportLeft(
       terminal,
       await (old === undefined ? takeOver(parts, undefined) : replaceAccount(parts, old, by)),
@@ -186,6 +196,35 @@ export function addAccountReplacement({ program, terminal, action }: CommandCont
     .argument('[old]', 'name or address of the account, such as main')
     .argument('[new]', 'address of its successor (default: a new key)')
     .option('--all', 'after a new root key: every account of the former one')
+    .option('--answer <file>', "the regulator's answer, if a viewing key is lost")
     .option(...FOLDER_OPTION)
     .action(action(replace))
+}
+
+/** `program` is the command `account`. */
+export function addRecoveryAnswer({ program, terminal, action }: CommandContext): void {
+  const answer = async (
+    member: string,
+    key: string,
+    { folder, output }: FolderFlag & { readonly output?: string },
+  ): Promise<number> => {
+    const { answerRecoveries } = await import('@bcos-ts/service/internal')
+    const { text, done, left } = await answerRecoveries(memberServiceOf(folder), member, key)
+    const file = output ?? `${member}.answer`
+    if (text !== undefined) {
+      await writeNew(file, text, 0o644)
+      for (const line of done) terminal.print(line)
+      terminal.print(`Send ${visible(file)} to ${visible(member)}. It is no secret.`)
+    }
+    for (const line of left) terminal.say(`Left: ${line}.`)
+    return left.length > 0 ? EXIT_UNFINISHED : EXIT_OK
+  }
+  program
+    .command('answer')
+    .description('as the regulator, let a member move hidden money whose viewing key is lost')
+    .argument('<member>', 'name of the member')
+    .argument('<key>', 'its new public viewing key. Get it by a call, because a thief can ask too')
+    .option('-o, --output <file>', 'the new file (default: MEMBER.answer)')
+    .option(...FOLDER_OPTION)
+    .action(action(answer))
 }

@@ -4,10 +4,11 @@
  */
 import { inspect } from 'node:util'
 import { BANKS } from './banks.ts'
+import { GUIDE } from './lost.ts'
 import { traced } from './support.ts'
 import { TRADE } from './trade.ts'
 
-const SCENES = { ...TRADE, ...BANKS }
+const SCENES = { ...TRADE, ...BANKS, ...GUIDE }
 export type SceneName = keyof typeof SCENES
 
 async function play(name: SceneName): Promise<string> {

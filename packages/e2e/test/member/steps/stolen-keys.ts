@@ -8,6 +8,7 @@ import type { Inbox } from '@bcos-ts/alliance'
 import { bareHex } from '@bcos-ts/common'
 import { accountFromPem, generateAccount, NativeContract } from '@bcos-ts/sdk'
 import { admit, invitationsIn } from '../alliances.ts'
+import { recoverHiddenMoney } from '../hidden-money.ts'
 import { type Machine, PASSPHRASE, SITE } from '../machine.ts'
 import { within } from '../system.ts'
 import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
@@ -70,8 +71,9 @@ async function abuseRootKey(world: World): Promise<void> {
   await approveMandates(world.otherBanks)
 }
 
-async function startAnew({ home, model, office }: World): Promise<void> {
-  await home.must('account replace --all')
+async function startAnew(world: World): Promise<void> {
+  const { home, model, office } = world
+  await recoverHiddenMoney(world, await home.must('account replace --all'))
   await home.must('operations start-anew')
   await office.addUsers()
   model.rule = undefined
@@ -117,8 +119,7 @@ export const STOLEN_KEYS: Moves = {
     async take(world, choice) {
       const [{ home, rival, office, model }, spare] = [world, world.machine('spare')]
       if (model.money.length === 0) skip()
-      const hasFile =
-        choice.hasFile || !world.hasTrustee || model.assets.some(({ token }) => !token)
+      const hasFile = choice.hasFile || !world.hasTrustee
       await copyKey(world, 'home')
       const planted = await home.must(`web ${home.folder} --add-token thief`)
       await awaitBackup()

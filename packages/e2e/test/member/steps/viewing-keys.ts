@@ -9,7 +9,9 @@ import { hiddenMoney, holdHiddenMoney, readsAmount } from '../hidden-money.ts'
 import { type Machine, SITE } from '../machine.ts'
 import type { Asset } from '../model.ts'
 import { demand, payCommand, request } from '../orders.ts'
+import { Promises } from '../promises.ts'
 import { move, type Moves, type World } from '../world.ts'
+import { STOLEN_KEYS } from './stolen-keys.ts'
 
 /** The node of a member may not have the last vote yet. */
 const TRIES = 5
@@ -50,6 +52,25 @@ async function payUnderNewAuditor(world: World, asset: Asset, key: string): Prom
 }
 
 export const VIEWING_KEYS: Moves = {
+  /** A member with hidden money loses its machine, its recovery file and its backups. */
+  loseEverything: move({
+    weights: { losses: 4, votes: 2 },
+    shapes: ['guide'],
+    isHeavy: true,
+    draw: (random) => ({
+      issuer: random.pick(['home', 'rival'] as const),
+      isAbused: random.chance(0.3),
+    }),
+    async take(world, { issuer, isAbused }) {
+      await holdHiddenMoney(world, issuer)
+      // The model learns the effect of hidden payments from the member, while that can read them.
+      await new Promises(world).check()
+      world.hasTrustee = (await world.home.must('alliance trustee')).includes('authority')
+      if (!world.hasTrustee) await STOLEN_KEYS['changeTrustee']!.take(world, {})
+      await STOLEN_KEYS['loseRootKey']!.take(world, { hasFile: false, isAbused })
+    },
+  }),
+
   /** The regulator has a new key, and the banks accept no other one. */
   loseAuditorKey: move({
     weights: { losses: 4, votes: 3 },

@@ -148,6 +148,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '已启用 ethereum，但未启用 work_receipts：超出工作量上限的以太坊交易没有回执，也不消耗 nonce，该账户的后续交易因此无法执行',
   noOwnership:
     '未启用 ownership 扩展：任何成员都能重新登记被盗的密钥，密钥丢失后资产无法找回，更换根密钥会丢失文档，单独一方即可锁住金库，或在监管方取得文档之前将其删除',
+  noAssetCreators:
+    '未启用 asset_creators 扩展：如果监管方丢失查看密钥，由 "asset create" 创建的资产无法更换审计方',
   noExtension: '缺少新群组会具有的扩展 {name}',
   noExtensionRemedy:
     '请升级群组的所有节点，然后投票：bcos-ts extension propose {name} -g {group}。请用 --folder 指定机构的目录，或用 --rpc 指定节点的地址。',

@@ -1,0 +1,203 @@
+/**
+ * Gets hidden money out of retired accounts whose viewing keys are lost (protocol/hidden-settlement §4). The member asks on the chain,
+ * and the auditor answers for all accounts and assets in one file. The file is no secret, and only the member can use it.
+ * @module
+ */
+import { equalBytes, fromHex, isBcosError, messageOf, to0x, toHex } from '@bcos-ts/common'
+import {
+  answerHiddenRecovery,
+  HIDDEN_ASSET_ADDRESS,
+  HiddenWallet,
+  publicViewingKey,
+} from '@bcos-ts/privacy'
+import {
+  countRecords,
+  findSettlementAccount,
+  readAccount,
+  readAuditor,
+  readRecord,
+  releaseEndedOffers,
+} from '@bcos-ts/privacy/internal'
+import type { SigningAccount } from '@bcos-ts/sdk'
+import { z } from 'zod'
+import { hiddenAssetsOf } from '../business/asset-claims.ts'
+import { Connection } from '../business/connection.ts'
+import type { Group } from '../business/group.ts'
+import { lineOf } from '../business/successors.ts'
+import { fail, unlessOutage, unlessRefused } from '../errors.ts'
+import type { ServiceInit } from '../host.ts'
+import { safe } from '../text.ts'
+import type { Emergency, RecoveryAnswer } from './emergency.ts'
+
+const ANSWERS = z.object({
+  format: z.literal('bcos-ts recovery answers 1'),
+  answers: z.array(
+    z.object({
+      group: z.number(),
+      account: z.string(),
+      asset: z.string(),
+      answer: z.string().regex(/^0x(?:[\da-f]{2})+$/),
+    }),
+  ),
+})
+
+/** Throws `SERVICE_INVALID_REQUEST`. */
+export function answersIn(text: string, file: string): readonly RecoveryAnswer[] {
+  try {
+    return ANSWERS.parse(JSON.parse(text)).answers
+  } catch {
+    return fail('SERVICE_INVALID_REQUEST', safe(`${file} is no file of "bcos-ts account answer"`))
+  }
+}
+
+/**
+ * The viewing key with which the money of a retired account moves. If the folder lacks it, this uses the auditor's answer, or else
+ * asks for one. `undefined` means that nothing can move now. `retired` sends in the name of that account.
+ */
+export async function viewingKeyOfRetired(
+  emergency: Emergency,
+  group: Group,
+  asset: string,
+  retired: SigningAccount,
+): Promise<Uint8Array | undefined> {
+  const address = `0x${retired.address}`
+  const found = await readAccount(group.hidden, asset, address).catch(unlessRefused)
+  if (found === undefined) return undefined
+  const known = group.keys.viewingKeys().get(toHex(found.viewingKey))
+  if (known !== undefined) return known
+  // A member opens its account in every asset, and most stay unused.
+  if ([...found.balance, ...found.pending].every((byte) => byte === 0)) return undefined
+  const block = found.payments > 0n ? undefined : await takenOverIn(group, asset, address)
+  if (block !== undefined) {
+    const text = `the hidden asset ${asset} of ${address} was taken over in block ${block}; without its viewing key, nobody has checked for a rest`
+    return emergency.report(group, text).then(() => undefined)
+  }
+  const viewingKey = await group.keys.firstViewingKey()
+  const contract = group.contract(retired, HIDDEN_ASSET_ADDRESS)
+  const wallet = new HiddenWallet({ contract, asset, viewingKey })
+  const { answer } =
+    emergency.parts.answers?.find(
+      (one) => one.group === group.number && one.account === address && one.asset === asset,
+    ) ?? {}
+  const lack = `the account has another viewing key in ${asset}; copy its file into ${group.folder}/keys`
+  try {
+    if (answer !== undefined) return await wallet.recover(fromHex(answer)).then(() => viewingKey)
+    await releaseEndedOffers(contract, asset, group.nowMs())
+    await wallet.requestRecovery()
+  } catch (error) {
+    unlessOutage(error)
+    fail('SERVICE_REFUSED', `${lack}. A recovery without it fails: ${messageOf(error)}`)
+  }
+  emergency.announcedKey = to0x(publicViewingKey(viewingKey))
+  await emergency.leave(
+    group,
+    `the hidden asset ${asset} of ${address}: ${lack}, or ask its auditor`,
+  )
+  return undefined
+}
+
+/** The block of the last record, if a successor has sent that payment to itself, as an earlier replacement does with the whole balance. */
+async function takenOverIn(
+  group: Group,
+  asset: string,
+  owner: string,
+): Promise<number | undefined> {
+  const { client, hidden } = group
+  const { openOffers = [] } = (await findSettlementAccount(hidden, asset, owner)) ?? {}
+  const { count = 0 } = (await countRecords(hidden, asset, owner).catch(unlessOutage)) ?? {}
+  if (count === 0 || openOffers.length > 0) return undefined
+  const { from, to, blockNumber } = (await readRecord(hidden, { asset, owner }, count - 1)).record
+  const [own, other] = [await lineOf(group, owner), await lineOf(group, to)]
+  if (from !== owner || to === owner || own.at(-1) !== other.at(-1)) return undefined
+  const filter = { from, to, fromBlock: blockNumber, toBlock: blockNumber }
+  const { items } = await client.index.transfers({ ...filter, token: `0x${hidden.address}` })
+  return items.length > 0 && items.every(({ sender }) => sender === to) ? blockNumber : undefined
+}
+
+/** What a person must do about the accounts for which {@link viewingKeyOfRetired} has asked. */
+export async function requestText(emergency: Emergency, key: string): Promise<string> {
+  const { name } = await emergency.self()
+  return safe(
+    `call the regulator, and read this command to it: "bcos-ts account answer ${name} ${key}". It sends you a file. Continue with "bcos-ts account replace --answer FILE", and add --all or the old address`,
+  )
+}
+
+/** What an auditor has answered, and for which accounts it could not. */
+export interface Answered {
+  /** The content of the file; `undefined` without an answer. */
+  readonly text: string | undefined
+  readonly done: readonly string[]
+  readonly left: readonly string[]
+}
+
+/** As the auditor, answers for all accounts of a member that have announced this key. It sends nothing. Throws `SERVICE_NOT_FOUND`. */
+export async function answerRecoveries(
+  init: ServiceInit,
+  member: string,
+  key: string,
+): Promise<Answered> {
+  if (!/^0x0[23][\da-f]{64}$/i.test(key))
+    fail(
+      'SERVICE_INVALID_REQUEST',
+      'key: it has 0x and 66 hexadecimal digits, as the member reads it to you',
+    )
+  const connection = new Connection(init, 'http')
+  const newKey = fromHex(key)
+  const answers: RecoveryAnswer[] = []
+  const [done, left]: readonly [string[], string[]] = [[], []]
+  try {
+    for (const { number, name } of await connection.hostedGroups()) {
+      const group = await connection.group(number)
+      for await (const place of requestsOf(group, member, newKey)) {
+        const what = `${name}: the hidden asset ${place.asset} of ${place.account}`
+        try {
+          answers.push({ group: number, ...place, answer: await answerFor(group, place, newKey) })
+          done.push(safe(what))
+        } catch (error) {
+          if (!isBcosError(error)) throw error
+          left.push(safe(`${what}: ${error.message}`))
+        }
+      }
+    }
+  } finally {
+    await connection.close()
+  }
+  if (done.length + left.length === 0)
+    fail(
+      'SERVICE_NOT_FOUND',
+      safe(
+        `no account of ${member} waits for this key. Compare it with the member, which must run "bcos-ts account replace" first`,
+      ),
+    )
+  const content = { format: ANSWERS.shape.format.value, answers }
+  const text = answers.length === 0 ? undefined : `${JSON.stringify(content, undefined, 2)}\n`
+  return { text, done, left }
+}
+
+type Place = Pick<RecoveryAnswer, 'account' | 'asset'>
+
+async function* requestsOf(
+  group: Group,
+  member: string,
+  newKey: Uint8Array,
+): AsyncGenerator<Place> {
+  const { accounts } = await group.parties.member(member)
+  const addresses = accounts.flatMap((one) => (one.group === group.number ? one.address : []))
+  for (const account of new Set(addresses))
+    for (const asset of await hiddenAssetsOf(group, account)) {
+      const found = await findSettlementAccount(group.hidden, asset, account).catch(unlessRefused)
+      if (found !== undefined && equalBytes(found.nextKey, newKey)) yield { account, asset }
+    }
+}
+
+async function answerFor(
+  { hidden, keys }: Group,
+  { account: owner, asset }: Place,
+  newKey: Uint8Array,
+): Promise<string> {
+  const auditor = toHex(await readAuditor(hidden, asset))
+  const viewingKey =
+    keys.viewingKeys().get(auditor) ??
+    fail('SERVICE_REFUSED', `its auditor has the key 0x${auditor}, which this folder lacks`)
+  return to0x(await answerHiddenRecovery(hidden, { asset, owner, newKey, viewingKey }))
+}
