@@ -18,11 +18,12 @@ import {
   readRecord,
   releaseEndedOffers,
 } from '@bcos-ts/privacy/internal'
-import type { SigningAccount } from '@bcos-ts/sdk'
+import { ownershipOf, type SigningAccount } from '@bcos-ts/sdk'
 import { z } from 'zod'
 import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import { Connection } from '../business/connection.ts'
 import type { Group } from '../business/group.ts'
+import { rootOf } from '../business/parties.ts'
 import { lineOf } from '../business/successors.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import type { ServiceInit } from '../host.ts'
@@ -104,9 +105,9 @@ async function takenOverIn(
 ): Promise<number | undefined> {
   const { client, hidden } = group
   const { openOffers = [] } = (await findSettlementAccount(hidden, asset, owner)) ?? {}
-  const { count = 0 } = (await countRecords(hidden, asset, owner).catch(unlessOutage)) ?? {}
-  if (count === 0 || openOffers.length > 0) return undefined
-  const { from, to, blockNumber } = (await readRecord(hidden, { asset, owner }, count - 1)).record
+  const { count = 0n } = (await countRecords(hidden, asset, owner).catch(unlessOutage)) ?? {}
+  if (count === 0n || openOffers.length > 0) return undefined
+  const { from, to, blockNumber } = (await readRecord(hidden, { asset, owner }, Number(count) - 1)).record
   const [own, other] = [await lineOf(group, owner), await lineOf(group, to)]
   if (from !== owner || to === owner || own.at(-1) !== other.at(-1)) return undefined
   const filter = { from, to, fromBlock: blockNumber, toBlock: blockNumber }
@@ -130,7 +131,7 @@ export interface Answered {
   readonly left: readonly string[]
 }
 
-/** As the auditor, answers for all accounts of a member that have announced this key. It sends nothing. Throws `SERVICE_NOT_FOUND`. */
+/** As the auditor, answers for all retired accounts of a member that have announced this key. It sends nothing. Throws `SERVICE_NOT_FOUND`. */
 export async function answerRecoveries(
   init: ServiceInit,
   member: string,
@@ -145,20 +146,22 @@ export async function answerRecoveries(
   const newKey = fromHex(key)
   const answers: RecoveryAnswer[] = []
   const [done, left]: readonly [string[], string[]] = [[], []]
-  try {
-    for (const { number, name } of await connection.hostedGroups()) {
-      const group = await connection.group(number)
-      for await (const place of requestsOf(group, member, newKey)) {
-        const what = `${name}: the hidden asset ${place.asset} of ${place.account}`
-        try {
-          answers.push({ group: number, ...place, answer: await answerFor(group, place, newKey) })
-          done.push(safe(what))
-        } catch (error) {
-          if (!isBcosError(error)) throw error
-          left.push(safe(`${what}: ${error.message}`))
-        }
+  const answerIn = async (group: Group, name: string): Promise<void> => {
+    for await (const place of requestsOf(group, member, newKey)) {
+      const what = `${name}: the hidden asset ${place.asset} of ${place.account}`
+      try {
+        const answer = await answerFor(group, place, newKey)
+        answers.push({ group: group.number, ...place, answer })
+        done.push(safe(what))
+      } catch (error) {
+        if (!isBcosError(error)) throw error
+        left.push(safe(`${what}: ${error.message}`))
       }
     }
+  }
+  try {
+    for (const { number, name } of await connection.hostedGroups())
+      await answerIn(await connection.group(number), name)
   } finally {
     await connection.close()
   }
@@ -181,13 +184,17 @@ async function* requestsOf(
   member: string,
   newKey: Uint8Array,
 ): AsyncGenerator<Place> {
-  const { accounts } = await group.parties.member(member)
-  const addresses = accounts.flatMap((one) => (one.group === group.number ? one.address : []))
-  for (const account of new Set(addresses))
+  const named = await group.parties.member(member)
+  const addresses = named.accounts.flatMap((one) => (one.group === group.number ? one.address : []))
+  for (const account of new Set(addresses)) {
+    // A member can register any address, also one whose key it has stolen. Only its owner retires an account.
+    const { owner, isRetired } = (await ownershipOf(group.client, account)) ?? {}
+    if (isRetired !== true || owner !== rootOf(named)) continue
     for (const asset of await hiddenAssetsOf(group, account)) {
       const found = await findSettlementAccount(group.hidden, asset, account).catch(unlessRefused)
       if (found !== undefined && equalBytes(found.nextKey, newKey)) yield { account, asset }
     }
+  }
 }
 
 async function answerFor(

@@ -2,7 +2,7 @@
  * One bank goes through every procedure of the guide "When something is lost". It issues hidden money, and holds that of another bank.
  * @module
  */
-import { copyFileSync, cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Inbox } from '@bcos-ts/alliance'
 import type * as Api from '@bcos-ts/service/internal'
@@ -25,6 +25,8 @@ const SAFE = join(SITE, 'home.recovery')
 /** What the bank owns, in all its accounts. */
 const owned = { cny: 1000, gold: 0 }
 let payments = 0
+
+const inConsole = (command: string): string => `console alliance -g business -c "${command}"`
 
 /** A person brings a file to a machine. */
 function bring(file: string, { disk }: Machine, name: string): void {
@@ -149,7 +151,6 @@ export const GUIDE = {
     const heading = "The regulator's viewing key is lost"
     rmSync(join(authority.folder, 'keys/viewing.pem'))
     const [key] = /0x\w{66}/.exec(await new Typed(heading).at(authority)) ?? []
-    const inConsole = (command: string) => `console alliance -g business -c "${command}"`
     await authority.must(inConsole('createAuditorChange gold alliance/keys/viewing.pem gold.txt'))
     bring(join(authority.disk, 'cny.txt'), home, 'cny.txt')
     for (const name of ['cny.txt', 'gold.txt']) bring(join(authority.disk, name), rival, name)
@@ -190,20 +191,14 @@ export const GUIDE = {
     const listed = await new Typed(heading, 3).at(authority, { more: `--account ${address}` })
     expect(listed).toContain(`-${payments}.00`)
     await new Typed(heading, 4).at(home)
-    const { auditor } = await home
-      .json<Api.Page<Api.Asset>>('asset list')
-      .then((one) => one.items[0]!)
-    await expectBusiness(
-      `--accept-auditor ${auditor ?? /0x\w{66}/.exec(await errorOf(home, 'pay rival 1 cny'))?.[0]}`,
-    )
+    const [key] = /0x\w{66}/.exec(await errorOf(home, 'pay rival 1 cny')) ?? []
+    await expectBusiness(`--accept-auditor ${key}`)
   },
 
   async typeSecondSite(): Promise<void> {
+    // On this machine, the command starts the standby too.
     const second = new Machine('puppet', trace)
-    await new Typed('A second site').at(home, { more: second.place })
-    cpSync(`${home.folder}-2`, second.folder, { recursive: true })
-    rmSync(`${home.folder}-2`, { recursive: true })
-    await second.start()
+    await new Typed('A second site').at(home, { more: `--ports ${second.ports.join()}` })
     await eventually(async () =>
       expect(await rival.must('group list')).toContain('home (standby; observer)'),
     )
@@ -222,9 +217,6 @@ export const GUIDE = {
 
   async typeLeaving(): Promise<void> {
     expect(await new Typed('A member leaves').at(home)).toMatch(/cny[^]*gold|gold[^]*cny/)
-    await expectStatement(home, '--since 2999-01-01', owned.cny).catch((error) =>
-      console.log(error),
-    )
     expect(untyped()).toEqual([])
   },
 }

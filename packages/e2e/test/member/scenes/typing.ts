@@ -4,7 +4,6 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect } from 'vitest'
 import { type Block, blocksOf, commandsOf, ROOT } from '../../docs/blocks.ts'
 import { StatedOutput } from '../../docs/stated-output.ts'
 import { type Machine, SITE } from '../machine.ts'
@@ -25,6 +24,7 @@ const localised = (text: string): string =>
   text
     .replaceAll('bank-b', 'home')
     .replaceAll('bank-a', 'rival')
+    .replaceAll('10.0.0.7', '127.0.0.1')
     .replaceAll('/mnt/backups', join(SITE, 'backups'))
 
 /** The commands of one block, which a person types on one machine. */
@@ -50,7 +50,8 @@ export class Typed {
     let text = ''
     for (const line of this.lines) {
       const program = await machine.run(`${line} ${more}`)
-      expect(program.code, `${line}: ${program.text}`).toBe(code)
+      if (program.code !== code)
+ throw new Error(`"${line}" exits with ${program.code}: ${program.text}`)
       text = program.text
     }
     this.#compare(machine, text)

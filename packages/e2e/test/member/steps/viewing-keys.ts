@@ -20,7 +20,7 @@ const inConsole = (machine: Machine, command: string): Promise<string> =>
   machine.must(`console ${machine.folder} -g business -c "${command}"`, TRIES)
 
 async function giveNewAuditor(world: World, asset: Asset, keyFile: string): Promise<void> {
-  const { assetId } = await world.office.must<Api.Asset>(
+  const { assetId = '' } = await world.office.must<Api.Asset>(
     `business/assets/${encodeURIComponent(asset.name)}`,
   )
   const entry = assetId.replace('hidden:', '')
