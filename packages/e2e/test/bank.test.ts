@@ -94,7 +94,16 @@ describe('the bank', () => {
     // Its first node has the lanes of eight cores.
     [13, []],
     [49, ['node restart']],
-    [1009, ['hidden sale', 'hidden auditor', 'hidden unlinked auditor', 'hidden changed argument']],
+    [
+      1009,
+      [
+        'hidden issuer',
+        'hidden sale',
+        'hidden auditor',
+        'hidden unlinked auditor',
+        'hidden changed argument',
+      ],
+    ],
     [1021, ['hidden withdrawal', 'hidden swap', 'hidden release', 'hidden recovery']],
     [1026, ['document send', 'document erase', 'node restore', 'seat newKey']],
     [2151, ['key a payment by permit refused', 'key a payment by successor', 'key new root']],

@@ -86,7 +86,9 @@ export function genesisOf(
     ...(hasEthereum && features.isOlder !== true ? accounts : []),
     ...(hasHidden ? ['hidden_transfers=true', 'hidden_assets_version=2'] : []),
     ...(features.groups[groupId].ownership === undefined ? [] : ['ownership=false']),
-    ...(settles === undefined ? [] : ['hidden_settlement=true', `asset_creators=${features.isOlder !== true}`]),
+    ...(settles === undefined
+      ? []
+      : ['hidden_settlement=true', `asset_creators=${features.isOlder !== true}`]),
     ...(access === 'closed' ? ['closed_group=true', ...members] : []),
     ...(access === 'closed' && features.groups[groupId].hasTableOwners
       ? ['table_owners=true']

@@ -176,8 +176,10 @@ export class Promises {
     const { model } = this.#world
     const all = await listOf<Api.Balance>(this.#world, `${group}/balances`)
     for (const asset of model.assets.filter((one) => one.group === group && one.isTrusted)) {
-      const rows = all.filter(({ asset: { token, name } }) =>
-        asset.token ? token === asset.token : name === asset.name,
+      const rows = all.filter(({ asset: { token, name, issuer } }) =>
+        asset.token
+          ? token === asset.token
+          : [name, `${issuer?.name}/${name}`].includes(asset.name),
       )
       for (const party of model.accounts) {
         const row = rows.find(({ account }) => account === (party.split('/')[1] ?? 'main'))

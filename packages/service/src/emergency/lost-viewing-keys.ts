@@ -107,7 +107,8 @@ async function takenOverIn(
   const { openOffers = [] } = (await findSettlementAccount(hidden, asset, owner)) ?? {}
   const { count = 0n } = (await countRecords(hidden, asset, owner).catch(unlessOutage)) ?? {}
   if (count === 0n || openOffers.length > 0) return undefined
-  const { from, to, blockNumber } = (await readRecord(hidden, { asset, owner }, Number(count) - 1)).record
+  const { from, to, blockNumber } = (await readRecord(hidden, { asset, owner }, Number(count) - 1))
+    .record
   const [own, other] = [await lineOf(group, owner), await lineOf(group, to)]
   if (from !== owner || to === owner || own.at(-1) !== other.at(-1)) return undefined
   const filter = { from, to, fromBlock: blockNumber, toBlock: blockNumber }

@@ -51,7 +51,7 @@ export class Typed {
     for (const line of this.lines) {
       const program = await machine.run(`${line} ${more}`)
       if (program.code !== code)
- throw new Error(`"${line}" exits with ${program.code}: ${program.text}`)
+        throw new Error(`"${line}" exits with ${program.code}: ${program.text}`)
       text = program.text
     }
     this.#compare(machine, text)
