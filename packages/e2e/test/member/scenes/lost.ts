@@ -11,8 +11,9 @@ import { approveJoin, invitationsIn, startAlliance } from '../alliances.ts'
 import { Machine, PASSPHRASE, SITE } from '../machine.ts'
 import { Model } from '../model.ts'
 import { Office } from '../office.ts'
+import { Program } from '../programs.ts'
 import { awaitBackup } from '../steps/emergencies.ts'
-import { errorOf, eventually, trace } from './support.ts'
+import { errorOf, eventually, outputOf, trace } from './support.ts'
 import { Typed, untyped } from './typing.ts'
 
 const rival = new Machine('rival', trace)
@@ -78,7 +79,7 @@ async function joinAgain(next: Machine, hasFile: boolean): Promise<void> {
   const typed = new Typed(heading, 1)
   const line = typed.lines[0]!.replace(/\S+…/, invitation)
   // Other commands run meanwhile, and all share one current directory.
-  const former = hasFile ? `--former-recovery-file ${SAFE}` : ''
+  const former = hasFile ? `--former-recovery-file ${next.disk}/old.recovery` : ''
   const joining = next.begin(
     `${line.replace(/--former-recovery-file \S+/, former)} ${next.place} ${PASSPHRASE} --recovery-file ${next.disk}/new.recovery`,
   )
@@ -119,6 +120,7 @@ export const GUIDE = {
     rmSync(join(home.folder, 'keys/viewing.pem'))
     await new Typed('A file is lost').at(home, { more: PASSPHRASE })
     rmSync(join(home.disk, 'home.recovery'))
+    expect((await home.finish(new Program(`doctor ${home.folder}`))).text).toContain('OK backups')
     await expectBusiness()
   },
 
@@ -141,7 +143,12 @@ export const GUIDE = {
   async typeStolenRootKey(): Promise<void> {
     await awaitBackup()
     await home.destroy()
-    await joinAgain(new Machine('spare', trace), true)
+    const next = new Machine('spare', trace)
+    bring(SAFE, next, 'old.recovery')
+    await joinAgain(next, true)
+    expect(await outputOf(home, `recover old.recovery --take-over ${PASSPHRASE}`)).toContain(
+      'have moved',
+    )
     await expectBusiness()
     await expectStatement(home, '', owned.cny)
   },
@@ -217,6 +224,8 @@ export const GUIDE = {
 
   async typeLeaving(): Promise<void> {
     expect(await new Typed('A member leaves').at(home)).toMatch(/cny[^]*gold|gold[^]*cny/)
+    const reading = 'getHiddenBalance gold alliance/keys/viewing.pem'
+    expect(await outputOf(home, inConsole(reading))).toMatch(/available: \d+/)
     expect(untyped()).toEqual([])
   },
 }
