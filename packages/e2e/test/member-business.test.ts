@@ -1,9 +1,9 @@
 // @module-tag essential
 /** The business rules of whole members. The member test replaces the clock of its process, so a child plays the scenes of `member/scenes`. */
 import { beforeAll, describe, it } from 'vitest'
-import { useScenes } from './member/scenes/player.ts'
+import { scenesInChild } from './member/scenes/player.ts'
 
-const scene = useScenes()
+const scene = scenesInChild()
 
 describe('the services of an alliance', () => {
   beforeAll(scene('startTrade'))

@@ -1,9 +1,9 @@
 // @module-tag long
 /** The commands with which whole members choose their trustees. */
 import { describe, it } from 'vitest'
-import { useScenes } from './member/scenes/player.ts'
+import { scenesInChild } from './member/scenes/player.ts'
 
-const scene = useScenes()
+const scene = scenesInChild()
 
 describe('a supplier', () => {
   it('names a trustee that joins after it, as the founder does', scene('chooseTrustee'))

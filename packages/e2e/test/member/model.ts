@@ -89,6 +89,8 @@ export interface Order extends Content {
   isReported?: boolean
   /** The staff knows that the service has started anew without this key. */
   isForgotten?: boolean
+  /** Its amount was for a viewing key that the member has lost for good. */
+  isUnreadable?: boolean
   /** What the second person has read, while it waits for a decision. */
   shown?: Operation | undefined
 }
@@ -108,6 +110,11 @@ export class Model {
   /** The confirmed invoices with terms, by their numbers. */
   readonly debts: Map<number, Pick<Payment, 'asset' | 'amount'>> = new Map()
   readonly endedInvoices: Set<number> = new Set()
+  /** The assets with payments for a viewing key that this member has lost for good. */
+  readonly lostReadings: Readonly<Record<'home' | 'authority', Set<Asset>>> = {
+    home: new Set(),
+    authority: new Set(),
+  }
   rule: Rule | undefined
   /** Whether the member has had the group `loans` before its rule, which then does not hold there. */
   isLoansOlder = false

@@ -25,6 +25,7 @@ import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
 import { TRUSTEES } from './steps/trustees.ts'
 import { UNATTENDED } from './steps/unattended.ts'
+import { VIEWING_KEYS } from './steps/viewing-keys.ts'
 import { type Moves, type Topic, TOPICS } from './world.ts'
 
 export const MOVES: Moves = {
@@ -44,6 +45,7 @@ export const MOVES: Moves = {
   ...EMERGENCIES,
   ...BACKUPS,
   ...STOLEN_KEYS,
+  ...VIEWING_KEYS,
   ...MAJORITY,
   ...TRUSTEES,
   ...UNATTENDED,

@@ -1,5 +1,5 @@
 /**
- * Lets a child process play scenes for the tests of one file.
+ * The member test replaces the clock of its process, so a child plays the scenes that a test file asks for.
  * @module
  */
 import { type ChildProcess, spawn } from 'node:child_process'
@@ -11,8 +11,8 @@ import type { SceneName } from './serve.ts'
 
 const PACKAGE = join(import.meta.dirname, '../../..')
 
-/** Returns the function that makes a test of a scene. */
-export function useScenes(): (name: SceneName) => () => Promise<void> {
+/** Runs the child during the tests of this file. Returns a function that makes the body of a test from a scene. */
+export function scenesInChild(): (name: SceneName) => () => Promise<void> {
   let child: ChildProcess
   let answers: AsyncIterator<string[], undefined>
   beforeAll(() => {
@@ -24,12 +24,10 @@ export function useScenes(): (name: SceneName) => () => Promise<void> {
     })
     answers = on(child, 'message', { close: ['exit'] })
   })
-
   afterAll(async () => {
     if (child.kill()) await once(child, 'exit')
   })
-
-  return (name) => async (): Promise<void> => {
+  return (name) => async () => {
     child.send(name)
     const { value: [failure] = ['the process of the members has ended'] } = await answers.next()
     if (failure !== '') throw new Error(failure)

@@ -4,11 +4,12 @@
  */
 import { inspect } from 'node:util'
 import { BANKS } from './banks.ts'
+import { GUIDE } from './lost.ts'
 import { traced } from './support.ts'
 import { TRADE } from './trade.ts'
 import { TRUSTEES } from './trustees.ts'
 
-const SCENES = { ...TRADE, ...BANKS, ...TRUSTEES }
+const SCENES = { ...TRADE, ...BANKS, ...GUIDE, ...TRUSTEES }
 export type SceneName = keyof typeof SCENES
 
 async function play(name: SceneName): Promise<string> {

@@ -6,6 +6,7 @@ import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Operation } from '@bcos-ts/service/internal'
 import type { Prng } from '@bcos-ts/testing/simulator'
+import { admit, invitationsIn } from '../alliances.ts'
 import { PASSPHRASE, SITE } from '../machine.ts'
 import { LIMIT, type Name, type Order, type Rule } from '../model.ts'
 import { demand, request } from '../orders.ts'
@@ -13,6 +14,7 @@ import { within } from '../system.ts'
 import { move, type Moves, skip, type World } from '../world.ts'
 import { openAccount } from './business.ts'
 import { awaitBackup } from './emergencies.ts'
+import { handOutSecrets, resetRule } from './staff.ts'
 import { completeMandate } from './stolen-keys.ts'
 
 const PETTY = 'home/petty'
@@ -219,6 +221,35 @@ export const GUARDS: Moves = {
         await home.must(`alliance backup ${home.backups} --new-recovery-file`)
       }
       await awaitBackup()
+    },
+  }),
+
+  /** The root key is stolen while a new recovery file still waits for its approval, so the old file gives the consent. */
+  oldTakeOver: move({
+    weights: { losses: 2, votes: 1 },
+    shapes: ['supplier', 'guide'],
+    isHeavy: true,
+    draw: (random) => ({ guard: random.pick(['user', 'rule'] as const) }),
+    async take(world, { guard }) {
+      const { home, rival, office, model } = world
+      const spare = world.machine('spare')
+      const given = await grant(world, guard)
+      const old = home.recoveryFile
+      home.recoveryFile = join(SITE, `home-${model.unique()}.recovery`)
+      await home.must(`alliance backup ${home.backups} --new-recovery-file`)
+      await given.revoke()
+      await awaitBackup()
+      await home.stop()
+      const [invitation] = invitationsIn(await rival.must('alliance invite home --new-key'))
+      const line = `${invitation} --former-recovery-file ${old}`
+      await admit(spare, { name: 'home', invitation: line }, world.otherBanks)
+      office.machine = spare
+      await office.open()
+      handOutSecrets(world)
+      await given.abuse()
+      await spare.must(`recover ${home.recoveryFile} --take-over ${PASSPHRASE}`)
+      handOutSecrets(world)
+      await resetRule(world)
     },
   }),
 }
