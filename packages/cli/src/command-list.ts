@@ -186,7 +186,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
     },
     encrypt: {
       operands: '<folder>',
-      description: 'encrypt the data and the private keys of a stopped node',
+      description: 'encrypt the data and the private keys of a stopped node or member',
       load: async () => (await import('./commands/encrypt.ts')).addEncrypt,
     },
     'key-manager': {

@@ -2,11 +2,11 @@
  * Accounts of the console: a folder of keys, and the selected one.
  * @module
  */
-import { join } from 'node:path'
+import { join, resolve, sep } from 'node:path'
 import { bareHex } from '@bcos-ts/common'
-import type { CryptoSuite, SuiteName } from '@bcos-ts/crypto'
-import { curveOf } from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri, type Pkcs11Signer } from '@bcos-ts/crypto/pkcs11'
+import { type CryptoSuite, signerOf, type SuiteName } from '@bcos-ts/crypto'
+import { curveOf, type EcKeyPair } from '@bcos-ts/crypto/key-file'
+import { isPkcs11Uri, type Pkcs11Signer, tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
 import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
 import {
   accountFilesIn,
@@ -16,6 +16,7 @@ import {
   openTokenKey,
   type PrivateKeyFormat,
   readAccountFileName,
+  readText,
   SUITE_FOLDERS,
 } from '@bcos-ts/shell'
 import { ConsoleStateError } from './errors.ts'
@@ -88,6 +89,9 @@ export class AccountStore {
     if (isPkcs11Uri(fileOrAddress)) return this.#loadFromToken(fileOrAddress)
     const { suite, askPassword } = this.#init
     const file = await this.#fileOf(fileOrAddress)
+    const inHsm = await this.#keyInHsm(file)
+    if (inHsm !== undefined)
+      return { account: accountOfSigner(signerOf(inHsm, suite), suite), file }
     const opened = await openAccountFile(file, { curve: curveOf(suite.name) })
     const key = await keyOfFile(opened, async () => askPassword(file, false))
     if (key.curve !== curveOf(suite.name)) {
@@ -103,7 +107,8 @@ export class AccountStore {
   async loadAny(): Promise<LoadedAccount & { readonly isNew: boolean }> {
     for (const file of await this.files()) {
       const isPem = readAccountFileName(file)?.format === 'pem'
-      if (!isPem || (await openAccountFile(file)).isEncrypted) continue
+      if (!isPem) continue
+      if (!(await this.#keyInHsm(file)) && (await openAccountFile(file)).isEncrypted) continue
       return { ...(await this.load(file)), isNew: false }
     }
     return { ...(await this.create('pem')), isNew: true }
@@ -112,6 +117,13 @@ export class AccountStore {
   /** Ends the sessions with hardware modules. */
   async close(): Promise<void> {
     await Promise.all(this.#tokenKeys.splice(0).map(async (key) => key.close()))
+  }
+
+  /** The service leaves the address of its account in an HSM. That names a library to load, so no file from elsewhere counts. */
+  async #keyInHsm(file: string): Promise<EcKeyPair | undefined> {
+    const own = this.#init.organisationKeys?.accounts
+    if (own === undefined || !resolve(file).startsWith(resolve(own) + sep)) return undefined
+    return tokenKeyOf(await readText(file))
   }
 
   async #loadFromToken(uri: string): Promise<LoadedAccount> {

@@ -3,3 +3,4 @@
  * @module
  */
 export { maintenanceNote } from './node-maintenance.ts'
+export { checkKeyFiles } from './key-files.ts'

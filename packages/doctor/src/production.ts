@@ -22,6 +22,7 @@ import { writeMemberFile } from '@bcos-ts/shell/internal'
 import { checkBackups } from './backups.ts'
 import { checkConsent } from './consent.ts'
 import { failed, type Finding, ok, warning } from './finding.ts'
+import { checkKeyFiles } from './key-files.ts'
 import { checkQuotas } from './quotas.ts'
 import { checkService, checkTwinService } from './service.ts'
 
@@ -36,7 +37,7 @@ export async function examineProduction(
   machine: Machine = thisMachine(),
 ): Promise<readonly Finding[]> {
   const conditions = await examineConditions(folder, { clock, machine })
-  return [...checkHealth(health), ...Object.values(conditions).flat()]
+  return [...checkHealth(health), ...Object.values(conditions).flat(), checkKeyFiles(folder)]
 }
 
 /** The findings about each condition of production, by the label of its metric. */

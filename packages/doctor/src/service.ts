@@ -4,10 +4,11 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type Clock, messageOf, recordOf } from '@bcos-ts/common'
+import { type Clock, fromUtf8, messageOf, recordOf } from '@bcos-ts/common'
 import { keptConsoleOf, linkOfConsole } from '@bcos-ts/provision/internal/autostart'
 import { readServiceStatus } from '@bcos-ts/provision/internal/service'
 import { LOGIN_NAMES, memberPath, readLoginPlaces } from '@bcos-ts/shell/internal'
+import { unlockAndOpen } from '@bcos-ts/shell/internal/secrets'
 import { type Finding, ok, warning } from './finding.ts'
 import { listOf } from './node-rpc.ts'
 
@@ -35,7 +36,7 @@ async function checkUsers(folder: string, clock: Clock): Promise<readonly Findin
     const { userFiles, dataFolders } = readLoginPlaces(folder)
     const paths = dataFolders.map((path) => resolve(folder, path))
     const places = [...new Set([resolve(memberPath(folder, 'webConsole')), ...paths])]
-    const alerts = places.flatMap(alertsIn)
+    const alerts = (await Promise.all(places.map(alertsIn))).flat()
     if (keptConsoleOf(folder) !== undefined)
       return [await checkConsole(folder), ...alerts.flatMap((one) => checkDelivery(one, clock))]
     const hasUsers = userFiles.some((path) => existsSync(resolve(folder, path)))
@@ -81,9 +82,13 @@ function checkDelivery(alert: unknown, clock: Clock): readonly Finding[] {
   return [warning(`webhook ${JSON.stringify(name)}`, `messages have waited since ${time}`, remedy)]
 }
 
-function alertsIn(place: string): readonly unknown[] {
+async function alertsIn(place: string): Promise<readonly unknown[]> {
   const file = join(place, LOGIN_NAMES.alerts)
-  return existsSync(file) ? listOf(recordOf(JSON.parse(readFileSync(file, 'utf8')))['alerts']) : []
+  return existsSync(file)
+    ? listOf(
+        recordOf(JSON.parse(fromUtf8(await unlockAndOpen(file, readFileSync(file)))))['alerts'],
+      )
+    : []
 }
 
 function hasLogins(place: string): boolean {

@@ -49,6 +49,15 @@ const DATA_KEY_BYTES = 32
  * storage cannot encrypt. Before the first change, it checks that all databases can be opened.
  */
 export async function encryptNode(init: EncryptNodeInit): Promise<void> {
+  await (
+    await planNodeEncryption(init)
+  )()
+}
+
+/** Makes the checks of {@link encryptNode}. Its result does the work, and resolves with the data key. */
+export async function planNodeEncryption(
+  init: EncryptNodeInit,
+): Promise<() => Promise<Uint8Array>> {
   const files = readNodeFiles(init.configFile)
   const parts = await partsOfNode(files)
   const registry = groupRegistryOf(files)
@@ -64,13 +73,16 @@ export async function encryptNode(init: EncryptNodeInit): Promise<void> {
     if (parts?.storage === undefined) assertKnownFiles(databaseOf(group.dataFolder))
     await assertStopped(group.dataFolder)
   }
-  const encryption = await enableEncryption(init)
-  encryptKeys(files, encryption)
-  for (const id of registry.ids())
-    await openDocumentKey(documentPlaceOf(registry.read(id), { ...init, encryption }))
-  for (const group of groups) {
-    const progress = (keys: number): void => init.progress?.(databaseOf(group.dataFolder), keys)
-    await encryptGroup({ ...group, encryption, progress })
+  return async () => {
+    const encryption = await enableEncryption(init)
+    encryptKeys(files, encryption)
+    for (const id of registry.ids())
+      await openDocumentKey(documentPlaceOf(registry.read(id), { ...init, encryption }))
+    for (const group of groups) {
+      const progress = (keys: number): void => init.progress?.(databaseOf(group.dataFolder), keys)
+      await encryptGroup({ ...group, encryption, progress })
+    }
+    return encryption.dataKey
   }
 }
 

@@ -2,7 +2,7 @@
  * Decrypts the private keys in the folder of a node.
  * @module
  */
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { createDataEncryption, type DataEncryption, requestDataKey } from '@bcos-ts/chain-data'
 import { isBcosError, isHex, type Logger, messageOf, type Metrics } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
@@ -28,16 +28,22 @@ export async function unlockFiles(
   options: { readonly logger?: Logger; readonly metrics?: Metrics; readonly waitMs?: number } = {},
 ): Promise<UnlockedFiles> {
   const { config } = files
+  // The agent and the web console of an encrypted member wait as long as it takes, and they need this node.
+  const patience = config.encryption?.memberKeyId === undefined ? {} : { waitMs: Infinity }
   const encryption =
     config.encryption &&
-    createDataEncryption(suite, await requestDataKey(config.encryption, options))
+    createDataEncryption(
+      suite,
+      await requestDataKey(config.encryption, { ...patience, ...options }),
+    )
   const folder = resolve(files.folder, config.certificates.path)
   const cipher = encryption?.files
   const node = withReadableKey(files.node, join(folder, config.certificates.key), cipher)
+  const ofChannel = config.chain.isRsaChannel ? 'channel_cert' : 'origin_cert'
   const channel =
     files.channel === files.node
       ? node
-      : withReadableKey(files.channel, join(folder, 'origin_cert', 'node.key'), cipher)
+      : withReadableKey(files.channel, join(folder, ofChannel, 'node.key'), cipher)
   return { files: { ...files, node, channel }, encryption }
 }
 
@@ -49,7 +55,13 @@ function withReadableKey(
   file: string,
   cipher: DiskCipher | undefined,
 ): CertificateSet {
-  return isEncryptedKey(set.key) ? { ...set, key: readableKey(set.key, file, cipher) } : set
+  const { key, encryptionKey } = set
+  const second = join(dirname(file), 'gmennode.key')
+  return {
+    ...set,
+    key: readableKey(key, file, cipher),
+    ...(encryptionKey && { encryptionKey: readableKey(encryptionKey, second, cipher) }),
+  }
 }
 
 /** Decrypts the text of a key file, if it is encrypted. Throws `NODE_KEY_ENCRYPTED`. */

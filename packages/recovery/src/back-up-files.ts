@@ -2,12 +2,12 @@
  * Backs up the keys, tokens and settings of an organisation.
  * @module
  */
-import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { requestDataKey } from '@bcos-ts/chain-data'
 import { isBcosError, utf8 } from '@bcos-ts/common'
 import { readNodeFiles } from '@bcos-ts/node'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
+import { isLocked, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import type { BackupIndex, FileEntry, Part } from './backup-index.ts'
 import {
   describeKey,
@@ -18,6 +18,7 @@ import {
   listFiles,
   loadFileChecks,
   loginsOf,
+  plainContentOf,
 } from './folder-files.ts'
 import type { Repository } from './repository.ts'
 
@@ -38,13 +39,14 @@ export interface BackedUpFiles extends Pick<BackupIndex, 'files' | 'formerKeys'>
   readonly leftOut: readonly string[]
 }
 
-/** Writes the files that have changed. A file that is missing or damaged keeps its earlier copy. */
+/** Writes the files that have changed. A file that is missing or damaged keeps its earlier copy. Throws `CLI_MEMBER_LOCKED`. */
 export async function backUpFiles({
   folder,
   repository,
   before,
   has,
 }: Task): Promise<BackedUpFiles> {
+  await unlockMember(folder)
   const earlier = new Map(before.files.map((entry) => [entry.path, entry]))
   const files = new Map<string, FileEntry>()
   const leftOut: string[] = []
@@ -96,8 +98,9 @@ function knownFile(
 
 function contentOf(file: string): Uint8Array | undefined {
   try {
-    return readFileSync(file)
-  } catch {
+    return plainContentOf(file)
+  } catch (error) {
+    if (isLocked(error)) throw error
     return undefined
   }
 }

@@ -2,7 +2,7 @@
  * Which files of an organisation belong in a backup, which of them are keys, and when one is damaged.
  * @module
  */
-import { readdirSync, type Stats, statSync } from 'node:fs'
+import { readdirSync, readFileSync, type Stats, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { isBcosError, isHex, textOfFile, toHex } from '@bcos-ts/common'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
@@ -15,6 +15,7 @@ import {
   parseLoginPlaces,
   readLoginPlaces,
 } from '@bcos-ts/shell/internal'
+import { isLocked, isSealed, openSecret } from '@bcos-ts/shell/internal/secrets'
 import type { FileEntry } from './backup-index.ts'
 import { outsidePaths, parseBackupSettings } from './backup-settings.ts'
 import { configuredFiles, oidcFiles } from './configured-files.ts'
@@ -149,6 +150,20 @@ export async function loadFileChecks(): Promise<FileChecks> {
     .set(loginPlaces.path, parseLoginPlaces)
 }
 
+/**
+ * Backups have the plain content of encrypted files, so that the recovery file alone opens them. A damaged one is returned as it is.
+ * Needs `unlockMember`.
+ */
+export function plainContentOf(file: string): Uint8Array {
+  const bytes = readFileSync(file)
+  try {
+    return openSecret(file, bytes)
+  } catch (error) {
+    if (isLocked(error)) throw error
+    return bytes
+  }
+}
+
 /** Whether a file that differs from its backup is damaged, and not just changed. */
 export function isDamaged(
   before: FileEntry,
@@ -156,8 +171,8 @@ export function isDamaged(
   checks: FileChecks = OWN_CHECKS,
 ): boolean {
   const { path } = before
-  // This secret never changes.
-  if (path === serviceSecret.path) return true
+  // This secret never changes, and content that is still encrypted has not opened.
+  if (path === serviceSecret.path || isSealed(bytes)) return true
   const check = checks.get(path)
   if (check !== undefined) return attempt(() => check(textOfFile(bytes))) === undefined
   if (path === nodeKeyCopy.path) return false

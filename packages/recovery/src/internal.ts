@@ -25,3 +25,5 @@ export {
   type Restoring,
   resumeLedger,
 } from './restore-state.ts'
+export { configuredFiles } from './configured-files.ts'
+export { unlockWithBackup } from './restore-files.ts'

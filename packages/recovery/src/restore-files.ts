@@ -2,21 +2,23 @@
  * Compares the files of an organisation with a backup, and brings back those that are missing or damaged.
  * @module
  */
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { fromUtf8 } from '@bcos-ts/common'
 import { makeFolder, replaceFile, setAside, syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { OutputExistsError, writeNew } from '@bcos-ts/shell'
 import { MEMBER_FOLDER, memberPath, unwritable } from '@bcos-ts/shell/internal'
+import { unlockAndSeal, unlockMember, unlockWith } from '@bcos-ts/shell/internal/secrets'
 import type { FileEntry } from './backup-index.ts'
 import { readBackupSettings, saveBackupSettings } from './backup-settings.ts'
 import {
+  configuredFiles,
   followRestoredFiles,
   followRestoredLogins,
   followRestoredOidc,
 } from './configured-files.ts'
-import { isDamaged, isKey, isMissed, isNodeKey, isOutside } from './folder-files.ts'
+import { isDamaged, isKey, isMissed, isNodeKey, isOutside, plainContentOf } from './folder-files.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { withDestination } from './recovery-file.ts'
 import { variablesFor } from './set-up.ts'
@@ -27,14 +29,23 @@ export interface LostFile {
   readonly file: string
 }
 
-/** Changes nothing. A file that is newer than its backup is not lost. */
+/** Gets the data key of an encrypted member from the backup, so that a lost key manager stops nothing. Only a backup without it needs that. */
+export async function unlockWithBackup(folder: string, backup: OpenBackup): Promise<void> {
+  const { index, latest, repository, keys } = backup
+  for (const part of [index, latest].flatMap(({ dataKey }) => dataKey?.parts ?? []))
+    if (await repository.isIntact(part))
+      await unlockWith(keys.file.suite, await repository.readPart(part))
+  await unlockMember(folder)
+}
+
+/** Changes nothing. A file that is newer than its backup is not lost. An encrypted member needs {@link unlockWithBackup} first. */
 export function findLostFiles(
   folder: string,
   { index, repository, isIntact, checks }: OpenBackup,
 ): readonly LostFile[] {
   const isEmpty = !existsSync(memberPath(folder, 'settings'))
   const digestAt = (file: string) =>
-    existsSync(file) ? repository.digestOf(readFileSync(file)) : undefined
+    existsSync(file) ? repository.digestOf(plainContentOf(file)) : undefined
   const aside = (entry: FileEntry): string => {
     // The file of an account is named after its address, and the console finds it in this folder.
     if (/0x[0-9a-f]{40}\.(?:pem|p12)(?:\.pub)?$/.test(entry.path))
@@ -56,7 +67,7 @@ export function findLostFiles(
     if (!existsSync(file))
       return isMissed(entry) || (isEmpty && !isNodeKey(path)) ? file : undefined
     if (digestAt(file) === digest) return undefined
-    if (isDamaged(entry, readFileSync(file), checks))
+    if (isDamaged(entry, plainContentOf(file), checks))
       return isOutside(path) && isKey(entry) ? aside(entry) : file
     return isOwnersKey(entry) ? aside(entry) : undefined
   }
@@ -102,8 +113,12 @@ export async function restoreFiles(
   }
   // Until these settings are back, a repeated run also restores the files that people may delete on purpose.
   const isLast = ({ entry }: LostFile): number => Number(entry.path === MEMBER_FOLDER.settings.path)
-  for (const { entry, file } of lost.toSorted((a, b) => isLast(a) - isLast(b))) {
-    const bytes = await backup.repository.readParts(entry.parts)
+  // The settings of the node say whether the other files are encrypted, and which of them the node reads itself.
+  const rankOf = (one: LostFile): number => (one.entry.path.endsWith('.ini') ? -1 : isLast(one))
+  for (const { entry, file } of lost.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    const plain = await backup.repository.readParts(entry.parts)
+    const isOfNode = configuredFiles(folder).some(({ path }) => path === entry.path)
+    const bytes = isOfNode ? plain : await unlockAndSeal(file, plain)
     makeFolder(dirname(file))
     setAside(file)
     replaceFile(file, bytes, entry.mode)

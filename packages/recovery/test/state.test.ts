@@ -135,7 +135,7 @@ it('takes nothing from a journal that has seen later blocks than the node gets',
 
 it('neither opens nor leaves out the journal of a newer release', async () => {
   const journal = (await Journal.open(JOURNAL, () => {}))!
-  await journal.write([['format', '2']])
+  await journal.write([['format', '3']])
   await journal.close()
   const refusal = { code: 'PROTOCOL_NEWER_DATA' }
   await expect(Journal.open(JOURNAL, () => {})).rejects.toMatchObject(refusal)

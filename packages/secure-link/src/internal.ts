@@ -4,4 +4,9 @@
  */
 export { readBodyBytes } from './body-bytes.ts'
 export { isAddressRange, isLoopback, shareOf, TrustedProxies } from './client-address.ts'
+export {
+  askKeyManager,
+  type KeyManagerAddress,
+  type KeyManagerOptions,
+} from './key-manager-client.ts'
 export { serveLoopback } from './loopback-server.ts'

@@ -13,6 +13,7 @@ import { SerialQueue } from '@bcos-ts/common/internal'
 import { replaceFileAsync } from '@bcos-ts/common/internal/files'
 import type { OpenDocument } from '@bcos-ts/sdk'
 import { keepOwners, memberPath } from '@bcos-ts/shell/internal/client'
+import { sealPieces, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import type { AnyCall, RunningService, ServiceCall, Vote } from './call.ts'
 import { fail } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
@@ -102,6 +103,7 @@ export class ServiceGateway {
   async assertVoteAllowed(actor: Actor, describe: () => Promise<Vote>): Promise<void> {
     const { folder } = this.#init
     const { Settings } = await import('./store/settings.ts')
+    await unlockMember(folder)
     // Without a rule, a member votes also while its groups stand still, and the service cannot answer.
     const { content } = new Settings(folder, existsSync(memberPath(folder, 'serviceSecret')))
     if (Object.keys(content.approvalRules).length > 0)
@@ -129,9 +131,10 @@ export class ServiceGateway {
         yield piece
       }
     }
+    const cipher = await unlockMember(this.#init.folder)
     await this.#forOwner(async () => {
       makePrivateFolder(uploads)
-      await replaceFileAsync(file, counted(), OWNER_ONLY)
+      await replaceFileAsync(file, cipher ? sealPieces(cipher, counted()) : counted(), OWNER_ONLY)
     })
     return { file, digest: hash.digest('hex') }
   }

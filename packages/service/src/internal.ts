@@ -26,3 +26,4 @@ export type { DecimalMark } from './business/typed-amount.ts'
 /** Tests hold the rows of a batch back in it. */
 export { Operations } from './operations/operations.ts'
 export { restoreJournal } from './operations/restore-journal.ts'
+export { encryptJournal } from './store/encrypt-journal.ts'

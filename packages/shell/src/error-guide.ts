@@ -26,6 +26,14 @@ const GUIDE = {
     evidence: '`cannot write …` with the reason; exit code 1.',
     remedy: 'Check the permissions of the folder, and the free disk space.',
   },
+  CLI_MEMBER_LOCKED: {
+    cause:
+      'The folder of the member is encrypted, and its key manager cannot be reached or does not return its data key. No file is damaged.',
+    evidence:
+      '`the keys in … are encrypted, and …`; exit code 1. Node, agent and web console wait for a key manager that is not reachable, and log that.',
+    remedy:
+      'Start the key manager with its super key, and check `storage_security` in `node0/config.ini`. If the super key is lost, run `bcos-ts recover` with `--key-manager`.',
+  },
   CLI_NO_PASSWORD: {
     cause:
       'A password is needed but there is no terminal to enter it, a new password is empty, or its two entries differ.',

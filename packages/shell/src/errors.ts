@@ -98,6 +98,16 @@ export class UnwritableFileError extends CliError<
   }
 }
 
+/** The files of a member are encrypted, and this program has not got their data key. They are not damaged. */
+export class MemberLockedError extends CliError<'CLI_MEMBER_LOCKED', { readonly folder: string }> {
+  constructor(folder: string, reason: string, cause?: unknown) {
+    super('CLI_MEMBER_LOCKED', `the keys in ${folder} are encrypted, and ${reason}`, {
+      details: { folder },
+      cause,
+    })
+  }
+}
+
 /** A password is needed but there is no terminal, or two entries differ. */
 export class NoPasswordError extends CliError<'CLI_NO_PASSWORD', { readonly reason: string }> {
   constructor(reason: string) {

@@ -3,6 +3,7 @@ import { textOfFile } from '@bcos-ts/common'
 import { createFile } from '@bcos-ts/common/internal/files'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import { OutputExistsError, UnreadableFileError, UnwritableFileError } from './errors.ts'
+import { unlockAndOpen, unlockAndSeal } from './secrets/secret-files.ts'
 import { systemReasonOf } from './system-code.ts'
 
 /** Maximum size, far above that of keys, certificates and host lists. */
@@ -15,7 +16,7 @@ export function unwritable(file: string): (error: unknown) => never {
   }
 }
 
-/** Reads a small file. Throws {@link UnreadableFileError}. */
+/** Reads a small file, and opens an encrypted one of a member. Throws {@link UnreadableFileError} and `CLI_MEMBER_LOCKED`. */
 export async function readBytes(file: string): Promise<Uint8Array> {
   const bytes = await readFile(file).catch((error: unknown) => {
     throw new UnreadableFileError(file, systemReasonOf(error), error)
@@ -23,7 +24,7 @@ export async function readBytes(file: string): Promise<Uint8Array> {
   if (bytes.length > FILE_BYTES_MAX) {
     throw new UnreadableFileError(file, `it has ${bytes.length} bytes, more than ${FILE_BYTES_MAX}`)
   }
-  return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
+  return unlockAndOpen(file, new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length))
 }
 
 /** Reads a small text file in UTF-8, UTF-16 or GBK. Throws {@link UnreadableFileError}. */
@@ -36,14 +37,15 @@ export async function readPemText(file: string): Promise<string> {
   return pemOfFile(await readBytes(file))
 }
 
-/** Writes and syncs a new file. Throws `CLI_OUTPUT_EXISTS` or `CLI_FILE_UNWRITABLE`. */
+/** Writes and syncs a new file. In an encrypted member, it encrypts a key. Throws `CLI_OUTPUT_EXISTS`, `CLI_FILE_UNWRITABLE` or `CLI_MEMBER_LOCKED`. */
 export async function writeNew(
   file: string,
   content: string | Uint8Array,
   mode: number,
 ): Promise<void> {
+  const stored = await unlockAndSeal(file, content)
   try {
-    if (createFile(file, content, mode)) return
+    if (createFile(file, stored, mode)) return
   } catch (error) {
     unwritable(file)(error)
   }

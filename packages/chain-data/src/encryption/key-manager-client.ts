@@ -1,50 +1,17 @@
 /**
- * Client of a key manager (protocol/key-files §2).
+ * What a node asks its key manager (protocol/key-files §2).
  * @module
  */
+import { fromHex } from '@bcos-ts/common'
 import {
-  type Clock,
-  fromHex,
-  isHex,
-  type Logger,
-  messageOf,
-  type Metrics,
-  monotonicClock,
-  noMetrics,
-  recorderOf,
-  silentLogger,
-  sleep,
-  systemTimers,
-  type Timers,
-} from '@bcos-ts/common'
+  askKeyManager,
+  type KeyManagerAddress,
+  type KeyManagerOptions,
+} from '@bcos-ts/secure-link/internal'
 import { KeyManagerError } from '../errors.ts'
 
-interface KeyManagerAddress {
-  readonly host: string
-  readonly port: number
-}
-
-interface KeyManagerOptions {
-  readonly logger?: Logger
-  /** Counts failed attempts. */
-  readonly metrics?: Metrics
-  /**
-   * Time to wait for a key manager that is not reachable, ms. After a power failure it may start later than the node.
-   * @default 60_000
-   */
-  readonly waitMs?: number
-  /** Measures that time. @default monotonicClock */
-  readonly clock?: Clock
-  readonly timers?: Timers
-}
-
-const WAIT_MS = 60_000
-const RETRY_MS = 1000
-const ANSWER_MS = 10_000
-/** A proxy answers with these while the key manager behind it is away. */
-const GATEWAY_STATUSES: ReadonlySet<number> = new Set([502, 503, 504])
-/** C++ nodes send this id. */
-const REQUEST_ID = 83
+const errorOf = (address: string, reason: string, cause?: unknown): Error =>
+  new KeyManagerError(address, reason, cause)
 
 /** The data key of a node. Throws `NODE_KEY_MANAGER`. */
 export async function requestDataKey(
@@ -54,7 +21,8 @@ export async function requestDataKey(
   }: { readonly keyManager: KeyManagerAddress; readonly cipherDataKey: string },
   options: KeyManagerOptions = {},
 ): Promise<Uint8Array> {
-  return fromHex(await ask(keyManager, 'decDataKey', [cipherDataKey], options))
+  const question = { method: 'decDataKey', text: cipherDataKey, errorOf } as const
+  return fromHex(await askKeyManager(keyManager, question, options))
 }
 
 /** The `cipher_data_key` for a new data key. Throws `NODE_KEY_MANAGER`. */
@@ -62,73 +30,5 @@ export async function requestCipher(
   keyManager: KeyManagerAddress,
   dataKey: string,
 ): Promise<string> {
-  return ask(keyManager, 'encDataKey', [dataKey], { waitMs: 0 })
-}
-
-async function ask(
-  keyManager: KeyManagerAddress,
-  method: string,
-  params: readonly string[],
-  options: KeyManagerOptions,
-): Promise<string> {
-  const { logger = silentLogger, waitMs = WAIT_MS } = options
-  const { clock = monotonicClock, timers = systemTimers } = options
-  const countFailure = recorderOf(options.metrics ?? noMetrics, {
-    name: 'bcos_key_manager_failures_total',
-    type: 'counter',
-  })
-  countFailure(0)
-  const { host, port } = keyManager
-  const address = host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
-  const untilMs = clock.nowMs() + waitMs
-  for (let isFirst = true; ; isFirst = false) {
-    const attempt = new AbortController()
-    const cancel = timers.after(ANSWER_MS, () =>
-      attempt.abort(new Error(`no answer within ${ANSWER_MS / 1000} s`)),
-    )
-    try {
-      const response = await fetch(`http://${address}/`, {
-        method: 'POST',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify({ id: REQUEST_ID, jsonrpc: '2.0', method, params }),
-        signal: attempt.signal,
-      })
-      const text = await response.text()
-      if (GATEWAY_STATUSES.has(response.status)) throw new Error(`HTTP status ${response.status}`)
-      return resultOf(text, address)
-    } catch (error) {
-      countFailure(1)
-      if (error instanceof KeyManagerError) throw error
-      if (clock.nowMs() >= untilMs) throw new KeyManagerError(address, reasonOf(error), error)
-      if (isFirst) logger.warn('Waiting for the key manager', { address, reason: reasonOf(error) })
-    } finally {
-      cancel()
-    }
-    await sleep(timers, RETRY_MS)
-  }
-}
-
-/** `fetch` only says that it failed. The reason is in the cause. */
-function reasonOf(error: unknown): string {
-  const cause = error instanceof Error ? error.cause : undefined
-  return messageOf(cause ?? error)
-}
-
-function resultOf(text: string, address: string): string {
-  const { dataKey, info } = answerIn(text)
-  if (typeof dataKey === 'string' && dataKey !== '' && isHex(dataKey)) return dataKey
-  const reason = typeof info === 'string' && info !== '' ? info : 'its answer has no data key'
-  throw new KeyManagerError(address, reason)
-}
-
-function answerIn(text: string): { readonly dataKey?: unknown; readonly info?: unknown } {
-  try {
-    const answer: unknown = JSON.parse(text)
-    const isObject = typeof answer === 'object' && answer !== null
-    if (!isObject || !('result' in answer)) return {}
-    const { result } = answer
-    return typeof result === 'object' && result !== null ? result : {}
-  } catch {
-    return {}
-  }
+  return askKeyManager(keyManager, { method: 'encDataKey', text: dataKey, errorOf }, { waitMs: 0 })
 }

@@ -11,6 +11,7 @@ import {
 import { addTwin } from '@bcos-ts/provision/internal'
 import { connectAgent, filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
 import { UsageError } from '@bcos-ts/shell'
+import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import { assertNewAgent } from './alliance/warnings.ts'
@@ -136,6 +137,10 @@ async function addToMember(
   const { host, ports } = settings
   terminal.clearStatus()
   terminal.print(`Made ${folder}, node id ${nodeId}`)
+  if (memberKeyId(request.folder) !== undefined)
+    terminal.say(
+      `Unlike the first node, it is not encrypted. Stop it, and run "bcos-ts encrypt ${folder} --key-manager HOST:PORT" on its machine.`,
+    )
   if (!isStarted)
     terminal.print(
       `On ${host}, with a copy of that folder, start it with: sh ${filesOf(folder).startAll}`,

@@ -10,7 +10,7 @@ import {
   examineSdk,
   type Finding,
 } from '@bcos-ts/doctor'
-import { maintenanceNote } from '@bcos-ts/doctor/internal'
+import { checkKeyFiles, maintenanceNote } from '@bcos-ts/doctor/internal'
 import { buildInfo } from '@bcos-ts/node/build-info'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
@@ -125,7 +125,11 @@ async function reportMember(
     terminal.say(`The metrics of these checks are not renewed: ${messageOf(error)}`)
   }
   const cause = findings.filter(({ state }) => state === 'wrong').slice(0, 1)
-  return reportReadiness(terminal, [...cause, ...Object.values(conditions).flat()])
+  return reportReadiness(terminal, [
+    ...cause,
+    ...Object.values(conditions).flat(),
+    checkKeyFiles(folder),
+  ])
 }
 
 function printFindings(terminal: Terminal, findings: readonly Finding[], first?: Finding): void {

@@ -24,6 +24,7 @@ import {
   shownUrl,
   writeMemberFile,
 } from '@bcos-ts/shell/internal'
+import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import {
   addWebToken,
   hasWebUsers,
@@ -45,6 +46,7 @@ import { SetupProcess } from './alliance/setup-process.ts'
 import type { CommandContext } from './context.ts'
 import { append, CA_FILE, helpList, portOf, TOKEN_FILE } from './options.ts'
 import { requireOrganisation } from './organisation-folder.ts'
+import { printLogger } from './print-logger.ts'
 
 /** The console and its service have little live data, so frequent collections are cheap. */
 const HEAP_GROWTH = '--heap-growing-percent=40'
@@ -224,6 +226,9 @@ async function serve(
   const dataFolder = options.data ?? target.dataFolder ?? (users && `${users}.data`)
   if (options.kept === undefined && dataFolder !== undefined)
     await assertNotKept(folder ?? '.', dataFolder)
+  const member = options.url === undefined ? organisationOf(folder ?? '.') : undefined
+  if (member !== undefined)
+    await unlockMember(member, { logger: printLogger(terminal, clock), waitMs: Infinity })
   const web = await startWebConsole({
     ...target,
     nodeAccess: { ...target.nodeAccess, ...(await readAccess(options)) },

@@ -52,6 +52,7 @@ const FUNCTIONS = {
   C_Encrypt: [30, 'upupp'],
   C_SignInit: [42, 'uiu'],
   C_Sign: [43, 'upupp'],
+  C_GenerateKeyPair: [59, 'uiiuiupp'],
   C_DeriveKey: [62, 'ueuiup'],
 } as const
 

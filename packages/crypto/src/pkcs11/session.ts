@@ -1,4 +1,4 @@
-import { toHex, utf8 } from '@bcos-ts/common'
+import { fromHex, toHex, utf8 } from '@bcos-ts/common'
 import type { Curve } from '../curve.ts'
 import { KeyNotFoundError, UnsupportedError, WrongPinError } from '../errors.ts'
 import { isSecp256k1PublicKey } from '../secp256k1.ts'
@@ -15,19 +15,24 @@ const SECRET_BYTES = 32
 
 /** Constants of PKCS#11 2.40. */
 const SERIAL_SESSION = 4
+const WRITING_SESSION = 2
 const USER = 1
 const CONTEXT_SPECIFIC = 2
 const Attribute = {
   class: 0,
   token: 1,
+  private: 2,
   label: 3,
   value: 0x11,
   keyType: 0x100,
   id: 0x102,
   sensitive: 0x103,
   encrypt: 0x104,
+  sign: 0x108,
+  verify: 0x10a,
   valueLength: 0x161,
   extractable: 0x162,
+  ecParameters: 0x180,
   ecPoint: 0x181,
   alwaysAuthenticate: 0x202,
 } as const
@@ -36,6 +41,12 @@ const SECRET_KEY_CLASS = 4
 const GENERIC_SECRET = 0x10
 const AES = 0x1f
 const AES_ECB: Item = { type: 0x1081, value: null, length: 0 }
+const EC_KEY_PAIR: Item = { type: 0x1040, value: null, length: 0 }
+/** The object identifiers of the curves, in DER. */
+const CURVES: Readonly<Record<Curve, string>> = {
+  secp256k1: '06052b8104000a',
+  sm2: '06082a811ccf5501822d',
+}
 const ECDSA: Item = { type: 0x1041, value: null, length: 0 }
 
 /** A key that signs. */
@@ -70,11 +81,12 @@ export class TokenSession {
   }
 
   /** Throws `CRYPTO_KEY_MODULE` or `CRYPTO_KEY_NOT_FOUND`. */
-  static open(place: Pkcs11Key): TokenSession {
+  static open(place: Pkcs11Key, isWriting = false): TokenSession {
     const module = Cryptoki.load(place.module)
     const token = findToken(module, place)
     const handle = module.ulongs(0)
-    module.runNow('C_OpenSession', token.slot, SERIAL_SESSION, null, null, handle)
+    const flags = SERIAL_SESSION | (isWriting ? WRITING_SESSION : 0)
+    module.runNow('C_OpenSession', token.slot, flags, null, null, handle)
     return new TokenSession(module, token, firstOf(handle))
   }
 
@@ -98,6 +110,28 @@ export class TokenSession {
     if (code !== ReturnCode.ok && code !== ReturnCode.userAlreadyLoggedIn) {
       this.#module.fail('C_Login', code)
     }
+  }
+
+  /** Creates a key pair that only signs, and whose secret key stays in the token. A repeated call creates no second one. */
+  generate(name: KeyName, curve: Curve): void {
+    if (this.#find('private', name).length > 0) return
+    const module = this.#module
+    const flag = (type: number, value: 0 | 1): Item => itemOf(type, Uint8Array.of(value))
+    const both = [flag(Attribute.token, 1), itemOf(Attribute.label, utf8(name.key))]
+    if (name.id !== undefined) both.push(itemOf(Attribute.id, name.id))
+    const open = [
+      ...both,
+      flag(Attribute.verify, 1),
+      itemOf(Attribute.ecParameters, fromHex(CURVES[curve])),
+    ]
+    const secret = [
+      ...both,
+      ...[Attribute.private, Attribute.sensitive, Attribute.sign].map((type) => flag(type, 1)),
+      flag(Attribute.extractable, 0),
+    ]
+    const templates = [open, open.length, secret, secret.length]
+    const handles = [module.ulongs(0), module.ulongs(0)]
+    module.runNow('C_GenerateKeyPair', this.#handle, [EC_KEY_PAIR], ...templates, ...handles)
   }
 
   /** Throws `CRYPTO_KEY_NOT_FOUND`. */

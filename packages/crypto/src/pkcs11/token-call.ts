@@ -7,7 +7,7 @@ import { sharedInteger } from '@bcos-ts/common/threads'
 
 export interface TokenCall {
   readonly address: string
-  readonly operation: 'open' | 'sign' | 'derive' | 'close'
+  readonly operation: 'generate' | 'open' | 'sign' | 'derive' | 'close'
   /** The digest to sign, or the public key to derive with. */
   readonly input: Uint8Array
   /** With them, `derive` encrypts these blocks instead of returning the secret. */

@@ -30,7 +30,8 @@ export function callToken(
   if (relay === undefined) return withModuleLock(() => runTokenCall(call))
   const startMs = clock.nowMs()
   const mailbox = new SharedArrayBuffer(MAILBOX_BYTES)
-  const env = call.operation === 'open' ? { ...process.env } : undefined
+  const env =
+    call.operation === 'open' || call.operation === 'generate' ? { ...process.env } : undefined
   // A channel that stayed open would collect the requests of other threads.
   const channel = openChannel(relay)
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread, not a window

@@ -96,7 +96,7 @@ class TokenConnection {
   }
 
   #attempt({ operation, input, blocks }: TokenCall, key: OpenKey): Uint8Array {
-    if (operation === 'open') return key.publicKey
+    if (operation === 'open' || operation === 'generate') return key.publicKey
     if (operation === 'sign') return this.#sign(input, key)
     const point = Uint8Array.of(4, ...input)
     return blocks === undefined
@@ -122,9 +122,10 @@ class TokenConnection {
   #connect(call: TokenCall): OpenKey {
     const place = this.#place
     const pin = pinOf(place, call.pin)
-    const session = TokenSession.open(place)
+    const session = TokenSession.open(place, call.operation === 'generate')
     try {
       this.#guard.logIn(session, pin)
+      if (call.operation === 'generate') session.generate(place, this.#curve)
       const secretKey = session.findSecretKey(place, pin)
       const publicKey = session.readPublicKey(session.findPublicKey(place), this.#curve)
       if (equalBytes(publicKey, call.publicKey ?? publicKey))

@@ -45,6 +45,11 @@ export class TokenKey {
     return this.#publicKey
   }
 
+  /** Lets the token create the key of this address, unless it has one. */
+  generate(): void {
+    this.#call({ operation: 'generate', input: NOTHING })
+  }
+
   /** Throws `CRYPTO_KEY_MODULE`. */
   sign(data: Uint8Array): Uint8Array {
     data = bytesArgument(data, 'data')

@@ -22,8 +22,9 @@ const NAMES = [...IN_PLANS, ...IN_SCENES] as const
 export type MachineName = (typeof NAMES)[number]
 const PORTS_EACH = 5
 const FIRST_PORT = Number(
-  process.env['FIRST_PORT'] ?? (await reservePorts(PORTS_EACH * NAMES.length)),
+  process.env['FIRST_PORT'] ?? (await reservePorts(PORTS_EACH * NAMES.length + 1)),
 )
+export const KEY_MANAGER_PORT: number = FIRST_PORT + PORTS_EACH * NAMES.length
 
 /** In memory where possible, because simulated time passes while a database waits for its disk. */
 export const ROOT: string = mkdtempSync(
@@ -69,7 +70,7 @@ export class Machine {
   begin(line: string): Program {
     mkdirSync(this.disk, { recursive: true })
     process.chdir(this.disk)
-    const hasFolder = /^(?:web|add-node|console)\b/.test(line)
+    const hasFolder = /^(?:web|add-node|console|encrypt)\b/.test(line)
     return new Program(hasFolder ? line : `${line} -d ${this.folder}`)
   }
 

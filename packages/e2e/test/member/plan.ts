@@ -13,6 +13,7 @@ import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
 import { DEBTS } from './steps/debts.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
+import { ENCRYPTION } from './steps/encryption.ts'
 import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
 import { MAJORITY } from './steps/majority.ts'
@@ -40,6 +41,7 @@ export const MOVES: Moves = {
   ...CHEATS,
   ...EMERGENCIES,
   ...BACKUPS,
+  ...ENCRYPTION,
   ...STOLEN_KEYS,
   ...MAJORITY,
   ...UNATTENDED,

@@ -32,6 +32,8 @@ function isReading(): boolean {
 /** It stands still while the process waits for its own threads, so a busy machine causes no timeouts. */
 export const time: SimulatedTime = new SimulatedTime(isReading)
 const current = new AsyncLocalStorage<Task>()
+/** `undefined` in the code of the test itself. */
+export const currentTask = (): Task | undefined => current.getStore()
 const currentLine = (): string => current.getStore()?.line ?? ''
 
 /** Whether a condition comes to hold within some simulated seconds. */

@@ -78,6 +78,8 @@ export interface CertificateConfig {
 export interface EncryptionConfig {
   readonly keyManager: Endpoint
   readonly cipherDataKey: string
+  /** Set in the node of a member whose other files have the same data key. */
+  readonly memberKeyId?: string
 }
 
 export interface LogConfig {
@@ -284,6 +286,7 @@ function readEncryption(ini: IniFile): EncryptionConfig | undefined {
   const host = ini.text(`${section}.key_manager_ip`, '')
   const port = ini.integer(`${section}.key_manager_port`, 20_000, PORT)
   const cipher = ini.entry(`${section}.cipher_data_key`)
+  const memberKeyId = ini.text(`${section}.member_key_id`, '')
   if (!isOn) return undefined
   if (cipher === undefined || !/^(?:[0-9a-fA-F]{2})+$/.test(cipher.value)) {
     throw ini.invalid(
@@ -291,7 +294,11 @@ function readEncryption(ini: IniFile): EncryptionConfig | undefined {
       'the hexadecimal text that the key manager made',
     )
   }
-  return { keyManager: { host, port }, cipherDataKey: cipher.value }
+  return {
+    keyManager: { host, port },
+    cipherDataKey: cipher.value,
+    ...(memberKeyId !== '' && { memberKeyId }),
+  }
 }
 
 function readTelemetry(ini: IniFile): NodeConfig['telemetry'] {

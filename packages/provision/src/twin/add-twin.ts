@@ -8,8 +8,8 @@ import { editTextFile, systemRandom, toHex } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/ini'
-import { UsageError } from '@bcos-ts/shell'
-import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
+import { UsageError, writeNew } from '@bcos-ts/shell'
+import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
 import { startScript } from '../add-node/join-groups.ts'
 import {
   hasTwin,
@@ -52,7 +52,11 @@ export async function addTwin(
     throw new UsageError('--host', `both twins would use ${data}; name another machine`)
   const needsRestart = !hasTwin(first.node)
   if (!existsSync(twinSecretOf(folder)))
-    writeMemberFile(folder, 'twinSecret', `${toHex(systemRandom.bytes(32))}\n`)
+    await writeNew(
+      twinSecretOf(folder),
+      `${toHex(systemRandom.bytes(32))}\n`,
+      MEMBER_FOLDER.twinSecret.mode,
+    )
   replaceFile(twinFileOf(first.node), `${JSON.stringify({ groups } satisfies TwinFile)}\n`)
   if (needsRestart) {
     saveTwinAddress(folder, { host: firstHost })

@@ -8,6 +8,7 @@ import { Client, type Transport } from '@bcos-ts/sdk'
 import { localTransport } from '@bcos-ts/sdk/internal'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import { localTokenOf } from '@bcos-ts/shell/internal'
+import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { Cache } from '../cache.ts'
 import { fail } from '../errors.ts'
 import type { HostedGroup, NamedMember, ServiceInit } from '../host.ts'
@@ -83,6 +84,8 @@ export class Connection {
 
   group(groupId: number): Promise<Group> {
     return this.#groups.get(String(groupId), async () => {
+      // A group reads the viewing keys without waiting.
+      await unlockMember(this.init.folder)
       const transport = this.#transport
       const suite = (await createNodeSuites())[(await new Client({ transport }).suite()).name]
       const client = new Client({

@@ -2,7 +2,6 @@
  * Documents, by their names.
  * @module
  */
-import { openAsBlob } from 'node:fs'
 import { isBcosError } from '@bcos-ts/common'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import {
@@ -12,6 +11,7 @@ import {
   type OpenDocument,
 } from '@bcos-ts/sdk'
 import { uploadDocument } from '@bcos-ts/sdk/internal'
+import { openPieces } from '@bcos-ts/shell/internal/secrets'
 import type { Document, Page } from '../api/types.ts'
 import { fail, unlessRefused } from '../errors.ts'
 import type { Actions } from './action.ts'
@@ -151,7 +151,7 @@ export const DOCUMENTS: Actions<'sendDocument'> = {
     },
     plan: async ({ group, terms: { name = '', to = '' }, payload: { upload = '' }, account }) => {
       const members = await Promise.all(to.split(',').map((one) => group.parties.member(one)))
-      const content = await openAsBlob(upload).catch(() =>
+      const content = await openPieces(upload).catch(() =>
         fail('SERVICE_REFUSED', 'the uploaded content is gone'),
       )
       const contract = async () => group.contract(account, DOCUMENTS_ADDRESS)

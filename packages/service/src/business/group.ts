@@ -175,11 +175,9 @@ export class Group {
   async writer(name: string): Promise<SigningAccount> {
     await this.#registered.get(name, async () => {
       if (!this.keys.accountNames().includes(name))
-        await this.keys.createAccount(
-          name,
-          this.suite,
-          name === MAIN ? (await this.consoleAccount())?.[1] : undefined,
-        )
+        await this.keys.createAccount(name, this.suite, {
+          source: name === MAIN ? (await this.consoleAccount())?.[1] : undefined,
+        })
       if (await this.#isRetiredElsewhere(name))
         await this.#createStandInKey(
           name,
@@ -246,12 +244,10 @@ export class Group {
   async #createStandInKey(name: string, reason: string): Promise<void> {
     const [file, next] = this.#filesOf(name)
     const folder = memberPath(this.#around.init.folder, 'serviceAccounts')
-    if (isPkcs11Uri((await readText(join(folder, `${file}.pem`))).trim()))
-      fail(
-        'SERVICE_REFUSED',
-        `${reason}; create a new key in the HSM, and write its URI into ${join(folder, `${next}.pem`)}`,
-      )
-    await this.keys.createAccount(next, this.suite)
+    const refusal = isPkcs11Uri((await readText(join(folder, `${file}.pem`))).trim())
+      ? `${reason}; create a new key in the HSM, and write its URI into ${join(folder, `${next}.pem`)}`
+      : undefined
+    await this.keys.createAccount(next, this.suite, { refusal })
     this.#accounts.forget(name)
   }
 

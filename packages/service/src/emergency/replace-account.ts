@@ -74,10 +74,8 @@ export async function successorFor(emergency: Emergency, address: string): Promi
     const last = line.slice(1).at(-1)
     if (last !== undefined && (await keys.accountAt(last, suite)) !== undefined) return last
   }
-  if (await keys.isInHardware(address, suite))
-    fail(
-      'SERVICE_REFUSED',
-      `the key of ${address} is in an HSM; create its successor there, and name that address too`,
-    )
-  return keys.createConsoleAccount(suite)
+  const refusal = (await keys.isInHardware(address, suite))
+    ? `the key of ${address} is in an HSM; create its successor there, and name that address too`
+    : undefined
+  return keys.createConsoleAccount(suite, { refusal })
 }

@@ -12,7 +12,7 @@ import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
 import { lineOf } from '../business/successors.ts'
-import { fail, unlessRefused } from '../errors.ts'
+import { unlessRefused } from '../errors.ts'
 import { addressOfKey, MAIN } from '../store/keys.ts'
 import type { Emergency, FormerBackup } from './emergency.ts'
 import { successorFor } from './replace-account.ts'
@@ -125,12 +125,10 @@ async function serviceKey(
   former: FormerBackup | undefined,
 ): Promise<string> {
   if (!group.keys.accountNames().includes(name)) {
-    if (isPkcs11Uri(former?.accounts.get(name)?.trim() ?? ''))
-      fail(
-        'SERVICE_REFUSED',
-        `the key of ${name} was in an HSM; create a new one there, and write its URI into keys/service/${name}.pem`,
-      )
-    await group.keys.createAccount(name, group.suite)
+    const refusal = isPkcs11Uri(former?.accounts.get(name)?.trim() ?? '')
+      ? `the key of ${name} was in an HSM; create a new one there, and write its URI into keys/service/${name}.pem`
+      : undefined
+    await group.keys.createAccount(name, group.suite, { refusal })
   }
   return `0x${(await group.present(name)).address}`
 }

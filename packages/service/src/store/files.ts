@@ -6,6 +6,7 @@ import { statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { createFile, makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell/internal/client'
+import { sealSecret } from '@bcos-ts/shell/internal/secrets'
 
 export const OWNER_ONLY = 0o600
 
@@ -23,14 +24,16 @@ export function stampOf(file: string): string {
   }
 }
 
-/** Writes or replaces a file. Throws `CLI_FILE_UNWRITABLE`. */
+/** Writes or replaces a file, and encrypts a secret of an encrypted member. Throws `CLI_FILE_UNWRITABLE`. */
 export function writeDurably(file: string, content: string | Uint8Array): void {
-  inPrivateFolder(file, () => replaceFile(file, content, OWNER_ONLY))
+  const stored = sealSecret(file, content)
+  inPrivateFolder(file, () => replaceFile(file, stored, OWNER_ONLY))
 }
 
 /** The same, but an existing file stays, also one that another process writes at the same time. Returns whether it is new. */
 export function createDurably(file: string, content: string | Uint8Array): boolean {
-  return inPrivateFolder(file, () => createFile(file, content, OWNER_ONLY))
+  const stored = sealSecret(file, content)
+  return inPrivateFolder(file, () => createFile(file, stored, OWNER_ONLY))
 }
 
 /** Creates the folder of a file before `write` runs. Throws `CLI_FILE_UNWRITABLE`. */

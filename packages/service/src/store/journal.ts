@@ -2,17 +2,23 @@
  * The durable records of the service, in LevelDB. Its lock lets one process at a time be the service of a folder.
  * @module
  */
-import { statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { messageOf, recordOf } from '@bcos-ts/common'
+import { isBcosError, messageOf, recordOf } from '@bcos-ts/common'
+import { moveFile } from '@bcos-ts/common/internal/files'
 import { NewerDataError } from '@bcos-ts/protocol'
+import { type MemberCipher, unlockFor } from '@bcos-ts/shell/internal/secrets'
 import { ClassicLevel } from 'classic-level'
-import { ServiceError } from '../errors.ts'
+import { fail, ServiceError } from '../errors.ts'
 import { makePrivateFolder, stampOf } from './files.ts'
+import { encryptedForm, type JournalForm, PLAIN } from './journal-form.ts'
 
 const KEYS_AT_ONCE = 1000
 /** A release raises it in the same write as the first record that its predecessors would misread. Without the key `format`, it is 1. */
-const FORMAT = 1
+const FORMAT = 2
+/** Only an encrypted journal has this key. Its value is the id of the data key. */
+const ENCRYPTED = 'encrypted'
+const ENCRYPTED_FORMAT = '2'
 
 /** A value of `undefined` removes its key. */
 export type Change = readonly [key: string, value: string | undefined]
@@ -33,6 +39,7 @@ export const below = (prefix: string): KeyRange => ({ gt: prefix, lt: `${prefix}
 /** Changes are visible at once, and go to the disk together. After a failed write, no later one succeeds. */
 export class Journal {
   readonly #db: ClassicLevel
+  readonly #form: JournalForm
   readonly #onFailure: (error: Error) => void
   readonly #lockStamp: string
   #waiting = new Map<string, string | undefined>()
@@ -40,8 +47,9 @@ export class Journal {
   #copyId: string | undefined
   #last: Promise<void> = Promise.resolve()
 
-  private constructor(db: ClassicLevel, onFailure: (error: Error) => void) {
+  private constructor(db: ClassicLevel, form: JournalForm, onFailure: (error: Error) => void) {
     this.#db = db
+    this.#form = form
     this.#onFailure = onFailure
     // LevelDB never writes this file, so only a copy or a new journal changes these values.
     const { ino, ctimeNs } = statSync(join(db.location, 'LOCK'), { bigint: true })
@@ -53,6 +61,10 @@ export class Journal {
   /** `undefined` for the first journal of a service. Any other one is new or a copy, and may lack what was signed before. */
   get copyId(): string | undefined {
     return this.#copyId
+  }
+
+  get isEncrypted(): boolean {
+    return this.#form !== PLAIN
   }
 
   /** False after the folder was moved, removed or replaced. Its lock then keeps no other process out. */
@@ -67,21 +79,27 @@ export class Journal {
     return this.write(id === undefined ? [] : [['original', id]])
   }
 
-  /** `undefined` while another service has it open. Throws `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`. */
+  /**
+   * `undefined` while another service has it open. A new journal of an encrypted member is encrypted. Throws `CLI_MEMBER_LOCKED`,
+   * `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`.
+   */
   static async open(
     folder: string,
     onFailure: (error: Error) => void,
   ): Promise<Journal | undefined> {
+    const cipher = await unlockFor(folder)
+    let db: ClassicLevel | undefined
     try {
+      finishExchange(folder)
       makePrivateFolder(folder)
-      const db = new ClassicLevel(folder, { maxOpenFiles: 100, cacheSize: 2 ** 21 })
+      db = new ClassicLevel(folder, { maxOpenFiles: 100, cacheSize: 2 ** 21 })
       await db.open()
       const format = Number(db.getSync('format') ?? 1)
-      if (format <= FORMAT) return new Journal(db, onFailure)
-      await db.close()
+      if (format <= FORMAT) return new Journal(db, await formOf(db, cipher), onFailure)
       throw new NewerDataError(`the journal ${folder}`, format, FORMAT)
     } catch (error) {
-      if (error instanceof NewerDataError) throw error
+      await db?.close()
+      if (isBcosError(error)) throw error
       const cause = recordOf(error)['cause'] ?? error
       const { code } = recordOf(cause)
       if (code === 'LEVEL_LOCKED') return undefined
@@ -95,7 +113,9 @@ export class Journal {
 
   get(key: string): string | undefined {
     if (this.#waiting.has(key)) return this.#waiting.get(key)
-    return this.#writing.has(key) ? this.#writing.get(key) : this.#db.getSync(key)
+    if (this.#writing.has(key)) return this.#writing.get(key)
+    const stored = this.#db.getSync(this.#form.keyOf(key))
+    return stored === undefined ? undefined : this.#form.open(key, stored)[1]
   }
 
   /** Whether a change of this key is not durable yet. */
@@ -115,15 +135,18 @@ export class Journal {
 
   async *entries(range: KeyRange): AsyncGenerator<readonly [key: string, value: string]> {
     await this.#last
-    yield* this.#db.iterator(range)
+    const stored = this.#db.iterator(this.#stored(range))
+    if (this.#form === PLAIN) yield* stored
+    else for await (const [key, value] of stored) yield this.#form.open(key, value)
   }
 
   /** Many at a time. */
   async *keys(range: KeyRange): AsyncGenerator<readonly string[]> {
     await this.#last
-    const iterator = this.#db.keys(range)
+    const iterator = this.#db.keys(this.#stored(range))
     try {
-      for (let keys; (keys = await iterator.nextv(KEYS_AT_ONCE)).length > 0;) yield keys
+      for (let keys; (keys = await iterator.nextv(KEYS_AT_ONCE)).length > 0;)
+        yield this.#shown(keys)
     } finally {
       await iterator.close()
     }
@@ -141,6 +164,18 @@ export class Journal {
     await this.#db.close()
   }
 
+  #stored(range: KeyRange): KeyRange {
+    return { ...range, gt: this.#form.keyOf(range.gt), lt: this.#form.keyOf(range.lt) }
+  }
+
+  #shown(keys: readonly string[]): readonly string[] {
+    return keys.flatMap((key) => {
+      if (!this.#form.isHidden(key)) return key
+      const stored = this.#db.getSync(key)
+      return stored === undefined ? [] : this.#form.open(key, stored)[0]
+    })
+  }
+
   async #flush(): Promise<void> {
     await new Promise(setImmediate)
     this.#writing = this.#waiting
@@ -148,8 +183,8 @@ export class Journal {
     try {
       const batch = this.#db.batch()
       for (const [key, value] of this.#writing) {
-        if (value === undefined) batch.del(key)
-        else batch.put(key, value)
+        if (value === undefined) batch.del(this.#form.keyOf(key))
+        else batch.put(this.#form.keyOf(key), this.#form.seal(key, value))
       }
       await batch.write({ sync: true })
     } catch (error) {
@@ -162,4 +197,32 @@ export class Journal {
     }
     this.#writing = new Map()
   }
+}
+
+/** A plain journal with records stays plain until `bcos-ts encrypt` copies it. */
+async function formOf(db: ClassicLevel, cipher: MemberCipher | undefined): Promise<JournalForm> {
+  const id = db.getSync(ENCRYPTED)
+  if (id !== undefined)
+    return id === cipher?.id
+      ? encryptedForm(cipher, db.location)
+      : fail(
+          'SERVICE_UNAVAILABLE',
+          `the journal ${db.location} is encrypted, and member_key_id in config.ini does not name its data key`,
+        )
+  if (cipher === undefined || (await db.keys({ limit: 1 }).all()).length > 0) return PLAIN
+  await db.batch().put('format', ENCRYPTED_FORMAT).put(ENCRYPTED, cipher.id).write({ sync: true })
+  return encryptedForm(cipher, db.location)
+}
+
+/** The folders of the encrypted copy of a journal, and of the plain one until it is deleted. */
+export const exchangeFoldersOf = (folder: string): readonly [draft: string, former: string] => [
+  `${folder}.encrypting`,
+  `${folder}.plain`,
+]
+
+/** `bcos-ts encrypt` may have ended between its two renames. The copy was read back before the first one. */
+function finishExchange(folder: string): void {
+  const [draft, former] = exchangeFoldersOf(folder)
+  if (existsSync(former) && existsSync(draft) && !existsSync(join(folder, 'CURRENT')))
+    moveFile(draft, folder)
 }

@@ -9,13 +9,7 @@ import { fromHex, messageOf, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import {
-  curveOf,
-  type EcKeyPair,
-  generateAccountKey,
-  openKeyFile,
-  privateKeyToPem,
-} from '@bcos-ts/crypto/key-file'
+import { curveOf, generateAccountKey, openKeyFile, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { publicViewingKey } from '@bcos-ts/privacy'
 import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
@@ -27,15 +21,24 @@ import {
   SUITE_FOLDERS,
 } from '@bcos-ts/shell'
 import { MEMBER_FOLDER, memberPath, withLock } from '@bcos-ts/shell/internal'
+import { isLocked, readSecret, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { fail } from '../errors.ts'
 import { MAIN, type ServiceInit } from '../host.ts'
 import { createDurably, inPrivateFolder, stampOf } from './files.ts'
 import { hsmSigner } from './hsm-signer.ts'
+import { newAccountKey, type NewKey } from './new-account-key.ts'
 import { parseSecret } from './settings.ts'
 
 export { MAIN }
 
 const SECRET_BYTES = 32
+
+interface KeyOrigin {
+  /** The file of an existing key. */
+  readonly source?: string | undefined
+  /** For the successor of a key in an HSM: what to say if no HSM creates it. */
+  readonly refusal?: string | undefined
+}
 
 export class Keys {
   readonly #init: ServiceInit
@@ -68,13 +71,18 @@ export class Keys {
       [SUITE_FOLDERS[suite.name], ''].map((inner) => join(this.#init.folder, folder, inner)),
     )
     const found = new Map<string, string>()
+    const own = memberPath(this.#init.folder, 'accounts')
+    await unlockMember(this.#init.folder)
     for (const file of (await Promise.all(folders.map(accountFilesIn))).flatMap(
       (all) => all ?? [],
     )) {
       if (this.#unsaved.has(resolve(file))) continue
       const { address = '', format } = readAccountFileName(file) ?? {}
       const text = format === 'pem' ? await readText(file).catch(() => '') : ''
-      if (text.includes('PRIVATE KEY') && !text.includes('ENCRYPTED')) found.set(address, file)
+      // An address names a library to load, so it counts only in the member's own folder.
+      const isInHsm = isPkcs11Uri(text) && file.startsWith(own)
+      if (isInHsm || (text.includes('PRIVATE KEY') && !text.includes('ENCRYPTED')))
+        found.set(address, file)
     }
     return found
   }
@@ -90,10 +98,16 @@ export class Keys {
   }
 
   /** Creates an account unless it exists, with the key of `source` or a new one. The console gets a new `main` too. */
-  async createAccount(name: string, suite: CryptoSuite, source?: string): Promise<void> {
+  async createAccount(
+    name: string,
+    suite: CryptoSuite,
+    { source, refusal }: KeyOrigin = {},
+  ): Promise<void> {
     const file = join(this.#accounts, `${name}.pem`)
-    const key = generateAccountKey(curveOf(suite.name))
-    const content = source === undefined ? privateKeyToPem(key) : await readBytes(source)
+    const content = async (): Promise<string | Uint8Array> =>
+      source === undefined
+        ? (await newAccountKey(this.#init.folder, suite, refusal)).text
+        : readBytes(source)
     if (name !== MAIN) return this.#create(file, content)
     // An agent or a command of 0.3.0 can create `main` at the same time. Without the lock, the console would get two keys, and could choose the unused one.
     const lock = memberPath(this.#init.folder, 'mainAccountLock')
@@ -103,31 +117,33 @@ export class Keys {
         const isNew = source === undefined && !existsSync(file)
         if (isNew) await this.#assertNotLost(file)
         // With the copy of the console first, no other process can use the key before its backup.
-        await this.#create(file, isNew ? await this.#consoleCopy(note, suite, key) : content)
+        await this.#create(file, isNew ? await this.#consoleCopy(note, suite, refusal) : content)
         rmSync(note, { force: true })
       }),
     )
   }
 
   /** Resolves with the text of a key that the console has. `note` keeps its address, so that the next call after a kill takes the same key. */
-  async #consoleCopy(note: string, suite: CryptoSuite, key: EcKeyPair): Promise<string> {
+  async #consoleCopy(note: string, suite: CryptoSuite, refusal?: string): Promise<string> {
     const address = existsSync(note) ? await readText(note) : ''
     const earlier = (await this.consoleFiles(suite)).get(address)
     if (earlier !== undefined) return readText(earlier)
-    replaceFile(note, `0x${toHex(suite.address(key.publicKey))}`)
-    await this.createConsoleAccount(suite, key)
-    return privateKeyToPem(key)
+    const key = await newAccountKey(this.#init.folder, suite, refusal)
+    replaceFile(note, key.address)
+    await this.#saveForConsole(suite, key)
+    return key.text
   }
 
-  /** Saves a key where the console finds it. Resolves with its address. */
-  async createConsoleAccount(
-    suite: CryptoSuite,
-    key: EcKeyPair = generateAccountKey(curveOf(suite.name)),
-  ): Promise<string> {
-    const address = `0x${toHex(suite.address(key.publicKey))}`
+  /** Saves a new key where the console finds it. Resolves with its address. */
+  async createConsoleAccount(suite: CryptoSuite, { refusal }: KeyOrigin = {}): Promise<string> {
+    const key = await newAccountKey(this.#init.folder, suite, refusal)
+    await this.#saveForConsole(suite, key)
+    return key.address
+  }
+
+  #saveForConsole(suite: CryptoSuite, { address, text }: NewKey): Promise<void> {
     const folder = join(memberPath(this.#init.folder, 'accounts'), SUITE_FOLDERS[suite.name])
-    await this.#create(join(folder, `${address}.pem`), privateKeyToPem(key))
-    return address
+    return this.#create(join(folder, `${address}.pem`), text)
   }
 
   /** Throws `SERVICE_UNAVAILABLE` until this process has reached the HSM of each account once. It is cheap while no file changes. */
@@ -197,7 +213,7 @@ export class Keys {
     const file = memberPath(this.#init.folder, 'serviceSecret')
     await this.#create(file, `${toHex(systemRandom.bytes(SECRET_BYTES))}\n`)
     return fromHex(
-      parseSecret(await readText(file)) ?? fail('SERVICE_DAMAGED', `${file} is damaged`),
+      parseSecret(await ownText(file)) ?? fail('SERVICE_DAMAGED', `${file} is damaged`),
     )
   }
 
@@ -213,13 +229,18 @@ export class Keys {
   }
 
   /** Never replaces a file, also when another process writes one at the same time. */
-  #create(file: string, content: string | Uint8Array): Promise<void> {
+  async #create(
+    file: string,
+    content: string | (() => Promise<string | Uint8Array>),
+  ): Promise<void> {
     const path = resolve(file)
-    if (existsSync(file) && !this.#unsaved.has(path)) return Promise.resolve()
+    await unlockMember(this.#init.folder)
+    if (existsSync(file) && !this.#unsaved.has(path)) return undefined
     return this.#creations.run(async () => {
       if (existsSync(file)) return undefined
       await this.#assertNotLost(file)
-      if (!createDurably(file, content)) return undefined
+      if (!createDurably(file, typeof content === 'string' ? content : await content()))
+        return undefined
       const kept = this.#init.host.keepKey(file).finally(() => this.#unsaved.delete(path))
       this.#unsaved.set(path, kept)
       return kept
@@ -231,7 +252,7 @@ export class Keys {
   }
 
   async #open(file: string, suite: CryptoSuite): Promise<SigningAccount> {
-    const text = (await readText(file)).trim()
+    const text = (await ownText(file)).trim()
     const known = this.#signers.get(file)
     if (known?.text === text) return known.account
     const account = isPkcs11Uri(text)
@@ -252,6 +273,14 @@ export function addressOfKey(text: string, suite: CryptoSuite): string | undefin
   } catch {
     return undefined
   }
+}
+
+/** Damage of an encrypted file has the same remedy as that of a plain one. */
+async function ownText(file: string): Promise<string> {
+  return readText(file).catch((error: unknown) => {
+    if (isLocked(error) || !existsSync(file)) throw error
+    return fail('SERVICE_DAMAGED', messageOf(error))
+  })
 }
 
 /** The PKCS#11 address in the file of an account, if it has one. */
@@ -276,10 +305,11 @@ function pemFilesIn(folder: string): readonly string[] {
 function secretKeyIn(file: string, suite: CryptoSuite): Uint8Array {
   const curve = curveOf(suite.name)
   try {
-    const key = openKeyFile(readFileSync(file), { curve }).open()
+    const key = openKeyFile(readSecret(file), { curve }).open()
     if (key.curve === curve) return key.secretKey
     throw new Error(`the chain needs a key of the curve ${curve}`)
   } catch (error) {
+    if (isLocked(error)) throw error
     return fail('SERVICE_DAMAGED', `${file} is no key without a password: ${messageOf(error)}`)
   }
 }
@@ -287,9 +317,10 @@ function secretKeyIn(file: string, suite: CryptoSuite): Uint8Array {
 /** `undefined` for another file. The operation that needs the key says that it is missing. */
 function viewingKeyIn(file: string): Uint8Array | undefined {
   try {
-    const { curve, secretKey } = openKeyFile(readFileSync(file), { curve: 'secp256k1' }).open()
+    const { curve, secretKey } = openKeyFile(readSecret(file), { curve: 'secp256k1' }).open()
     return curve === 'secp256k1' ? secretKey : undefined
-  } catch {
+  } catch (error) {
+    if (isLocked(error)) throw error
     return undefined
   }
 }

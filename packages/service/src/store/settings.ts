@@ -2,9 +2,10 @@
  * What the service must not forget, and cannot read from the chain. Backups have this file.
  * @module
  */
-import { existsSync, readFileSync } from 'node:fs'
-import { messageOf, textOfFile } from '@bcos-ts/common'
+import { existsSync } from 'node:fs'
+import { messageOf } from '@bcos-ts/common'
 import { memberPath } from '@bcos-ts/shell/internal'
+import { isLocked, readSecretText } from '@bcos-ts/shell/internal/secrets'
 import { z } from 'zod'
 import { fail } from '../errors.ts'
 import type { Actor } from '../host.ts'
@@ -129,8 +130,9 @@ export class Settings {
     this.#stamp = stampOf(this.file)
     if (!hasRun && !existsSync(this.file)) return
     try {
-      this.#content = parseSettings(textOfFile(readFileSync(this.file)))
+      this.#content = parseSettings(readSecretText(this.file))
     } catch (error) {
+      if (isLocked(error)) throw error
       fail(
         'SERVICE_DAMAGED',
         `${this.file} cannot be read: ${messageOf(error)}. If you have edited it, correct it`,

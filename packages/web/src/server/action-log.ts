@@ -1,5 +1,5 @@
 /**
- * What users did: one line of JSON for each action, only ever appended.
+ * What users did: one line of JSON for each action, only ever appended. An encrypted member encrypts each line.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -7,10 +7,11 @@ import { appendFileSync, closeSync, fdatasync, fstatSync, openSync, readSync } f
 import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
-import type { Clock } from '@bcos-ts/common'
+import { type Clock, fromUtf8, isBcosError, utf8 } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { openSecret, sealLine, unlockFor } from '@bcos-ts/shell/internal/secrets'
 import { membersOf } from './input.ts'
 
 export const LOG_NAME = 'actions.log'
@@ -88,21 +89,25 @@ export class ActionLog {
     // The first line may have begun earlier. If it fills the page, it is damaged.
     const first = start === 0 ? 0 : bytes.subarray(0, -1).indexOf(LINE_FEED) + 1
     const lines = bytes.subarray(first).toString().split('\n')
+    if (this.#file !== undefined) await unlockFor(this.#file)
     const actions = lines
       .filter((line) => line.trim() !== '')
+      .map((line) => openedLine(this.#file ?? '', line))
       .map(membersOf)
       .map((one) => (typeof one['action'] === 'string' ? one : { action: 'damaged' }))
     const next = start === 0 ? null : start + first
     return { actions: actions.toReversed(), next, isStored: this.#file !== undefined }
   }
 
-  async #append(text: string): Promise<void> {
+  async #append(plain: string): Promise<void> {
     if (this.#file === undefined) {
-      const all = Buffer.concat([this.#memory, Buffer.from(text)])
+      const all = Buffer.concat([this.#memory, Buffer.from(plain)])
       const isFull = all.length > MEMORY_BYTES_MAX
       this.#memory = all.subarray(isFull ? all.indexOf(LINE_FEED, all.length >> 1) + 1 : 0)
       return
     }
+    const cipher = await unlockFor(this.#file)
+    const text = cipher ? plain.replaceAll(/[^\n]+/g, (line) => sealLine(cipher, line)) : plain
     try {
       // Opened each time, so that an operator can move the file away.
       const descriptor = openSync(this.#file, 'a+', OWNER_ONLY)
@@ -140,6 +145,16 @@ export class ActionLog {
     } finally {
       await handle.close()
     }
+  }
+}
+
+/** Empty for a damaged line. */
+function openedLine(file: string, line: string): string {
+  try {
+    return fromUtf8(openSecret(file, utf8(line)))
+  } catch (error) {
+    if (!isBcosError(error, 'CLI_FILE_UNREADABLE')) throw error
+    return ''
   }
 }
 

@@ -9,6 +9,7 @@ import { connectAgent, FOLDER_DEFAULT, readSettings } from '@bcos-ts/provision/o
 import type { OpenBackup } from '@bcos-ts/recovery'
 import type { EmergencyParts } from '@bcos-ts/service/internal'
 import { askYesNo, EXIT_OK, isTty, type Terminal, UsageError, visible } from '@bcos-ts/shell'
+import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import { memberServiceOf } from '../business/desk.ts'
 import { loadStaff } from '../business/owner-commands.ts'
 import type { CommandContext } from '../context.ts'
@@ -110,6 +111,10 @@ export async function takeOverFrom(
   if (existsSync(logins.file))
     parts.onReport(
       `The thief may know their old passwords and tokens, so all have new ones. Distribute them from ${visible(relative('.', logins.file))}, and then delete that file.`,
+    )
+  if (backup.index.dataKey !== undefined && memberKeyId(folder) === undefined)
+    parts.onReport(
+      `The former folder was encrypted, and this one is not. Stop the member, and run "bcos-ts encrypt ${folder} --key-manager HOST:PORT".`,
     )
   for (const group of await groupsOnServers(backup))
     parts.onReport(

@@ -1,3 +1,4 @@
+import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 
 export const ORGANISATION_KEY_OPTION = [
@@ -19,6 +20,7 @@ export function addNextKey({ alliance, terminal }: AllianceParts): void {
     .option(...FOLDER_OPTION)
     .action(async ({ folder, nodeKey }: FolderFlag & { readonly nodeKey: string }) => {
       const { nameNextKey } = await import('@bcos-ts/provision/internal')
+      await unlockMember(folder)
       terminal.print(
         `After "alliance revoke", the node id will be ${nameNextKey(folder, nodeKey)}.`,
       )

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import type { Inbox } from '@bcos-ts/alliance'
 import { bareHex } from '@bcos-ts/common'
 import { accountFromPem, generateAccount, NativeContract } from '@bcos-ts/sdk'
+import { readSecretText, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { admit, invitationsIn } from '../alliances.ts'
 import { type Machine, PASSPHRASE, SITE } from '../machine.ts'
 import { within } from '../system.ts'
@@ -19,9 +20,11 @@ import { resetRule } from './staff.ts'
 async function copyKey(world: World, party: string): Promise<void> {
   const { home, model, report } = world
   const [address, thief] = [await addressOf(world, party), await rivalKey(world)]
+  // The thief has broken into the running machine, so the key manager answers.
+  await unlockMember(home.folder)
   const account = readdirSync(home.folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => /^(?:keys\/service|accounts).*\.pem$/.test(path))
-    .map((path) => accountFromPem(readFileSync(join(home.folder, path), 'utf8')))
+    .map((path) => accountFromPem(readSecretText(join(home.folder, path))))
     .find((one) => one.address === bareHex(address))!
   const user = { client: world.ledger(), account }
   const token = bareHex(model.money[0]!.token!)

@@ -40,6 +40,7 @@ import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import type { Credentials } from '@bcos-ts/secure-link'
 import { nodeTransport } from '@bcos-ts/shell'
 import { localTokenOf, writeMemberFile } from '@bcos-ts/shell/internal'
+import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { inboxPartsOf } from '../inbox/inbox-parts.ts'
 import { saveKeyCopy } from '../keys/key-copy.ts'
 import { renewIfDue } from '../keys/node-certificates.ts'
@@ -80,6 +81,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   const suites = await createNodeSuites()
   const suite = settings.isGuomi ? suites.guomi : suites.standard
   const { name, isGuomi, protection, furtherNodeOf } = settings
+  await unlockMember(folder, { logger, waitMs: Infinity })
   const credentials = await openCredentials(folder, settings, { logger })
   const nodeKeys = openPrivateKey(credentials.key)
   const keys =

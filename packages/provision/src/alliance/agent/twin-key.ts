@@ -3,9 +3,9 @@
  * @module
  */
 import { hkdfSync } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
+import { readSecretText } from '@bcos-ts/shell/internal/secrets'
 import { twinSecretOf } from './twin-files.ts'
 
 export function keyAfter(
@@ -13,7 +13,7 @@ export function keyAfter(
   nodeId: string,
   { isGuomi }: { readonly isGuomi: boolean },
 ): EcKeyPair {
-  const secret = readFileSync(twinSecretOf(folder), 'utf8').trim()
+  const secret = readSecretText(twinSecretOf(folder)).trim()
   const bytes = new Uint8Array(hkdfSync('sha256', secret, nodeId, 'next node key', 32))
   // Below the order of both curves.
   bytes[0]! &= 0x7f

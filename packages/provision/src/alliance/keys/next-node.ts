@@ -16,6 +16,7 @@ import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { passFirstNodeId } from '@bcos-ts/node/internal'
 import { NodeNotAddedError, UsageError } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
+import { readSecretText, sealSecret } from '@bcos-ts/shell/internal/secrets'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
 import { saveKeyCopy } from './key-copy.ts'
 import { rootFileOf } from './root-key.ts'
@@ -51,7 +52,7 @@ export function nameNextKey(folder: string, address: string): string {
   const nodeId = toHex(nodeKey.publicKey)
   const file = nextKeyFile(folder, settings)
   if (existsSync(file)) {
-    if (readFileSync(file, 'utf8') === keyTextOf(nodeKey)) return nodeId
+    if (readSecretText(file) === keyTextOf(nodeKey)) return nodeId
     throw new UsageError(
       file,
       'another key is prepared; delete this file, unless "alliance members" already shows its node id',
@@ -116,7 +117,7 @@ export function usePreparedKeys(folder: string, suite: Suite): void {
   const next = nextFolder(folder)
   const names = keyNames(suite)
   if (existsSync(nextKeyFile(folder, suite))) {
-    const keys = openPrivateKey(readFileSync(nextKeyFile(folder, suite), 'utf8'))
+    const keys = openPrivateKey(readSecretText(nextKeyFile(folder, suite)))
     const idFile = join(conf, `${names[0]}.nodeid`)
     const nodeId = toHex(keys.publicKey)
     const former = existsSync(idFile) ? readFileSync(idFile, 'utf8').trim() : nodeId
@@ -133,7 +134,7 @@ export function usePreparedKeys(folder: string, suite: Suite): void {
 }
 
 function nodeIdIn(file: string): string {
-  return toHex(openPrivateKey(readFileSync(file, 'utf8')).publicKey)
+  return toHex(openPrivateKey(readSecretText(file)).publicKey)
 }
 
 /** Runs a script in a session of its own, so that a started node does not end with the agent. */
@@ -164,5 +165,5 @@ export function restoreNodeKey(folder: string, keys: EcKeyPair): void {
 /** The draft of a killed run would stay in plain text when the keys are encrypted. */
 function writeKey(file: string, key: string): void {
   removeDrafts(file)
-  replaceFile(file, key, SECRET_MODE)
+  replaceFile(file, sealSecret(file, key), SECRET_MODE)
 }

@@ -23,6 +23,8 @@ export function nodeCredentials(
   }
 }
 
+const isReadable = (key: string | undefined): boolean => key?.includes('-----BEGIN') !== false
+
 /** The same from the folder of an organisation. Keys that `bcos-ts encrypt` has encrypted need the key manager. */
 export async function openCredentials(
   folder: string,
@@ -37,7 +39,8 @@ export async function openCredentials(
       `it is missing; run "bcos-ts alliance recover --folder ${folder}"`,
     )
   const stored = nodeCredentials((name) => readFileSync(join(conf, name), 'utf8'), settings)
-  if (stored.tokenKey !== undefined || stored.key.includes('-----BEGIN')) return stored
+  if ((stored.tokenKey !== undefined || isReadable(stored.key)) && isReadable(stored.encryptionKey))
+    return stored
   const { node } = (await openNodeFolder(config, keyManager)).files
   return { ...node, tokenKey: tokenKeyOf(node.key) }
 }

@@ -8,13 +8,14 @@ import { isBcosError } from '@bcos-ts/common'
 import { createFile, makeFolder, removeFile } from '@bcos-ts/common/internal/files'
 import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
+import { memberKeyId, unlockAndSeal } from '@bcos-ts/shell/internal/secrets'
 import { entriesHere, organisationAt } from '../own-accounts.ts'
 import { type AllianceSettings, FOLDER_DEFAULT, isOrganisation, readSettings } from '../settings.ts'
 import { type KeyBackup, keyBackupOf } from './key-backup.ts'
 
 /** Where the new keys of an organisation go. */
 export interface OwnKeys {
-  /** The folder of its accounts. Without backups it has none, because scripts expect new accounts in `./account`. */
+  /** The folder of its accounts. Without backups and encryption it has none, because scripts expect new accounts in `./account`. */
   readonly accounts: string | undefined
   readonly isGuomi: boolean
   readonly hasBackups: () => boolean
@@ -43,14 +44,17 @@ export function ownKeysOf(given: string | undefined, elsewhere?: KeyBackup): Own
   }
   const accounts = memberPath(folder, 'accounts')
   return {
-    accounts: hasBackups() || existsSync(accounts) ? accounts : undefined,
+    accounts:
+      hasBackups() || existsSync(accounts) || memberKeyId(folder) !== undefined
+        ? accounts
+        : undefined,
     isGuomi: readSettings(folder).isGuomi,
     hasBackups,
     keep,
     keepText: async (name, text) => {
       const file = join(memberPath(folder, 'browserKeys'), name)
       makeFolder(dirname(file))
-      if (createFile(file, text, 0o600)) await keep(file)
+      if (createFile(file, await unlockAndSeal(file, text), 0o600)) await keep(file)
     },
     backUp: async () => (hasBackups() ? backup.backUp() : []),
     includeFormerAccounts: async () => {

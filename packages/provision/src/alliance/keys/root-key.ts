@@ -1,8 +1,10 @@
+import { existsSync, readFileSync } from 'node:fs'
 import { isBcosError } from '@bcos-ts/common'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { readPemText, UnreadableFileError } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
+import { isLocked, isSealed } from '@bcos-ts/shell/internal/secrets'
 import type { AllianceSettings } from '../settings.ts'
 
 /** The root key of an organisation, or its certificate. */
@@ -14,7 +16,7 @@ export function rootFileOf(
   return memberPath(folder, isGuomi ? 'guomiRootKey' : 'rootKey').replace(/key$/, kind)
 }
 
-/** Throws `CLI_FILE_UNREADABLE`, and the errors of a token. */
+/** Throws `CLI_FILE_UNREADABLE`, `CLI_MEMBER_LOCKED`, and the errors of a token. */
 export async function readRootKey(
   file: string,
 ): Promise<{ readonly keys: EcKeyPair; readonly text: string }> {
@@ -22,7 +24,8 @@ export async function readRootKey(
     const text = await readPemText(file)
     return { keys: openPrivateKey(text), text }
   } catch (error) {
-    if (!isBcosError(error) || error.code === 'CRYPTO_KEY_MODULE') throw error
+    if (!isBcosError(error) || error.code === 'CRYPTO_KEY_MODULE' || isLocked(error)) throw error
+    if (existsSync(file) && isSealed(readFileSync(file))) throw error
     throw new UnreadableFileError(
       file,
       'it is missing, or is not a root key. Use its backup. Without one, another member runs "bcos-ts alliance invite NAME --new-key"',

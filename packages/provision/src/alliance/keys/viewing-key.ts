@@ -2,10 +2,11 @@
  * The viewing key of an organisation, with which it reads its hidden money. A regulator audits with it.
  * @module
  */
-import { existsSync, readFileSync } from 'node:fs'
-import { textOfFile, toHex } from '@bcos-ts/common'
+import { existsSync } from 'node:fs'
+import { toHex } from '@bcos-ts/common'
 import { generateAccountKey, privateKeyFromPem, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
+import { readSecretText } from '@bcos-ts/shell/internal/secrets'
 import { type PlannedFile, secretFile } from '../../build-chain/planned-file.ts'
 
 /** Viewing keys have the same curve in both suites. */
@@ -17,7 +18,7 @@ export function newViewingKeyFile(): PlannedFile {
 export function publicViewingKeyOf(folder: string): string | undefined {
   const file = memberPath(folder, 'viewingKey')
   if (!existsSync(file)) return undefined
-  const point = toHex(privateKeyFromPem(textOfFile(readFileSync(file))).publicKey)
+  const point = toHex(privateKeyFromPem(readSecretText(file)).publicKey)
   // The compressed form has the parity of y, and then x.
   return `0${2 + (Number.parseInt(point.slice(-1), 16) % 2)}${point.slice(0, 64)}`
 }

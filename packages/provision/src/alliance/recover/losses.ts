@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { endpointOf, RefusedError } from '@bcos-ts/alliance'
 import type { AgentMemory } from '@bcos-ts/alliance/agent'
-import { isBcosError, textOfFile, toHex } from '@bcos-ts/common'
+import { isBcosError, toHex } from '@bcos-ts/common'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { readNodeFiles } from '@bcos-ts/node'
@@ -19,8 +19,10 @@ import {
   type OpenBackup,
   textIn,
 } from '@bcos-ts/recovery'
+import { unlockWithBackup } from '@bcos-ts/recovery/internal'
 import { UsageError } from '@bcos-ts/shell'
 import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
+import { readSecretText } from '@bcos-ts/shell/internal/secrets'
 import { urlOfNode } from '../../url-of-node.ts'
 import type { OrganisationParts } from '../create/create-organisation.ts'
 import { preparedNodeId } from '../keys/next-node.ts'
@@ -61,11 +63,12 @@ export async function findLosses(
   { folder, from }: Request,
   parts: OrganisationParts,
 ): Promise<Losses> {
+  await unlockWithBackup(folder, backup)
   const files = findLostFiles(folder, backup)
   const present = async (path: string): Promise<string | undefined> =>
     files.some(({ entry }) => entry.path === path) || !existsSync(join(folder, path))
       ? textIn(backup, path)
-      : textOfFile(readFileSync(join(folder, path)))
+      : readSecretText(join(folder, path))
   const needed = async (path: string): Promise<string> => {
     const text = await present(path)
     if (text !== undefined) return text

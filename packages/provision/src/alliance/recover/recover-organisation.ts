@@ -13,6 +13,7 @@ import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import { Client } from '@bcos-ts/sdk'
 import { nodeTransport, UsageError } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
+import { sealSecret, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { readCertificates } from '../../build-chain/given-authority.ts'
 import { hasTwin } from '../agent/twin-files.ts'
 import { connectAgent } from '../connect-agent.ts'
@@ -59,6 +60,7 @@ export async function recoverOrganisation(
 ): Promise<string | undefined> {
   const { folder } = request
   const isMoved = !existsSync(folder)
+  await unlockMember(folder)
   const old = await (isMoved ? recoverFolder(request, parts) : recoverKey(request, parts))
   return resumeNode({ folder, old, isMoved }, parts)
 }
@@ -270,7 +272,8 @@ async function ownRootKey({ folder, key: given }: RecoverRequest): ReturnType<ty
   const [{ key }] = await readCertificates(rootFileOf(folder, settings, 'crt'))
   if (key.kind !== 'ec' || !equalBytes(key.publicKey, root.keys.publicKey))
     throw new UsageError(given ?? file, `it is not the root key of ${settings.name}`)
-  if (settings.furtherNodeOf === undefined && !existsSync(file)) replaceFile(file, root.text, 0o600)
+  if (settings.furtherNodeOf === undefined && !existsSync(file))
+    replaceFile(file, sealSecret(file, root.text), 0o600)
   return root
 }
 

@@ -1,0 +1,152 @@
+/**
+ * Encrypts a whole member with the data key of its node. It can be repeated after an interruption.
+ *
+ * Invariants:
+ * - `config.ini` names the data key before any file needs it, and from then on all new secrets are encrypted.
+ * - A plain file is replaced only after its encrypted copy was read back from the disk.
+ * @module
+ */
+import { createHash } from 'node:crypto'
+import { existsSync, openAsBlob, readFileSync, statSync } from 'node:fs'
+import { basename, join, resolve } from 'node:path'
+import { messageOf, textOfFile } from '@bcos-ts/common'
+import { moveFile, removeFile, replaceFileAsync } from '@bcos-ts/common/internal/files'
+import type { EncryptNodeInit } from '@bcos-ts/node'
+import { planNodeEncryption, writeSecurity } from '@bcos-ts/node/internal'
+import { UnwritableFileError } from '@bcos-ts/shell'
+import { MEMBER_FOLDER, memberPath, readLoginPlaces, unwritable } from '@bcos-ts/shell/internal'
+import {
+  hasSealedPieces,
+  isSealed,
+  type MemberCipher,
+  openPieces,
+  pathIn,
+  readSecret,
+  sealPieces,
+  sealSecret,
+  unlockMember,
+  unlockWith,
+} from '@bcos-ts/shell/internal/secrets'
+import { hasAgentProcess } from '../agent-status.ts'
+import { keyBackupOf } from '../keys/key-backup.ts'
+import { runScript } from '../keys/next-node.ts'
+import { ACTION_LOG, hasPlainLine, openedLines, sealedLines } from './log-lines.ts'
+import { filesBelow, findPlainFiles } from './plain-files.ts'
+
+const READ_BYTES = 1_048_576
+
+/** A member whose node is stopped. */
+export interface EncryptMemberInit extends Omit<EncryptNodeInit, 'configFile'> {
+  readonly folder: string
+  /** That of the service. */
+  readonly encryptJournal: (folder: string, onCount: (records: number) => void) => Promise<void>
+  readonly onWarning: (text: string) => void
+}
+
+type Stream = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>
+
+/** An agent and a kept web console that run are stopped meanwhile. Throws as `encryptNode` does, and `CLI_…` and `SERVICE_…`. */
+export async function encryptMember(init: EncryptMemberInit): Promise<void> {
+  const { folder, suite } = init
+  const configFile = memberPath(folder, 'config')
+  const encryptNode = await planNodeEncryption({ ...init, configFile })
+  // A folder whose files have another data key must not get a second one.
+  await unlockMember(folder)
+  const running = [
+    ...(existsSync(memberPath(folder, 'consoleLink')) ? [memberPath(folder, 'keptConsole')] : []),
+    ...(hasAgentProcess(folder) ? [memberPath(folder, 'agent')] : []),
+  ]
+  try {
+    for (const place of running) await runScript(join(place, 'stop.sh'))
+    const cipher = await unlockWith(suite.name, await encryptNode())
+    writeSecurity(configFile, { member_key_id: cipher.id })
+    await backUpDataKey(init)
+    await encryptFiles(init, cipher)
+  } finally {
+    for (const place of running.toReversed())
+      await runScript(join(place, 'start.sh')).catch((error: unknown) =>
+        init.onWarning(messageOf(error)),
+      )
+  }
+}
+
+/** The earlier backups have the keys too, so a failure here loses nothing. */
+async function backUpDataKey({ folder, onWarning }: EncryptMemberInit): Promise<void> {
+  if (!existsSync(memberPath(folder, 'backupSettings'))) return
+  await keyBackupOf(folder)
+    .backUp()
+    .catch((error: unknown) => {
+      const reason = messageOf(error instanceof Error ? (error.cause ?? error) : error)
+      onWarning(`The backups lack the data key until the agent reaches them: ${reason}`)
+    })
+}
+
+async function encryptFiles(init: EncryptMemberInit, cipher: MemberCipher): Promise<void> {
+  const { folder, progress } = init
+  const journal = memberPath(folder, 'journal')
+  // It comes first, because its lock shows that no service runs.
+  await init.encryptJournal(journal, (count) => progress?.(journal, count))
+  // A killed run leaves the copy that it was writing.
+  for (const file of filesBelow(folder, (one) => one === memberPath(folder, 'data')))
+    if (isDraft(file)) removeFile(file)
+  for (const file of findPlainFiles(folder).own) {
+    const plain = readFileSync(file)
+    const sealed = sealSecret(file, plain)
+    // The key of a node is encrypted as a text, whatever encoding its file had.
+    const expected = isSealed(sealed) ? plain : textOfFile(plain)
+    await exchange(file, [sealed], [expected], (copy) => [readSecret(copy)])
+  }
+  for (const file of filesBelow(memberPath(folder, 'uploads')))
+    if (!(await hasSealedPieces(cipher, await openAsBlob(file))))
+      await exchange(file, sealPieces(cipher, piecesOf(file)), piecesOf(file), piecesOf)
+  for (const file of actionLogsOf(folder))
+    if (await hasPlainLine(file))
+      await exchange(file, sealedLines(cipher, file), openedLines(file), openedLines)
+}
+
+const DRAFT_START = '.bcos-ts-encrypting-'
+const isDraft = (file: string): boolean => basename(file).startsWith(DRAFT_START)
+
+/** The copy lies beside the file, and has the end of its name, which tells the form of a node's key. */
+async function exchange(
+  file: string,
+  sealed: Stream,
+  plain: Stream,
+  read: (copy: string) => Stream,
+): Promise<void> {
+  const copy = join(file, '..', `${DRAFT_START}${basename(file)}`)
+  try {
+    await replaceFileAsync(copy, all(sealed), statSync(file).mode).catch(unwritable(copy))
+    if ((await digestOf(read(copy))) !== (await digestOf(plain)))
+      throw new UnwritableFileError(copy, `it differs from ${file}, which stays; check the disk`)
+    moveFile(copy, file)
+  } finally {
+    removeFile(copy)
+  }
+}
+
+async function* all(pieces: Stream): AsyncGenerator<string | Uint8Array> {
+  yield* pieces
+}
+
+async function digestOf(pieces: Stream): Promise<string> {
+  const hash = createHash('sha256')
+  for await (const piece of pieces) hash.update(piece)
+  return hash.digest('hex')
+}
+
+async function* piecesOf(file: string): AsyncGenerator<Uint8Array> {
+  const content = await openPieces(file)
+  for (let at = 0; at < content.size; at += READ_BYTES)
+    yield new Uint8Array(await content.slice(at, at + READ_BYTES).arrayBuffer())
+}
+
+/** Only those in the folder of the member. */
+function actionLogsOf(folder: string): readonly string[] {
+  const places = new Set([MEMBER_FOLDER.webConsole.path, ...readLoginPlaces(folder).dataFolders])
+  return [...places]
+    .map((path) => resolve(folder, path))
+    .filter((place) => !pathIn(folder, place).startsWith('..'))
+    .flatMap((place) => filesBelow(place))
+    .filter((file) => ACTION_LOG.test(basename(file)))
+}

@@ -1,0 +1,7 @@
+/**
+ * The encryption of a whole member, for the other packages of bcos-ts. It can change in any release.
+ * @module
+ */
+export { encryptMember } from './alliance/encrypt/encrypt-member.ts'
+export { writePlainCopy } from './alliance/encrypt/plain-copy.ts'
+export { consoleFoldersOutside, findPlainFiles } from './alliance/encrypt/plain-files.ts'

@@ -1,0 +1,75 @@
+/**
+ * Replaces the plain journal of an encrypted member by an encrypted copy. It can be repeated after an interruption.
+ * @module
+ */
+import { existsSync, rmSync } from 'node:fs'
+import { moveFile } from '@bcos-ts/common/internal/files'
+import { fail } from '../errors.ts'
+import { exchangeFoldersOf, Journal } from './journal.ts'
+
+const ALL = { gt: '', lt: '\u{10FFFF}' }
+const WRITTEN_AT_ONCE = 2000
+/** They describe the files of a journal, and not its content. */
+const OWN_KEYS: ReadonlySet<string> = new Set(['format', 'original'])
+
+const remove = (folder: string): void => rmSync(folder, { recursive: true, force: true })
+
+async function withJournal<T>(folder: string, work: (journal: Journal) => Promise<T>): Promise<T> {
+  const journal =
+    (await Journal.open(folder, () => {})) ??
+    fail(
+      'SERVICE_UNAVAILABLE',
+      `a web console or a command has the journal ${folder} open; end it, and repeat this`,
+    )
+  try {
+    return await work(journal)
+  } finally {
+    await journal.close()
+  }
+}
+
+/** Throws `SERVICE_UNAVAILABLE` while a program has the journal open, and `SERVICE_DAMAGED`. */
+export async function encryptJournal(
+  folder: string,
+  onCount: (records: number) => void,
+): Promise<void> {
+  const [draft, former] = exchangeFoldersOf(folder)
+  if (!existsSync(folder) && !existsSync(former)) return remove(draft)
+  const isCopied = await withJournal(folder, async (plain) => {
+    if (plain.isEncrypted) return false
+    // Without this order, a half copy beside an old folder would look like a finished one.
+    for (const one of [former, draft]) remove(one)
+    await withJournal(draft, (copy) => copyRecords(plain, copy, onCount))
+    await withJournal(draft, (copy) => compare(plain, copy, draft))
+    return true
+  })
+  if (isCopied) {
+    moveFile(folder, former)
+    moveFile(draft, folder)
+  }
+  // An interrupted recovery leaves the last two.
+  for (const one of [draft, former, `${folder}.copy`, `${folder}.restoring`]) remove(one)
+}
+
+async function copyRecords(
+  plain: Journal,
+  copy: Journal,
+  onCount: (records: number) => void,
+): Promise<void> {
+  let count = 0
+  for await (const record of plain.entries(ALL)) {
+    if (OWN_KEYS.has(record[0])) continue
+    const written = copy.write([record])
+    if (++count % WRITTEN_AT_ONCE > 0) continue
+    await written
+    onCount(count)
+  }
+  // The copy has all that the service has signed, so it need not wait for unknown transactions.
+  await (plain.copyId === undefined ? copy.markAsOriginal() : copy.write([]))
+}
+
+async function compare(plain: Journal, copy: Journal, draft: string): Promise<void> {
+  for await (const [key, value] of plain.entries(ALL))
+    if (!OWN_KEYS.has(key) && copy.get(key) !== value)
+      fail('SERVICE_DAMAGED', `${draft} differs from the journal, which stays; check the disk`)
+}

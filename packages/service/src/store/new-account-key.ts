@@ -1,0 +1,63 @@
+/**
+ * The key of a new account: in the HSM of the root key if there is one, and otherwise in a file.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { isBcosError, messageOf, systemRandom, toHex } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { generateKeyBeside } from '@bcos-ts/crypto/internal/new-key'
+import { curveOf, generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import { readText } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { fail } from '../errors.ts'
+
+export interface NewKey {
+  /** The content of its file. */
+  readonly text: string
+  readonly address: string
+}
+
+/**
+ * `refusal` is for the successor of a key in an HSM, which must not become a file. Throws `SERVICE_REFUSED` with it, and
+ * `SERVICE_UNAVAILABLE` while the HSM is down.
+ */
+export async function newAccountKey(
+  folder: string,
+  suite: CryptoSuite,
+  refusal?: string,
+): Promise<NewKey> {
+  const addressOf = (publicKey: Uint8Array): string => `0x${toHex(suite.address(publicKey))}`
+  const file = memberPath(folder, suite.name === 'guomi' ? 'guomiRootKey' : 'rootKey')
+  const root = existsSync(file) ? (await readText(file)).trim() : ''
+  const uri = isPkcs11Uri(root) ? generateInHsm(root) : undefined
+  if (uri !== undefined)
+    return { text: `${uri}\n`, address: addressOf(openPrivateKey(uri).publicKey) }
+  if (refusal !== undefined) fail('SERVICE_REFUSED', refusal)
+  const key = generateAccountKey(curveOf(suite.name))
+  return { text: privateKeyToPem(key), address: addressOf(key.publicKey) }
+}
+
+/** `undefined` for an HSM that works but creates no keys, such as a smart card. Its member must still be able to pay. */
+function generateInHsm(root: string): string | undefined {
+  for (let isFirst = true; ; isFirst = false) {
+    try {
+      return generateKeyBeside(root, 'bcos-ts-account')
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+      assertSigns(root)
+      // The HSM may have come back only now.
+      if (isFirst) continue
+      process.emitWarning(`The HSM of the root key creates no key for an account: ${error.message}`)
+      return undefined
+    }
+  }
+}
+
+function assertSigns(root: string): void {
+  try {
+    openPrivateKey(root).token?.sign(systemRandom.bytes(32))
+  } catch (error) {
+    fail('SERVICE_UNAVAILABLE', `a new account needs the HSM of the root key: ${messageOf(error)}`)
+  }
+}
