@@ -1,11 +1,13 @@
 // @module-tag system
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
+import { standardSuite } from '@bcos-ts/crypto'
 import { expect, it, onTestFinished } from 'vitest'
 import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
 import { Connection } from '../src/business/connection.ts'
 import { createdAssets, publishViewingKeys } from '../src/business/new-assets.ts'
+import { Keys } from '../src/store/keys.ts'
 import { GROUP as group, startMembers } from './members.ts'
 import { expectBalance, write } from './support.ts'
 
@@ -59,5 +61,34 @@ it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
     })
     expect(movements.at(-1)?.reference).toBe('change')
     expect((await bank.call('listBalances', { group })).items).toHaveLength(2)
+  },
+)
+
+it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
+  `creates the accounts in the HSM of the root key, and never a file while that is down${SOFTHSM_HINT}`,
+  async () => {
+    const [token, members] = [createSoftToken(), await startMembers(['bank', 'shop'])]
+    onTestFinished(() => members.stop().finally(() => token.dispose()))
+    const { folder } = members.initOf('bank')
+    mkdirSync(join(folder, 'cert'), { recursive: true })
+    writeFileSync(join(folder, 'cert', 'ca.key'), token.generateKey('root'))
+    const [bank, shop] = [members.open('bank'), members.open('shop')]
+    await write(shop, 'openAccount', { name: 'main' })
+    await write(bank, 'createAsset', { name: 'usd', decimals: 0, isPublic: true })
+    await write(bank, 'issue', { asset: 'usd', amount: '100' })
+    await write(bank, 'openAccount', { name: 'payroll' })
+    await write(bank, 'pay', { asset: 'usd', amount: '50', to: 'bank/payroll' })
+    await write(bank, 'pay', { asset: 'usd', amount: '7', to: 'shop', account: 'payroll' })
+    await expectBalance(shop, 'usd', '7')
+
+    token.setPresent(false)
+    const created = new Keys(members.initOf('bank')).createAccount('late', standardSuite)
+    await expect(created).rejects.toThrow('needs the HSM of the root key')
+    token.setPresent(true)
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    const texts = files
+      .filter((path) => /^(?:accounts|keys.service).*\.pem$/.test(path))
+      .map((path) => readFileSync(join(folder, path), 'utf8').slice(0, 7))
+    expect(texts).toEqual(['pkcs11:', 'pkcs11:', 'pkcs11:'])
   },
 )

@@ -15,7 +15,13 @@ import {
   findPlainFiles,
   writePlainCopy,
 } from '@bcos-ts/provision/internal/encrypt'
-import { filesOf, isOrganisation, nodeFolderOf } from '@bcos-ts/provision/organisation'
+import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
+import {
+  filesOf,
+  isOrganisation,
+  nodeFolderOf,
+  readSettings,
+} from '@bcos-ts/provision/organisation'
 import { type Terminal, UsageError } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
@@ -88,6 +94,10 @@ function reportMember(terminal: Terminal, folder: string): void {
   terminal.say(
     `Other programs can no longer read its key files. Give them a copy, such as: bcos-ts encrypt ${join(folder, 'sdk')} --plain-copy NEW`,
   )
+  if (readSettings(folder).furtherNodeOf === undefined && ownKeysOf(folder)?.hasBackups() !== true)
+    terminal.say(
+      'This folder has no backups, so its keys are lost with the super key, or with node0/config.ini. Start them with: bcos-ts alliance backup --backup-to DIR',
+    )
   for (const path of [...findPlainFiles(folder).others, ...consoleFoldersOutside(folder)])
     terminal.say(`This command does not encrypt ${path}, which stays readable.`)
 }

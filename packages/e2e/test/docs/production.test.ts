@@ -102,7 +102,7 @@ async function encryptBank(members: GuideMembers): Promise<Job> {
       'bank-b',
       `sh alliance/stop_all.sh && ${encrypt} 2>&1 && sh alliance/start_all.sh`,
     ),
-  ).toContain('on an encrypted volume')
+  ).toContain('the private keys and the journal')
   await members.agree()
   expect(await members.type('bank-b', 'bcos-ts alliance backup')).toContain(
     'is written and read back',

@@ -1,0 +1,94 @@
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { ClassicLevel } from 'classic-level'
+import { expect, it } from 'vitest'
+import { createTestMember } from '../../shell/test/encrypted-member.ts'
+import { encryptJournal } from '../src/store/encrypt-journal.ts'
+import { below, Journal } from '../src/store/journal.ts'
+
+const fixture = (name: string): Record<string, string> =>
+  JSON.parse(readFileSync(new URL(`fixtures/${name}.json`, import.meta.url), 'utf8'))
+const { original: _id, ...EARLIER } = fixture('journal-of-0.3.0')
+const RECORDS: Record<string, string> = {
+  ...EARLIER,
+  'repaid/1/48300.17/inv7731': '[4]',
+  'batchSerial/1/main/serial-9917': 'key',
+  [`counter/1/confirmed/${'d'.repeat(43)}`]: '4',
+  'counter/1/confirmed/block/0x1': '7',
+}
+
+async function using<T>(path: string, work: (journal: Journal) => Promise<T>): Promise<T> {
+  const journal = (await Journal.open(path, () => {}))!
+  return work(journal).finally(() => journal.close())
+}
+
+async function storedIn(path: string): Promise<Record<string, string>> {
+  const db = new ClassicLevel(path)
+  const { original: _, ...rest } = Object.fromEntries(await db.iterator().all())
+  await db.close()
+  return rest
+}
+
+/** The journal of an encrypted member, before `encrypt` has reached it. */
+async function plainJournal(): Promise<string> {
+  const member = createTestMember()
+  const path = join(member.folder, 'service/local/journal')
+  await using(path, async (journal) => {
+    await journal.write(Object.entries(RECORDS))
+    await journal.markAsOriginal()
+  })
+  await member.encrypt()
+  return path
+}
+
+const encrypt = (path: string): Promise<void> => encryptJournal(path, () => {})
+
+it('answers as before, and shows no amount, reference or digest of one', async () => {
+  const path = await plainJournal()
+  await encrypt(path)
+  await using(path, async (journal) => {
+    expect(journal.copyId).toBeUndefined()
+    for (const [key, value] of Object.entries(RECORDS)) expect(journal.get(key)).toBe(value)
+    for (const prefix of ['listed/1/row/b52caf9bba52/', 'counter/1/confirmed/', 'repaid/1/']) {
+      const [keys, records] = [[] as string[], [] as string[]]
+      for await (const some of journal.keys(below(prefix))) keys.push(...some)
+      for await (const [key] of journal.entries(below(prefix))) records.push(key)
+      const wanted = Object.keys(RECORDS).filter((key) => key.startsWith(prefix))
+      expect(wanted).not.toEqual([])
+      expect([keys.toSorted(), records.toSorted()]).toEqual([wanted.toSorted(), wanted.toSorted()])
+    }
+  })
+  const stored = await storedIn(path)
+  expect(stored).toEqual(fixture('encrypted-journal'))
+  expect(JSON.stringify(stored)).not.toMatch(
+    /48300|inv7731|serial-9917|dddd|Rent|b52caf9bba52|hint\/\w/,
+  )
+})
+
+it.each(['the copy', 'the first rename', 'the second rename'])(
+  'loses nothing if it is killed after %s',
+  async (step) => {
+    const path = await plainJournal()
+    const [draft, former] = [`${path}.encrypting`, `${path}.plain`]
+    cpSync(path, `${path}.kept`, { recursive: true })
+    await encrypt(path)
+    if (step !== 'the second rename') renameSync(path, draft)
+    renameSync(`${path}.kept`, step === 'the copy' ? path : former)
+    // A command asks the agent for the service by an empty folder.
+    mkdirSync(path, { recursive: true })
+
+    const [key] = Object.keys(RECORDS)
+    expect(await using(path, async (journal) => journal.get(key!))).toBe(RECORDS[key!])
+    await encrypt(path)
+    expect(readdirSync(dirname(path))).toEqual(['journal'])
+    expect(await storedIn(path)).toEqual(fixture('encrypted-journal'))
+  },
+)
+
+it('refuses a journal that is in use, and one whose data key config.ini has lost', async () => {
+  const path = await plainJournal()
+  await using(path, () => expect(encrypt(path)).rejects.toThrow('end it, and repeat this'))
+  await encrypt(path)
+  writeFileSync(join(path, '../../../node0/config.ini'), '')
+  await expect(Journal.open(path, () => {})).rejects.toThrow('member_key_id')
+})
