@@ -104,7 +104,7 @@ class Site {
     for (const part of ['keys', 'accounts', 'cert', 'gmcert', 'sdk', 'node0/conf'])
       if (statSync(join(this.folder, part), { throwIfNoEntry: false }) !== undefined)
         await this.type(`encrypt alliance/${part} --plain-copy ${copy}/${part}`)
-    expect(keysIn(copy).length).toBeGreaterThan(16)
+    if (keysIn(copy).length <= 16) throw new Error('the plain copy lacks keys')
     return findSecrets(this.folder, [...keysIn(copy), ...PRIVATE])
   }
 }

@@ -19,7 +19,11 @@ const RECORDS: Record<string, string> = {
 
 async function using<T>(path: string, work: (journal: Journal) => Promise<T>): Promise<T> {
   const journal = (await Journal.open(path, () => {}))!
-  return work(journal).finally(() => journal.close())
+  try {
+    return await work(journal)
+  } finally {
+    await journal.close()
+  }
 }
 
 async function storedIn(path: string): Promise<Record<string, string>> {

@@ -62,7 +62,7 @@ it('tells damage, a copy elsewhere and a key manager without the key apart', asy
   let answer: object = { dataKey: '', info: 'wrong super key' }
   const server = createServer((_, response) => response.end(JSON.stringify({ result: answer })))
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => void server.close().closeAllConnections())
+  onTestFinished(() => server.close().closeAllConnections())
   const [member, other] = [createTestMember(), createTestMember()]
   await member.encrypt(Number(recordOf(server.address())['port']))
   const file = await write(member.folder, 'cert/ca.key', PEM)
