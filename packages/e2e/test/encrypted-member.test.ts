@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { type KeyManager, startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
-import { systemClock } from '@bcos-ts/common'
+import { messageOf, recordOf, systemClock } from '@bcos-ts/common'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -77,6 +77,27 @@ class Site {
   async start(): Promise<void> {
     const env = { ...process.env, BCOS_TS: this.bank.program }
     await promisify(execFile)('sh', [join(this.folder, 'start_all.sh')], { env })
+  }
+
+  /** Kills the command before one of its renames, a later one each time, until it finishes. */
+  async interruptEncrypt(): Promise<void> {
+    const words = [COMMAND, ...this.encrypt.split(' ')]
+    for (let renames = 2; ; renames += 2) {
+      const killer = `import fs from 'node:fs'; import { syncBuiltinESMExports } from 'node:module'
+        let left = ${renames}; const { renameSync } = fs
+        fs.renameSync = (from, to) => left-- > 0 ? renameSync(from, to) : process.kill(process.pid, 9)
+        syncBuiltinESMExports()`
+      const preload = ['--import', `data:text/javascript,${encodeURIComponent(killer)}`]
+      const run = promisify(execFile)(process.execPath, [...preload, ...words], {
+        cwd: this.bank.folder,
+      })
+      const failure: unknown = await run.then(
+        () => undefined,
+        (error: unknown) => error,
+      )
+      if (failure === undefined) return
+      if (recordOf(failure)['signal'] !== 'SIGKILL') throw new Error(messageOf(failure))
+    }
   }
 
   async payList(row: string): Promise<void> {
@@ -152,6 +173,7 @@ describe.skipIf(!hasEarlierRelease).each(['standard', 'guomi'] as const)(
     it('shows no key, amount or reference after encrypt and more business', async () => {
       // The command stops the agent and the console itself.
       await site.bank.script('node0/stop.sh')
+      if (suite === 'standard') await site.interruptEncrypt()
       await site.type(site.encrypt)
       await site.start()
       const hook = { change: 'add', name: 'erp', format: 'json', language: 'en', group: 2 }
@@ -161,7 +183,6 @@ describe.skipIf(!hasEarlierRelease).each(['standard', 'guomi'] as const)(
       await site.payList('shop,640219,cny,early-wage')
       await site.payList('shop,418337,cny,late-wage')
       await site.type('account open payroll')
-      await site.type('account new')
       writeFileSync(join(site.shop.folder, 'bill.txt'), 'ninety tons')
       const bill =
         'invoice send bill.txt bank --number INV-90817 --amount 377129 --asset cny --due 2099-01-01'
@@ -175,6 +196,7 @@ describe.skipIf(!hasEarlierRelease).each(['standard', 'guomi'] as const)(
       expect(await site.ask('actions')).toContain('api-order')
       const balance = 'getHiddenBalance cny alliance/keys/viewing.pem'
       expect(await site.bank.do('console', 'alliance', '-g', '2', '-c', balance)).toMatch(/\d{9}/)
+      await site.type('account new')
       const { out } = await site.bank.run('doctor', 'alliance', '--production')
       expect(out).toMatch(/plain keys\W+none/)
       expect(out).not.toMatch(/WRONG/)

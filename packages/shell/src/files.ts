@@ -21,10 +21,11 @@ export async function readBytes(file: string): Promise<Uint8Array> {
   const bytes = await readFile(file).catch((error: unknown) => {
     throw new UnreadableFileError(file, systemReasonOf(error), error)
   })
-  if (bytes.length > FILE_BYTES_MAX) {
-    throw new UnreadableFileError(file, `it has ${bytes.length} bytes, more than ${FILE_BYTES_MAX}`)
+  const plain = await unlockAndOpen(file, bytes)
+  if (plain.length > FILE_BYTES_MAX) {
+    throw new UnreadableFileError(file, `it has ${plain.length} bytes, more than ${FILE_BYTES_MAX}`)
   }
-  return unlockAndOpen(file, new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length))
+  return new Uint8Array(plain.buffer, plain.byteOffset, plain.length)
 }
 
 /** Reads a small text file in UTF-8, UTF-16 or GBK. Throws {@link UnreadableFileError}. */

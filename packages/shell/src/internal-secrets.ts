@@ -20,6 +20,7 @@ export {
 export {
   encryptedMemberOf,
   isLocked,
+  keyIdIn,
   knownCiphers,
   memberKeyId,
   unlockFor,

@@ -107,7 +107,8 @@ function cipherWithId(file: string, id: string): MemberCipher {
 /** Reads any file of a member, also a key of its node. Needs {@link unlockMember}. Throws as {@link openSecret} does, and the errors of the system. */
 export function readSecret(file: string): Uint8Array {
   const content = readFileSync(file)
-  const isNodeKey = file.endsWith('node.key') && isHex(content.toString('latin1').trim())
+  const isNodeKey =
+    file.replace(COPY_END, '').endsWith('node.key') && isHex(content.toString('latin1').trim())
   const folder = isNodeKey ? encryptedMemberOf(file) : undefined
   if (folder === undefined) return openSecret(file, content)
   const pem = cipherOf(folder).openNodeKey(content.toString('latin1'))

@@ -17,9 +17,12 @@ export const knownCiphers: Map<string, MemberCipher> = new Map()
 /** `undefined` for a member whose files are plain, even if its node is encrypted. */
 export function memberKeyId(folder: string): string | undefined {
   const file = memberPath(folder, 'config')
-  if (!existsSync(file)) return undefined
-  return /^[ \t]*member_key_id[ \t]*=[ \t]*(\w+)/m.exec(textOfFile(readFileSync(file)))?.[1]
+  return existsSync(file) ? keyIdIn(textOfFile(readFileSync(file))) : undefined
 }
+
+/** The same for the text of a `config.ini`. */
+export const keyIdIn = (config: string): string | undefined =>
+  /^[ \t]*member_key_id[ \t]*=[ \t]*(\w+)/m.exec(config)?.[1]
 
 /** The folder of the encrypted member that contains a path, also through a link. */
 export function encryptedMemberOf(path: string): string | undefined {

@@ -10,7 +10,12 @@ import { createHash } from 'node:crypto'
 import { existsSync, openAsBlob, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { messageOf, textOfFile } from '@bcos-ts/common'
-import { moveFile, removeFile, replaceFileAsync } from '@bcos-ts/common/internal/files'
+import {
+  moveFile,
+  removeDrafts,
+  removeFile,
+  replaceFileAsync,
+} from '@bcos-ts/common/internal/files'
 import type { EncryptNodeInit } from '@bcos-ts/node'
 import { planNodeEncryption, writeSecurity } from '@bcos-ts/node/internal'
 import { UnwritableFileError } from '@bcos-ts/shell'
@@ -34,6 +39,7 @@ import { ACTION_LOG, hasPlainLine, openedLines, sealedLines } from './log-lines.
 import { filesBelow, findPlainFiles } from './plain-files.ts'
 
 const READ_BYTES = 1_048_576
+const COPY_END = '.00000000.new'
 
 /** A member whose node is stopped. */
 export interface EncryptMemberInit extends Omit<EncryptNodeInit, 'configFile'> {
@@ -86,9 +92,6 @@ async function encryptFiles(init: EncryptMemberInit, cipher: MemberCipher): Prom
   const journal = memberPath(folder, 'journal')
   // It comes first, because its lock shows that no service runs.
   await init.encryptJournal(journal, (count) => progress?.(journal, count))
-  // A killed run leaves the copy that it was writing.
-  for (const file of filesBelow(folder, (one) => one === memberPath(folder, 'data')))
-    if (isDraft(file)) removeFile(file)
   for (const file of findPlainFiles(folder).own) {
     const plain = readFileSync(file)
     const sealed = sealSecret(file, plain)
@@ -96,7 +99,7 @@ async function encryptFiles(init: EncryptMemberInit, cipher: MemberCipher): Prom
     const expected = isSealed(sealed) ? plain : textOfFile(plain)
     await exchange(file, [sealed], [expected], (copy) => [readSecret(copy)])
   }
-  for (const file of filesBelow(memberPath(folder, 'uploads')))
+  for (const file of filesBelow(memberPath(folder, 'uploads'), (one) => one.includes(COPY_END)))
     if (!(await hasSealedPieces(cipher, await openAsBlob(file))))
       await exchange(file, sealPieces(cipher, piecesOf(file)), piecesOf(file), piecesOf)
   for (const file of actionLogsOf(folder))
@@ -104,17 +107,15 @@ async function encryptFiles(init: EncryptMemberInit, cipher: MemberCipher): Prom
       await exchange(file, sealedLines(cipher, file), openedLines(file), openedLines)
 }
 
-const DRAFT_START = '.bcos-ts-encrypting-'
-const isDraft = (file: string): boolean => basename(file).startsWith(DRAFT_START)
-
-/** The copy lies beside the file, and has the end of its name, which tells the form of a node's key. */
+/** A killed run leaves the copy. Its name is that of a draft, so neither the service nor a backup takes it for a key. */
 async function exchange(
   file: string,
   sealed: Stream,
   plain: Stream,
   read: (copy: string) => Stream,
 ): Promise<void> {
-  const copy = join(file, '..', `${DRAFT_START}${basename(file)}`)
+  const copy = `${file}${COPY_END}`
+  removeDrafts(copy)
   try {
     await replaceFileAsync(copy, all(sealed), statSync(file).mode).catch(unwritable(copy))
     if ((await digestOf(read(copy))) !== (await digestOf(plain)))

@@ -16,9 +16,10 @@ import {
   dataKeyIn,
   isNodeKey,
   type LostFile,
+  newestTextIn,
   nodeKeysIn,
-  type OpenBackup,
   openBackup,
+  type OpenBackup,
   restoreFiles,
   saveOwnersKeys,
   textIn,
@@ -26,6 +27,7 @@ import {
 import { isJournalLost, restoreOperations, withNewestGuards } from '@bcos-ts/recovery/internal'
 import { UsageError } from '@bcos-ts/shell'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
+import { keyIdIn, memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
 import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
 import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node.ts'
@@ -195,7 +197,16 @@ async function restoreFolder(run: Run): Promise<boolean> {
   if (place !== undefined) moveFolder(folder, place, run.command)
   const note = await encrypt()
   if (note !== undefined) onReport(note)
+  await warnIfPlainAgain(run)
   return isMoved
+}
+
+async function warnIfPlainAgain({ folder, backup, onReport }: Run): Promise<void> {
+  const newest = (await newestTextIn(backup, MEMBER_FOLDER.config.path)) ?? ''
+  if (keyIdIn(newest) !== undefined && memberKeyId(folder) === undefined)
+    onReport(
+      `Warning: this backup is older than the encryption, so the keys are plain files. Stop the member, and repeat "bcos-ts encrypt ${folder}".`,
+    )
 }
 
 /** The file of a node key may be damaged in a way that only its use shows, and the backup may have taken that file. */
