@@ -13,6 +13,7 @@ import { CHEATS } from './steps/cheats.ts'
 import { COMPANY_LOGIN } from './steps/company-login.ts'
 import { DEBTS } from './steps/debts.ts'
 import { EMERGENCIES } from './steps/emergencies.ts'
+import { ENCRYPTION } from './steps/encryption.ts'
 import { GUARDS } from './steps/guards.ts'
 import { INVOICES } from './steps/invoices.ts'
 import { LISTS } from './steps/lists.ts'
@@ -44,6 +45,7 @@ export const MOVES: Moves = {
   ...CHEATS,
   ...EMERGENCIES,
   ...BACKUPS,
+  ...ENCRYPTION,
   ...STOLEN_KEYS,
   ...VIEWING_KEYS,
   ...MAJORITY,

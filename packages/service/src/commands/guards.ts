@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import { messageOf } from '@bcos-ts/common'
 import { askYesNo, EXIT_OK, isTty, tableOf, UsageError } from '@bcos-ts/shell/internal/client'
+import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import type { GuardsReview } from '../call.ts'
 import { fail } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'
@@ -63,6 +64,7 @@ export async function resetRule(
   try {
     const key = `reset-${randomUUID()}`
     const { Settings } = await import('../store/settings.ts')
+    await unlockMember(desk.folder)
     const listed = new Settings(desk.folder, true).ruleOf(Number(group))?.people ?? []
     const options = { key, knownActors: await renew(rule.people, listed), isReset: true } as const
     const operation = await client.call('setApprovalRule', { group, ...rule }, options)

@@ -18,6 +18,7 @@ import {
   visible,
   writeNew,
 } from '@bcos-ts/shell'
+import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import { memberServiceOf } from '../business/desk.ts'
 import { loadStaff } from '../business/owner-commands.ts'
 import type { CommandContext } from '../context.ts'
@@ -121,6 +122,10 @@ export async function takeOverFrom(
   if (former.webhooks.length > 0)
     parts.onReport(
       `These webhooks are not taken over, because the thief knows their secrets and can have added one: ${visible(former.webhooks.join(', '))}. Add yours again on the page Settings of the web console.`,
+    )
+  if (backup.index.dataKey !== undefined && memberKeyId(folder) === undefined)
+    parts.onReport(
+      `The former folder was encrypted, and this one is not. Stop the member, and run "bcos-ts encrypt ${folder} --key-manager HOST:PORT".`,
     )
   for (const group of await groupsOnServers(backup))
     parts.onReport(
