@@ -132,9 +132,7 @@ describe('a new member', () => {
 describe('a member without a recovery file', () => {
   it('is not left to the vote alone, and is told who stands in', async () => {
     const all = await started()
-    expect(await all.doctor(undefined, all.b)).toMatch(
-      /^warning: regulator can give it .* not confirmed/,
-    )
+    expect(await all.doctor(undefined, all.b)).toMatch(/regulator can give it .* not confirmed/)
     await expect(answer(all, false, all.b)).rejects.toThrow('alliance backup')
     const { consent, isDone } = await all.voteForNewKey(all.b)
     all.log.post(all.c, {
@@ -170,7 +168,7 @@ describe('a member without a recovery file', () => {
 describe('a trustee that nobody was asked for', () => {
   it('is confirmed once, for every folder of the member', async () => {
     const all = await upgraded()
-    expect(await all.doctor()).toMatch(/^warning: regulator can give it/)
+    expect(await all.doctor()).toMatch(/regulator can give it .* not confirmed/)
     expect(await answer(all, true)).toBe('decided')
     expect(await questionsOf(all)).toEqual([])
     expect(await all.doctor()).toMatch(/^ok/)

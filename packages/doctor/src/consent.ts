@@ -41,15 +41,12 @@ export function checkConsent(
   return ok(CHECK, `only ${byFile}the trustee ${trustee.name} gives it`)
 }
 
+/** It is no warning, because that would fail every member that an earlier release has given a trustee. */
 function unchosenTrustee(folder: string, name: string, recoveryKey: string | undefined): Finding {
-  const other =
-    recoveryKey === undefined
-      ? `, or make a recovery file: bcos-ts alliance backup --backup-to DIR --folder ${folder}`
-      : ' or remove it there.'
-  return warning(
+  const other = recoveryKey === undefined ? 'make a recovery file' : 'remove it'
+  return ok(
     CHECK,
-    `${name} can give it as the trustee, and this organisation has not confirmed that`,
-    `Run "bcos-ts approve --folder ${folder}". Confirm the trustee${other}`,
+    `${name} can give it as the trustee, and you have not confirmed that; confirm it with "bcos-ts approve --folder ${folder}", or ${other}`,
   )
 }
 

@@ -70,6 +70,7 @@ export const ENCRYPTION: Moves = {
 
   stealDisk: move({
     weights: { losses: 1, keys: 0.5 },
+    needs: ['encrypt'],
     draw: () => ({}),
     async take(world) {
       assertEncrypted(world)
@@ -83,6 +84,7 @@ export const ENCRYPTION: Moves = {
   /** After a power failure, the key manager comes back two minutes later than the member. */
   awaitKeyManager: move({
     weights: { losses: 1 },
+    needs: ['encrypt'],
     isHeavy: true,
     draw: () => ({}),
     async take(world) {

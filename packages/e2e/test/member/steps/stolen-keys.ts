@@ -2,7 +2,7 @@
  * The procedures of the guide "When something is lost" for stolen keys, and the consents that they need.
  * @module
  */
-import { readdirSync, readFileSync, rmSync } from 'node:fs'
+import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Inbox } from '@bcos-ts/alliance'
 import { bareHex } from '@bcos-ts/common'
