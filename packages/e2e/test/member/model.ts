@@ -85,6 +85,8 @@ export interface Order extends Content {
   effects: number
   /** For a row of lists: in how many of them it is owed. */
   timesListed?: number
+  /** Whether it was requested with its key. The row of a list has another one. */
+  isSent?: boolean
   /** Whether somebody was told that it has succeeded. */
   isReported?: boolean
   /** The staff knows that the service has started anew without this key. */

@@ -84,6 +84,7 @@ export async function request(
   sending: Sending = {},
 ): Promise<string> {
   world.model.support(order, by)
+  order.isSent = true
   const text = await send(world, order, by, sending)
   note(world, order, text)
   return text

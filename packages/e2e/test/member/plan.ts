@@ -94,10 +94,22 @@ function drawByWeight<T>(random: Prng, choices: readonly T[], weigh: (one: T) =>
   return drawOne(random, lots)
 }
 
+const SHAPES = ['lender', 'supplier', 'pair', 'guide'] as const
+
+/** The one step of a seed that starts a node, if it has one. */
+function drawHeavy(random: Prng, lead: string): string | undefined {
+  if (isHeavy(lead)) return lead
+  if (!random.chance(HEAVY_CHANCE)) return undefined
+  const usable = KINDS.filter(
+    (kind) => isHeavy(kind) && SHAPES.some((shape) => fits(kind, shape) && fits(lead, shape)),
+  )
+  return drawByWeight(random, usable, (kind) => weightOf(kind, TOPICS) ** 2)
+}
+
 /** Larger alliances cost more, so mostly the seeds about votes get them. */
-function drawFeatures(random: Prng, lead: string): Features {
+function drawFeatures(random: Prng, lead: string, heavy = lead): Features {
   const isLarge = random.chance(weightOf(lead, ['votes']) > 0 ? 0.4 : 0.1)
-  const all = (['lender', 'supplier', 'pair', 'guide'] as const).filter((one) => fits(lead, one))
+  const all = SHAPES.filter((one) => fits(lead, one) && fits(heavy, one))
   const wanted = all.filter((one) => (one === 'pair' || one === 'guide') === isLarge)
   const shape = drawOne(random, wanted.length > 0 ? wanted : all)
   return { shape, suite: shape === 'supplier' && random.chance(0.3) ? 'guomi' : 'standard' }
@@ -108,27 +120,23 @@ const withNeeds = (kinds: readonly string[]): readonly string[] => [
   ...new Set(kinds.flatMap((kind) => [...withNeeds(MOVES[kind]?.needs ?? []), kind])),
 ]
 
-/** The light kinds of a seed, and its one heavy kind if it has one. */
-function drawSwarm(random: Prng, lead: string, shape: ShapeName) {
-  const usable = KINDS.filter((kind) => fits(kind, shape))
+/** The few kinds that a seed takes often. */
+function drawSwarm(random: Prng, lead: string, heavy: string | undefined, shape: ShapeName) {
   const topics = [drawByWeight(random, TOPICS, (one) => weightOf(lead, [one])), random.pick(TOPICS)]
-  const light = usable.filter((kind) => !isHeavy(kind))
+  const isUsable = (kind: string): boolean => fits(kind, shape) && !isHeavy(kind)
   const further = Array.from({ length: 2 + random.below(3) }, () =>
-    drawByWeight(random, light, (kind) => Math.sqrt(weightOf(kind, topics))),
+    drawByWeight(random, KINDS.filter(isUsable), (kind) => Math.sqrt(weightOf(kind, topics))),
   )
-  const drawHeavy = (): string =>
-    drawByWeight(random, usable.filter(isHeavy), (kind) => weightOf(kind, TOPICS) ** 2)
-  const heavy = isHeavy(lead) ? lead : random.chance(HEAVY_CHANCE) ? drawHeavy() : undefined
-  const all = withNeeds([lead, ...further, ...(heavy === undefined ? [] : [heavy])])
-  return { heavy, light: all.filter((kind) => kind !== heavy && fits(kind, shape)) }
+  return withNeeds([lead, ...further, heavy ?? lead]).filter(isUsable)
 }
 
 /** Consecutive seeds begin with different kinds, so a run of as many seeds as there are kinds has them all. */
 export function planOf(seed: number): Plan {
   const random = new Prng(seed)
   const lead = KINDS[seed % KINDS.length]!
-  const features = drawFeatures(random, lead)
-  const { heavy, light } = drawSwarm(random, lead, features.shape)
+  const heavy = drawHeavy(random, lead)
+  const features = drawFeatures(random, lead, heavy)
+  const light = drawSwarm(random, lead, heavy, features.shape)
   // Each kind comes once after its needs. The heavy step follows, so that it has a past and the others meet its result.
   const later = Array.from({ length: STEPS - light.length }, () => drawOne(random, light))
   const kinds = [...light, ...later.toSpliced(random.below(3), 0, ...(heavy ? [heavy] : []))]

@@ -16,9 +16,13 @@ export function hasRightReference({ model, counts }: World, shown: Payment | Mov
   const order = model.orderOf(shown.amount)
   if (order?.payment === undefined || shown.kind !== 'payment' || !order.isAgreed) return true
   if (shown.referenceProblem === 'missingKey')
-    return ['loseAccountKey', 'loseRootKey', 'loseAuditorKey', 'loseEverything'].some((step) =>
-      counts.has(step),
-    )
+    return [
+      'loseAccountKey',
+      'loseRootKey',
+      'loseAuditorKey',
+      'loseEverything',
+      'oldTakeOver',
+    ].some((step) => counts.has(step))
   return shown.reference === referenceOf(order.payment)
 }
 

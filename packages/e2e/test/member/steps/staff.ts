@@ -72,9 +72,7 @@ export async function resetRule(world: World): Promise<void> {
 }
 
 const repeatable = ({ orders }: Model): readonly Order[] =>
-  orders.filter(
-    (one) => one.payment?.from && isHonest(one.by) && !one.isForgotten && !one.timesListed,
-  )
+  orders.filter((one) => one.payment?.from && isHonest(one.by) && !one.isForgotten && one.isSent)
 
 /** Every emergency of a run lies between these orders, and none may have made the service forget a key. */
 export async function repeatFirstAndLast(world: World): Promise<void> {

@@ -110,7 +110,7 @@ export const STOLEN_KEYS: Moves = {
 
   /** Without its recovery file, the member needs its trustee. */
   loseRootKey: move({
-    weights: { losses: 3, votes: 2 },
+    weights: { losses: 6, votes: 3 },
     shapes: ['supplier', 'guide'],
     isHeavy: true,
     draw: (random) => ({ hasFile: random.chance(0.6), isAbused: random.chance(0.5) }),

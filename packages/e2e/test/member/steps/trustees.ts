@@ -11,7 +11,7 @@ import { voteIn } from './majority.ts'
 export const TRUSTEES: Moves = {
   /** The only bank admits a regulator that it runs itself. A supplier joins later with a recovery file, and chooses nobody. */
   plantRegulator: move({
-    weights: { votes: 4, names: 1, keys: 1 },
+    weights: { votes: 3, names: 1 },
     shapes: ['supplier'],
     isHeavy: true,
     draw: (random) => ({ isInvitedFirst: random.chance(0.5) }),

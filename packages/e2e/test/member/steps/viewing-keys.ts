@@ -54,7 +54,7 @@ async function payUnderNewAuditor(world: World, asset: Asset, key: string): Prom
 export const VIEWING_KEYS: Moves = {
   /** A member with hidden money loses its machine, its recovery file and its backups. */
   loseEverything: move({
-    weights: { losses: 7, votes: 5 },
+    weights: { losses: 2, votes: 2 },
     shapes: ['guide'],
     isHeavy: true,
     draw: (random) => ({
@@ -73,7 +73,7 @@ export const VIEWING_KEYS: Moves = {
 
   /** The regulator has a new key, and the banks accept no other one. */
   loseAuditorKey: move({
-    weights: { losses: 7, votes: 5 },
+    weights: { losses: 2, votes: 2 },
     shapes: ['guide'],
     isHeavy: true,
     draw: (random) => ({
