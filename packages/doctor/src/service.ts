@@ -8,7 +8,7 @@ import { type Clock, fromUtf8, messageOf, recordOf } from '@bcos-ts/common'
 import { keptConsoleOf, linkOfConsole } from '@bcos-ts/provision/internal/autostart'
 import { readServiceStatus } from '@bcos-ts/provision/internal/service'
 import { LOGIN_NAMES, memberPath, readLoginPlaces } from '@bcos-ts/shell/internal'
-import { unlockAndOpen } from '@bcos-ts/shell/internal/secrets'
+import { isLocked, unlockAndOpen } from '@bcos-ts/shell/internal/secrets'
 import { type Finding, ok, warning } from './finding.ts'
 import { listOf } from './node-rpc.ts'
 
@@ -45,6 +45,7 @@ async function checkUsers(folder: string, clock: Clock): Promise<readonly Findin
     const remedy = `End the console that runs, and repeat its command with --keep: bcos-ts web ${folder} --keep`
     return [warning(CHECK, 'nothing starts the web console, the API and the webhooks', remedy)]
   } catch (error) {
+    if (isLocked(error)) return [warning(CHECK, messageOf(error), 'Start the key manager.')]
     // A parser would quote the file, which has secrets.
     const detail = error instanceof SyntaxError ? 'alerts.json is damaged' : messageOf(error)
     return [warning(CHECK, detail, 'Run this as the owner of the folder, or repair the file.')]

@@ -74,9 +74,10 @@ class Site {
     this.#manager = undefined
   }
 
-  async start(): Promise<void> {
+  /** Resolves with the warnings of the script. */
+  async start(): Promise<string> {
     const env = { ...process.env, BCOS_TS: this.bank.program }
-    await promisify(execFile)('sh', [join(this.folder, 'start_all.sh')], { env })
+    return (await promisify(execFile)('sh', [join(this.folder, 'start_all.sh')], { env })).stderr
   }
 
   /** Kills the command before one of its renames, a later one each time, until it finishes. */
@@ -178,7 +179,7 @@ describe.skipIf(!hasEarlierRelease).each(['standard', 'guomi'] as const)(
       await site.start()
       const hook = { change: 'add', name: 'erp', format: 'json', language: 'en', group: 2 }
       const url = `http://127.0.0.1:${site.alliance.sparePortOf(2)}/`
-      await site.ask('alerts', { ...hook, url, secret: 'hook-secret', kinds: ['payment'] })
+      await site.ask('alerts', { ...hook, url, secret: 'hook-secret', kinds: ['receipt'] })
       await site.type('pay shop 552873 cny --reference late-rent')
       await site.payList('shop,640219,cny,early-wage')
       await site.payList('shop,418337,cny,late-wage')
@@ -219,8 +220,9 @@ describe.skipIf(!hasEarlierRelease).each(['standard', 'guomi'] as const)(
         await until(`${part} waits`, () =>
           site.read(`${part}/nohup.out`).includes('Waiting for the key'),
         )
+      expect((await site.bank.run('balance')).err).toContain('CLI_MEMBER_LOCKED')
       await site.startManager('second', 'first')
-      await started
+      expect(await started).toContain('the start waits')
       await site.type('encrypt alliance --renew')
       await site.startManager('second')
       await site.type('pay shop 1 cny')

@@ -180,6 +180,8 @@ export class ServiceGateway {
       if (this.#remote !== undefined) return this.#remote
       if (isRunByAgent?.() === true) {
         looks += 1
+        // An agent that has not started may be waiting for the key manager, and the caller should learn that.
+        if (!existsSync(memberPath(folder, 'control'))) await unlockMember(folder)
         await this.#askAgent()
       } else {
         tries += 1

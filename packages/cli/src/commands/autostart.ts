@@ -28,7 +28,8 @@ export function addRun(context: CommandContext): void {
     .action(
       context.action(async (given: string, { background }: { readonly background?: boolean }) => {
         const folder = requireOrganisation(given)
-        if (background === true) return startInBackground(folder)
+        if (background === true)
+          return startInBackground(folder, (text) => context.terminal.say(text))
         await runMember(folder, context)
         return EXIT_OK
       }),

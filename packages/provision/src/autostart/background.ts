@@ -2,18 +2,35 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { messageOf } from '@bcos-ts/common'
 import { EXIT_FAILURE, EXIT_OK } from '@bcos-ts/shell'
+import { isLocked, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { EXIT_STILL_STARTING } from '../process-scripts.ts'
 
 /** Starts all processes of a member, and leaves them running. Resolves with the exit status of `start_all.sh`. */
-export async function startInBackground(folder: string): Promise<number> {
+export async function startInBackground(
+  folder: string,
+  say?: (text: string) => void,
+): Promise<number> {
   const scripts = readdirSync(folder)
     .filter((name) => !name.startsWith('.'))
     .map((name) => join(folder, name, 'start.sh'))
     .filter((script) => existsSync(script))
   const children = scripts.map((script) => spawn('sh', [script], { stdio: 'inherit' }))
-  await Promise.all(children.map((child) => once(child, 'exit')))
+  await Promise.all([
+    ...children.map((child) => once(child, 'exit')),
+    warnOfKeyManager(folder, say),
+  ])
   const codes = children.map(({ exitCode }) => exitCode).filter((code) => code !== EXIT_OK)
   if (codes.length === 0) return EXIT_OK
   return codes.every((code) => code === EXIT_STILL_STARTING) ? EXIT_STILL_STARTING : EXIT_FAILURE
+}
+
+/** The scripts only show that the processes are still starting. A key manager in the folder starts with them. */
+async function warnOfKeyManager(folder: string, say?: (text: string) => void): Promise<void> {
+  if (existsSync(join(folder, 'key-manager'))) return
+  await unlockMember(folder).catch((error: unknown) => {
+    // The node reports what is wrong with its config.ini.
+    if (isLocked(error)) say?.(` the start waits: ${messageOf(error)}`)
+  })
 }
