@@ -10,6 +10,7 @@ import { type Finding, ok } from './finding.ts'
 const CHECK = 'plain keys'
 const SHOWN_MAX = 20
 
+/** One finding, which is always `ok`. It needs no key manager. */
 export function checkKeyFiles(folder: string): Finding {
   const listed = (files: readonly string[]): string => {
     const shown = files.slice(0, SHOWN_MAX).map((file) => pathIn(folder, file))
