@@ -7,10 +7,11 @@ import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
 import { moveFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { ConsensusType } from '@bcos-ts/protocol'
+import { encryptHistory } from '@bcos-ts/storage-crud/internal/maintenance'
 import { levelEngine } from '@bcos-ts/storage-crud/level'
 import { sealReport } from '../difference/difference-file.ts'
 import { counted, writeDraft } from '../draft.ts'
-import { databaseOf, type GroupData, indexOf, removeHistory, withData } from '../group-data.ts'
+import { databaseOf, type GroupData, historyOf, indexOf, withData } from '../group-data.ts'
 import { SNAPSHOTS_FOLDER } from '../snapshot/piece-files.ts'
 import { rewriteVotes, votesFolder } from '../votes/vote-file.ts'
 import { type DataEncryption, openVotes, sealVotes } from './data-encryption.ts'
@@ -24,7 +25,7 @@ export interface EncryptGroupInit extends GroupData {
   readonly progress?: (keys: number) => void
 }
 
-/** Encrypts rows, votes and reports. The storage engine must declare `encrypt` and `load`. */
+/** Encrypts rows, votes, reports, the index and the history of state. The storage engine must declare `encrypt` and `load`. */
 export async function encryptGroup(init: EncryptGroupInit): Promise<void> {
   const { dataFolder, encryption, consensusType } = init
   const { entries } = encryption
@@ -36,7 +37,7 @@ export async function encryptGroup(init: EncryptGroupInit): Promise<void> {
   // The node writes new ones.
   rmSync(join(dataFolder, SNAPSHOTS_FOLDER), { recursive: true, force: true })
   await encryptIndex(indexOf(dataFolder), entries)
-  removeHistory(dataFolder)
+  await encryptHistory(historyOf(dataFolder), entries)
 }
 
 /** Copies the database into an encrypted one and replaces it. */
