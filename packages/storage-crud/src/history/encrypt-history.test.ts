@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { utf8 } from '@bcos-ts/common'
+import { concatBytes, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { expect, it, onTestFinished } from 'vitest'
@@ -15,7 +15,7 @@ it('leaves no record readable, keeps the intact ones, and changes nothing the se
   const frames = [5, 6, 7].map((block) => framed(record.slice(), block, { path }))
   frames[1]![HEAD_BYTES]! ^= 1
   const file = pathOf({ path }, 0)
-  writeFileSync(file, Buffer.concat(frames))
+  writeFileSync(file, concatBytes(...frames))
   const cipher = createEntryCipher(standardSuite, utf8('key'))
 
   await encryptHistory(path, cipher)
