@@ -14,6 +14,7 @@ import {
   MEMBER_FOLDER,
   memberPath,
   noteLoginPlaces,
+  readGuardDoubts,
   readLoginPlaces,
 } from '@bcos-ts/shell/internal'
 import type { BackupIndex, FileEntry } from './backup-index.ts'
@@ -192,9 +193,9 @@ async function removeOtherTokens(folder: string, backup: OpenBackup): Promise<vo
       removeFile(join(tokens, name))
 }
 
-/** Whether a take-over replaces the guards of the one before: with an earlier backup, or because the service doubts them. */
+/** Whether a take-over replaces the guards of the one before: with an earlier backup, or because those are in doubt. */
 export const replacesLogins = (folder: string, { index, latest }: OpenBackup): boolean =>
-  index.number < latest.number || doubtsAboutGuards(folder).length > 0
+  index.number < latest.number || readGuardDoubts(folder).isOfTakeOver
 
 /** Gives a folder with a new root key the users and tokens of the former one. It replaces a file only for {@link replacesLogins}. Resolves with the files of users. */
 export async function takeOverLogins(

@@ -113,7 +113,7 @@ describe('a recovery', () => {
     expect(await recover(oldKeys)).toEqual([])
     member.remove(SETTINGS)
     await recover(newKeys)
-    expect(readGuardDoubts(folder)).toEqual({ ofBackup: [], found: [], isRepaired: true })
+    expect(readGuardDoubts(folder)).toMatchObject({ ofBackup: [], found: [], isRepaired: true })
   })
 })
 

@@ -13,6 +13,8 @@ import { memberPath, writeMemberFile } from './member-folder.ts'
 export interface GuardDoubts {
   /** What was wrong with the backup that the guards are from. Only the owner or a better backup ends these. */
   readonly ofBackup: readonly string[]
+  /** Whether a take-over has brought those guards, so that another take-over may replace them. */
+  readonly isOfTakeOver: boolean
   /** What the service has found at its last comparison with the log. */
   readonly found: readonly string[]
   /** A recovery has repaired a file of logins, which the service has not compared yet. */
@@ -29,10 +31,21 @@ const textsOf = (value: unknown): readonly string[] =>
 /** A damaged file is a doubt itself. */
 export function parseGuardDoubts(text = '{}'): GuardDoubts {
   try {
-    const { ofBackup, found, isRepaired } = recordOf(JSON.parse(text))
-    return { ofBackup: textsOf(ofBackup), found: textsOf(found), isRepaired: isRepaired === true }
+    const { ofBackup, isOfTakeOver, found, isRepaired } = recordOf(JSON.parse(text))
+    const texts = textsOf(ofBackup)
+    return {
+      ofBackup: texts,
+      isOfTakeOver: isOfTakeOver === true && texts.length > 0,
+      found: textsOf(found),
+      isRepaired: isRepaired === true,
+    }
   } catch {
-    return { ofBackup: ['service/doubts.json is damaged'], found: [], isRepaired: true }
+    return {
+      ofBackup: ['service/doubts.json is damaged'],
+      isOfTakeOver: false,
+      found: [],
+      isRepaired: true,
+    }
   }
 }
 

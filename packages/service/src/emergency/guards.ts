@@ -57,7 +57,8 @@ export class Guards {
     const kept = readGuardDoubts(folder).ofBackup
     const { doubts = [], isEarlier = false } = guards ?? {}
     // The doubts come before the guards, and end after them, so that a crash leaves none out.
-    changeGuardDoubts(folder, { ofBackup: union(kept, doubts) })
+    if (doubts.length > 0)
+      changeGuardDoubts(folder, { ofBackup: union(kept, doubts), isOfTakeOver: true })
     settings.change({ ...next, isNew: guards?.isComplete === false ? content.isNew : undefined })
     if (isEarlier) changeGuardDoubts(folder, { ofBackup: doubts })
     this.#marks.setFormerSecrets(settings.content.former?.secrets ?? [])

@@ -151,7 +151,7 @@ async function bringGuards(
     )
   // A repetition must not bring back a token that was removed since.
   const isTaken = isEarlier || !rootKeys.includes(rootKey)
-  const doubts = isTaken ? await doubtsAbout(init, former, settings) : undefined
+  const doubts = isTaken ? await doubtsAbout(init, former, settings, later) : undefined
   if (isTaken) await former.restoreLogins()
   const isComplete = !settings.isNew || rootKey === roots[0]
   const guards = {
@@ -194,9 +194,11 @@ async function bringGuards(
 
 async function doubtsAbout(
   { host }: ServiceInit,
-  { rootKey, doubts }: FormerBackup,
+  { rootKey, doubts, isEarlier }: FormerBackup,
   { version }: SettingsContent,
+  laterRoots: readonly string[],
 ): Promise<readonly string[]> {
+  if (isEarlier && laterRoots.length > 0) return ['they are from before the last root key']
   const noted = (await host.guardsInLog?.())?.former[rootKey]
   return follows(version, noted)
     ? doubts

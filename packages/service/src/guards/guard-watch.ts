@@ -33,6 +33,9 @@ const LOG_LOOKS_MAX = 30
 const BACKUP_MS = 10_000
 const NOTE_MS = 5000
 const CODE_DIGITS = 10
+/** Each user can change a password without end, and all members keep the log for ever. So after a burst, one note comes in each period. */
+const BURST_NOTES = 60
+const NOTE_PERIOD_MS = 60_000
 
 export class GuardWatch {
   readonly #connection: Connection
@@ -50,6 +53,8 @@ export class GuardWatch {
   #noting: Promise<void> | undefined
   #retryMs = -Infinity
   #backedUpTag = ''
+  /** When the notes so far would have ended, with one in each period. */
+  #spentUntilMs = -Infinity
   #isStopped = false
 
   /** It watches the files from now on. */
@@ -61,7 +66,8 @@ export class GuardWatch {
     this.#logins = new LoginFiles(this.#folder)
     this.#log = new Cache(connection.clock, LOG_VALID_MS)
     this.#cancel = every(connection.timers, LOOK_MS, () => {
-      if (connection.clock.nowMs() >= this.#retryMs) void this.#noteInBackground()
+      const earliestMs = Math.max(this.#retryMs, this.#spentUntilMs - BURST_NOTES * NOTE_PERIOD_MS)
+      if (connection.clock.nowMs() >= earliestMs) void this.#noteInBackground()
     })
   }
 
@@ -112,7 +118,12 @@ export class GuardWatch {
     }
     if (code !== ownCode || verdict.doubts.length === 0) return review
     this.#settings.change({ version: verdict.stored })
-    changeGuardDoubts(this.#folder, { ofBackup: [], found: [], isRepaired: false })
+    changeGuardDoubts(this.#folder, {
+      ofBackup: [],
+      isOfTakeOver: false,
+      found: [],
+      isRepaired: false,
+    })
     await this.noteChange()
     return { ...review, doubts: [] }
   }
@@ -190,7 +201,7 @@ export class GuardWatch {
 
   /** The backup comes first, so that a recovery from the newest one never looks old. */
   async #send(version: GuardsVersion): Promise<void> {
-    const { keys, init } = this.#connection
+    const { keys, init, clock } = this.#connection
     if (this.#backedUpTag !== version.tag) {
       this.#backedUpTag = version.tag
       // The agent and the doctor report a backup that fails.
@@ -200,6 +211,7 @@ export class GuardWatch {
       )
     }
     if (!this.#isStopped) await init.host.noteGuards?.(version)
+    this.#spentUntilMs = Math.max(this.#spentUntilMs, clock.nowMs()) + NOTE_PERIOD_MS
     this.#log.forget('')
   }
 

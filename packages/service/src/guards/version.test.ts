@@ -52,6 +52,20 @@ describe('the version of the guards', () => {
     expect(folder.look(noted).doubts).toEqual([])
   })
 
+  it('remembers a removed login, however often others change theirs', () => {
+    const folder = new Folder()
+    let noted = folder.change(folder.change(undefined, login('ann'), login('bo')), login('ann'))
+    const ended = Array.from({ length: 2500 }, (_, at) => login('ann', `role ${at}`).fingerprint)
+    const { version } = folder.settings
+    folder.settings = {
+      ...folder.settings,
+      version: { ...version!, ended: [...version!.ended, ...ended] },
+    }
+    noted = folder.change(noted, login('ann', 'viewer'))
+    folder.places.set('users', [login('ann', 'viewer'), login('bo')])
+    expect(folder.look(noted).doubts).toEqual([expect.stringContaining('of bo')])
+  })
+
   it('takes a file that is missing for a while, or has moved, for no change', () => {
     const folder = new Folder()
     const noted = folder.change(undefined, login('ann'), login('bo'))

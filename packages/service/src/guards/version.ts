@@ -9,7 +9,7 @@ import type { GuardsVersion } from '../host.ts'
 import type { SettingsContent, StoredVersion } from '../store/settings.ts'
 import { credentialIn, type Logins } from './logins.ts'
 
-/** The log shows an old copy of the whole folder. This many ended logins are kept to show an old copy of one file too. */
+/** The log shows an old copy of the whole folder. This many removed logins, and as many changed ones, are kept to show an old copy of one file too. */
 const ENDED_MAX = 2000
 const NO_VERSION: StoredVersion = { number: 0, tags: [], logins: {}, ended: [] }
 
@@ -89,6 +89,15 @@ function textOf(
   return JSON.stringify([rules, inheritance?.from, inheritance?.except, secrets, [...logins]])
 }
 
+/** Changes of passwords must not push the removed logins out, so each kind has its own room. */
+function endedOf(before: StoredVersion, present: ReadonlySet<string>): readonly string[] {
+  const credentials = new Set(Array.from(present, credentialIn))
+  const all = [...before.ended, ...allOf(before.logins)].filter((one) => !present.has(one))
+  return [false, true].flatMap((isChanged) =>
+    all.filter((one) => credentials.has(credentialIn(one)) === isChanged).slice(-ENDED_MAX),
+  )
+}
+
 export function judge(situation: Situation): Verdict {
   const { settings, noted, tagOf } = situation
   const before = settings.version ?? NO_VERSION
@@ -108,9 +117,7 @@ export function judge(situation: Situation): Verdict {
   ]
   if (text === '' && noted === undefined && before === NO_VERSION)
     return { doubts, text, stored: undefined, unnoted: undefined }
-  const ended = [...before.ended, ...allOf(before.logins)]
-    .filter((one) => !present.has(one))
-    .slice(-ENDED_MAX)
+  const ended = endedOf(before, present)
   if (isNoted && noted.number >= before.number) {
     const stored = { number: noted.number, tags: [noted.tag], logins, ended }
     return { doubts, text, stored, unnoted: undefined }

@@ -52,7 +52,7 @@ export interface StoredVersion {
   readonly tags: readonly string[]
   /** The fingerprints of the logins, by their file or folder. */
   readonly logins: Readonly<Record<string, readonly string[]>>
-  /** The fingerprints of logins that were removed or changed, the latest last. */
+  /** The fingerprints of logins that were removed or changed. */
   readonly ended: readonly string[]
 }
 
