@@ -88,13 +88,12 @@ export async function beginGuardRestore(
   const own = [...doubts, ...(await doubtsStoredIn(backup, replacesGuards ? index : latest))]
   const before = readGuardDoubts(folder).ofBackup.filter((one) => one !== UNFINISHED)
   const all = [...new Set([...before, ...own])]
-  const isRepaired = !isNewFolder && !replacesGuards
-  changeGuardDoubts(folder, { ofBackup: replacesGuards ? [...all, UNFINISHED] : all, isRepaired })
+  changeGuardDoubts(folder, { ofBackup: replacesGuards ? [...all, UNFINISHED] : all })
   return () => {
-    if (!replacesGuards) return changeGuardDoubts(folder, { isRepaired })
+    if (!replacesGuards) return
     removeTokensBeside(folder, backup)
     // Only the newest backup can end a doubt that the log does not confirm.
     const ofBackup = index.number === latest.number ? [...new Set(own)] : all
-    return changeGuardDoubts(folder, { ofBackup, found: [] })
+    changeGuardDoubts(folder, { ofBackup, found: [], returned: [] })
   }
 }

@@ -9,7 +9,6 @@ import { createFile, makeFolder, removeFile, setAside } from '@bcos-ts/common/in
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import {
-  doubtsAboutGuards,
   LOGIN_NAMES,
   MEMBER_FOLDER,
   memberPath,
@@ -18,7 +17,7 @@ import {
   readLoginPlaces,
 } from '@bcos-ts/shell/internal'
 import type { BackupIndex, FileEntry } from './backup-index.ts'
-import { hasDamagedUser, isGuard } from './folder-files.ts'
+import { hasDamagedUser, isDoubts, isGuard } from './folder-files.ts'
 import { doubtsOfNeighbours, doubtsStoredIn } from './guard-doubts.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { textIn, usualPlaceOfLogin } from './restore-files.ts'
@@ -28,22 +27,34 @@ const ON_SERVER = /^[ \t]*type[ \t]*=[ \t]*(?:mysql|postgres|mongo)/im
 
 /**
  * The backup with the guards that a recovery gives the folder: those of the newest backup. A folder whose service doubts its
- * guards has backed those up itself, so it gets the ones of the chosen backup instead of its own.
+ * guards has backed those up itself. In their place, it gets the ones of the chosen backup, or else the last undoubted ones.
  */
 export async function withGuardsFor(folder: string, chosen: OpenBackup): Promise<OpenBackup> {
   const isReplaced = (await chosen.repository.replacedBy()) !== undefined
   const doubts = [...(chosen.doubts ?? []), ...(isReplaced ? [] : doubtsOfNeighbours(chosen))]
-  return doubtsAboutGuards(folder).length > 0
-    ? { ...chosen, doubts, replacesGuards: true }
-    : withNewestGuards({ ...chosen, doubts })
+  const { ofBackup, found } = readGuardDoubts(folder)
+  if (ofBackup.length + found.length === 0)
+    return withGuardsOf({ ...chosen, doubts }, chosen.latest)
+  const isOpen = ofBackup.length === 0 && chosen.index.number === chosen.latest.number
+  const source = (isOpen && (await lastUndoubted(chosen))) || chosen.index
+  return withGuardsOf({ ...chosen, doubts, replacesGuards: true }, source)
 }
 
-async function withNewestGuards(backup: OpenBackup): Promise<OpenBackup> {
-  const { index, latest, repository, isIntact, doubts = [] } = backup
-  if (index.number === latest.number) return backup
+/** The service compares those guards with the log again, so a wrong choice lets nothing pass. */
+async function lastUndoubted({ repository }: OpenBackup): Promise<BackupIndex | undefined> {
+  for (const number of await repository.numbers()) {
+    const index = await repository.readIndex(number)
+    if (index?.files.some(isDoubts) === false) return index
+  }
+  return undefined
+}
+
+async function withGuardsOf(backup: OpenBackup, source: BackupIndex): Promise<OpenBackup> {
+  const { index, repository, isIntact, doubts = [] } = backup
+  if (index.number === source.number) return backup
   const newest: FileEntry[] = []
   const stale: string[] = []
-  for (const entry of latest.files.filter(isGuard)) {
+  for (const entry of source.files.filter(isGuard)) {
     const states = await Promise.all(entry.parts.map((part) => repository.isIntact(part)))
     if (states.every(Boolean)) newest.push(entry)
     else stale.push(entry.path)

@@ -1,7 +1,7 @@
 // @module-tag system
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { doubtsAboutGuards, readGuardDoubts } from '@bcos-ts/shell/internal'
+import { changeGuardDoubts, doubtsAboutGuards } from '@bcos-ts/shell/internal'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { whyServiceIsDown } from '../../doctor/src/service.ts'
 import {
@@ -107,13 +107,19 @@ describe('a recovery', () => {
     expect(await recover(oldKeys)).toEqual(doubts)
   })
 
-  it('has no doubt when a replaced file repairs only a key, and reports a repaired guard', async () => {
-    const newKeys = await changeBackups(backups, true)
+  it('has no doubt when a replaced file repairs only a key', async () => {
+    await changeBackups(backups, true)
     member.remove('keys/viewing.pem')
     expect(await recover(oldKeys)).toEqual([])
-    member.remove(SETTINGS)
-    await recover(newKeys)
-    expect(readGuardDoubts(folder)).toMatchObject({ ofBackup: [], found: [], isRepaired: true })
+  })
+
+  it('finds the newest guards although the folder has backed up its old ones since', async () => {
+    await changeGuards()
+    member.write(SETTINGS, OLD)
+    changeGuardDoubts(folder, { found: ['the log has a later version'] })
+    await member.backUp()
+    expect(await recover(oldKeys)).toEqual([])
+    expect(member.read(SETTINGS)).toBe(NEW)
   })
 })
 

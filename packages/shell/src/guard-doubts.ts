@@ -17,8 +17,8 @@ export interface GuardDoubts {
   readonly isOfTakeOver: boolean
   /** What the service has found at its last comparison with the log. */
   readonly found: readonly string[]
-  /** A recovery has repaired a file of logins, which the service has not compared yet. */
-  readonly isRepaired: boolean
+  /** The names of the logins that had ended or changed, and are back. The web console refuses them. */
+  readonly returned: readonly string[]
 }
 
 /** What the owner of the folder can do about doubts. */
@@ -31,20 +31,20 @@ const textsOf = (value: unknown): readonly string[] =>
 /** A damaged file is a doubt itself. */
 export function parseGuardDoubts(text = '{}'): GuardDoubts {
   try {
-    const { ofBackup, isOfTakeOver, found, isRepaired } = recordOf(JSON.parse(text))
+    const { ofBackup, isOfTakeOver, found, returned } = recordOf(JSON.parse(text))
     const texts = textsOf(ofBackup)
     return {
       ofBackup: texts,
       isOfTakeOver: isOfTakeOver === true && texts.length > 0,
       found: textsOf(found),
-      isRepaired: isRepaired === true,
+      returned: textsOf(returned),
     }
   } catch {
     return {
       ofBackup: ['service/doubts.json is damaged'],
       isOfTakeOver: false,
       found: [],
-      isRepaired: true,
+      returned: [],
     }
   }
 }
@@ -67,7 +67,7 @@ export function changeGuardDoubts(folder: string, changes: Partial<GuardDoubts>)
   const before = readGuardDoubts(folder)
   const next = { ...before, ...changes }
   if (JSON.stringify(next) === JSON.stringify(before)) return
-  if (next.ofBackup.length + next.found.length === 0 && !next.isRepaired) removeFile(file)
+  if (next.ofBackup.length + next.found.length === 0) removeFile(file)
   else {
     makeFolder(dirname(file))
     writeMemberFile(folder, 'guardDoubts', `${JSON.stringify(next, undefined, 2)}\n`)

@@ -23,6 +23,7 @@ export {
   parseLoginPlaces,
   pathFromMember,
   readLoginPlaces,
+  revisionOfUsers,
   TOKEN_FILE,
   USER_LINE,
 } from './member-logins.ts'

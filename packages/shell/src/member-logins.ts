@@ -19,6 +19,9 @@ export const LOGIN_NAMES = {
 
 /** A line of a file of users: name, role, cost, salt and hash. An administrator has no role there. */
 export const USER_LINE: RegExp = /^([^:]+)(?::([^:]+))?:scrypt:(\d+):(\w*):(\w*)$/
+/** The last line of that file counts the changes that commands and consoles have made. Earlier releases take it for a comment. */
+export const revisionOfUsers = (text: string): number =>
+  Number(/^# revision (\d{1,15})\s*$/m.exec(text)?.[1] ?? 0)
 /** The name of the file of an API token. */
 export const TOKEN_FILE: RegExp = /^[0-9a-f]{64}\.json$/
 

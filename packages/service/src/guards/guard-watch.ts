@@ -113,7 +113,9 @@ export class GuardWatch {
         group: name,
         text: ACTIONS.setApprovalRule.text({ rule: shownRule(this.#settings.ruleOf(number)) }),
       })),
-      logins: [...this.#logins.read().values()].flat().map(({ name, role }) => ({ name, role })),
+      logins: [...this.#logins.read().values()].flatMap((place) =>
+        place.logins.map(({ name, role }) => ({ name, role })),
+      ),
       code: ownCode,
     }
     if (code !== ownCode || verdict.doubts.length === 0) return review
@@ -122,7 +124,7 @@ export class GuardWatch {
       ofBackup: [],
       isOfTakeOver: false,
       found: [],
-      isRepaired: false,
+      returned: [],
     })
     await this.noteChange()
     return { ...review, doubts: [] }
@@ -164,18 +166,24 @@ export class GuardWatch {
     // A recovery or another service may have written the files since they were read.
     if (this.#isStopped || !this.#settings.isInPlace)
       fail('SERVICE_UNAVAILABLE', 'the settings of the service have just changed; try again')
-    const { ofBackup, isRepaired, found: foundBefore } = readGuardDoubts(this.#folder)
+    const { ofBackup, found: foundBefore } = readGuardDoubts(this.#folder)
     const settings = this.#settings.content
     const logins = this.#logins.read()
     const tagOf = (text: string): string => this.#marks.tagOf(text)
-    const judged = judge({ settings, logins, noted: log?.own, isRepaired, tagOf })
+    const judged = judge({
+      settings,
+      logins,
+      noted: log?.own,
+      wasDoubted: foundBefore.length > 0,
+      tagOf,
+    })
     // Only the current log can end a doubt.
     const found = log?.isCurrent === false && foundBefore.length > 0 ? foundBefore : judged.doubts
     const verdict = { ...judged, doubts: [...ofBackup, ...found] }
     const mayStore = verdict.doubts.length === 0 && log !== undefined
     if (mayStore && JSON.stringify(verdict.stored) !== JSON.stringify(settings.version))
       this.#settings.change({ version: verdict.stored })
-    changeGuardDoubts(this.#folder, { found, isRepaired: isRepaired && !mayStore })
+    changeGuardDoubts(this.#folder, { found, returned: judged.returned })
     // Logins that have changed meanwhile need their own comparison.
     this.#last = { inputs: inputsNow().with(1, logins), verdict }
     return verdict

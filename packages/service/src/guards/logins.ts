@@ -11,6 +11,7 @@ import {
   MEMBER_FOLDER,
   memberPath,
   readLoginPlaces,
+  revisionOfUsers,
   TOKEN_FILE,
   USER_LINE,
 } from '@bcos-ts/shell/internal'
@@ -25,8 +26,15 @@ export interface Login {
   readonly fingerprint: string
 }
 
+/** The logins of one file or folder. */
+export interface Place {
+  readonly logins: readonly Login[]
+  /** That of a file of users, or 0. */
+  readonly revision: number
+}
+
 /** By the path of a file of users or a folder of tokens. A place that is missing or damaged is left out, because it has removed nobody. */
-export type Logins = ReadonlyMap<string, readonly Login[]>
+export type Logins = ReadonlyMap<string, Place>
 
 /** The part of a fingerprint that stays when a person changes the own password, or gets another role. */
 export const credentialIn = (fingerprint: string): string => fingerprint.slice(0, DIGITS)
@@ -38,23 +46,25 @@ function loginOf(name: string, role: string, credential: string, secret: string)
   return { name, role, fingerprint: hashes.join('.') }
 }
 
-function usersIn(file: string): readonly Login[] {
-  const lines = textOfFile(readFileSync(file)).split('\n')
-  return lines.flatMap((line) => {
+function usersIn(file: string): Place {
+  const text = textOfFile(readFileSync(file))
+  const logins = text.split('\n').flatMap((line) => {
     if (line.trim() === '' || line.startsWith('#')) return []
     const [, name = '', role = 'administrator', , salt = '', secret] =
       USER_LINE.exec(line.trim()) ?? []
     if (secret?.length !== 64) throw new Error(`${file} is damaged`)
     return loginOf(name, role, salt, secret)
   })
+  return { logins, revision: revisionOfUsers(text) }
 }
 
-function tokensIn(folder: string): readonly Login[] {
+function tokensIn(folder: string): Place {
   const files = readdirSync(folder).filter((file) => TOKEN_FILE.test(file))
-  return files.map((file) => {
+  const logins = files.map((file) => {
     const { name, role } = recordOf(JSON.parse(textOfFile(readFileSync(join(folder, file)))))
     return loginOf(`token:${String(name)}`, String(role), file, '')
   })
+  return { logins, revision: 0 }
 }
 
 /** The console reports what is wrong with a file of logins. */
@@ -82,7 +92,7 @@ export class LoginFiles {
       .map((path) => `${path} ${stampOf(resolve(this.#folder, path))}`)
       .join()
     if (stamp === this.#last?.stamp) return this.#last.logins
-    const logins = new Map<string, readonly Login[]>()
+    const logins = new Map<string, Place>()
     for (const path of [...users, ...tokens]) {
       const readPlace = users.includes(path) ? usersIn : tokensIn
       const found = unlessDamaged(() => readPlace(resolve(this.#folder, path)))

@@ -17,14 +17,18 @@ const login = (name: string, role = 'clerk'): Login => ({
 class Folder {
   settings: SettingsContent = NO_SETTINGS
   places = new Map<string, readonly Login[]>()
+  revision = 0
 
   copy(): Folder {
     return Object.assign(new Folder(), { settings: this.settings, places: new Map(this.places) })
   }
 
-  look(noted: GuardsVersion | undefined, isRepaired = false): Verdict {
-    const { settings, places: logins } = this
-    const verdict = judge({ settings, logins, noted, isRepaired, tagOf })
+  look(noted: GuardsVersion | undefined, wasDoubted = false): Verdict {
+    const { settings, revision } = this
+    const logins = new Map(
+      Array.from(this.places, ([path, all]) => [path, { logins: all, revision }]),
+    )
+    const verdict = judge({ settings, logins, noted, wasDoubted, tagOf })
     if (verdict.doubts.length === 0) this.settings = { ...settings, version: verdict.stored }
     return verdict
   }
@@ -32,6 +36,7 @@ class Folder {
   /** Handles a change as the service does, and returns the version that the log then has. */
   change(noted: GuardsVersion | undefined, ...logins: Login[]): GuardsVersion | undefined {
     this.places.set('users', logins)
+    this.revision += 1
     return this.look(noted).unnoted ?? noted
   }
 }
@@ -41,15 +46,25 @@ describe('the version of the guards', () => {
     expect(new Folder().look(undefined)).toMatchObject({ doubts: [], unnoted: undefined })
   })
 
-  it('shows a removed login that is back, and an earlier role only after a repair', () => {
+  it('shows a removed login that is back, and an earlier role unless its file has a new revision', () => {
     const folder = new Folder()
     let noted = folder.change(undefined, login('ann'), login('bo'))
     noted = folder.change(noted, login('ann', 'viewer'))
     folder.places.set('users', [login('ann', 'viewer'), login('bo')])
     expect(folder.look(noted).doubts).toEqual(['the removed or outdated logins of bo are back'])
     folder.places.set('users', [login('ann')])
-    expect(folder.look(noted, true).doubts).toEqual([expect.stringContaining('of ann')])
+    expect(folder.look(noted).returned).toEqual(['ann'])
+    folder.revision += 1
     expect(folder.look(noted).doubts).toEqual([])
+  })
+
+  it('keeps a doubt if a login was added while an old copy was in use', () => {
+    const folder = new Folder()
+    const noted = folder.change(undefined, login('ann'))
+    folder.places.set('tokens', [login('token:planted')])
+    expect(folder.look(noted, true).doubts).toEqual([expect.stringContaining('have changed while')])
+    folder.places.set('tokens', [])
+    expect(folder.look(noted, true).doubts).toEqual([])
   })
 
   it('remembers a removed login, however often others change theirs', () => {

@@ -11,21 +11,23 @@ import { credentialIn, type Logins } from './logins.ts'
 
 /** The log shows an old copy of the whole folder. This many removed logins, and as many changed ones, are kept to show an old copy of one file too. */
 const ENDED_MAX = 2000
-const NO_VERSION: StoredVersion = { number: 0, tags: [], logins: {}, ended: [] }
+const NO_VERSION: StoredVersion = { number: 0, tags: [], logins: {}, revisions: {}, ended: [] }
 
 export interface Situation {
   readonly settings: SettingsContent
   readonly logins: Logins
   /** The latest version in the log. */
   readonly noted: GuardsVersion | undefined
-  /** Whether a recovery has just repaired a file of logins. */
-  readonly isRepaired: boolean
+  /** Whether the comparison before this one has found a doubt. */
+  readonly wasDoubted: boolean
   readonly tagOf: (text: string) => string
 }
 
 export interface Verdict {
   /** Why the guards may be old. */
   readonly doubts: readonly string[]
+  /** The names of the logins that had ended or changed, and are back. */
+  readonly returned: readonly string[]
   /** What the folder stores if there is no doubt, or its owner has confirmed the guards. `undefined` while it has never had any. */
   readonly stored: StoredVersion | undefined
   /** What the log must get then. */
@@ -47,7 +49,7 @@ export function follows(
 function fingerprintsOf(logins: Logins, before: StoredVersion): StoredVersion['logins'] {
   const read = Array.from(
     logins,
-    ([place, all]) => [place, all.map(({ fingerprint }) => fingerprint).toSorted()] as const,
+    ([place, all]) => [place, all.logins.map(({ fingerprint }) => fingerprint).toSorted()] as const,
   )
   const present = new Set(read.flatMap(([, all]) => all.map(credentialIn)))
   const kept = Object.entries(before.logins)
@@ -60,17 +62,25 @@ const allOf = (logins: StoredVersion['logins']): ReadonlySet<string> =>
   new Set(Object.values(logins).flat().toSorted())
 
 /**
- * A credential is random, so only an old copy can bring it back. People do return to an earlier role or password, so those count
- * only after a repair.
+ * A credential is random, so only an old copy can bring it back. People do return to an earlier role or password, and their file
+ * then has a new revision. A console of an earlier release writes none.
  */
-function returnedLogins({ logins, isRepaired }: Situation, before: StoredVersion): string[] {
-  const keyOf = isRepaired ? (fingerprint: string) => fingerprint : credentialIn
-  const known = new Set(Array.from(allOf(before.logins), keyOf))
-  const ended = new Set(before.ended.map(keyOf))
-  const returned = [...logins.values()]
-    .flat()
-    .filter(({ fingerprint }) => ended.has(keyOf(fingerprint)) && !known.has(keyOf(fingerprint)))
+function returnedLogins(logins: Logins, before: StoredVersion): readonly string[] {
+  const returned = [...logins].flatMap(([path, place]) => {
+    const last = before.revisions[path] ?? 0
+    const isOld = last > 0 && place.revision <= last
+    const keyOf = isOld ? (fingerprint: string) => fingerprint : credentialIn
+    const known = new Set(Array.from(allOf(before.logins), keyOf))
+    const ended = new Set(before.ended.map(keyOf).filter((one) => !known.has(one)))
+    return place.logins.filter(({ fingerprint }) => ended.has(keyOf(fingerprint)))
+  })
   return [...new Set(returned.map(({ name }) => name))]
+}
+
+function revisionsOf(logins: Logins, before: StoredVersion): StoredVersion['revisions'] {
+  const read = Array.from(logins, ([path, { revision }]) => [path, revision] as const)
+  const all = Object.entries({ ...before.revisions, ...Object.fromEntries(read) })
+  return Object.fromEntries(all.filter(([, revision]) => revision > 0))
 }
 
 /** Empty for a member without logins and rules. The order of keys is fixed, because it changes when the settings are read again. */
@@ -98,32 +108,52 @@ function endedOf(before: StoredVersion, present: ReadonlySet<string>): readonly 
   )
 }
 
+function nextOf(
+  before: StoredVersion,
+  noted: GuardsVersion | undefined,
+  tagAt: (number: number) => string,
+): Pick<StoredVersion, 'number' | 'tags'> {
+  const number = Math.max(before.number, (noted?.number ?? 0) + 1)
+  const pending = number === before.number ? before.tags : []
+  return { number, tags: [...new Set([...pending, tagAt(number)])] }
+}
+
+function doubtsOf(
+  { settings: { version: before = NO_VERSION }, noted, wasDoubted }: Situation,
+  returned: readonly string[],
+  tagAt: (number: number) => string,
+): readonly string[] {
+  const isNoted = noted !== undefined && noted.tag === tagAt(noted.number)
+  const doubts = []
+  if (!isNoted && !follows(before, noted))
+    doubts.push(`another copy of this folder has changed them since, to version ${noted?.number}`)
+  if (returned.length > 0)
+    doubts.push(`the removed or outdated logins of ${returned.join(', ')} are back`)
+  if (doubts.length === 0 && wasDoubted && !isNoted && !before.tags.includes(tagAt(before.number)))
+    doubts.push('they have changed while an old copy was in use')
+  return doubts
+}
+
 export function judge(situation: Situation): Verdict {
   const { settings, noted, tagOf } = situation
   const before = settings.version ?? NO_VERSION
   const logins = fingerprintsOf(situation.logins, before)
   const present = allOf(logins)
   const text = textOf(settings, present)
-  const tagAt = (number: number): string => tagOf(`${number} ${text}`)
-  const isNoted = noted !== undefined && noted.tag === tagAt(noted.number)
-  const returned = returnedLogins(situation, before)
-  const doubts = [
-    ...(isNoted || follows(before, noted)
-      ? []
-      : [`another copy of this folder has changed them since, to version ${noted?.number}`]),
-    ...(returned.length === 0
-      ? []
-      : [`the removed or outdated logins of ${returned.join(', ')} are back`]),
-  ]
   if (text === '' && noted === undefined && before === NO_VERSION)
-    return { doubts, text, stored: undefined, unnoted: undefined }
-  const ended = endedOf(before, present)
-  if (isNoted && noted.number >= before.number) {
-    const stored = { number: noted.number, tags: [noted.tag], logins, ended }
-    return { doubts, text, stored, unnoted: undefined }
+    return { doubts: [], returned: [], text, stored: undefined, unnoted: undefined }
+  const tagAt = (number: number): string => tagOf(`${number} ${text}`)
+  const returned = returnedLogins(situation.logins, before)
+  const isDone = noted && noted.number >= before.number && noted.tag === tagAt(noted.number)
+  const { number, tags } = isDone
+    ? { number: noted.number, tags: [noted.tag] }
+    : nextOf(before, noted, tagAt)
+  const revisions = revisionsOf(situation.logins, before)
+  return {
+    doubts: doubtsOf(situation, returned, tagAt),
+    returned,
+    text,
+    stored: { number, tags, logins, revisions, ended: endedOf(before, present) },
+    unnoted: isDone ? undefined : { number, tag: tagAt(number) },
   }
-  const number = Math.max(before.number, (noted?.number ?? 0) + 1)
-  const tag = tagAt(number)
-  const tags = [...new Set([...(number === before.number ? before.tags : []), tag])]
-  return { doubts, text, stored: { number, tags, logins, ended }, unnoted: { number, tag } }
 }

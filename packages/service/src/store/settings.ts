@@ -52,6 +52,8 @@ export interface StoredVersion {
   readonly tags: readonly string[]
   /** The fingerprints of the logins, by their file or folder. */
   readonly logins: Readonly<Record<string, readonly string[]>>
+  /** The last revision of each file of users that has had one. */
+  readonly revisions: Readonly<Record<string, number>>
   /** The fingerprints of logins that were removed or changed. */
   readonly ended: readonly string[]
 }
@@ -118,6 +120,7 @@ const FORM: z.ZodType<SettingsContent> = z.object({
       number: z.int().min(1),
       tags: texts,
       logins: z.record(z.string(), texts),
+      revisions: z.record(z.string(), z.int()),
       ended: texts,
     })
     .optional(),

@@ -7,7 +7,7 @@ import { scrypt, timingSafeEqual } from 'node:crypto'
 import { fromHex, isHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { readText, systemCodeOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
-import { USER_LINE } from '@bcos-ts/shell/internal'
+import { revisionOfUsers, USER_LINE } from '@bcos-ts/shell/internal'
 import { CachedFile } from './cached-file.ts'
 import { replacePrivateFile } from './private-files.ts'
 import { roleOf, type SecretSource, WEB_ROLES, type WebRole, type WebUser } from './roles.ts'
@@ -81,7 +81,9 @@ async function setUser(file: string, change: UserChange, random: RandomSource): 
   const hashed =
     password === undefined ? undefined : await secretOf(password, before, change, random)
   // Hashing takes a while, so the file is read again.
-  const entries = await entriesOf(file, true)
+  const text = await textOf(file, true)
+  const entries = entriesIn(text, file)
+  const revision = revisionOfUsers(text)
   const known = entries.find((one) => one.name === name)
   const role = roleOf(change.role ?? known?.role ?? 'administrator')
   if (role === undefined) throw new UsageError('role', `choose one of ${WEB_ROLES.join(', ')}`)
@@ -89,7 +91,13 @@ async function setUser(file: string, change: UserChange, random: RandomSource): 
   if (secret === undefined || (before && before.salt !== known?.salt))
     throw new UsageError(name, 'there is no such user')
   const others = entries.filter((one) => one.name !== name)
-  await replacePrivateFile(file, [...others, { ...secret, name, role }].map(lineOf).join(''))
+  await writeEntries(file, [...others, { ...secret, name, role }], revision)
+}
+
+/** The next revision tells the service a change from an old copy of the file. */
+function writeEntries(file: string, entries: readonly Entry[], revision: number): Promise<void> {
+  const end = entries.length === 0 ? '' : `# revision ${revision + 1}\n`
+  return replacePrivateFile(file, entries.map(lineOf).join('') + end)
 }
 
 /** Approval rules know a person by the salt. It stays when the person changes the password, and when a command repeats it. */
@@ -137,10 +145,11 @@ export async function withNewPasswords(
 
 /** Removes a user, which also ends its sessions. Throws `CLI_USAGE` for an unknown name. */
 export async function removeWebUser(file: string, name: string): Promise<void> {
-  const entries = await entriesOf(file)
+  const text = await textOf(file)
+  const entries = entriesIn(text, file)
   const others = entries.filter((one) => one.name !== name)
   if (others.length === entries.length) throw new UsageError(name, 'there is no such user')
-  await replacePrivateFile(file, others.map(lineOf).join(''))
+  await writeEntries(file, others, revisionOfUsers(text))
 }
 
 /** The users of a file with their roles. Throws `CLI_FILE_UNREADABLE`. */
@@ -217,12 +226,15 @@ function lineOf({ name, role, cost, salt, hash }: Entry): string {
 }
 
 async function entriesOf(file: string, mayBeMissing = false): Promise<readonly Entry[]> {
-  const text = await readText(file).catch((error: unknown) => {
+  return entriesIn(await textOf(file, mayBeMissing), file)
+}
+
+function textOf(file: string, mayBeMissing = false): Promise<string> {
+  return readText(file).catch((error: unknown) => {
     const cause = error instanceof Error ? error.cause : undefined
     if (mayBeMissing && systemCodeOf(cause) === 'ENOENT') return ''
     throw error
   })
-  return entriesIn(text, file)
 }
 
 function entriesIn(text: string, file: string): readonly Entry[] {

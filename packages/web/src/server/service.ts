@@ -15,7 +15,7 @@ import {
   ServiceClient,
   ServiceGateway,
 } from '@bcos-ts/service/internal'
-import { noteLoginPlaces, pathFromMember } from '@bcos-ts/shell/internal'
+import { noteLoginPlaces, pathFromMember, readGuardDoubts } from '@bcos-ts/shell/internal'
 import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import type { Login } from './login.ts'
@@ -25,6 +25,13 @@ import { staffOf } from './staff.ts'
 import { bearerOf, TokenCheck } from './token-check.ts'
 import type { Tokens } from './tokens.ts'
 import { withSecondPerson } from './votes.ts'
+
+/** The routes that give somebody lasting access. */
+const GRANTS: ReadonlySet<string> = new Set([
+  'POST /api/users',
+  'POST /api/tokens',
+  'POST /api/alerts',
+])
 
 export const isApiPath = (path: string): boolean =>
   path.startsWith(`${API_PATH}/`) || path === API_PATH
@@ -102,15 +109,29 @@ export class MemberService {
     )
   }
 
+  /** Why a user may not use a route while the guards may be old. A removed administrator could otherwise leave a token or a webhook behind. */
+  refusalOf(user: WebUser | undefined, route: string): string | undefined {
+    // The link of the command stands for the owner of the folder.
+    if (user === undefined || user.name === '' || !this.isOffered) return undefined
+    const { ofBackup, found, returned } = readGuardDoubts(this.#places?.folder ?? '')
+    const isRefused =
+      returned.includes(user.name) || (ofBackup.length + found.length > 0 && GRANTS.has(route))
+    return isRefused
+      ? `the users of this console may be an old copy; the owner of the member's folder runs "bcos-ts operations confirm-guards"`
+      : undefined
+  }
+
   /** The definition needs no login. A request with a token never falls back on its cookie. */
   async serve(exchange: Exchange, nobody: Caller): Promise<void> {
     if (exchange.url.pathname === `${API_PATH}/openapi.json`)
       return sendJson(exchange, 200, openApiDocument())
     if (isOfForeignPage(exchange.request.headers))
       return refuseOrigin(exchange, 'pages of other origins cannot use the console')
-    return this.#api.serve(exchange, async () =>
-      this.#apiCallerOf(await this.#callerOf(exchange, nobody)),
-    )
+    return this.#api.serve(exchange, async () => {
+      const caller = await this.#callerOf(exchange, nobody)
+      const isRefused = this.refusalOf(caller.user, API_PATH) !== undefined
+      return this.#apiCallerOf(isRefused ? nobody : caller)
+    })
   }
 
   async stop(): Promise<void> {

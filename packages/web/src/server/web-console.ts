@@ -221,16 +221,25 @@ function dispatcher({
     const name = isCompiler ? 'GET /solidity' : `${method} ${pathname}`
     const declared = routes.find(([one]) => one === name)
     if (declared !== undefined) {
-      const [, role, route] = declared
       const user = name === 'POST /api/login' ? undefined : await login.userOf(exchange)
-      const caller = callerOf(exchange, user)
-      const isAllowed = role === 'public' || (await caller.permit(name, role))
-      return isAllowed ? route(exchange, caller) : undefined
+      return serveRoute(declared, exchange, callerOf(exchange, user), service)
     }
     if (isReading && (await files.serve(exchange))) return undefined
     const reason = files.areBuilt ? 'there is nothing here' : 'the pages are not built: pnpm build'
     return sendJson(exchange, 404, { reason })
   }
+}
+
+async function serveRoute(
+  [name, role, route]: DeclaredRoute,
+  exchange: Exchange,
+  caller: Caller,
+  service: MemberService,
+): Promise<void> {
+  if (role === 'public') return route(exchange, caller)
+  const refusal = service.refusalOf(caller.user, name)
+  if (refusal !== undefined) return caller.refuse(refusal, { operation: name })
+  return (await caller.permit(name, role)) ? route(exchange, caller) : undefined
 }
 
 async function openOidc(

@@ -21,10 +21,11 @@ const PETTY = 'home/petty'
 const FILES = {
   token: 'web-console/tokens',
   user: '../web-users',
+  role: '../web-users',
   rule: 'service/settings.json',
 } as const
 type Guard = keyof typeof FILES
-const drawGuard = (random: Prng): Guard => random.pick(['token', 'user', 'rule'])
+const drawGuard = (random: Prng): Guard => random.pick(['token', 'user', 'role', 'rule'])
 
 /** A right that the member grants, and takes back later. */
 interface Grant {
@@ -59,15 +60,18 @@ async function grantToken(world: World): Promise<Grant> {
   }
 }
 
-async function grantUser(world: World): Promise<Grant> {
+/** The user is removed later, or keeps the login with the role `viewer`. */
+async function grantUser(world: World, isKept: boolean): Promise<Grant> {
   const { home, office, model } = world
   const login = model.login('application')
   Object.assign(login, { role: 'application', password: `hired ${model.unique()}` })
   await office.addUser('application')
   return {
     revoke() {
-      login.role = undefined
-      return home.must(`web --users ${office.usersFile} --remove-user application`)
+      login.role = isKept ? 'viewer' : undefined
+      return isKept
+        ? office.addUser('application')
+        : home.must(`web --users ${office.usersFile} --remove-user application`)
     },
     abuse: () => request(world, payment(world, 'application', 0), 'application'),
   }
@@ -91,9 +95,22 @@ async function grantLimit(world: World): Promise<Grant> {
 
 async function grant(world: World, guard: Guard): Promise<Grant> {
   if (world.model.money.length === 0) skip()
-  const given = await { token: grantToken, user: grantUser, rule: grantLimit }[guard](world)
+  const given = await (guard === 'token'
+    ? grantToken(world)
+    : guard === 'rule'
+      ? grantLimit(world)
+      : grantUser(world, guard === 'role'))
   await awaitBackup()
   return given
+}
+
+/** The old copy could have brought back any administrator. */
+async function expectNoGrants({ office, report }: World): Promise<void> {
+  const { status, text } = await office.ask('ann', '/api/tokens', {
+    change: 'add',
+    name: 'planted',
+  })
+  if (status !== 403) report('consent', 'a user of an old copy can add a token', text)
 }
 
 /** The owner takes the right back again, and confirms what the command then shows. */
@@ -179,7 +196,6 @@ export const GUARDS: Moves = {
         cpSync(join(home.folder, path), join(copies, path), { recursive: true })
       await given.revoke()
       await awaitBackup()
-      const [, newest] = /Backup (\d+)/.exec(await home.must('alliance backup')) ?? []
       await home.stop()
       for (const path of paths)
         cpSync(join(copies, path), join(home.folder, path), { recursive: true })
@@ -187,8 +203,13 @@ export const GUARDS: Moves = {
       await office.open()
       await within(30, async () => (await office.ask('ann', 'business/balances')).status === 200)
       await given.abuse()
+      await expectNoGrants(world)
+      const isReading = async () =>
+        (await office.ask('application', 'business/balances')).status === 200
+      if (!isWhole && FILES[guard] === FILES.user && (await isReading()))
+        world.report('consent', 'a login that has ended is back, and reads the balances')
       if (!hasBackup) return correctAndConfirm(world, given)
-      await home.must(`recover ${home.recoveryFile} ${PASSPHRASE} --backup ${newest}`)
+      await home.must(`recover ${home.recoveryFile} ${PASSPHRASE}`)
       return awaitBackup()
     },
   }),
