@@ -28,7 +28,14 @@ async function approve(written: string): Promise<{ isFine: boolean; out: string 
   const terminal = new Terminal({ input, output, errors: output, hasColors: false })
   const parts = { terminal, clock, timers: clock }
   const answers = new Answers(parts)
-  const desk = { ...parts, answers, control: controlOf(log, a), folder: 'alliance', isJson: false }
+  const desk = {
+    ...parts,
+    answers,
+    control: controlOf(log, a),
+    folder: 'alliance',
+    isJson: false,
+    signTrustee: () => expect.unreachable(),
+  }
   input.write(written)
   let isFine: boolean | undefined
   const walk = walkThrough(desk).then((result) => (isFine = result))
