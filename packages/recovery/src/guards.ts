@@ -133,7 +133,7 @@ async function webhooksIn(backup: OpenBackup): Promise<readonly string[]> {
 
 /** Changes nothing. */
 export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder> {
-  const { keys, serviceAccounts, serviceSecret, serviceSettings } = MEMBER_FOLDER
+  const { keys, recoveredKeys, serviceAccounts, serviceSecret, serviceSettings } = MEMBER_FOLDER
   const keysIn = async (folder: string): Promise<ReadonlyMap<string, string>> => {
     const found = new Map<string, string>()
     for (const { path } of backup.index.files) {
@@ -153,7 +153,12 @@ export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder
     secret: await textIn(backup, serviceSecret.path),
     settings: await textIn(backup, serviceSettings.path),
     accounts: await keysIn(serviceAccounts.path),
-    viewingKeys: [...(await keysIn(keys.path)).values()],
+    viewingKeys: [
+      ...(await keysIn(keys.path)).values(),
+      ...[...(await keysIn(recoveredKeys.path))].flatMap(([name, text]) =>
+        name.endsWith('-viewing') ? text : [],
+      ),
+    ],
   }
 }
 

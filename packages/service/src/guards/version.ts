@@ -126,7 +126,7 @@ function doubtsOf(
   const isNoted = noted !== undefined && noted.tag === tagAt(noted.number)
   const doubts = []
   if (!isNoted && !follows(before, noted))
-    doubts.push(`another copy of this folder has changed them since, to version ${noted?.number}`)
+    doubts.push(`the log of the alliance has the later version ${noted?.number}`)
   if (returned.length > 0)
     doubts.push(`the removed or outdated logins of ${returned.join(', ')} are back`)
   if (doubts.length === 0 && wasDoubted && !isNoted && !before.tags.includes(tagAt(before.number)))

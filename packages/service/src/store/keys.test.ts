@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
@@ -76,4 +76,15 @@ it('takes the key of the console for "main" after an interruption between their 
   await keys.createAccount('main', standardSuite)
   const { address } = await keys.account('main', standardSuite)
   expect([...(await keys.consoleFiles(standardSuite)).keys()]).toEqual([`0x${address}`])
+})
+
+it('reads with a viewing key that a recovery has put beside a later one', async () => {
+  const folder = newFolder()
+  const host: Partial<ServiceInit['host']> = { backUp: async () => [], keepKey: async () => {} }
+  const keys = new Keys({ folder, host } as ServiceInit)
+  const lost = await keys.firstViewingKey()
+  mkdirSync(join(folder, 'keys/recovered'))
+  renameSync(join(folder, 'keys/viewing.pem'), join(folder, 'keys/recovered/dc9d8927-viewing.pem'))
+  const later = await keys.firstViewingKey()
+  expect([...keys.viewingKeys().values()]).toEqual([lost, later])
 })

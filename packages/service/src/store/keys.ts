@@ -32,6 +32,7 @@ import { parseSecret } from './settings.ts'
 export { MAIN }
 
 const SECRET_BYTES = 32
+const RECOVERED_VIEWING_KEY = /-viewing\.pem$/
 
 interface KeyOrigin {
   /** The file of an existing key. */
@@ -194,10 +195,17 @@ export class Keys {
     )
   }
 
-  /** All viewing keys in `keys`, by their public keys as hexadecimal digits. */
+  /** All viewing keys in `keys`, and those that a recovery has found beside a later one, by their public keys as hexadecimal digits. */
   viewingKeys(): ReadonlyMap<string, Uint8Array> {
     const folder = memberPath(this.#init.folder, 'keys')
-    const keys = this.#savedIn(folder).flatMap((name) => viewingKeyIn(join(folder, name)) ?? [])
+    const recovered = memberPath(this.#init.folder, 'recoveredKeys')
+    const files = [
+      ...pemFilesIn(recovered).flatMap((name) =>
+        RECOVERED_VIEWING_KEY.test(name) ? join(recovered, name) : [],
+      ),
+      ...this.#savedIn(folder).map((name) => join(folder, name)),
+    ]
+    const keys = files.flatMap((file) => viewingKeyIn(file) ?? [])
     return new Map(keys.map((key) => [toHex(publicViewingKey(key)), key]))
   }
 

@@ -123,7 +123,7 @@ async function restoreMember(
 }
 
 const hasAllFiles = ({ losses, backup, folder }: Run): boolean =>
-  losses.files.length === 0 && !isJournalLost(backup, folder)
+  losses.files.length === 0 && backup.replacesGuards !== true && !isJournalLost(backup, folder)
 
 /** A node that will get another key must be gone for the other members too. */
 async function stopNode({ folder, losses }: Run, needsKey: boolean): Promise<void> {
@@ -132,11 +132,16 @@ async function stopNode({ folder, losses }: Run, needsKey: boolean): Promise<voi
   if (needsKey) await losses.members?.untilOffline()
 }
 
-function describeBackup({ index, keys, damaged }: OpenBackup): readonly string[] {
+function describeBackup({ index, keys, damaged, replacesGuards }: OpenBackup): readonly string[] {
   const state = damaged.length === 0 ? 'intact' : 'damaged'
   return [
     `Backup ${index.number} of ${keys.file.name}, made ${new Date(index.timeMs).toISOString()}, is ${state}.`,
     ...damaged.map((what) => `Damaged, and left out: ${what}`),
+    ...(replacesGuards === true
+      ? [
+          'The users, API tokens and approval rules of the folder may be old, so they come from the backups.',
+        ]
+      : []),
   ]
 }
 
