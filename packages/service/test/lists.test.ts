@@ -463,16 +463,6 @@ describe('the identity of a list', { concurrent: false }, () => {
     await stops('counted', `${header}1,shop,32,2027-01-12\n2,shop,31,2027-01-12`)
   })
 
-  it('asks before a new name pays a file again that was just paid without one', async () => {
-    const list = 'shop,301,,N1\nshop,302,,N2'
-    await pays(603, 'unnamed', list)
-    await stops('unnamed', list, { batch: 'named at last' })
-    await stops('renamed', list, { batch: 'named at last' })
-    const { anew } = await stops('unnamed', `${list}\nshop,303,,N3`, { batch: 'named at last' })
-    expect(anew.batch).toBeDefined()
-    await pays(603, 'unnamed', list, { batch: 'next month' }, NEXT_MONTH)
-  })
-
   it('takes several files in one batch, and asks when one lacks a paid row', async () => {
     await pays(41, 'wages', 'shop,41', { batch: 'may' })
     await pays(42, 'goods', 'shop,42', { batch: 'may' })

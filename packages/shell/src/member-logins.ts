@@ -19,7 +19,7 @@ export const LOGIN_NAMES = {
 
 /** A line of a file of users: name, role, cost, salt and hash. An administrator has no role there. */
 export const USER_LINE: RegExp = /^([^:]+)(?::([^:]+))?:scrypt:(\d+):(\w*):(\w*)$/
-/** The last line of that file counts the changes that commands and consoles have made. Earlier releases take it for a comment. */
+/** The last line of that file can count the changes that commands and consoles have made. Earlier releases take it for a comment. */
 export const revisionOfUsers = (text: string): number =>
   Number(/^# revision (\d{1,15})\s*$/m.exec(text)?.[1] ?? 0)
 /** The name of the file of an API token. */

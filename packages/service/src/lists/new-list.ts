@@ -4,7 +4,7 @@
  */
 import type { ListStop } from '../api/list-types.ts'
 import { type Comparison, likeliest } from './comparison.ts'
-import { type Entry, isFormer, isSingle, RECENT_MS, SAME_DAY_MS } from './entries.ts'
+import { isFormer, isSingle, RECENT_MS, SAME_DAY_MS } from './entries.ts'
 import type { History } from './history.ts'
 import { finalDoubts, repeatedPayments, unpaired } from './repetitions.ts'
 import { freeName, isDeclaredNew, sameOrNew, stopOf } from './stops.ts'
@@ -18,9 +18,10 @@ export async function stopOfNew(
   const isNamed = own.batch !== ''
   const isDeclared = isDeclaredNew(history)
   const earlier = isDeclared ? [] : history.outside(own)
-  // A name declares the rows to be new debts. That covers neither a single payment, nor a recent one from the same file without a name.
+  // A name declares the rows to be new debts. That does not cover a recent payment whose list, if it has one, is not known.
   const counted = earlier.filter(
-    (entry) => !isNamed || isSingle(entry) || mayBeOfFile(history, entry),
+    (entry) =>
+      !isNamed || isSingle(entry) || (isFormer(entry) && history.nowMs - entry.timeMs < RECENT_MS),
   )
   const repeated = [
     ...finalDoubts(history, own),
@@ -41,13 +42,6 @@ export async function stopOfNew(
   return repeated.length === 0
     ? undefined
     : { ...stopOf('paidElsewhere', repeated), batch: await freeName(history) }
-}
-
-/** Release 0.2.0 has not stored the file of a payment. */
-function mayBeOfFile({ file, nowMs }: History, entry: Entry): boolean {
-  const { list } = entry.terms
-  const isUnnamed = list?.batch === '' && (list.edition === file.edition || list.file === file.name)
-  return (isFormer(entry) || isUnnamed) && nowMs - entry.timeMs < RECENT_MS
 }
 
 const wordsOf = (name: string): string => ` ${name} `.replaceAll(/[^\p{L}\p{N}]+/gu, ' ')

@@ -15,14 +15,14 @@ import { roleOf, type SecretSource, WEB_ROLES, type WebRole, type WebUser } from
 const COST = 2 ** 15
 const COST_MAX = 2 ** 20
 const BLOCK = 8
-const SALT_BYTES = 16
+const RANDOM_SALT_BYTES = 12
 const HASH_BYTES = 32
 const RANDOM_PASSWORD_BYTES = 10
 const PASSWORD_MIN = 8
 const PASSWORD_MAX = 1024
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._@-]{0,63}$/u
 /** A salt begins with its source. Earlier releases keep a salt as it is, and would refuse a further field. */
-const SALT_STARTS: Readonly<Record<SecretSource, string>> = { owner: '01', user: '02' }
+const SALT_STARTS: Readonly<Record<SecretSource, string>> = { owner: '6f776e72', user: '75736572' }
 /** Password checks at the same time. Each needs 32 MB. */
 const CHECKS_MAX = 4
 
@@ -83,7 +83,6 @@ async function setUser(file: string, change: UserChange, random: RandomSource): 
   // Hashing takes a while, so the file is read again.
   const text = await textOf(file, true)
   const entries = entriesIn(text, file)
-  const revision = revisionOfUsers(text)
   const known = entries.find((one) => one.name === name)
   const role = roleOf(change.role ?? known?.role ?? 'administrator')
   if (role === undefined) throw new UsageError('role', `choose one of ${WEB_ROLES.join(', ')}`)
@@ -91,12 +90,23 @@ async function setUser(file: string, change: UserChange, random: RandomSource): 
   if (secret === undefined || (before && before.salt !== known?.salt))
     throw new UsageError(name, 'there is no such user')
   const others = entries.filter((one) => one.name !== name)
-  await writeEntries(file, [...others, { ...secret, name, role }], revision)
+  const isEdited =
+    known?.salt === secret.salt && (known.role !== role || known.hash !== secret.hash)
+  await writeEntries(file, [...others, { ...secret, name, role }], text, isEdited)
 }
 
-/** The next revision tells the service a change from an old copy of the file. */
-function writeEntries(file: string, entries: readonly Entry[], revision: number): Promise<void> {
-  const end = entries.length === 0 ? '' : `# revision ${revision + 1}\n`
+/**
+ * A login that `isEdited` keeps its salt, so it can later return to an earlier line. From then on the file has a revision, by which
+ * the service tells such a change from an old copy.
+ */
+function writeEntries(
+  file: string,
+  entries: readonly Entry[],
+  before: string,
+  isEdited = false,
+): Promise<void> {
+  const revision = revisionOfUsers(before)
+  const end = entries.length > 0 && (isEdited || revision > 0) ? `# revision ${revision + 1}\n` : ''
   return replacePrivateFile(file, entries.map(lineOf).join('') + end)
 }
 
@@ -112,14 +122,13 @@ async function secretOf(
     const hash = toHex(await hashOf(password, salt, cost))
     if (by === undefined ? hash === before.hash : by === salt) return { cost, salt, hash }
   }
-  const salt = SALT_STARTS[source] + toHex(random.bytes(SALT_BYTES))
+  const salt = SALT_STARTS[source] + toHex(random.bytes(RANDOM_SALT_BYTES))
   return { cost: COST, salt, hash: toHex(await hashOf(password, salt, COST)) }
 }
 
 /** `credential` is that of a user with a password. */
 export function sourceOfPassword(credential: string): SecretSource | undefined {
-  const start = credential.slice(0, -2 * SALT_BYTES)
-  return (['owner', 'user'] as const).find((source) => SALT_STARTS[source] === start)
+  return (['owner', 'user'] as const).find((source) => credential.startsWith(SALT_STARTS[source]))
 }
 
 export const randomPassword = (random: RandomSource): string =>
@@ -149,7 +158,7 @@ export async function removeWebUser(file: string, name: string): Promise<void> {
   const entries = entriesIn(text, file)
   const others = entries.filter((one) => one.name !== name)
   if (others.length === entries.length) throw new UsageError(name, 'there is no such user')
-  await writeEntries(file, others, revisionOfUsers(text))
+  await writeEntries(file, others, text)
 }
 
 /** The users of a file with their roles. Throws `CLI_FILE_UNREADABLE`. */
