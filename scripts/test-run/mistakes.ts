@@ -53,8 +53,8 @@ export const MISTAKES: readonly Mistake[] = [
   {
     name: 'recovery: an older backup brings back older guards',
     file: 'packages/recovery/src/guards.ts',
-    correct: 'if (index.number === latest.number) return { backup, stale: [] }',
-    wrong: 'if (index.number <= latest.number) return { backup, stale: [] }',
+    correct: 'if (index.number === source.number) return backup',
+    wrong: 'if (index.number <= source.number) return backup',
     foundBy: 'packages/recovery/test/backups.test.ts',
   },
   {

@@ -20,6 +20,7 @@ export const PROCEDURES: Readonly<Record<string, string>> = {
 
 /** They need more than one bank or the honest member as the only one, or another step contains them. So only seeds take them. */
 export const NOT_IN_TOUR: readonly string[] = [
+  'awaitKeyManager',
   'bribeEmployee',
   'changeTrustee',
   'leave',
@@ -74,7 +75,6 @@ export const TOUR: readonly ({ readonly kind: string } & Readonly<Record<string,
   { kind: 'loseRecoveryFile' },
   { kind: 'backUp' },
   { kind: 'loseMachine' },
-  { kind: 'awaitKeyManager' },
   { kind: 'releaseAccount' },
   { kind: 'replaceMember', hasPuppet: false },
   { kind: 'newAccount', name: 'payroll' },
