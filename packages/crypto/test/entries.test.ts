@@ -35,7 +35,7 @@ describe('entries of the package', () => {
       const isPlatform = [...reached].some((name) => name.startsWith('node:'))
       expect([entry, isPlatform]).toEqual([
         entry,
-        ['./node', './pkcs11', './internal/native-points'].includes(entry),
+        ['./node', './pkcs11', './internal/native-points', './internal/new-key'].includes(entry),
       ])
     }
   })
