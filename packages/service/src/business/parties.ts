@@ -142,7 +142,9 @@ export class Parties {
       const accounts = this.#accountsOf(member)
       const main = accounts.findLast((one) => presentLabel(one) === MAIN)?.address ?? rootOf(member)
       const named = accounts.filter((one) => (presentLabel(one) ?? MAIN) !== MAIN)
-      return [main].concat(named.map(({ address }) => address))
+      // A replaced account has the name of its successor, which a payment to that name reaches.
+      const latest = new Map(named.map((one) => [presentLabel(one), one.address]))
+      return [main].concat(Array.from(latest.values()))
     })
     return Promise.all(addresses.map((address) => this.ofAddress(address)))
   }

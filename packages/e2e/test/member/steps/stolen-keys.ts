@@ -104,7 +104,10 @@ export const STOLEN_KEYS: Moves = {
       const party = recent(world.model.accounts, account)!
       if (world.model.money.length === 0) skip()
       await copyKey(world, party)
+      const old = await addressOf(world, party)
       await world.home.must(`account replace ${party.split('/')[1] ?? 'main'}`)
+      if (!(await within(6, async () => (await addressOf(world, party)) !== old)))
+        world.report('truth', 'the list of parties shows a retired account', party)
     },
   }),
 
