@@ -299,7 +299,7 @@ export class Service {
 
   /** A vote concerns the whole member, so each rule must allow it. Groups whose rules have the same people ask them once. */
   async #requestVote(vote: Vote, actor: Actor): Promise<void> {
-    await this.#watch.assertNewest()
+    await this.#watch.assertNewest(actor)
     if (Object.keys(this.#settings.content.approvalRules).length === 0) return
     const asked = new Set<string>()
     const waiting: string[] = []
@@ -342,7 +342,7 @@ export class Service {
       await this.#guards.check(context.group)
     const isRuleChange = isAboutRule(context, call)
     // The owner may have to correct the rule before confirming it.
-    if (!isRuleChange && (isKind(name) || PAYS.has(name))) await this.#watch.assertNewest()
+    if (!isRuleChange && (isKind(name) || PAYS.has(name))) await this.#watch.assertNewest(actor)
     const answer = await (isKind(name)
       ? this.#submit(name, context, call)
       : handle(name, context, call))

@@ -66,7 +66,7 @@ const vote = () =>
   }))
 
 beforeAll(async () => {
-  members = await startMembers(['bank', 'shop'])
+  members = await startMembers(['bank', 'shop', 'mill'])
   await reopen()
   await write(members.open('shop'), 'openAccount', { name: 'main' })
   await write(client, 'createAsset', { name: 'usd', decimals: 0, isPublic: true })
@@ -153,5 +153,18 @@ describe('a folder with an old copy of its guards', { concurrent: false }, () =>
     await until('the service has asked again', () => log.reads > reads + 3)
     Object.assign(log, { isCurrent: true, own: { number: 99, tag: 'of another copy' } })
     await expect(paying).rejects.toThrow('version 99')
+  })
+
+  it('lets the user of a company login wait too, in a folder from before the first rule', async () => {
+    const init = members.initOf('mill')
+    const seen = { reads: 0, isCurrent: false, own: undefined as GuardsVersion | undefined }
+    const guardsInLog = async () => (seen.reads++, { ...seen, former: {} })
+    const all = { ...init, host: { ...init.host, guardsInLog }, parts: { time: quickTime } }
+    const clerk = new ServiceClient(new ServiceGateway(all, { hasThread: false }), knownActors[0]!)
+    const paying = write(clerk, 'pay', { ...PAYMENT, to: 'bank' })
+    await until('the service has asked again', () => seen.reads > 5)
+    Object.assign(seen, { isCurrent: true, own: { number: 1, tag: 'of the first rule' } })
+    await expect(paying).rejects.toMatchObject(OLD)
+    await clerk.gateway.close()
   })
 })

@@ -15,7 +15,7 @@ import type { Connection } from '../business/connection.ts'
 import { Cache } from '../cache.ts'
 import type { GuardsReview } from '../call.ts'
 import { fail } from '../errors.ts'
-import type { GuardsInLog, GuardsVersion } from '../host.ts'
+import { type Actor, type GuardsInLog, type GuardsVersion, LOCAL_ACTOR } from '../host.ts'
 import { shownRule } from '../operations/approval.ts'
 import type { Marks } from '../operations/marks.ts'
 import { ACTIONS } from '../operations/record.ts'
@@ -34,8 +34,8 @@ const BACKUP_MS = 10_000
 const NOTE_MS = 5000
 const CODE_DIGITS = 10
 /** Each user can change a password without end, and all members keep the log for ever. So after a burst, one note comes in each period. */
-const BURST_NOTES = 60
 const NOTE_PERIOD_MS = 60_000
+const BURST_MS = 60 * NOTE_PERIOD_MS
 
 export class GuardWatch {
   readonly #connection: Connection
@@ -66,8 +66,7 @@ export class GuardWatch {
     this.#logins = new LoginFiles(this.#folder)
     this.#log = new Cache(connection.clock, LOG_VALID_MS)
     this.#cancel = every(connection.timers, LOOK_MS, () => {
-      const earliestMs = Math.max(this.#retryMs, this.#spentUntilMs - BURST_NOTES * NOTE_PERIOD_MS)
-      if (connection.clock.nowMs() >= earliestMs) void this.#noteInBackground()
+      if (connection.clock.nowMs() >= this.#retryMs) void this.#noteInBackground()
     })
   }
 
@@ -76,13 +75,17 @@ export class GuardWatch {
     this.#cancel()
   }
 
-  /** Throws `SERVICE_DAMAGED` if the guards may be old, and `SERVICE_UNAVAILABLE` while the log cannot tell. */
-  async assertNewest(): Promise<void> {
+  /**
+   * Throws `SERVICE_DAMAGED` if the guards may be old, and `SERVICE_UNAVAILABLE` while the log cannot tell.
+   * Without `caller`, the service goes on with a request that has passed this check.
+   */
+  async assertNewest(caller: Actor = LOCAL_ACTOR): Promise<void> {
     let log = await this.#readLog()
     if (log?.isCurrent === false) {
       const { stored, doubts } = this.#compare(log)
-      // A member without logins and rules has only its owner as a caller, who need not wait.
-      if (stored !== undefined || doubts.length > 0) log = await this.#currentLog()
+      // Only the owner of a folder without logins and rules need not wait. The users of a company login are in no file.
+      const isOwner = caller.credential === LOCAL_ACTOR.credential
+      if (!isOwner || stored !== undefined || doubts.length > 0) log = await this.#currentLog()
     }
     const { doubts } = this.#compare(log)
     if (doubts.length > 0)
@@ -96,7 +99,7 @@ export class GuardWatch {
   async noteChange(): Promise<void> {
     const noting = async (): Promise<void> => {
       await this.#noting
-      await this.#noteInBackground()
+      await this.#noteInBackground(true)
     }
     await this.#within(NOTE_MS, noting())
   }
@@ -190,21 +193,23 @@ export class GuardWatch {
   }
 
   /** It never fails. The next write reports what keeps the comparison from being made. */
-  #noteInBackground(): Promise<void> {
-    this.#noting ??= this.#note()
+  #noteInBackground(isUrgent = false): Promise<void> {
+    this.#noting ??= this.#note(isUrgent)
       .catch(() => void (this.#retryMs = this.#connection.clock.nowMs() + RETRY_MS))
       .finally(() => (this.#noting = undefined))
     return this.#noting
   }
 
-  async #note(): Promise<void> {
+  async #note(isUrgent: boolean): Promise<void> {
     if (areSame(this.#settled, this.#localInputs())) return
-    this.#log.forget('')
+    const maySend = this.#connection.clock.nowMs() >= this.#spentUntilMs - BURST_MS
+    if (maySend) this.#log.forget('')
     const log = await this.#readLog()
     const { doubts, unnoted } = this.#compare(log)
     if (log?.isCurrent === false) fail('SERVICE_UNAVAILABLE', 'the log may be out of date')
-    if (log !== undefined && doubts.length === 0 && unnoted !== undefined) await this.#send(unnoted)
-    else this.#settled = this.#last?.inputs.slice(0, 3) ?? []
+    if (log === undefined || doubts.length > 0 || unnoted === undefined)
+      this.#settled = this.#last?.inputs.slice(0, 3) ?? []
+    else if (maySend || isUrgent) await this.#send(unnoted)
   }
 
   /** The backup comes first, so that a recovery from the newest one never looks old. */
