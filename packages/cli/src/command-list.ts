@@ -106,13 +106,17 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, ListedCommand>>>> 
       description: 'list the payments of this member, the newest first',
       load: async () => (await import('./commands/money.ts')).addPayments,
     },
+    transfers: {
+      description: 'show whether payments to other groups are delivered or returned',
+      load: async () => (await import('./commands/transfers.ts')).addTransfers,
+    },
     statement: {
       operands: '<asset>',
       description: 'show the balances and movements of a period, also as CSV or camt.053',
       load: async () => (await import('./commands/statement.ts')).addStatement,
     },
     asset: {
-      description: 'create, issue and list kinds of money',
+      description: 'create, issue and list kinds of money, and link them with other groups',
       load: async () => (await import('./commands/money.ts')).addAsset,
     },
     invoice: {

@@ -56,6 +56,8 @@ export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
   readonly port?: number
   /** @default 10 */
   readonly accountCount?: number
+  /** The groups have the numbers from 1 on. @default 1 */
+  readonly groupCount?: number
   /**
    * SM2 and SM3 instead of secp256k1 and Keccak.
    * @default false
@@ -103,6 +105,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     host,
     port = 0,
     accountCount = ACCOUNTS,
+    groupCount = 1,
     isGuomi = false,
     refusesUndoneWrites = true,
     contracts,
@@ -126,7 +129,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     size: 1,
     suites,
     suite,
-    groups: { 1: [0] },
+    groups: Object.fromEntries(Array.from({ length: groupCount }, (_, at) => [at + 1, [0]])),
     alterGenesis: (text) => withExtensions(text, extensions, suite),
     alterSettings: (text) =>
       withKeys(withKeys(text, 'consensus', { min_block_generation_time: '0' }), 'tx_execute', {

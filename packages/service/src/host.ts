@@ -72,6 +72,9 @@ export interface ServiceInit extends MemberPlace {
 /** The account that signs unless a request names another. */
 export const MAIN = 'main'
 
+/** The account of an issuer that takes orders and pays them out. So a link spends only what the issuer has put there. */
+export const LINK_ACCOUNT = 'transfers'
+
 /** Who has sent a request. */
 export interface Actor {
   readonly name: string
@@ -87,3 +90,6 @@ export interface Actor {
 
 /** The user of the commands, who can read the folder of the organisation. */
 export const LOCAL_ACTOR: Actor = { name: '(commands)', credential: 'local', isPerson: true }
+
+/** The service itself, when it ends the transfers of its links. */
+export const SERVICE_ACTOR: Actor = { name: '(transfers)', credential: '', isPerson: false }

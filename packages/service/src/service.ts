@@ -7,41 +7,32 @@ import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { checkedCall } from './api/checked-call.ts'
-import { ROUTES, WAIT_SECONDS } from './api/routes.ts'
+import { WAIT_SECONDS } from './api/routes.ts'
 import type { Api, Kind, Operation, RouteName } from './api/types.ts'
-import type { Scope } from './business/action.ts'
-import { auditedAsset, listAssets, listBalances } from './business/balances.ts'
 import type { Connection } from './business/connection.ts'
-import { query } from './business/contracts.ts'
-import { findDocument, listDocuments, shownDocument } from './business/documents.ts'
 import { Freshness } from './business/freshness.ts'
+import { findGroup } from './business/group-names.ts'
 import { Names } from './business/names.ts'
-import { listOffers } from './business/offers.ts'
-import { getEvidence, listPayments } from './business/payments.ts'
-import { listRedemptions } from './business/redemptions.ts'
 import { Cache } from './cache.ts'
 import type { AnyCall, Greeting, ListQuery, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
-import { fail, ServiceError } from './errors.ts'
+import { fail } from './errors.ts'
+import type { GroupContext } from './group-context.ts'
 import { GuardWatch } from './guards/guard-watch.ts'
-import type { Actor } from './host.ts'
-import { getReceivable, listReceivables } from './invoices/lists.ts'
+import { handle, unlessFailed } from './handlers.ts'
+import { type Actor, SERVICE_ACTOR } from './host.ts'
 import { isListRow } from './lists/keys.ts'
 import { Lists } from './lists/lists.ts'
-import { unlessIncomplete } from './lists/refusal.ts'
-import { shownRule } from './operations/approval.ts'
-import { payMany } from './operations/batch.ts'
 import { Marks } from './operations/marks.ts'
-import { listMessages } from './operations/messages.ts'
 import { OperationStore } from './operations/operation-store.ts'
 import { type CheckedSubmission, Operations } from './operations/operations.ts'
-import { isKind } from './operations/record.ts'
-import { getStatement } from './statements/statement.ts'
+import { isKind, mayTakeEffect } from './operations/record.ts'
 import { makePrivateFolder, stampOf } from './store/files.ts'
 import { below, Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
+import { Clearing } from './transfers/clearing.ts'
+import { returnKey } from './transfers/payouts.ts'
 
-const LIMIT_DEFAULT = 50
 const RESUME_MS = 2000
 /** An upload that no operation has taken within this time was left by a crash. */
 const UPLOAD_MS = 86_400_000
@@ -59,137 +50,6 @@ const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
 /** Besides the routes that are one operation, these can move money. */
 const PAYS: ReadonlySet<RouteName> = new Set(['payMany', 'payList', 'approveOperation'])
 
-/** The answers of these reads are also true while the node is behind. */
-const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set([
-  'getOperation',
-  'listBatches',
-  'getBatch',
-  'listBatchRows',
-  'getApprovalRule',
-  'getEvidence',
-])
-
-/** What the routes of one group use. */
-interface GroupContext extends Scope {
-  readonly store: OperationStore
-  readonly operations: Operations
-  readonly lists: Lists
-  readonly journal: Journal
-  readonly freshness: Freshness
-}
-
-/** The routes that are not exactly one operation. */
-type Handlers = {
-  readonly [TName in Exclude<RouteName, Kind | 'getMember'>]: (
-    context: GroupContext,
-    input: Api[TName][0],
-    call: ServiceCall,
-  ) => Promise<Api[TName][1]>
-}
-
-function before(cursor: string | undefined): number {
-  if (cursor === undefined) return Infinity
-  return /^\d{1,9}$/.test(cursor)
-    ? Number(cursor)
-    : fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
-}
-
-/** A caller that ignores the state must not take a failure for a success. */
-function unlessFailed(operation: Operation): Operation {
-  const { outcome, state, problem } = operation
-  if (outcome === 'unknown' || state === 'succeeded') return operation
-  throw new ServiceError(problem?.code ?? 'SERVICE_REFUSED', problem?.message ?? state, operation)
-}
-
-const getDocument: Handlers['getDocument'] = async ({ group }, { document }) =>
-  shownDocument(group, await findDocument(group, document))
-
-const HANDLERS: Handlers = {
-  payMany: ({ operations }, batch, { actor }) =>
-    payMany(operations, batch, {
-      actor,
-      isRetry: batch.retry === true,
-      wait: batch.wait ?? WAIT_SECONDS,
-    }),
-  checkList: ({ lists }, upload) => lists.check(upload),
-  payList: async ({ lists }, { wait = WAIT_SECONDS, ...upload }, { key = '', actor }) =>
-    unlessIncomplete(await lists.outcome(await lists.pay(upload, key, actor), wait, actor)),
-  listBatches: ({ lists }, { cursor, limit = LIMIT_DEFAULT, unfinished = false }) =>
-    lists.list(cursor, limit, unfinished),
-  getBatch: ({ lists }, { id, wait = 0 }, { actor }) => lists.outcome(id, wait, actor),
-  listBatchRows: ({ lists }, { id, cursor, limit = LIMIT_DEFAULT }) =>
-    lists.rows(id, limit, cursor),
-  cancelBatch: ({ lists }, { id }, { actor }) => lists.cancel(id, actor),
-  listParties: async ({ group }) => ({ items: await group.parties.list() }),
-  listRedemptions: (context, { cursor, limit = LIMIT_DEFAULT }) =>
-    listRedemptions(context, { cursor, limit }),
-  listAssets,
-  getAsset: async ({ group, names }, { asset }) => auditedAsset(group, await names.asset(asset)),
-  listBalances: (context, { asset }) => listBalances(context, asset),
-  listPayments: (context, { cursor, limit = LIMIT_DEFAULT, all, transaction }) =>
-    listPayments(context, { cursor, limit, all, transaction: transaction?.toLowerCase() }),
-  getStatement,
-  getStatementFile: getStatement,
-  listDocuments: ({ group }, { cursor, limit = LIMIT_DEFAULT }) =>
-    listDocuments(group, before(cursor), limit),
-  getDocument,
-  readDocument: getDocument,
-  listReceivables: (context, { cursor, limit = LIMIT_DEFAULT, ...filter }) =>
-    listReceivables(context, { ...filter, before: before(cursor), limit }),
-  getReceivable: (context, { receivable }) => getReceivable(context, receivable),
-  listOffers,
-  query,
-  getEvidence: (context, { transaction, disclose = false }) =>
-    getEvidence(context, transaction.toLowerCase(), disclose),
-  listOperations: async ({ operations }, { limit = LIMIT_DEFAULT, ...filter }, { knownActors }) => {
-    // The list reports an outage as a gap, and an approval checks the rights again.
-    await operations.endLapsed(knownActors).catch(() => {})
-    return operations.list({ ...filter, limit })
-  },
-  getOperation: async ({ operations, store }, { id, wait = 0 }) => {
-    if (store.get(id) === undefined) await operations.scanner.scan()
-    return operations.outcome(id, wait)
-  },
-  approveOperation: async (
-    { operations },
-    { id: given, wait = WAIT_SECONDS },
-    { actor, knownActors },
-  ) => {
-    const [id = '', version] = given.split('.')
-    await operations.approve(id, { actor, knownActors }, version)
-    return unlessFailed(await operations.outcome(id, wait))
-  },
-  declineOperation: async ({ operations }, { id: given }, { actor }) => {
-    const [id = ''] = given.split('.')
-    await operations.decline(id, actor)
-    const operation = await operations.outcome(id, WAIT_SECONDS)
-    if (operation.state !== 'succeeded') return operation
-    throw new ServiceError(
-      'SERVICE_REFUSED',
-      'it was approved and signed before the journal was restored, and has taken effect',
-      operation,
-    )
-  },
-  getApprovalRule: async ({ operations }) => shownRule(operations.rule),
-  listMessages: async (context, { cursor }) => {
-    const { operations, store } = context
-    const page = await listMessages(context, store, await operations.scanner.scan(), cursor)
-    const ids = page.items.flatMap(({ operation }) => operation?.id ?? [])
-    // An operation that is being cancelled gets its receipt afterwards.
-    const reopened = await operations.checkEndings(ids, 'rebuilt')
-    return { ...page, items: page.items.filter((one) => !reopened.has(one.operation?.id ?? '')) }
-  },
-}
-
-function handle(name: keyof Handlers, context: GroupContext, call: ServiceCall): Promise<unknown> {
-  // The input has passed the schemas of this route.
-  const run = async (): Promise<unknown> =>
-    Reflect.apply(HANDLERS[name], undefined, [context, call.input, call])
-  return ROUTES[name].right === 'read' && !ALWAYS_CURRENT.has(name)
-    ? context.freshness.answer(run)
-    : run()
-}
-
 function isAboutRule({ store }: GroupContext, { name, input }: ServiceCall): boolean {
   if (name !== 'approveOperation') return name === 'setApprovalRule'
   const [id = ''] = String(input['id']).split('.')
@@ -203,6 +63,7 @@ export class Service {
   readonly #marks: Marks
   readonly #guards: Guards
   readonly #watch: GuardWatch
+  readonly #clearing: Clearing
   readonly #contexts: Cache<GroupContext>
   readonly #opened: GroupContext[] = []
   readonly #secretStamp: string
@@ -217,6 +78,11 @@ export class Service {
     this.#guards = new Guards(connection, settings, marks)
     this.#watch = new GuardWatch(connection, settings, marks)
     this.#contexts = new Cache(connection.clock, Infinity)
+    this.#clearing = new Clearing(connection, {
+      contextOf: (number) => this.#contextOf(number),
+      writesIn: async (number) => (await connection.group(number)).mayWrite(),
+      assertCurrent: (context) => this.#assertCurrent(context),
+    })
   }
 
   /** `undefined` while another process is the service of this folder. After `onFailure`, close it and open a new one. Its `close` ends the connection. */
@@ -244,6 +110,7 @@ export class Service {
       )
       await service.#resume().catch((error: unknown) => {
         service.#watch.stop()
+        service.#clearing.stop()
         throw error
       })
       return service
@@ -257,14 +124,16 @@ export class Service {
   async close(): Promise<void> {
     this.#isClosed = true
     this.#watch.stop()
+    this.#clearing.stop()
     for (const { operations, lists } of this.#opened)
       for (const part of [lists, operations]) part.stop()
     await this.#connection.close()
     await this.#journal.close()
   }
 
-  /** False after somebody has moved, removed or changed the journal, the secret or the settings. Only a new service reads them again. */
+  /** False after somebody has moved, removed or changed the journal, the secret or the settings, or has moved a group to another node. */
   get isInPlace(): boolean {
+    if (this.#connection.hasLostGroup) return false
     const secret = memberPath(this.#connection.init.folder, 'serviceSecret')
     return (
       this.#journal.isInPlace && this.#settings.isInPlace && stampOf(secret) === this.#secretStamp
@@ -344,10 +213,33 @@ export class Service {
     // The owner may have to correct the rule before confirming it.
     if (!isRuleChange && (isKind(name) || PAYS.has(name))) await this.#watch.assertNewest(actor)
     const answer = await (isKind(name)
-      ? this.#submit(name, context, call)
+      ? this.#submit(
+          name,
+          context,
+          name === 'endTransfer' ? await this.#asEnding(number, call) : call,
+        )
       : handle(name, context, call))
     if (isRuleChange) await this.#watch.noteChange()
+    if (name === 'linkAsset' || name === 'approveOperation') this.#clearing.wake()
     return answer
+  }
+
+  /** The decision of people gets the key of the return, so that only one of the two takes effect. */
+  async #asEnding(group: number, call: ServiceCall): Promise<ServiceCall> {
+    const transfer = String(call.input['transfer']).toLowerCase()
+    const key = returnKey(transfer)
+    const { store, operations } = await this.#contextOf(group)
+    if (!mayTakeEffect(store.get(operations.idOf(key))))
+      await this.#clearing.handOver(group, transfer)
+    return { ...call, key, input: { ...call.input, transfer } }
+  }
+
+  /** What the service does by itself needs the newest guards, and a journal that has all operations of the chain. */
+  async #assertCurrent({ group, freshness, operations }: GroupContext): Promise<void> {
+    if (this.#guards.areUnchecked) await this.#guards.check(group)
+    await this.#watch.assertNewest(SERVICE_ACTOR)
+    await freshness.assertCurrent()
+    await operations.scanner.height()
   }
 
   async #submit(name: Kind, context: GroupContext, call: ServiceCall): Promise<Operation> {
@@ -405,7 +297,11 @@ export class Service {
         return (await this.#connection.hostedGroups()).map((one) => one.number)
       }
       await settings.noteGroups(hostedGroups)
-      const scope = { group, names: new Names(group, settings) }
+      const otherScope = async (text: string): Promise<GroupContext | undefined> => {
+        const other = findGroup(await this.#connection.hostedGroups(), text)
+        return other && this.#contextOf(other.number)
+      }
+      const scope = { group, names: new Names(group, settings), otherScope }
       const store = await OperationStore.open(
         this.#journal,
         number,
@@ -426,7 +322,8 @@ export class Service {
       })
       const parts = { ...scope, store, operations, journal: this.#journal }
       const lists = new Lists({ ...parts, timers, hasThreads: init.parts?.time === undefined })
-      const context = { ...parts, lists, freshness: new Freshness(group, timers) }
+      const problemOf = (transfer: string) => this.#clearing.problemOf(number, transfer)
+      const context = { ...parts, lists, problemOf, freshness: new Freshness(group, timers) }
       this.#opened.push(context)
       await lists.resume()
       return context

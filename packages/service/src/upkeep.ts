@@ -52,7 +52,7 @@ export class Upkeep {
       this.#states.set(number, state)
       await this.#prepare(number, state)
       await state.tidying
-        ?.run(() => this.#mayWrite(number), this.#isOnlySigner)
+        ?.run(this.#isOnlySigner)
         .catch((error: unknown) =>
           this.#warn(`group ${number}: offers or income are not tidied yet: ${messageOf(error)}`),
         )
@@ -69,7 +69,7 @@ export class Upkeep {
       const { indexedBlock } = await group.client.index.status()
       // The members must be at least as new as the blocks.
       this.#connection.refresh()
-      await prepareMember(group, state.done, () => this.#mayWrite(number))
+      await prepareMember(group, state.done, () => group.mayWrite())
       await publishViewingKeys(group, state.done)
       state.height = indexedBlock
       state.dueMs = group.clock.nowMs() + RECHECK_MS
@@ -79,11 +79,6 @@ export class Upkeep {
       if (problem !== state.problem && hasAnswered) this.#warn(problem)
       state.problem = problem
     }
-  }
-
-  async #mayWrite(number: number): Promise<boolean> {
-    const groups = await this.#connection.hostedGroups()
-    return groups.some((one) => one.number === number && one.mayWrite)
   }
 
   #warn(text: string): void {

@@ -16,6 +16,7 @@ const FILES = {
   Receivables: join(INCLUDED_FOLDER, 'Receivables.sol'),
   HiddenNftSale: join(INCLUDED_FOLDER, 'HiddenNftSale.sol'),
   InvoiceBook: join(import.meta.dirname, '../contracts/InvoiceBook.sol'),
+  AssetLink: join(import.meta.dirname, '../contracts/AssetLink.sol'),
 }
 
 /** The ABI as JSON and the code for each suite in Base64, by the name of the contract and `abi` or the suite. */

@@ -12,12 +12,17 @@ import type { Actor, NamedMember, ServiceInit } from '../src/index.ts'
 import { LOCAL_ACTOR, ServiceClient, ServiceGateway } from '../src/internal.ts'
 
 export const GROUP = 'business'
+export const SECOND_GROUP = 'trade'
+
+const GROUPS = [GROUP, SECOND_GROUP].map((name, at) => ({ number: at + 1, name, mayWrite: true }))
 
 export interface Members {
   readonly nodeUrl: string
   readonly client: Client
   /** What the agents say: the accounts of each member, by their bare addresses. */
   readonly accounts: ReadonlyMap<string, Map<string, NamedMember['accounts'][number]>>
+  /** The members that are in the second group. */
+  readonly inSecondGroup: Set<string>
   initOf(name: string): ServiceInit
   /** Starts a service of the member on this thread. Close its gateway to stop it. */
   open(
@@ -33,9 +38,12 @@ export interface Members {
 
 export async function startMembers(
   names: readonly string[],
-  { isGuomi = false, refusesUndoneWrites = true } = {},
+  { isGuomi = false, refusesUndoneWrites = true, second = [] as readonly string[] } = {},
 ): Promise<Members> {
-  const node = await startDevNode({ hasHiddenSettlement: true, isGuomi, refusesUndoneWrites })
+  const groupCount = second.length > 0 ? 2 : 1
+  const options = { isGuomi, refusesUndoneWrites, groupCount }
+  const node = await startDevNode({ hasHiddenSettlement: true, ...options })
+  const inSecondGroup = new Set(second)
   const client = new Client({ transport: httpTransport({ url: node.url }) })
   const parent = mkdtempSync(join(tmpdir(), 'service-'))
   const accounts = new Map(
@@ -58,10 +66,16 @@ export async function startMembers(
             isFormer: false,
             accounts: [{ address: `0x${String(at + 1).repeat(40)}` }, ...own.values()],
           })),
-        groups: async () => [{ number: 1, name: GROUP, mayWrite: true }],
+        groups: async () => GROUPS.slice(0, inSecondGroup.has(self) ? 2 : 1),
         register: async ({ account, group, label }) => {
           if (label !== undefined)
-            accounts.get(self)?.set(account, { address: `0x${account}`, group, label })
+            accounts
+              .get(self)
+              ?.set(group === 1 ? account : `${account} ${group}`, {
+                address: `0x${account}`,
+                group,
+                label,
+              })
           return {}
         },
         backUp: async () => [],
@@ -73,6 +87,7 @@ export async function startMembers(
     nodeUrl: node.url,
     client,
     accounts,
+    inSecondGroup,
     initOf,
     open: (name, { actor = LOCAL_ACTOR, parts = {}, backUp } = {}) => {
       const init = initOf(name)

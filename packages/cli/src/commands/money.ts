@@ -10,6 +10,7 @@ import {
 } from './business/desk.ts'
 import { addOwnerCommands, loadStaff } from './business/owner-commands.ts'
 import type { CommandContext } from './context.ts'
+import { addLinks } from './transfers.ts'
 
 const DECIMALS_MAX = 18
 /** The name travels in the mark of each payment. */
@@ -24,6 +25,7 @@ interface CreateFlags extends DeskFlags {
 interface PayFlags extends DeskFlags {
   readonly reference?: string
   readonly keepInvoiceOpen?: boolean
+  readonly toGroup?: string
   readonly list?: string
   readonly asset?: string
   readonly batch?: string
@@ -77,6 +79,7 @@ export function addAsset({ program, action, ...parts }: CommandContext): void {
     .action(
       action((flags: DeskFlags) => atDesk(parts, flags, (all, desk) => all.printAssets(desk))),
     )
+  addLinks({ ...parts, program: asset, action })
 }
 
 export function addRedeem({ program, action, ...parts }: CommandContext): void {
@@ -110,6 +113,7 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .argument('[asset]', 'such as cny')
     .option('--reference <text>', 'a text that the receiver and the regulator read too')
     .option('--keep-invoice-open', 'pay although the reference names an open invoice')
+    .option('--to-group <group>', 'pay the receiver in that group, through the issuer')
     .option('--list <file>', 'CSV or .xlsx with receivers and amounts; up to 20,000 rows')
     .option('--asset <name>', 'with --list: the asset of rows that name none')
     .option('--batch <name>', 'with --list: the name of the list; a new name pays every row')
@@ -130,7 +134,13 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
             'pay',
             'name receiver, amount and asset, such as: pay bank-b 1250.50 cny',
           )
-        return atDesk(parts, flags, (all, desk) => all.pay(desk, { ...flags, to, amount, asset }))
+        const payment = { ...flags, to, amount, asset }
+        const { toGroup } = flags
+        return atDesk(parts, flags, (all, desk) =>
+          toGroup === undefined
+            ? all.pay(desk, payment)
+            : all.payAcross(desk, { ...payment, toGroup }),
+        )
       }),
     )
 }
@@ -144,6 +154,11 @@ function payList(
   const { asset, batch, decimalMark, yes: isAgreed = false } = flags
   if ((receiver ?? flags.reference) !== undefined)
     throw new UsageError('--list', 'its rows name the receivers, amounts and references')
+  if (flags.toGroup !== undefined)
+    throw new UsageError(
+      '--to-group',
+      'a list is paid within its group; pay each transfer by itself',
+    )
   if (flags.key !== undefined)
     throw new UsageError('--key', 'each row of a list has its own key; --batch pays a list anew')
   if (batch?.trim() === '') throw new UsageError('--batch', 'its name is empty')

@@ -96,6 +96,12 @@ export class SealedReference {
     return digits === undefined ? undefined : new SealedReference(fromHex(digits))
   }
 
+  /** The same for the digits of another member of the `extraData`. `undefined` for other text. */
+  static ofDigits(digits: string): SealedReference | undefined {
+    const isValid = digits.length < HEAD_BYTES_MAX && /^(?:[\da-f]{2})+$/.test(digits)
+    return isValid ? new SealedReference(fromHex(digits)) : undefined
+  }
+
   /** Opens it with the secret key of the reader at this position. */
   open(at: number, secretKey: Uint8Array, parties: ReferenceParties): OpenedReference | undefined {
     const slot = this.#from(at).subarray(0, SLOT_BYTES)

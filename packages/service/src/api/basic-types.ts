@@ -10,3 +10,10 @@ export interface Problem {
   /** The open invoice that a refused payment names. */
   readonly receivable?: number | undefined
 }
+
+/** An account or a contract. `name` is what a request calls it. */
+export interface Party extends Optional<{ displayName: string; registeredBy: string }> {
+  readonly name: string
+  readonly address: string
+  readonly isOwn: boolean
+}

@@ -99,6 +99,11 @@ export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<
     'Such as the number of an order. Receiver and regulator read that of a payment, issue, repayment or redemption. Any other is your own note.',
   ).optional(),
 }
+export const KEEPS_INVOICE_OPEN: { readonly keepsInvoiceOpen: z.ZodOptional<z.ZodBoolean> } = {
+  keepsInvoiceOpen: flag(
+    'Pays although the reference names an open invoice of this member, for example as an instalment. The invoice stays open.',
+  ),
+}
 export const GAPS: { readonly gaps: z.ZodOptional<z.ZodReadonly<z.ZodArray<z.ZodString>>> } = {
   gaps: list(z.string())
     .describe('What the answer may lack, for example because the node is behind or cut off.')

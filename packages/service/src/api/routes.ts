@@ -10,6 +10,7 @@ import { Party } from './party-schema.ts'
 import * as Schema from './schemas.ts'
 import { BODIES, pageOf } from './schemas.ts'
 import { FORMAT_PARAMETERS, Statement, STATEMENT_PARAMETERS } from './statement-schemas.ts'
+import { AssetLink, Transfer } from './transfer-schemas.ts'
 import type { Kind, Right, RouteName } from './types.ts'
 
 /** All paths begin with it. */
@@ -89,6 +90,19 @@ const WRITES: Readonly<Record<Kind, Route>> = {
   issue: write('/issues', 'Issue money of an own asset', BODIES.issue, 'contracts'),
   redeem: write('/redemptions', 'Give money back to its issuer', BODIES.redeem),
   pay: write('/payments', 'Pay', BODIES.pay),
+  linkAsset: write(
+    '/links',
+    'Link an own asset with another group, or close its link',
+    BODIES.linkAsset,
+    'contracts',
+  ),
+  transfer: write('/transfers', 'Pay a name in another group, through the issuer', BODIES.transfer),
+  endTransfer: write(
+    '/transfer-endings',
+    'Decide on a transfer that the service of its issuer cannot end',
+    BODIES.endTransfer,
+    'contracts',
+  ),
   sendDocument: {
     ...upload,
     parameters: {
@@ -261,6 +275,23 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
       transaction: hash('Only those of this transaction, between any members.').optional(),
     },
   ),
+  listLinks: read(
+    '/links',
+    'List the assets that can be paid to other groups',
+    pageOf('AssetLink', AssetLink),
+  ),
+  listTransfers: read(
+    '/transfers',
+    'List the transfers between groups from and to this member, the newest first',
+    pageOf('Transfer', Transfer),
+    { ...paged, all: flag('Also those of other members. An auditor reads them.') },
+  ),
+  getTransfer: read(
+    '/transfers/{id}',
+    'Show whether a transfer is delivered or returned',
+    Transfer,
+    { id: hash('Its id, or the hash of its delivery in this group.'), wait: wait(0) },
+  ),
   getStatement: read('/statement', 'Get the statement of an account for a period', Statement, {
     ...STATEMENT_PARAMETERS,
     cursor: paged.cursor,
@@ -371,7 +402,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   ),
   listMessages: read(
     '/messages',
-    'List receipts, received payments, offers, documents, and sold or ended receivables, the oldest first',
+    'List receipts, received payments, offers, documents, sold or ended receivables, and ended transfers, the oldest first',
     pageOf('Message', Schema.Message),
     {
       cursor: text(

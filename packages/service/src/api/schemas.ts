@@ -13,6 +13,7 @@ import {
   BY_ACCOUNT,
   flag,
   GAPS,
+  KEEPS_INVOICE_OPEN,
   list,
   named,
   NEW_NAME,
@@ -32,6 +33,7 @@ import {
 import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
 import { BatchSummary, ListPlace } from './list-schemas.ts'
 import { Party } from './party-schema.ts'
+import { Transfer, TRANSFER_BODIES, TransferPart, TransferTerms } from './transfer-schemas.ts'
 import type * as Api from './types.ts'
 
 const PAYMENT = {
@@ -39,9 +41,7 @@ const PAYMENT = {
   amount,
   asset,
   ...BY_ACCOUNT,
-  keepsInvoiceOpen: flag(
-    'Pays although the reference names an open invoice of this member, for example as an instalment. The invoice stays open.',
-  ),
+  ...KEEPS_INVOICE_OPEN,
 }
 
 export const KEY_PATTERN: RegExp = /^[!-~]{1,255}$/
@@ -128,6 +128,7 @@ export const Payment: z.ZodType<Api.Payment> = named(
     smallestUnits: z.string().describe('The amount as the chain counts it.').optional(),
     offer: z.string().describe('The offer that the payment has settled.').optional(),
     invoice: PaidInvoice.optional(),
+    transfer: TransferPart.optional(),
     transaction: z.string(),
     block,
     time,
@@ -224,6 +225,9 @@ export const Terms: z.ZodType<Api.Terms> = named(
       address: z.string(),
       function: z.string(),
       arguments: values,
+      toGroup: z.string(),
+      limit: z.string().describe('What a link delivers on one day.'),
+      transfer: TransferTerms,
       list: ListPlace,
       batch: BatchSummary,
       rule: ApprovalRule,
@@ -248,6 +252,7 @@ export const Result: z.ZodType<Api.Result> = named(
       values,
       digest: z.string().describe('The SHA-256 hash of a confirmed invoice.'),
       isReferencePrivate: z.boolean().describe('The receiver has no key for the reference.'),
+      transfer: z.string().describe('The id of a new transfer, which has yet to be delivered.'),
       ...GAPS,
     })
     .partial(),
@@ -310,6 +315,7 @@ export const BODIES: {
   ),
   pay: named('PaymentRequest', 'A payment.', z.strictObject(PAYMENT)),
   ...INVOICE_BODIES,
+  ...TRANSFER_BODIES,
   deploy: named(
     'NewDeployment',
     'A contract, whose name and ABI are published.',
@@ -387,13 +393,22 @@ export const Message: z.ZodType<Api.Message> = named(
   'News for the member. It has the one member that belongs to its kind.',
   z.object({
     id: z.string().describe('The same in each delivery.'),
-    kind: z.enum(['receipt', 'payment', 'redemption', 'offer', 'document', 'receivable']),
+    kind: z.enum([
+      'receipt',
+      'payment',
+      'redemption',
+      'offer',
+      'document',
+      'receivable',
+      'transfer',
+    ]),
     text: z.string(),
     operation: Operation.optional(),
     payment: Payment.optional(),
     offer: Offer.optional(),
     document: Document.optional(),
     receivable: Receivable.optional(),
+    transfer: Transfer.optional(),
     buyer: Party.optional().describe('The new owner, if the news is the sale of a receivable.'),
   }),
 )

@@ -17,6 +17,7 @@ import {
 import { PaidInvoice } from './invoice-schemas.ts'
 import { Party } from './party-schema.ts'
 import { Asset } from './schemas.ts'
+import { Transfer, TransferPart } from './transfer-schemas.ts'
 import type * as Api from './types.ts'
 
 const day = (description: string) =>
@@ -69,9 +70,16 @@ const Movement = named(
     ),
     ...HOLDING,
     party: Party.optional(),
+    realParty: z
+      .string()
+      .describe(
+        'The payer or receiver in another group, where party is the issuer that carries the transfer.',
+      )
+      .optional(),
     movedBy: Party.optional(),
     ...REFERENCE,
     invoice: PaidInvoice.optional(),
+    transfer: TransferPart.optional(),
     offer: z.string().optional(),
     transaction: z.string().optional(),
   }),
@@ -94,6 +102,9 @@ export const Statement: z.ZodType<Api.Statement> = named(
     opening: Holding,
     movements: list(Movement),
     closing: Holding,
+    underWay: list(Transfer)
+      .describe('The transfers from or to this account that had not ended at its close.')
+      .optional(),
     next: z
       .string()
       .describe(

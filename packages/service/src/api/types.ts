@@ -2,7 +2,7 @@
  * What the service takes and answers. `schemas.ts` describes and checks each value.
  * @module
  */
-import type { Optional, Problem } from './basic-types.ts'
+import type { Optional, Party, Problem } from './basic-types.ts'
 import type {
   BatchSummary,
   ListBatch,
@@ -11,8 +11,16 @@ import type {
   ListRequest,
   ListRow,
 } from './list-types.ts'
+import type {
+  AssetLink,
+  Transfer,
+  TransferPart,
+  TransferRequests,
+  TransferTerms,
+} from './transfer-types.ts'
 
-export type { Problem }
+export type * from './transfer-types.ts'
+export type { Party, Problem }
 
 /** What a route needs. The web console gives each role some of them. */
 export type Right = 'read' | 'pay' | 'contracts' | 'manage'
@@ -27,13 +35,6 @@ export interface Member {
     readonly name: string
     readonly mayWrite: boolean
   }[]
-}
-
-/** An account or a contract. `name` is what a request calls it. */
-export interface Party extends Optional<{ displayName: string; registeredBy: string }> {
-  readonly name: string
-  readonly address: string
-  readonly isOwn: boolean
 }
 
 /** Money that a group knows by a name. */
@@ -76,6 +77,7 @@ export interface Payment extends Optional<{
   issuer: Party
   offer: string
   invoice: PaidInvoice
+  transfer: TransferPart
 }> {
   readonly asset: string
   readonly transaction: string
@@ -91,7 +93,9 @@ export interface Holding {
 
 /** One line of a statement, with the holding after it. */
 export interface Movement
-  extends Holding, Pick<Payment, 'reference' | 'referenceProblem' | 'offer' | 'invoice'> {
+  extends
+    Holding,
+    Pick<Payment, 'reference' | 'referenceProblem' | 'offer' | 'invoice' | 'transfer'> {
   readonly id: string
   readonly kind: NonNullable<Payment['kind']> | 'lock' | 'release'
   readonly time: string
@@ -99,6 +103,8 @@ export interface Movement
   readonly amount: string
   readonly change: string
   readonly party?: Party | undefined
+  /** The payer or receiver in another group, where `party` is the issuer that carries the transfer. */
+  readonly realParty?: string | undefined
   readonly movedBy?: Party | undefined
   readonly transaction?: string | undefined
 }
@@ -116,6 +122,7 @@ export interface Statement {
   readonly opening: Holding
   readonly movements: readonly Movement[]
   readonly closing: Holding
+  readonly underWay?: readonly Transfer[] | undefined
   readonly next?: string | undefined
   readonly gaps?: readonly string[] | undefined
 }
@@ -214,7 +221,7 @@ export type ContractCall = ByAccount &
   Arguments & { readonly contract: string; readonly function: string }
 
 /** The request of each kind of operation. */
-export interface Requests {
+export interface Requests extends TransferRequests {
   readonly openAccount: { readonly name: string } & Optional<{ asset: string }>
   readonly createAsset: ByAccount & {
     readonly name: string
@@ -286,6 +293,10 @@ export type Terms = Optional<{
   address: string
   function: string
   arguments: readonly unknown[]
+  toGroup: string
+  /** What a link delivers on one day. */
+  limit: string
+  transfer: TransferTerms
   list: ListPlace
   /** The batch that two people would allow. */
   batch: BatchSummary
@@ -307,6 +318,7 @@ export type Result = Optional<{
   values: readonly unknown[]
   digest: string
   isReferencePrivate: boolean
+  transfer: string
 }>
 
 /** Where an operation stands. */
@@ -347,9 +359,17 @@ export interface Message extends Optional<{
   document: Document
   receivable: Receivable
   buyer: Party
+  transfer: Transfer
 }> {
   readonly id: string
-  readonly kind: 'receipt' | 'payment' | 'redemption' | 'offer' | 'document' | 'receivable'
+  readonly kind:
+    | 'receipt'
+    | 'payment'
+    | 'redemption'
+    | 'offer'
+    | 'document'
+    | 'receivable'
+    | 'transfer'
   readonly text: string
 }
 
@@ -386,6 +406,9 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly getAsset: [InGroup<{ readonly asset: string }>, Asset]
   readonly listBalances: [InGroup<Optional<{ asset: string }>>, Page<Balance>]
   readonly listPayments: [Paged<Optional<{ transaction: string; all: boolean }>>, Page<Payment>]
+  readonly listLinks: [InGroup, Page<AssetLink>]
+  readonly listTransfers: [Paged<Optional<{ all: boolean }>>, Page<Transfer>]
+  readonly getTransfer: [InGroup<{ readonly id: string } & Optional<{ wait: number }>>, Transfer]
   readonly getStatement: [Paged<StatementRequest>, Statement]
   readonly getStatementFile: [Paged<StatementRequest & StatementFormat>, Statement]
   readonly listDocuments: [Paged, Page<Document>]

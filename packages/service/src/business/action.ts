@@ -56,6 +56,8 @@ interface ActionStore {
 
 export interface ActionScope extends Scope {
   readonly store: ActionStore
+  /** `undefined` unless this member is in the group of this name or number. */
+  otherScope(group: string): Promise<ActionScope | undefined>
 }
 
 /** An operation that is about to be signed. */

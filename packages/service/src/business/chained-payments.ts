@@ -6,9 +6,8 @@ import { fromHex } from '@bcos-ts/common'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import { type LinkOrder, OwnAccount } from '@bcos-ts/privacy/internal'
 import type { NativeCall } from '@bcos-ts/sdk'
-import { checkNamedDebts } from '../invoices/debts.ts'
 import type { Plan, Step } from './action.ts'
-import { moneyOf } from './money.ts'
+import { assertStillDue, moneyOf } from './money.ts'
 import { ReaderKeys } from './reader-keys.ts'
 import { sharedReferenceOf, withReference } from './references.ts'
 
@@ -20,7 +19,7 @@ export async function planLink(
   const { group, terms, account } = step
   const { asset, units } = await moneyOf(step, terms)
   if (!asset.isHidden) return undefined
-  await checkNamedDebts(step, terms)
+  await assertStillDue(step)
   const { keysOfChains } = group.references
   const keys = keysOfChains.get(chain) ?? new ReaderKeys(group)
   keysOfChains.set(chain, keys)

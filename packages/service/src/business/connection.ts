@@ -4,10 +4,7 @@
  */
 import { type Clock, monotonicClock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { Client, type Transport } from '@bcos-ts/sdk'
-import { localTransport } from '@bcos-ts/sdk/internal'
-import { webSocketTransport } from '@bcos-ts/sdk/websocket'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { Client } from '@bcos-ts/sdk'
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { Cache } from '../cache.ts'
 import { fail } from '../errors.ts'
@@ -15,6 +12,7 @@ import type { HostedGroup, NamedMember, ServiceInit } from '../host.ts'
 import { Keys } from '../store/keys.ts'
 import { findGroup } from './group-names.ts'
 import { Group } from './group.ts'
+import { NodeLink } from './node-link.ts'
 
 const VALID_MS = 2000
 
@@ -25,7 +23,7 @@ export class Connection {
   readonly clock: Clock
   readonly timeOfDay: Clock
   readonly timers: Timers
-  readonly #transport: Transport
+  readonly #node: NodeLink
   readonly #members: Cache<readonly NamedMember[]>
   readonly #hosted: Cache<readonly HostedGroup[]>
   readonly #groups: Cache<Group>
@@ -33,8 +31,7 @@ export class Connection {
 
   /** Over a WebSocket, the node pushes the receipts. */
   constructor(init: ServiceInit, kind: 'websocket' | 'http') {
-    const [url, getToken] = [init.nodeUrl, localTokenOf(init.nodeFolder)]
-    const { time, transport } = init.parts ?? {}
+    const { time } = init.parts ?? {}
     this.init = init
     this.clock = time ?? monotonicClock
     this.timeOfDay = time ?? systemClock
@@ -43,11 +40,12 @@ export class Connection {
     this.#hosted = new Cache(this.clock, VALID_MS)
     this.#groups = new Cache(this.clock, Infinity)
     this.keys = new Keys(init)
-    this.#transport =
-      transport ??
-      (kind === 'http'
-        ? localTransport({ url, getToken })
-        : webSocketTransport({ url: url.replace(/^http/, 'ws'), getToken }))
+    this.#node = new NodeLink(init, kind, this.clock)
+  }
+
+  /** Whether a group has moved to a further node, so that only a new connection sends its transactions. */
+  get hasLostGroup(): boolean {
+    return this.#node.hasLostGroup
   }
 
   members(): Promise<readonly NamedMember[]> {
@@ -58,10 +56,9 @@ export class Connection {
     return this.#hosted.get('', () => this.init.host.groups())
   }
 
-  /** The numbers of the groups that the node runs. */
-  async groupsOfNode(): Promise<readonly number[]> {
-    const groups: unknown = await this.#transport.request('getGroupList', [])
-    return Array.isArray(groups) ? groups.map(Number) : []
+  /** The numbers of the groups that the node runs or forwards. */
+  groupsOfNode(): Promise<readonly number[]> {
+    return this.#node.groups()
   }
 
   /** The next answers come from the agent. */
@@ -86,7 +83,7 @@ export class Connection {
     return this.#groups.get(String(groupId), async () => {
       // A group reads the viewing keys without waiting.
       await unlockMember(this.init.folder)
-      const transport = this.#transport
+      const transport = await this.#node.transportOf(groupId)
       const suite = (await createNodeSuites())[(await new Client({ transport }).suite()).name]
       const client = new Client({
         transport,
@@ -101,6 +98,6 @@ export class Connection {
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#clients, this.#transport].map((one) => one.close()))
+    await Promise.all([...this.#clients, this.#node].map((one) => one.close()))
   }
 }

@@ -23,7 +23,7 @@ export class Freshness {
 
   /** Adds the warning, if there is one, to the gaps of an answer, or to the error that something is unknown. */
   async answer(read: () => Promise<unknown>): Promise<unknown> {
-    const warning = await this.#warning.get('', () => whyOutdated(this.#group.client, this.#timers))
+    const warning = await this.#readWarning()
     if (warning === undefined) return read()
     const answer = recordOf(
       await read().catch((error: unknown) => {
@@ -33,6 +33,13 @@ export class Freshness {
       }),
     )
     return { ...answer, gaps: [answer['gaps'] ?? [], warning].flat() }
+  }
+
+  /** Throws `SERVICE_UNAVAILABLE` while the node is behind or cut off. */
+  async assertCurrent(): Promise<void> {
+    const warning = await this.#readWarning()
+    if (warning !== undefined)
+      fail('SERVICE_UNAVAILABLE', `in ${await this.#group.name()}, ${warning}`)
   }
 
   /** Throws `SERVICE_UNAVAILABLE` unless the index reaches this block in a moment. */
@@ -48,5 +55,9 @@ export class Freshness {
         'SERVICE_UNAVAILABLE',
         `the index is behind: it has block ${indexed}, and the answer needs block ${block}`,
       )
+  }
+
+  #readWarning(): Promise<string | undefined> {
+    return this.#warning.get('', () => whyOutdated(this.#group.client, this.#timers))
   }
 }

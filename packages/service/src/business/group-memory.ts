@@ -5,6 +5,7 @@
 import { type Clock, LruMap } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import type { OpenedReference } from '@bcos-ts/privacy/internal'
+import type { ChainPosition } from '@bcos-ts/protocol/ports'
 import type { Party, Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import type { ReaderKeys } from './reader-keys.ts'
@@ -19,6 +20,12 @@ const DEBTS_VALID_MS = 1000
 export interface AssetRef {
   readonly id: string
   readonly isHidden: boolean
+}
+
+/** The transaction that has created a link, and those of its terms that never change. */
+export interface LinkOrigin {
+  readonly creation: ChainPosition
+  readonly terms: readonly string[]
 }
 
 export type AssetContract = 'HiddenIssuer' | 'PublicAsset' | 'RedeemableAsset'
@@ -125,6 +132,10 @@ export class ShippedContracts {
   readonly shared: Map<SharedName, string | number> = new Map()
   /** The code that has created a contract, by its address. Foreign code has no name. */
   readonly assets: LruMap<string, { readonly name: AssetContract | undefined }> = new LruMap(
+    ASSET_CONTRACTS_MAX,
+  )
+  /** By the address of a contract. Other code has no origin. */
+  readonly links: LruMap<string, { readonly origin: LinkOrigin | undefined }> = new LruMap(
     ASSET_CONTRACTS_MAX,
   )
 }

@@ -23,7 +23,7 @@ import { readText } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Cache } from '../cache.ts'
 import { fail, unlessRefused } from '../errors.ts'
-import type { NamedMember, ServiceInit } from '../host.ts'
+import type { HostedGroup, NamedMember, ServiceInit } from '../host.ts'
 import { type Keys, MAIN } from '../store/keys.ts'
 import {
   InvoiceMemory,
@@ -47,6 +47,7 @@ interface Surroundings {
   readonly clock: Clock
   readonly timeOfDay: Clock
   members(): Promise<readonly NamedMember[]>
+  hostedGroups(): Promise<readonly HostedGroup[]>
   refresh(): void
 }
 
@@ -92,6 +93,20 @@ export class Group {
 
   get number(): number {
     return this.client.groupId
+  }
+
+  /** Its name in the alliance, or its number if the member has left it. */
+  async name(): Promise<string> {
+    return (await this.#hosted())?.name ?? String(this.number)
+  }
+
+  /** Whether the log of the alliance lets this member write here. */
+  async mayWrite(): Promise<boolean> {
+    return (await this.#hosted())?.mayWrite === true
+  }
+
+  async #hosted(): Promise<HostedGroup | undefined> {
+    return (await this.#around.hostedGroups()).find(({ number }) => number === this.number)
   }
 
   /** The folder of the member. */

@@ -12,6 +12,7 @@ import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import { checkNamedDebts } from '../invoices/debts.ts'
+import { payoutText, REASONS } from '../transfers/texts.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText, unitsOf } from './amounts.ts'
 import { freeEntryOf, issuerOf } from './asset-claims.ts'
@@ -86,12 +87,23 @@ function refuseAmount(balance: bigint, asset: KnownAsset): never {
   )
 }
 
-async function planPayment(step: Step): Promise<Plan> {
+/** Throws `SERVICE_REFUSED` if the payment must not be made now. An invoice can have arrived while it was waiting. */
+export async function assertStillDue(step: Step): Promise<void> {
+  const { role, reason } = step.terms.transfer ?? {}
+  if (role === 'delivery' && reason !== undefined) fail('SERVICE_REFUSED', REASONS[reason])
+  // The reference of a delivery or a return concerns the invoices of its real payer.
+  if (role === undefined || role === 'order') await checkNamedDebts(step, step.terms)
+}
+
+/** The order of a transfer has its issuer as the `receiver`. */
+export async function planPayment(
+  step: Step,
+  receiver: string = step.terms.to ?? '',
+): Promise<Plan> {
   const { group, terms, round } = step
-  // The invoice can have arrived while the payment was waiting.
-  await checkNamedDebts(step, terms)
+  await assertStillDue(step)
   const { asset, units } = await moneyOf(step, terms)
-  const to = await group.parties.address(terms.to ?? '', asset.isHidden ? asset.id : undefined)
+  const to = await group.parties.address(receiver, asset.isHidden ? asset.id : undefined)
   const reference = { asset, to, text: sharedReferenceOf(terms) }
   if (asset.isHidden) {
     const { wallet, viewingKey } = await fundedWallet(step, asset, units)
@@ -250,14 +262,15 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
         ...(await checkNamedDebts(scope, { ...request, ...money, to })),
       }
     },
-    plan: planPayment,
+    plan: (step) => planPayment(step),
     resultOf: ({ output, logs }) => {
       const isFalse = output.length === 32 && bytesToBigInt(output) === 0n
       return isFalse && logs.length === 0
         ? fail('SERVICE_FAILED', 'the token has answered false')
         : undefined
     },
-    text: ({ amount, asset, to, ...terms }) =>
-      `Pay ${moneyText(amount, asset)} to ${to}${keptText(terms)}`,
+    text: (terms) =>
+      payoutText(terms) ??
+      `Pay ${moneyText(terms.amount, terms.asset)} to ${terms.to}${keptText(terms)}`,
   },
 }

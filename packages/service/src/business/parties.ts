@@ -62,6 +62,11 @@ export class Parties {
     for (const cache of [this.#usual, this.#resolved, this.#rights]) cache.clear()
   }
 
+  /** The present and the former ones. */
+  members(): Promise<readonly NamedMember[]> {
+    return this.#directory.members()
+  }
+
   async self(): Promise<NamedMember> {
     const found = (await this.#directory.members()).find(({ isSelf }) => isSelf)
     return found ?? fail('SERVICE_UNAVAILABLE', 'this organisation is no member of an alliance yet')

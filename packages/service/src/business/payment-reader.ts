@@ -21,6 +21,7 @@ import { Readings } from '@bcos-ts/shell/internal/sealed'
 import type { Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { Settlements } from '../invoices/settlements.ts'
+import { partOf } from '../transfers/notes.ts'
 import type { Scope, StoredOperation } from './action.ts'
 import { amountText } from './amounts.ts'
 import { assetIdOf } from './asset-claims.ts'
@@ -140,7 +141,12 @@ export class PaymentReader {
     const { name = assetId, decimals = 0, issuer } = asset ?? {}
     const content = await this.#contentOf(transfer, asset)
     const { units, offer } = content
+    // A payment of nothing could not be returned.
+    const mayBePart = asset !== undefined && BigInt(units ?? 1) > 0n
+    const part =
+      mayBePart && (await partOf(this.#scope, this.references, transfer, { from, to, asset }))
     return {
+      ...(part && { transfer: part }),
       ...(await this.#purposeOf(transfer, offer)),
       from,
       to,

@@ -27,7 +27,7 @@ export async function listPayments(
 ): Promise<Page<Payment>> {
   const { group } = scope
   const { transaction } = filter
-  const party = all || transaction !== undefined ? undefined : await group.parties.ownAddresses()
+  const party = all || transaction !== undefined ? filter.party : await group.parties.ownAddresses()
   if (party?.length === 0) return { items: [] }
   const block =
     transaction === undefined ? undefined : (await receiptOf(group, transaction)).blockNumber

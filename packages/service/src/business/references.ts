@@ -2,7 +2,7 @@
  * Attaches a reference to a payment, and reads it as payer, receiver or regulator (protocol/service §5).
  * @module
  */
-import { bareHex, equalBytes, fromHex, sleep } from '@bcos-ts/common'
+import { bareHex, equalBytes, fromHex, fromUtf8, sleep, utf8 } from '@bcos-ts/common'
 import {
   type ReferenceParties,
   referenceKeyOf,
@@ -16,7 +16,8 @@ import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import { transactionOf } from '@bcos-ts/sdk/internal'
 import type { Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
-import { unlessOutage } from '../errors.ts'
+import { fail, unlessOutage } from '../errors.ts'
+import { noteText } from '../transfers/texts.ts'
 import type { Plan, Step } from './action.ts'
 import { assetIdOf } from './asset-claims.ts'
 import type { FoundReference } from './group-memory.ts'
@@ -86,13 +87,13 @@ interface NewReference {
   readonly keys?: ReaderKeys
 }
 
-/** The plan with a reference for the payment that its transaction makes from the account of the step to the address `to`. */
+/** The plan with a reference, and with the note of a transfer, for the payment that its transaction makes from the account of the step to the address `to`. */
 export async function withReference(
-  { group, account }: Step,
+  { group, account, terms }: Step,
   plan: Plan,
   { asset, to, text, keys: known }: NewReference,
 ): Promise<Plan> {
-  if (text === undefined) return plan
+  if (text === undefined && terms.transfer === undefined) return plan
   const keys = known ?? (asset.isHidden ? new ReaderKeys(group) : await recentKeysOf(group))
   const from = `0x${account.address}`
   const own = referenceKeyOf(account.publicKey, group.suite.name !== 'standard')
@@ -105,13 +106,38 @@ export async function withReference(
       .then((key) => key ?? latestKeyOf(group, reader, hiddenAsset)),
     keys.ofAuditor(hiddenIdOf(asset)),
   ])
+  if (receiver === undefined && terms.transfer?.role === 'order')
+    fail('SERVICE_NOT_READY', 'the account of the link has no known key')
   if (receiver === undefined)
     return { ...plan, result: { ...plan.result, isReferencePrivate: true } }
   const readers = auditor === undefined ? [payer, receiver] : [payer, receiver, auditor]
-  return { ...plan, description: sealReference(text, { from, to }, readers) }
+  return {
+    ...plan,
+    description: describe(terms, text, (one) => sealReference(one, { from, to }, readers)),
+  }
+}
+
+/** The JSON with the encrypted texts of a payment. */
+function describe(
+  terms: Terms,
+  text: string | undefined,
+  seal: (text: string) => Uint8Array,
+): Uint8Array {
+  const note = noteText(terms)
+  if (note === undefined) return seal(text ?? '')
+  const digitsOf = (one: string): unknown => JSON.parse(fromUtf8(seal(one))).reference
+  const link = terms.transfer?.link
+  return utf8(JSON.stringify({ reference: text && digitsOf(text), link, transfer: digitsOf(note) }))
 }
 
 type Transfer = Pick<IndexedTransfer, 'from' | 'to' | 'sender' | 'transactionHash' | 'blockNumber'>
+
+interface Readers {
+  readonly receivers: readonly string[]
+  readonly hiddenAsset: string | undefined
+  /** Those of the readers that this member is. */
+  readonly roles: readonly string[]
+}
 
 /** Reads the references of one request. */
 export class ReferenceReader {
@@ -137,10 +163,8 @@ export class ReferenceReader {
   }
 
   async #find(transfer: Transfer, asset: KnownAsset): Promise<FoundReference> {
-    const { to, sender, blockNumber: block } = transfer
-    const [receivers, hiddenAsset] = await receiversOf(this.#group, asset, to)
-    const roles = await this.#rolesAmong([sender, ...receivers], asset)
-    if (roles.length === 0 && this.#keys.owned.size === 0) return {}
+    const readers = await this.#readersOf(transfer, asset)
+    if (readers.roles.length === 0 && this.#keys.owned.size === 0) return {}
     const { client, suite } = this.#group
     const transaction = await client.getTransactionByHash(transfer.transactionHash)
     if (transaction === undefined) return {}
@@ -152,6 +176,37 @@ export class ReferenceReader {
     }
     const sealed = SealedReference.of(transaction.extraData)
     if (sealed === undefined) return facts
+    const found = await this.#openChecked(sealed, transfer, asset, readers)
+    return found.opened === undefined ? found : { ...found, ...facts }
+  }
+
+  /** Opens a further text that the payer has encrypted for the readers of its reference. */
+  async readSealed(
+    sealed: SealedReference,
+    transfer: Transfer,
+    asset: KnownAsset,
+  ): Promise<FoundReference> {
+    const known = this.#group.references.opened
+    const key = `note ${transfer.transactionHash} ${transfer.blockNumber}`
+    const found =
+      known.get(key) ??
+      (await this.#openChecked(sealed, transfer, asset, await this.#readersOf(transfer, asset)))
+    if (found.opened !== undefined) known.set(key, found)
+    return found
+  }
+
+  async #readersOf({ to, sender }: Transfer, asset: KnownAsset): Promise<Readers> {
+    const [receivers, hiddenAsset] = await receiversOf(this.#group, asset, to)
+    return { receivers, hiddenAsset, roles: await this.#rolesAmong([sender, ...receivers], asset) }
+  }
+
+  /** A text counts only if the payer has encrypted it for the right receiver and auditor. */
+  async #openChecked(
+    sealed: SealedReference,
+    { to, sender, blockNumber: block }: Transfer,
+    asset: KnownAsset,
+    { receivers, hiddenAsset, roles }: Readers,
+  ): Promise<FoundReference> {
     const found = await this.#open(sealed, { from: sender, to }, roles, asset)
     if (found.problem === 'missingKey' && roles.length === 0) return {}
     const [, ofReceiver = '', ofAuditor] = sealed.readers
@@ -160,8 +215,7 @@ export class ReferenceReader {
     )
     const isForAll =
       fits.includes(true) && (await this.#keys.isOfAuditor(ofAuditor, block, hiddenIdOf(asset)))
-    if (!isForAll) return { problem: 'invalid' }
-    return found.opened === undefined ? found : { ...found, ...facts }
+    return isForAll ? found : { problem: 'invalid' }
   }
 
   /** The own ones of these addresses, and the zero address if this member is the present auditor. */

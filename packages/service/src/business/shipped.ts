@@ -15,7 +15,7 @@ import type { Group } from './group.ts'
 import { SHIPPED } from './shipped-data.ts'
 import { textsIn } from './texts-in.ts'
 
-type ShippedName = SharedName | AssetContract | 'SharedContractMaker'
+type ShippedName = SharedName | AssetContract | 'SharedContractMaker' | 'AssetLink'
 
 export const abiOf = (name: ShippedName): readonly AbiItem[] =>
   JSON.parse(SHIPPED[`${name} abi`] ?? '[]')

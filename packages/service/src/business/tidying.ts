@@ -43,12 +43,12 @@ export class Tidying {
   }
 
   /** It works once a minute. One refusal stops no other account, and is thrown at the end. */
-  async run(mayWrite: () => Promise<boolean>, isOnlySigner: () => boolean): Promise<void> {
+  async run(isOnlySigner: () => boolean): Promise<void> {
     const group = this.#group
     const nowMs = group.clock.nowMs()
     if (nowMs < this.#lastMs + PERIOD_MS) return
     this.#lastMs = nowMs
-    if (group.accountNames().length === 0 || !(await mayWrite())) return
+    if (group.accountNames().length === 0 || !(await group.mayWrite())) return
     const errors: unknown[] = []
     for (const [name, account] of await group.accounts()) {
       for (const asset of await hiddenAssetsOf(group, account.address)) {

@@ -48,7 +48,7 @@ export async function prepareDocument(
     .catch(unreadable)
   return {
     request: [request, upload.digest],
-    send: (step) => step('sendDocument', request, upload),
+    send: (step) => step('sendDocument', request, { upload }),
   }
 }
 

@@ -28,5 +28,14 @@ export { payList } from './lists/pay.ts'
 export { pay } from './pay.ts'
 export { printRedemptions, redeem } from './redemptions.ts'
 export { warnOfEarlierRuns } from './perform.ts'
+export {
+  endTransfer,
+  linkAsset,
+  payAcross,
+  printLinks,
+  printTransfer,
+  printTransfers,
+  unlinkAsset,
+} from './transfers.ts'
 export { printStatement } from './statement.ts'
 export { acceptOffer, declineOffer, makeOffer, printOffers, releaseOffers } from './trade.ts'

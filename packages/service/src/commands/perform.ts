@@ -4,7 +4,7 @@
  */
 import { isBcosError, sleep } from '@bcos-ts/common'
 import { EXIT_OK, isTty } from '@bcos-ts/shell/internal/client'
-import type { Kind, Operation, Problem, Requests } from '../api/types.ts'
+import type { Kind, Operation, Problem, Requests, Transfer } from '../api/types.ts'
 import type { ServiceCall } from '../call.ts'
 import { fail, operationOf, problemOf } from '../errors.ts'
 import { safe } from '../text.ts'
@@ -16,19 +16,36 @@ import { hasPendingKeys, pendingKey } from './pending-key.ts'
 export const EXIT_UNFINISHED = 3
 const POLL_SECONDS = 2
 /** These show an amount to the auditor of their asset. */
-const PAYING: ReadonlySet<Kind> = new Set(['pay', 'makeOffer', 'repayReceivable'])
+const PAYING: ReadonlySet<Kind> = new Set(['pay', 'transfer', 'makeOffer', 'repayReceivable'])
 
 /** Sends one operation of a command, and resolves when it has succeeded. */
 export type Step = <TKind extends Kind>(
   kind: TKind,
   request: Requests[TKind],
-  upload?: ServiceCall['upload'],
+  options?: StepOptions,
 ) => Promise<Operation>
+
+interface StepOptions extends Pick<ServiceCall, 'upload'> {
+  /** The number of another group than that of the command. */
+  readonly group?: string
+  /** For an operation that gets its key from the service. */
+  readonly isRetry?: true
+}
+
+/** How a command ends whose operations have succeeded, while more follows from them. */
+export interface Conclusion {
+  readonly sentence: string
+  readonly exitCode: number
+  readonly transfer?: Transfer
+}
 
 /** Thrown by a step that has not succeeded. */
 class Stopped extends Error {}
 
 const isOutage = (error: unknown): boolean => problemOf(error).code === 'SERVICE_UNAVAILABLE'
+
+const mayTakeEffect = ({ outcome, state }: Operation): boolean =>
+  state === 'succeeded' || outcome === 'unknown'
 
 const isWaiting = ({ outcome, state }: Operation): boolean =>
   outcome === 'unknown' && state !== 'awaitingApproval'
@@ -131,7 +148,7 @@ const REPEAT = 'Type the same command again to learn the outcome; it takes effec
 export async function perform(
   desk: Desk,
   request: unknown,
-  steps: (step: Step) => Promise<string>,
+  steps: (step: Step) => Promise<string | Conclusion>,
 ): Promise<number> {
   const pending =
     desk.key === undefined
@@ -139,32 +156,28 @@ export async function perform(
       : { key: desk.key, isNew: false, forget: () => {} }
   const operations: Operation[] = []
   const earlier: Operation[] = []
-  const step: Step = async (kind, input, upload) => {
+  const step: Step = async (kind, input, { group = desk.group, ...options } = {}) => {
+    const inGroup = { ...desk, group }
     const key = operations.length === 0 ? pending.key : `${pending.key}/${operations.length + 1}`
-    const known = pending.isNew ? undefined : await findOperation(desk, key)
+    const known = pending.isNew ? undefined : await findOperation(inGroup, key)
     // The user must learn of a refusal by a person before that person is asked again.
     const isRetry = known !== undefined && (known.state !== 'declined' || desk.key !== undefined)
     let auditor = known?.terms.auditor
-    if (known?.state === 'succeeded' || known?.outcome === 'unknown') earlier.push(known)
+    if (known !== undefined && mayTakeEffect(known)) earlier.push(known)
     else if (PAYING.has(kind) && 'asset' in input)
       auditor = await acceptedAuditor(desk, input.asset ?? '')
-    const write = { kind, request: input, key, isRetry, auditor, ...(upload && { upload }) }
-    const operation = await submit(desk, write, progressOf(desk))
+    const write = { kind, request: input, key, isRetry, auditor, ...options }
+    const operation = await submit(inGroup, write, progressOf(desk))
     operations.push(operation)
     if (operation.state !== 'succeeded') throw new Stopped()
     return operation
   }
   try {
-    const sentence = await steps(step)
+    const conclusion = await steps(step)
     const [first] = earlier.length >= operations.length ? earlier : []
-    const value = { ...operations.at(-1), isRepeated: first !== undefined }
-    sayIssuers(
-      desk,
-      operations.filter(({ kind }) => kind !== 'issue').map(({ terms }) => terms),
-    )
-    show(desk, sentence + (first === undefined ? '' : repetitionText(desk, first)), value)
-    if (await isWritten(desk)) pending.forget()
-    return EXIT_OK
+    const exitCode = reportSuccess(desk, operations, conclusion, first)
+    if (exitCode !== EXIT_UNFINISHED && (await isWritten(desk))) pending.forget()
+    return exitCode
   } catch (error) {
     const last = error instanceof Stopped ? operations.pop() : undefined
     const hasNoEffect =
@@ -182,6 +195,25 @@ export async function perform(
     })
     return EXIT_UNFINISHED
   }
+}
+
+/** `first` is the first operation of an earlier run, if that has done all. Returns the exit code. */
+function reportSuccess(
+  desk: Desk,
+  operations: readonly Operation[],
+  conclusion: string | Conclusion,
+  first: Operation | undefined,
+): number {
+  const { sentence, exitCode, ...more } =
+    typeof conclusion === 'string' ? { sentence: conclusion, exitCode: EXIT_OK } : conclusion
+  sayIssuers(
+    desk,
+    operations.filter(({ kind }) => kind !== 'issue').map(({ terms }) => terms),
+  )
+  const repetition = first === undefined ? '' : repetitionText(desk, first)
+  const advice = exitCode === EXIT_UNFINISHED ? ` ${REPEAT}` : repetition
+  show(desk, sentence + advice, { ...operations.at(-1), isRepeated: first !== undefined, ...more })
+  return exitCode
 }
 
 /** For an error before a command has found its key. The user must not take it for the outcome of an earlier run. */

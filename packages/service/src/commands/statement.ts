@@ -12,9 +12,8 @@ import {
 } from '@bcos-ts/shell/internal/client'
 import type { Holding, Statement, StatementRequest } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/party-text.ts'
 import { statementFile, wholeStatement } from '../statements/files.ts'
-import { labelsOf, noteOf } from '../statements/notes.ts'
+import { labelsOf, noteOf, otherPartyOf, underWayText } from '../statements/notes.ts'
 import { OWNER_ONLY } from '../store/files.ts'
 import { counted, safe } from '../text.ts'
 import { type Desk, sayIssuers, show } from './desk.ts'
@@ -84,7 +83,7 @@ const balanceRow = (time: string, kind: string, { balance, locked }: Holding) =>
 
 function printTable(
   { terminal }: Desk,
-  { start, end, opening, movements, closing }: Statement,
+  { start, end, opening, movements, closing, underWay = [] }: Statement,
 ): void {
   const rows = [
     balanceRow(start, 'opening balance', opening),
@@ -93,7 +92,7 @@ function printTable(
       [isZero(one.change) ? `${one.kind} of ${grouped(one.amount)}` : one.kind, noteOf(one)]
         .filter(Boolean)
         .join('; '),
-      one.party === undefined ? '' : partyText(one.party),
+      otherPartyOf(one),
       labelsOf(one).join('; '),
       isZero(one.change) ? '' : `${one.change.startsWith('-') ? '-' : '+'}${grouped(one.amount)}`,
       grouped(one.balance),
@@ -108,6 +107,7 @@ function printTable(
       rows.map((row) => row.map(safe)),
     ),
   )
+  for (const one of underWay) terminal.print(safe(`${underWayText(one)}.`))
 }
 
 /** Only a command with this option loads the schemas. */

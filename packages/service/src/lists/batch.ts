@@ -82,7 +82,7 @@ export class Batch {
     const { id } = this.#record
     this.#change(ending, this.#indexesOf('notStarted'), { status: 'cancelled' })
     const reason = ending.problem?.message ?? `${ending.endedBy} has ${ending.state} the batch`
-    this.#parts.operations.withdrawConsent(id, reason).catch(() => {})
+    this.#parts.operations.withdraw(id, reason).catch(() => {})
   }
 
   /** Ends a row that has not begun. */

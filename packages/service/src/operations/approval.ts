@@ -47,9 +47,15 @@ function isExempt(rule: StoredRule, { kind, terms }: Pick<Asked, 'kind' | 'terms
   return spendsOwnBalance && rule.exemptAccounts.includes(terms.account ?? MAIN)
 }
 
-function countedOf({ terms, timeMs }: Pick<Asked, 'terms' | 'timeMs'>, asset: KnownAsset) {
+/** The sum of the day that an operation adds to: that of its link for a delivery, and otherwise that of its asset. */
+export function dayCountOf(
+  { terms, timeMs }: Pick<Asked, 'terms' | 'timeMs'>,
+  asset: KnownAsset,
+): NonNullable<OperationRecord['counted']> {
   const units = parseAmount(terms.amount ?? '', asset.decimals) ?? 0n
-  return { counter: `paid/${dayOf(timeMs)}/${asset.id}`, units: String(units) }
+  const { role, group } = terms.transfer ?? {}
+  const kind = role === 'delivery' ? `delivered/${group}` : 'paid'
+  return { counter: `${kind}/${dayOf(timeMs)}/${asset.id}`, units: String(units) }
 }
 
 /** `undefined` unless one caller may do this alone. Save the operation at once, because that adds it to the sum of the day. */
@@ -65,7 +71,7 @@ export function allowanceFor(
     return undefined
   const exceeds = (units: bigint, amount: string | undefined): boolean =>
     amount !== undefined && units > (parseAmount(amount, asset.decimals) ?? 0n)
-  const counted = countedOf(asked, asset)
+  const counted = dayCountOf(asked, asset)
   const units = BigInt(counted.units)
   return exceeds(units, limit.amount) ||
     exceeds(store.counter(counted.counter) + units, limit.perDay)
@@ -73,18 +79,23 @@ export function allowanceFor(
     : { counted }
 }
 
-/** What an operation from the chain adds to the sum of the day: its amount, if one caller has done it alone today. */
+function isCounted(rule: StoredRule | undefined, request: OnChainRequest): boolean {
+  const { kind, terms, approvedBy } = request
+  const { role = 'order' } = terms.transfer ?? {}
+  if (role !== 'order') return role === 'delivery'
+  if (rule === undefined || !isKind(kind) || isExempt(rule, { kind, terms })) return false
+  return approvedBy.length === 0 && ACTIONS[kind].approval === 'byAmount'
+}
+
+/** What an operation of today adds to a sum of the day, when the chain shows it: a delivery, or what one caller has done alone. */
 export async function countedAgain(
   rule: StoredRule | undefined,
   { group, names }: Scope,
   request: OnChainRequest,
 ): Promise<OperationRecord['counted']> {
-  const { kind, terms, approvedBy, timeMs } = request
-  if (rule === undefined || !isKind(kind) || isExempt(rule, { kind, terms })) return undefined
-  if (approvedBy.length > 0 || dayOf(timeMs) !== dayOf(group.nowMs())) return undefined
-  if (ACTIONS[kind].approval !== 'byAmount') return undefined
-  const asset = await names.asset(terms.asset ?? '').catch(unlessOutage)
-  return asset && countedOf(request, asset)
+  if (dayOf(request.timeMs) !== dayOf(group.nowMs()) || !isCounted(rule, request)) return undefined
+  const asset = await names.asset(request.terms.asset ?? '').catch(unlessOutage)
+  return asset && dayCountOf(request, asset)
 }
 
 /** Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */

@@ -21,6 +21,9 @@ import { fail, unlessOutage } from '../errors.ts'
 import { invoiceNews } from '../invoices/news.ts'
 import { termsText } from '../invoices/terms-text.ts'
 import { padded } from '../store/journal.ts'
+import type { TransferScope } from '../transfers/status.ts'
+import { partText } from '../transfers/texts.ts'
+import { transferNews } from '../transfers/under-way.ts'
 import type { OperationStore } from './operation-store.ts'
 import { isFinished, type OperationRecord, shownOperation } from './record.ts'
 
@@ -113,7 +116,11 @@ async function* payments(scope: Scope, blocks: Blocks): AsyncGenerator<Entry> {
       payment.reference === undefined
         ? ''
         : `, with the reference ${JSON.stringify(payment.reference)}`
-    const text = `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payment.from === undefined ? 'the issuer' : partyText(payment.from)}${issuedBy(payment.issuer)}${reference}`
+    const { from, transfer } = payment
+    const sender = from === undefined ? 'the issuer' : partyText(from)
+    const payer = transfer?.role === 'delivery' ? (transfer.party ?? sender) : sender
+    const part = transfer === undefined ? '' : `, as a ${partText(transfer)}`
+    const text = `${payment.to && partyText(payment.to)} has received ${moneyText(payment.amount, payment.asset)} from ${payer}${issuedBy(payment.issuer)}${part}${reference}`
     return { text, payment }
   })
 }
@@ -207,7 +214,7 @@ async function* documents({ group }: Scope, { fromBlock, toBlock }: Blocks): Asy
 
 /** The entries of whole blocks in their order, and the last of those blocks. */
 async function nextEntries(
-  scope: Scope,
+  scope: TransferScope,
   store: OperationStore,
   range: Blocks,
 ): Promise<{ readonly entries: readonly Entry[]; readonly toBlock: number }> {
@@ -222,6 +229,7 @@ async function nextEntries(
     () => documents(scope, blocks),
     () => invoiceNews(scope, blocks, 'sale'),
     () => invoiceNews(scope, blocks, 'end'),
+    () => transferNews(scope, blocks),
   ]
   for (const source of range.fromBlock > range.toBlock ? [] : sources) {
     let count = 0
@@ -246,7 +254,7 @@ const cursorOf = ({ nextBlock, stamp }: Bookmark, lastEnded: number): string =>
 
 /** `height` is the block up to which the journal has all receipts. */
 export async function listMessages(
-  scope: Scope,
+  scope: TransferScope,
   store: OperationStore,
   height: number,
   cursor = '0.0',

@@ -140,9 +140,9 @@ export class OperationStore {
     return last
   }
 
-  /** The next scans for transactions and for confirmations read all blocks after this one. */
+  /** The next scans for transactions, confirmations and orders read all blocks after this one. */
   async rewindScans(block: number): Promise<void> {
-    for (const name of ['scanned', 'confirmed/block/'])
+    for (const name of ['scanned', 'confirmed/block/', 'orders/'])
       for await (const [key, last] of this.#journal.entries(
         below(`counter/${this.#group}/${name}`),
       ))
@@ -210,6 +210,11 @@ export class OperationStore {
     if (!this.isCopy) return undefined
     const last = (Number(this.counter(`firstBlock/${this.journalId}`)) || height) + BLOCKS_AHEAD
     return height <= last ? last : undefined
+  }
+
+  /** Whether a lost journal can have seen this block, and signed something because of it. */
+  mayLackAnswerTo(block: number): boolean {
+    return this.isCopy && block <= (Number(this.counter(`firstBlock/${this.journalId}`)) || block)
   }
 
   /** Takes the block of bytes that this process has signed. All bytes that the journal lacks were signed before that block. */

@@ -4,10 +4,10 @@
  */
 import { messageOf, sleep } from '@bcos-ts/common'
 import { KeyedQueue } from '@bcos-ts/common/internal'
-import type { Operation, Page } from '../api/types.ts'
+import type { Kind, Operation, Page } from '../api/types.ts'
 import type { Vote } from '../call.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
-import type { Actor } from '../host.ts'
+import { type Actor, SERVICE_ACTOR } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
 import { allowanceFor, isListed } from './approval.ts'
 import {
@@ -147,6 +147,21 @@ export class Operations {
     }
   }
 
+  /** Stores an operation of the service itself, unless its key has one that may take effect. That is visible when this returns. */
+  order(
+    own: Pick<OperationRecord, 'key' | 'terms' | 'counted'> & { readonly kind: Kind },
+  ): Promise<void> {
+    const { group } = this.#parts.scope
+    const id = this.idOf(own.key)
+    const operation = { ...own, id, group: group.number, digest: own.kind, timeMs: group.nowMs() }
+    return this.#apply(id, {
+      type: 'requested',
+      operation,
+      actor: SERVICE_ACTOR,
+      needsApproval: false,
+    })
+  }
+
   /** Stores an operation that only asks two people for their consent. It is visible when this returns. */
   requestConsent(
     asked: Pick<OperationRecord, 'id' | 'digest' | 'terms'>,
@@ -163,8 +178,8 @@ export class Operations {
     return this.#apply(asked.id, { type: 'requested', operation, actor, needsApproval: true })
   }
 
-  /** Declines such an operation unless it is decided. That is visible when this returns. */
-  async withdrawConsent(id: string, reason: string): Promise<void> {
+  /** Declines such an operation unless it is decided, or cancels a delivery. That is visible when this returns. */
+  async withdraw(id: string, reason: string): Promise<void> {
     const record = this.#parts.store.getUnfinished(id)
     if (record !== undefined) await this.#end(record, declined(reason), Infinity)
   }
@@ -381,6 +396,8 @@ export class Operations {
   /** Whether a request starts something. */
   #isNeeded(known: OperationRecord | undefined, digest: string, isRetry: boolean): boolean {
     if (known === undefined) return true
+    // The service gives all decisions on a transfer one key, and people can decide anew.
+    if (known.kind === 'endTransfer' && known.state === 'declined') return isRetry
     if (known.digest === digest || known.digest === '')
       return isRetry && isFinished(known) && known.state !== 'succeeded'
     const operation = shownOperation(known)

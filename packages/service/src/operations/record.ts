@@ -15,6 +15,7 @@ import { REDEMPTIONS } from '../business/redemptions.ts'
 import type { Actor } from '../host.ts'
 import { ENDINGS } from '../invoices/endings.ts'
 import type { StoredRule } from '../store/settings.ts'
+import { TRANSFERS } from '../transfers/actions.ts'
 
 const ARGUMENTS_SHOWN = 2000
 
@@ -117,6 +118,7 @@ const SET_RULE: Action<'setApprovalRule'> = {
 export const ACTIONS: Readonly<Record<Kind, Action>> = {
   ...MONEY,
   ...REDEMPTIONS,
+  ...TRANSFERS,
   ...DOCUMENTS,
   ...RECEIVABLES,
   ...ENDINGS,
@@ -138,6 +140,10 @@ const OUTCOMES: Readonly<Record<State, Operation['outcome']>> = {
 }
 
 export const isFinished = ({ state }: OperationRecord): boolean => OUTCOMES[state] !== 'unknown'
+
+/** Its money is returned in another group when it has ended without effect. So only a block ends it, and every journal reads that. */
+export const endsOnlyInBlock = ({ terms }: RecordBase): boolean =>
+  terms.transfer?.role === 'delivery'
 
 /** It has had its effect, or can still have it. */
 export const mayTakeEffect = (record: OperationRecord | undefined): boolean =>

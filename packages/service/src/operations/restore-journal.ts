@@ -23,6 +23,8 @@ export interface JournalRestore {
 const keptPrefixes = (group: number): readonly string[] => [
   `counter/${group}/scanned`,
   `counter/${group}/confirmed/`,
+  `openOrder/${group}/`,
+  `counter/${group}/orders/`,
   `note/${group}/`,
   `sealedSums/${group}/`,
 ]

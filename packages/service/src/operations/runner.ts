@@ -30,6 +30,7 @@ import { BLOCKS_AHEAD } from './operation-store.ts'
 import {
   ACTIONS,
   type Ending,
+  endsOnlyInBlock,
   isKind,
   type OperationRecord,
   type PreparingRecord,
@@ -405,7 +406,7 @@ export class Runner {
         (one) => one.group === basis.group && (one.label ?? one.removedLabel) !== undefined,
       )
     const signedUntil = height < last && (await hasSigned()) ? last : undefined
-    progress.isRefused = isFixed && signedUntil !== undefined
+    progress.isRefused = isFixed && (signedUntil !== undefined || endsOnlyInBlock(basis))
     if (progress.isRefused) throw cause
     const journal = store.journalId
     await this.#apply({ type: 'ended', basis, ending: refusal(cause), journal, signedUntil })

@@ -8,7 +8,7 @@ import { bareHex, isBcosError, messageOf, type Timers } from '@bcos-ts/common'
 import { outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type MinedTransaction, ownershipOf, type TransactionReceipt } from '@bcos-ts/sdk'
 import { reasonOf } from '@bcos-ts/sdk/internal'
-import type { Scope } from '../business/action.ts'
+import type { ActionScope } from '../business/action.ts'
 import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import type { Settings } from '../store/settings.ts'
 import { countedAgain } from './approval.ts'
@@ -32,7 +32,7 @@ const LAG_MAX = 100
 const AT_ONCE = 50
 
 export interface ScannerParts {
-  readonly scope: Scope
+  readonly scope: Omit<ActionScope, 'store'>
   readonly store: OperationStore
   readonly marks: Marks
   readonly settings: Settings

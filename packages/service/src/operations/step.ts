@@ -13,6 +13,7 @@ import type { Actor } from '../host.ts'
 import {
   type AwaitingRecord,
   type Ending,
+  endsOnlyInBlock,
   isFinished,
   type OperationRecord,
   type RecordBase,
@@ -25,6 +26,7 @@ const REPEATS = 3
 const REPEATED: ReadonlySet<string> = new Set([
   'pay',
   'redeem',
+  'transfer',
   'makeOffer',
   'acceptOffer',
   'repayReceivable',
@@ -259,9 +261,10 @@ function afterProgress(before: OperationRecord, event: Progress): OperationRecor
 function ended(
   before: OperationRecord,
   ending: Ending,
-  { journal, signedUntil }: Knowledge,
+  { journal, signedUntil: known }: Knowledge,
 ): OperationRecord {
   const first = before.ending ?? ending
+  const signedUntil = endsOnlyInBlock(before) ? Number.MAX_SAFE_INTEGER : known
   return signedUntil === undefined || OFF_CHAIN.has(before.kind)
     ? { ...before, ...CLEARED, state: first.as, problem: first.problem, journal }
     : { ...before, ...CLEARED, state: 'preparing', ending: first, signedUntil }

@@ -8,7 +8,7 @@ import type { Movement, Statement } from '../api/types.ts'
 import { amountText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
-import { labelsOf, noteOf } from './notes.ts'
+import { labelsOf, noteOf, otherPartyOf, underWayText } from './notes.ts'
 
 const NAMESPACE = 'urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'
 const NO_CURRENCY = 'XXX'
@@ -63,14 +63,14 @@ function invoiceOf({ invoice }: Movement): string {
 }
 
 function entryOf(movement: Movement, { account }: Statement, currency: string): string {
-  const { id, kind, time, change, party, transaction } = movement
+  const { id, kind, time, change, transaction } = movement
   const details = [
     ...labelsOf(movement),
     noteOf(movement),
     transaction && `transaction ${transaction}`,
   ]
   const isDebit = change.startsWith('-')
-  const other = party === undefined ? '' : partyText(party)
+  const other = otherPartyOf(movement)
   const family = element(
     'Fmly',
     element('Cd', isDebit ? 'ICDT' : 'RCDT'),
@@ -110,6 +110,7 @@ export function camtOf(statement: Statement, givenCurrency: string | undefined):
     opening,
     closing,
     createdAt,
+    underWay = [],
     gaps = [],
   } = statement
   // An importing program shows no warning.
@@ -149,7 +150,7 @@ export function camtOf(statement: Statement, givenCurrency: string | undefined):
     balance('CLBD', closing.balance, end),
     balance('CLAV', amountText(unitsOf(closing.balance) - unitsOf(closing.locked), asset), end),
     ...booked.map((one) => entryOf(one, statement, currency)),
-    `${textElement('AddtlStmtInf', gaps.join('; '), 500)}</Stmt>`,
+    `${textElement('AddtlStmtInf', [...gaps, ...underWay.map(underWayText)].join('; '), 500)}</Stmt>`,
     '</BkToCstmrStmt></Document>\n',
   ].join('\n')
 }

@@ -7,7 +7,7 @@ import type { Holding, Statement, StatementFormat } from '../api/types.ts'
 import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
 import { camtOf } from './camt.ts'
-import { noteOf } from './notes.ts'
+import { noteOf, otherPartyOf, underWayText } from './notes.ts'
 
 /** The payments of one request, so that none takes long. */
 const PART = 1000
@@ -73,6 +73,7 @@ function csvOf({
   opening,
   movements,
   closing,
+  underWay = [],
   gaps = [],
 }: Statement): string {
   const lineOf = (row: Readonly<Record<string, unknown>>): string =>
@@ -87,7 +88,7 @@ function csvOf({
       lineOf({
         ...shared,
         ...one,
-        party: one.party && partyText(one.party),
+        party: otherPartyOf(one),
         reference: one.reference?.replace(ALTERED, "'$&"),
         note: noteOf(one),
         receivable: one.invoice && String(one.invoice.receivable),
@@ -96,6 +97,16 @@ function csvOf({
       }),
     ),
     balanceLine(end, 'closing balance', closing),
+    ...underWay.map((one) =>
+      lineOf({
+        ...shared,
+        time: end,
+        kind: 'under way',
+        amount: one.amount,
+        note: underWayText(one),
+        transaction: one.id,
+      }),
+    ),
     ...gaps.map((gap) => lineOf({ time: `INCOMPLETE: ${gap}` })),
   ].join('')
 }

@@ -1,5 +1,7 @@
-import type { Movement, PaidInvoice } from '../api/types.ts'
+import type { Movement, PaidInvoice, Transfer } from '../api/types.ts'
+import { moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
+import { partText } from '../transfers/texts.ts'
 
 const PROBLEMS = {
   invalid: 'the payer has attached an invalid reference',
@@ -8,6 +10,9 @@ const PROBLEMS = {
 
 const invoiceText = ({ receivable, creditor, invoiceNumber }: PaidInvoice): string =>
   `${invoiceNumber === undefined ? `receivable ${receivable}` : `invoice ${invoiceNumber}`} of ${partyText(creditor)}`
+
+export const otherPartyOf = ({ party, realParty }: Pick<Movement, 'party' | 'realParty'>): string =>
+  realParty ?? (party === undefined ? '' : partyText(party))
 
 /** What a bookkeeper matches a payment by: its reference, and the invoice that it has bought or repaid. */
 export const labelsOf = ({
@@ -20,11 +25,22 @@ export const labelsOf = ({
 export function noteOf({
   referenceProblem,
   movedBy,
-}: Pick<Movement, 'referenceProblem' | 'movedBy'>): string {
+  transfer,
+}: Pick<Movement, 'referenceProblem' | 'movedBy' | 'transfer'>): string {
   return [
+    transfer && partText(transfer),
     movedBy && `moved by ${partyText(movedBy)}`,
     referenceProblem && PROBLEMS[referenceProblem],
   ]
     .filter(Boolean)
     .join('; ')
 }
+
+export const underWayText = ({
+  amount,
+  asset,
+  from,
+  to = 'a receiver',
+  toGroup,
+}: Transfer): string =>
+  `${moneyText(amount, asset)} of ${from} to ${to} in the group ${toGroup} is under way`

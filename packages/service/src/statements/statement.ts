@@ -17,6 +17,8 @@ import {
   type ScopeWithOperations,
 } from '../business/payment-reader.ts'
 import { fail } from '../errors.ts'
+import { isLinkAccount } from '../transfers/links.ts'
+import { underWayAt } from '../transfers/under-way.ts'
 import { findAccount } from './account.ts'
 import { balanceAt, type Books, refuseUnreadable } from './holdings.ts'
 import { type Blocks, type Lock, locksOf } from './locks.ts'
@@ -69,6 +71,7 @@ export async function getStatement(
     `${await group.client.getBlockHashByNumber(0)} ${group.number} ${name} ${assetIdOf(asset)}`,
   )
   const lastMs = Math.max(nowMs, await timeOfBlock(group.client, closing))
+  const underWay = closing < whole.closing ? [] : await underWayAt(subject, closing)
   return {
     account: name,
     accountId: accountId.slice(0, 20).toUpperCase(),
@@ -79,6 +82,7 @@ export async function getStatement(
     createdAt: period.localTime(nowMs),
     isFinal,
     ...(await reconcile(subject, period, { ...whole, closing }, transfers)),
+    ...(underWay.length > 0 && { underWay }),
     ...(closing < whole.closing && { next: String(closing) }),
     ...(subject.gaps.size > 0 && { gaps: [...subject.gaps] }),
   }
@@ -207,6 +211,7 @@ async function paymentEntries(
       invoice,
       reference,
       referenceProblem,
+      transfer: part,
     } = payments[at] ?? {}
     const units = BigInt(smallestUnits ?? refuseUnreadable(asset, block))
     const isPaid = addresses.includes(transfer.from)
@@ -226,11 +231,16 @@ async function paymentEntries(
       referenceProblem,
       offer,
       invoice,
+      ...transferOf(part, isPaid ? to : from),
       transaction,
     })
   }
   return entries
 }
+
+/** On the statement of the link's own account, the party on the chain is the real one. */
+const transferOf = (transfer: Movement['transfer'], party: Movement['party']) =>
+  transfer && { transfer, realParty: isLinkAccount(party) ? transfer.party : undefined }
 
 /** An issue comes from the issuer, and a redemption goes to it. */
 const otherParty = (party: Movement['party'], { issuer, token }: KnownAsset): Movement['party'] =>

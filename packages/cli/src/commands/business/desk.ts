@@ -51,11 +51,13 @@ export function writing(command: Command): Command {
     .option(...WAIT_OPTION)
 }
 
-/** For a command that takes an amount. */
-export function withAmount(command: Command): Command {
+export function withDecimalMark(command: Command): Command {
   const mark = new Option('--decimal-mark <mark>', 'decides how 1,234 and 1.234 are read')
-  return writing(command).addOption(mark.choices(['.', ',']))
+  return command.addOption(mark.choices(['.', ',']))
 }
+
+/** For a command that takes an amount. */
+export const withAmount = (command: Command): Command => withDecimalMark(writing(command))
 
 /** For a command that pays an amount. */
 export function paying(command: Command): Command {

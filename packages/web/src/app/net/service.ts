@@ -15,6 +15,8 @@ export interface Reads {
   readonly balances: Api['listBalances'][1]
   readonly documents: Api['listDocuments'][1]
   readonly 'list-batches': Api['listBatches'][1]
+  readonly links: Api['listLinks'][1]
+  readonly transfers: Api['listTransfers'][1]
   readonly offers: Api['listOffers'][1]
   readonly operations: Api['listOperations'][1]
   readonly parties: Api['listParties'][1]

@@ -7,6 +7,7 @@ import { Orders } from '../parts/business/orders.tsx'
 import { OwnInvoicesPanel, ReceivablesPanel } from '../parts/business/receivables.tsx'
 import { RedeemForm } from '../parts/business/redemptions.tsx'
 import { OffersPanel } from '../parts/business/trade-panels.tsx'
+import { TransferButton, TransfersPanel } from '../parts/business/transfers.tsx'
 import { useWords } from '../parts/business/words.ts'
 import { PageTitle } from '../parts/layout.tsx'
 import { useChain } from '../state/chain.ts'
@@ -30,6 +31,7 @@ export function DeskPage() {
           <a class="button plain" href={linkTo(chain.groupId, 'list')}>
             {b('payList')}
           </a>
+          <TransferButton />
           {hasDocuments && (
             <FormButton
               text={b('sendInvoice')}
@@ -49,6 +51,7 @@ export function DeskPage() {
       <BalancesPanel />
       <ApprovalsPanel />
       <OffersPanel />
+      <TransfersPanel size={LISTED} />
       <div class="columns">
         <div>
           {hasDocuments && <ReceivablesPanel mayAct={mayAct} size={2 * LISTED} />}

@@ -5,7 +5,7 @@ import { fetchService, type Query, readService, serviceUrl } from '../net/servic
 import { assetChoices, Choice, CHOICES_MS, partyChoices } from '../parts/business/fields.tsx'
 import { Gaps } from '../parts/business/list.tsx'
 import { Reference } from '../parts/business/money-panels.tsx'
-import { assetText, invoiceText, useWords } from '../parts/business/words.ts'
+import { assetText, invoiceText, partText, useWords } from '../parts/business/words.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionLink } from '../parts/references.tsx'
@@ -149,7 +149,39 @@ function Labels({ movement }: { readonly movement: Movement }) {
   )
 }
 
-function Movements({ start, end, opening, movements, closing, timeZone }: Statement) {
+function MovementKind({ movement }: { readonly movement: Movement }) {
+  const s = useStatementText()
+  const words = useWords()
+  const { kind, change, amount, transfer, movedBy } = movement
+  const texts = [
+    s(`kind_${kind}`),
+    isZero(change) && groupedAmount(amount),
+    transfer && partText(words, transfer),
+    movedBy && s('movedBy', { party: words.exactParty(movedBy.name) }),
+  ]
+  return <>{texts.filter(Boolean).join(' · ')}</>
+}
+
+function UnderWay({ transfers = [] }: { readonly transfers: Statement['underWay'] }) {
+  const s = useStatementText()
+  const { money, exactParty } = useWords()
+  return (
+    <>
+      {transfers.map((one) => (
+        <p key={one.id} class="notice">
+          {s('underWay', {
+            money: money(one),
+            from: exactParty(one.from),
+            to: exactParty(one.to ?? '?'),
+            group: one.toGroup,
+          })}
+        </p>
+      ))}
+    </>
+  )
+}
+
+function Movements({ start, end, opening, movements, closing, timeZone, underWay }: Statement) {
   const [t, s, { b, exactParty }] = [useText(), useStatementText(), useWords()]
   const [first, setFirst] = useState(0)
   const balanceRow = (key: 'opening' | 'closing', time: string, { balance, locked }: Holding) => ({
@@ -173,14 +205,8 @@ function Movements({ start, end, opening, movements, closing, timeZone }: Statem
           {clockTime(one.time)}
         </TransactionLink>
       ),
-      [
-        s(`kind_${one.kind}`),
-        isZero(one.change) && groupedAmount(one.amount),
-        one.movedBy && s('movedBy', { party: exactParty(one.movedBy.name) }),
-      ]
-        .filter(Boolean)
-        .join(' · '),
-      <bdi key="party">{exactParty(one.party?.name)}</bdi>,
+      <MovementKind key="kind" movement={one} />,
+      <bdi key="party">{exactParty(one.realParty ?? one.party?.name)}</bdi>,
       <Labels key="labels" movement={one} />,
       changeText(one),
       groupedAmount(one.balance),
@@ -215,6 +241,7 @@ function Movements({ start, end, opening, movements, closing, timeZone }: Statem
           all: movements.length,
         })}
       />
+      <UnderWay transfers={underWay} />
       <p class="note">{s('notes', { zone: timeZone })}</p>
     </>
   )

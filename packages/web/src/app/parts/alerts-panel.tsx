@@ -20,7 +20,14 @@ const valuesOf = (text: FormValues['text'], ...names: readonly string[]): object
   Object.fromEntries(['url', 'secret', 'authorization', ...names].map((name) => [name, text(name)]))
 
 type Kind = (typeof KINDS)[number]
-type BusinessKind = 'receipt' | 'payment' | 'redemption' | 'offer' | 'document' | 'receivable'
+type BusinessKind =
+  | 'receipt'
+  | 'payment'
+  | 'redemption'
+  | 'offer'
+  | 'document'
+  | 'receivable'
+  | 'transfer'
 
 interface AlertView {
   readonly name: string

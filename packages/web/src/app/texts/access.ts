@@ -156,6 +156,7 @@ export const en = {
   redemptionAlert: 'A holder has redeemed an asset of this member',
   offerAlert: 'An offer has arrived, or an own one was released',
   documentAlert: 'A document has arrived',
+  transferAlert: 'An own transfer to another group was delivered or returned',
   receivableAlert: 'An own debt was sold, or an invoice has ended',
   oidcExpired: 'This login took too long, or began in another window. Try again.',
   oidcFailed:
@@ -325,6 +326,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   redemptionAlert: '持有方赎回了本机构的资产',
   offerAlert: '收到报价，或本机构的报价已解除',
   documentAlert: '收到文档',
+  transferAlert: '本机构的跨群组转账已到账或被退回',
   receivableAlert: '本机构的债务被转让，或发票已终结',
   oidcExpired: '登录已超时，或是在其他窗口发起的，请重试。',
   oidcFailed: '企业登录暂时不可用，请稍后重试。管理员可在操作日志中查看原因。',

@@ -24,6 +24,7 @@ export const en = {
   show: 'Show',
   since: 'First day',
   time: 'Time',
+  underWay: 'Under way: {money} of {from} to {to} in the group {group}.',
   until: 'Last day',
 }
 
@@ -52,5 +53,6 @@ export const zh: typeof en = {
   show: '查询',
   since: '起始日期',
   time: '时间',
+  underWay: '在途：{from} 付给群组 {group} 中 {to} 的 {money}。',
   until: '截止日期',
 }

@@ -9,6 +9,7 @@ import {
   type Offer,
   type Operation,
   type Payment,
+  type Transfer,
 } from '@bcos-ts/service/internal'
 import { type Language, type Pair, pick } from './texts.ts'
 
@@ -18,6 +19,9 @@ const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
   redeem: ['Redeeming money', '赎回'],
   issue: ['Issuing money', '发行'],
   pay: ['A payment', '付款'],
+  linkAsset: ['Linking an asset', '关联资产'],
+  transfer: ['Ordering a transfer to another group', '发起跨群组转账'],
+  endTransfer: ['Ending a transfer', '了结跨群组转账'],
   payList: ['Approving a list of payments', '批准付款清单'],
   sendDocument: ['Sending a document', '发送文档'],
   createReceivable: ['Creating a receivable', '登记应收账款'],
@@ -41,7 +45,7 @@ type Money = (amount: string | undefined, asset: string) => string
 /** The service words the full sentences in English. Without `isFull`, a sentence has only what the chain shows to all members. */
 export function businessText(language: Language, message: Message, isFull: boolean): string {
   if (isFull && language === 'en') return message.text
-  const { operation, payment, offer, document } = message
+  const { operation, payment, offer, document, transfer } = message
   const money: Money = (amount, asset) =>
     isFull && amount !== undefined ? moneyText(amount, asset) : asset
   const pair =
@@ -49,6 +53,7 @@ export function businessText(language: Language, message: Message, isFull: boole
     (payment && paymentText(payment, money)) ??
     (offer && offerText(offer, message.id.startsWith('release-'), money)) ??
     (document && documentText(document, isFull)) ??
+    (transfer && transferText(transfer, money)) ??
     receivableText(message)
   return pair === undefined
     ? message.kind
@@ -82,6 +87,17 @@ function paymentText({ from, to, amount, asset }: Payment, money: Money): Pair {
   return [
     `${to?.name} has received ${sum} from ${from?.name ?? 'the issuer'}`,
     `${to?.name} 收到 ${from?.name ?? '发行方'} 的付款：${sum}`,
+  ]
+}
+
+const STATES = { waiting: '在途', delivered: '已到账', returned: '已退回' }
+
+/** Only its readers know the receiver of a transfer. */
+function transferText({ amount, asset, toGroup, state }: Transfer, money: Money): Pair {
+  const sum = money(amount, asset)
+  return [
+    `A transfer of ${sum} to the group ${toGroup} is ${state}`,
+    `转往群组 ${toGroup} 的 ${sum} ${STATES[state]}`,
   ]
 }
 

@@ -16,6 +16,7 @@ export const BUSINESS_KINDS = [
   'offer',
   'document',
   'receivable',
+  'transfer',
 ] as const
 
 export interface ChosenBusiness {

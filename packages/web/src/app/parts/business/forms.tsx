@@ -38,7 +38,7 @@ export function AccountField({ balances }: { readonly balances: readonly Balance
   )
 }
 
-const noted = ({ text }: FormValues) => ({
+export const noted = ({ text }: FormValues) => ({
   account: text('account') || undefined,
   reference: text('reference').trim() || undefined,
 })

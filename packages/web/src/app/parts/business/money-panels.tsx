@@ -12,7 +12,7 @@ import { filled } from '../filled.ts'
 import { Ago, TransactionLink } from '../references.tsx'
 import { DocumentButton } from './document.tsx'
 import { Item, ListPanel, usePaging } from './list.tsx'
-import { assetText, type BusinessText, invoiceText, useWords } from './words.ts'
+import { assetText, type BusinessText, invoiceText, partText, useWords } from './words.ts'
 
 export function BalancesPanel() {
   const [t, { b, party, money }] = [useText(), useWords()]
@@ -91,6 +91,7 @@ export function PaymentsPanel({ size }: { readonly size: number }) {
       details={
         <>
           {one.issuer && <span>{b('issuedBy', { issuer: party(one.issuer.name) })}</span>}
+          {one.transfer && <bdi>{partText(words, one.transfer)}</bdi>}
           {one.invoice && <bdi>{invoiceText(words, one.invoice)}</bdi>}
           {(one.reference ?? one.referenceProblem) !== undefined && (
             <span class="cause">

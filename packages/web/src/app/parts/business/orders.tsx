@@ -178,6 +178,10 @@ function buttonOf({ decision }: Order, stage: Stage): BusinessText | undefined {
   return isOver && decision === undefined ? 'tryAgain' : undefined
 }
 
+const AFTER_DONE: Partial<Record<Order['kind'], 'allowed' | 'ordered'>> = {
+  payList: 'allowed',
+  transfer: 'ordered',
+}
 const TONES = { done: 'good', waiting: 'warning', unknown: 'warning', never: 'bad' } as const
 
 function OutcomeNotice({
@@ -189,10 +193,10 @@ function OutcomeNotice({
   if (typeof stage === 'string') return <p class="notice warning">{b(`order_${stage}`)}</p>
   const { outcome, operation, cause, isFileLost } = stage
   if (operation?.state === 'declined') return <p class="notice">{b('orderDeclined')}</p>
-  const after = kind === 'payList' && outcome === 'done' ? 'allowed' : outcome
+  const after = (outcome === 'done' && AFTER_DONE[kind]) || outcome
   return (
     <div class={`notice ${TONES[outcome]}`}>
-      <strong>{b(`order_${outcome}`)}</strong>{' '}
+      <strong>{b(after === 'ordered' ? 'order_ordered' : `order_${outcome}`)}</strong>{' '}
       {b(isFileLost === true ? 'fileLost' : `after_${after}`)}{' '}
       {operation?.transaction !== undefined && outcome !== 'unknown' && (
         <TransactionLink hash={operation.transaction}>{b('showTransaction')}</TransactionLink>

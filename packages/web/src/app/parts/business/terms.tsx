@@ -67,6 +67,11 @@ function exchangeOf({ b, money, exactParty }: Words, { kind, terms }: Draft): re
       ['youPay', money(terms)],
       ['receiver', exactParty(to)],
     ],
+    transfer: [
+      ['youPay', money(terms)],
+      ['receiver', exactParty(to)],
+      ['otherGroup', terms.toGroup],
+    ],
     issue: [
       ['newMoney', money(terms)],
       ['receiver', to && exactParty(to)],
@@ -111,6 +116,9 @@ export function durationText(b: Words['b'], minutes = 60): string {
 
 const NOTES: Partial<Record<Draft['kind'], BusinessText>> = {
   pay: 'notePay',
+  transfer: 'noteTransfer',
+  linkAsset: 'noteLink',
+  endTransfer: 'noteEndTransfer',
   payList: 'noteList',
   issue: 'noteIssue',
   createAsset: 'noteAsset',

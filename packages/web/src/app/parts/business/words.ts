@@ -9,6 +9,7 @@ import type {
   PaidInvoice,
   Party,
   Terms,
+  TransferPart,
 } from '@bcos-ts/service/internal'
 import { useContext } from 'preact/hooks'
 import { groupedAmount } from '../../state/amounts.ts'
@@ -82,10 +83,24 @@ export function dueText({ b, money, list }: Words, totals: readonly ListTotal[])
   )
 }
 
+export const partText = ({ b, party }: Words, part: TransferPart): string =>
+  b(`part_${part.role}`, { party: party(part.party ?? '?'), group: part.group })
+
 export function invoiceText({ b, party }: Words, invoice: PaidInvoice): string {
   const { invoiceNumber: number, receivable, creditor } = invoice
   const names = { n: String(receivable), creditor: party(creditor.name) }
   return number === undefined ? b('receivableOf', names) : b('invoiceOf', { ...names, number })
+}
+
+/** The sentence of an operation of a transfer or a link, if its terms need another one than its kind has. */
+function transferVariantOf({
+  kind,
+  terms,
+}: Pick<Operation, 'kind' | 'terms'>): BusinessText | undefined {
+  const { role, payment } = terms.transfer ?? {}
+  if (kind === 'linkAsset') return /[1-9]/.test(terms.limit ?? '') ? undefined : 'do_unlinkAsset'
+  if (role === 'delivery') return 'do_deliver'
+  return role === 'return' && payment === undefined ? 'do_return' : undefined
 }
 
 /** The sentence of an operation, if its terms need another one than its kind has. */
@@ -110,6 +125,17 @@ function variantOf({
   return variants[kind]
 }
 
+function transferValues({ money }: Words, terms: Terms, party: Words['party']) {
+  const { toGroup, limit, asset, transfer } = terms
+  return {
+    group: String(toGroup),
+    limit: money({ amount: limit ?? '0', asset }),
+    transfer: String(transfer?.id),
+    payment: String(transfer?.payment),
+    party: party(transfer?.party),
+  }
+}
+
 /** What an operation does, as an order. `party` says how exactly it names others. */
 export function operationText(
   words: Words,
@@ -129,7 +155,7 @@ export function operationText(
     account,
     contract,
   } = terms
-  return b(variantOf({ kind, terms }) || `do_${kind}`, {
+  return b(variantOf({ kind, terms }) || transferVariantOf({ kind, terms }) || `do_${kind}`, {
     money: money(terms),
     to: list((to ?? buyer ?? '').split(',').map(party)),
     debtor: party(debtor),
@@ -141,6 +167,7 @@ export function operationText(
     contract: cut(String(contract)),
     method: cut(String(terms.function)),
     vote: String(terms.vote),
+    ...transferValues(words, terms, party),
     totals: dueText(words, batch?.totals ?? []),
   })
 }

@@ -1,0 +1,96 @@
+import { UsageError } from '@bcos-ts/shell/internal/client'
+import type { Command } from 'commander'
+import {
+  atDesk,
+  type DeskFlags,
+  limitOf,
+  listing,
+  reading,
+  WAIT_OPTION,
+  withDecimalMark,
+} from './business/desk.ts'
+import type { CommandContext } from './context.ts'
+
+const TO_GROUP = ['--to-group <group>', 'name or number of the other group'] as const
+
+interface LinkFlags extends DeskFlags {
+  readonly toGroup: string
+  readonly limit: string
+  readonly issue?: string
+}
+
+interface TransferFlags extends DeskFlags {
+  readonly all?: boolean
+  readonly return?: boolean
+  readonly deliveredBy?: string
+}
+
+const waiting = (command: Command): Command => reading(command).option(...WAIT_OPTION)
+
+/** `program` is the command `asset`. */
+export function addLinks({ program, action, ...parts }: CommandContext): void {
+  withDecimalMark(waiting(program.command('link')))
+    .description('let members pay an own asset to another group, in which it has the same name')
+    .argument('<asset>', 'such as cny')
+    .requiredOption(...TO_GROUP)
+    .requiredOption('--limit <amount>', 'what this member delivers on one day, in each direction')
+    .option('--issue <amount>', 'also issue this amount to the account transfers, in both groups')
+    .action(
+      action((asset: string, flags: LinkFlags) =>
+        atDesk(parts, flags, (all, desk) => all.linkAsset(desk, { ...flags, asset })),
+      ),
+    )
+  waiting(program.command('unlink'))
+    .description('close such a link')
+    .argument('<asset>', 'such as cny')
+    .requiredOption(...TO_GROUP)
+    .action(
+      action((asset: string, flags: LinkFlags) =>
+        atDesk(parts, flags, (all, desk) => all.unlinkAsset(desk, asset, flags.toGroup)),
+      ),
+    )
+  reading(program.command('links'))
+    .description('list the assets that can be paid to other groups')
+    .action(action((flags: DeskFlags) => atDesk(parts, flags, (all, desk) => all.printLinks(desk))))
+}
+
+export function addTransfers({ program, action, ...parts }: CommandContext): void {
+  const transfers = program.command('transfers')
+  listing(transfers.command('list', { isDefault: true }))
+    .description('list the transfers from and to this member, the newest first (the default)')
+    .option('--all', 'those of all members; a regulator reads their hidden amounts')
+    .action(
+      action((flags: TransferFlags) =>
+        atDesk(parts, flags, (all, desk) =>
+          all.printTransfers(desk, flags.all === true, limitOf(flags)),
+        ),
+      ),
+    )
+  reading(transfers.command('show'))
+    .description('show a transfer; the exit code is 1 if it was returned, and 3 while it waits')
+    .argument('<id>', 'the hash of its order')
+    .option(WAIT_OPTION[0], 'how long to wait for its end', '0')
+    .action(
+      action((id: string, flags: DeskFlags) =>
+        atDesk(parts, flags, (all, desk) => all.printTransfer(desk, id)),
+      ),
+    )
+  waiting(transfers.command('end'))
+    .description('as its issuer, decide on a transfer that the service cannot end')
+    .argument('<id>', 'the hash of its order')
+    .option('--return', 'the receiver has got nothing, so the payer gets the money back')
+    .option('--delivered-by <hash>', 'the receiver has got it with this transaction')
+    .action(
+      action((id: string, flags: TransferFlags) => {
+        if (
+          (flags.return === true) === (flags.deliveredBy !== undefined) ||
+          flags.deliveredBy === ''
+        )
+          throw new UsageError(
+            'transfers end',
+            'give either --return, or --delivered-by with a hash',
+          )
+        return atDesk(parts, flags, (all, desk) => all.endTransfer(desk, id, flags.deliveredBy))
+      }),
+    )
+}

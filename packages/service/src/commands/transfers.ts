@@ -1,0 +1,211 @@
+/**
+ * The commands that link an asset, pay a name in another group, and show what has become of such a transfer.
+ * @module
+ */
+import { sleep } from '@bcos-ts/common'
+import { EXIT_OK, UsageError } from '@bcos-ts/shell/internal/client'
+import type { Operation, Transfer } from '../api/types.ts'
+import { moneyText } from '../business/amounts.ts'
+import { findGroup } from '../business/group-names.ts'
+import { partyText } from '../business/party-text.ts'
+import { fail, problemOf } from '../errors.ts'
+import { LINK_ACCOUNT } from '../host.ts'
+import { partyName, safe } from '../text.ts'
+import { REASONS, transferText } from '../transfers/texts.ts'
+import { type Desk, readPages, sayIssuers, show, showList, signerOf, timeText } from './desk.ts'
+import { moneyOf, type TypedMoney } from './money.ts'
+import { type Conclusion, EXIT_UNFINISHED, perform } from './perform.ts'
+
+const EXIT_RETURNED = 1
+const POLL_SECONDS = 2
+const ID = /^0x[0-9a-f]{64}$/
+
+interface TypedLink extends Omit<TypedMoney, 'amount'> {
+  readonly toGroup: string
+  readonly limit: string
+  readonly issue?: string | undefined
+}
+
+interface TypedTransfer extends TypedMoney {
+  readonly to: string
+  readonly toGroup: string
+  readonly reference?: string | undefined
+  readonly keepInvoiceOpen?: boolean | undefined
+}
+
+/** The group of the desk, and the other one if this member is in it. */
+async function groupsOf(desk: Desk, other: string) {
+  const { groups, name } = await desk.client.call('getMember', {})
+  const here = findGroup(groups, desk.group) ?? fail('SERVICE_NOT_FOUND', 'the group has ended')
+  return { member: name, here, there: findGroup(groups, other) }
+}
+
+/** Links the asset in both directions. Each group's approval rule decides on its own link. */
+export async function linkAsset(desk: Desk, given: TypedLink): Promise<number> {
+  const { member, here, there } = await groupsOf(desk, given.toGroup)
+  if (there === undefined || there === here)
+    throw new UsageError('--to-group', `name another group of this member than ${safe(here.name)}`)
+  const { amount: limit, asset } = await moneyOf(desk, { ...given, amount: given.limit })
+  const { issue } = given
+  const issued = issue && (await moneyOf(desk, { ...given, amount: issue })).amount
+  const to = `${member}/${LINK_ACCOUNT}`
+  return perform(desk, ['linkAsset', asset, there.number, limit, issued], async (step) => {
+    const { terms } = await step('linkAsset', { asset, toGroup: String(there.number), limit })
+    const otherAsset = terms.transfer?.otherAsset ?? ''
+    const inOther = { group: String(there.number) }
+    await step('linkAsset', { asset: otherAsset, toGroup: desk.group, limit }, inOther)
+    const linked = `Linked ${terms.asset} in ${here.name} and ${there.name}, for up to ${moneyText(terms.limit, terms.asset)} a day in each direction.`
+    if (!issued)
+      return `${linked} Transfers are paid from the account ${to}, and returned while that has too little.`
+    const done = await step('issue', { asset, amount: issued, to })
+    await step('issue', { asset: otherAsset, amount: issued, to }, inOther)
+    return `${linked} Issued ${moneyText(done.terms.amount, terms.asset)} to ${to} in each group.`
+  })
+}
+
+/** Closes the link here, and the one that leads back if this member still writes in that group. */
+export async function unlinkAsset(desk: Desk, typed: string, toGroup: string): Promise<number> {
+  const { client } = desk
+  const { here, there } = await groupsOf(desk, toGroup)
+  const { assetId: asset = '' } = await client.call('getAsset', { group: desk.group, asset: typed })
+  return perform(desk, ['unlinkAsset', asset, there?.number ?? toGroup], async (step) => {
+    const other = String(there?.number ?? toGroup)
+    const { terms } = await step('linkAsset', { asset, toGroup: other, limit: '0' })
+    const otherAsset = terms.transfer?.otherAsset ?? ''
+    if (there?.mayWrite === true)
+      await step(
+        'linkAsset',
+        { asset: otherAsset, toGroup: desk.group, limit: '0' },
+        { group: other },
+      )
+    return `Closed the link of ${terms.asset} between ${here.name} and ${terms.toGroup}. Transfers that have not begun there are returned.`
+  })
+}
+
+export async function printLinks(desk: Desk): Promise<void> {
+  showList(desk, await desk.client.call('listLinks', { group: desk.group }), {
+    head: ['asset', 'issuer', 'to group', 'limit of a day'],
+    empty: 'No asset of this group is linked. Its issuer does that with: bcos-ts asset link',
+    cellsOf: ({ asset, issuer, toGroup, limit, isOpen }) => [
+      asset,
+      partyText(issuer),
+      toGroup,
+      isOpen ? moneyText(limit, asset) : 'closed',
+    ],
+  })
+}
+
+/** Follows a transfer until it has ended, or the time of `--wait` is over. It throws only while it knows nothing. */
+async function awaitEnd(desk: Desk, id: string): Promise<Transfer> {
+  const { client, group, clock, timers, terminal, waitSeconds } = desk
+  const endMs = clock.nowMs() + 1000 * waitSeconds
+  const read = () =>
+    client.call('getTransfer', { group, id, wait: Math.min(POLL_SECONDS, waitSeconds) })
+  let transfer = await read()
+  let shown = ''
+  while (transfer.state === 'waiting' && clock.nowMs() < endMs) {
+    const last = transfer
+    const line = safe(`${transferText(last)} …`)
+    if (line !== shown) terminal.status(line)
+    shown = line
+    transfer = await read().catch(async (error: unknown) => {
+      if (problemOf(error).code !== 'SERVICE_UNAVAILABLE') throw error
+      await sleep(timers, 1000 * POLL_SECONDS)
+      return last
+    })
+  }
+  return transfer
+}
+
+function conclusionOf(transfer: Transfer): Conclusion {
+  const { id, state } = transfer
+  const text = `${transferText(transfer)}.`
+  if (state !== 'waiting')
+    return { sentence: text, exitCode: state === 'delivered' ? EXIT_OK : EXIT_RETURNED, transfer }
+  const sentence = `${text} The transfer ends as delivered or returned, so do not pay it in another way. Its id is ${id}.`
+  return { sentence, exitCode: EXIT_UNFINISHED, transfer }
+}
+
+export async function payAcross(desk: Desk, given: TypedTransfer): Promise<number> {
+  const { there } = await groupsOf(desk, given.toGroup)
+  const request = {
+    to: partyName(given.to),
+    toGroup: partyName(there?.name ?? given.toGroup),
+    ...(await moneyOf(desk, given)),
+    reference: given.reference?.trim() || undefined,
+    ...signerOf(desk),
+    ...(given.keepInvoiceOpen === true && { keepsInvoiceOpen: true }),
+  }
+  return perform(desk, ['transfer', request], async (step) => {
+    const { transaction = '' }: Operation = await step('transfer', request)
+    return conclusionOf(await awaitEnd(desk, transaction))
+  })
+}
+
+function idOf(name: string, typed: string): string {
+  const id = typed.trim().toLowerCase()
+  if (!ID.test(id)) throw new UsageError(name, 'it is 0x and 64 hexadecimal digits')
+  return id
+}
+
+export async function printTransfer(desk: Desk, typed: string): Promise<number> {
+  const transfer = await awaitEnd(desk, idOf('id', typed))
+  const { sentence, exitCode } = conclusionOf(transfer)
+  const { payment, isVerified } = transfer
+  const source = isVerified === true ? 'This member has read' : 'The issuer reports'
+  show(
+    desk,
+    payment === undefined ? sentence : `${sentence} ${source} the payment ${payment}.`,
+    transfer,
+  )
+  for (const gap of desk.isJson ? [] : (transfer.gaps ?? []))
+    desk.terminal.say(`warning: ${safe(gap)}`)
+  return exitCode
+}
+
+export async function printTransfers(desk: Desk, all: boolean, limit: number): Promise<void> {
+  const { client, group } = desk
+  const page = await readPages(limit, (paging) =>
+    client.call('listTransfers', { group, all, ...paging }),
+  )
+  showList(desk, page, {
+    head: ['time', 'from', 'to', 'amount', 'state', 'reference'],
+    empty: `${all ? 'The group' : 'This member'} has no transfer between groups yet.`,
+    cellsOf: ({
+      time,
+      from,
+      fromGroup,
+      to = '?',
+      toGroup,
+      amount,
+      asset,
+      state,
+      reason,
+      reference,
+    }) => [
+      timeText(time),
+      `${from} in ${fromGroup}`,
+      `${to} in ${toGroup}`,
+      moneyText(amount, asset),
+      reason === undefined ? state : `${state}: ${REASONS[reason]}`,
+      reference ?? '',
+    ],
+  })
+  for (const one of desk.isJson ? [] : page.items.filter(({ state }) => state === 'waiting'))
+    desk.terminal.say(safe(`${one.id}: ${transferText(one)}.`))
+  sayIssuers(desk, page.items)
+}
+
+/** With `deliveredBy`, it reports that delivery. Otherwise it returns the money. */
+export function endTransfer(
+  desk: Desk,
+  typed: string,
+  deliveredBy: string | undefined,
+): Promise<number> {
+  const transfer = idOf('id', typed)
+  const request = { transfer, deliveredBy: deliveredBy && idOf('--delivered-by', deliveredBy) }
+  return perform(desk, ['endTransfer', request], async (step) => {
+    const { text } = await step('endTransfer', request, { isRetry: true })
+    return `${text}: done.`
+  })
+}

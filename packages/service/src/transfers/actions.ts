@@ -1,0 +1,238 @@
+/**
+ * The operations that link an asset, order a transfer, and end one by the decision of people.
+ * @module
+ */
+import { publishedData } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import { NEW_NAME } from '../api/fields.ts'
+import type { Requests, Terms } from '../api/types.ts'
+import type { Actions, ActionScope, Plan, Step } from '../business/action.ts'
+import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
+import { assetIdOf } from '../business/asset-claims.ts'
+import { actingFor, auditorOf, checkMoney, moneyOf, planPayment } from '../business/money.ts'
+import { type KnownAsset, shortNameIn } from '../business/names.ts'
+import { isAddress, memberOf, partyText } from '../business/parties.ts'
+import { referenceTerms } from '../business/references.ts'
+import { shippedAssetAt } from '../business/shipped-assets.ts'
+import { abiOf, creationOf } from '../business/shipped.ts'
+import { fail, unlessOutage } from '../errors.ts'
+import { LINK_ACCOUNT } from '../host.ts'
+import { checkNamedDebts } from '../invoices/debts.ts'
+import { partyName } from '../text.ts'
+import { type CurrentLink, linkAt, openLinksOf, reportCall } from './links.ts'
+import { returnTermsOf } from './payouts.ts'
+import { findPart } from './status.ts'
+
+/** Throws `SERVICE_REFUSED` unless this member has made the asset with `asset create`. */
+async function assertOwn({ group }: ActionScope, asset: KnownAsset): Promise<void> {
+  const where = `${asset.name} in ${await group.name()}`
+  if (!asset.issuer.isOwn)
+    fail('SERVICE_REFUSED', `only ${partyText(asset.issuer)} can link ${where}, as its issuer`)
+  if (!asset.isHidden && (await shippedAssetAt(group, asset.id)) === undefined)
+    fail('SERVICE_REFUSED', `"asset create" has not made ${where}, so it cannot be linked`)
+}
+
+/** The own asset of the same name in the other group. Throws `SERVICE_REFUSED` unless amounts mean the same in both. */
+async function counterpartOf(asset: KnownAsset, there: ActionScope): Promise<KnownAsset> {
+  const name = shortNameIn(asset.name)
+  const where = await there.group.name()
+  const plain = await there.names.asset(name).catch(unlessOutage)
+  const other =
+    plain?.issuer.isOwn === true
+      ? plain
+      : await there.names.asset(`${memberOf(asset.issuer)}/${name}`).catch(unlessOutage)
+  if (other === undefined)
+    return fail(
+      'SERVICE_REFUSED',
+      `this member issues no ${name} in ${where}; create it there with "bcos-ts asset create"`,
+    )
+  await assertOwn(there, other)
+  if (other.decimals !== asset.decimals)
+    fail(
+      'SERVICE_REFUSED',
+      `${name} has ${asset.decimals} decimals here, and ${other.decimals} in ${where}`,
+    )
+  if (other.isHidden !== asset.isHidden)
+    fail('SERVICE_REFUSED', `${name} is hidden in one group and public in the other`)
+  return other
+}
+
+/** The open link to a group, by its name or number. Only the issuer says the name of a group that this member is not in. */
+async function openLinkTo(scope: ActionScope, asset: KnownAsset, text: string) {
+  const known = (await scope.otherScope(text))?.group.number
+  const links = await openLinksOf(scope, asset)
+  const isMeant = ({ otherGroup, otherGroupName }: CurrentLink): boolean =>
+    known === undefined
+      ? [String(otherGroup), foldedName(otherGroupName)].includes(foldedName(text))
+      : otherGroup === known
+  const meant = links.filter(isMeant)
+  if (new Set(meant.map(({ otherGroup }) => otherGroup)).size > 1)
+    fail('SERVICE_NOT_FOUND', `${asset.name} has links to several groups named "${text}"`)
+  return { link: meant[0], links }
+}
+
+async function requiredLink(scope: ActionScope, asset: KnownAsset, text: string) {
+  const { link, links } = await openLinkTo(scope, asset, text)
+  const others = links.map(({ otherGroupName }) => otherGroupName).join(', ')
+  return (
+    link ??
+    fail(
+      'SERVICE_NOT_FOUND',
+      `${asset.name} has no open link to the group "${text}"${others && `, but to ${others}`}; its issuer ${partyText(asset.issuer)} makes one with "bcos-ts asset link"`,
+    )
+  )
+}
+
+async function checkLink(request: Requests['linkAsset'], scope: ActionScope): Promise<Terms> {
+  const asset = await scope.names.pinnedAsset(request.asset)
+  await assertOwn(scope, asset)
+  const limit = amountText(unitsOf(request.limit, asset), asset)
+  const terms = { account: LINK_ACCOUNT, asset: asset.name, limit }
+  if (!/[1-9]/.test(limit)) {
+    const link = await requiredLink(scope, asset, request.toGroup)
+    const { otherGroup: group, otherGroupName: toGroup, otherAsset } = link
+    return { ...terms, toGroup, transfer: { group, otherAsset } }
+  }
+  const there = await scope.otherScope(request.toGroup)
+  if (there === undefined || there.group === scope.group)
+    return fail('SERVICE_NOT_FOUND', `this member has no other group "${request.toGroup}"`)
+  if (!(await there.group.mayWrite()))
+    fail('SERVICE_REFUSED', `this member does not write in ${await there.group.name()}`)
+  const otherAsset = assetIdOf(await counterpartOf(asset, there))
+  const transfer = { group: there.group.number, otherAsset }
+  return { ...terms, toGroup: await there.group.name(), transfer }
+}
+
+async function planLink(step: Step): Promise<Plan | undefined> {
+  const { group, names, terms, account } = step
+  const { group: number = 0, otherAsset = '' } = terms.transfer ?? {}
+  const asset = await names.pinnedAsset(terms.asset ?? '')
+  const limit = unitsOf(terms.limit ?? '', asset)
+  const { link } = await openLinkTo(step, asset, String(number))
+  if (link !== undefined && limit > 0n && link.otherAsset !== otherAsset)
+    fail('SERVICE_REFUSED', `${asset.name} is linked to another asset there; close that link first`)
+  if (link !== undefined)
+    return group.unsigned(link.address, { signature: 'setLimit(uint256)', values: [limit] })
+  if (limit === 0n) return undefined
+  if (asset.isHidden) await group.open(asset.id, account)
+  const values = [assetIdOf(asset), number, terms.toGroup ?? '', otherAsset, limit]
+  return {
+    data: creationOf(group, 'AssetLink', values),
+    description: publishedData({ name: 'AssetLink' }, abiOf('AssetLink')),
+  }
+}
+
+/** A member of the other group checks the receiver there. Any other knows only the names of the members. */
+async function checkReceiver(scope: ActionScope, link: CurrentLink, text: string): Promise<string> {
+  const there = await scope.otherScope(String(link.otherGroup))
+  if (there !== undefined) return partyName(await there.group.parties.checked(text))
+  if (isAddress(text)) return text.toLowerCase()
+  const [name = '', ...rest] = partyName(text).split('/')
+  const member = await scope.group.parties.member(name)
+  if (rest.length > 0 && !new RegExp(`^${NEW_NAME}$`).test(rest.join('/')))
+    fail('SERVICE_NOT_FOUND', `"${rest.join('/')}" is no name of an account`)
+  return [member.name, ...rest].join('/')
+}
+
+/** Throws unless the link takes this order now. */
+async function assertTakes(scope: ActionScope, link: CurrentLink, units: bigint): Promise<void> {
+  const { asset, limit, account } = link
+  if (units > limit)
+    fail(
+      'SERVICE_REFUSED',
+      `${partyText(asset.issuer)} delivers at most ${moneyText(amountText(limit, asset), asset.name)} a day in ${link.otherGroupName}`,
+    )
+  await scope.group.parties.address(account, asset.isHidden ? asset.id : undefined)
+}
+
+async function checkOrder(request: Requests['transfer'], scope: ActionScope): Promise<Terms> {
+  const { asset, units } = await moneyOf(scope, request)
+  if ((await scope.otherScope(request.toGroup))?.group === scope.group)
+    fail('SERVICE_INVALID_REQUEST', 'toGroup: it is the group of the payer')
+  const link = await requiredLink(scope, asset, request.toGroup)
+  await assertTakes(scope, link, units)
+  const to = await checkReceiver(scope, link, request.to)
+  const isOwnLink = asset.issuer.isOwn && foldedName(request.account ?? '') === LINK_ACCOUNT
+  if (isOwnLink || to === `${foldedName(memberOf(asset.issuer))}/${LINK_ACCOUNT}`)
+    fail('SERVICE_REFUSED', `the account ${LINK_ACCOUNT} of the issuer only carries transfers`)
+  const money = await checkMoney(scope, request)
+  const payment = { ...request, ...money, to }
+  const there = await scope.otherScope(String(link.otherGroup))
+  if (there !== undefined) await checkNamedDebts(there, payment).catch(inOtherGroup(link))
+  return {
+    to,
+    toGroup: link.otherGroupName,
+    ...money,
+    ...(await auditorOf(scope, request)),
+    ...referenceTerms(request),
+    ...(await checkNamedDebts(scope, payment)),
+    transfer: { role: 'order', group: link.otherGroup },
+  }
+}
+
+/** The number of an invoice means another one in the group of the payer. */
+const inOtherGroup =
+  ({ otherGroupName }: CurrentLink) =>
+  (error: unknown): never => {
+    unlessOutage(error)
+    const cause = error instanceof Error ? error.message : ''
+    return fail('SERVICE_REFUSED', `in the group ${otherGroupName}, ${cause}`)
+  }
+
+/** The link can have changed while the order was waiting for a second person. */
+async function planOrder(step: Step): Promise<Plan> {
+  const { terms } = step
+  const { group = 0 } = terms.transfer ?? {}
+  const { asset, units } = await moneyOf(step, terms)
+  const link = await requiredLink(step, asset, String(group))
+  await assertTakes(step, link, units)
+  const transfer = { role: 'order', group, link: link.address } as const
+  return planPayment({ ...step, terms: { ...terms, transfer } }, link.account)
+}
+
+async function checkEnding(request: Requests['endTransfer'], scope: ActionScope): Promise<Terms> {
+  const order = await findPart(scope, request.transfer.toLowerCase())
+  const terms = await returnTermsOf(scope, order, 'decided')
+  const payment = request.deliveredBy?.toLowerCase()
+  return { ...terms, transfer: { ...terms.transfer, payment } }
+}
+
+async function planEnding(step: Step): Promise<Plan> {
+  const { group, terms, account } = step
+  const { id = '', link: address = '', payment } = terms.transfer ?? {}
+  if (payment === undefined) return planPayment(step)
+  const link = (await linkAt(step, address)) ?? fail('SERVICE_NOT_FOUND', 'the link is unknown')
+  const call = reportCall([{ id, payer: terms.to ?? '', state: 'delivered', payment }])
+  const signer = await actingFor(group, account, link.account, 'the link has another account')
+  return { ...group.unsigned(address, call), signer }
+}
+
+export const TRANSFERS: Actions<'linkAsset' | 'transfer' | 'endTransfer'> = {
+  linkAsset: {
+    approval: 'always',
+    check: checkLink,
+    plan: planLink,
+    text: ({ asset, toGroup, limit = '' }) =>
+      /[1-9]/.test(limit)
+        ? `Link ${asset} with the group ${toGroup}, and deliver up to ${moneyText(limit, asset)} a day from the account ${LINK_ACCOUNT}`
+        : `Close the link of ${asset} with the group ${toGroup}`,
+  },
+  transfer: {
+    approval: 'byAmount',
+    spendsOwnBalance: true,
+    check: checkOrder,
+    plan: planOrder,
+    resultOf: ({ transactionHash }) => ({ transfer: transactionHash }),
+    text: ({ amount, asset, to, toGroup }) =>
+      `Give ${moneyText(amount, asset)} to its issuer, for ${to} in the group ${toGroup}`,
+  },
+  endTransfer: {
+    approval: 'always',
+    check: checkEnding,
+    plan: planEnding,
+    text: ({ amount, asset, transfer }) =>
+      transfer?.payment === undefined
+        ? `Return ${moneyText(amount, asset)} of the transfer ${transfer?.id}, which ${transfer?.party} has not got`
+        : `Report that ${transfer.party} has got ${moneyText(amount, asset)} of the transfer ${transfer.id} by ${transfer.payment}`,
+  },
+}

@@ -1,0 +1,63 @@
+/**
+ * What an issuer does next with a transfer, as a pure function (ADR 0056).
+ *
+ * Invariant: money is returned only when no block can have its delivery. The nonce of the delivery proves that: the other group
+ * executes either the payment or its cancellation. So each copy of the service, however old, comes to the same end.
+ * @module
+ */
+import type { ReturnReason } from '../api/types.ts'
+import { isFinished, type OperationRecord } from '../operations/record.ts'
+
+export interface Situation {
+  /** The operation in the other group. */
+  readonly delivery: OperationRecord | undefined
+  /** The operation that returns the money, or by which people end the transfer. */
+  readonly ending: OperationRecord | undefined
+  /** False if the link was made with a secret that the service has lost. It cannot find those two operations then. */
+  readonly knowsKeys: boolean
+  readonly writesInOtherGroup: boolean
+  /** Whether a lost journal can have signed a delivery, or a further round of a failed one. */
+  readonly mayLackDelivery: boolean
+}
+
+export type NextStep =
+  | { readonly is: 'deliver' | 'cancelNextRound' | 'repeatEnding' }
+  | { readonly is: 'wait'; readonly on: OperationRecord }
+  | { readonly is: 'return'; readonly reason: ReturnReason }
+  | { readonly is: 'report'; readonly state: 'delivered' | 'returned'; readonly payment: string }
+  | { readonly is: 'askPeople'; readonly why: string }
+
+const LEFT = 'the service no longer writes in the other group, where it may have delivered it'
+
+function reasonOf({ terms, problem }: OperationRecord): ReturnReason {
+  return terms.transfer?.reason ?? (problem?.code === 'SERVICE_NOT_READY' ? 'receiver' : 'unpaid')
+}
+
+function afterEnding(ending: OperationRecord): NextStep {
+  if (!isFinished(ending)) return { is: 'wait', on: ending }
+  if (ending.state !== 'succeeded') return { is: 'repeatEnding' }
+  const delivered = ending.terms.transfer?.payment
+  return delivered === undefined
+    ? { is: 'report', state: 'returned', payment: ending.transaction ?? '' }
+    : { is: 'report', state: 'delivered', payment: delivered }
+}
+
+export function nextStep(situation: Situation): NextStep {
+  const { delivery, ending, knowsKeys, writesInOtherGroup, mayLackDelivery } = situation
+  if (delivery?.state === 'succeeded')
+    return { is: 'report', state: 'delivered', payment: delivery.transaction ?? '' }
+  if (ending !== undefined && ending.state !== 'declined') return afterEnding(ending)
+  if (!knowsKeys)
+    return {
+      is: 'askPeople',
+      why: 'the service has lost the secret with which it may have paid it',
+    }
+  if (delivery === undefined) {
+    if (writesInOtherGroup) return { is: 'deliver' }
+    return mayLackDelivery ? { is: 'askPeople', why: LEFT } : { is: 'return', reason: 'closed' }
+  }
+  const isOver = isFinished(delivery) && !(delivery.state === 'failed' && mayLackDelivery)
+  if (isOver) return { is: 'return', reason: reasonOf(delivery) }
+  if (!writesInOtherGroup) return { is: 'askPeople', why: LEFT }
+  return isFinished(delivery) ? { is: 'cancelNextRound' } : { is: 'wait', on: delivery }
+}

@@ -1,0 +1,308 @@
+/**
+ * Finds the orders of one own link, and drives each until the link has its report. `decision.ts` has the rules.
+ * @module
+ */
+import { messageOf } from '@bcos-ts/common'
+import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { ReturnReason, Terms } from '../api/types.ts'
+import { amountText } from '../business/amounts.ts'
+import { assetIdOf } from '../business/asset-claims.ts'
+import { actingFor } from '../business/money.ts'
+import { assetIdIn, PaymentReader } from '../business/payment-reader.ts'
+import { fail } from '../errors.ts'
+import type { GroupContext } from '../group-context.ts'
+import { LINK_ACCOUNT } from '../host.ts'
+import { dayCountOf } from '../operations/approval.ts'
+import { isFinished, type OperationRecord } from '../operations/record.ts'
+import { hasForeignEnding } from '../operations/step.ts'
+import { below, padded } from '../store/journal.ts'
+import { type NextStep, nextStep } from './decision.ts'
+import { type Link, type LinkState, type Report, reportCall, reportOf, stateOf } from './links.ts'
+import { deliveryKey, deliveryOf, returnKey, returnTermsOf } from './payouts.ts'
+import { indexedPaymentsOf, type PartPayment, readPart } from './status.ts'
+
+/** So many orders are worked on together. Those that pause do not count. */
+const ACTIVE_MAX = 200
+const AT_ONCE = 16
+const PAUSE_MS_MIN = 1000
+const PAUSE_MS_MAX = 60_000
+
+/** What the service gives its links. */
+export interface ClearingParts {
+  contextOf(group: number): Promise<GroupContext>
+  writesIn(group: number): Promise<boolean>
+  /** Throws while the guards of the member, or its list of groups, may be old. */
+  assertCurrent(context: GroupContext): Promise<void>
+}
+
+/** A payment to the account of the link, which has no report yet. */
+interface OpenOrder {
+  readonly id: string
+  readonly key: string
+  readonly block: number
+  readonly payer: string
+  /** Set when the link has had no report on it since the start of the service. */
+  isUnreported?: true
+  problem?: string | undefined
+  pauseMs?: number
+  dueMs?: number
+}
+
+/** What all orders of one round share. */
+interface Round {
+  readonly state: LinkState
+  readonly there: GroupContext
+  readonly writesThere: boolean
+  readonly reader: PaymentReader
+  readonly ended: (readonly [OpenOrder, Report])[]
+}
+
+export class LinkClearing {
+  readonly link: Link
+  /** False once a round has found the link closed. */
+  isOpen = true
+  /** Why the last round has failed. */
+  problem: string | undefined
+  readonly #parts: ClearingParts
+  readonly #here: GroupContext
+  readonly #open = new Map<string, OpenOrder>()
+  readonly #prefix: string
+  readonly #cursor: string
+
+  private constructor(parts: ClearingParts, here: GroupContext, link: Link) {
+    this.#parts = parts
+    this.#here = here
+    this.link = link
+    this.#prefix = `openOrder/${here.group.number}/${link.address}/`
+    this.#cursor = `orders/${link.address}`
+  }
+
+  static async open(parts: ClearingParts, here: GroupContext, link: Link): Promise<LinkClearing> {
+    const clearing = new LinkClearing(parts, here, link)
+    for await (const [key, text] of here.journal.entries(below(clearing.#prefix))) {
+      const order: OpenOrder = { ...JSON.parse(text), key }
+      clearing.#open.set(order.id, order)
+    }
+    return clearing
+  }
+
+  get hasOrders(): boolean {
+    return this.#open.size > 0
+  }
+
+  problemOf(id: string): string | undefined {
+    const order = this.#open.get(id)
+    return order && (this.problem ?? order.problem)
+  }
+
+  /** Lists the payments that the account has got up to this block. */
+  async scan(toBlock: number): Promise<void> {
+    const { group, store, journal } = this.#here
+    const { account: to, asset, creation } = this.link
+    const fromBlock = Math.max(creation.blockNumber, Number(store.counter(this.#cursor)) + 1)
+    if (fromBlock > toBlock) return
+    const filter = { to, fromBlock, toBlock, order: 'oldest', limit: 1000 } as const
+    const mayBeOrder = (one: IndexedTransfer): boolean =>
+      one.sender === one.from && assetIdIn(one) === assetIdOf(asset)
+    let cursor: string | undefined
+    do {
+      const page = await group.client.index.transfers({ ...filter, cursor })
+      if (page.indexedBlock < toBlock) fail('SERVICE_UNAVAILABLE', 'the index is being built again')
+      for (const one of page.items.filter(mayBeOrder)) {
+        const { transactionHash: id, blockNumber: block, from: payer } = one
+        const key = `${this.#prefix}${padded(block)}${id}`
+        void journal.write([[key, JSON.stringify({ id, block, payer })]])
+        this.#open.set(id, { id, key, block, payer })
+      }
+      cursor = page.next ?? undefined
+    } while (cursor !== undefined)
+    store.setCounter(this.#cursor, toBlock)
+  }
+
+  /** One round: it closes a link that cannot work, takes the next step of each order, and reports those that have ended. */
+  async advance(): Promise<void> {
+    const nowMs = this.#here.group.clock.nowMs()
+    const due = [...this.#open.values()].filter(({ dueMs = 0 }) => dueMs <= nowMs)
+    if (due.length === 0 && this.hasOrders) return
+    const round = await this.#beginRound(due.length > 0)
+    for (const active = due.slice(0, ACTIVE_MAX); active.length > 0;)
+      await Promise.all(active.splice(0, AT_ONCE).map((order) => this.#advanceOne(order, round)))
+    if (round.ended.length > 0) await this.#report(round.ended)
+  }
+
+  /** Throws `SERVICE_REFUSED` unless the transfer needs the decision of people. Afterwards the service does not send its delivery again. */
+  async handOver(id: string): Promise<void> {
+    const order = this.#open.get(id) ?? fail('SERVICE_REFUSED', 'the transfer has ended')
+    const round = await this.#beginRound(true)
+    if (this.#nextStep(order, round).is !== 'askPeople')
+      fail('SERVICE_REFUSED', 'the service ends this transfer itself')
+    const { operations } = round.there
+    await operations.withdraw(this.#deliveryId(round, id), 'people decide on this transfer')
+  }
+
+  async #beginRound(hasWork: boolean): Promise<Round> {
+    const here = this.#here
+    const { otherGroup } = this.link
+    await this.#parts.assertCurrent(here)
+    const state = await stateOf(here.group, this.link)
+    this.isOpen = state.isOpen
+    const writesThere = await this.#parts.writesIn(otherGroup)
+    const there = await this.#parts.contextOf(otherGroup)
+    if (state.isOpen && !(writesThere && this.#knowsKeys())) await this.#close()
+    if (hasWork && writesThere) await this.#parts.assertCurrent(there)
+    return { state, there, writesThere, reader: new PaymentReader(here), ended: [] }
+  }
+
+  /** Payers then refuse new orders, and no later copy of the service delivers the open ones. Throws until the link is closed. */
+  async #close(): Promise<never> {
+    const { address, asset, otherGroup: group, otherGroupName: toGroup } = this.link
+    const { operations, store } = this.#here
+    const key = `close ${address}`
+    const known = store.get(operations.idOf(key))
+    if ((known === undefined || isFinished(known)) && known?.state !== 'succeeded') {
+      const limit = amountText(0n, asset)
+      const terms = { account: LINK_ACCOUNT, asset: asset.name, limit, toGroup }
+      if (await this.#parts.writesIn(this.#here.group.number))
+        await operations.order({ key, kind: 'linkAsset', terms: { ...terms, transfer: { group } } })
+    }
+    return fail('SERVICE_NOT_READY', `the link with ${toGroup} cannot work, and is being closed`)
+  }
+
+  /** The operation that has created the link has its id from a secret that the service still has. */
+  #knowsKeys(): boolean {
+    const { store, operations } = this.#here
+    const {
+      transactionHash: hash,
+      blockNumber: block,
+      transactionIndex: index,
+    } = this.link.creation
+    const record = store.committedAt({ hash, block, index })
+    return record !== undefined && operations.idOf(record.key) === record.id
+  }
+
+  #deliveryId({ there }: Round, id: string): string {
+    return there.operations.idOf(deliveryKey(this.#here.group.number, id))
+  }
+
+  #endingOf(id: string): OperationRecord | undefined {
+    const { store, operations } = this.#here
+    return store.get(operations.idOf(returnKey(id)))
+  }
+
+  #nextStep({ id, block }: OpenOrder, round: Round): NextStep {
+    const { store } = round.there
+    const delivery = store.get(this.#deliveryId(round, id))
+    const wasClosed = (round.state.closedInBlock ?? Infinity) < block
+    return nextStep({
+      delivery,
+      ending: this.#endingOf(id),
+      knowsKeys: this.#knowsKeys(),
+      writesInOtherGroup: round.writesThere,
+      mayLackDelivery:
+        delivery === undefined
+          ? !wasClosed && this.#here.store.mayLackAnswerTo(block)
+          : store.isCopy && hasForeignEnding(delivery, store.journalId),
+    })
+  }
+
+  /** An order that fails pauses, so that it delays no other. */
+  async #advanceOne(order: OpenOrder, round: Round): Promise<void> {
+    try {
+      if (order.isUnreported === undefined) {
+        const { state } = await reportOf(this.#here.group, this.link, order.id)
+        if (state !== 'waiting') return this.#drop(order)
+        order.isUnreported = true
+      }
+      await this.#take(this.#nextStep(order, round), order, round)
+    } catch (error) {
+      this.#pause(order, messageOf(error))
+    }
+  }
+
+  #pause(order: OpenOrder, problem: string | undefined): void {
+    order.problem = problem
+    order.pauseMs = Math.min(2 * (order.pauseMs ?? PAUSE_MS_MIN / 2), PAUSE_MS_MAX)
+    order.dueMs = this.#here.group.clock.nowMs() + order.pauseMs
+  }
+
+  async #take(next: NextStep, order: OpenOrder, round: Round): Promise<void> {
+    if (next.is === 'report') return void round.ended.push([order, next])
+    if (next.is === 'wait') {
+      const { problem, state } = next.on
+      if (state === 'awaitingApproval') return this.#pause(order, 'it awaits a second person')
+      order.problem = problem?.message ?? order.problem
+      return undefined
+    }
+    const found = await this.#read(order, round)
+    if (found === undefined) return this.#drop(order)
+    if (next.is === 'askPeople')
+      return this.#pause(order, `${next.why}. People decide it with "bcos-ts transfers end"`)
+    if (next.is === 'deliver') return this.#deliver(found, round)
+    if (next.is === 'return') return this.#return(found, next.reason)
+    if (next.is === 'repeatEnding') return this.#repeatEnding(order, found)
+    const id = this.#deliveryId(round, order.id)
+    const reopened = await round.there.operations.checkEndings([id], 'all')
+    // The bytes of the lost journal have expired.
+    return reopened.has(id) ? undefined : this.#return(found, 'unpaid')
+  }
+
+  /** It asks the chain again, because a restored chain can have lost the order. `undefined` for a payment that is no order. */
+  async #read({ id }: OpenOrder, { reader }: Round): Promise<PartPayment | undefined> {
+    const payments = await indexedPaymentsOf(this.#here, id)
+    if (payments === undefined) fail('SERVICE_UNAVAILABLE', 'the node lacks the order')
+    const found = await readPart(this.#here, reader, payments[0])
+    return found?.link.address === this.link.address && found.part.role === 'order'
+      ? found
+      : undefined
+  }
+
+  async #deliver(order: PartPayment, { there, state }: Round): Promise<void> {
+    const { terms, back } = await deliveryOf(this.#here, there, order, state)
+    const key = deliveryKey(this.#here.group.number, order.part.id)
+    const timeMs = there.group.nowMs()
+    // Nothing is awaited from here on, so that two orders cannot both take the rest of the limit.
+    const counted = back && dayCountOf({ terms, timeMs }, back.asset)
+    const isAbove =
+      counted !== undefined &&
+      there.store.counter(counted.counter) + BigInt(counted.units) > (back?.limit ?? 0n)
+    const reason = terms.transfer.reason ?? (isAbove ? 'limit' : undefined)
+    await there.operations.order({
+      key,
+      kind: 'pay',
+      terms: { ...terms, transfer: { ...terms.transfer, reason } },
+      counted: reason === undefined ? counted : undefined,
+    })
+  }
+
+  async #return(order: PartPayment, reason: ReturnReason): Promise<void> {
+    const terms = await returnTermsOf(this.#here, order, reason)
+    await this.#here.operations.order({ key: returnKey(order.part.id), kind: 'pay', terms })
+  }
+
+  /** The issuer may have had too little money, or the payer may have a new key since. */
+  async #repeatEnding(order: OpenOrder, found: PartPayment): Promise<void> {
+    const ending = this.#endingOf(order.id)
+    const { reason = 'unpaid', payment } = ending?.terms.transfer ?? {}
+    const fresh = await returnTermsOf(this.#here, found, reason)
+    const terms: Terms = { ...fresh, transfer: { ...fresh.transfer, payment } }
+    const kind = ending?.kind === 'endTransfer' ? 'endTransfer' : 'pay'
+    await this.#here.operations.order({ key: returnKey(order.id), kind, terms })
+    this.#pause(order, `its return fails: ${ending?.problem?.message}`)
+  }
+
+  /** A report can be repeated, so it is no operation. */
+  async #report(ended: Round['ended']): Promise<void> {
+    const { group } = this.#here
+    const { address, account } = this.link
+    const call = reportCall(ended.map(([{ id, payer }, report]) => ({ ...report, id, payer })))
+    const own = await group.inTurn(LINK_ACCOUNT, () => group.writer(LINK_ACCOUNT))
+    const signer = await actingFor(group, own, account, 'the link has another account')
+    await group.contract(signer, address).write(call)
+    for (const [order] of ended) this.#drop(order)
+  }
+
+  #drop({ id, key }: OpenOrder): void {
+    this.#open.delete(id)
+    void this.#here.journal.write([[key, undefined]])
+  }
+}

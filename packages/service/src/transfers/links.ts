@@ -1,0 +1,182 @@
+/**
+ * Reads the links of a group. A link is a contract that the account `transfers` of an issuer has created for its own asset.
+ * @module
+ */
+import { fromHex, to0x } from '@bcos-ts/common'
+import type { ChainPosition } from '@bcos-ts/protocol/ports'
+import { everyItem, type NativeCall, ownershipOf } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/audit'
+import type { AssetLink, Page, Party } from '../api/types.ts'
+import type { Scope } from '../business/action.ts'
+import { amountText } from '../business/amounts.ts'
+import type { LinkOrigin } from '../business/group-memory.ts'
+import type { Group } from '../business/group.ts'
+import type { KnownAsset } from '../business/names.ts'
+import { memberOf } from '../business/parties.ts'
+import { creationOf, inputOf } from '../business/shipped.ts'
+import { unlessOutage } from '../errors.ts'
+import { LINK_ACCOUNT, type NamedMember } from '../host.ts'
+
+/** Readers look at so many of the latest links of each member. */
+const LINKS_MAX = 200
+const TERMS = ['string', 'uint32', 'string', 'string', 'uint256', 'uint64']
+const STATES = ['waiting', 'delivered', 'returned'] as const
+
+export interface Link {
+  readonly address: string
+  readonly creation: ChainPosition
+  /** The address that orders must pay. */
+  readonly account: string
+  readonly asset: KnownAsset
+  readonly otherGroup: number
+  readonly otherGroupName: string
+  /** The `assetId` in the other group. */
+  readonly otherAsset: string
+}
+
+export interface LinkState {
+  readonly limit: bigint
+  readonly closedInBlock: number | undefined
+  /** A thief can have signed with a retired key, so its link ends with it. */
+  readonly isOpen: boolean
+}
+
+export type CurrentLink = Link & LinkState
+
+/** What the issuer says about a transfer. */
+export interface Report {
+  readonly state: (typeof STATES)[number]
+  readonly payment: string
+}
+
+export const isLinkAccount = (party: Party | undefined): party is Party =>
+  party?.name.endsWith(`/${LINK_ACCOUNT}`) === true
+
+/** The addresses that this account of the members has or had. */
+export function linkAccountsOf(group: Group, members: readonly NamedMember[]): readonly string[] {
+  return members.flatMap(({ accounts }) =>
+    accounts
+      .filter((one) => one.group === group.number)
+      .filter((one) => foldedName(one.label ?? one.removedLabel?.label ?? '') === LINK_ACCOUNT)
+      .map(({ address }) => address),
+  )
+}
+
+const readTerms = (group: Group, address: string) =>
+  group.hidden.at(address).read({ signature: 'terms()', values: [], outputs: TERMS })
+
+async function originOf(group: Group, address: string): Promise<LinkOrigin | undefined> {
+  const known = group.shipped.links.get(address)
+  if (known !== undefined) return known.origin
+  const { creation } = await group.client.index.address({ address })
+  if (creation === null) return undefined
+  const isLink = (await inputOf(group, creation)).indexOf(creationOf(group, 'AssetLink')) === 0
+  const terms = isLink ? (await readTerms(group, address)).slice(0, 4).map(String) : undefined
+  const origin = terms && { creation, terms }
+  group.shipped.links.set(address, { origin })
+  return origin
+}
+
+/** `undefined` for any other address. */
+export async function linkAt({ group, names }: Scope, address: string): Promise<Link | undefined> {
+  const origin = await originOf(group, address).catch(unlessOutage)
+  if (origin === undefined) return undefined
+  const { creation } = origin
+  const [assetId = '', otherGroup, otherGroupName = '', otherAsset = ''] = origin.terms
+  const creator = await group.parties.ofAddress(creation.sender, () => creation.time)
+  const asset = await names.asset(assetId).catch(unlessOutage)
+  if (asset === undefined || creator.name !== `${memberOf(asset.issuer)}/${LINK_ACCOUNT}`)
+    return undefined
+  const account = creation.sender
+  const other = { otherGroup: Number(otherGroup), otherGroupName, otherAsset }
+  return { address, creation, account, asset, ...other }
+}
+
+export async function stateOf(group: Group, { address, account }: Link): Promise<LinkState> {
+  const [terms, ownership] = await Promise.all([
+    readTerms(group, address),
+    ownershipOf(group.client, account),
+  ])
+  const closedInBlock = Number(terms[5]) || undefined
+  const isOpen = closedInBlock === undefined && ownership?.isRetired !== true
+  return { limit: BigInt(String(terms[4])), closedInBlock, isOpen }
+}
+
+/** The links of a member, the newest first. */
+export async function linksOf(scope: Scope, member: NamedMember): Promise<readonly Link[]> {
+  const sender = linkAccountsOf(scope.group, [member])
+  const filter = { event: 'AssetLinked()', sender }
+  const links: Link[] = []
+  let count = 0
+  for await (const one of sender.length === 0
+    ? []
+    : everyItem(scope.group.client.index.events, filter)) {
+    if (!member.isSelf && ++count > LINKS_MAX) break
+    const link = await linkAt(scope, one.contract)
+    if (link?.creation.transactionHash === one.transactionHash) links.push(link)
+  }
+  return links
+}
+
+/** The open links of an asset, the newest first. */
+export async function openLinksOf(scope: Scope, asset: KnownAsset): Promise<CurrentLink[]> {
+  const { group } = scope
+  const issuer = await group.parties.member(memberOf(asset.issuer)).catch(unlessOutage)
+  const open: CurrentLink[] = []
+  for (const link of issuer === undefined ? [] : await linksOf(scope, issuer)) {
+    const state = link.asset.id === asset.id ? await stateOf(group, link) : undefined
+    if (state?.isOpen === true) open.push({ ...link, ...state })
+  }
+  return open
+}
+
+export async function reportOf(group: Group, link: Link, transfer: string): Promise<Report> {
+  const [state, , payment] = await group.hidden.at(link.address).read({
+    signature: 'reports(bytes32)',
+    values: [fromHex(transfer)],
+    outputs: ['uint8', 'uint64', 'bytes32'],
+  })
+  return {
+    state: STATES[Number(state)] ?? 'waiting',
+    payment: payment instanceof Uint8Array ? to0x(payment) : String(payment),
+  }
+}
+
+/** The call by which the account of a link reports on transfers. */
+export function reportCall(
+  ended: readonly (Report & Record<'id' | 'payer', string>)[],
+): NativeCall {
+  return {
+    signature: 'report(bytes32[],address[],uint8[],bytes32[])',
+    values: [
+      ended.map(({ id }) => fromHex(id)),
+      ended.map(({ payer }) => payer),
+      ended.map(({ state }) => STATES.indexOf(state)),
+      ended.map(({ payment }) => fromHex(payment)),
+    ],
+  }
+}
+
+/** The latest link of each asset to each group. */
+export async function listLinks(scope: Scope): Promise<Page<AssetLink>> {
+  const { group } = scope
+  const members = (await group.parties.members()).filter(({ isFormer }) => !isFormer)
+  const items = new Map<string, AssetLink>()
+  for (const member of members)
+    for (const link of await linksOf(scope, member)) {
+      const { address, asset, otherGroup, otherGroupName: toGroup } = link
+      const pair = `${asset.id} ${otherGroup}`
+      const state = items.has(pair) ? undefined : await stateOf(group, link).catch(unlessOutage)
+      if (state === undefined) continue
+      items.set(pair, {
+        address,
+        asset: asset.name,
+        issuer: asset.issuer,
+        toGroup,
+        limit: amountText(state.limit, asset),
+        isOpen: state.isOpen,
+        receivers: members.map(({ name }) => name),
+      })
+    }
+  return { items: [...items.values()] }
+}

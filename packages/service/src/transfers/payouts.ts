@@ -1,0 +1,98 @@
+/**
+ * The two payments by which an issuer ends a transfer, and their idempotency keys.
+ * @module
+ */
+import type { ReturnReason, Terms, TransferTerms } from '../api/types.ts'
+import type { Scope } from '../business/action.ts'
+import { assetIdOf } from '../business/asset-claims.ts'
+import { auditorOf } from '../business/money.ts'
+import { referenceTerms } from '../business/references.ts'
+import { lineOf } from '../business/successors.ts'
+import { fail, unlessOutage } from '../errors.ts'
+import { LINK_ACCOUNT } from '../host.ts'
+import { type CurrentLink, openLinksOf } from './links.ts'
+import type { PartPayment } from './status.ts'
+
+type PayoutTerms = Terms & { readonly transfer: TransferTerms }
+
+/** No caller can use these keys, because they have blanks. */
+export const deliveryKey = (group: number, transfer: string): string =>
+  `delivery ${group} ${transfer}`
+export const returnKey = (transfer: string): string => `return ${transfer}`
+
+const amountOf = ({ payment }: PartPayment): string =>
+  payment.amount ?? fail('SERVICE_REFUSED', 'no viewing key of this member reads its amount')
+
+export async function returnTermsOf(
+  scope: Scope,
+  order: PartPayment,
+  reason: ReturnReason,
+): Promise<PayoutTerms> {
+  const { link, part, payment } = order
+  const { from, asset, reference } = payment
+  const { id, party } = part
+  return {
+    account: LINK_ACCOUNT,
+    to: (await lineOf(scope.group, from?.address ?? '')).at(-1),
+    amount: amountOf(order),
+    asset,
+    reference,
+    ...referenceTerms(payment),
+    ...(await auditorOf(scope, payment)),
+    transfer: { role: 'return', id, link: link.address, group: link.otherGroup, party, reason },
+  }
+}
+
+/** The open link of the other group that leads back. The issuer's approval rule of that group has allowed it. */
+async function linkBack(here: Scope, there: Scope, { link }: PartPayment) {
+  const asset = await there.names.asset(link.otherAsset).catch(unlessOutage)
+  const links = asset?.issuer.isOwn === true ? await openLinksOf(there, asset) : []
+  return links.find(
+    (one) => one.otherGroup === here.group.number && one.otherAsset === assetIdOf(link.asset),
+  )
+}
+
+async function reasonAgainst(
+  there: Scope,
+  { part, payment }: PartPayment,
+  here: Pick<CurrentLink, 'isOpen' | 'limit'>,
+): Promise<ReturnReason | undefined> {
+  if (!here.isOpen) return 'closed'
+  if (part.party === undefined || payment.referenceProblem !== undefined) return 'unreadable'
+  if (BigInt(payment.smallestUnits ?? 0) > here.limit) return 'limit'
+  const to = await there.group.parties.checked(part.party).catch(unlessOutage)
+  const own = await there.group.parties.namedAddresses(LINK_ACCOUNT)
+  const { name } = await there.group.parties.self()
+  const isLinkItself = to === `${name}/${LINK_ACCOUNT}` || own.includes(to ?? '')
+  return to === undefined || isLinkItself ? 'receiver' : undefined
+}
+
+/** A delivery that must not be paid has a reason. `back` is the link whose limit it counts against. */
+export async function deliveryOf(
+  here: Scope,
+  there: Scope,
+  order: PartPayment,
+  state: Pick<CurrentLink, 'isOpen' | 'limit'>,
+): Promise<{ readonly terms: PayoutTerms; readonly back: CurrentLink | undefined }> {
+  const { part, payment } = order
+  const back = await linkBack(here, there, order)
+  const reason = back === undefined ? 'closed' : await reasonAgainst(there, order, state)
+  const money = { amount: amountOf(order), asset: back?.asset.name ?? payment.asset }
+  const terms = {
+    account: LINK_ACCOUNT,
+    to: part.party,
+    ...money,
+    reference: payment.reference,
+    ...referenceTerms(payment),
+    ...(back && (await auditorOf(there, money))),
+    transfer: {
+      role: 'delivery',
+      id: part.id,
+      link: back?.address,
+      group: here.group.number,
+      party: payment.from?.name,
+      reason,
+    },
+  } as const
+  return { terms, back }
+}

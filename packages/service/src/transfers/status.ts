@@ -1,0 +1,235 @@
+/**
+ * The state of a transfer, as payer, receiver, issuer and regulator see it. A report of the issuer counts only if it fits
+ * the payments that this member can read.
+ * @module
+ */
+import { sleep } from '@bcos-ts/common'
+import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { Page, Payment, Transfer, TransferPart } from '../api/types.ts'
+import type { Scope } from '../business/action.ts'
+import { isAddress, memberOf } from '../business/parties.ts'
+import { PaymentReader, type ScopeWithOperations } from '../business/payment-reader.ts'
+import { listPayments } from '../business/payments.ts'
+import { lineOf } from '../business/successors.ts'
+import { fail } from '../errors.ts'
+import { partyName } from '../text.ts'
+import { type Link, linkAccountsOf, linkAt, type Report, reportOf } from './links.ts'
+
+const LOOK_MS = 250
+const LAG_LOOKS = 20
+/** A working issuer needs a few blocks. */
+const OVERDUE_MS = 20_000
+
+export interface TransferScope extends ScopeWithOperations {
+  /** `undefined` unless this member is in that group. */
+  otherScope(group: string): Promise<Scope | undefined>
+  /** What keeps the own service from ending a transfer. */
+  problemOf(transfer: string): string | undefined
+}
+
+/** A payment that is a part of a transfer. */
+export interface PartPayment {
+  readonly link: Link
+  readonly part: TransferPart
+  readonly payment: Payment
+}
+
+/** The payments of a transaction; `undefined` while the node or its index lacks it. */
+export async function indexedPaymentsOf(
+  { group: { client } }: Scope,
+  transaction: string,
+): Promise<readonly IndexedTransfer[] | undefined> {
+  const block = (await client.getTransactionReceipt(transaction))?.blockNumber
+  if (block === undefined) return undefined
+  const page = await client.index.transfers({ transaction, fromBlock: block, toBlock: block })
+  return page.indexedBlock < block ? undefined : page.items
+}
+
+async function withLink(scope: Scope, payment: Payment | undefined) {
+  const part = payment?.transfer
+  const link = part && (await linkAt(scope, part.link))
+  return payment && part && link && { payment, link, part }
+}
+
+/** `undefined` unless the payment is a part of a transfer. */
+export async function readPart(
+  scope: Scope,
+  reader: PaymentReader,
+  indexed: IndexedTransfer | undefined,
+): Promise<PartPayment | undefined> {
+  return withLink(scope, indexed && (await reader.show(indexed)))
+}
+
+type Ending = Pick<Transfer, 'state' | 'payment' | 'isVerified' | 'reason' | 'problem'>
+
+const isSameName = (first: string, second: string): boolean =>
+  partyName(first) === partyName(second)
+
+/** Whether the reported payment has the right asset, payer and receiver. All members of its group see these. */
+async function reachesParty(there: Scope, order: PartPayment, state: string, paid: Payment) {
+  const { link, part, payment } = order
+  const [assetId, wanted] =
+    state === 'returned' ? [payment.assetId, payment.from?.address] : [link.otherAsset, part.party]
+  const isOfIssuer = paid.from !== undefined && memberOf(paid.from) === memberOf(link.asset.issuer)
+  if (paid.assetId !== assetId || !isOfIssuer || paid.to === undefined) return false
+  if (wanted === undefined) return true
+  if (!isAddress(wanted)) return isSameName(paid.to.name, wanted)
+  // A new root key gives all former accounts one successor.
+  const [ofWanted, ofPaid] = await Promise.all(
+    [wanted, paid.to.address].map((one) => lineOf(there.group, one)),
+  )
+  return ofWanted?.at(-1) === ofPaid?.at(-1)
+}
+
+/** Without its note, one payment could be reported for many transfers. Only its receiver and the auditor read that. */
+function hasRightNote({ link, part }: PartPayment, paid: Payment): boolean {
+  if (paid.transfer !== undefined) return paid.transfer.id === part.id
+  const isReader = link.asset.isHidden ? paid.smallestUnits !== undefined : paid.to?.isOwn === true
+  return !isReader
+}
+
+/** Gives a node or an index that is behind so many further looks. */
+async function paymentsSoon(scope: Scope, hash: string, looks: number) {
+  let payments = await indexedPaymentsOf(scope, hash)
+  for (let left = looks; payments === undefined && left > 0; left--) {
+    await sleep(scope.group.client.timers, LOOK_MS)
+    payments = await indexedPaymentsOf(scope, hash)
+  }
+  return payments
+}
+
+async function reportedPayment(there: Scope, hash: string, looks: number) {
+  const [indexed] = (await paymentsSoon(there, hash, looks)) ?? []
+  return indexed && new PaymentReader(there).show(indexed)
+}
+
+async function checkReport(
+  scope: TransferScope,
+  order: PartPayment,
+  { state, payment: hash }: Report,
+  looks: number,
+): Promise<Ending> {
+  const { link, payment } = order
+  const there = state === 'returned' ? scope : await scope.otherScope(String(link.otherGroup))
+  if (there === undefined) return { state, payment: hash, isVerified: false }
+  const doubt = (text: string): Ending => ({
+    state: 'waiting',
+    problem: `reports it as ${state} by ${hash}, but ${text}`,
+  })
+  const paid = await reportedPayment(there, hash, looks).catch((error: unknown) => {
+    // That group is down on this node, which says nothing about the issuer.
+    if (there === scope) throw error
+    return null
+  })
+  if (paid === null) return { state, payment: hash, isVerified: false }
+  if (paid === undefined) return doubt('the node of this member has no such payment')
+  const isAmountKnown = paid.smallestUnits !== undefined && payment.smallestUnits !== undefined
+  const fits =
+    (!isAmountKnown || paid.smallestUnits === payment.smallestUnits) &&
+    hasRightNote(order, paid) &&
+    (await reachesParty(there, order, state, paid))
+  if (!fits) return doubt('that payment is another one')
+  const isVerified = isAmountKnown && paid.transfer !== undefined
+  return { state, payment: hash, isVerified, reason: paid.transfer?.reason }
+}
+
+function waitingText(scope: TransferScope, { part, payment }: PartPayment): string | undefined {
+  const problem = scope.problemOf(part.id)
+  if (problem !== undefined) return `cannot end it yet: ${problem}`
+  return scope.group.nowMs() - Date.parse(payment.time) > OVERDUE_MS
+    ? `has not answered since ${payment.time.slice(0, 19)}Z. It continues when its service works again`
+    : undefined
+}
+
+/** The transfer of an order, as it was before its end. */
+export async function orderOf({ group }: Scope, found: PartPayment): Promise<Transfer> {
+  const { link, part, payment } = found
+  const { amount, asset, reference, time } = payment
+  return {
+    id: part.id,
+    state: 'waiting',
+    from: payment.from?.name ?? '',
+    fromGroup: await group.name(),
+    to: part.party,
+    toGroup: part.group,
+    amount,
+    asset,
+    issuer: link.asset.issuer,
+    reference,
+    time,
+  }
+}
+
+/** For an order or a delivery. With `awaitsNode`, the node gets a moment to reach a reported delivery. */
+export async function shownTransfer(
+  scope: TransferScope,
+  found: PartPayment,
+  { awaitsNode = false }: { readonly awaitsNode?: boolean } = {},
+): Promise<Transfer> {
+  const { link, part, payment } = found
+  const order = await orderOf(scope, found)
+  if (part.role === 'delivery')
+    return {
+      ...order,
+      state: 'delivered',
+      from: part.party ?? '',
+      fromGroup: part.group,
+      to: payment.to?.name,
+      toGroup: order.fromGroup,
+      payment: payment.transaction,
+      isVerified: true,
+    }
+  const report = await reportOf(scope.group, link, part.id)
+  if (report.state === 'waiting') return { ...order, problem: waitingText(scope, found) }
+  return { ...order, ...(await checkReport(scope, found, report, awaitsNode ? LAG_LOOKS : 0)) }
+}
+
+/** Throws `SERVICE_NOT_FOUND`, and `SERVICE_UNAVAILABLE` while the index lacks the transaction. */
+export async function findPart(scope: Scope, hash: string): Promise<PartPayment> {
+  const { client } = scope.group
+  const isKnown = (await client.getTransactionReceipt(hash)) !== undefined
+  const payments = isKnown ? await paymentsSoon(scope, hash, LAG_LOOKS) : []
+  if (payments === undefined) fail('SERVICE_UNAVAILABLE', `the index lacks ${hash}`)
+  const found = await readPart(scope, new PaymentReader(scope), payments[0])
+  return found !== undefined && found.part.role !== 'return'
+    ? found
+    : fail(
+        'SERVICE_NOT_FOUND',
+        `${hash} is neither the order nor the delivery of a transfer in this group; a transfer has the id of its order, in the group of its payer`,
+      )
+}
+
+export async function getTransfer(
+  scope: TransferScope,
+  hash: string,
+  waitSeconds: number,
+): Promise<Transfer> {
+  const { clock, client } = scope.group
+  const endMs = clock.nowMs() + 1000 * waitSeconds
+  const found = await findPart(scope, hash)
+  for (;;) {
+    const transfer = await shownTransfer(scope, found)
+    if (transfer.state !== 'waiting' || clock.nowMs() >= endMs) return transfer
+    await sleep(client.timers, LOOK_MS)
+  }
+}
+
+/** The transfers from and to this member, or with `all` those of all members. The newest come first. */
+export async function listTransfers(
+  scope: TransferScope,
+  { all, ...paging }: { all?: boolean | undefined; cursor: string | undefined; limit: number },
+): Promise<Page<Transfer>> {
+  const { group } = scope
+  const party = linkAccountsOf(group, await group.parties.members())
+  const isWanted = async ({ transfer, from, to }: Payment): Promise<boolean> =>
+    transfer !== undefined &&
+    transfer.role !== 'return' &&
+    (all === true || from?.isOwn === true || to?.isOwn === true)
+  const page = await listPayments(scope, { ...paging, party, all: true }, isWanted)
+  const items: Transfer[] = []
+  for (const payment of page.items) {
+    const found = await withLink(scope, payment)
+    if (found !== undefined) items.push(await shownTransfer(scope, found))
+  }
+  return { ...page, items }
+}

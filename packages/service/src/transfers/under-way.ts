@@ -1,0 +1,82 @@
+/**
+ * The transfers that a statement shows as under way, and the news of their end.
+ * @module
+ */
+import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import { everyItem } from '@bcos-ts/sdk'
+import type { Message, Transfer } from '../api/types.ts'
+import type { Scope } from '../business/action.ts'
+import { assetIdOf } from '../business/asset-claims.ts'
+import type { KnownAsset } from '../business/names.ts'
+import { memberOf } from '../business/parties.ts'
+import { assetIdIn, type PaymentReader } from '../business/payment-reader.ts'
+import { unlessOutage } from '../errors.ts'
+import { linkAccountsOf, linksOf } from './links.ts'
+import { findPart, orderOf, readPart, shownTransfer, type TransferScope } from './status.ts'
+import { transferText } from './texts.ts'
+
+const ENDED = 'TransferEnded(bytes32,address)'
+
+interface Holder extends Scope {
+  readonly asset: KnownAsset
+  readonly addresses: readonly string[]
+  readonly reader: PaymentReader
+}
+
+/** The orders from or to these addresses whose end the issuer had not reported by this block, the oldest first. */
+export async function underWayAt(holder: Holder, toBlock: number): Promise<readonly Transfer[]> {
+  const { group, asset, addresses, reader } = holder
+  const issuer = await group.parties.presentOrFormer(memberOf(asset.issuer)).catch(unlessOutage)
+  const links = (issuer ? await linksOf(holder, issuer) : []).filter(
+    (one) => one.asset.id === asset.id,
+  )
+  if (links.length === 0) return []
+  const { index } = group.client
+  const accounts = links.map(({ account }) => account)
+  const isIssuer = accounts.some((one) => addresses.includes(one))
+  const paging = { toBlock, order: 'oldest', limit: 1000 } as const
+  const filter = { ...paging, to: accounts, ...(!isIssuer && { from: addresses }) }
+  const open = new Map<string | undefined, IndexedTransfer>()
+  for await (const one of everyItem(index.transfers, filter))
+    if (assetIdIn(one) === assetIdOf(asset)) open.set(one.transactionHash, one)
+  const [first] = open.values()
+  if (first === undefined) return []
+  const contract = links.map(({ address }) => address)
+  const reports = { ...paging, fromBlock: first.blockNumber, contract, event: ENDED }
+  for await (const { topics } of everyItem(index.events, reports)) open.delete(topics[1])
+  const found: Transfer[] = []
+  for (const one of open.values()) {
+    const order = await readPart(holder, reader, one)
+    if (order?.part.role === 'order') found.push(await orderOf(holder, order))
+  }
+  return found
+}
+
+/** An entry for each transfer of this member whose end its issuer has reported in these blocks. */
+export async function* transferNews(
+  scope: TransferScope,
+  blocks: { readonly fromBlock: number; readonly toBlock: number },
+): AsyncGenerator<{ block: number; index: number; load(): Promise<Message | undefined> }> {
+  const { group } = scope
+  const sender = linkAccountsOf(group, await group.parties.members())
+  if (sender.length === 0) return
+  const own = await group.parties.ownAddresses()
+  const filter = { ...blocks, sender, event: ENDED, order: 'oldest' } as const
+  for await (const event of everyItem(group.client.index.events, filter)) {
+    const [, id = '', payer = ''] = event.topics
+    if (!own.includes(`0x${payer.slice(-40)}`)) continue
+    const load = async (): Promise<Message | undefined> => {
+      const order = await findPart(scope, id).catch(unlessOutage)
+      if (order?.link.address !== event.contract || order.payment.from?.isOwn !== true)
+        return undefined
+      const transfer = await shownTransfer(scope, order, { awaitsNode: true })
+      return {
+        id: `transfer-${id.slice(2)}`,
+        kind: 'transfer',
+        text: transferText(transfer),
+        transfer,
+      }
+    }
+    yield { block: event.blockNumber, index: event.transactionIndex, load }
+  }
+}

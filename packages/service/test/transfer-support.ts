@@ -1,0 +1,140 @@
+/**
+ * Two groups with an issuer in both: `shop` and `spy` are only in the first, and `mill` gets money in the second.
+ * @module
+ */
+import { rmSync } from 'node:fs'
+import { systemClock, systemTimers } from '@bcos-ts/common'
+import { memberPath } from '@bcos-ts/shell/internal'
+import type { Api, Desk, Kind, Operation, ServiceClient, Transfer } from '../src/internal.ts'
+import { GROUP, type Members, SECOND_GROUP, startMembers } from './members.ts'
+import { runCommand } from './run-command.ts'
+import { HoldingLink, type quickTime, write } from './support.ts'
+
+export type Name = 'bank' | 'shop' | 'mill' | 'spy'
+
+/** Pauses pass quickly. No result depends on them. */
+const time: typeof quickTime = {
+  nowMs: () => systemClock.nowMs(),
+  after: (delayMs, run) => systemTimers.after([250, 1000].includes(delayMs) ? 20 : delayMs, run),
+}
+
+/** Keeps back the transactions of one group. */
+class GroupHold extends HoldingLink {
+  heldGroup: number | undefined
+
+  override request(method: string, params: readonly unknown[]): Promise<unknown> {
+    this.isHolding = params[0] === this.heldGroup
+    return super.request(method, params)
+  }
+}
+
+export class TwoGroups {
+  readonly members: Members
+  readonly of: Record<Name, ServiceClient>
+  /** The link of the issuer to its node. */
+  link: GroupHold
+  #assets = 0
+
+  private constructor(members: Members) {
+    const open = (name: Name) => members.open(name, { parts: { time } })
+    this.members = members
+    this.link = new GroupHold(members.nodeUrl)
+    this.of = { bank: this.#openBank(), shop: open('shop'), mill: open('mill'), spy: open('spy') }
+  }
+
+  static async start(isGuomi = false): Promise<TwoGroups> {
+    const second = ['bank', 'mill']
+    const all = new TwoGroups(
+      await startMembers(['bank', 'shop', 'mill', 'spy'], { second, isGuomi }),
+    )
+    // An account shows its key with its first transaction.
+    const first = { name: 'first', decimals: 0, isPublic: true }
+    await all.inSecond('mill', 'createAsset', first)
+    await write(all.of.shop, 'createAsset', first)
+    return all
+  }
+
+  #openBank(): ServiceClient {
+    return this.members.open('bank', { parts: { time, transport: this.link } })
+  }
+
+  stopBank(): Promise<void> {
+    return this.of.bank.gateway.close()
+  }
+
+  async startBank({ losesJournal = false } = {}): Promise<void> {
+    await this.stopBank()
+    const { folder } = this.members.initOf('bank')
+    if (losesJournal) rmSync(memberPath(folder, 'journal'), { recursive: true })
+    this.link = new GroupHold(this.members.nodeUrl)
+    this.of.bank = this.#openBank()
+    await this.of.bank.call('getMember', {})
+  }
+
+  inSecond<TKind extends Kind>(
+    name: Name,
+    kind: TKind,
+    request: Omit<Api[TKind][0], 'group'>,
+  ): Promise<Operation> {
+    return write(this.of[name], kind, { ...request, group: SECOND_GROUP })
+  }
+
+  /** A new asset in both groups, of which `shop` has 1,000. */
+  async createAsset({ isPublic = true } = {}): Promise<string> {
+    const name = `coin${++this.#assets}`
+    await write(this.of.bank, 'createAsset', { name, decimals: 0, isPublic })
+    await this.inSecond('bank', 'createAsset', { name, decimals: 0, isPublic })
+    await write(this.of.shop, 'openAccount', { name: 'main', asset: name })
+    await this.inSecond('mill', 'openAccount', { name: 'main', asset: name })
+    await write(this.of.bank, 'issue', { asset: name, amount: '1000', to: 'shop' })
+    return name
+  }
+
+  /** The same, linked with a limit of 500. The link has `funds` in the second group. */
+  async linkedAsset(funds: number): Promise<string> {
+    const asset = await this.createAsset()
+    await write(this.of.bank, 'linkAsset', { asset, toGroup: SECOND_GROUP, limit: '500' })
+    await this.inSecond('bank', 'linkAsset', { asset, toGroup: GROUP, limit: '500' })
+    if (funds > 0) await this.fund(asset, funds)
+    return asset
+  }
+
+  async fund(asset: string, amount: number): Promise<void> {
+    await this.inSecond('bank', 'issue', { asset, amount: String(amount), to: 'bank/transfers' })
+  }
+
+  /** Resolves with the id of a transfer of `shop`. */
+  async order(asset: string, amount: number, to = 'mill'): Promise<string> {
+    const request = { to, toGroup: SECOND_GROUP, asset, amount: String(amount) }
+    return (await write(this.of.shop, 'transfer', request)).result?.transfer ?? ''
+  }
+
+  show(name: Name, id: string, wait = 0): Promise<Transfer> {
+    return this.of[name].call('getTransfer', { group: GROUP, id, wait })
+  }
+
+  async end(id: string): Promise<Transfer> {
+    for (;;) {
+      const transfer = await this.show('shop', id, 30)
+      if (transfer.state !== 'waiting') return transfer
+    }
+  }
+
+  /** Those of `shop` in the first group, and of `mill` in the second. */
+  balances(asset: string): Promise<readonly number[]> {
+    const read = async (name: Name, group: string): Promise<number> => {
+      const { items } = await this.of[name].call('listBalances', { group, asset })
+      return Number(items[0]?.amount ?? 0)
+    }
+    return Promise.all([read('shop', GROUP), read('mill', SECOND_GROUP)])
+  }
+
+  run(
+    name: Name,
+    command: Parameters<typeof runCommand>[0],
+    options: Partial<Desk> = {},
+  ): ReturnType<typeof runCommand> {
+    const { folder } = this.members.initOf(name)
+    return runCommand(command, { client: this.of[name], folder, group: GROUP, ...options })
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * A payment to another group, and what has become of each. Both are absent while the group has no link.
+ * @module
+ */
+import type { AssetLink, Transfer } from '@bcos-ts/service/internal'
+import type { Draft } from '../../net/orders.ts'
+import { useService } from '../../state/service.ts'
+import type { FormValues } from '../form.tsx'
+import { Field } from '../layout.tsx'
+import { Ago } from '../references.tsx'
+import {
+  AmountField,
+  assetChoices,
+  Choice,
+  CHOICES_MS,
+  DraftForm,
+  FormButton,
+  moneyIn,
+} from './fields.tsx'
+import { AccountField, noted } from './forms.tsx'
+import { Item, ListPanel, usePaging } from './list.tsx'
+import { useWords } from './words.ts'
+
+export function TransferButton() {
+  const { b } = useWords()
+  const links =
+    useService('links', {}, CHOICES_MS).value?.items.filter(({ isOpen }) => isOpen) ?? []
+  if (links.length === 0) return null
+  return (
+    <FormButton text={b('transfer')} form={(onDone) => <TransferForm {...{ links, onDone }} />} />
+  )
+}
+
+function TransferForm({
+  links,
+  onDone,
+}: {
+  readonly links: readonly AssetLink[]
+  readonly onDone: () => void
+}) {
+  const words = useWords()
+  const { b, exactParty } = words
+  const { value, error } = useService('balances', {}, CHOICES_MS)
+  const assets = value?.items
+    .map(({ asset }) => asset)
+    .filter(({ name }) => links.some(({ asset }) => asset === name))
+  const groups = [...new Set(links.map(({ toGroup }) => toGroup))]
+  const receivers = [...new Set(links.flatMap((one) => one.receivers))]
+  const draftOf = (values: FormValues): Draft => {
+    const receiver = { to: values.text('to'), toGroup: values.text('toGroup') }
+    const body = { ...receiver, ...moneyIn(words, values, assets), ...noted(values) }
+    return { kind: 'transfer', path: 'transfers', body, terms: body }
+  }
+  return (
+    <DraftForm {...{ draftOf, onDone, error }}>
+      <Choice label={b('otherGroup')} name="toGroup" choices={groups.map((one) => [one, one])} />
+      <Choice
+        label={b('receiver')}
+        name="to"
+        choices={receivers.map((one) => [one, exactParty(one)])}
+      />
+      <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} />
+      <AmountField label={b('amount')} />
+      <AccountField balances={value?.items} />
+      <Field label={b('reference')} hint={b('referenceHint')}>
+        <input name="reference" maxLength={100} autoComplete="off" />
+      </Field>
+    </DraftForm>
+  )
+}
+
+export function TransfersPanel({ size }: { readonly size: number }) {
+  const { b, party, money } = useWords()
+  const paging = usePaging(size)
+  const row = (one: Transfer) => (
+    <Item
+      key={one.id}
+      text={b(`transfer_${one.state}`, {
+        money: money(one),
+        from: `${party(one.from)} (${one.fromGroup})`,
+        to: `${party(one.to ?? '?')} (${one.toGroup})`,
+        issuer: party(one.issuer.name),
+      })}
+      details={
+        <>
+          {one.reason && <span class="problem">{b(`returned_${one.reason}`)}</span>}
+          {one.problem && (
+            <span class="problem" lang="en">
+              {one.issuer.name} {one.problem}
+            </span>
+          )}
+          {one.reference && <bdi class="long">{one.reference}</bdi>}
+        </>
+      }
+    >
+      <Ago ms={Date.parse(one.time)} />
+    </Item>
+  )
+  return (
+    <ListPanel
+      title={b('transfers')}
+      answer={useService('transfers', paging.query)}
+      {...{ paging, row }}
+    />
+  )
+}
