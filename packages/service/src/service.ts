@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { systemClock } from '@bcos-ts/common'
+import { recordOf, systemClock } from '@bcos-ts/common'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { checkedCall } from './api/checked-call.ts'
 import { WAIT_SECONDS } from './api/routes.ts'
@@ -220,7 +220,7 @@ export class Service {
         )
       : handle(name, context, call))
     if (isRuleChange) await this.#watch.noteChange()
-    if (name === 'linkAsset' || name === 'approveOperation') this.#clearing.wake()
+    if (recordOf(answer)['kind'] === 'linkAsset') this.#clearing.wake()
     return answer
   }
 

@@ -1,4 +1,4 @@
-// @module-tag system
+// @module-tag long
 import { fromHex } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

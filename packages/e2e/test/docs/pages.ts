@@ -17,6 +17,9 @@ export const GUIDES: readonly string[] = readdirSync(join(ROOT, 'docs/guides'))
 /** Need several machines or a database server, which `production.test.ts` and `guides.test.ts` provide. */
 export const [ALLIANCE, SQL_STORAGE] = [guide('alliance'), guide('sql-storage')]
 
+/** Runs in `between-groups.test.ts`. */
+export const BETWEEN_GROUPS: string = guide('between-groups')
+
 /** Needs Node.js 22, which `guides.test.ts` provides. */
 export const ETHEREUM = guide('ethereum')
 
@@ -39,6 +42,7 @@ export const QUICK_GUIDES = GUIDES.filter(
   (page) =>
     ![
       ALLIANCE,
+      BETWEEN_GROUPS,
       SQL_STORAGE,
       ETHEREUM,
       SUPPLY_CHAIN,

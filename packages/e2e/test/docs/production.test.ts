@@ -3,68 +3,21 @@
  * The seven commands of the guide on alliances, and then the loss of whole machines. The longest pause of the payments
  * depends on the load of the machine, so it is reported. `BCOS_TS_DRILL_PAUSE=15` makes it a limit in seconds.
  */
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type Block, blocksOf, commandsOf } from './blocks.ts'
-import { GuideMembers, typistOf } from './guide-members.ts'
+import { guideOf, NAMES } from './alliance-guide.ts'
+import { blocksOf, commandsOf } from './blocks.ts'
+import { GuideMembers } from './guide-members.ts'
 import { ALLIANCE } from './pages.ts'
 import { Reader } from './reader.ts'
 import type { Job } from './shell.ts'
 
-const NAMES = ['bank-a', 'bank-b', 'bank-c', 'authority']
 const KEY = 'alliance/keys/viewing.pem'
 const LONG_MS = 900_000
 // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
 const nowMs = (): number => performance.now()
-
-/** These commands have no terminal, so the option answers their question. */
-const TRUSTEE = '--trustee authority'
-
-/** Follows the guide, and keeps what a careful reader keeps: the recovery file and its passphrase. */
-function guideOf(members: GuideMembers, flags: string): (block: Block) => Promise<string> {
-  const lines = new Map<string, string>()
-  const joins = new Map<string, { readonly job: Job; readonly words: string }>()
-  const keepSecret = (name: string, output: string): void => {
-    copyFileSync(members.path(name, `${name}.recovery`), members.path(`${name}.recovery`))
-    writeFileSync(members.path(`${name}.words`), /Passphrase: (.*)/.exec(output)?.[1] ?? '')
-  }
-  const type = async (command: string): Promise<string> => {
-    const name = typistOf(command)
-    if (command.includes('alliance create')) {
-      const output = await members.type(
-        name,
-        command.replace('--backup-to', `${flags} ${TRUSTEE} $&`),
-      )
-      for (const [, to = '', line = ''] of output.matchAll(/this to (\S+)\. .*\n.* join (\S+)/g))
-        lines.set(to, line)
-      keepSecret(name, output)
-      return output
-    }
-    if (command.includes('alliance join')) {
-      const line = `${lines.get(name)} ${name === 'authority' ? '' : TRUSTEE}`
-      const job = members.start(name, command.replace(/\w+…/, line))
-      const [, words = ''] = await job.printed(/Your words: (.*)\n/)
-      joins.set(name, { job, words })
-      keepSecret(name, job.output())
-      return job.output()
-    }
-    if (!command.includes('approve')) {
-      await members.agree()
-      return members.type(name, command)
-    }
-    expect(await (joins.get(name)?.job.ended ?? 0)).toBe(0)
-    const { requests } = await members.view(name)
-    const answers = [...requests.map((request) => joins.get(request.name)?.words), 'yes']
-    return members.type(name, command, { input: `${answers.join('\n')}\n` })
-  }
-  return async (block) => {
-    let output = ''
-    for (const command of commandsOf(block)) output += await type(command)
-    return output
-  }
-}
 
 /** bank-a pays bank-b 1, 2, 3 and so on, until it is stopped. */
 function steadyPayments(members: GuideMembers) {

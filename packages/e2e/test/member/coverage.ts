@@ -36,6 +36,21 @@ export const NOT_IN_TOUR: readonly string[] = [
   'secondSite',
 ]
 
+/** It needs a third group, which would slow the tour down. */
+export const TRANSFER_TOUR: typeof TOUR = [
+  { kind: 'firstMoney' },
+  { kind: 'setRule', by: 'ann' },
+  { kind: 'newGroup' },
+  { kind: 'transfer', from: 'business', fate: 'plain', isPublic: false },
+  { kind: 'transfer', from: 'trade', fate: 'kill' },
+  { kind: 'transfer', from: 'business', fate: 'short' },
+  { kind: 'removeIssuer' },
+  { kind: 'transfer', from: 'trade', fate: 'loseJournalInReturn' },
+  { kind: 'recoverIssuer' },
+  { kind: 'loseRootKey', hasFile: true, isAbused: false },
+  { kind: 'transfer', from: 'business', fate: 'loseJournal' },
+]
+
 /** Every other step, in one alliance of a bank and its supplier. */
 export const TOUR: readonly ({ readonly kind: string } & Readonly<Record<string, unknown>>)[] = [
   { kind: 'registerKey', by: 'developer', method: 'registerKey' },

@@ -101,6 +101,8 @@ export const isOfHome = (party: string | undefined): boolean => /^home(?:\/|$)/.
 export const isHonest = (name: string): boolean => name in HONEST || name === 'owner'
 const PAYING: ReadonlySet<unknown> = new Set(['administrator', 'clerk', 'application'])
 export const LIMIT = 1000
+/** Its money moves between groups, and `steps/transfers.ts` keeps its books. */
+export const LINKED_ASSET = 'fx'
 
 export class Model {
   readonly logins: Map<Name, Login> = new Map()
@@ -120,6 +122,7 @@ export class Model {
   rule: Rule | undefined
   /** Whether the member has had the group `loans` before its rule, which then does not hold there. */
   isLoansOlder = false
+  hasLinkedAsset = false
   #count = 0
 
   constructor() {

@@ -24,6 +24,7 @@ import { REDEMPTIONS } from './steps/redemptions.ts'
 import { SOLE_SEALER } from './steps/sole-sealer.ts'
 import { STAFF } from './steps/staff.ts'
 import { STOLEN_KEYS } from './steps/stolen-keys.ts'
+import { TRANSFERS } from './steps/transfers.ts'
 import { TRUSTEES } from './steps/trustees.ts'
 import { UNATTENDED } from './steps/unattended.ts'
 import { VIEWING_KEYS } from './steps/viewing-keys.ts'
@@ -53,6 +54,7 @@ export const MOVES: Moves = {
   ...UNATTENDED,
   ...AGENT_SERVICE,
   ...SOLE_SEALER,
+  ...TRANSFERS,
 }
 const STEPS = 30
 const TAKEN_MAX = 14

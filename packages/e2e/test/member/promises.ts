@@ -7,7 +7,7 @@ import { sleep } from '@bcos-ts/common'
 import { everyItem } from '@bcos-ts/sdk'
 import type * as Api from '@bcos-ts/service/internal'
 import type { Report } from '../bank/findings.ts'
-import { type Asset, type GroupName, isOfHome, LIMIT, type Order } from './model.ts'
+import { type Asset, type GroupName, isOfHome, LIMIT, LINKED_ASSET, type Order } from './model.ts'
 import { demand, listOf } from './orders.ts'
 import { hasRightReference } from './statements.ts'
 import { time } from './system.ts'
@@ -69,7 +69,8 @@ export class Promises {
     if (orders.length === 0) return
     const moved = await this.#readLedger(group)
     for (const order of orders) if (order.payment?.asset.token) this.#checkOrder(order, moved)
-    const listed = await listOf<Api.Payment>(world, `${group}/payments?limit=200`)
+    const all = await listOf<Api.Payment>(world, `${group}/payments?limit=200`)
+    const listed = all.filter(({ asset }) => asset !== LINKED_ASSET)
     const amounts = listed
       .filter((one) => !this.#isSuccession(one))
       .map(({ amount }) => Number(amount))
@@ -164,6 +165,7 @@ export class Promises {
     const page = await office.must<Api.Page<Api.Message>>(`${group}/messages${cursor}`)
     this.#cursors.set(group, page.next!)
     for (const { payment, operation } of page.items) {
+      if ((payment ?? operation?.terms)?.asset === LINKED_ASSET) continue
       const paid = operation?.state === 'succeeded' && model.orderOf(operation.terms.amount)
       if (paid) paid.isReported = true
       if (payment === undefined) continue

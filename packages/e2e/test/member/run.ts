@@ -16,6 +16,7 @@ import { compareStatements } from './statements.ts'
 import { endInvoices } from './steps/invoices.ts'
 import { redeemAllMoney } from './steps/redemptions.ts'
 import { decideHonestly, repeatFirstAndLast } from './steps/staff.ts'
+import { checkTransfers } from './steps/transfers.ts'
 import { Skipped, World } from './world.ts'
 
 /** Resolves with whether the step has found something to act on. */
@@ -68,6 +69,7 @@ export async function runPlan(plan: Plan, trace: Trace = () => {}): Promise<Outc
     await world.office.kill()
     await world.office.open()
     await new Promises(world).check()
+    await checkTransfers(world)
     await redeemAllMoney(world)
     await compareStatements(world)
   } catch (error) {

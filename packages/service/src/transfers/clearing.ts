@@ -33,6 +33,7 @@ export class Clearing {
   readonly #groups = new Map<number, WatchedGroup>()
   readonly #survey: Schedule = { dueMs: 0 }
   readonly #cancel: () => void
+  #awakeUntilMs = -Infinity
   #isStopped = false
 
   /** It begins at once. */
@@ -47,10 +48,14 @@ export class Clearing {
     this.#cancel()
   }
 
-  /** Call it when a link may have changed. */
+  /** Call it when a link may be new. The index shows it a moment later, so the search is repeated for some time. */
   wake(): void {
-    this.#survey.dueMs = 0
-    for (const group of this.#groups.values()) Object.assign(group, { dueMs: 0, searchMs: 0 })
+    this.#awakeUntilMs = this.#connection.clock.nowMs() + IDLE_MS
+    for (const schedule of [this.#survey, ...this.#groups.values()]) schedule.dueMs = 0
+  }
+
+  get #isAwake(): boolean {
+    return this.#connection.clock.nowMs() < this.#awakeUntilMs
   }
 
   problemOf(group: number, transfer: string): string | undefined {
@@ -65,14 +70,16 @@ export class Clearing {
       fail('SERVICE_REFUSED', 'only its issuer ends a transfer, in the group of its payer')
     const watched = this.#watch(group)
     await watched.running
-    await this.#readGroup(group, Object.assign(watched, { searchMs: 0 }))
+    this.wake()
+    await this.#readGroup(group, watched)
     await watched.links.get(link.address)?.clearing.handOver(transfer)
   }
 
   #look(): void {
-    this.#run(this.#survey, IDLE_MS, () => this.#findGroups())
+    this.#run(this.#survey, this.#isAwake ? 2 * LOOK_MS : IDLE_MS, () => this.#findGroups())
     for (const [number, group] of this.#groups) {
-      const isBusy = [...group.links.values()].some(({ clearing }) => clearing.isOpen)
+      const isBusy =
+        this.#isAwake || [...group.links.values()].some(({ clearing }) => clearing.isOpen)
       this.#run(group, isBusy ? 2 * LOOK_MS : IDLE_MS, () => this.#readGroup(number, group))
       for (const link of group.links.values()) {
         const { clearing } = link
@@ -112,7 +119,7 @@ export class Clearing {
     const { group } = here
     const { indexedBlock } = await group.client.index.status()
     const nowMs = group.clock.nowMs()
-    if (nowMs >= watched.searchMs) {
+    if (this.#isAwake || nowMs >= watched.searchMs) {
       for (const link of await linksOf(here, await group.parties.self())) {
         if (watched.links.has(link.address)) continue
         const clearing = await LinkClearing.open(this.#parts, here, link)

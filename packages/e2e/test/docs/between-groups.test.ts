@@ -1,0 +1,71 @@
+// @module-tag long
+/** The guide on payments between groups, after that on alliances. */
+import { until } from '@bcos-ts/common/internal/testing'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { guideOf, NAMES } from './alliance-guide.ts'
+import { type Block, blocksOf, commandsOf } from './blocks.ts'
+import { GuideMembers, typistOf } from './guide-members.ts'
+import { ALLIANCE, BETWEEN_GROUPS } from './pages.ts'
+import { Reader } from './reader.ts'
+
+const LONG_MS = 900_000
+
+let members: GuideMembers
+
+/** The second machine is this one, with further ports. */
+const localised = (command: string): string =>
+  command
+    .replace('--host 10.0.0.7', '--host 127.0.0.1 --ports 30304,20204,8549,30404')
+    .replace('10.0.0.7', '127.0.0.1:30304')
+
+async function type(block: Block): Promise<string> {
+  let output = ''
+  for (const command of commandsOf(block)) {
+    await members.agree()
+    output += await members.type(typistOf(command), localised(command))
+  }
+  return output
+}
+
+beforeAll(async () => {
+  members = new GuideMembers(await Reader.open(), NAMES)
+  await members.reader.follow(blocksOf(ALLIANCE), guideOf(members, ''))
+}, LONG_MS)
+
+afterAll(() => members.reader.shell.close(), LONG_MS)
+
+it(
+  'pays a name in a second group, which runs on another node of the issuer',
+  { timeout: LONG_MS },
+  async () => {
+    await members.reader.follow(blocksOf(BETWEEN_GROUPS), type)
+    expect(await members.type('bank-c', 'bcos-ts statement cny -g trade')).toMatch(
+      /│ bank-b +│ order 7731 +│ \+20\.00/,
+    )
+  },
+)
+
+it(
+  'waits while that node is down, and lets the regulator verify the end',
+  { timeout: LONG_MS },
+  async () => {
+    const pay = 'bcos-ts pay bank-c 3 cny -g business --to-group trade'
+    await members.type('bank-a', 'sh alliance-2/stop_all.sh')
+    await until('the issuer has the money', async () =>
+      (await members.type('bank-b', `${pay} --wait 2`, { exitCode: 3 })).includes(
+        'bank-a has 3.00 cny',
+      ),
+    )
+    await members.type('bank-a', 'sh alliance-2/start_all.sh')
+    const { transfer } = JSON.parse(
+      /^\{.*/m.exec(await members.type('bank-b', `${pay} --json`))?.[0] ?? '',
+    )
+    expect(
+      await members.type(
+        'authority',
+        `bcos-ts transfers show ${transfer.id} -g business --wait 60`,
+      ),
+    ).toContain('This member has read the payment')
+    expect(await members.type('bank-c', 'bcos-ts balance -g trade')).toContain('23.00 cny')
+  },
+)
