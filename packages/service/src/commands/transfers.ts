@@ -63,6 +63,16 @@ export async function linkAsset(desk: Desk, given: TypedLink): Promise<number> {
   })
 }
 
+async function isLinked(
+  { client, group }: Desk,
+  assetId: string,
+  toGroup: string,
+): Promise<boolean> {
+  const { name } = await client.call('getAsset', { group, asset: assetId })
+  const { items } = await client.call('listLinks', { group })
+  return items.some((one) => one.isOpen && one.asset === name && one.toGroup === toGroup)
+}
+
 /** Closes the link here, and the one that leads back if this member still writes in that group. */
 export async function unlinkAsset(desk: Desk, typed: string, toGroup: string): Promise<number> {
   const { client } = desk
@@ -72,7 +82,10 @@ export async function unlinkAsset(desk: Desk, typed: string, toGroup: string): P
     const other = String(there?.number ?? toGroup)
     const { terms } = await step('linkAsset', { asset, toGroup: other, limit: '0' })
     const otherAsset = terms.transfer?.otherAsset ?? ''
-    if (there?.mayWrite === true)
+    if (
+      there?.mayWrite === true &&
+      (await isLinked({ ...desk, group: other }, otherAsset, here.name))
+    )
       await step(
         'linkAsset',
         { asset: otherAsset, toGroup: desk.group, limit: '0' },

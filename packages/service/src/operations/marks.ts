@@ -116,6 +116,8 @@ export class Marks {
       JSON.stringify(record.ending ? [...facts, record.ending.as] : facts) +
       padding +
       paddingOf(terms.reference) +
+      paddingOf(terms.transfer && terms.to) +
+      paddingOf(terms.transfer?.party) +
       paddingOf(terms.invoiceNumber) +
       paddingOf(terms.list?.invoice) +
       paddingOf(terms.list?.reference)

@@ -27,7 +27,7 @@ type Block = readonly [number: number, hash: string]
 interface Seen {
   /** The latest block at the last scan. */
   readonly head?: Block
-  /** Blocks with transactions of the service, ascending: the last one that a scan has compared, and those noted since. */
+  /** Blocks with transactions of the service or with orders that it delivers, ascending: the last one that a scan has compared, and those noted since. */
   readonly own: readonly Block[]
 }
 

@@ -2,6 +2,7 @@
  * The operations that link an asset, order a transfer, and end one by the decision of people.
  * @module
  */
+import { messageOf } from '@bcos-ts/common'
 import { publishedData } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { NEW_NAME } from '../api/fields.ts'
@@ -58,24 +59,19 @@ async function counterpartOf(asset: KnownAsset, there: ActionScope): Promise<Kno
 }
 
 /** The open link to a group, by its name or number. Only the issuer says the name of a group that this member is not in. */
-async function openLinkTo(scope: ActionScope, asset: KnownAsset, text: string) {
+async function requiredLink(scope: ActionScope, asset: KnownAsset, text: string) {
   const known = (await scope.otherScope(text))?.group.number
   const links = await openLinksOf(scope, asset)
-  const isMeant = ({ otherGroup, otherGroupName }: CurrentLink): boolean =>
+  const meant = links.filter(({ otherGroup, otherGroupName }) =>
     known === undefined
       ? [String(otherGroup), foldedName(otherGroupName)].includes(foldedName(text))
-      : otherGroup === known
-  const meant = links.filter(isMeant)
+      : otherGroup === known,
+  )
   if (new Set(meant.map(({ otherGroup }) => otherGroup)).size > 1)
     fail('SERVICE_NOT_FOUND', `${asset.name} has links to several groups named "${text}"`)
-  return { link: meant[0], links }
-}
-
-async function requiredLink(scope: ActionScope, asset: KnownAsset, text: string) {
-  const { link, links } = await openLinkTo(scope, asset, text)
   const others = links.map(({ otherGroupName }) => otherGroupName).join(', ')
   return (
-    link ??
+    meant[0] ??
     fail(
       'SERVICE_NOT_FOUND',
       `${asset.name} has no open link to the group "${text}"${others && `, but to ${others}`}; its issuer ${partyText(asset.issuer)} makes one with "bcos-ts asset link"`,
@@ -90,8 +86,13 @@ async function checkLink(request: Requests['linkAsset'], scope: ActionScope): Pr
   const terms = { account: LINK_ACCOUNT, asset: asset.name, limit }
   if (!/[1-9]/.test(limit)) {
     const link = await requiredLink(scope, asset, request.toGroup)
-    const { otherGroup: group, otherGroupName: toGroup, otherAsset } = link
-    return { ...terms, toGroup, transfer: { group, otherAsset } }
+    const { otherGroup: group, otherGroupName: toGroup, otherAsset, address, account } = link
+    if (account !== `0x${(await scope.group.present(LINK_ACCOUNT)).address}`)
+      fail(
+        'SERVICE_REFUSED',
+        `the key ${account} has made this link, and is not that of the service; retire it with "bcos-ts account replace"`,
+      )
+    return { ...terms, toGroup, transfer: { group, otherAsset, link: address } }
   }
   const there = await scope.otherScope(request.toGroup)
   if (there === undefined || there.group === scope.group)
@@ -105,10 +106,15 @@ async function checkLink(request: Requests['linkAsset'], scope: ActionScope): Pr
 
 async function planLink(step: Step): Promise<Plan | undefined> {
   const { group, names, terms, account } = step
-  const { group: number = 0, otherAsset = '' } = terms.transfer ?? {}
+  const { group: number = 0, otherAsset = '', link: address } = terms.transfer ?? {}
   const asset = await names.pinnedAsset(terms.asset ?? '')
   const limit = unitsOf(terms.limit ?? '', asset)
-  const { link } = await openLinkTo(step, asset, String(number))
+  const link = (await openLinksOf(step, asset)).find(
+    (one) =>
+      one.otherGroup === number &&
+      one.account === `0x${account.address}` &&
+      (address ?? one.address) === one.address,
+  )
   if (link !== undefined && limit > 0n && link.otherAsset !== otherAsset)
     fail('SERVICE_REFUSED', `${asset.name} is linked to another asset there; close that link first`)
   if (link !== undefined)
@@ -175,8 +181,7 @@ const inOtherGroup =
   ({ otherGroupName }: CurrentLink) =>
   (error: unknown): never => {
     unlessOutage(error)
-    const cause = error instanceof Error ? error.message : ''
-    return fail('SERVICE_REFUSED', `in the group ${otherGroupName}, ${cause}`)
+    return fail('SERVICE_REFUSED', `in the group ${otherGroupName}, ${messageOf(error)}`)
   }
 
 /** The link can have changed while the order was waiting for a second person. */
@@ -204,7 +209,8 @@ async function planEnding(step: Step): Promise<Plan> {
   const link = (await linkAt(step, address)) ?? fail('SERVICE_NOT_FOUND', 'the link is unknown')
   const call = reportCall([{ id, payer: terms.to ?? '', state: 'delivered', payment }])
   const signer = await actingFor(group, account, link.account, 'the link has another account')
-  return { ...group.unsigned(address, call), signer }
+  const viewingKey = link.asset.isHidden ? await group.open(link.asset.id, account) : undefined
+  return { ...group.unsigned(address, call), signer, viewingKey }
 }
 
 export const TRANSFERS: Actions<'linkAsset' | 'transfer' | 'endTransfer'> = {

@@ -4,6 +4,7 @@
  */
 import { every, messageOf } from '@bcos-ts/common'
 import type { Connection } from '../business/connection.ts'
+import { lineOf } from '../business/successors.ts'
 import { fail } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { type ClearingParts, LinkClearing } from './link-clearing.ts'
@@ -122,6 +123,9 @@ export class Clearing {
     if (this.#isAwake || nowMs >= watched.searchMs) {
       for (const link of await linksOf(here, await group.parties.self())) {
         if (watched.links.has(link.address)) continue
+        // A key outside the service can have the label too.
+        const holder = (await lineOf(group, link.account)).at(-1) ?? ''
+        if ((await group.keys.accountAt(holder, group.suite)) === undefined) continue
         const clearing = await LinkClearing.open(this.#parts, here, link)
         watched.links.set(link.address, { dueMs: 0, clearing })
       }

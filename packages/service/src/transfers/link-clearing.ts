@@ -8,12 +8,12 @@ import type { ReturnReason, Terms } from '../api/types.ts'
 import { amountText } from '../business/amounts.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
 import { actingFor } from '../business/money.ts'
-import { assetIdIn, PaymentReader } from '../business/payment-reader.ts'
+import { assetIdIn, PaymentReader, receiptOf } from '../business/payment-reader.ts'
 import { fail } from '../errors.ts'
 import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { dayCountOf } from '../operations/approval.ts'
-import { isFinished, type OperationRecord } from '../operations/record.ts'
+import { mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { hasForeignEnding } from '../operations/step.ts'
 import { below, padded } from '../store/journal.ts'
 import { type NextStep, nextStep } from './decision.ts'
@@ -55,6 +55,17 @@ interface Round {
   readonly writesThere: boolean
   readonly reader: PaymentReader
   readonly ended: (readonly [OpenOrder, Report])[]
+}
+
+/** The payers take turns, so that a flood of one delays no other. */
+function inTurns(orders: readonly OpenOrder[]): OpenOrder[] {
+  const counts = new Map<string, number>()
+  const ranked = orders.map((order) => {
+    const rank = counts.get(order.payer) ?? 0
+    counts.set(order.payer, rank + 1)
+    return { order, rank }
+  })
+  return ranked.toSorted((a, b) => a.rank - b.rank).map(({ order }) => order)
 }
 
 export class LinkClearing {
@@ -125,9 +136,12 @@ export class LinkClearing {
     const due = [...this.#open.values()].filter(({ dueMs = 0 }) => dueMs <= nowMs)
     if (due.length === 0 && this.hasOrders) return
     const round = await this.#beginRound(due.length > 0)
-    for (const active = due.slice(0, ACTIVE_MAX); active.length > 0;)
+    for (const active = inTurns(due).slice(0, ACTIVE_MAX); active.length > 0;)
       await Promise.all(active.splice(0, AT_ONCE).map((order) => this.#advanceOne(order, round)))
-    if (round.ended.length > 0) await this.#report(round.ended)
+    if (round.ended.length === 0) return
+    await this.#report(round.ended).catch((error: unknown) => {
+      for (const [order] of round.ended) this.#pause(order, `its report fails: ${messageOf(error)}`)
+    })
   }
 
   /** Throws `SERVICE_REFUSED` unless the transfer needs the decision of people. Afterwards the service does not send its delivery again. */
@@ -149,7 +163,8 @@ export class LinkClearing {
     const writesThere = await this.#parts.writesIn(otherGroup)
     const there = await this.#parts.contextOf(otherGroup)
     if (state.isOpen && !(writesThere && this.#knowsKeys())) await this.#close()
-    if (hasWork && writesThere) await this.#parts.assertCurrent(there)
+    if (hasWork && (await here.otherScope(String(otherGroup))))
+      await this.#parts.assertCurrent(there)
     return { state, there, writesThere, reader: new PaymentReader(here), ended: [] }
   }
 
@@ -159,11 +174,16 @@ export class LinkClearing {
     const { operations, store } = this.#here
     const key = `close ${address}`
     const known = store.get(operations.idOf(key))
-    if ((known === undefined || isFinished(known)) && known?.state !== 'succeeded') {
+    const hasPaused = (known?.timeMs ?? 0) + PAUSE_MS_MAX <= this.#here.group.nowMs()
+    if (!mayTakeEffect(known) && hasPaused) {
       const limit = amountText(0n, asset)
       const terms = { account: LINK_ACCOUNT, asset: asset.name, limit, toGroup }
       if (await this.#parts.writesIn(this.#here.group.number))
-        await operations.order({ key, kind: 'linkAsset', terms: { ...terms, transfer: { group } } })
+        await operations.order({
+          key,
+          kind: 'linkAsset',
+          terms: { ...terms, transfer: { group, link: address } },
+        })
     }
     return fail('SERVICE_NOT_READY', `the link with ${toGroup} cannot work, and is being closed`)
   }
@@ -258,6 +278,8 @@ export class LinkClearing {
 
   async #deliver(order: PartPayment, { there, state }: Round): Promise<void> {
     const { terms, back } = await deliveryOf(this.#here, there, order, state)
+    // A restored chain that lacks a paid order then stops the service, as it does for a lost operation.
+    this.#here.operations.scanner.seenBlocks.note(await receiptOf(this.#here.group, order.part.id))
     const key = deliveryKey(this.#here.group.number, order.part.id)
     const timeMs = there.group.nowMs()
     // Nothing is awaited from here on, so that two orders cannot both take the rest of the limit.

@@ -18,7 +18,7 @@ import { isLinkAccount, linkAt } from './links.ts'
 import { REASONS } from './texts.ts'
 
 const EXTRA_BYTES_MAX = 65_536
-const NAME = String.raw`[^\s\p{C}]{1,100}`
+const NAME = String.raw`\P{C}{1,110}`
 const ORDER = new RegExp(`^order (${NAME})$`, 'u')
 const PAYOUT = new RegExp(`^(delivery|return) (0x[0-9a-f]{64}) (\\w+) (${NAME})?$`, 'u')
 

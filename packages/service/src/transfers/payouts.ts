@@ -47,8 +47,12 @@ export async function returnTermsOf(
 async function linkBack(here: Scope, there: Scope, { link }: PartPayment) {
   const asset = await there.names.asset(link.otherAsset).catch(unlessOutage)
   const links = asset?.issuer.isOwn === true ? await openLinksOf(there, asset) : []
+  const own = await there.group.present(LINK_ACCOUNT).catch(unlessOutage)
   return links.find(
-    (one) => one.otherGroup === here.group.number && one.otherAsset === assetIdOf(link.asset),
+    (one) =>
+      one.otherGroup === here.group.number &&
+      one.otherAsset === assetIdOf(link.asset) &&
+      one.account === `0x${own?.address}`,
   )
 }
 

@@ -7,6 +7,7 @@ import { sleep } from '@bcos-ts/common'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { Page, Payment, Transfer, TransferPart } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
+import type { Freshness } from '../business/freshness.ts'
 import { isAddress, memberOf } from '../business/parties.ts'
 import { PaymentReader, type ScopeWithOperations } from '../business/payment-reader.ts'
 import { listPayments } from '../business/payments.ts'
@@ -21,8 +22,9 @@ const LAG_LOOKS = 20
 const OVERDUE_MS = 20_000
 
 export interface TransferScope extends ScopeWithOperations {
+  readonly freshness: Freshness
   /** `undefined` unless this member is in that group. */
-  otherScope(group: string): Promise<Scope | undefined>
+  otherScope(group: string): Promise<TransferScope | undefined>
   /** What keeps the own service from ending a transfer. */
   problemOf(transfer: string): string | undefined
 }
@@ -98,8 +100,10 @@ async function paymentsSoon(scope: Scope, hash: string, looks: number) {
   return payments
 }
 
-async function reportedPayment(there: Scope, hash: string, looks: number) {
+/** Throws if the node lacks the payment while it is behind. */
+async function reportedPayment(there: TransferScope, hash: string, looks: number) {
   const [indexed] = (await paymentsSoon(there, hash, looks)) ?? []
+  if (indexed === undefined) await there.freshness.assertCurrent()
   return indexed && new PaymentReader(there).show(indexed)
 }
 
@@ -117,7 +121,7 @@ async function checkReport(
     problem: `reports it as ${state} by ${hash}, but ${text}`,
   })
   const paid = await reportedPayment(there, hash, looks).catch((error: unknown) => {
-    // That group is down on this node, which says nothing about the issuer.
+    // That group is down or behind on this node, which says nothing about the issuer.
     if (there === scope) throw error
     return null
   })
