@@ -31,6 +31,7 @@ export const NOT_IN_TOUR: readonly string[] = [
   'oldTakeOver',
   'plantRegulator',
   'reboot',
+  'replaceReceiver',
   'forkAndReturn',
   'sealInWrongYear',
   'secondSite',

@@ -56,6 +56,8 @@ interface Progress {
   /** Whether this process has just signed the bytes, so that no node has them. */
   isUnsent: boolean
   isRefused: boolean
+  /** Whether the receiver was looked up again after a refusal. */
+  hasFreshReceiver: boolean
 }
 
 export interface RunnerParts extends ScannerParts {
@@ -84,6 +86,7 @@ export class Runner {
       replacements: 0,
       isUnsent: false,
       isRefused: false,
+      hasFreshReceiver: false,
     }
     this.#running.set(id, progress)
     void this.#run(id, progress)
@@ -222,6 +225,7 @@ export class Runner {
               bytes: await this.#sign(basis, plan, plan.signer ?? account),
             } as const)
     } catch (error) {
+      if (this.#forgetReceiver(basis, error, progress)) return undefined
       if (!(await this.#isFinal(error, progress))) throw error
       return this.#refuse(basis, error, progress)
     }
@@ -259,6 +263,16 @@ export class Runner {
       extraData: marks.write(next, plan),
     })
     return bytesOf(signed, next)
+  }
+
+  /** The address of a name is kept for a moment, in which its key can be replaced. Returns whether to prepare again at once. */
+  #forgetReceiver({ terms }: PreparingRecord, error: unknown, progress: Progress): boolean {
+    const isRefused = terms.to !== undefined && problemOf(error).code === 'SERVICE_REFUSED'
+    if (!isRefused || progress.hasFreshReceiver) return false
+    progress.hasFreshReceiver = true
+    this.#parts.scope.group.parties.refresh()
+    this.#parts.scope.group.parties.forget()
+    return true
   }
 
   /** Whether a failed preparation ends the operation. The cause can be its own earlier transaction, so the chain is read first. */

@@ -71,6 +71,26 @@ export const VIEWING_KEYS: Moves = {
     },
   }),
 
+  /** The service still remembers the former address of the name that it pays. */
+  replaceReceiver: move({
+    weights: { keys: 1, names: 1 },
+    shapes: ['supplier', 'pair', 'guide'],
+    draw: () => ({}),
+    async take(world) {
+      const { model, rival } = world
+      await holdHiddenMoney(world, 'rival')
+      const asset = hiddenMoney(world).at(-1)!
+      const pay = () =>
+        demand(world, 'pay a name that has a new key', {
+          payment: { asset, from: 'home', to: 'rival', amount: model.unique() },
+        })
+      const replacing = rival.begin('account replace main')
+      while (!replacing.hasEnded) await pay()
+      await rival.finish(replacing)
+      await pay()
+    },
+  }),
+
   /** The regulator has a new key, and the banks accept no other one. */
   loseAuditorKey: move({
     weights: { losses: 2, votes: 2 },
