@@ -38,7 +38,7 @@ describe('the help of bcos-ts', () => {
         ['Use a chain:', 'compile console web index evidence'],
         [
           'Do business as a member of an alliance:',
-          'balance pay lists payments statement asset invoice offer document redeem operations',
+          'balance pay lists payments transfers statement asset invoice offer document redeem operations',
         ],
         ['Work with other organisations and chains:', 'alliance approve group extension relay'],
         [

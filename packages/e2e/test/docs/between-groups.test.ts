@@ -1,7 +1,9 @@
 // @module-tag long
 /** The guide on payments between groups, after that on alliances. */
 import { until } from '@bcos-ts/common/internal/testing'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { errorsOf, openBrowser, whyNoBrowser } from '../../../web/test/browser.ts'
+import { check, dialog, panel, press, sees, WIDE } from '../business-pages/pages.ts'
 import { guideOf, NAMES } from './alliance-guide.ts'
 import { type Block, blocksOf, commandsOf } from './blocks.ts'
 import { GuideMembers, typistOf } from './guide-members.ts'
@@ -67,5 +69,38 @@ it(
       ),
     ).toContain('This member has read the payment')
     expect(await members.type('bank-c', 'bcos-ts balance -g trade')).toContain('23.00 cny')
+  },
+)
+
+const reason = whyNoBrowser()
+
+it.skipIf(reason !== undefined)(
+  `takes one form in the web console${reason === undefined ? '' : ` (skipped: ${reason})`}`,
+  { timeout: LONG_MS },
+  async () => {
+    const [link = ''] = await members
+      .start('bank-b', 'bcos-ts web alliance')
+      .printed(/http\S+#login=\S+/)
+    const browser = await openBrowser()
+    onTestFinished(() => browser.close())
+    const page = await browser.newPage({ viewport: WIDE, locale: 'en-GB' })
+    page.setDefaultTimeout(LONG_MS)
+    const errors = errorsOf(page)
+    await page.goto(link)
+    await page.getByRole('navigation').first().waitFor()
+    await page.goto(`${link.split('#')[0]}#/2/desk`)
+    await press(page, 'Pay to another group')
+    await dialog(page).getByLabel('Receiver', { exact: true }).selectOption('bank-c')
+    await dialog(page).getByLabel('Asset').selectOption('cny')
+    await dialog(page).getByLabel('Amount').fill('1.50')
+    await check(page, 'transfer-form')
+    await press(dialog(page), 'Continue')
+    await press(dialog(page), 'Confirm')
+    await sees(dialog(page).getByRole('status'), /^Under way/)
+    await check(page, 'transfer-ordered')
+    await press(dialog(page), 'Close')
+    await sees(panel(page, 'Transfers between groups'), /^Delivered: 1\.50/)
+    await check(page, 'transfer-desk')
+    expect(errors).toEqual([])
   },
 )

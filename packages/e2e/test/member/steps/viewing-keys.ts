@@ -34,6 +34,8 @@ async function giveNewAuditor(world: World, asset: Asset, keyFile: string): Prom
 async function payUnderNewAuditor(world: World, asset: Asset, key: string): Promise<void> {
   const { model, home, rival, report } = world
   const paymentOf = (from: string, to: string) => ({ asset, from, to, amount: model.unique() })
+  // Amounts grow, and `rival` may own only what it gets here.
+  const returned = paymentOf('rival', 'home')
   const [sent, typed] = [paymentOf('home', 'rival'), paymentOf('home', 'rival')]
   await demand(world, 'pay under a new auditor', { payment: sent })
   const own = model.order('owner', { payment: typed })
@@ -43,7 +45,7 @@ async function payUnderNewAuditor(world: World, asset: Asset, key: string): Prom
   await home.run(`${payCommand(own)} --accept-auditor ${key} --wait 1`)
   if ((await request(world, own, 'owner')).includes('--accept-auditor'))
     report('access', 'a command does not pay under an accepted auditor')
-  const back = model.order('rival', { payment: paymentOf('rival', 'home') })
+  const back = model.order('rival', { payment: returned })
   await rival.must(`${payCommand(back)} --accept-auditor ${key}`, TRIES)
   back.isReported = true
   for (const { amount } of [sent, back.payment!])
