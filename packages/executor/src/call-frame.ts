@@ -166,6 +166,7 @@ export class CallFrames implements VmHost {
       return { status: Status.contractFrozen, gasLeft: message.gas, output }
     }
     if (!accounts.hasCode(codeAddress)) {
+      this.#noteMissing(codeAddress)
       const output = errorOutput(`Error address:${codeAddress}`, this.#world)
       return { status: Status.callAddressError, gasLeft: message.gas, output }
     }
@@ -175,7 +176,13 @@ export class CallFrames implements VmHost {
   #code(address: Address): VmCode {
     const code = this.#world.accounts.code(address)
     this.#world.work?.countCode(code)
+    if (code.bytes.length === 0) this.#noteMissing(address)
     return code
+  }
+
+  /** The signer has a key, so no contract can come to its address. */
+  #noteMissing(address: Address): void {
+    if (address !== this.context.origin) this.#world.work?.noteMissingContract()
   }
 
   /** Checks whether the contract is frozen, for the transaction itself and for every creation. */
@@ -397,8 +404,9 @@ export class CallFrames implements VmHost {
 
   getCodeHash(address: Address): Uint8Array | undefined {
     const { accounts } = this.#world
-    if (!accounts.exists(address) || accounts.isEmpty(address)) return undefined
-    return accounts.codeHash(address)
+    if (accounts.exists(address) && !accounts.isEmpty(address)) return accounts.codeHash(address)
+    this.#noteMissing(address)
+    return undefined
   }
 
   getBlockHash(number: number): Uint8Array | undefined {

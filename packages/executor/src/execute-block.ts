@@ -74,8 +74,9 @@ class TableBlockExecutor implements BlockExecutor {
     let run = this.#prepare(block, options)
     let receipts: UnrootedReceipt[] | undefined
     try {
-      // Lanes do not receive the mark of the header.
-      const parallel = isMarked(block.header, run.world) ? undefined : this.#parallel
+      // Lanes do not receive the mark of the header, and report no missing contract.
+      const isSerial = isMarked(block.header, run.world) || options?.onMissingContract !== undefined
+      const parallel = isSerial ? undefined : this.#parallel
       receipts = parallel === undefined ? executeInOrder(run) : parallel.execute(run)
       receipts ??= executeInOrder((run = this.#prepare(block, options)))
     } catch (error) {
@@ -136,11 +137,8 @@ class TableBlockExecutor implements BlockExecutor {
     }))
   }
 
-  #prepare(
-    block: Block,
-    { isWorkLimited = false, hasCppMembers = false, refused = [], watch }: ExecutionOptions = {},
-    components = this.#components,
-  ): BlockRun {
+  #prepare(block: Block, options: ExecutionOptions = {}, components = this.#components): BlockRun {
+    const { isWorkLimited = false, hasCppMembers = false, refused = [] } = options
     const { chain, suite } = components
     const bySetting = components.tolerated?.filter((one) => !refused.includes(one)) ?? []
     const tolerated = hasCppMembers ? bySetting : [...bySetting, 'endsCppNodes' as const]
@@ -159,7 +157,7 @@ class TableBlockExecutor implements BlockExecutor {
     const work = isWorkLimited
       ? new WorkMeter(world.tables, world.txGasLimit, hasEthereum, tolerated)
       : undefined
-    if (watch !== undefined) work?.reportTo(watch)
+    work?.follow(options)
     return { place, world: worldOfBlock(world, work), calls: applyMark(calls, block.header, world) }
   }
 

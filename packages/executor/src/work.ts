@@ -5,7 +5,14 @@
  */
 import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
 import type { CompleteTables } from '@bcos-ts/protocol/internal/parts'
-import type { Hazard, TableMeter, VmCode, VmMessage, WorkWatch } from '@bcos-ts/protocol/ports'
+import type {
+  ExecutionOptions,
+  Hazard,
+  TableMeter,
+  VmCode,
+  VmMessage,
+  WorkWatch,
+} from '@bcos-ts/protocol/ports'
 import { UnsafeTransactionError, WorkLimitError } from './errors.ts'
 
 /** Limits, as multiples of the gas limit of a transaction. */
@@ -163,6 +170,7 @@ export class WorkMeter {
   #exempt = 0
   #hasReports = false
   #watch: WorkWatch | undefined
+  #onMissingContract: ExecutionOptions['onMissingContract']
   #noteAt = Infinity
   #notedTables = 0
   readonly #hasEthereum: boolean
@@ -206,6 +214,12 @@ export class WorkMeter {
   reportTo(watch: WorkWatch): void {
     this.#watch = watch
     watch.startPass()
+  }
+
+  /** Reports to the listeners among the options. Call it before the first transaction. */
+  follow({ watch, onMissingContract }: ExecutionOptions): void {
+    this.#onMissingContract = onMissingContract
+    if (watch !== undefined) this.reportTo(watch)
   }
 
   /** Counts the next transaction, which a lane has executed. */
@@ -324,6 +338,10 @@ export class WorkMeter {
     this.#exempt -= ETHEREUM.unexemptByte * bytes
     this.count((this.#hasEthereum ? ETHEREUM : WORK).receiptByte * bytes)
     this.#note(0)
+  }
+
+  noteMissingContract(): void {
+    this.#onMissingContract?.(this.#index)
   }
 
   /** The current call of a native contract would end a C++ node (protocol/tables §9). */

@@ -231,8 +231,9 @@ const membersContract: NativeContracts = {
     criticalFields: () => undefined,
     openConflicts: () => {},
     usesObjects: () => false,
-    call({ input }) {
-      writeMember(tables, TYPES[input[0] ?? 0] ?? 'remove', toHex(input.subarray(1)))
+    call({ input, noteCppCrash }) {
+      if (input.length === 0) noteCppCrash?.()
+      else writeMember(tables, TYPES[input[0] ?? 0] ?? 'remove', toHex(input.subarray(1)))
       return { type: 'done', output: EMPTY_BYTES, gas: 0 }
     },
   }),

@@ -104,6 +104,7 @@ export class SimGroup {
         standingOf: init.standingOf,
         hasCppMembers: (): boolean => sync.hasCppMembers?.() === true,
         cppSealers: (): CppSealers => sync.cppSealers?.() ?? 'none',
+        isHeadInDoubt: (hash): boolean => sync.isHeadInDoubt?.(hash) === true,
       },
     )
     const written = new WrittenBlocks()

@@ -190,8 +190,10 @@ describe('screening', () => {
       wallClock: parts.clock,
       logger: silentLogger,
     }
+    const head = { ticket: () => 0, hasPassed: () => true, advance: () => {} }
+    const group = { head, isVoting: () => true, isNeeded: () => true }
     const screening = new Screening(
-      { ...host, refuse: (hash, hazard) => dropUnsent(pool, hash, hazard) },
+      { ...host, ...group, refuse: (hash, hazard) => dropUnsent(pool, hash, hazard) },
       (one) => void passed.push(one),
     )
     pool.onAdded((one) => screening.add(one))

@@ -44,6 +44,12 @@ export class CppMembers {
     return false
   }
 
+  /** Whether nothing says which kind a member is before its first status. */
+  isOpenToCpp(): boolean {
+    const { chain, rules = DEFAULT_RULES } = this.#parts
+    return this.#setting === undefined && !hasOnlyBcosTs(chain, rules)
+  }
+
   /** In Raft the leader decides alone. A sealer counts only the votes that it can get; an observer need not reach all sealers. */
   sealersIn({ self, sealers, consensusNodes, connected }: GroupView, isRaft: boolean): CppSealers {
     if (!this.isAmong(sealers)) return 'none'

@@ -29,6 +29,7 @@ import {
   type Synchronizer,
   type SyncStatus,
 } from '@bcos-ts/protocol/ports'
+import type { BlockRange } from './blocks/block-ranges.ts'
 import { BlockSyncDriver } from './blocks/driver.ts'
 import { HeadProof } from './blocks/head-proof.ts'
 import { importBlock } from './blocks/import-block.ts'
@@ -41,6 +42,7 @@ import { MismatchReporter } from './difference/mismatch-reporter.ts'
 import { RowServer } from './difference/row-server.ts'
 import { WrittenBlocks } from './difference/written-blocks.ts'
 import { GossipDriver } from './gossip/driver.ts'
+import { GENESIS_REQUEST } from './gossip/head-check.ts'
 import { GOSSIP_DEFAULTS } from './gossip/step.ts'
 import { WorkReports } from './gossip/work-reports.ts'
 import type { GroupView } from './group-view.ts'
@@ -152,7 +154,7 @@ class GroupSynchronizer implements CompleteSync {
         onResumed: () => this.#reporter.close(),
       },
     )
-    const mayServe = components.mayServe ?? (() => true)
+    const { mayServe = () => true, written = new WrittenBlocks() } = components
     const send = (to: NodeId, packet: SyncPacket): void =>
       this.#send([to], encodeSyncPacket(packet))
     this.#reporter = new MismatchReporter({
@@ -162,7 +164,6 @@ class GroupSynchronizer implements CompleteSync {
       bcosTsPeers: () => this.#bcosTsPeers(),
       keep: components.keepDifference ?? ((difference) => difference),
     })
-    const written = components.written ?? new WrittenBlocks()
     this.#rows = new RowServer({ chain, written, clock, send, mayServe })
     this.#server = new BlockServer({
       chain,
@@ -188,6 +189,7 @@ class GroupSynchronizer implements CompleteSync {
         send: (to, payload, packetType) => this.#send(to, payload, packetType),
         isBcosTsPeer: (id) => this.#readsExtensions(id),
         refuse: (hash, hazard) => this.#refuseScreened(hash, hazard),
+        mayMeetCpp: () => this.#cpp.isOpenToCpp(),
       },
     )
   }
@@ -262,6 +264,10 @@ class GroupSynchronizer implements CompleteSync {
 
   cppSealers(): CppSealers {
     return this.#cpp.sealersIn(this.#views.view, this.#isRaft)
+  }
+
+  isHeadInDoubt(transaction: HashText): boolean {
+    return this.#gossip.isHeadInDoubt(transaction)
   }
 
   /** A client may have sent the same bytes to a C++ node, so a sealer that will lead also cancels what it has not passed on. */
@@ -388,14 +394,9 @@ class GroupSynchronizer implements CompleteSync {
         this.#noteStatus(from, packet.status)
         return this.#blocks.onStatus(from, packet.status)
       case 'blocks':
-        if (this.#older.onBlocks(from, packet.blocks)) return undefined
-        return this.#receiver().onBlocks(from, packet.blocks)
-      case 'blocksRequest': {
-        const last = this.#blocks.servedUpTo(from)
-        if (last === undefined) return undefined
-        this.#proveTip(from, packet)
-        return this.#server.request(from, packet, last)
-      }
+        return this.#onBlocks(from, this.#gossip.head.onBlocks(from, packet.blocks))
+      case 'blocksRequest':
+        return this.#serve(from, packet)
       case 'rows':
         return this.#reporter.onRows(from, packet)
       case 'proofRequest':
@@ -410,9 +411,22 @@ class GroupSynchronizer implements CompleteSync {
     }
   }
 
-  /** Receives the blocks of peers: they are not executed while the node joins from a snapshot. */
-  #receiver(): Pick<BlockSyncDriver, 'onBlocks'> {
-    return this.#join?.isActive === true ? this.#join : this.#blocks
+  /** Blocks are not executed while the node joins from a snapshot. */
+  #onBlocks(from: NodeId, blocks: readonly Uint8Array[]): void {
+    if (blocks.length === 0 || this.#older.onBlocks(from, blocks)) return
+    if (this.#join?.isActive === true) this.#join.onBlocks(from, blocks)
+    else this.#blocks.onBlocks(from, blocks)
+  }
+
+  #serve(to: NodeId, range: BlockRange): void {
+    const last = this.#blocks.servedUpTo(to)
+    if (last === undefined) return
+    if (range.from === GENESIS_REQUEST.from) return this.#blocks.answerHeadCheck(to)
+    const { chain } = this.#components
+    // A peer that requests the last block will need a proof of its commit.
+    const hasTip = range.from <= chain.height() && chain.height() < range.from + range.count
+    if (hasTip && this.#readsExtensions(to)) this.#prove(to, toHex(chain.headHash()))
+    this.#server.request(to, range, last)
   }
 
   #noteStatus(from: NodeId, status: NodeStatus): void {
@@ -422,6 +436,7 @@ class GroupSynchronizer implements CompleteSync {
     if (isOfGroup) this.#marked.set(from, peer)
     const isMarked = isOfGroup && this.#rules.statusHasTime && peer.note(status, suite)
     if (isOfGroup) this.#cpp.note(from, peer)
+    if (isOfGroup && this.#members.has(from)) this.#gossip.head.onStatus(from, status.number)
     if (this.#join?.isActive !== true) return
     if (chain.height() > 0) {
       const reason = 'the group has begun, and this node has its blocks'
@@ -430,14 +445,6 @@ class GroupSynchronizer implements CompleteSync {
       const isBcosTs = isMarked || this.#isBcosTsPeer(from)
       this.#join.submit({ type: 'status', from, height: status.number, isBcosTs })
     }
-  }
-
-  /** A peer that requests the last block will need a proof of its commit. */
-  #proveTip(to: NodeId, { from, count }: { readonly from: number; readonly count: number }): void {
-    const { chain } = this.#components
-    const height = chain.height()
-    const isAsked = from <= height && height < from + count
-    if (isAsked && this.#readsExtensions(to)) this.#prove(to, toHex(chain.headHash()))
   }
 
   #requestProof(to: readonly NodeId[], hash: HashText): readonly NodeId[] {

@@ -77,7 +77,12 @@ export class Cancellations {
 
   /** Whether a proposal for the next block may have the transaction. */
   isProposed(hash: HashText): boolean {
-    return [...this.#offered, ...this.#proposed].some(({ hashText }) => hashText === hash)
+    return this.isOffered(hash) || this.#proposed.some(({ hashText }) => hashText === hash)
+  }
+
+  /** Whether this node has taken the transaction for a block of its own. */
+  isOffered(hash: HashText): boolean {
+    return this.#offered.some(({ hashText }) => hashText === hash)
   }
 
   /** Whether `mined` is the cancellation of `rival`. Without C++ sealers, no honest leader makes one. */

@@ -1,5 +1,5 @@
 import type { Clock, Logger, Metrics, Timers } from '@bcos-ts/common'
-import type { CryptoSuite, Transaction } from '@bcos-ts/protocol'
+import type { CryptoSuite, HashText, Transaction } from '@bcos-ts/protocol'
 import type { BlockStore, CppSealers, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 import type { EthereumChain, LeastGas } from './ethereum-rules.ts'
 import type { SenderRules } from './sender-rules.ts'
@@ -37,6 +37,8 @@ export interface TxPoolComponents extends SenderRules {
   readonly admission?: (transaction: Transaction) => ImportResult | undefined
   /** With C++ sealers, a refused transaction stays until a block has used its nonce. */
   readonly cppSealers?: (() => CppSealers) | undefined
+  /** While it holds, a transaction that fails in a proposal of this node is left out, and not refused. */
+  readonly isHeadInDoubt?: ((transaction: HashText) => boolean) | undefined
   /** Whether this node lacks blocks or peers. It then counts no omissions of leaders. */
   readonly isBehind?: (() => boolean) | undefined
   /** Loads the rows that the checks of these transactions read. */

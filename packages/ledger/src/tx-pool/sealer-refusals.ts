@@ -17,6 +17,7 @@ interface SealerRefusalsParts extends CancellationsParts {
   readonly logger: Logger
   readonly dropped: Dropped
   readonly shares: Shares | undefined
+  readonly isHeadInDoubt: (hash: HashText) => boolean
   readonly get: (hash: HashText) => Transaction | undefined
   /** Removes a waiting transaction, and tells its sender why. */
   readonly drop: (transaction: Transaction, refusal: ImportResult) => void
@@ -27,6 +28,8 @@ export class SealerRefusals {
   readonly disputes: Disputes
   readonly refused: Emitter<HashText> = new Emitter()
   readonly #parts: SealerRefusalsParts
+  /** These have failed in a proposal of this node while it may have lacked a block. */
+  readonly #postponed = new Set<HashText>()
 
   constructor(parts: SealerRefusalsParts) {
     this.#parts = parts
@@ -39,8 +42,17 @@ export class SealerRefusals {
     return this.#parts.dropped.sealerRefusalOf(hash) ?? (open && { ...open, isUndecided: true })
   }
 
+  /** Adds the transactions that get their next trial only when the head is certain. */
+  withPostponed(except: ReadonlySet<HashText>): ReadonlySet<HashText> {
+    for (const hash of this.#postponed)
+      if (!this.#parts.isHeadInDoubt(hash)) this.#postponed.delete(hash)
+    return this.#postponed.size === 0 ? except : new Set([...except, ...this.#postponed])
+  }
+
   dropForWork(hash: HashText, hazard: Hazard | undefined, isReported: boolean): void {
     if (this.cancellations.refusalOf(hash) !== undefined) return
+    if (!isReported && this.#parts.isHeadInDoubt(hash) && this.cancellations.isOffered(hash))
+      return void this.#postponed.add(hash)
     const refusal = SEALER_REFUSALS[hazard ?? 'work']
     // Sealers that report no C++ member will cancel nothing.
     const isFinal = isReported && !this.disputes.hasCppMembers

@@ -108,6 +108,7 @@ class MemoryTxPool implements RunningTxPool {
       ...shared,
       ...held,
       cppSealers: components.cppSealers ?? (() => 'none'),
+      isHeadInDoubt: components.isHeadInDoubt ?? (() => false),
       used: this.#used,
       dropped: this.#dropped,
       get: (hash) => this.get(hash),
@@ -173,8 +174,10 @@ class MemoryTxPool implements RunningTxPool {
     except: ReadonlySet<HashText>,
     bytesMax: number = Infinity,
   ): readonly Transaction[] {
-    return this.#refusals.cancellations.fill(limit, except, (...rest) =>
-      this.#choose(...rest, bytesMax),
+    return this.#refusals.cancellations.fill(
+      limit,
+      this.#refusals.withPostponed(except),
+      (...rest) => this.#choose(...rest, bytesMax),
     )
   }
 

@@ -35,7 +35,12 @@ import {
 import { warningOfSharedTables } from '@bcos-ts/precompiled/internal'
 import { DEFAULT_RULES } from '@bcos-ts/protocol'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
-import { completeExecutor, completeSync, cppSealersOf } from '@bcos-ts/protocol/internal/parts'
+import {
+  completeExecutor,
+  completeSync,
+  cppSealersOf,
+  isHeadInDoubt,
+} from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -168,12 +173,16 @@ function clockOf(
 function questionsOfPool(
   executor: ReturnType<typeof completeExecutor>,
   group: () => Group,
-): Pick<TxPoolComponents, 'standingOf' | 'hasCppMembers' | 'cppSealers' | 'isBehind'> {
+): Pick<
+  TxPoolComponents,
+  'standingOf' | 'hasCppMembers' | 'cppSealers' | 'isHeadInDoubt' | 'isBehind'
+> {
   let sync: ReturnType<typeof completeSync> | undefined
   return {
     standingOf: executor.standingOf.bind(executor),
     hasCppMembers: () => (sync ??= completeSync(group().sync)).hasCppMembers(),
     cppSealers: () => cppSealersOf(group().sync),
+    isHeadInDoubt: (hash) => isHeadInDoubt(group().sync, hash),
     isBehind: () => {
       const { peers, knownHighestNumber } = group().sync.status()
       return peers.length === 0 || knownHighestNumber > group().chain.height()

@@ -11,6 +11,11 @@ export function cppSealersOf(sync: Pick<Synchronizer, 'cppSealers'>): CppSealers
   return sync.cppSealers?.() ?? 'none'
 }
 
+/** An older synchroniser doubts no head. */
+export function isHeadInDoubt(sync: Pick<Synchronizer, 'isHeadInDoubt'>, hash: HashText): boolean {
+  return sync.isHeadInDoubt?.(hash) ?? false
+}
+
 /** An older pool drops every refused transaction at once. */
 export function dropUnsent(
   pool: Pick<CompletePool, 'dropForWork' | 'dropUnsent'>,

@@ -50,4 +50,4 @@ export {
 } from '../complete/storage-parts.ts'
 export { forwarding } from '../complete/with-defaults.ts'
 export { namesTransaction } from '../work-errors.ts'
-export { cppSealersOf, dropUnsent } from '../complete/cpp-sealers.ts'
+export { cppSealersOf, dropUnsent, isHeadInDoubt } from '../complete/cpp-sealers.ts'

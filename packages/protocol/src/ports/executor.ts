@@ -63,6 +63,11 @@ export interface ExecutionOptions {
   readonly refused?: readonly Hazard[] | undefined
   /** Follows the work of a block whose work is limited. */
   readonly watch?: WorkWatch
+  /**
+   * With `isWorkLimited`, gets the position of each transaction that calls an address without a contract, or asks for its
+   * code. The block is then executed serially. It is not called in a group with the extension `ethereum`.
+   */
+  readonly onMissingContract?: ((index: number) => void) | undefined
 }
 
 /** Learns the work of each transaction while it runs, and can end the block. */

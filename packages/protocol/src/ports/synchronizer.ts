@@ -32,6 +32,8 @@ export interface Synchronizer extends Startable {
   hasCppMembers?(): boolean
   /** The same for the sealers. */
   cppSealers?(): CppSealers
+  /** Beside C++ members: whether a verdict on a pending transaction could rest on a head that peers have passed. */
+  isHeadInDoubt?(transaction: HashText): boolean
   /**
    * A quorum signed the next block, but its execution has another result on this node. The group makes no progress here
    * until a matching block arrives or the node restarts.

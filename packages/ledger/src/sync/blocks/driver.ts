@@ -166,6 +166,12 @@ export class BlockSyncDriver {
     return peers.has(id) ? Number.POSITIVE_INFINITY : removed.get(id)?.number
   }
 
+  /** The peer wants to know the height of this node (protocol/shares §8). It has block 0, so the answer has no block. */
+  answerHeadCheck(to: NodeId): void {
+    this.#carryOut({ type: 'sendStatus', to: [to] })
+    this.#host.send([to], { type: 'blocks', blocks: [] })
+  }
+
   status(): SyncStatus {
     const { peers, genesisHash } = this.#state
     const known = this.#credibleBlock(this.#host.clock.nowMs())

@@ -28,6 +28,7 @@ import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import { encodeSyncPacket } from '../packet.ts'
 import { claimantOf, type DecodedPiece, SignerClaims } from './claims.ts'
 import { EarlyTransactions, mayBeEarly } from './early-transactions.ts'
+import { GENESIS_REQUEST, HeadCheck } from './head-check.ts'
 import { Holders } from './holders.ts'
 import { type Piece, type SliceTerms, TransactionInbox } from './inbox.ts'
 import {
@@ -86,7 +87,10 @@ const PASSING: ReadonlySet<number> = new Set([
   TransactionStatus.invalidFormat,
 ])
 
-export interface GossipHost extends OutboxHost, ScreeningHost {
+export interface GossipHost
+  extends OutboxHost, Omit<ScreeningHost, 'head' | 'isVoting' | 'isNeeded'> {
+  /** Whether a member that has sent no status yet may be a C++ node, although the pool does not count it as one. */
+  readonly mayMeetCpp: () => boolean
   /** Verifies signatures on other cores. Without it, this thread does. */
   readonly signatures?: SignatureBatches | undefined
   readonly pool: ScreeningHost['pool'] & Partial<Pick<CompletePool, 'size'>>
@@ -97,6 +101,8 @@ type Happening = EventWithout<GossipEvent, 'moment'>
 
 /** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
 export class GossipDriver {
+  /** Needs the statuses and the packets of blocks that members send. */
+  readonly head: HeadCheck
   readonly #host: GossipHost
   readonly #inbox: TransactionInbox
   readonly #outbox: TransactionOutbox
@@ -113,6 +119,8 @@ export class GossipDriver {
   #cancelTick: (() => void) | undefined
   /** Transactions in the pool at the last check. */
   #waiting: ReadonlySet<HashText> = new Set()
+  /** Tells the transactions of gossip from those that consensus adds to the pool. */
+  #isImporting = false
   #subscriptions: readonly (() => void)[] = []
 
   constructor(self: NodeId, options: GossipOptions, host: GossipHost) {
@@ -120,7 +128,21 @@ export class GossipDriver {
     this.#state = startGossip(self, options)
     this.#outbox = new TransactionOutbox(host)
     this.#claims = new SignerClaims(host)
-    this.#screening = new Screening(host, (transaction) => this.#gather(transaction))
+    this.head = new HeadCheck({
+      ...host,
+      view: () => this.#state.view,
+      ask: (to) => host.send([to], encodeSyncPacket(GENESIS_REQUEST), ORDINARY),
+    })
+    this.#screening = new Screening(
+      {
+        ...host,
+        head: this.head,
+        isVoting: () => this.#state.view.consensusNodes.includes(self),
+        isNeeded: () =>
+          host.pool.hasCppMembers() || (host.mayMeetCpp() && this.head.isMeetingMembers()),
+      },
+      (transaction) => this.#gather(transaction),
+    )
     this.#holders = new Holders({
       timers: host.timers,
       view: () => this.#state.view,
@@ -139,12 +161,7 @@ export class GossipDriver {
     const { pool, chain } = this.#host
     this.#subscriptions = [
       every(this.#host.timers, REMIND_MS, () => this.#remind()),
-      pool.onAdded((transaction, from) => {
-        // After an outage of the storage, the node itself brings its earlier pool back.
-        if (from === undefined || from === this.#state.view.self) this.#screening.add(transaction)
-        // Only a transaction that is new for this node is announced to others.
-        else transaction.dropSigner()
-      }),
+      pool.onAdded((transaction, from) => this.#onAdded(transaction, from)),
       chain.onCommit(({ block }) => this.#onCommit(block)),
     ]
   }
@@ -161,6 +178,7 @@ export class GossipDriver {
   }
 
   onView(view: GroupView): void {
+    this.head.onView(view)
     this.#submit({ type: 'view', view })
   }
 
@@ -210,7 +228,19 @@ export class GossipDriver {
   }
 
   onRequested(from: NodeId, hashes: readonly HashText[]): void {
-    this.#outbox.answer(from, [...new Set(hashes)])
+    const allowed = [...new Set(hashes)].filter((hash) => {
+      const transaction = this.#host.pool.get(hash)
+      return transaction !== undefined && this.#screening.allows(transaction)
+    })
+    this.#outbox.answer(from, allowed)
+  }
+
+  /** Whether a verdict on a transaction of the pool could rest on a head that peers have passed. */
+  isHeadInDoubt(hash: HashText): boolean {
+    const { pool } = this.#host
+    const transaction = pool.hasCppMembers() ? pool.get(hash) : undefined
+    if (transaction === undefined) return false
+    return this.#screening.awaitsHead(transaction) || this.head.isBehind()
   }
 
   /** Consensus needs these transactions immediately, on this node and on the others. */
@@ -218,6 +248,15 @@ export class GossipDriver {
     const [oldest] = this.#gathered
     if (oldest !== undefined && hashes.includes(oldest.hashText)) this.#sendGathered()
     this.#inbox.readFirst(hashes)
+  }
+
+  #onAdded(transaction: Transaction, from: NodeId | undefined): void {
+    // After an outage of the storage, the node itself brings its earlier pool back.
+    if (from === undefined || from === this.#state.view.self)
+      return this.#screening.add(transaction)
+    // Only a transaction that is new for this node is announced to others.
+    transaction.dropSigner()
+    if (!this.#isImporting) this.#screening.addProposed(transaction)
   }
 
   #onCommit({ transactions, receipts }: Block): void {
@@ -330,7 +369,9 @@ export class GossipDriver {
     const isBacklog = this.#hasBacklog()
     const hashes: HashText[] = []
     for (const transaction of transactions) {
+      this.#isImporting = true
       const result = this.#host.pool.import(transaction, from)
+      this.#isImporting = false
       const { status } = result
       if (status === 0) hashes.push(transaction.hashText)
       else if (mayBeEarly(result)) this.#early.keep(transaction, from)
@@ -342,6 +383,7 @@ export class GossipDriver {
 
   #remind(): void {
     const { pool, suite } = this.#host
+    this.#screening.screenProposed()
     // Nodes would renew for each other a transaction that waits for a missing nonce, and it would never expire.
     const isSealable = (one: Transaction): boolean =>
       !one.ethereum || one.nonce < pool.nextNonce(one.sender(suite) ?? '')

@@ -3,6 +3,8 @@
  * A C++ leader executes whatever its pool has, even a call that ends it.
  *
  * Invariants:
+ * - A transaction runs only when this node has every block that existed at its arrival.
+ * - A run that has found no contract at an address gives no verdict, until the transaction has waited for that contract.
  * - Senders take turns, and the transactions of one sender are passed on in their order.
  * - A transaction runs after the pending ones of its sender, and also without them, because a C++ leader keeps no order.
  * - A transaction is refused only when its sender has no earlier pending one. Until then, a finding makes it wait.
@@ -14,6 +16,8 @@ import { type Address, type HashText, type Transaction, ZERO_HASH } from '@bcos-
 import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
 import type { Hazard, UnsafeTransaction, WorkExcess, WorkWatch } from '@bcos-ts/protocol/ports'
 import type { CompleteComponents } from '../init.ts'
+import { ContractWait } from './contract-wait.ts'
+import type { HeadCheck } from './head-check.ts'
 
 /** Time in which transactions are collected for one batch. */
 const GATHER_MS = 5
@@ -44,6 +48,10 @@ export interface ScreeningHost extends Pick<
   /** Contracts see its time. */
   readonly wallClock: Clock
   readonly logger: Logger
+  readonly head: Pick<HeadCheck, 'ticket' | 'hasPassed' | 'advance'>
+  readonly isVoting: () => boolean
+  /** Whether the group has C++ members, or it is too early to tell. */
+  readonly isNeeded: () => boolean
   /** Refuses a transaction, or leaves it to the sealers. Without a hazard, it needs too much work. */
   readonly refuse: (hash: HashText, hazard: Hazard | undefined) => void
 }
@@ -51,8 +59,11 @@ export interface ScreeningHost extends Pick<
 export class Screening {
   readonly #host: ScreeningHost
   readonly #passOn: (transaction: Transaction) => void
-  /** The sender that has waited longest is first. */
-  readonly #queues = new Map<Address, Set<HashText>>()
+  readonly #contracts: ContractWait
+  /** The transactions of each sender, with the tickets of their arrival. The sender that has waited longest is first. */
+  readonly #queues = new Map<Address, Map<HashText, number>>()
+  /** These have come in a proposal. Its leader has tried them only for that block. */
+  readonly #proposed = new Set<HashText>()
   readonly #passedOn = new Map<Address, HashText[]>()
   readonly #restsUntilMs = new Map<Address, number>()
   /** The order matters for the transactions of these senders, so their next turn has only one. */
@@ -64,28 +75,51 @@ export class Screening {
   constructor(host: ScreeningHost, passOn: (transaction: Transaction) => void) {
     this.#host = host
     this.#passOn = passOn
+    this.#contracts = new ContractWait({
+      ...host,
+      underWay: () => host.pool.pending().flatMap((one) => (this.allows(one) ? one.hashText : [])),
+      isPending: (hash) => host.pool.has(hash),
+    })
   }
 
   /** Without C++ members, the transaction is passed on at once. */
   add(transaction: Transaction): void {
-    if (this.#queues.size === 0 && !this.#host.pool.hasCppMembers())
-      return this.#passOn(transaction)
+    if (this.#queues.size === 0 && !this.#host.isNeeded()) return this.#passOn(transaction)
     const sender = this.#senderOf(transaction)
-    this.#queues.set(sender, (this.#queues.get(sender) ?? new Set()).add(transaction.hashText))
+    const queue = this.#queues.get(sender) ?? new Map<HashText, number>()
+    this.#queues.set(sender, queue.set(transaction.hashText, this.#host.head.ticket()))
     if (this.#cancelTimer === undefined) this.#runAfter(GATHER_MS)
+  }
+
+  /** Keeps a transaction of a proposal from gossip. Usually its block follows, and it needs no screening. */
+  addProposed({ hashText }: Transaction): void {
+    if (this.#host.isNeeded()) this.#proposed.add(hashText)
+  }
+
+  /** Screens the transactions of proposals that are still in the pool. */
+  screenProposed(): void {
+    const left = [...this.#proposed].flatMap((hash) => this.#host.pool.get(hash) ?? [])
+    this.#proposed.clear()
+    for (const transaction of left) this.add(transaction)
   }
 
   /** Whether gossip may send or announce a transaction of the pool. */
   allows(transaction: Transaction): boolean {
     const { hashText } = transaction
-    const isWaiting = this.#queues.get(this.#senderOf(transaction))?.has(hashText) === true
+    const isWaiting = this.#proposed.has(hashText) || this.#ticketOf(transaction) !== undefined
     return !isWaiting && this.#host.pool.workRefusalOf(hashText) === undefined
+  }
+
+  /** Whether the sender of a transaction may have seen a block that this node lacks. */
+  awaitsHead(transaction: Transaction): boolean {
+    return !this.#host.head.hasPassed(this.#ticketOf(transaction) ?? 0)
   }
 
   stop(): void {
     this.#cancelTimer?.()
     this.#cancelTimer = undefined
     this.#queues.clear()
+    this.#proposed.clear()
   }
 
   #runAfter(delayMs: number): void {
@@ -97,12 +131,15 @@ export class Screening {
   }
 
   #run(): void {
-    const { clock, logger } = this.#host
+    const { clock, logger, head, isNeeded } = this.#host
+    const startedMs = clock.nowMs()
+    if (!isNeeded()) this.#releaseAll()
     this.#refresh()
+    head.advance()
+    if (this.#contracts.advance()) this.#restsUntilMs.clear()
     const batch = this.#nextBatch()
     this.#cancelTimer = undefined
     if (this.#queues.size === 0) return
-    const startedMs = clock.nowMs()
     let pauseMs = GATHER_MS
     try {
       const inOrder = this.#judgeInOrder(batch)
@@ -139,25 +176,27 @@ export class Screening {
     const nowMs = clock.nowMs()
     const turns: Turn[] = []
     let count = 0
-    for (const [sender, hashes] of this.#queues) {
+    for (const [sender, queue] of this.#queues) {
       if (count >= BATCH_MAX) break
       if (nowMs < (this.#restsUntilMs.get(sender) ?? nowMs)) continue
-      const fresh = this.#firstOf(hashes, this.#oneByOne.has(sender) ? 1 : BATCH_MAX)
+      const fresh = this.#firstOf(queue, this.#oneByOne.has(sender) ? 1 : BATCH_MAX)
+      if (queue.size === 0) this.#queues.delete(sender)
+      if (fresh.length === 0) continue
       const pending = (this.#passedOn.get(sender) ?? []).flatMap((hash) => pool.get(hash) ?? [])
-      if (fresh.length === 0) this.#queues.delete(sender)
-      else turns.push({ sender, pending, fresh })
+      turns.push({ sender, pending, fresh })
       count += pending.length + fresh.length
     }
     return turns
   }
 
-  #firstOf(hashes: Set<HashText>, limit: number): readonly Transaction[] {
+  #firstOf(queue: Map<HashText, number>, limit: number): readonly Transaction[] {
+    const { pool, head } = this.#host
     const first: Transaction[] = []
-    for (const hash of hashes) {
-      const transaction = this.#host.pool.get(hash)
+    for (const [hash, ticket] of queue) {
+      const transaction = pool.get(hash)
       // This node may have sealed it meanwhile.
-      if (transaction === undefined) hashes.delete(hash)
-      else if (first.push(transaction) === limit) break
+      if (transaction === undefined) queue.delete(hash)
+      else if (!head.hasPassed(ticket) || first.push(transaction) === limit) break
     }
     return first
   }
@@ -167,12 +206,29 @@ export class Screening {
     const [first] = turns
     if (first === undefined) return turns
     const transactions = turns.flatMap(({ pending, fresh }) => [...pending, ...fresh])
-    const found = this.#execute(transactions, first.pending.length)
-    if (found === undefined) return turns
-    if (found.index > first.pending.length) return cutAt(turns, found.index)
-    if (first.pending.length > 0) this.#waitForBlock(first.sender)
+    const lacking = new Set<Transaction>()
+    const found = this.#execute(transactions, first.pending.length, lacking)
+    const mustWait = (one: Transaction): boolean =>
+      lacking.has(one) && this.#contracts.holds(this.#ticketOf(one) ?? 0)
+    if (found === undefined) return this.#before(mustWait, turns)
+    if (found.index > first.pending.length) return this.#before(mustWait, cutAt(turns, found.index))
+    // No transaction is refused before a C++ member is known.
+    const isEarly = !this.#host.pool.hasCppMembers()
+    if (first.pending.length > 0 || isEarly || mustWait(first.fresh[0]!))
+      this.#waitForBlock(first.sender)
     else this.#refuse(first, 'hazard' in found ? found.hazard : undefined)
     return []
+  }
+
+  /** Ends each turn before its first transaction that must wait. */
+  #before(mustWait: (one: Transaction) => boolean, turns: readonly Turn[]): readonly Turn[] {
+    const before: Turn[] = []
+    for (const turn of turns) {
+      const count = turn.fresh.findIndex(mustWait)
+      if (count === 0) this.#waitForBlock(turn.sender)
+      else before.push(count < 0 ? turn : { ...turn, fresh: turn.fresh.slice(0, count) })
+    }
+    return before
   }
 
   /** Runs each transaction before the earlier ones of its sender. Returns the turns that have passed. */
@@ -208,9 +264,15 @@ export class Screening {
     else this.#release(transaction)
   }
 
-  /** The first `repeated` transactions have run before. */
-  #execute(transactions: readonly Transaction[], repeated: number): Finding | undefined {
+  /** The first `repeated` transactions have run before. Those that find no contract at an address are added to `lacking`. */
+  #execute(
+    transactions: readonly Transaction[],
+    repeated: number,
+    lacking?: Set<Transaction>,
+  ): Finding | undefined {
     const { chain, executor, clock, wallClock } = this.#host
+    const watch = batchDeadline(clock, repeated)
+    const onMissingContract = lacking && ((index: number) => void lacking.add(transactions[index]!))
     const header = {
       ...chain.head(),
       number: chain.height() + 1,
@@ -222,7 +284,7 @@ export class Screening {
     try {
       executor.execute(
         { header, transactions, receipts: [], signatures: [] },
-        { isWorkLimited: true, hasCppMembers: true, watch: batchDeadline(clock, repeated) },
+        { isWorkLimited: true, hasCppMembers: true, watch, onMissingContract },
       )
       return undefined
     } catch (error) {
@@ -237,9 +299,16 @@ export class Screening {
   }
 
   #endTurn(sender: Address): void {
-    const hashes = this.#queues.get(sender)
+    const queue = this.#queues.get(sender)
     this.#queues.delete(sender)
-    if (hashes !== undefined && hashes.size > 0) this.#queues.set(sender, hashes)
+    if (queue !== undefined && queue.size > 0) this.#queues.set(sender, queue)
+  }
+
+  #releaseAll(): void {
+    const hashes = [...this.#queues.values()].flatMap((queue) => Array.from(queue.keys()))
+    this.#queues.clear()
+    for (const transaction of hashes.flatMap((hash) => this.#host.pool.get(hash) ?? []))
+      this.#passOn(transaction)
   }
 
   #release(transaction: Transaction): void {
@@ -252,6 +321,11 @@ export class Screening {
     passedOn.push(transaction.hashText)
     this.#passedOn.set(sender, passedOn)
     this.#passOn(transaction)
+  }
+
+  #ticketOf(transaction: Transaction): number | undefined {
+    if (this.#queues.size === 0) return undefined
+    return this.#queues.get(this.#senderOf(transaction))?.get(transaction.hashText)
   }
 
   #senderOf(transaction: Transaction): Address {

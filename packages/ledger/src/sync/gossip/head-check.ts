@@ -1,0 +1,225 @@
+/**
+ * Finds out when this node has every block that existed at a given moment (protocol/shares §8). The statuses that it has
+ * received cannot tell, because newer ones may be on their way. So it asks the sealers a question. A connection keeps its
+ * order, and so an answer arrives after the status of every earlier block.
+ *
+ * The height to reach is fixed when the answers are in. A node that is always a block behind therefore passes each check.
+ * @module
+ */
+import type { Clock, Logger } from '@bcos-ts/common'
+import type { CryptoSuite, NodeId } from '@bcos-ts/protocol'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
+import type { BlockStore } from '@bcos-ts/protocol/ports'
+import { pointOfBlock } from '../blocks/synced-block.ts'
+import type { GroupView } from '../group-view.ts'
+
+/** The question. C++ nodes answer no request for a status, but each has block 0, which no download asks for. */
+export const GENESIS_REQUEST = { type: 'blocksRequest', from: 0, count: 1 } as const
+
+/** Time for the other answers after a majority has been heard. */
+const ANSWER_MS = 1000
+/** Time for absent members after the first one has been heard. Peers dial every ten seconds. */
+const ABSENT_MS = 12_000
+const ASK_AGAIN_MS = 3000
+/** Time for blocks that so few peers claim that all of them may lie. */
+const CLAIM_MS = 3000
+/** C++ sealers send their status only to other sealers and down a tree. Other nodes give it this time to arrive. */
+const TREE_MS = 250
+const WARN_MS = 30_000
+
+export interface HeadCheckHost {
+  readonly suite: Pick<CryptoSuite, 'hash'>
+  readonly chain: Pick<BlockStore, 'height'>
+  readonly clock: Clock
+  readonly logger: Logger
+  readonly view: () => GroupView
+  /** Sends {@link GENESIS_REQUEST}. */
+  readonly ask: (to: NodeId) => void
+}
+
+/** One check, for all tickets that were taken before it began. */
+interface Round {
+  readonly ticket: number
+  readonly askAtMs: number
+  readonly answered: Set<NodeId>
+  /** These have answered or sent a status. Older releases of bcos-ts do only the latter. */
+  readonly heard: Set<NodeId>
+  /** The end of the wait for answers, and then of that for doubtful claims. */
+  deadlineMs: number
+  /** The height to reach. It is set when the answers are in. */
+  target: number | undefined
+  hasWarned: boolean
+}
+
+export class HeadCheck {
+  readonly #host: HeadCheckHost
+  /** The latest claims of the connected members. */
+  readonly #heights = new Map<NodeId, number>()
+  /** A peer has one open question at a time, because answers look alike. */
+  readonly #open = new Map<NodeId, { readonly round: Round; readonly atMs: number }>()
+  /** No round waits for these until they answer in time again. */
+  readonly #silent = new Set<NodeId>()
+  /** These have claimed blocks that did not come. Their word alone counts again when others confirm it. */
+  readonly #doubted = new Set<NodeId>()
+  readonly #everHeard = new Set<NodeId>()
+  #meetsUntilMs = Infinity
+  #round: Round | undefined
+  #issued = 0
+  #passed = 0
+
+  constructor(host: HeadCheckHost) {
+    this.#host = host
+  }
+
+  /** Marks this moment. Later tickets are higher. */
+  ticket(): number {
+    return (this.#issued += 1)
+  }
+
+  /** Whether this node has the blocks that existed when the ticket was taken. */
+  hasPassed(ticket: number): boolean {
+    return ticket <= this.#passed
+  }
+
+  /** Whether an honest sealer has claimed a block that this node lacks. */
+  isBehind(): boolean {
+    return (this.#certainHeight() ?? 0) > this.#host.chain.height()
+  }
+
+  /** Whether this node has just started, and may still get the first status of a member. */
+  isMeetingMembers(): boolean {
+    if (this.#host.clock.nowMs() >= this.#meetsUntilMs) return false
+    const { members, self } = this.#host.view()
+    return members.some((id) => id !== self && !this.#everHeard.has(id))
+  }
+
+  onView({ members, connected }: GroupView): void {
+    const present = new Set(members.filter((id) => connected.has(id)))
+    for (const id of this.#heights.keys()) {
+      if (present.has(id)) continue
+      this.#heights.delete(id)
+      this.#open.delete(id)
+    }
+    if (present.size > 0)
+      this.#meetsUntilMs = Math.min(this.#meetsUntilMs, this.#host.clock.nowMs() + ABSENT_MS)
+  }
+
+  /** For members only. */
+  onStatus(from: NodeId, height: number): void {
+    this.#heights.set(from, height)
+    this.#everHeard.add(from)
+    this.#round?.heard.add(from)
+  }
+
+  /** Takes an answer out of a packet, and returns the other blocks. Throws a typed error for a malformed block. */
+  onBlocks(from: NodeId, blocks: readonly Uint8Array[]): readonly Uint8Array[] {
+    const { suite, clock } = this.#host
+    const question = this.#open.get(from)
+    const [first] = blocks
+    if (question === undefined || (first && pointOfBlock(first, suite).number > 0)) return blocks
+    this.#open.delete(from)
+    question.round.answered.add(from)
+    question.round.heard.add(from)
+    if (clock.nowMs() - question.atMs < ANSWER_MS) this.#silent.delete(from)
+    return blocks.slice(1)
+  }
+
+  /** Call it again and again while a ticket waits. */
+  advance(): void {
+    if (this.hasPassed(this.#issued)) return
+    const nowMs = this.#host.clock.nowMs()
+    const round = (this.#round ??= this.#newRound(nowMs))
+    if (nowMs < round.askAtMs) return
+    if (round.target === undefined && this.#hasAnswers(round, nowMs)) {
+      round.target = this.#claimedHeight()
+      round.deadlineMs = nowMs + CLAIM_MS
+    }
+    if (!this.#hasBlocks(round, nowMs)) return this.#warnOnce(round, nowMs)
+    this.#passed = round.ticket
+    this.#round = undefined
+  }
+
+  #newRound(nowMs: number): Round {
+    const { consensusNodes, self } = this.#host.view()
+    return {
+      ticket: this.#issued,
+      askAtMs: consensusNodes.includes(self) ? nowMs : nowMs + TREE_MS,
+      answered: new Set(),
+      heard: new Set(),
+      deadlineMs: Infinity,
+      target: undefined,
+      hasWarned: false,
+    }
+  }
+
+  /** Asks the sealers that have not answered. Without a word from any of them, there is no time limit. */
+  #hasAnswers(round: Round, nowMs: number): boolean {
+    const { consensusNodes, connected, self } = this.#host.view()
+    const others = consensusNodes.filter((id) => id !== self)
+    const missing = others.filter((id) => !round.answered.has(id))
+    for (const id of missing) this.#ask(id, round, nowMs)
+    const unheard = others.filter((id) => !round.heard.has(id)).length
+    if (unheard === others.length) return others.length === 0
+    const isMajority = 2 * unheard < consensusNodes.length
+    round.deadlineMs = Math.min(round.deadlineMs, nowMs + (isMajority ? ANSWER_MS : ABSENT_MS))
+    const awaited = missing.filter(
+      (id) => !this.#silent.has(id) && (connected.has(id) || !isMajority),
+    )
+    if (nowMs < round.deadlineMs) return awaited.length === 0 && missing.length < others.length
+    for (const id of awaited) this.#silent.add(id)
+    return true
+  }
+
+  /** A C++ node ignores the requests of a peer until it sends its status to that peer. */
+  #ask(id: NodeId, round: Round, nowMs: number): void {
+    const askedAtMs = this.#open.get(id)?.atMs ?? -Infinity
+    if (!this.#heights.has(id) || nowMs < askedAtMs + ASK_AGAIN_MS) return
+    // The answer may still be that to the first question, so it counts for the round of that one.
+    this.#open.set(id, { round: this.#open.get(id)?.round ?? round, atMs: nowMs })
+    this.#host.ask(id)
+  }
+
+  /** The node that has given a receipt may be the only one with its block, so one claim is enough. */
+  #claimedHeight(): number {
+    const certain = this.#certainHeight() ?? 0
+    let claimed = certain
+    for (const [id, height] of this.#heights) {
+      if (height <= certain) this.#doubted.delete(id)
+      else if (!this.#doubted.has(id)) claimed = Math.max(claimed, height)
+    }
+    return claimed
+  }
+
+  /** After the time limit, the node waits only for blocks that certainly exist. */
+  #hasBlocks(round: Round, nowMs: number): boolean {
+    if (round.target === undefined) return false
+    const height = this.#host.chain.height()
+    if (height < round.target && nowMs >= round.deadlineMs) {
+      const certain = this.#certainHeight() ?? Infinity
+      for (const [id, claimed] of this.#heights) if (claimed > certain) this.#doubted.add(id)
+      round.target = Math.min(round.target, certain)
+    }
+    return height >= round.target
+  }
+
+  /**
+   * The lowest of the f + 1 highest claims of sealers. Unlike `credibleBlock`, it believes no single peer that has sent
+   * blocks before, and it does not forget a sealer that is slow to send them.
+   */
+  #certainHeight(): number | undefined {
+    const { sealers, self } = this.#host.view()
+    const ranked = sealers.flatMap((id) => this.#heights.get(id) ?? []).toSorted((a, b) => b - a)
+    if (sealers.length === 1 && sealers[0] === self) return this.#host.chain.height()
+    return ranked[Math.min(maxFaulty(sealers.length), ranked.length - 1)]
+  }
+
+  #warnOnce(round: Round, nowMs: number): void {
+    if (round.hasWarned || nowMs < round.askAtMs + WARN_MS) return
+    round.hasWarned = true
+    const { chain, logger } = this.#host
+    logger.warn('Transactions wait until this node reaches the sealers and has their blocks', {
+      number: chain.height(),
+      known: round.target ?? 'unknown',
+    })
+  }
+}
