@@ -174,8 +174,10 @@ export class CallFrames implements VmHost {
   }
 
   #code(address: Address): VmCode {
-    const code = this.#world.accounts.code(address)
-    this.#world.work?.countCode(code)
+    const { accounts, work } = this.#world
+    const code = accounts.code(address)
+    if (work === undefined) return code
+    work.countCode(code)
     if (code.bytes.length === 0) this.#noteMissing(address)
     return code
   }
