@@ -82,6 +82,8 @@ export class World {
   readonly counts: Map<string, number> = new Map()
   /** Whether the regulator is the trustee of the honest member. */
   hasTrustee: boolean
+  /** False when it has lost the recovery file that is in force, and has no trustee. */
+  canConsent = true
   /** The banks that have joined during the run. */
   readonly newBanks: MachineName[] = []
   /** How long the staff waits for the outcome of an order. */

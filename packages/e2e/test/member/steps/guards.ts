@@ -240,6 +240,8 @@ export const GUARDS: Moves = {
         rmSync(home.recoveryFile)
         await correctAndConfirm(world, given)
         await home.must(`alliance backup ${home.backups} --new-recovery-file`)
+        if (world.hasTrustee) await completeMandate(world)
+        else world.canConsent = false
       }
       await awaitBackup()
     },

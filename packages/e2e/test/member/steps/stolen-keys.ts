@@ -146,6 +146,7 @@ export const STOLEN_KEYS: Moves = {
     draw: () => ({}),
     async take(world) {
       const { home, model } = world
+      if (!world.canConsent) skip()
       rmSync(home.recoveryFile)
       home.recoveryFile = join(SITE, `home-${model.unique()}.recovery`)
       await home.must(`alliance backup ${home.backups} --new-recovery-file`)
@@ -159,6 +160,7 @@ export const STOLEN_KEYS: Moves = {
     draw: () => ({}),
     async take(world) {
       const { home, hasTrustee } = world
+      if (!world.canConsent) skip()
       const file = `--recovery-file ${home.recoveryFile} ${PASSPHRASE}`
       await home.must(`alliance trustee ${hasTrustee ? '--none' : 'authority'} ${file}`)
       await completeMandate(world)
