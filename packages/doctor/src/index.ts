@@ -6,6 +6,7 @@ export { nodeIdOfPem } from './certificates.ts'
 export type { Finding } from './finding.ts'
 export { examineNode, examineNodeBriefly } from './node-doctor.ts'
 export { type Ask, listOf, numberOf, textOf, viewRunningNode } from './node-rpc.ts'
+export { checkKeptRelay } from './kept-relay.ts'
 export { checkRelayContracts } from './old-relay-contracts.ts'
 export {
   type Conditions,

@@ -90,7 +90,7 @@ export async function checkConsensus({ client }: Pick<RelayChain, 'client'>): Pr
 }
 
 /** The native contract 0x5006 computes what the EVM of a chain cannot. */
-async function checkSuites(...chains: readonly ChainToConnect[]): Promise<void> {
+export async function checkSuites(...chains: readonly ChainToConnect[]): Promise<void> {
   const suites = await Promise.all(chains.map(({ client }) => client.suite()))
   if (suites.every(({ name }) => name === 'standard')) return
   for (const { name, client } of chains) {
@@ -124,11 +124,12 @@ async function deploy(
   return (await Contract.deploy({ client, account, abi }, code, args)).address
 }
 
-/** Arguments for a `LightClient` that starts with the newest block of a chain. */
+/** Arguments for a `LightClient` that starts with a block of a chain, by default the newest. */
 export async function trustIn(
   there: RelayChain,
+  height?: number,
 ): Promise<readonly [number, Uint8Array, Uint8Array, boolean]> {
-  const number = await there.client.getBlockNumber()
+  const number = height ?? (await there.client.getBlockNumber())
   const header = chainHeaderOf(await there.client.getBlockHeaderByNumber(number))
   const suite = await there.client.suite()
   const { hash, sealers } = trustedBlock(header, suite)

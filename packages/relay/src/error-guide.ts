@@ -8,6 +8,23 @@ const GUIDE = {
     remedy:
       'Create the chain with `supported_version` 2.8.0 or newer, or connect chains with standard cryptography.',
   },
+  RELAY_PARTNER_DIFFERS: {
+    cause:
+      'The two partners have typed different terms or lines, or their releases have different contracts. Otherwise the partner has deployed something else on purpose.',
+    evidence: 'Thrown by `bcos-ts relay link`, `relay token` and `relay send`, with what differs.',
+    remedy:
+      'Call the partner, and compare your commands and `bcos-ts version`. What is deployed cannot change, so go on with another name for the partner or the token.',
+  },
+  RELAY_READ_ONLY: {
+    cause: 'The command needs a transaction on the chain of a partner, where you have no account.',
+    evidence: 'Thrown by the commands of guardians, for a chain with `isReadOnly` in the settings.',
+    remedy: 'Name your own end of the channel, or let the partner run the command.',
+  },
+  RELAY_TRANSFER_RETURNED: {
+    cause: 'The token of the partner has reached its daily limit, or is frozen.',
+    evidence: 'Thrown by `bcos-ts relay send`, after your own chain has shown the refund.',
+    remedy: 'Ask the partner for the cause. The same command then makes a new transfer.',
+  },
   RELAY_INVALID_SETTINGS: {
     cause: 'The settings of the relay are incomplete or contradict each other.',
     evidence: 'Thrown at the start, with the file and the reason.',

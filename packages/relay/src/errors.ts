@@ -25,6 +25,41 @@ export class UnsupportedSuiteError extends RelayError<
   }
 }
 
+/** What a partner has deployed, or what its node says, is not what the command expects. */
+export class PartnerDiffersError extends RelayError<
+  'RELAY_PARTNER_DIFFERS',
+  { readonly partner: string }
+> {
+  constructor(partner: string, reason: string) {
+    super('RELAY_PARTNER_DIFFERS', `the check of ${partner} has failed: ${reason}`, {
+      details: { partner },
+    })
+  }
+}
+
+/** A transaction was meant for the chain of a partner. */
+export class ReadOnlyChainError extends RelayError<'RELAY_READ_ONLY', { readonly chain: string }> {
+  constructor(chain: string) {
+    super('RELAY_READ_ONLY', `you only read the chain ${chain}; its own members send to it`, {
+      details: { chain },
+    })
+  }
+}
+
+/** The chain of a partner has refused tokens, and the payer has them again. */
+export class TransferReturnedError extends RelayError<
+  'RELAY_TRANSFER_RETURNED',
+  { readonly partner: string }
+> {
+  constructor(partner: string, amount: string) {
+    super(
+      'RELAY_TRANSFER_RETURNED',
+      `the chain of ${partner} has refused ${amount}, and you have them again`,
+      { details: { partner } },
+    )
+  }
+}
+
 /** The file `relay.json` cannot be read, or lacks what the command needs. */
 export class InvalidSettingsError extends RelayError<
   'RELAY_INVALID_SETTINGS',

@@ -93,7 +93,11 @@ export async function refresh(route: Route, nowMs: number): Promise<readonly str
   if (!isStale && sealersOf(known) === sealersOf(last)) return []
   // Anybody can open a channel with any contract as its light client.
   if (!(await route.target.port.isOld())) await route.target.port.checkAccount()
-  const update = await followUpTo(route, newest)
+  const update = await followUpTo(route, newest).catch((error: unknown) => {
+    // Only the relay of a partner makes blocks on its chain. Its newest block proves the one before.
+    if (isBcosError(error, 'RELAY_READ_ONLY')) return followUpTo(route, newest - 1)
+    throw error
+  })
   return 'calls' in update ? route.target.port.run(update.calls) : update.refusals
 }
 

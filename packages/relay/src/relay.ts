@@ -177,6 +177,8 @@ export class Relay {
     try {
       return await work()
     } catch (error) {
+      // The next step is on the chain of a partner, whose own relay takes it.
+      if (isBcosError(error, 'RELAY_READ_ONLY')) return undefined
       this.#metrics.count('relay_errors_total')
       this.#logger.warn('Tries again later', { way: name, reason: messageOf(error) })
       return undefined

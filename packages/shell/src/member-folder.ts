@@ -71,6 +71,13 @@ export const MEMBER_FOLDER = {
   consoleLink: { path: 'web/link', kind: 'derived', mode: 0o600 },
   apiTokens: { path: 'web-console/tokens', kind: 'mixed' },
   loginPlaces: { path: 'agent/logins.json', kind: 'setting', mode: 0o600 },
+
+  keptRelay: { path: 'relay', kind: 'mixed' },
+  relaySettings: { path: 'relay/settings.json', kind: 'setting', mode: 0o600 },
+  relayChains: { path: 'relay/relay.json', kind: 'setting', mode: 0o600 },
+  relayKeys: { path: 'keys/relay', kind: 'key' },
+  partners: { path: 'partners', kind: 'setting' },
+
   launcher: { path: 'bcos-ts', kind: 'setting', mode: 0o755 },
   startAll: { path: 'start_all.sh', kind: 'setting', mode: 0o755 },
   stopAll: { path: 'stop_all.sh', kind: 'setting', mode: 0o755 },

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Clock, messageOf, type Timers } from '@bcos-ts/common'
 import {
+  checkKeptRelay,
   checkRelayContracts,
   examineNode,
   examineNodeBriefly,
@@ -93,6 +94,7 @@ async function examineFolder(
   return [
     ...(isOnlyRelay ? [] : await examineNode(nodeFolderOf(folder), clock, timers)),
     ...(file === undefined ? [] : await checkRelayContracts(file)),
+    ...(await checkKeptRelay(organisationOf(folder) ?? folder)),
   ]
 }
 

@@ -1,14 +1,11 @@
-import { createMetrics, type Metrics } from '@bcos-ts/common'
-import { describeChannels, explainMessage, Relay } from '@bcos-ts/relay'
+import { describeChannels, explainMessage } from '@bcos-ts/relay'
 import { ethereumChainsIn, relayChainsIn } from '@bcos-ts/relay/settings'
-import { type HttpListener, serveHttp } from '@bcos-ts/secure-link/http'
-import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
-import { portOf } from './options.ts'
-import { printLogger } from './print-logger.ts'
 import { FILE_OPTION, type FileFlag, messageNameOf, type RelayContext } from './relay/arguments.ts'
 import { addConnect, addConnectEthereum, warnOfOldContracts } from './relay/connect-commands.ts'
 import { addGuardianCommands } from './relay/guardian-commands.ts'
+import { addPartnerCommands } from './relay/partner-commands.ts'
+import { addStart } from './relay/start-command.ts'
 
 export function addRelay({ program, ...context }: CommandContext): void {
   const relay = program.command('relay')
@@ -16,30 +13,10 @@ export function addRelay({ program, ...context }: CommandContext): void {
   addConnect(parts)
   addConnectEthereum(parts)
   addStart(parts)
+  addPartnerCommands(parts)
   addWhy(parts)
   addStatus(parts)
   addGuardianCommands(parts)
-}
-
-function addStart({ relay, terminal, clock }: RelayContext): void {
-  relay
-    .command('start')
-    .description('relay messages until Ctrl-C; several relays can run at the same time')
-    .option('--metrics <port>', 'port on 127.0.0.1 for Prometheus')
-    .option(...FILE_OPTION)
-    .action(async (flags: FileFlag & { readonly metrics?: string }) => {
-      const chains = await relayChainsIn(flags.file)
-      const ethereumChains = await ethereumChainsIn(flags.file)
-      const metrics = createMetrics()
-      const server = flags.metrics === undefined ? undefined : await serve(metrics, flags.metrics)
-      const logger = printLogger(terminal, clock)
-      const end = new AbortController()
-      const running = new Relay({ chains, ethereumChains, logger, metrics, clock }).run(end.signal)
-      await stopSignal()
-      end.abort()
-      await running
-      await server?.stop()
-    })
 }
 
 function addWhy({ relay, terminal }: RelayContext): void {
@@ -68,13 +45,4 @@ function addStatus({ relay, terminal }: RelayContext): void {
       for (const line of lines) terminal.print(line)
       await warnOfOldContracts(terminal, chains)
     })
-}
-
-/** The counters in the text format of Prometheus. */
-function serve(metrics: Metrics, flag: string): Promise<HttpListener> {
-  const port = portOf('--metrics', flag, 1)
-  return serveHttp({ host: '127.0.0.1', port }, ({ response }) => {
-    const lines = Object.entries(metrics.snapshot()).map(([name, value]) => `${name} ${value}\n`)
-    response.setHeader('content-type', 'text/plain; version=0.0.4').end(lines.join(''))
-  })
 }

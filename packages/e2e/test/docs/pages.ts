@@ -25,6 +25,9 @@ export const [SUPPLY_CHAIN, PAY] = [guide('supply-chain-finance'), guide('pay')]
 export const PAY_A_LIST = guide('pay-a-list')
 export const STATEMENTS = guide('statements')
 
+/** Runs in `between-alliances.test.ts`. */
+export const BETWEEN_ALLIANCES = guide('between-alliances')
+
 /** Start many processes, and show no TypeScript. */
 export const SLOW_GUIDES = [
   'console',
@@ -45,6 +48,7 @@ export const QUICK_GUIDES = GUIDES.filter(
       PAY,
       PAY_A_LIST,
       STATEMENTS,
+      BETWEEN_ALLIANCES,
       ...SLOW_GUIDES,
     ].includes(page),
 )

@@ -12,6 +12,7 @@ export {
   keptConsoleOf,
   linkOfConsole,
 } from './kept-console.ts'
+export { dropRelay, isRelayRunning, keepRelay, keptRelayOf, RELAY_RUNS } from './kept-relay.ts'
 export { launchedProgram, updateLauncher } from './launcher.ts'
 export { type Machine, thisMachine } from './machine.ts'
 export { watchOrganisation } from './watch.ts'

@@ -1,5 +1,5 @@
 /**
- * Starts node, agent and web console of an organisation, and starts them again after a crash.
+ * Starts node, agent, web console and relay of an organisation, and starts them again after a crash.
  *
  * `start.sh` writes a file with the process id, and only `stop.sh` removes it. So a file without its process means a crash
  * or a failed start, and no file means that a person, a command or the agent has stopped the process on purpose.
@@ -18,10 +18,11 @@ export const PARTS: readonly (readonly [folder: string, pidFile: string])[] = [
   [MEMBER_FOLDER.agent.path, 'agent.pid'],
 ]
 
-/** A recovery may add a key manager, and `web --keep` adds the console, also while the member runs. */
+/** A recovery may add a key manager, and `--keep` adds the console or the relay, also while the member runs. */
 const OPTIONAL_PARTS: typeof PARTS = [
   ['key-manager', 'key-manager.pid'],
   [MEMBER_FOLDER.keptConsole.path, 'web.pid'],
+  [MEMBER_FOLDER.keptRelay.path, 'relay.pid'],
 ]
 const CHECK_MS = 2000
 /** `stop.sh` removes the file up to a second after the end of the process, so one check proves nothing. */
@@ -100,16 +101,20 @@ class ProcessWatcher {
 
   #hasCrashed(): boolean {
     const pid = textOf(this.#pidFile)?.trim()
-    if (pid === undefined) return false
-    // The id may belong to another process by now.
-    if (existsSync('/proc/self'))
-      return textOf(`/proc/${pid}/cmdline`)?.includes(`${this.#folder}/`) !== true
-    try {
-      return !process.kill(Number(pid), 0)
-    } catch {
-      // No process of this user has the id.
-      return true
-    }
+    return pid !== undefined && !isProcessOf(this.#folder, pid)
+  }
+}
+
+/** Whether the process with this id was started by the script in `place`. */
+export function isProcessOf(place: string, pid: string): boolean {
+  // The id may belong to another process by now.
+  if (existsSync('/proc/self'))
+    return textOf(`/proc/${pid}/cmdline`)?.includes(`${place}/`) === true
+  try {
+    return process.kill(Number(pid), 0)
+  } catch {
+    // No process of this user has the id.
+    return false
   }
 }
 

@@ -21,7 +21,7 @@ import {
 } from '@bcos-ts/shell'
 import { readAuthority } from '@bcos-ts/shell/internal'
 import type { RelayChain } from '../chain-port.ts'
-import { InvalidSettingsError } from '../errors.ts'
+import { InvalidSettingsError, ReadOnlyChainError } from '../errors.ts'
 import type { EthereumAccess } from '../ethereum/ethereum-node.ts'
 import type { EthereumChain } from '../ethereum/ethereum-port.ts'
 
@@ -44,6 +44,11 @@ export interface RelayChainSetting extends ChainSetting {
    * @default account
    */
   readonly relayAccount?: string
+  /**
+   * The chain of a partner. Nothing is sent to it, because the relay of that partner delivers there.
+   * @default false
+   */
+  readonly isReadOnly?: boolean
 }
 
 /** A chain that may have no account yet. */
@@ -230,5 +235,10 @@ async function chainOf(
     transport: httpTransport(await addressOf(setting, file)),
     groupId: group,
   })
-  return { name, client, account, messenger, courier }
+  if (setting.isReadOnly !== true) return { name, client, account, messenger, courier }
+  const { address, publicKey, suite } = account
+  const sign = (): never => {
+    throw new ReadOnlyChainError(name)
+  }
+  return { name, client, account: { address, publicKey, suite, sign }, messenger, courier }
 }

@@ -51,9 +51,11 @@ export function isPlainSecret(path: string, content: Content): boolean {
   return PEM_KEY.test(text) || (kind === 'key' ? KEY_END.test(original) : original.endsWith('.p12'))
 }
 
-/** The settings of the service have the secrets of former root keys. Webhooks have their own, and messages about payments. */
+/** The settings of the service have the secrets of former root keys. Webhooks have their own, and messages about payments. A relay has access tokens. */
 export const hasSecretsInJson = (path: string): boolean =>
-  path === MEMBER_FOLDER.serviceSettings.path || path.endsWith(`/${LOGIN_NAMES.alerts}`)
+  [MEMBER_FOLDER.serviceSettings, MEMBER_FOLDER.relayChains].some((one) => one.path === path) ||
+  (path.startsWith(`${MEMBER_FOLDER.partners.path}/`) && path.endsWith('.json')) ||
+  path.endsWith(`/${LOGIN_NAMES.alerts}`)
 
 /** One line of text, without its line break. */
 export function sealLine(cipher: MemberCipher, content: Content): string {

@@ -18,6 +18,7 @@ import {
   visible,
   writeNew,
 } from '@bcos-ts/shell'
+import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import { memberServiceOf } from '../business/desk.ts'
 import { loadStaff } from '../business/owner-commands.ts'
@@ -122,6 +123,10 @@ export async function takeOverFrom(
   if (former.webhooks.length > 0)
     parts.onReport(
       `These webhooks are not taken over, because the thief knows their secrets and can have added one: ${visible(former.webhooks.join(', '))}. Add yours again on the page Settings of the web console.`,
+    )
+  if (backup.index.files.some(({ path }) => path.startsWith(`${MEMBER_FOLDER.relayKeys.path}/`)))
+    parts.onReport(
+      'The relay is not taken over, because the thief knows its keys, and can have changed its partners. Tell your partners, and see "The root key is stolen" in the guide "Send tokens to another alliance".',
     )
   if (backup.index.dataKey !== undefined && memberKeyId(folder) === undefined)
     parts.onReport(

@@ -144,10 +144,12 @@ export async function runScript(file: string): Promise<void> {
   if (child.exitCode !== 0) throw new NodeNotAddedError(`${file}: ${output.trim()}`)
 }
 
-/** A kept web console stops too. A key manager in the folder keeps running, because the keys of the node need it. */
+/** A kept web console and a kept relay stop too. A key manager in the folder keeps running, because the keys of the node need it. */
 export async function stopNodeAndAgent(folder: string): Promise<void> {
-  const ofConsole = join(memberPath(folder, 'keptConsole'), 'stop.sh')
-  if (existsSync(ofConsole)) await runScript(ofConsole)
+  for (const name of ['keptConsole', 'keptRelay'] as const) {
+    const script = join(memberPath(folder, name), 'stop.sh')
+    if (existsSync(script)) await runScript(script)
+  }
   for (const name of ['agent', 'node'] as const)
     await runScript(join(memberPath(folder, name), 'stop.sh'))
 }

@@ -1,0 +1,49 @@
+/**
+ * Gives the relay of an organisation its node, its agent and its backups.
+ * @module
+ */
+import { systemRandom, toHex } from '@bcos-ts/common'
+import { keepRelay, keptRelayOf } from '@bcos-ts/provision/internal/autostart'
+import { FOLDER_DEFAULT, readSettings } from '@bcos-ts/provision/organisation'
+import type { Member } from '@bcos-ts/relay/internal/partners'
+import { TokenFolder } from '@bcos-ts/rpc/internal'
+import type { Terminal } from '@bcos-ts/shell'
+import { keepRelease } from '../../own-program.ts'
+import { memberServiceOf } from '../business/desk.ts'
+import { requireOrganisation } from '../organisation-folder.ts'
+
+export const FOLDER_OPTION: readonly [flags: string, description: string, value: string] = [
+  '-d, --folder <folder>',
+  'folder of the organisation',
+  FOLDER_DEFAULT,
+]
+
+/** Throws `CLI_USAGE` for any other folder, and for a further node. */
+export function memberIn(given: string): Member {
+  const folder = requireOrganisation(given)
+  const { nodeUrl, nodeFolder, host } = memberServiceOf(folder)
+  const tokens = new TokenFolder(nodeFolder)
+  return {
+    folder,
+    name: readSettings(folder).name,
+    nodeUrl,
+    register: (account, group) => host.register({ account, group, label: undefined }),
+    backUp: () => host.backUp(),
+    accessToken: ({ purpose, methods, group, rate }, known) => {
+      if (known !== undefined && tokens.find(known) !== undefined) return known
+      const name = `${purpose}-${toHex(systemRandom.bytes(3))}`
+      return tokens.create({ name, methods: methods.split(','), groups: [group], rate })
+    },
+  }
+}
+
+/** Starts the relay with its earlier options and these, and backs up its scripts. */
+export async function runWithMember(
+  terminal: Terminal,
+  member: Member,
+  options: { readonly metrics?: string } = {},
+): Promise<void> {
+  keepRelease(member.folder, (text) => terminal.print(text))
+  await keepRelay(member.folder, { ...keptRelayOf(member.folder), ...options })
+  await member.backUp()
+}

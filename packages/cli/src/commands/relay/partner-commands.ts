@@ -1,0 +1,290 @@
+/**
+ * The commands with which a member opens a channel to a member of another alliance, and sends it tokens.
+ * @module
+ */
+import { phraseOf } from '@bcos-ts/alliance'
+import { digitsOf, isPhraseOf } from '@bcos-ts/alliance/internal'
+import { monotonicClock } from '@bcos-ts/common'
+import { knownGroups, resolveGroup } from '@bcos-ts/provision/internal/organisation'
+import {
+  acceptLine,
+  balancesOf,
+  connectEnds,
+  decodeLine,
+  digestOf,
+  openTransfersOf,
+  Partner,
+  partnerNames,
+  type Patience,
+  prepareEnd,
+  reachableUrl,
+  sendTokens,
+  shareToken,
+} from '@bcos-ts/relay/internal/partners'
+import { EXIT_OK, tableOf, UsageError, wholeNumber } from '@bcos-ts/shell'
+import { readAuthority } from '@bcos-ts/shell/internal'
+import { type Command, Option } from 'commander'
+import { Answers } from '../approve/answers.ts'
+import {
+  addressOf,
+  type RelayContext,
+  type TrustFlags,
+  trustOptionsOf,
+  withTrustOptions,
+} from './arguments.ts'
+import { FOLDER_OPTION, memberIn, runWithMember } from './member.ts'
+
+/** As for a payment whose outcome is open. */
+const EXIT_UNFINISHED = 3
+const REPEAT = 'Type the same command again: it continues, and does nothing twice.'
+
+interface PartnerFlags {
+  readonly folder: string
+  readonly wait: string
+}
+
+interface LinkFlags extends PartnerFlags, TrustFlags {
+  readonly url?: string
+  readonly caFile?: string
+  readonly group?: string
+  readonly newLine?: true
+}
+
+interface TokenFlags extends PartnerFlags {
+  readonly issue?: string
+  readonly accept?: string
+  readonly dailyLimit?: string
+}
+
+export function addPartnerCommands(context: RelayContext): void {
+  const { action } = context
+  withTrustOptions(
+    commandOf(
+      context,
+      'link',
+      'open a channel to a member of another alliance, which types the same',
+    ),
+  )
+    .option(
+      '--url <address>',
+      'where the partner reaches your node, such as https://node.example:8545',
+    )
+    .option('--ca-file <file>', 'certificate authority of your node, unless it is a public one')
+    .option('-g, --group <group>', 'name or number of your group (default: the only one)')
+    .option('--new-line', 'ask for the line of the partner again, after its address has changed')
+    .action(
+      action((name: string, flags: LinkFlags) =>
+        withPartner(name, flags, (one) => link(context, one, flags)),
+      ),
+    )
+  commandOf(
+    context,
+    'token',
+    'create a token with a partner: one issues it, and the other accepts it',
+  )
+    .argument('<token>', 'its name, such as points')
+    .addOption(
+      new Option('--issue <supply>', 'you get all units, and no more can be issued').conflicts(
+        'accept',
+      ),
+    )
+    .option('--accept <supply>', 'the partner issues so many units')
+    .option(
+      '--daily-limit <units>',
+      'the most that arrives from the partner in a day; more returns',
+    )
+    .action(
+      action((name: string, token: string, flags: TokenFlags) =>
+        share(context, [name, token], flags),
+      ),
+    )
+  addSend(context)
+  addBalance(context)
+}
+
+function commandOf({ relay }: RelayContext, name: string, description: string): Command {
+  return relay
+    .command(name)
+    .description(description)
+    .argument('<partner>', 'your name for the partner, such as shop')
+    .option(...FOLDER_OPTION)
+    .option('--wait <seconds>', 'how long to wait for the partner; then the exit code is 3', '600')
+}
+
+function withPartner<T>(
+  name: string,
+  { folder }: PartnerFlags,
+  work: (partner: Partner) => Promise<T>,
+): Promise<T> {
+  return Partner.use(memberIn(folder), name, work)
+}
+
+function patienceOf({ terminal, timers }: RelayContext, { wait }: PartnerFlags): Patience {
+  const seconds = wholeNumber('--wait', wait, { min: 0 })
+  return { seconds, timers, clock: monotonicClock, onStatus: (text) => terminal.status(text) }
+}
+
+function unfinished({ terminal }: RelayContext, reason: string): number {
+  terminal.say(`${reason} ${REPEAT}`)
+  return EXIT_UNFINISHED
+}
+
+async function link(context: RelayContext, partner: Partner, flags: LinkFlags): Promise<number> {
+  const { terminal } = context
+  const { name, member } = partner
+  const [trust, patience] = [trustOptionsOf(flags), patienceOf(context, flags)]
+  const end = {
+    url: flags.url && reachableUrl(flags.url, '--url'),
+    ca: flags.caFile && (await readAuthority(flags.caFile)),
+    group:
+      flags.group === undefined
+        ? undefined
+        : wholeNumber('--group', await resolveGroup(member.folder, flags.group, '--group')),
+    defaultGroup: () => onlyGroupOf(member.folder),
+  }
+  terminal.status('preparing your end')
+  const line = await prepareEnd(partner, end)
+  const digest = digestOf(decodeLine(line))
+  terminal.clearStatus()
+  terminal.print(
+    `Send this line to ${name}, and to nobody else. It lets ${name} read your group:\n${line}`,
+  )
+  terminal.print(`Your words: ${phraseOf(digest)}\nor as digits: ${digitsOf(digest)}`)
+  if ((partner.state.line === undefined || flags.newLine) && !(await askForLine(context, partner)))
+    return unfinished(context, `The line and the words of ${name} are missing.`)
+  if (!(await connectEnds(partner, trust, patience)))
+    return unfinished(context, `${name} has not connected its end yet.`)
+  await runWithMember(terminal, member)
+  terminal.clearStatus()
+  terminal.print(`The channel to ${name} is open, and the relay runs with the organisation.`)
+  return EXIT_OK
+}
+
+async function onlyGroupOf(folder: string): Promise<number> {
+  const groups = (await knownGroups(folder)).filter(({ isOwn }) => isOwn)
+  const [only, other] = groups
+  if (only !== undefined && other === undefined) return only.number
+  throw new UsageError(
+    '--group',
+    `name one of your groups: ${groups.map(({ name }) => name).join(', ') || 'none runs yet'}`,
+  )
+}
+
+/** Resolves with `false` if nobody answers. */
+async function askForLine(context: RelayContext, partner: Partner): Promise<boolean> {
+  const answers = new Answers(context)
+  try {
+    const text = await answers.ask(`The line of ${partner.name}: `)
+    if (!text) return false
+    const line = decodeLine(text)
+    const words = await answers.ask(
+      `Call ${partner.name} at a number that you know, and type the words that it reads to you: `,
+    )
+    if (!words) return false
+    if (!isPhraseOf(digestOf(line), words))
+      throw new UsageError(
+        'the words',
+        'they do not belong to this line, so somebody may have replaced it; get the line again',
+      )
+    await acceptLine(partner, line)
+    return true
+  } finally {
+    answers.close()
+  }
+}
+
+/** These tokens have no decimals, and a separator could mean either thousands or a fraction. */
+function unitsOf(place: string, text: string): bigint {
+  if (/^[1-9]\d{0,35}$/.test(text)) return BigInt(text)
+  throw new UsageError(
+    place,
+    `"${text}" is not a whole number above 0; write only digits, such as 1000`,
+  )
+}
+
+async function share(
+  context: RelayContext,
+  [name, token]: readonly [string, string],
+  flags: TokenFlags,
+): Promise<number> {
+  const { issue, accept, dailyLimit } = flags
+  const supply = issue ?? accept
+  if (supply === undefined)
+    throw new UsageError(token, 'add either --issue SUPPLY or --accept SUPPLY')
+  const terms = {
+    name: token,
+    supply: unitsOf('the supply', supply),
+    isIssuer: issue !== undefined,
+    dailyLimit: dailyLimit === undefined ? undefined : unitsOf('--daily-limit', dailyLimit),
+  }
+  const patience = patienceOf(context, flags)
+  if (!(await withPartner(name, flags, (partner) => shareToken(partner, terms, patience))))
+    return unfinished(context, `${name} has not completed its side of ${token} yet.`)
+  context.terminal.clearStatus()
+  context.terminal.print(
+    `${token} is ready. ${terms.isIssuer ? 'You have' : `${name} has`} issued ${supply} units.`,
+  )
+  return EXIT_OK
+}
+
+function addSend(context: RelayContext): void {
+  const { terminal, action } = context
+  const send = async (
+    name: string,
+    units: string,
+    token: string,
+    flags: PartnerFlags & { readonly to?: string },
+  ): Promise<number> => {
+    const to = flags.to === undefined ? undefined : addressOf(flags.to)
+    const transfer = { token, amount: unitsOf('the amount', units), to }
+    const what = `${units} ${token} to ${to === undefined ? name : `0x${to} at ${name}`}`
+    const patience = patienceOf(context, flags)
+    let exitCode = EXIT_OK
+    await withPartner(name, flags, (partner) =>
+      sendTokens(partner, transfer, patience, ({ isDelivered, isContinued, message }) => {
+        terminal.clearStatus()
+        if (isContinued)
+          terminal.print(`This continues an earlier command, whose message is ${message}.`)
+        if (isDelivered) terminal.print(`Delivered ${what}.`)
+        else
+          exitCode = unfinished(
+            context,
+            `Under way: ${what}. "bcos-ts relay why ${message} -f ${partner.file}" says where.`,
+          )
+      }),
+    )
+    return exitCode
+  }
+  commandOf(context, 'send', 'send tokens to a partner, and wait until they have arrived')
+    .argument('<amount>', 'whole units')
+    .argument('<token>', 'its name')
+    .option('--to <address>', "another account of the partner's group")
+    .action(action(send))
+}
+
+function addBalance({ relay, terminal }: RelayContext): void {
+  relay
+    .command('balance')
+    .description('show the tokens that you share with partners')
+    .option(...FOLDER_OPTION)
+    .action(async ({ folder }: { readonly folder: string }) => {
+      const member = memberIn(folder)
+      const [rows, open]: [string[][], string[]] = [[], []]
+      for (const name of partnerNames(member.folder)) {
+        await Partner.followNode(member, name)
+        const partner = await Partner.read(member, name)
+        for (const { token, own, inGroup, supply, isIssuer } of await balancesOf(partner))
+          rows.push([
+            name,
+            `${own} ${token}`,
+            String(inGroup),
+            `${supply} by ${isIssuer ? member.name : name}`,
+          ])
+        open.push(...openTransfersOf(partner).map((one) => `${one} at ${name}`))
+      }
+      const head = ['partner', 'you have', 'in your group', 'issued']
+      terminal.print(rows.length === 0 ? 'You share no token.' : tableOf(terminal, head, rows))
+      for (const one of open)
+        terminal.print(`Not finished: ${one}. Repeat its "relay send" to see the outcome.`)
+    })
+}

@@ -1,0 +1,37 @@
+import { join } from 'node:path'
+import { isRelayRunning, keptRelayOf } from '@bcos-ts/provision/internal/autostart'
+import { keptRelayFiles, partnerNames } from '@bcos-ts/relay/internal/partners'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { failed, type Finding, ok, warning } from './finding.ts'
+import { checkRelayContracts } from './old-relay-contracts.ts'
+
+const CHECK = 'relay'
+
+/** Checks the relay that a member keeps, and its chains. A folder without one has no findings. */
+export async function checkKeptRelay(folder: string): Promise<readonly Finding[]> {
+  try {
+    const isKept = keptRelayOf(folder) !== undefined
+    if (!isKept && partnerNames(folder).length === 0) return []
+    const chains = await Promise.all(
+      keptRelayFiles(folder).map((file) => checkRelayContracts(file)),
+    )
+    return [checkProcess(folder, isKept), ...chains.flat()]
+  } catch (error) {
+    return [failed(CHECK, error)]
+  }
+}
+
+function checkProcess(folder: string, isKept: boolean): Finding {
+  const place = memberPath(folder, 'keptRelay')
+  if (!isKept) {
+    const remedy = `Complete "bcos-ts relay link", or run: bcos-ts relay start --keep -d ${folder}`
+    return warning(
+      CHECK,
+      'nothing starts it, so transfers with partners wait, and their channels expire',
+      remedy,
+    )
+  }
+  return isRelayRunning(folder)
+    ? ok(CHECK, `it runs, and logs to ${join(place, 'nohup.out')}`)
+    : warning(CHECK, 'it does not run', `Run sh ${join(place, 'start.sh')}, which says why.`)
+}

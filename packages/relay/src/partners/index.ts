@@ -1,0 +1,11 @@
+/**
+ * The channels of a member to members of other alliances, and the relay that it keeps. For the other packages of bcos-ts; it can change in any release.
+ * @module
+ */
+export { keepSettings, keptRelayFiles, openKeptRelays } from './kept-settings.ts'
+export { decodeLine, digestOf, type PartnerLine, reachableUrl } from './line.ts'
+export { acceptLine, connectEnds, prepareEnd } from './link.ts'
+export type { Member } from './member.ts'
+export { Partner, partnerNames, type Patience } from './partner.ts'
+export { balancesOf, shareToken, type TokenTerms } from './tokens.ts'
+export { openTransfersOf, sendTokens, type TransferReport } from './transfers.ts'

@@ -1,0 +1,84 @@
+/**
+ * The settings and keys that the relay of a member finds in the folder of that member.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { dirname, join, relative, resolve } from 'node:path'
+import { toHex, utf8 } from '@bcos-ts/common'
+import { sha256 } from '@bcos-ts/crypto'
+import { readBytes, UsageError } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
+import type { RelayInit } from '../relay.ts'
+import { ethereumChainsIn, readRelayFile, relayChainsIn } from '../settings/relay-file.ts'
+import { type Member, writePrivate } from './member.ts'
+import { Partner, partnerFile, partnerNames } from './partner.ts'
+
+/** The settings of the relay of a member: one file for each partner, and the copy of a `relay.json`. */
+export function keptRelayFiles(folder: string): readonly string[] {
+  const files = partnerNames(folder).map((name) => partnerFile(folder, name))
+  return [memberPath(folder, 'relayChains'), ...files].filter((file) => existsSync(file))
+}
+
+/** The chains of each file. One that cannot be read is reported, and does not stop the others. */
+export async function openKeptRelays(
+  member: Member,
+  onProblem: (file: string, error: unknown) => void,
+): Promise<readonly RelayInit[]> {
+  const relays: RelayInit[] = []
+  for (const file of keptRelayFiles(member.folder)) {
+    try {
+      const name = partnerNames(member.folder).find(
+        (one) => partnerFile(member.folder, one) === file,
+      )
+      if (name !== undefined) await Partner.followNode(member, name)
+      relays.push({
+        chains: await relayChainsIn(file),
+        ethereumChains: await ethereumChainsIn(file),
+      })
+    } catch (error) {
+      onProblem(file, error)
+    }
+  }
+  return relays
+}
+
+/** Copies a `relay.json` with its keys and certificates into the folder of a member, and backs them up. */
+export async function keepSettings(member: Member, file: string): Promise<void> {
+  const settings = await readRelayFile(file)
+  if (settings === undefined) throw new UsageError('--file', `${file} does not exist`)
+  const target = memberPath(member.folder, 'relayChains')
+  const copy = async (path: string, ending: 'key' | 'crt'): Promise<string> =>
+    relative(
+      dirname(target),
+      await keepFile(member, await readBytes(resolve(dirname(file), path)), ending),
+    )
+  const copyAuthority = async ({ caFile }: { readonly caFile?: string | undefined }) =>
+    caFile ? { caFile: await copy(caFile, 'crt') } : {}
+  const chains = []
+  for (const chain of settings.chains) {
+    const relayAccount = await copy(chain.relayAccount ?? chain.account, 'key')
+    // The copy of another member's settings names an account whose key stays with that member.
+    const hasAccount = existsSync(resolve(dirname(file), chain.account))
+    const account = hasAccount ? await copy(chain.account, 'key') : relayAccount
+    chains.push({ ...chain, ...(await copyAuthority(chain)), account, relayAccount })
+  }
+  const ethereumChains = []
+  for (const chain of settings.ethereumChains ?? []) {
+    const account = await copy(chain.account, 'key')
+    ethereumChains.push({ ...chain, ...(await copyAuthority(chain)), account })
+  }
+  await writePrivate(target, `${JSON.stringify({ chains, ethereumChains }, null, 2)}\n`)
+  await member.backUp()
+}
+
+/** Saves a key or a certificate under a name that follows from its content, so that it replaces no other. Resolves with its path. */
+export async function keepFile(
+  { folder }: Member,
+  content: string | Uint8Array,
+  ending: 'key' | 'crt',
+): Promise<string> {
+  const digest = toHex(sha256(typeof content === 'string' ? utf8(content) : content))
+  const file = join(memberPath(folder, 'relayKeys'), `${digest.slice(0, 16)}.${ending}`)
+  await writePrivate(file, content)
+  return file
+}

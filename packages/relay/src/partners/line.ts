@@ -1,0 +1,84 @@
+/**
+ * The line with which a member tells a partner how to read its group, and where its end of the channel is.
+ * @module
+ */
+import { Buffer } from 'node:buffer'
+import { recordOf, toHex, utf8 } from '@bcos-ts/common'
+import { sha256 } from '@bcos-ts/crypto'
+import { UsageError } from '@bcos-ts/shell'
+
+const START = 'bcos-link-1-'
+const LINE_MAX = 32_768
+const FORMS = {
+  url: /^https?:\/\/[!-~]+$/,
+  token: /^\w[\w-]*$/,
+  account: /^[0-9a-f]{40}$/,
+  deployment: /^0x[0-9a-f]{64}$/,
+} as const
+
+export interface PartnerLine {
+  /** JSON-RPC of the node, and a token that only reads. */
+  readonly url: string
+  readonly token: string
+  /** The certificate authority of the node, as PEM. */
+  readonly ca?: string | undefined
+  readonly group: number
+  /** Deploys and guards the end, and holds the tokens. */
+  readonly account: string
+  /** The hash of the transaction that has deployed the messenger. */
+  readonly deployment: string
+}
+
+export function encodeLine({ url, token, ca, group, account, deployment }: PartnerLine): string {
+  const text = JSON.stringify({ url, token, ca, group, account, deployment })
+  return START + Buffer.from(text).toString('base64url')
+}
+
+/** Throws `CLI_USAGE`, without the text, which has a token. */
+export function decodeLine(text: string): PartnerLine {
+  const fields = fieldsOf(text.replaceAll(/\s/g, ''))
+  if (isLine(fields)) return fields
+  throw new UsageError('the line of the partner', `paste all of it; it begins with ${START}`)
+}
+
+function fieldsOf(text: string): unknown {
+  if (!text.startsWith(START) || text.length > LINE_MAX) return undefined
+  try {
+    return JSON.parse(Buffer.from(text.slice(START.length), 'base64url').toString())
+  } catch {
+    // The caller says what a line looks like.
+    return undefined
+  }
+}
+
+function isLine(value: unknown): value is PartnerLine {
+  const fields = recordOf(value)
+  const hasTexts = Object.entries(FORMS).every(([name, form]) => {
+    const field = fields[name]
+    return typeof field === 'string' && form.test(field)
+  })
+  return (
+    hasTexts && Number.isSafeInteger(fields['group']) && typeof (fields['ca'] ?? '') === 'string'
+  )
+}
+
+/** People compare the words of this digest, so it covers every field. */
+export function digestOf(line: PartnerLine): string {
+  return toHex(sha256(utf8(encodeLine(line))))
+}
+
+/**
+ * Checks the address of a node for a partner. Without TLS, anybody on the way could read the token, and choose the block that the
+ * light client trusts. Throws `CLI_USAGE`.
+ */
+export function reachableUrl(text: string, place: string): string {
+  const url = URL.canParse(text) ? new URL(text) : undefined
+  const isLocal =
+    url?.protocol === 'http:' && ['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname)
+  if (url === undefined || !(isLocal || url.protocol === 'https:') || /[?#@]/.test(text))
+    throw new UsageError(
+      place,
+      'write an address with TLS and without a token, such as https://node.example:8545',
+    )
+  return url.href.replace(/\/$/, '')
+}

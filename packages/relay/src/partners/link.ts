@@ -1,0 +1,269 @@
+/**
+ * Opens a channel between two alliances. Each member deploys its own end, and checks the other one by reading the chain of its partner.
+ * Both take the same steps, and no account writes to both chains.
+ * @module
+ */
+import { bareHex, bytesToBigInt, equalBytes } from '@bcos-ts/common'
+import { acceptOwner, Client, httpTransport, type TransactionReceipt } from '@bcos-ts/sdk'
+import { createAccountFile, UsageError } from '@bcos-ts/shell'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { CONTROL_ABI, MESSENGER_ABI, TRUST_ABI } from '../abi.ts'
+import { compiledContract } from '../artifacts.ts'
+import type { RelayChain } from '../chain-port.ts'
+import {
+  checkConsensus,
+  checkSuites,
+  messengerOf,
+  trustArguments,
+  trustIn,
+  type TrustOptions,
+} from '../connect.ts'
+import { PartnerDiffersError } from '../errors.ts'
+import { systemRightsOf } from '../rights.ts'
+import { relayAccountOf, type RelayChainSetting } from '../settings/relay-file.ts'
+import { keepFile } from './kept-settings.ts'
+import { encodeLine, type PartnerLine, reachableUrl } from './line.ts'
+import { announce, Notices } from './notices.ts'
+import { type Partner, type Patience, waitFor } from './partner.ts'
+import { callOf, creationOf, doneStepOf, once } from './steps.ts'
+
+/** Requests per second that a partner may send. Its relay needs a few, and this many to catch up. */
+const PARTNER_RATE = 200
+const WORD = 32
+
+/** What a member chooses for its end. A repeated command keeps the earlier choices. */
+export interface OwnEnd {
+  /** Is asked only for a new partner. */
+  readonly defaultGroup: () => Promise<number>
+  readonly group?: number | undefined
+  /** Where the partner reaches the node, and the authority of its certificate as PEM. */
+  readonly url?: string | undefined
+  readonly ca?: string | undefined
+}
+
+/** Creates the keys, and deploys the messenger. Resolves with the line for the partner. Throws `CLI_USAGE`, and errors of the chain. */
+export async function prepareEnd(partner: Partner, end: OwnEnd): Promise<string> {
+  const { member, name, state } = partner
+  if (name === member.name)
+    throw new UsageError(name, 'this is your own name; give the partner another one')
+  const url = end.url ?? state.ownLine?.url
+  if (url === undefined)
+    throw new UsageError('--url', `name the address at which ${name} reaches your node`)
+  const own = await ownChainOf(partner, end)
+  const here = await partner.here()
+  await checkConsensus(here)
+  if (state.channels === undefined) await registerAccounts(partner, here, own)
+  const messenger = await once(partner, 'messenger', () => creationOf(here, 'Messenger'))
+  const courier = await once(partner, 'courier', () => creationOf(here, 'Courier'))
+  const rights = {
+    purpose: `partner-${name}`,
+    methods: 'read',
+    group: own.group,
+    rate: PARTNER_RATE,
+  }
+  const ownLine = {
+    url,
+    token: member.accessToken(rights, state.ownLine?.token),
+    ca:
+      end.ca ??
+      (end.url === undefined || url === state.ownLine?.url ? state.ownLine?.ca : undefined),
+    group: own.group,
+    account: here.account.address,
+    deployment: messenger.hash,
+  }
+  const chain = { ...own, messenger: messenger.address, courier: courier.address }
+  await partner.save({ ownLine, chains: [chain, ...state.chains.slice(1)] })
+  await member.backUp()
+  return encodeLine(ownLine)
+}
+
+async function ownChainOf(partner: Partner, end: OwnEnd): Promise<RelayChainSetting> {
+  const { member, name } = partner
+  const [known, ...others] = partner.state.chains
+  const group = end.group ?? known?.group ?? (await end.defaultGroup())
+  if (known !== undefined && known.group !== group)
+    throw new UsageError(
+      '--group',
+      `${name} belongs to group ${known.group}; for another channel, give the partner another name`,
+    )
+  const request = { purpose: `relay-${name}`, methods: 'read,send', group }
+  const url = `${member.nodeUrl}?token=${member.accessToken(request, known?.url.split('?token=')[1])}`
+  const client = new Client({ transport: httpTransport({ url }), groupId: group })
+  const accounts = known ?? {
+    account: await createAccount(partner, client),
+    relayAccount: await createAccount(partner, client),
+  }
+  const chain = { name: member.name, ...accounts, url, group }
+  await partner.save({ chains: [chain, ...others] })
+  await member.backUp()
+  return chain
+}
+
+async function createAccount(partner: Partner, client: Client): Promise<string> {
+  const { file } = await createAccountFile({
+    folder: memberPath(partner.member.folder, 'relayKeys'),
+    suite: (await client.suite()).name,
+    format: 'pem',
+    askPassword: () => Promise.resolve(''),
+  })
+  return partner.pathOf(file)
+}
+
+async function registerAccounts(
+  { member, file }: Partner,
+  here: RelayChain,
+  own: RelayChainSetting,
+): Promise<void> {
+  for (const account of [here.account, await relayAccountOf(own, file)]) {
+    const { owner } = await member.register(account.address, own.group)
+    if (owner !== undefined) await acceptOwner({ client: here.client, account }, owner)
+    // A group with a committee makes each registered account an operator. A relay must not be one, and needs no registration there.
+    if ((await systemRightsOf(here)).length > 0) return
+  }
+}
+
+/** Notes the chain of a partner, whose words were compared. A later line can change only the way to its node. Throws `RELAY_PARTNER_DIFFERS`. */
+export async function acceptLine(partner: Partner, line: PartnerLine): Promise<void> {
+  const { name, state } = partner
+  const { account, deployment, group, ca } = line
+  if (account === state.ownLine?.account)
+    throw new UsageError(name, 'this is your own line; paste that of the partner')
+  if (
+    state.line !== undefined &&
+    (state.line.account !== account || state.line.deployment !== deployment)
+  )
+    throw new PartnerDiffersError(name, 'this line belongs to another channel than its first one')
+  const url = `${reachableUrl(line.url, 'the line of the partner')}?token=${line.token}`
+  const client = new Client({ transport: httpTransport({ url, ca }), groupId: group })
+  const receipt = await client.getTransactionReceipt(deployment)
+  const { code } = await compiledContract('Messenger', (await client.suite()).name)
+  if (receipt?.status !== 0 || bareHex(receipt.from) !== account || !isCreation(receipt, code))
+    throw new PartnerDiffersError(name, 'its messenger is not that of this release')
+  const chain = {
+    name,
+    url,
+    ...(ca && { caFile: partner.pathOf(await keepFile(partner.member, ca, 'crt')) }),
+    group,
+    // This key never signs. It selects the cryptography of the calls.
+    account: state.chains[1]?.account ?? (await createAccount(partner, client)),
+    messenger: bareHex(receipt.contractAddress),
+    isReadOnly: true,
+  }
+  await partner.save({ line, chains: [...state.chains.slice(0, 1), chain] })
+  await partner.member.backUp()
+}
+
+/** Whether a transaction has deployed exactly this code, with these arguments. */
+export function isCreation({ to, input }: TransactionReceipt, data: Uint8Array): boolean {
+  return !/[^0]/.test(bareHex(to)) && equalBytes(input, data)
+}
+
+/**
+ * Opens the own end, and connects it when the partner has opened the right counterpart. Resolves with whether both ends are connected
+ * in time. Throws `RELAY_PARTNER_DIFFERS`, and the errors of `connectChains`.
+ */
+export async function connectEnds(
+  partner: Partner,
+  trust: TrustOptions,
+  patience: Patience,
+): Promise<boolean> {
+  if (partner.state.channels !== undefined) return true
+  const [here, there] = [await partner.here(), await partner.there()]
+  await checkSuites(here, there)
+  await checkConsensus(there)
+  const channel = await openEnd(partner, [here, there], trust)
+  const notices = new Notices(there, partner.state.line?.account ?? '')
+  const what = `the end of ${partner.name}`
+  const remote = await waitFor(patience, what, async () =>
+    findEnd(here, there, await notices.list()),
+  )
+  if (remote === undefined) return false
+  const messenger = { address: here.messenger, abi: MESSENGER_ABI }
+  await once(partner, 'connect', () => callOf(here, messenger, 'connect', [channel, remote]))
+  const connectedTo = await waitFor(patience, `${what} to connect`, async () => {
+    const [, , number, isConnected] = await messengerOf(there).call('channelOf', remote)
+    return isConnected ? Number(number) : undefined
+  })
+  if (connectedTo === undefined) return false
+  if (connectedTo !== channel)
+    throw new PartnerDiffersError(partner.name, 'its end leads to another channel')
+  await partner.save({ channels: [channel, remote] })
+  await partner.member.backUp()
+  return true
+}
+
+async function openEnd(
+  partner: Partner,
+  [here, there]: readonly [RelayChain, RelayChain],
+  trust: TrustOptions,
+): Promise<number> {
+  const client = await once(partner, 'light client', async () =>
+    creationOf(here, 'LightClient', await trustIn(there)),
+  )
+  const args = trustArguments(trust)
+  if (args !== undefined)
+    await once(partner, 'trust', () =>
+      callOf(here, { ...client, abi: TRUST_ABI }, 'configure', args),
+    )
+  const messenger = { address: here.messenger, abi: [...MESSENGER_ABI, ...CONTROL_ABI] }
+  const opened = await once(partner, 'open', () =>
+    callOf(here, messenger, 'open', [client.address, there.messenger]),
+  )
+  const relays = await Promise.all(
+    partner.state.chains
+      .slice(0, 1)
+      .map(async (own) => (await relayAccountOf(own, partner.file)).address),
+  )
+  await once(partner, 'relays', () => callOf(here, messenger, 'setRelays', [opened.result, relays]))
+  await announce(here, client)
+  await announce(here, opened)
+  return opened.result
+}
+
+/** The number of the partner's end, if it has announced one. Its light client must have started with a block of the own chain. */
+async function findEnd(
+  here: RelayChain,
+  there: RelayChain,
+  notices: readonly TransactionReceipt[],
+): Promise<number | undefined> {
+  const messenger = { address: there.messenger, abi: MESSENGER_ABI }
+  const selector = callOf(there, messenger, 'open', [here.messenger, here.messenger]).data.subarray(
+    0,
+    4,
+  )
+  const opening = notices.find(
+    ({ to, input }) =>
+      bareHex(to) === there.messenger && equalBytes(input.subarray(0, 4), selector),
+  )
+  if (opening === undefined) return undefined
+  const channel = doneStepOf(opening).result
+  const [client, remote] = await messengerOf(there).call('channelOf', channel)
+  if (bareHex(remote) !== here.messenger)
+    throw new PartnerDiffersError(
+      there.name,
+      'its end leads to another messenger, so it has got the line of another channel',
+    )
+  const creation = notices.find(
+    ({ contractAddress }) => bareHex(contractAddress) === bareHex(client),
+  )
+  if (creation === undefined || !(await startsWithBlockOf(here, there, creation)))
+    throw new PartnerDiffersError(
+      there.name,
+      'its light client is not that of this release, or does not follow your chain',
+    )
+  return channel
+}
+
+async function startsWithBlockOf(
+  here: RelayChain,
+  there: RelayChain,
+  creation: TransactionReceipt,
+): Promise<boolean> {
+  const { code } = await compiledContract('LightClient', there.account.suite.name)
+  const height = Number(bytesToBigInt(creation.input.subarray(code.length, code.length + WORD)))
+  if (height > (await here.client.getBlockNumber())) return false
+  return isCreation(
+    creation,
+    (await creationOf(there, 'LightClient', await trustIn(here, height))).data,
+  )
+}

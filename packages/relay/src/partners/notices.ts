@@ -1,0 +1,50 @@
+/**
+ * How a member shows its transactions to a partner, who only reads its chain: as versions of a name in the name service.
+ *
+ * Everybody can add a version there. So a notice is only the hash of a transaction, and counts only if the account has signed that.
+ * @module
+ */
+import { bareHex } from '@bcos-ts/common'
+import { Cns, type TransactionReceipt } from '@bcos-ts/sdk'
+import { UsageError } from '@bcos-ts/shell'
+import type { RelayChain } from '../chain-port.ts'
+import type { DoneStep } from './partner.ts'
+
+const nameOf = (account: string): string => `relay-${account}`
+
+/** It can be repeated. Throws `CLI_USAGE` where only some accounts register names. */
+export async function announce(chain: RelayChain, { hash, address }: DoneStep): Promise<void> {
+  const cns = new Cns(chain)
+  const name = nameOf(chain.account.address)
+  const isListed = async (): Promise<boolean> =>
+    (await cns.selectByNameAndVersion(name, hash)).length > 0
+  if (await isListed()) return
+  const { message } = await cns.registerCns({ name, version: hash, address, abi: '[]' })
+  if (!(await isListed()))
+    throw new UsageError(
+      'the name service',
+      `0x${chain.account.address} cannot register names: ${message}. Let the group allow that, and repeat the command`,
+    )
+}
+
+/** The successful transactions that an account has announced. */
+export class Notices {
+  readonly #chain: RelayChain
+  readonly #account: string
+  readonly #receipts = new Map<string, TransactionReceipt | undefined>()
+
+  constructor(chain: RelayChain, account: string) {
+    this.#chain = chain
+    this.#account = account
+  }
+
+  async list(): Promise<readonly TransactionReceipt[]> {
+    for (const { version } of await new Cns(this.#chain).selectByName(nameOf(this.#account))) {
+      if (this.#receipts.has(version) || !/^0x[0-9a-f]{64}$/.test(version)) continue
+      this.#receipts.set(version, await this.#chain.client.getTransactionReceipt(version))
+    }
+    return [...this.#receipts.values()].flatMap((receipt) =>
+      receipt?.status === 0 && bareHex(receipt.from) === this.#account ? receipt : [],
+    )
+  }
+}

@@ -1,0 +1,113 @@
+/**
+ * Sends tokens to a partner. A transfer stays in the file of the partner until its outcome has been reported, and the same request
+ * continues it meanwhile.
+ * @module
+ */
+import { bytesToBigInt } from '@bcos-ts/common'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { assertPayable } from '@bcos-ts/sdk'
+import { UsageError } from '@bcos-ts/shell'
+import { compiledContract } from '../artifacts.ts'
+import { ChainPort } from '../chain-port.ts'
+import { PartnerDiffersError, TransferReturnedError } from '../errors.ts'
+import { type DoneStep, type Partner, type Patience, waitFor } from './partner.ts'
+import { callOf, forget, once } from './steps.ts'
+import { amountOf, tokenAt, tokenNamed } from './tokens.ts'
+
+const WORD = 32
+const STEP = 'transfer '
+const NO_DEADLINE = 0
+
+export interface Transfer {
+  readonly token: string
+  readonly amount: bigint
+  /** An account of the other chain. @default that of the partner */
+  readonly to?: string | undefined
+}
+
+export interface TransferReport {
+  /** Otherwise it is under way. */
+  readonly isDelivered: boolean
+  /** Whether an earlier command has begun it. */
+  readonly isContinued: boolean
+  /** Such as `bank/0/17`. */
+  readonly message: string
+}
+
+/**
+ * Calls `report` before it forgets a delivered transfer, so that no interruption leaves one that nobody has heard of. Throws
+ * `RELAY_TRANSFER_RETURNED`, `CLI_USAGE`, and errors of the chains.
+ */
+export async function sendTokens(
+  partner: Partner,
+  transfer: Transfer,
+  patience: Patience,
+  report: (outcome: TransferReport) => void,
+): Promise<void> {
+  const { line, channels } = partner.linked()
+  const { token, amount, to = line.account } = transfer
+  const address = addressOf(partner, token)
+  const here = await partner.here()
+  const step = `${STEP}${amount} ${token} to 0x${to}`
+  const isContinued = step in partner.state.steps
+  const sent = await once(partner, step, async () => {
+    const balance = await amountOf(await tokenAt(here, address), 'balanceOf', here.account.address)
+    if (balance < amount) throw new UsageError(`${amount} ${token}`, `you have only ${balance}`)
+    await assertPayable((await partner.there()).client, to)
+    const { abi } = await compiledContract('BridgedToken')
+    return callOf(here, { address, abi }, 'transferAcross', [to, amount, NO_DEADLINE])
+  })
+  const port = new ChainPort(here)
+  const message = `${here.name}/${channels[0]}/${sent.result}`
+  const isAnswered = await waitFor(patience, `the answer to message ${message}`, async () => {
+    if ((await port.progress(channels[0])).answered <= sent.result) return undefined
+    return (await port.messenger.call('isUnsettled', channels[0], sent.result))[0]
+      ? undefined
+      : true
+  })
+  if (isAnswered === undefined) return report({ isDelivered: false, isContinued, message })
+  const isDelivered = !(await hasReturned(partner, { address, amount }, sent))
+  if (isDelivered) report({ isDelivered, isContinued, message })
+  await forget(partner, step)
+  if (!isDelivered) throw new TransferReturnedError(partner.name, `${amount} ${token}`)
+}
+
+/** The transfers whose outcome no command has reported, such as `25 points to 0x…`. */
+export function openTransfersOf({ state }: Partner): readonly string[] {
+  return Object.keys(state.steps).flatMap((step) =>
+    step.startsWith(STEP) ? step.slice(STEP.length) : [],
+  )
+}
+
+function addressOf(partner: Partner, token: string): string {
+  const address = tokenNamed(partner, token)?.address
+  if (address !== undefined) return address
+  const ready = Object.entries(partner.state.tokens).flatMap(([name, one]) =>
+    one.address ? name : [],
+  )
+  throw new UsageError(
+    token,
+    `complete "bcos-ts relay token" first. The tokens with ${partner.name} are: ${ready.join(', ') || 'none'}`,
+  )
+}
+
+/** Only the partner's node shows the answer. It could invent a failure to be paid twice, so the own chain must show the refund. */
+async function hasReturned(
+  partner: Partner,
+  { address, amount }: { readonly address: string; readonly amount: bigint },
+  sent: DoneStep,
+): Promise<boolean> {
+  const [, remote] = partner.linked().channels
+  const [, answer] = await new ChainPort(await partner.there()).answerTo(remote, sent.result)
+  if (bytesToBigInt(answer.subarray(0, WORD)) === 0n) return false
+  const here = await partner.here()
+  const args = { from: `0x${ZERO_ADDRESS}`, to: `0x${here.account.address}` }
+  const credits = await (
+    await tokenAt(here, address)
+  ).pastEvents('Transfer', { from: sent.block, args })
+  if (credits.some((credit) => credit.args['value'] === amount)) return true
+  throw new PartnerDiffersError(
+    partner.name,
+    'its node says that the transfer has failed, but your chain has not returned it',
+  )
+}
