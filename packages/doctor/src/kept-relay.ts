@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { isRelayRunning, keptRelayOf } from '@bcos-ts/provision/internal/autostart'
-import { keptRelayFiles, partnerNames } from '@bcos-ts/relay/internal/partners'
+import { keptRelayFiles } from '@bcos-ts/relay/internal/partners'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { failed, type Finding, ok, warning } from './finding.ts'
 import { checkRelayContracts } from './old-relay-contracts.ts'
@@ -11,10 +11,9 @@ const CHECK = 'relay'
 export async function checkKeptRelay(folder: string): Promise<readonly Finding[]> {
   try {
     const isKept = keptRelayOf(folder) !== undefined
-    if (!isKept && partnerNames(folder).length === 0) return []
-    const chains = await Promise.all(
-      keptRelayFiles(folder).map((file) => checkRelayContracts(file)),
-    )
+    const files = await keptRelayFiles(folder)
+    if (!isKept && files.length === 0) return []
+    const chains = await Promise.all(files.map((file) => checkRelayContracts(file)))
     return [checkProcess(folder, isKept), ...chains.flat()]
   } catch (error) {
     return [failed(CHECK, error)]
@@ -27,7 +26,7 @@ function checkProcess(folder: string, isKept: boolean): Finding {
     const remedy = `Complete "bcos-ts relay link", or run: bcos-ts relay start --keep -d ${folder}`
     return warning(
       CHECK,
-      'nothing starts it, so transfers with partners wait, and their channels expire',
+      'nothing starts it, so messages wait, and channels without another relay expire',
       remedy,
     )
   }

@@ -11,7 +11,7 @@ const GUIDE = {
   RELAY_PARTNER_DIFFERS: {
     cause:
       'The two partners have typed different terms or lines, or their releases have different contracts. Otherwise the partner has deployed something else on purpose.',
-    evidence: 'Thrown by `bcos-ts relay link`, `relay token` and `relay send`, with what differs.',
+    evidence: 'Thrown by `bcos-ts relay link` and `bcos-ts relay token`, with what differs.',
     remedy:
       'Call the partner, and compare your commands and `bcos-ts version`. What is deployed cannot change, so go on with another name for the partner or the token.',
   },

@@ -25,7 +25,7 @@ export class UnsupportedSuiteError extends RelayError<
   }
 }
 
-/** What a partner has deployed, or what its node says, is not what the command expects. */
+/** What a partner has deployed is not what the command expects. */
 export class PartnerDiffersError extends RelayError<
   'RELAY_PARTNER_DIFFERS',
   { readonly partner: string }

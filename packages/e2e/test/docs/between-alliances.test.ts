@@ -53,6 +53,10 @@ const withAddresses = (command: string): string =>
     .replace('https://node.bank-a.example:8545', 'http://127.0.0.1:8545')
     .replace('https://node.shop.example:8545', `https://127.0.0.1:8546 --ca-file ${CERTIFICATE}`)
 
+/** The line and the words in the output of `link`, as its partner types them. */
+const answersTo = (printed: string): string =>
+  /(bcos-link\S+\n)Your words: (.*\n)/.exec(printed)?.slice(1).join('') ?? ''
+
 /** The commands have no terminal. So `link` first ends without an answer, and then gets the line and the words of the partner. */
 async function perform(block: Block): Promise<string> {
   const commands = commandsOf(block).map(withAddresses)
@@ -60,9 +64,7 @@ async function perform(block: Block): Promise<string> {
     members.type(typistOf(command), command, options)
   if (block.code.includes('relay link')) {
     const printed = await Promise.all(commands.map((one) => type(one, { exitCode: 3 })))
-    const inputs = printed
-      .toReversed()
-      .map((text) => /(bcos-link\S+\n)Your words: (.*\n)/.exec(text)?.slice(1).join(''))
+    const inputs = printed.toReversed().map(answersTo)
     return (await Promise.all(commands.map((one, at) => type(one, { input: inputs[at] })))).join('')
   }
   if (block.code.includes('relay token'))
@@ -85,7 +87,7 @@ function plainSecretsOf(name: string): readonly string[] {
   )
 }
 
-describe(BETWEEN_ALLIANCES, { concurrent: false, timeout: 0 }, () => {
+describe('two alliances', { concurrent: false, timeout: 0 }, () => {
   it('connects two alliances, creates a token and sends it', async () => {
     await Promise.all([found('bank-a', ''), found('shop', '--guomi')])
     await Promise.all([untilGroupAnswers('bank-a'), switchOnTls('shop')])
@@ -148,5 +150,24 @@ describe(BETWEEN_ALLIANCES, { concurrent: false, timeout: 0 }, () => {
     expect(await members.type('bank-a', 'bcos-ts relay send shop 7 points')).toContain('Delivered')
     expect(await balanceOf('bank-a')).toContain('972 points')
     expect(await balanceOf('shop')).toContain('28 points')
+  })
+
+  it('ends the access of a partner, and gives it again', async () => {
+    await members.type('bank-a', 'bcos-ts relay unlink shop')
+    expect(await members.type('bank-a', 'bcos-ts token list alliance')).not.toContain(
+      'partner-shop',
+    )
+    await members.type('bank-a', 'bcos-ts relay send shop 1 points', { exitCode: 2 })
+    const printed = await members.type('shop', 'bcos-ts relay link bank-a')
+    const input = answersTo(printed)
+    const again = await members.type('bank-a', 'bcos-ts relay link shop', { input })
+    const renew = 'bcos-ts relay link bank-a --new-line'
+    const wrong = answersTo(again).replace(/\n.*\n/, '\nthese are other words\n')
+    expect(await members.type('shop', renew, { input: wrong, exitCode: 2 })).toContain(
+      'replaced it',
+    )
+    await members.type('shop', renew, { input: answersTo(again) })
+    expect(await members.type('shop', 'bcos-ts relay send bank-a 28 points')).toContain('Delivered')
+    expect(await balanceOf('bank-a')).toContain('1000 points')
   })
 })

@@ -13,10 +13,20 @@ import { ethereumChainsIn, readRelayFile, relayChainsIn } from '../settings/rela
 import { type Member, writePrivate } from './member.ts'
 import { Partner, partnerFile, partnerNames } from './partner.ts'
 
-/** The settings of the relay of a member: one file for each partner, and the copy of a `relay.json`. */
-export function keptRelayFiles(folder: string): readonly string[] {
-  const files = partnerNames(folder).map((name) => partnerFile(folder, name))
-  return [memberPath(folder, 'relayChains'), ...files].filter((file) => existsSync(file))
+/** The settings that the relay of a member serves: the copy of a `relay.json`, and a file for each partner whose chain it knows. */
+export async function keptRelayFiles(folder: string): Promise<readonly string[]> {
+  const files: string[] = []
+  const ofPartners = partnerNames(folder).map((name) => partnerFile(folder, name))
+  for (const file of [memberPath(folder, 'relayChains'), ...ofPartners]) {
+    // The caller reports a file that cannot be read.
+    if (await hasTwoChains(file).catch(() => true)) files.push(file)
+  }
+  return files
+}
+
+async function hasTwoChains(file: string): Promise<boolean> {
+  const { chains = [], ethereumChains = [] } = (await readRelayFile(file)) ?? {}
+  return chains.length + ethereumChains.length > 1
 }
 
 /** The chains of each file. One that cannot be read is reported, and does not stop the others. */
@@ -25,7 +35,7 @@ export async function openKeptRelays(
   onProblem: (file: string, error: unknown) => void,
 ): Promise<readonly RelayInit[]> {
   const relays: RelayInit[] = []
-  for (const file of keptRelayFiles(member.folder)) {
+  for (const file of await keptRelayFiles(member.folder)) {
     try {
       const name = partnerNames(member.folder).find(
         (one) => partnerFile(member.folder, one) === file,

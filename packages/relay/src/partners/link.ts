@@ -153,6 +153,15 @@ export async function acceptLine(partner: Partner, line: PartnerLine): Promise<v
   await partner.member.backUp()
 }
 
+/** Ends the access of the partner, and forgets its node. Keys, contracts and tokens stay, so a new link continues. Throws `CLI_USAGE`. */
+export async function endLink(partner: Partner): Promise<void> {
+  const { chains, ownLine } = partner.state
+  if (chains.length === 0) throw new UsageError(partner.name, 'there is no such partner')
+  if (ownLine !== undefined) partner.member.revoke(ownLine.token)
+  await partner.save({ chains: chains.slice(0, 1) })
+  await partner.member.backUp()
+}
+
 /** Whether a transaction has deployed exactly this code, with these arguments. */
 export function isCreation({ to, input }: TransactionReceipt, data: Uint8Array): boolean {
   return !/[^0]/.test(bareHex(to)) && equalBytes(input, data)
@@ -167,7 +176,13 @@ export async function connectEnds(
   trust: TrustOptions,
   patience: Patience,
 ): Promise<boolean> {
-  if (partner.state.channels !== undefined) return true
+  const { steps, channels } = partner.state
+  if ('open' in steps && !('trust' in steps) && trustArguments(trust) !== undefined)
+    throw new UsageError(
+      '--trust-level and --trust-days',
+      'your end exists already; change them with "bcos-ts relay replace-client"',
+    )
+  if (channels !== undefined) return true
   const [here, there] = [await partner.here(), await partner.there()]
   await checkSuites(here, there)
   await checkConsensus(there)
@@ -209,11 +224,8 @@ async function openEnd(
   const opened = await once(partner, 'open', () =>
     callOf(here, messenger, 'open', [client.address, there.messenger]),
   )
-  const relays = await Promise.all(
-    partner.state.chains
-      .slice(0, 1)
-      .map(async (own) => (await relayAccountOf(own, partner.file)).address),
-  )
+  const [own] = partner.state.chains
+  const relays = own === undefined ? [] : [(await relayAccountOf(own, partner.file)).address]
   await once(partner, 'relays', () => callOf(here, messenger, 'setRelays', [opened.result, relays]))
   await announce(here, client)
   await announce(here, opened)

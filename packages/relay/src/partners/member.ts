@@ -14,6 +14,8 @@ export interface Member {
   backUp(): Promise<unknown>
   /** Returns `known` while the node accepts it, and otherwise a new access token. */
   accessToken(request: TokenRequest, known: string | undefined): string
+  /** Revokes an access token, if the node still accepts it. */
+  revoke(token: string): void
 }
 
 export interface TokenRequest {

@@ -123,6 +123,11 @@ export class Partner {
     return this.#state
   }
 
+  /** It does after the line of the partner was accepted, until the member ends the link. */
+  get knowsOtherChain(): boolean {
+    return this.#state.chains.length > 1
+  }
+
   async save(changes: Partial<PartnerState>): Promise<void> {
     const state = { ...this.#state, ...changes }
     await writePrivate(this.file, `${JSON.stringify(state, null, 2)}\n`)
@@ -147,7 +152,8 @@ export class Partner {
   /** Throws `CLI_USAGE` unless the channel is complete. */
   linked(): Required<Pick<PartnerState, 'line' | 'channels'>> {
     const { line, channels } = this.#state
-    if (line !== undefined && channels !== undefined) return { line, channels }
+    if (this.knowsOtherChain && line !== undefined && channels !== undefined)
+      return { line, channels }
     const known = partnerNames(this.member.folder).join(', ') || 'none'
     throw new UsageError(
       this.name,

@@ -9,7 +9,7 @@ import { assertPayable } from '@bcos-ts/sdk'
 import { UsageError } from '@bcos-ts/shell'
 import { compiledContract } from '../artifacts.ts'
 import { ChainPort } from '../chain-port.ts'
-import { PartnerDiffersError, TransferReturnedError } from '../errors.ts'
+import { TransferReturnedError } from '../errors.ts'
 import { type DoneStep, type Partner, type Patience, waitFor } from './partner.ts'
 import { callOf, forget, once } from './steps.ts'
 import { amountOf, tokenAt, tokenNamed } from './tokens.ts'
@@ -48,8 +48,8 @@ export async function sendTokens(
   const { token, amount, to = line.account } = transfer
   const address = addressOf(partner, token)
   const here = await partner.here()
-  const step = `${STEP}${amount} ${token} to 0x${to}`
-  const isContinued = step in partner.state.steps
+  const step = stepOf(partner, transfer)
+  const isContinued = isOpen(partner, transfer)
   const sent = await once(partner, step, async () => {
     const balance = await amountOf(await tokenAt(here, address), 'balanceOf', here.account.address)
     if (balance < amount) throw new UsageError(`${amount} ${token}`, `you have only ${balance}`)
@@ -72,6 +72,15 @@ export async function sendTokens(
   if (!isDelivered) throw new TransferReturnedError(partner.name, `${amount} ${token}`)
 }
 
+function stepOf({ state }: Partner, { token, amount, to = state.line?.account }: Transfer): string {
+  return `${STEP}${amount} ${token} to 0x${to}`
+}
+
+/** Whether such a transfer has begun, and no command has reported its outcome. */
+export function isOpen(partner: Partner, transfer: Transfer): boolean {
+  return stepOf(partner, transfer) in partner.state.steps
+}
+
 /** The transfers whose outcome no command has reported, such as `25 points to 0x…`. */
 export function openTransfersOf({ state }: Partner): readonly string[] {
   return Object.keys(state.steps).flatMap((step) =>
@@ -91,23 +100,26 @@ function addressOf(partner: Partner, token: string): string {
   )
 }
 
-/** Only the partner's node shows the answer. It could invent a failure to be paid twice, so the own chain must show the refund. */
+/**
+ * The partner's node shows the answer, but could invent a failure to be paid twice. The own chain shows a refund, but that looks
+ * like a payment of the partner. So a transfer has returned only if both say so.
+ */
 async function hasReturned(
   partner: Partner,
   { address, amount }: { readonly address: string; readonly amount: bigint },
   sent: DoneStep,
 ): Promise<boolean> {
-  const [, remote] = partner.linked().channels
-  const [, answer] = await new ChainPort(await partner.there()).answerTo(remote, sent.result)
-  if (bytesToBigInt(answer.subarray(0, WORD)) === 0n) return false
+  const hasFailed = async (): Promise<boolean> => {
+    const [, remote] = partner.linked().channels
+    const [, answer] = await new ChainPort(await partner.there()).answerTo(remote, sent.result)
+    return bytesToBigInt(answer.subarray(0, WORD)) !== 0n
+  }
+  // The search takes long on a busy chain, but it can decide alone while the partner is away.
+  if (!(await hasFailed().catch(() => true))) return false
   const here = await partner.here()
   const args = { from: `0x${ZERO_ADDRESS}`, to: `0x${here.account.address}` }
   const credits = await (
     await tokenAt(here, address)
   ).pastEvents('Transfer', { from: sent.block, args })
-  if (credits.some((credit) => credit.args['value'] === amount)) return true
-  throw new PartnerDiffersError(
-    partner.name,
-    'its node says that the transfer has failed, but your chain has not returned it',
-  )
+  return credits.some((credit) => credit.args['value'] === amount) && hasFailed()
 }

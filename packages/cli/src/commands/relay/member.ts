@@ -29,6 +29,10 @@ export function memberIn(given: string): Member {
     nodeUrl,
     register: (account, group) => host.register({ account, group, label: undefined }),
     backUp: () => host.backUp(),
+    revoke: (token) => {
+      const entry = tokens.find(token)
+      if (entry !== undefined) tokens.revoke(entry.name)
+    },
     accessToken: ({ purpose, methods, group, rate }, known) => {
       if (known !== undefined && tokens.find(known) !== undefined) return known
       const name = `${purpose}-${toHex(systemRandom.bytes(3))}`

@@ -4,7 +4,8 @@
  */
 import { phraseOf } from '@bcos-ts/alliance'
 import { digitsOf, isPhraseOf } from '@bcos-ts/alliance/internal'
-import { monotonicClock } from '@bcos-ts/common'
+import { messageOf, monotonicClock } from '@bcos-ts/common'
+import { keptRelayOf } from '@bcos-ts/provision/internal/autostart'
 import { knownGroups, resolveGroup } from '@bcos-ts/provision/internal/organisation'
 import {
   acceptLine,
@@ -12,6 +13,8 @@ import {
   connectEnds,
   decodeLine,
   digestOf,
+  endLink,
+  isOpen,
   openTransfersOf,
   Partner,
   partnerNames,
@@ -20,6 +23,7 @@ import {
   reachableUrl,
   sendTokens,
   shareToken,
+  type TransferReport,
 } from '@bcos-ts/relay/internal/partners'
 import { EXIT_OK, tableOf, UsageError, wholeNumber } from '@bcos-ts/shell'
 import { readAuthority } from '@bcos-ts/shell/internal'
@@ -100,6 +104,7 @@ export function addPartnerCommands(context: RelayContext): void {
     )
   addSend(context)
   addBalance(context)
+  addUnlink(context)
 }
 
 function commandOf({ relay }: RelayContext, name: string, description: string): Command {
@@ -150,7 +155,7 @@ async function link(context: RelayContext, partner: Partner, flags: LinkFlags): 
     `Send this line to ${name}, and to nobody else. It lets ${name} read your group:\n${line}`,
   )
   terminal.print(`Your words: ${phraseOf(digest)}\nor as digits: ${digitsOf(digest)}`)
-  if ((partner.state.line === undefined || flags.newLine) && !(await askForLine(context, partner)))
+  if ((!partner.knowsOtherChain || flags.newLine) && !(await askForLine(context, partner)))
     return unfinished(context, `The line and the words of ${name} are missing.`)
   if (!(await connectEnds(partner, trust, patience)))
     return unfinished(context, `${name} has not connected its end yet.`)
@@ -240,8 +245,8 @@ function addSend(context: RelayContext): void {
     const what = `${units} ${token} to ${to === undefined ? name : `0x${to} at ${name}`}`
     const patience = patienceOf(context, flags)
     let exitCode = EXIT_OK
-    await withPartner(name, flags, (partner) =>
-      sendTokens(partner, transfer, patience, ({ isDelivered, isContinued, message }) => {
+    await withPartner(name, flags, async (partner) => {
+      const report = ({ isDelivered, isContinued, message }: TransferReport): void => {
         terminal.clearStatus()
         if (isContinued)
           terminal.print(`This continues an earlier command, whose message is ${message}.`)
@@ -251,8 +256,12 @@ function addSend(context: RelayContext): void {
             context,
             `Under way: ${what}. "bcos-ts relay why ${message} -f ${partner.file}" says where.`,
           )
-      }),
-    )
+      }
+      await sendTokens(partner, transfer, patience, report).catch((error: unknown) => {
+        if (!isOpen(partner, transfer)) throw error
+        exitCode = unfinished(context, `The outcome of ${what} is not known: ${messageOf(error)}.`)
+      })
+    })
     return exitCode
   }
   commandOf(context, 'send', 'send tokens to a partner, and wait until they have arrived')
@@ -286,5 +295,21 @@ function addBalance({ relay, terminal }: RelayContext): void {
       terminal.print(rows.length === 0 ? 'You share no token.' : tableOf(terminal, head, rows))
       for (const one of open)
         terminal.print(`Not finished: ${one}. Repeat its "relay send" to see the outcome.`)
+    })
+}
+
+function addUnlink({ relay, terminal }: RelayContext): void {
+  relay
+    .command('unlink')
+    .description("end a partner's access and your relay for it; a new link continues the channel")
+    .argument('<partner>', 'your name for the partner')
+    .option(...FOLDER_OPTION)
+    .action(async (name: string, { folder }: { readonly folder: string }) => {
+      const member = memberIn(folder)
+      await Partner.use(member, name, endLink)
+      if (keptRelayOf(member.folder) !== undefined) await runWithMember(terminal, member)
+      terminal.print(
+        `${name} no longer reads your group. All tokens stay where they are, also those under way.`,
+      )
     })
 }

@@ -61,7 +61,7 @@ async function changeKept(
     )
   }
   if (metrics !== undefined) portOf('--metrics', metrics, 1)
-  if (isFileNamed || existsSync(file) || keptRelayFiles(member.folder).length === 0) {
+  if (isFileNamed || existsSync(file) || (await keptRelayFiles(member.folder)).length === 0) {
     await keepSettings(member, file)
     terminal.print(
       `${member.folder} has a copy of ${file} and its keys. Repeat this command after a change.`,

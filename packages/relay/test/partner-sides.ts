@@ -1,0 +1,120 @@
+/** Two members with a chain each, whose agents and backups are stand-ins. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { systemClock, systemTimers, type Timers } from '@bcos-ts/common'
+import { startDevNode } from '@bcos-ts/node'
+import { expect, onTestFinished } from 'vitest'
+import { Relay } from '../src/index.ts'
+import {
+  acceptLine,
+  balancesOf,
+  connectEnds,
+  decodeLine,
+  type Member,
+  openKeptRelays,
+  Partner,
+  type Patience,
+  prepareEnd,
+  sendTokens,
+  shareToken,
+  type TokenTerms,
+  type TransferReport,
+} from '../src/partners/index.ts'
+
+const timers: Timers = {
+  ...systemTimers,
+  after: (ms, run) => systemTimers.after(Math.min(ms, 200), run),
+}
+export const patient: Patience = {
+  seconds: Infinity,
+  clock: systemClock,
+  timers,
+  onStatus: () => {},
+}
+export const hasty: Patience = { ...patient, seconds: 0 }
+
+/** One member, with its name for the other one. */
+export class Side {
+  readonly member: Member
+  readonly partner: string
+  onBackUp: () => void = () => {}
+
+  constructor(root: string, name: string, nodeUrl: string, partner: string) {
+    this.partner = partner
+    this.member = {
+      folder: mkdtempSync(join(root, name)),
+      name,
+      nodeUrl,
+      register: () => Promise.resolve({}),
+      backUp: () => Promise.resolve(this.onBackUp()),
+      revoke: () => {},
+      accessToken: ({ purpose }) => purpose,
+    }
+  }
+
+  use<T>(work: (partner: Partner) => Promise<T>): Promise<T> {
+    return Partner.use(this.member, this.partner, work)
+  }
+
+  line(): Promise<string> {
+    return this.use((one) =>
+      prepareEnd(one, { url: this.member.nodeUrl, defaultGroup: () => Promise.resolve(1) }),
+    )
+  }
+
+  connect(patience = patient): Promise<boolean> {
+    return this.use((one) => connectEnds(one, {}, patience))
+  }
+
+  token(terms: TokenTerms, patience = patient): Promise<boolean> {
+    return this.use((one) => shareToken(one, terms, patience))
+  }
+
+  async send(amount: bigint, patience = patient): Promise<TransferReport | undefined> {
+    let report: TransferReport | undefined
+    await this.use((one) =>
+      sendTokens(one, { token: 'points', amount }, patience, (found) => (report = found)),
+    )
+    return report
+  }
+
+  async balance(): Promise<bigint | undefined> {
+    return (await this.use(balancesOf))[0]?.own
+  }
+
+  async relayDuringTest(clock = systemClock): Promise<void> {
+    const end = new AbortController()
+    const inits = await openKeptRelays(this.member, (_, error) => expect.unreachable(String(error)))
+    const running = inits.map((init) => new Relay({ ...init, timers, clock }).run(end.signal))
+    onTestFinished(async () => {
+      end.abort()
+      await Promise.all(running)
+    })
+  }
+}
+
+/** Two chains, and a folder for their members. */
+export class TwoChains {
+  readonly root: string = mkdtempSync(join(tmpdir(), 'bcos-ts-partners-'))
+  #nodes: readonly Awaited<ReturnType<typeof startDevNode>>[] = []
+
+  async start(): Promise<void> {
+    this.#nodes = await Promise.all([startDevNode(), startDevNode()])
+  }
+
+  async stop(): Promise<void> {
+    for (const node of this.#nodes) await node.stop()
+    rmSync(this.root, { recursive: true })
+  }
+
+  /** A new member on each chain, each with the line of the other. */
+  async exchangeLines(): Promise<readonly [Side, Side]> {
+    const one = new Side(this.root, 'bank', this.#nodes[0]!.url, 'shop')
+    const other = new Side(this.root, 'shop', this.#nodes[1]!.url, 'bank')
+    const [first, second] = await Promise.all([one.line(), other.line()])
+    await one.use((partner) => acceptLine(partner, decodeLine(second)))
+    await other.use((partner) => acceptLine(partner, decodeLine(first)))
+    return [one, other]
+  }
+}
