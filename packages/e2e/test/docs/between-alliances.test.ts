@@ -170,4 +170,12 @@ describe('two alliances', { concurrent: false, timeout: 0 }, () => {
     expect(await members.type('shop', 'bcos-ts relay send bank-a 28 points')).toContain('Delivered')
     expect(await balanceOf('bank-a')).toContain('1000 points')
   })
+
+  it('keeps the relay of any settings file', async () => {
+    await members.type('shop', 'mkdir old && cp -r alliance/partners alliance/keys old')
+    await members.type('shop', 'bcos-ts relay start --keep -f old/partners/bank-a.json')
+    await members.type('shop', 'rm -r old alliance/partners && sh alliance/relay/stop.sh')
+    await members.type('shop', 'sh alliance/start_all.sh')
+    expect(await members.type('bank-a', 'bcos-ts relay send shop 2 points')).toContain('Delivered')
+  })
 })

@@ -16,6 +16,7 @@ const FORMS = {
   deployment: /^0x[0-9a-f]{64}$/,
 } as const
 
+/** What a line contains. */
 export interface PartnerLine {
   /** JSON-RPC of the node, and a token that only reads. */
   readonly url: string

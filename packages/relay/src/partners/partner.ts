@@ -57,6 +57,7 @@ export interface Patience {
 export const partnerFile = (folder: string, name: string): string =>
   join(memberPath(folder, 'partners'), `${name}.json`)
 
+/** The partners of a member, also those whose link is unfinished or has ended. */
 export function partnerNames(folder: string): readonly string[] {
   const place = memberPath(folder, 'partners')
   const files = existsSync(place) ? readdirSync(place).toSorted() : []
@@ -74,6 +75,7 @@ export function requireName(name: string): void {
     )
 }
 
+/** The file of one partner, and the two chains that it names. */
 export class Partner {
   readonly member: Member
   readonly name: string

@@ -25,6 +25,7 @@ export interface Transfer {
   readonly to?: string | undefined
 }
 
+/** The state of a transfer that has not returned. */
 export interface TransferReport {
   /** Otherwise it is under way. */
   readonly isDelivered: boolean
