@@ -6,7 +6,7 @@ export { nodeIdOfPem } from './certificates.ts'
 export type { Finding } from './finding.ts'
 export { examineNode, examineNodeBriefly } from './node-doctor.ts'
 export { type Ask, listOf, numberOf, textOf, viewRunningNode } from './node-rpc.ts'
-export { checkRelayContracts } from './old-relay-contracts.ts'
+export { checkRelayContracts } from './relay-channels.ts'
 export {
   type Conditions,
   examineConditions,

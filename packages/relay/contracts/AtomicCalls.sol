@@ -27,9 +27,10 @@ contract AtomicCalls {
         unlock();
     }
 
-    /// Contracts of version 1 lack this function. Those of version 2 lack the lock.
+    /// Contracts of version 1 lack this function. Those of version 2 lack the lock. Before version 4, an answer does not
+    /// name its message, an expired channel sends, and Swap does not count what it gets.
     function contractVersion() public pure returns (uint256) {
-        return 3;
+        return 4;
     }
 
     /// Locks, which is also the write for isUndone. The code that is called afterwards must have no way to make another

@@ -21,7 +21,9 @@ contract BridgedToken is Token {
     /// This contract on the other chain.
     address public peer;
     address private creator;
-    /// By channel and message.
+    /// What was issued on this chain. That of both chains is the sum of their `totalSupply` and of what is under way.
+    uint256 public issued;
+    /// By channel and message, until they are returned.
     mapping(uint256 => mapping(uint256 => Payment)) private payments;
     PeriodLimit.Limit public limit;
 
@@ -33,6 +35,7 @@ contract BridgedToken is Token {
         messenger = ownMessenger;
         channel = ownChannel;
         creator = msg.sender;
+        issued = supply;
     }
 
     /// Connects the two contracts, once.
@@ -61,6 +64,11 @@ contract BridgedToken is Token {
         payments[channel][sequence] = Payment(msg.sender, value);
     }
 
+    /// Destroys tokens of the caller, to make up for those that exist twice after a chain was restored.
+    function burn(uint256 value) public {
+        remove(msg.sender, value);
+    }
+
     function onMessage(uint256 from, uint256, address sender, bytes memory payload) public {
         require(msg.sender == messenger && from == channel && sender == peer, "not from the other chain");
         uint256 value = uint256(Rlp.word(payload, 32));
@@ -71,8 +79,18 @@ contract BridgedToken is Token {
 
     function onAnswer(uint256 from, uint256 sequence, uint256 status, bytes memory) public {
         require(msg.sender == messenger, "not from the messenger");
+        if (status != 0) giveBack(from, sequence);
+    }
+
+    /// The other chain has lost an amount that had arrived. See Messenger.revokeAnswer.
+    function onRevoked(uint256 from, uint256 sequence) public {
+        require(msg.sender == messenger, "not from the messenger");
+        giveBack(from, sequence);
+    }
+
+    function giveBack(uint256 from, uint256 sequence) private {
         Payment memory payment = payments[from][sequence];
         delete payments[from][sequence];
-        if (status != 0) add(payment.payer, payment.amount);
+        add(payment.payer, payment.amount);
     }
 }

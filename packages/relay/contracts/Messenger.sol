@@ -9,7 +9,8 @@ import "./MessengerOutbox.sol";
 /// and then deliver all messages up to it. No relay can forge, repeat or reorder a message.
 ///
 /// Receivers have the function onMessage(uint256 channel, uint256 sequence, address sender, bytes payload). Senders
-/// have the function onAnswer(uint256 channel, uint256 sequence, uint256 status, bytes result).
+/// have the function onAnswer(uint256 channel, uint256 sequence, uint256 status, bytes result), and may have
+/// onRevoked(uint256 channel, uint256 sequence).
 contract Messenger is MessengerOutbox {
     /// Status in an answer: the receiver has handled the message, it has failed, or the deadline had passed.
     uint256 private constant DONE = 0;
@@ -32,6 +33,8 @@ contract Messenger is MessengerOutbox {
     mapping(uint256 => mapping(uint256 => bytes32)) private unsettled;
     /// Messages whose answers the guardians have decided.
     mapping(uint256 => mapping(uint256 => bool)) private decided;
+    /// When the senders can be told that the guardians have revoked an answer.
+    mapping(uint256 => mapping(uint256 => uint256)) private revokedFrom;
 
     /// Delivers the next messages up to a proven head. Each has its length in four bytes before it. The delivery ends
     /// before a message whose failure is not final, or that the limit of the channel does not allow.
@@ -89,6 +92,7 @@ contract Messenger is MessengerOutbox {
         require(unsettled[channel][sequence] == keccak256(answer), "MESSENGER_NOT_PROVEN");
         delete unsettled[channel][sequence];
         require(passAnswer(channel, sequence, answer, gasleft() / 2) == DONE, "MESSENGER_REFUSED");
+        noteAccepted(channel, sequence, answer);
     }
 
     /// A vote for the answer to a message of a closed channel, if its sender has accepted none. `settle` then passes it on,
@@ -101,6 +105,30 @@ contract Messenger is MessengerOutbox {
         decided[channel][sequence] = true;
         unsettled[channel][sequence] = keccak256(abi.encode(isHandled ? DONE : FAILED, new bytes(0)));
         return true;
+    }
+
+    /// A vote to revoke the answer "handled" to a message of a closed channel, because the other chain has lost its effect.
+    /// It waits a day for `settleRevoked`. Until then, a vote with `isRevoked` false takes it back.
+    function revokeAnswer(uint256 channel, uint256 sequence, bool isRevoked) public returns (bool isDecided) {
+        closed(channel);
+        require(outboxes[channel].messages[sequence].isHandled, "MESSENGER_NOT_HANDLED");
+        if (!vote(channel)) return false;
+        revokedFrom[channel][sequence] = isRevoked ? ChainRules.nowMs() + DAY_MS : 0;
+        return true;
+    }
+
+    /// Tells the sender of a message that its answer is revoked, once.
+    function settleRevoked(uint256 channel, uint256 sequence) public direct {
+        uint256 from = revokedFrom[channel][sequence];
+        require(from != 0, "MESSENGER_NOT_PROVEN");
+        require(ChainRules.nowMs() >= from, "MESSENGER_WAITS");
+        Message storage one = outboxes[channel].messages[sequence];
+        delete revokedFrom[channel][sequence];
+        one.isHandled = false;
+        if (!ChainRules.isContract(one.sender)) return;
+        bytes memory data = abi.encodeWithSignature("onRevoked(uint256,uint256)", channel, sequence);
+        (uint256 outcome, ) = run(one.sender, gasleft() / 2, data);
+        require(outcome == DONE, "MESSENGER_REFUSED");
     }
 
     /// Only this contract calls it, and it is locked meanwhile. Returns one byte for the outcome, and then the result.
@@ -142,6 +170,11 @@ contract Messenger is MessengerOutbox {
     /// Whether an answer waits for `settle`.
     function isUnsettled(uint256 channel, uint256 sequence) public view returns (bool) {
         return unsettled[channel][sequence] != bytes32(0);
+    }
+
+    /// Whether the sender has accepted the answer "handled", and when `settleRevoked` can take it back, or 0.
+    function outcomeOf(uint256 channel, uint256 sequence) public view returns (bool isHandled, uint256 revokedAt) {
+        return (outboxes[channel].messages[sequence].isHandled, revokedFrom[channel][sequence]);
     }
 
     /// Answers the next message. Returns false when it must stay for another transaction.
@@ -188,8 +221,9 @@ contract Messenger is MessengerOutbox {
 
     function takeMessage(uint256 channel, bytes memory message, uint256 status, bytes memory result) private {
         uint256 sequence = channels[channel].received.count;
-        bytes memory answer = abi.encode(status, result);
         take(channels[channel].received, message);
+        // Earlier versions ignore the word after the result.
+        bytes memory answer = abi.encodePacked(abi.encode(status, result), channels[channel].received.head);
         answerBlocks[channel][sequence] = block.number;
         outboxes[channel].answersHead = extend(outboxes[channel].answersHead, sha256(answer));
         emit Content(ANSWER, channel, sequence, answer);
@@ -197,8 +231,21 @@ contract Messenger is MessengerOutbox {
 
     function takeAnswer(uint256 channel, bytes memory answer, bool isAccepted) private {
         Inbox storage inbox = channels[channel].answered;
-        if (!isAccepted) unsettled[channel][inbox.count] = keccak256(answer);
+        require(isAnswerTo(outboxes[channel].messages[inbox.count], answer), "MESSENGER_CONTRADICTION");
+        if (isAccepted) noteAccepted(channel, inbox.count, answer);
+        else unsettled[channel][inbox.count] = keccak256(answer);
         take(inbox, answer);
+    }
+
+    /// After a restore, a number can belong to another message than the one that the other chain has answered. So an answer
+    /// ends with the head of the messages up to its own. That of an earlier version ends with the result.
+    function isAnswerTo(Message storage message, bytes memory answer) private view returns (bool) {
+        uint256 end = 96 + ((uint256(Rlp.word(answer, 64)) + 31) / 32) * 32;
+        return answer.length <= end ? message.head != bytes32(0) : message.head == Rlp.word(answer, end);
+    }
+
+    function noteAccepted(uint256 channel, uint256 sequence, bytes memory answer) private {
+        if (uint256(Rlp.word(answer, 0)) == DONE) outboxes[channel].messages[sequence].isHandled = true;
     }
 
     function passMessage(uint256 channel, bytes memory message) private returns (uint256 outcome, bytes memory result) {

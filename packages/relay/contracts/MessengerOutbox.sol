@@ -24,16 +24,18 @@ contract MessengerOutbox is MessengerProofs {
         uint48 blockNumber;
         uint24 gasLimit;
         uint16 size;
+        /// Whether the sender has accepted the answer "handled".
+        bool isHandled;
         address receiver;
         uint96 deadline;
+        /// The head of the messages up to this one.
+        bytes32 head;
         /// The payload by position.
         mapping(uint256 => bytes32) words;
     }
 
     struct Outbox {
         uint256 sent;
-        /// The head of the messages is at sent % 2.
-        bytes32[2] heads;
         /// There is one answer for each received message.
         bytes32 answersHead;
         /// The last block with an event Heads.
@@ -55,12 +57,12 @@ contract MessengerOutbox is MessengerProofs {
     ) anonymous;
 
     /// Sends a message. The other chain passes `gasLimit` to the receiver, and refuses the message after `deadline`, in
-    /// milliseconds since 1970. 0 is no deadline.
+    /// milliseconds since 1970. 0 is no deadline. It fails when the light client has expired, because no answer could return.
     function send(uint256 channel, address receiver, bytes memory payload, uint256 deadline, uint256 gasLimit)
         public
         returns (uint256 sequence)
     {
-        opened(channel);
+        require(!hasExpired(opened(channel).client), "LIGHT_EXPIRED");
         require(gasLimit <= GAS_MAX && payload.length <= PAYLOAD_MAX, "MESSENGER_TOO_LARGE");
         if (deadline > DEADLINE_MAX) deadline = DEADLINE_MAX;
         bytes memory content = abi.encode(msg.sender, receiver, deadline, gasLimit, payload);
@@ -98,8 +100,24 @@ contract MessengerOutbox is MessengerProofs {
     function announce(uint256 channel) internal {
         Outbox storage box = outboxes[channel];
         box.changedAt = block.number;
-        bytes32 head = box.heads[box.sent % 2];
-        emit Heads(HEADS, channel, box.sent, head, channels[channel].received.count, box.answersHead);
+        emit Heads(HEADS, channel, box.sent, headOf(box), channels[channel].received.count, box.answersHead);
+    }
+
+    function headOf(Outbox storage box) private view returns (bytes32) {
+        return box.sent == 0 ? bytes32(0) : box.messages[box.sent - 1].head;
+    }
+
+    /// An end that only sends has no light client, and one without `expiresAt` never expires.
+    function hasExpired(address client) private view returns (bool) {
+        if (!ChainRules.isContract(client)) return false;
+        bytes memory data = abi.encodeWithSignature("expiresAt()");
+        bool isReturned;
+        uint256 gasLimit = gasleft();
+        assembly {
+            isReturned := staticcall(gasLimit, client, add(data, 32), mload(data), 0, 0)
+        }
+        data = ChainRules.returned(32);
+        return isReturned && data.length == 32 && ChainRules.nowMs() > uint256(Rlp.word(data, 0));
     }
 
     function append(Outbox storage box, bytes memory content) private returns (uint256 sequence) {
@@ -112,7 +130,7 @@ contract MessengerOutbox is MessengerProofs {
         one.receiver = address(uint160(uint256(Rlp.word(content, 32))));
         one.deadline = uint96(uint256(Rlp.word(content, 64)));
         for (uint256 at = PAYLOAD_AT; at < content.length; at += 32) one.words[at] = Rlp.word(content, at);
-        box.heads[(sequence + 1) % 2] = extend(box.heads[sequence % 2], sha256(content));
+        one.head = extend(headOf(box), sha256(content));
         box.sent = sequence + 1;
     }
 

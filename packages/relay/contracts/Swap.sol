@@ -30,7 +30,7 @@ contract Swap is AtomicCalls {
     event Refunded(bytes32 indexed id);
 
     /// Locks tokens that the payer has approved for this contract. `secretHash` is SHA-256 of 32 bytes. `deadline` is in
-    /// seconds or milliseconds since 1970.
+    /// seconds or milliseconds since 1970. The lock holds what arrives, which is less with a token that takes a fee.
     function lock(address token, address receiver, uint256 amount, bytes32 secretHash, uint256 deadline)
         public
         direct
@@ -41,9 +41,9 @@ contract Swap is AtomicCalls {
         deadline = ChainRules.toMs(deadline);
         require(deadline > ChainRules.nowMs(), "the deadline has passed; it is a time since 1970, not a duration");
         require(ChainRules.isContract(token), "the token is no contract");
+        amount = collect(Token(token), amount);
         locks[id] = Lock(token, msg.sender, receiver, amount, deadline);
         emit Locked(id, token, msg.sender, receiver, amount, deadline);
-        require(Token(token).transferFrom(msg.sender, address(this), amount), "not paid");
     }
 
     /// Pays the receiver, before the deadline. Everybody who knows the secret can call it.
@@ -55,7 +55,7 @@ contract Swap is AtomicCalls {
         secrets[id] = secret;
         delete locks[id];
         emit Claimed(id, secret);
-        require(Token(found.token).transfer(found.receiver, found.amount), "not paid");
+        pay(Token(found.token), found.receiver, found.amount);
     }
 
     /// Returns the tokens to the payer, after the deadline.
@@ -66,10 +66,29 @@ contract Swap is AtomicCalls {
         require(ChainRules.nowMs() > found.deadline, "not before the deadline");
         delete locks[id];
         emit Refunded(id);
-        require(Token(found.token).transfer(found.payer, found.amount), "not paid");
+        pay(Token(found.token), found.payer, found.amount);
     }
 
     function idOf(address payer, bytes32 secretHash) public pure returns (bytes32) {
         return keccak256(abi.encodePacked(payer, secretHash));
+    }
+
+    /// Returns what has arrived, up to `amount`.
+    function collect(Token token, uint256 amount) private returns (uint256) {
+        uint256 before = token.balanceOf(address(this));
+        uint256 own = token.balanceOf(msg.sender);
+        require(token.transferFrom(msg.sender, address(this), amount), "not paid");
+        // Such a token could not leave again, see `pay`.
+        require(token.balanceOf(msg.sender) + amount >= own, "the token takes more than the amount");
+        uint256 held = token.balanceOf(address(this));
+        require(held >= before, "not paid");
+        return held - before < amount ? held - before : amount;
+    }
+
+    /// A token that charges its fee on top of the amount must not take it from other locks.
+    function pay(Token token, address to, uint256 amount) private {
+        uint256 before = token.balanceOf(address(this));
+        require(token.transfer(to, amount), "not paid");
+        require(token.balanceOf(address(this)) + amount >= before, "the token takes more than the amount");
     }
 }

@@ -36,7 +36,7 @@ export const COURIER_ABI = [
   { type: 'event', name: 'Failed', inputs: [{ name: 'position', type: 'uint256', indexed: true }, { name: 'reason', type: 'bytes', indexed: false }] },
 ] as const
 
-/** The additions of version 2 of `Messenger.sol`. */
+/** The additions of versions 2 and 4 of `Messenger.sol`. */
 export const CONTROL_ABI: readonly AbiItem[] = [
   { type: 'function', name: 'contractVersion', stateMutability: 'pure', inputs: [], outputs: [{ name: '', type: 'uint256' }] },
   { type: 'function', name: 'messagesOf', stateMutability: 'view', inputs: [{ name: 'channel', type: 'uint256' }, { name: 'first', type: 'uint256' }, { name: 'count', type: 'uint256' }], outputs: [{ name: 'contents', type: 'bytes' }] },
@@ -54,6 +54,9 @@ export const CONTROL_ABI: readonly AbiItem[] = [
   { type: 'function', name: 'replaceClient', stateMutability: 'nonpayable', inputs: [{ name: 'channel', type: 'uint256' }, { name: 'client', type: 'address' }], outputs: [{ name: 'isDecided', type: 'bool' }] },
   { type: 'function', name: 'close', stateMutability: 'nonpayable', inputs: [{ name: 'channel', type: 'uint256' }, { name: 'successor', type: 'uint256' }], outputs: [{ name: 'isDecided', type: 'bool' }] },
   { type: 'function', name: 'decideAnswer', stateMutability: 'nonpayable', inputs: [{ name: 'channel', type: 'uint256' }, { name: 'sequence', type: 'uint256' }, { name: 'isHandled', type: 'bool' }], outputs: [{ name: 'isDecided', type: 'bool' }] },
+  { type: 'function', name: 'revokeAnswer', stateMutability: 'nonpayable', inputs: [{ name: 'channel', type: 'uint256' }, { name: 'sequence', type: 'uint256' }, { name: 'isRevoked', type: 'bool' }], outputs: [{ name: 'isDecided', type: 'bool' }] },
+  { type: 'function', name: 'settleRevoked', stateMutability: 'nonpayable', inputs: [{ name: 'channel', type: 'uint256' }, { name: 'sequence', type: 'uint256' }], outputs: [] },
+  { type: 'function', name: 'outcomeOf', stateMutability: 'view', inputs: [{ name: 'channel', type: 'uint256' }, { name: 'sequence', type: 'uint256' }], outputs: [{ name: 'isHandled', type: 'bool' }, { name: 'revokedAt', type: 'uint256' }] },
 ]
 
 /** `currentSealers`, and the additions of version 2 of `LightClient.sol`. */
@@ -62,4 +65,12 @@ export const TRUST_ABI: readonly AbiItem[] = [
   { type: 'function', name: 'expiresAt', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'uint256' }] },
   { type: 'function', name: 'needsQuorum', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'bool' }] },
   { type: 'function', name: 'configure', stateMutability: 'nonpayable', inputs: [{ name: 'isQuorumNeeded', type: 'bool' }, { name: 'periodMs', type: 'uint256' }], outputs: [] },
+  { type: 'function', name: 'trustMs', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'uint256' }] },
 ]
+
+/** What shows the supply of `BridgedToken.sol`. */
+export const SUPPLY_ABI = [
+  { type: 'function', name: 'peer', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'address' }] },
+  { type: 'function', name: 'totalSupply', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'uint256' }] },
+  { type: 'function', name: 'issued', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'uint256' }] },
+] as const

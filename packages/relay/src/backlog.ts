@@ -12,6 +12,11 @@ export function hashesOf(contents: readonly Uint8Array[]): Uint8Array {
   return concatBytes(...contents.map(sha256))
 }
 
+/** The head of a stream after further contents. */
+export function extendHead(head: Uint8Array, contents: readonly Uint8Array[]): Uint8Array {
+  return contents.reduce((last, one) => sha256(concatBytes(last, sha256(one))), head)
+}
+
 /**
  * Calls that prove a head after every `limits.backlog` contents, backwards from the head of the last content. Each needs a
  * transaction. There are none for a short backlog, or for a messenger that was deployed without `proveEarlier`.
@@ -28,8 +33,7 @@ export async function divideCalls(
   let head = fromHex(answer[0])
   const calls: ContractCall[] = []
   for (let at = backlog; at < contents.length; at += backlog) {
-    for (const one of contents.slice(at - backlog, at))
-      head = sha256(concatBytes(head, sha256(one)))
+    head = extendHead(head, contents.slice(at - backlog, at))
     const hashes = hashesOf(contents.slice(at, at + backlog))
     calls.push(port.messengerCall('proveEarlier', channel, isAnswers, first + at, head, hashes))
   }

@@ -1,4 +1,4 @@
-import { bytesToBigInt, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { bareHex, bytesToBigInt, concatBytes, fromHex, to0x, toHex, utf8 } from '@bcos-ts/common'
 import type { SignedHeader } from '@bcos-ts/light-client'
 import { type Address, type CryptoSuite, encodeReceipt, versionRules } from '@bcos-ts/protocol'
 import { type AbiItem, decodeErrorText } from '@bcos-ts/protocol/abi'
@@ -7,11 +7,13 @@ import {
   chainReceiptOf,
   type Client,
   Contract,
+  decodeInput,
   type ReceiptLog,
+  type ReceiptSummary,
   type SigningAccount,
 } from '@bcos-ts/sdk'
 import { CONTROL_ABI, COURIER_ABI, MESSENGER_ABI } from './abi.ts'
-import { encodeProof, integerBytes } from './encode.ts'
+import { decodeContents, encodeProof, integerBytes } from './encode.ts'
 import { AccountHasRightsError, MissingEventError } from './errors.ts'
 import { isOldMessenger } from './old-contracts.ts'
 import { systemRightsOf } from './rights.ts'
@@ -32,12 +34,21 @@ export interface RelayChain {
 export interface HeadsPlace {
   readonly sent: number
   readonly answered: number
+  /** `0x` text. */
+  readonly sentHead: string
+  readonly answeredHead: string
   readonly block: number
   readonly transactionHash: string
 }
 
 /** Arguments of `isReceipt`: block, position, receipt, proof. */
 export type ProvenReceipt = readonly [number, number, Uint8Array, Uint8Array]
+
+/** A message of the other chain, as it was delivered. */
+export interface Arrival {
+  readonly message: Uint8Array
+  readonly isHandled: boolean
+}
 
 export interface ContentRange {
   readonly isAnswers: boolean
@@ -120,6 +131,7 @@ export class ChainPort extends TargetPort {
 
   /** Messages that were sent, or answers that were given, in order. Throws `RELAY_MISSING_EVENT`. */
   async contents(channel: number, range: ContentRange): Promise<readonly Uint8Array[]> {
+    if (range.count === 0) return []
     if (!range.isAnswers && !(await this.isOld())) return this.#storedMessages(channel, range)
     const kind = range.isAnswers ? ANSWER : MESSAGE
     const found = new Map<number, Uint8Array>()
@@ -131,12 +143,56 @@ export class ChainPort extends TargetPort {
         found.set(Number(bytesToBigInt(sequence)), contentOf(log.data))
       }
     }
-    return Array.from({ length: range.count }, (_, index) => {
-      const content = found.get(range.first + index)
-      if (content === undefined) {
-        throw new MissingEventError(this.name, `${channel}/${range.first + index}`)
+    return this.#inOrder(found, channel, range)
+  }
+
+  /** A messenger stores no received message, so they come from the transactions that delivered them. Not for version 1. */
+  async arrivals(
+    channel: number,
+    range: Omit<ContentRange, 'isAnswers'>,
+  ): Promise<readonly Arrival[]> {
+    const found = new Map<number, Arrival>()
+    for (const block of new Set(await this.blocksOf(channel, { ...range, isAnswers: true }))) {
+      const { receipts } = await this.client.getBatchReceiptsByBlockNumberAndRange(block)
+      for (const receipt of receipts) {
+        for (const [sequence, one] of await this.#arrivalsIn(receipt, channel))
+          found.set(sequence, one)
       }
-      return content
+    }
+    return this.#inOrder(found, channel, range)
+  }
+
+  /** A delivery answers its messages in order, from the first one on. */
+  async #arrivalsIn(
+    { logs, status, transactionHash }: ReceiptSummary,
+    channel: number,
+  ): Promise<readonly (readonly [number, Arrival])[]> {
+    const answers = logs.filter((log) => status === 0 && this.#isOurs(log, ANSWER, channel))
+    const messages = answers.length > 0 ? await this.#contentsIn(transactionHash) : []
+    return answers.flatMap(({ topics: [, , sequence], data }, index) => {
+      const message = messages[index]
+      if (message === undefined || sequence === undefined) return []
+      const isHandled = bytesToBigInt(contentOf(data).subarray(0, WORD)) === 0n
+      return [[Number(bytesToBigInt(sequence)), { message, isHandled }] as const]
+    })
+  }
+
+  async #contentsIn(hash: string): Promise<readonly Uint8Array[]> {
+    const transaction = await this.client.getTransactionByHash(hash)
+    if (transaction === undefined || bareHex(transaction.to) !== this.messenger.address) return []
+    const call = decodeInput([...MESSENGER_ABI, ...CONTROL_ABI], transaction.input, this.suite)
+    return decodeContents(fromHex(String(call?.args['contents'] ?? '')))
+  }
+
+  #inOrder<T>(
+    found: ReadonlyMap<number, T>,
+    channel: number,
+    { first, count }: Omit<ContentRange, 'isAnswers'>,
+  ): readonly T[] {
+    return Array.from({ length: count }, (_, index) => {
+      const one = found.get(first + index)
+      if (one === undefined) throw new MissingEventError(this.name, `${channel}/${first + index}`)
+      return one
     })
   }
 
@@ -146,9 +202,10 @@ export class ChainPort extends TargetPort {
     for (const { logs, transactionHash } of receipts.toReversed()) {
       const log = logs.findLast((one) => this.#isOurs(one, HEADS, channel))
       if (log === undefined || (hash !== undefined && hash !== transactionHash)) continue
-      const numberAt = (word: number): number =>
-        Number(bytesToBigInt(log.data.subarray(WORD * word, WORD * (word + 1))))
-      return { sent: numberAt(0), answered: numberAt(2), block, transactionHash }
+      const wordAt = (word: number): string =>
+        to0x(log.data.subarray(WORD * word, WORD * (word + 1)))
+      const counts = { sent: Number(wordAt(0)), answered: Number(wordAt(2)) }
+      return { ...counts, sentHead: wordAt(1), answeredHead: wordAt(3), block, transactionHash }
     }
     throw new MissingEventError(this.name, `${channel}, block ${block}`)
   }

@@ -9,10 +9,12 @@ import { Contract } from '@bcos-ts/sdk'
 import { CONTROL_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
 import { deployLightClient, messengerOf, type TrustOptions } from './connect.ts'
+import { requireSameContents } from './contradiction.ts'
 import { NotRepairableError, OldContractsError } from './errors.ts'
 import { isFollowedBy } from './follow.ts'
 import { isOldMessenger } from './old-contracts.ts'
-import { findRoutes } from './routes.ts'
+import { outcomeOf } from './reconcile.ts'
+import { endAt, findRoutes, linkOf, readChannels } from './routes.ts'
 
 /** What `decideAnswer` can decide: handled or failed, with an empty result. */
 const DECIDED_ANSWERS = [0, 1].map((status) =>
@@ -63,11 +65,21 @@ export class ChannelControl {
     return (await deployLightClient(this.#chain, source, options)).address
   }
 
-  /** The channel then pauses for a day at least. Throws `RELAY_NOT_REPAIRABLE` if the client does not follow `source`. */
+  /**
+   * The channel then pauses for a day at least. Throws `RELAY_NOT_REPAIRABLE` if the client does not follow `source`, and
+   * `RELAY_CONTRADICTION` if one end has taken messages or answers that the other has lost.
+   */
   async replaceClient(client: Address, source: RelayChain): Promise<boolean> {
-    if (!(await isFollowedBy(new ChainPort(source), new ChainPort(this.#chain), client))) {
+    const [here, there] = [new ChainPort(this.#chain), new ChainPort(source)]
+    if (!(await isFollowedBy(there, here, client))) {
       throw new NotRepairableError(this.#name, `the light client does not follow ${source.name}`)
     }
+    const end = await endAt({ port: here, channel: this.#channel })
+    const link = end && (await linkOf(end, [await readChannels(there)]))
+    if (link?.other === undefined) {
+      throw new NotRepairableError(this.#name, `${source.name} does not have its other end`)
+    }
+    await requireSameContents(link)
     return this.#send('replaceClient', client)
   }
 
@@ -82,14 +94,33 @@ export class ChannelControl {
   }
 
   /**
-   * Passes an answer to a sender that has not accepted it. Any account can do this, also with contracts of version 1. The
+   * Revokes the answer "handled" to a message that the other chain has lost, a day after {@link close}. After a further day,
+   * {@link settle} tells the sender. Until then, `isRevoked` false takes it back. Throws `RELAY_NOT_REPAIRABLE` before version 4.
+   */
+  async revokeAnswer(sequence: number, isRevoked = true): Promise<boolean> {
+    if ((await this.#outcomeOf(sequence)) === undefined) {
+      throw new NotRepairableError(this.#name, 'only contracts of version 4 can revoke an answer')
+    }
+    return this.#send('revokeAnswer', sequence, isRevoked)
+  }
+
+  #outcomeOf(sequence: number): ReturnType<typeof outcomeOf> {
+    return outcomeOf({ port: new ChainPort(this.#chain), channel: this.#channel }, sequence)
+  }
+
+  /**
+   * Passes an answer to a sender that has not accepted it, or its revocation. Any account can do this, also with contracts of version 1. The
    * sender runs with its permissions. `others` must contain the chain that has answered. Throws `RELAY_NOT_REPAIRABLE`.
    */
   async settle(sequence: number, others: readonly RelayChain[] = []): Promise<void> {
     const [channel, messenger] = [this.#channel, messengerOf(this.#chain)]
     const [isUnsettled] = await messenger.call('isUnsettled', channel, sequence)
     if (!isUnsettled) {
-      throw new NotRepairableError(this.#name, `no answer to message ${sequence} waits`)
+      if (((await this.#outcomeOf(sequence))?.revokedAt ?? 0) === 0) {
+        throw new NotRepairableError(this.#name, `no answer to message ${sequence} waits`)
+      }
+      await this.#send('settleRevoked', sequence)
+      return
     }
     const port = new ChainPort(this.#chain)
     for await (const answer of this.#answers(port, sequence, others)) {

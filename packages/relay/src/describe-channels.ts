@@ -1,74 +1,94 @@
-import { CONTROL_ABI, TRUST_ABI } from './abi.ts'
+import { type Clock, messageOf, systemClock } from '@bcos-ts/common'
+import { CONTROL_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
+import { asProblem, lineOf, problemsOf } from './channel-problems.ts'
+import { ChainAwayError, type RelayError } from './errors.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { isFollowedBy } from './follow.ts'
-import { channelsOf, type KnownChannel, NO_CLIENT } from './routes.ts'
-import type { ChannelState, TargetPort } from './target-port.ts'
+import { dateOf, NO_CLIENT, tipOf, trustOf } from './light-client-tip.ts'
+import { type ChainChannels, type KnownChannel, nameOf, readChannels } from './routes.ts'
+import type { ChannelState } from './target-port.ts'
 
-const DATE_MAX = 8.64e15
+const BEFORE_4 = 'they still send after they have expired, and only relays notice a restore'
 
-/** Describes each end of each channel: its state, its light client, and who guards it. One fact per line. */
+/** What an open end is called that has this problem. */
+const PHASES: Readonly<Partial<Record<RelayError['code'], string>>> = {
+  RELAY_CONTRADICTION: 'stopped',
+  RELAY_CLIENT_EXPIRED: 'expired',
+}
+
+/**
+ * Describes each end of each channel: its state, its light client, who guards it, and its problems. One fact per line. A chain
+ * that cannot be read has one line.
+ */
 export async function describeChannels(
   chains: readonly RelayChain[],
   ethereumChains: readonly EthereumChain[] = [],
+  clock: Clock = systemClock,
 ): Promise<readonly string[]> {
-  const sources = chains.map((chain) => new ChainPort(chain))
-  const ports: readonly TargetPort[] = [
-    ...sources,
-    ...ethereumChains.map((chain) => new EthereumPort(chain)),
-  ]
+  const all = await Promise.all([
+    ...chains.map((chain) => readChannels(new ChainPort(chain))),
+    ...ethereumChains.map((chain) => readChannels(new EthereumPort(chain))),
+  ])
   const lines: string[] = []
-  for (const port of ports) {
-    for (const end of await channelsOf(port)) lines.push(...(await describeEnd(end, sources)))
+  for (const { port, ends = [], error } of all) {
+    if (error !== undefined) lines.push(lineOf(asProblem(port, error)))
+    for (const end of ends) {
+      const asLine = (failure: unknown) => [
+        lineOf(new ChainAwayError(nameOf(end), messageOf(failure))),
+      ]
+      lines.push(...(await describeEnd(end, all, clock.nowMs()).catch(asLine)))
+    }
   }
   return lines
 }
 
 async function describeEnd(
   end: KnownChannel,
-  sources: readonly ChainPort[],
+  chains: readonly ChainChannels[],
+  nowMs: number,
 ): Promise<readonly string[]> {
   const { port, channel } = end
-  const [state, { sent, received, answered }] = await Promise.all([
+  const [state, { sent, received, answered }, problems] = await Promise.all([
     port.stateOf(channel),
     port.progress(channel),
+    problemsOf(end, chains, nowMs),
   ])
   const facts = [
     `messages: ${sent} sent, ${answered} answered, ${received} received`,
-    ...(await clientOf(end, sources)),
+    ...(await clientOf(end, chains)),
     ...(state === undefined ? [] : await controlOf(end, state)),
+    ...problems.map((problem) => `PROBLEM: ${lineOf(problem)}`),
   ]
-  const title = `${port.name}/${channel}: ${state?.phase ?? 'open, contracts of version 1'}`
+  const [worst = 'open'] = problems.flatMap(({ code }) => PHASES[code] ?? [])
+  const phase = state === undefined || state.phase === 'open' ? worst : state.phase
+  const title = `${nameOf(end)}: ${phase}${state === undefined ? ', contracts of version 1' : ''}`
   return [title, ...facts.map((fact) => `  ${fact}`)]
 }
 
 async function clientOf(
-  { port, client }: KnownChannel,
-  sources: readonly ChainPort[],
+  end: KnownChannel,
+  chains: readonly ChainChannels[],
 ): Promise<readonly string[]> {
-  if (client === NO_CLIENT) return ['light client: none; this end only sends']
-  for (const source of sources) {
-    if (source === port || !(await isFollowedBy(source, port, client))) continue
-    const reader = port.lightClient(client)
-    const [[height], [hash]] = await Promise.all([reader.call('height'), reader.call('hash')])
-    return [
-      `light client: 0x${client} follows ${source.name}, at block ${height} with hash ${hash}`,
-      ...(await trustOf(port, client)),
-    ]
-  }
-  return [`light client: 0x${client} follows NONE of these chains`]
+  if (end.client === NO_CLIENT) return ['light client: none; this end only sends']
+  const [tip, trust] = await Promise.all([tipOf(end), trustOf(end)]).catch(() => [])
+  const place = tip === undefined ? '' : `, at block ${tip.height} with hash ${tip.hash}`
+  const lines = [`light client: 0x${end.client} follows ${await followedBy(end, chains)}${place}`]
+  if (trust === undefined) return lines
+  const level = trust.needsQuorum ? 'quorum' : 'third'
+  return [...lines, `trust: level ${level}, expires at ${dateOf(trust.expiresAt)}`]
 }
 
-/** A light client of version 1 has no such functions. */
-async function trustOf(port: TargetPort, client: string): Promise<readonly string[]> {
-  const reader = port.reader(client, TRUST_ABI)
-  const found = await Promise.all([reader.call('needsQuorum'), reader.call('expiresAt')]).catch(
-    () => undefined,
+async function followedBy(end: KnownChannel, chains: readonly ChainChannels[]): Promise<string> {
+  const others = chains.filter(({ port }) => port !== end.port)
+  for (const { port, ends } of others) {
+    const isReadable = port instanceof ChainPort && ends !== undefined
+    if (isReadable && (await isFollowedBy(port, end.port, end.client))) return port.name
+  }
+  const away = others.find(
+    ({ port, ends }) => ends === undefined && port.messenger.address === end.remote,
   )
-  if (found === undefined) return []
-  const [[needsQuorum], [expiresAt]] = found
-  const level = needsQuorum === true ? 'quorum' : 'third'
-  return [`trust: level ${level}, expires at ${dateOf(Number(expiresAt))}`]
+  return away === undefined ? 'NONE of these chains' : `perhaps ${away.port.name}, which is away`
 }
 
 async function controlOf(
@@ -76,7 +96,8 @@ async function controlOf(
   { phase, waitsUntil, messageStuckSince, answerStuckSince }: ChannelState,
 ): Promise<readonly string[]> {
   const reader = port.reader(port.messenger.address, CONTROL_ABI)
-  const [[guardians, relays], [messages, periodMs]] = await Promise.all([
+  const [[version], [guardians, relays], [messages, periodMs]] = await Promise.all([
+    reader.call('contractVersion'),
     reader.call('accountsOf', channel),
     reader.call('limitOf', channel),
   ])
@@ -91,13 +112,10 @@ async function controlOf(
     `named relays: ${listOf(relays)}`,
     `limit: ${periodMs === 0n ? 'none' : limit}`,
     ...times.flatMap(([text, ms]) => (ms === 0 ? [] : `${text} ${dateOf(ms)}`)),
+    ...(Number(version) < 4 ? [`contracts: version ${Number(version)}; ${BEFORE_4}`] : []),
   ]
 }
 
 function listOf(accounts: unknown): string {
   return Array.isArray(accounts) && accounts.length > 0 ? accounts.join(' ') : 'none'
-}
-
-function dateOf(ms: number): string {
-  return new Date(Math.min(ms, DATE_MAX)).toISOString()
 }

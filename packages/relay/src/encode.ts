@@ -2,7 +2,7 @@
  * Arguments of the contracts (protocol/light-client).
  * @module
  */
-import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
+import { bytesToBigInt, concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { SignedHeader } from '@bcos-ts/light-client'
 import {
@@ -30,6 +30,17 @@ export function integerBytes(value: number, size: number): Uint8Array {
 /** Messages or answers, each after its length. */
 export function encodeContents(contents: readonly Uint8Array[]): Uint8Array {
   return concatBytes(...contents.flatMap((one) => [integerBytes(one.length, 4), one]))
+}
+
+/** The reverse of {@link encodeContents}, for bytes that a messenger has accepted. */
+export function decodeContents(bytes: Uint8Array): readonly Uint8Array[] {
+  const contents: Uint8Array[] = []
+  for (let at = 0; at < bytes.length;) {
+    const end = at + 4 + Number(bytesToBigInt(bytes.subarray(at, at + 4)))
+    contents.push(bytes.subarray(at + 4, end))
+    at = end
+  }
+  return contents
 }
 
 /** The sealers as in a header: for each, the head of an RLP string and 64 bytes. */

@@ -61,10 +61,48 @@ const GUIDE = {
   },
   RELAY_NOT_REPAIRABLE: {
     cause:
-      'The new light client has other blocks or sealers than the chain that it should follow, or there is no answer to pass on.',
-    evidence: 'Thrown by `bcos-ts relay replace-client` and `bcos-ts relay settle`.',
+      'The new light client has other blocks or sealers than the chain that it should follow, there is no answer to pass on, or the channel is not ready for the command.',
+    evidence: 'Thrown by `replace-client`, `settle`, `revoke` and `reconcile` of `bcos-ts relay`.',
     remedy:
       'Check the address and the names of the chains. `bcos-ts relay why` shows where the answer to a message is.',
+  },
+  RELAY_CONTRADICTION: {
+    cause:
+      'One end of a channel has taken blocks, messages or answers that the other chain does not have. That chain was restored or started anew, its node is behind, or its sealers have forged headers. Tokens may exist twice, or be lost.',
+    evidence:
+      'In the log of the relay, which carries nothing in either direction while it lasts. Also in `bcos-ts relay status`, `bcos-ts doctor` and the metric `relay_channel_stopped`. Thrown by `bcos-ts relay replace-client` when a new light client cannot help.',
+    remedy:
+      'If the node is only behind, wait. Otherwise pause both ends with `bcos-ts relay pause`, and follow "After a restore" in the guide "Connect chains".',
+  },
+  RELAY_CLIENT_EXPIRES: {
+    cause:
+      'A light client has got no header for half of its period of trust. No relay runs, the other chain is away, or the headers are refused.',
+    evidence:
+      'In `bcos-ts relay status`, `bcos-ts doctor`, the log of the relay and the metric `relay_client_expiring`.',
+    remedy: 'Run `bcos-ts relay start` before that date, and read its log.',
+  },
+  RELAY_CLIENT_EXPIRED: {
+    cause:
+      'A light client has got no header for its whole period of trust. Nothing arrives at this end any more. A messenger of version 4 refuses to send; an earlier one still takes tokens.',
+    evidence:
+      'In `bcos-ts relay status`, `bcos-ts doctor`, the log of the relay and the metric `relay_client_expiring`.',
+    remedy:
+      'Let the guardians of this end run `bcos-ts relay replace-client`, and `bcos-ts relay resume` a day later. Messages that wait then arrive or return.',
+  },
+  RELAY_CHAIN_AWAY: {
+    cause: 'The node of a chain does not answer, or refuses to read the messenger.',
+    evidence:
+      'In `bcos-ts relay status`, `bcos-ts doctor`, the log of the relay and the metric `relay_chain_up`. Channels between other chains go on.',
+    remedy:
+      'Start the node, or name another one in `relay.json`. Its channels go on by themselves if the chain returns before their light clients expire.',
+  },
+  RELAY_NO_MESSENGER: {
+    cause:
+      'The chain was started anew or restored to a block before `bcos-ts relay connect`, its node is far behind, or the settings name another chain.',
+    evidence:
+      'In `bcos-ts relay status`, `bcos-ts doctor`, the log of the relay and the metric `relay_chain_up`.',
+    remedy:
+      'Check the address and the group in `relay.json`. If the messenger is lost, pause the other ends of its channels, and follow "After a restore" in the guide "Connect chains".',
   },
   RELAY_MISSING_EVENT: {
     cause: 'A node does not return an event that the contract has emitted.',

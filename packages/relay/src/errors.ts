@@ -120,6 +120,51 @@ export class NotRepairableError extends RelayError<
   }
 }
 
+/** One end of a channel has taken blocks, messages or answers that the other chain does not have. */
+export class ContradictionError extends RelayError<
+  'RELAY_CONTRADICTION',
+  { readonly channel: string }
+> {
+  constructor(channel: string, reason: string) {
+    super('RELAY_CONTRADICTION', `the chains of ${channel} contradict each other: ${reason}`, {
+      details: { channel },
+    })
+  }
+}
+
+/** The light client of an end has got no header for half of its period of trust, or for all of it. */
+export class ClientExpiresError extends RelayError<
+  'RELAY_CLIENT_EXPIRES' | 'RELAY_CLIENT_EXPIRED',
+  { readonly channel: string; readonly date: string }
+> {
+  constructor(channel: string, date: string, hasExpired: boolean) {
+    super(
+      hasExpired ? 'RELAY_CLIENT_EXPIRED' : 'RELAY_CLIENT_EXPIRES',
+      `the light client of ${channel} ${hasExpired ? 'has expired' : 'gets no headers, and expires'} at ${date}`,
+      { details: { channel, date } },
+    )
+  }
+}
+
+/** A chain, or what one of its channels needs, cannot be read. */
+export class ChainAwayError extends RelayError<'RELAY_CHAIN_AWAY', { readonly name: string }> {
+  constructor(name: string, reason: string) {
+    super('RELAY_CHAIN_AWAY', `${name} cannot be read: ${reason}`, { details: { name } })
+  }
+}
+
+/** A chain answers, and has no contract at the address of its messenger. */
+export class NoMessengerError extends RelayError<
+  'RELAY_NO_MESSENGER',
+  { readonly chain: string; readonly messenger: string }
+> {
+  constructor(chain: string, messenger: string) {
+    super('RELAY_NO_MESSENGER', `${chain} has no messenger at 0x${messenger}`, {
+      details: { chain, messenger },
+    })
+  }
+}
+
 /** The SM2 signatures of a chain's sealers are too many to verify in one Ethereum transaction. */
 export class NotVerifiableError extends RelayError<
   'RELAY_NOT_VERIFIABLE',

@@ -6,6 +6,7 @@ export { COURIER_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
 export { compiledContract } from './artifacts.ts'
 export type { RelayChain } from './chain-port.ts'
 export { ChannelControl } from './channel-control.ts'
+export { findChannelProblems } from './channel-problems.ts'
 export { connectAccounts } from './connect-accounts.ts'
 export {
   type ChainToConnect,
@@ -20,10 +21,14 @@ export { encodeHeaders, encodeProof, encodeSealers, encodeSigners } from './enco
 export { relayErrorGuide } from './error-guide.ts'
 export {
   AccountHasRightsError,
+  ChainAwayError,
+  ClientExpiresError,
+  ContradictionError,
   DeliveryUndoneError,
   EthereumTransactionError,
   InvalidSettingsError,
   MissingEventError,
+  NoMessengerError,
   NotRepairableError,
   NotVerifiableError,
   OldContractsError,
@@ -36,11 +41,13 @@ export {
 export { connectToEthereum } from './ethereum/connect-to-ethereum.ts'
 export type { EthereumAccess } from './ethereum/ethereum-node.ts'
 export type { EthereumChain } from './ethereum/ethereum-port.ts'
+export { messengerIn } from './messenger-rows.ts'
 export {
   type DeployedMessenger,
   findOldContracts,
   findUnsafeContracts,
   type MessengerOnEthereum,
 } from './old-contracts.ts'
+export { type Decision, reconcileChannel, type Reconciliation, type Supply } from './reconcile.ts'
 export { Relay, type RelayInit } from './relay.ts'
 export { explainMessage, type MessageName } from './why.ts'

@@ -6,6 +6,7 @@
 import { bytesToBigInt } from '@bcos-ts/common'
 import { divideCalls, hashesOf } from './backlog.ts'
 import type { ContentRange, HeadsPlace, ProvenReceipt } from './chain-port.ts'
+import { requireSameBlocks } from './contradiction.ts'
 import { deliverPart, type Part } from './deliver.ts'
 import { encodeContents } from './encode.ts'
 import { DeliveryUndoneError } from './errors.ts'
@@ -27,8 +28,8 @@ const GAS_LIMIT_AT = 96
 const WORD = 32
 
 /**
- * Relays as much as one delivery allows. Throws `RELAY_ACCOUNT_HAS_RIGHTS`, and `RELAY_DELIVERY_UNDONE` for a messenger of
- * version 1.
+ * Relays as much as one delivery allows. Throws `RELAY_CONTRADICTION`, `RELAY_ACCOUNT_HAS_RIGHTS`, and
+ * `RELAY_DELIVERY_UNDONE` for a messenger of version 1.
  */
 export async function relay(route: Route): Promise<RelayResult> {
   const { source, target } = route
@@ -46,6 +47,7 @@ export async function relay(route: Route): Promise<RelayResult> {
     if (state.phase !== 'open') return nothing([`MESSENGER_${state.phase.toUpperCase()}`])
     await target.port.checkAccount()
   }
+  await requireSameBlocks({ end: target, peer: source.port, other: source })
   const ranges = await Promise.all(waiting.map((range) => provenPart(route, range)))
   const unproven = waiting.filter((_, index) => ranges[index]?.count === 0)
   const heads = unproven.length > 0 ? await headsFor(route, unproven, there.changedAt) : undefined

@@ -1,9 +1,10 @@
-import { bytesToBigInt } from '@bcos-ts/common'
+import { bytesToBigInt, systemClock } from '@bcos-ts/common'
 import { CONTROL_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
+import { asProblem, lineOf, problemsOf } from './channel-problems.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { followCalls, verifiedHeight } from './follow.ts'
-import { findRoutes, type Route } from './routes.ts'
+import { type ChainChannels, readChannels, type Route, routesAmong } from './routes.ts'
 
 /** Names a message: the chain and the channel that it was sent on, and its number there, from 0 on. */
 export interface MessageName {
@@ -24,13 +25,28 @@ const WORD = 32
 /** Explains where a message is, and what prevents its arrival. One sentence per line. */
 export async function explainMessage(
   chains: readonly RelayChain[],
-  { chain, channel, sequence }: MessageName,
+  name: MessageName,
   ethereumChains: readonly EthereumChain[] = [],
 ): Promise<readonly string[]> {
-  const routes = await findRoutes([
-    ...chains.map((one) => new ChainPort(one)),
-    ...ethereumChains.map((one) => new EthereumPort(one)),
+  const all = await Promise.all([
+    ...chains.map((one) => readChannels(new ChainPort(one))),
+    ...ethereumChains.map((one) => readChannels(new EthereumPort(one))),
   ])
+  const end = all
+    .flatMap(({ port, ends = [] }) => (port.name === name.chain ? ends : []))
+    .find(({ channel }) => channel === name.channel)
+  const problems = end === undefined ? [] : await problemsOf(end, all, systemClock.nowMs())
+  const lines = problems.map(lineOf)
+  // The other chain may have another message under this number.
+  if (problems.some(({ code }) => code === 'RELAY_CONTRADICTION')) return lines
+  return [...(await whereIs(all, name)), ...lines]
+}
+
+async function whereIs(
+  chains: readonly ChainChannels[],
+  { chain, channel, sequence }: MessageName,
+): Promise<readonly string[]> {
+  const routes = await routesAmong(chains)
   const route = routes.find(
     ({ source }) => source.port.name === chain && source.channel === channel,
   )
@@ -38,6 +54,9 @@ export async function explainMessage(
   if (route === undefined) {
     return [
       `Chain ${chain} has no channel ${channel} that another chain in the settings follows. See: bcos-ts relay status`,
+      ...chains.flatMap(({ port, error }) =>
+        error === undefined ? [] : lineOf(asProblem(port, error)),
+      ),
     ]
   }
   const { source, target } = route

@@ -31,16 +31,23 @@ const ABIS = {
   },
   CONTROL_ABI: {
     contract: 'Messenger',
-    about: 'The additions of version 2',
+    about: 'The additions of versions 2 and 4',
     isTyped: false,
     names: `contractVersion messagesOf stateOf limitOf accountsOf deliverSome acknowledgeSome
-      skip pause resume setLimit setGuardians setRelays replaceClient close decideAnswer`,
+      skip pause resume setLimit setGuardians setRelays replaceClient close decideAnswer
+      revokeAnswer settleRevoked outcomeOf`,
   },
   TRUST_ABI: {
     contract: 'LightClient',
     about: '`currentSealers`, and the additions of version 2',
     isTyped: false,
-    names: `currentSealers expiresAt needsQuorum configure`,
+    names: `currentSealers expiresAt needsQuorum configure trustMs`,
+  },
+  SUPPLY_ABI: {
+    contract: 'BridgedToken',
+    about: 'What shows the supply',
+    isTyped: true,
+    names: `peer totalSupply issued`,
   },
 }
 

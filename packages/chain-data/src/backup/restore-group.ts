@@ -37,6 +37,8 @@ export interface RestoreInit {
   readonly storage?: StorageEngine | undefined
   /** Called with the number of keys so far. */
   readonly progress?: (keys: number) => void
+  /** Sees all rows of the backups, before anything is replaced. */
+  readonly onRows?: (rows: RowsOfKey) => void
 }
 
 /**
@@ -58,7 +60,10 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
   const cipher = encryption?.entries
   const rows = (async function* (): AsyncIterable<RowsOfKey> {
     const check = new ChainCheck({ suite, rules: genesis.rules ?? DEFAULT_RULES })
-    yield* counted(rowsOfSeries(series, cipher), init.progress, (one) => check.add(one))
+    yield* counted(rowsOfSeries(series, cipher), init.progress, (one) => {
+      check.add(one)
+      init.onRows?.(one)
+    })
     check.finish(height, fromHex(hash))
   })()
   const { parts } = last.header

@@ -92,7 +92,7 @@ async function examineFolder(
     (relay !== undefined || file === own) && !existsSync(join(nodeFolderOf(folder), 'config.ini'))
   return [
     ...(isOnlyRelay ? [] : await examineNode(nodeFolderOf(folder), clock, timers)),
-    ...(file === undefined ? [] : await checkRelayContracts(file)),
+    ...(file === undefined ? [] : await checkRelayContracts(file, clock)),
   ]
 }
 

@@ -9,6 +9,7 @@ import { printLogger } from './print-logger.ts'
 import { FILE_OPTION, type FileFlag, messageNameOf, type RelayContext } from './relay/arguments.ts'
 import { addConnect, addConnectEthereum, warnOfOldContracts } from './relay/connect-commands.ts'
 import { addGuardianCommands } from './relay/guardian-commands.ts'
+import { addReconcileCommands } from './relay/reconcile-commands.ts'
 
 export function addRelay({ program, ...context }: CommandContext): void {
   const relay = program.command('relay')
@@ -19,6 +20,7 @@ export function addRelay({ program, ...context }: CommandContext): void {
   addWhy(parts)
   addStatus(parts)
   addGuardianCommands(parts)
+  addReconcileCommands(parts)
 }
 
 function addStart({ relay, terminal, clock }: RelayContext): void {

@@ -1,7 +1,10 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/chain-data'
 import { lastBlockIn } from '@bcos-ts/chain-data/internal'
 import { nodeIdOfPem } from '@bcos-ts/doctor'
 import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
+import { messengerIn } from '@bcos-ts/relay'
 import { type Terminal, wholeNumber } from '@bcos-ts/shell'
 import { copyDocuments } from '../node-data/copy-documents.ts'
 import { assertNotServed, backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
@@ -13,6 +16,9 @@ interface RestoreOptions {
   readonly height?: string
   readonly abandonLaterBlocks?: boolean
 }
+
+const CHANNEL_ADVICE =
+  'If blocks are abandoned, tokens that have crossed in them exist twice or are lost. Before you start the node, let the guardians of the other chains run "bcos-ts relay pause". See: bcos-ts explain RELAY_CONTRADICTION'
 
 export function addRestore({ program, terminal }: CommandContext): void {
   program
@@ -27,6 +33,10 @@ export function addRestore({ program, terminal }: CommandContext): void {
       const node = await openNode(folder)
       const self = nodeIdOfPem(node.files.node.certificate) ?? ''
       const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
+      // The backup does not show channels that are younger than it.
+      const settings = [join(folder, 'relay.json'), 'relay.json'].find((one) => existsSync(one))
+      if (settings !== undefined)
+        terminal.say(`Warning: ${settings} names channels between chains. ${CHANNEL_ADVICE}`)
       for (const data of groupsFor('restore', node, group, terminal)) {
         const { groupId } = data.genesis
         await assertNotServed(node, data)
@@ -34,6 +44,14 @@ export function addRestore({ program, terminal }: CommandContext): void {
           ...data,
           series: backupSeries(from, groupId, last),
           progress: (keys) => terminal.status(`group ${groupId}: ${keys} keys`),
+          onRows: (rows) => {
+            const messenger = messengerIn(rows, data.suite)
+            if (messenger === undefined) return
+            terminal.clearStatus()
+            terminal.say(
+              `Warning: group ${groupId} has channels to other chains, with the messenger ${messenger}. ${CHANNEL_ADVICE}`,
+            )
+          },
         })
         terminal.clearStatus()
         terminal.print(`group ${groupId}: restored up to block ${restored}, all blocks are valid`)

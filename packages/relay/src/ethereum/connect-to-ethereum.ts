@@ -15,7 +15,7 @@ import {
   type TrustOptions,
 } from '../connect.ts'
 import { NotVerifiableError } from '../errors.ts'
-import { NO_CLIENT } from '../routes.ts'
+import { NO_CLIENT } from '../light-client-tip.ts'
 import { functionOf } from '../target-port.ts'
 import { type EthereumAccess, EthereumNode } from './ethereum-node.ts'
 import { type EthereumChain, EthereumPort, NATIONAL_LIMITS } from './ethereum-port.ts'

@@ -78,6 +78,9 @@ function addStartAnew(program: Command, parts: Pick<CommandContext, 'clock' | 't
     .option('-d, --folder <folder>', 'folder of the organisation', FOLDER_DEFAULT)
     .action(async (flags: DeskFlags) => {
       const folder = requireOrganisation(flags.folder)
+      parts.terminal.say(
+        'Warning: this does not bring back the relay and the guardian keys of the lost folder. If your groups have channels to other chains, they expire without a relay. Check them with "bcos-ts relay status".',
+      )
       const { ServiceGateway } = await import('@bcos-ts/service/internal/client')
       const gateway = new ServiceGateway(memberServiceOf(folder), { hasThread: false })
       await (await loadStaff()).logCommand({ folder, clock: parts.clock }, 'startAnew', {})

@@ -111,7 +111,9 @@ export async function warnOfOldContracts(
   terminal: Terminal,
   chains: readonly DeployedMessenger[],
 ): Promise<void> {
-  for (const { message, code } of await findUnsafeContracts(chains)) {
+  // `status` and `why` name a chain that is away themselves.
+  const found = await Promise.all(chains.map((one) => findUnsafeContracts([one]).catch(() => [])))
+  for (const { message, code } of found.flat()) {
     terminal.say(`warning: ${message}. See: bcos-ts explain ${code}`)
   }
 }

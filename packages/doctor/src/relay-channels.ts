@@ -1,0 +1,77 @@
+import { dirname, resolve } from 'node:path'
+import { type Clock, systemClock } from '@bcos-ts/common'
+import {
+  type DeployedMessenger,
+  findChannelProblems,
+  findUnsafeContracts,
+  type MessengerOnEthereum,
+  type RelayError,
+  relayErrorGuide,
+} from '@bcos-ts/relay'
+import { readRelayFile, type RelayChainSetting } from '@bcos-ts/relay/settings'
+import { Client, httpTransport } from '@bcos-ts/sdk'
+import { readAuthority } from '@bcos-ts/shell/internal'
+import { failed, type Finding, ok, warning, wrong } from './finding.ts'
+
+const TIMEOUT_MS = 5000
+
+/** A chain that only receives. */
+type EthereumSetting = Readonly<Record<'name' | 'url' | 'messenger', string>> &
+  Pick<RelayChainSetting, 'caFile'>
+
+type Chain = DeployedMessenger | MessengerOnEthereum
+
+/**
+ * Checks the version of the contracts on each chain in the settings of a relay, and whether their channels expire or contradict
+ * each other. It reads no keys.
+ */
+export async function checkRelayContracts(
+  file: string,
+  clock: Clock = systemClock,
+): Promise<readonly Finding[]> {
+  const check = 'settings of the relay'
+  const chains: Chain[] = []
+  try {
+    const settings = await readRelayFile(file)
+    if (settings === undefined) {
+      return [wrong(check, `there is no ${file}`, 'Name the file of `bcos-ts relay connect`.')]
+    }
+    for (const one of [...settings.chains, ...(settings.ethereumChains ?? [])]) {
+      if ((one.messenger ?? '') !== '') chains.push(await openChain(one, file))
+    }
+    const [versions, problems] = await Promise.all([
+      Promise.all(chains.map(checkVersion)),
+      findChannelProblems(chains, clock),
+    ])
+    return [...versions.flat(), ...problems.map(findingOf)]
+  } catch (error) {
+    return [failed(check, error)]
+  } finally {
+    for (const one of chains) await ('client' in one ? one.client : one.transport).close()
+  }
+}
+
+async function openChain(chain: RelayChainSetting | EthereumSetting, file: string): Promise<Chain> {
+  const { name, url, caFile, messenger = '' } = chain
+  const ca = caFile && (await readAuthority(resolve(dirname(file), caFile)))
+  const transport = httpTransport({ url, ca, timeoutMs: TIMEOUT_MS })
+  if (!('group' in chain)) return { name, messenger, transport }
+  return { name, messenger, client: new Client({ transport, groupId: chain.group }) }
+}
+
+/** Nothing for a chain that is away, which is among the problems of the channels. */
+async function checkVersion(chain: Chain): Promise<readonly Finding[]> {
+  const check = `relay contracts on ${chain.name}`
+  const unsafe = await findUnsafeContracts([chain]).catch(() => undefined)
+  if (unsafe?.length === 0) return [ok(check, 'no unsafe messenger is in use')]
+  return (unsafe ?? []).map(({ message, code }) =>
+    warning(check, `${message} (${code})`, relayErrorGuide[code].remedy),
+  )
+}
+
+/** Another chain that is away is no fault of this node, so it is only a warning. */
+function findingOf({ message, code }: RelayError): Finding {
+  const isWarning = code === 'RELAY_CHAIN_AWAY' || code === 'RELAY_CLIENT_EXPIRES'
+  const make = isWarning ? warning : wrong
+  return make('channels of the relay', `${message} (${code})`, relayErrorGuide[code].remedy)
+}

@@ -1,0 +1,236 @@
+/**
+ * Compares the messages of a closed channel one by one, and says which decisions leave no token made or lost.
+ * @module
+ */
+import { bareHex, bytesToBigInt, equalBytes, toHex } from '@bcos-ts/common'
+import { integerArgument } from '@bcos-ts/common/internal'
+import type { Address } from '@bcos-ts/protocol'
+import { CONTROL_ABI, SUPPLY_ABI } from './abi.ts'
+import { type Arrival, ChainPort, type RelayChain } from './chain-port.ts'
+import { NotRepairableError } from './errors.ts'
+import { dateOf, unlessRefused } from './light-client-tip.ts'
+import { type ChannelEnd, linkOf, nameOf, readChannels } from './routes.ts'
+import type { MessageName } from './why.ts'
+
+/** What the guardians of the sending end do with a message. Each ends with `settle`, which alone is left of a revocation. */
+export interface Decision extends MessageName {
+  readonly action: 'handled' | 'failed' | 'revoke' | 'settle'
+}
+
+/** A `BridgedToken` that has used the channel. */
+export interface Supply {
+  /** Its contracts, such as `bank 0x12…, shop 0x34…`. */
+  readonly token: string
+  /** On both chains, without what is under way on other channels. */
+  readonly total: bigint
+  /** `undefined` for a token before version 4. */
+  readonly issued: bigint | undefined
+}
+
+/** What is left to do after a channel was closed. */
+export interface Reconciliation {
+  /** One sentence for each message on which the chains disagree. */
+  readonly differences: readonly string[]
+  readonly decisions: readonly Decision[]
+  /** Empty while decisions are left, because they change the totals. */
+  readonly supplies: readonly Supply[]
+}
+
+/** A chain that has lost its end has sent and received nothing. */
+interface Side {
+  readonly port: ChainPort
+  readonly channel: number | undefined
+}
+
+interface Token {
+  readonly peer: Address
+  readonly total: bigint
+  readonly issued: bigint | undefined
+}
+
+const PAGE = 1000
+const WORD = 32
+const PAYLOAD_AT = 192
+
+/**
+ * Reads the messages of both directions from the number `from` on, so the nodes need those blocks. It changes nothing. Throws
+ * `RELAY_NOT_REPAIRABLE` unless both chains answer and both ends are closed.
+ */
+export async function reconcileChannel(
+  chains: readonly RelayChain[],
+  { chain, channel }: Omit<MessageName, 'sequence'>,
+  from = 0,
+): Promise<Reconciliation> {
+  integerArgument(from, 'from', 0, Number.MAX_SAFE_INTEGER)
+  const [here, there] = await closedSides(chains, `${chain}/${channel}`)
+  const comparison = new Comparison()
+  await comparison.add(here, there, from)
+  await comparison.add(there, here, from)
+  const { differences, decisions, supplies } = comparison
+  return { differences, decisions, supplies: decisions.length > 0 ? [] : [...supplies.values()] }
+}
+
+async function closedSides(
+  chains: readonly RelayChain[],
+  name: string,
+): Promise<readonly [Side, Side]> {
+  const all = await Promise.all(chains.map((one) => readChannels(new ChainPort(one))))
+  const end = all.flatMap(({ ends = [] }) => ends).find((one) => nameOf(one) === name)
+  const link = end && (await linkOf(end, all))
+  if (!(end?.port instanceof ChainPort && link?.peer instanceof ChainPort)) {
+    throw new NotRepairableError(name, 'both of its chains must be in the settings, and answer')
+  }
+  for (const one of link.other === undefined ? [end] : [end, link.other]) {
+    if ((await one.port.stateOf(one.channel))?.phase === 'closed') continue
+    throw new NotRepairableError(name, `messages can still move; close ${nameOf(one)} first`)
+  }
+  return [
+    { port: end.port, channel: end.channel },
+    { port: link.peer, channel: link.other?.channel },
+  ]
+}
+
+class Comparison {
+  readonly differences: string[] = []
+  readonly decisions: Decision[] = []
+  readonly supplies = new Map<string, Supply>()
+  readonly #tokens = new Map<string, Token | undefined>()
+
+  /** Compares one direction. */
+  async add(source: Side, target: Side, from: number): Promise<void> {
+    const [{ sent, answered }, { received }] = [await progressOf(source), await progressOf(target)]
+    for (let first = from; first < Math.max(sent, received); first += PAGE) {
+      const upTo = (end: number) => ({ first, count: Math.max(0, Math.min(PAGE, end - first)) })
+      const [sending, arriving] = [{ ...upTo(sent), isAnswers: false }, upTo(received)]
+      const messages = await source.port.contents(source.channel ?? 0, sending)
+      const arrivals = await target.port.arrivals(target.channel ?? 0, arriving)
+      for (let at = 0; at < Math.max(messages.length, arrivals.length); at++) {
+        const [message, arrival, sequence] = [messages[at], arrivals[at], first + at]
+        const isSame = arrival && message && equalBytes(arrival.message, message)
+        if (arrival?.isHandled === true && isSame !== true) {
+          const what = await this.#describe(arrival.message, source, target)
+          this.differences.push(
+            `${target.port.name} has handled a message ${sequence} that ${source.port.name} has lost: ${what}.`,
+          )
+        }
+        if (message === undefined) continue
+        const one = { message, sequence, hasAnswer: sequence < answered }
+        await this.#decide(
+          { ...one, arrival: isSame === true ? arrival : undefined },
+          source,
+          target,
+        )
+      }
+    }
+  }
+
+  /** The sender must end with the outcome that its message has on the other chain now. */
+  async #decide(sent: Sent, source: Side, target: Side): Promise<void> {
+    const { sequence, message, arrival } = sent
+    const end = { port: source.port, channel: source.channel ?? 0 }
+    const name = { chain: end.port.name, channel: end.channel, sequence }
+    const what = `${nameOf(end)}/${sequence} (${await this.#describe(message, source, target)})`
+    const isHandled = arrival?.isHandled === true
+    if (await lacksAnswer(end, sent)) {
+      this.decisions.push({ ...name, action: isHandled ? 'handled' : 'failed' })
+      return
+    }
+    const told = await outcomeOf(end, sequence)
+    const lost = `${target.port.name} has lost ${what}`
+    if (told === undefined) {
+      if (!sent.hasAnswer || arrival !== undefined) return
+      this.differences.push(`${lost}. Contracts before version 4 cannot revoke its answer.`)
+    } else if (isHandled && !told.isHandled) {
+      this.differences.push(`${target.port.name} has handled ${what}, which counts as failed.`)
+    } else if (!isHandled && told.isHandled) {
+      const since = told.revokedAt > 0 ? ` It can be settled from ${dateOf(told.revokedAt)}.` : ''
+      this.differences.push(`${lost}, which counts as handled.${since}`)
+      await this.#revoke(name, source.port, addressAt(message, 0), told.revokedAt)
+    }
+  }
+
+  /** Only for a token of version 4. Other senders may lack `onRevoked`. */
+  async #revoke(
+    name: MessageName,
+    port: ChainPort,
+    sender: Address,
+    revokedAt: number,
+  ): Promise<void> {
+    if ((await this.#tokenAt(port, sender))?.issued === undefined) return
+    this.decisions.push({ ...name, action: revokedAt > 0 ? 'settle' : 'revoke' })
+  }
+
+  /** Says what a message does, and notes the supply of its token. */
+  async #describe(message: Uint8Array, source: Side, target: Side): Promise<string> {
+    const [sender, receiver] = [addressAt(message, 0), addressAt(message, WORD)]
+    const here = await this.#tokenAt(source.port, sender)
+    const there = await this.#tokenAt(target.port, receiver)
+    const tokens = [
+      ...(here?.peer === receiver ? [here] : []),
+      ...(there?.peer === sender ? [there] : []),
+    ]
+    if (tokens.length === 0) return `from 0x${sender} to 0x${receiver}`
+    const token = [`${source.port.name} 0x${sender}`, `${target.port.name} 0x${receiver}`]
+      .toSorted()
+      .join(', ')
+    const issued = tokens.flatMap((one) => one.issued ?? [])
+    this.supplies.set(token, {
+      token,
+      total: sumOf(tokens.map(({ total }) => total)),
+      issued: issued.length === tokens.length ? sumOf(issued) : undefined,
+    })
+    const amount = bytesToBigInt(message.subarray(PAYLOAD_AT + WORD, PAYLOAD_AT + 2 * WORD))
+    return `${amount} of the token 0x${sender} for 0x${addressAt(message, PAYLOAD_AT)}`
+  }
+
+  async #tokenAt(port: ChainPort, address: Address): Promise<Token | undefined> {
+    const key = `${port.name} ${address}`
+    if (!this.#tokens.has(key)) this.#tokens.set(key, await readToken(port, address))
+    return this.#tokens.get(key)
+  }
+}
+
+interface Sent {
+  readonly sequence: number
+  readonly message: Uint8Array
+  /** An answer of the other chain has arrived. */
+  readonly hasAnswer: boolean
+  /** Only if the other chain has this very message under its number. */
+  readonly arrival: Arrival | undefined
+}
+
+async function progressOf({ port, channel }: Side) {
+  return channel === undefined ? { sent: 0, answered: 0, received: 0 } : port.progress(channel)
+}
+
+/** Whether the sender has accepted no answer. */
+async function lacksAnswer({ port, channel }: ChannelEnd, sent: Sent): Promise<boolean> {
+  if ((await port.messenger.call('isUnsettled', channel, sent.sequence))[0]) return true
+  if (sent.hasAnswer) return false
+  const deciding = port.messengerCall('decideAnswer', channel, sent.sequence, false)
+  return (await port.refusalOf(deciding)) !== 'MESSENGER_ANSWERED'
+}
+
+async function readToken(port: ChainPort, address: Address): Promise<Token | undefined> {
+  const reader = port.reader(address, SUPPLY_ABI)
+  const found = await unlessRefused(Promise.all([reader.call('peer'), reader.call('totalSupply')]))
+  if (found === undefined) return undefined
+  const [[peer], [total]] = found
+  const issued = await unlessRefused(reader.call('issued'))
+  return { peer: bareHex(peer), total, issued: issued?.[0] }
+}
+
+/** What the sender of a message was told. `undefined` for a messenger before version 4. */
+export async function outcomeOf(
+  { port, channel }: ChannelEnd,
+  sequence: number,
+): Promise<{ readonly isHandled: boolean; readonly revokedAt: number } | undefined> {
+  const reader = port.reader(port.messenger.address, CONTROL_ABI)
+  const found = await unlessRefused(reader.call('outcomeOf', channel, sequence))
+  return found && { isHandled: found[0] === true, revokedAt: Number(found[1]) }
+}
+
+const addressAt = (message: Uint8Array, at: number): Address =>
+  toHex(message.subarray(at + 12, at + WORD))
+
+const sumOf = (amounts: readonly bigint[]): bigint => amounts.reduce((sum, one) => sum + one, 0n)
