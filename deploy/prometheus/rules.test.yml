@@ -269,3 +269,47 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: The conditions of production are not being checked. Read agent/nohup.out.
+  - interval: 30s
+    input_series:
+      - { series: 'up{job="bcos-ts-relay"}', values: 1+0x20 0+0x20 }
+    alert_rule_test:
+      - { alertname: BcosRelayDown, eval_time: 10m30s }
+      - alertname: BcosRelayDown
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: bcos-ts-relay }
+            exp_annotations:
+              summary: The relay does not answer. Without any relay, messages wait and channels expire.
+  - interval: 30s
+    input_series:
+      - { series: 'relay_channel_stopped{channel="bank/0"}', values: 0+0x20 1+0x20 }
+    alert_rule_test:
+      - { alertname: BcosChannelStopped, eval_time: 10m30s }
+      - alertname: BcosChannelStopped
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: critical, channel: bank/0 }
+            exp_annotations:
+              summary: The chains of a channel contradict each other. Pause both ends, and run bcos-ts relay status.
+  - interval: 30s
+    input_series:
+      - { series: 'relay_client_expiring{channel="bank/0"}', values: 0+0x20 1+0x20 }
+    alert_rule_test:
+      - { alertname: BcosChannelExpires, eval_time: 10m30s }
+      - alertname: BcosChannelExpires
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: critical, channel: bank/0 }
+            exp_annotations:
+              summary: A light client gets no headers, and expires or has expired. bcos-ts relay status has the date.
+  - interval: 30s
+    input_series:
+      - { series: 'relay_chain_up{chain="bank"}', values: 1+0x20 0+0x20 }
+    alert_rule_test:
+      - { alertname: BcosRelayChainAway, eval_time: 10m30s }
+      - alertname: BcosRelayChainAway
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: warning, chain: bank }
+            exp_annotations:
+              summary: The relay cannot read a chain, so its channels wait. Run bcos-ts relay status.

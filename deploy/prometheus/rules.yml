@@ -143,3 +143,30 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The collector does not accept traces. The log says why.
+  # Relays between chains, in the job "bcos-ts-relay".
+  - name: bcos-ts-relay
+    rules:
+      - alert: BcosRelayDown
+        expr: up{job="bcos-ts-relay"} == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The relay does not answer. Without any relay, messages wait and channels expire.
+      - alert: BcosChannelStopped
+        expr: relay_channel_stopped == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The chains of a channel contradict each other. Pause both ends, and run bcos-ts relay status.
+      - alert: BcosChannelExpires
+        expr: relay_client_expiring == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: A light client gets no headers, and expires or has expired. bcos-ts relay status has the date.
+      - alert: BcosRelayChainAway
+        expr: relay_chain_up == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The relay cannot read a chain, so its channels wait. Run bcos-ts relay status.

@@ -140,6 +140,25 @@ describe('the bank', () => {
     })
   })
 
+  it(
+    'keeps the supply beside a restored, a halted and an expired chain',
+    { tags: 'long' },
+    async () => {
+      const plan = planOf(5028)
+      const steps = plan.steps.filter(({ kind }) => kind === 'partner')
+      const { findings, counts } = await runPlan({ ...plan, steps }, servers)
+      expect(findings).toEqual([])
+      expect(Object.fromEntries(counts)).toMatchObject({
+        'partner relay while halted': 1,
+        'partner relay stopped': 1,
+        'partner closing': 1,
+        'partner refusal': 2,
+        'partner new clients': 1,
+        'call Messenger.settleRevoked': 2,
+      })
+    },
+  )
+
   it('pays each row of a list once beside other commands', { tags: 'essential' }, async () => {
     // This seed has hidden assets and the national suite.
     const plan = planOf(4013)

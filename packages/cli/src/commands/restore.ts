@@ -40,6 +40,7 @@ export function addRestore({ program, terminal }: CommandContext): void {
       for (const data of groupsFor('restore', node, group, terminal)) {
         const { groupId } = data.genesis
         await assertNotServed(node, data)
+        let hasChannels = false
         const restored = await restoreGroup({
           ...data,
           series: backupSeries(from, groupId, last),
@@ -47,6 +48,7 @@ export function addRestore({ program, terminal }: CommandContext): void {
           onRows: (rows) => {
             const messenger = messengerIn(rows, data.suite)
             if (messenger === undefined) return
+            hasChannels = true
             terminal.clearStatus()
             terminal.say(
               `Warning: group ${groupId} has channels to other chains, with the messenger ${messenger}. ${CHANNEL_ADVICE}`,
@@ -57,6 +59,8 @@ export function addRestore({ program, terminal }: CommandContext): void {
         terminal.print(`group ${groupId}: restored up to block ${restored}, all blocks are valid`)
         const later = await settleLaterBlocks({ ...data, self, isAbandoning })
         terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)
+        if (later.isAbandoned && hasChannels)
+          terminal.print(`group ${groupId}: check its channels with "bcos-ts relay status"`)
         for (const path of later.movedTo ?? [])
           terminal.print(`group ${groupId}: data with abandoned blocks are now in ${path}`)
         if (later.isAbandoned) await warnOfArchive(terminal, data, restored)

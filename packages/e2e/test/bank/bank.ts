@@ -29,6 +29,7 @@ import { auditSuccessors, claimHoldings } from './key-run.ts'
 import { Keys } from './keys.ts'
 import { Crossings, NOWHERE } from './model.ts'
 import { Network, type NetworkInit } from './network.ts'
+import { Partner } from './partner.ts'
 import {
   describe,
   GROUP_IDS,
@@ -87,7 +88,7 @@ export async function runPlan(plan: Plan, { serverOf, trace }: RunOptions): Prom
   const time = first === 'own thread' ? realTime : new SimulatedTime()
   const bank = new Bank({ features, folder, port, database, time, report })
   try {
-    await bank.open()
+    await bank.open(plan.steps.find(({ kind }) => kind === 'partner')?.group)
     for (const step of plan.steps) {
       trace?.(describe(step))
       await bank.take(step)
@@ -122,6 +123,7 @@ class Bank {
   readonly #renewed = new Set<number>()
   readonly #happened: string[] = []
   #bridge: Bridge | undefined
+  #partner: Partner | undefined
   #settlement: Settlement | undefined
   #seats: Seats | undefined
   #keys: Keys | undefined
@@ -157,7 +159,7 @@ class Bank {
     this.#subscriber = new Subscriber(this.#books[groupId], client)
   }
 
-  async open(): Promise<void> {
+  async open(withPartner: GroupId | undefined): Promise<void> {
     const { features, time } = this.#init
     const network = this.#network
     const groups = [this.#books[1].group, this.#books[2].group] as const
@@ -172,6 +174,8 @@ class Bank {
       }),
     )
     if (features.hasBridge) this.#bridge = await Bridge.connect(groups, network, time)
+    if (this.#bridge !== undefined && withPartner !== undefined)
+      this.#partner = await Partner.connect(this.#init, this.#bridge, withPartner)
     await Promise.all(GROUP_IDS.map((id) => this.#distribute(id)))
     await this.#update()
     await this.#subscriber.restart()
@@ -211,6 +215,7 @@ class Bank {
     this.#mayHavePausedSenders ||= describe(step).includes('tooMuchWork')
     if (step.isAfterPause === true) this.#init.time.leap(PAUSE_MS)
     if (step.kind === 'key') await this.#keys?.takeAll([step])
+    else if (step.kind === 'partner') await this.#usePartner(step)
     else await (this.#actAsClient(step) ?? this.#actAsMember(step))
     await this.#update()
   }
@@ -345,6 +350,12 @@ class Bank {
     this.#note(`table ${await this.#tables.take(step)}`, true)
   }
 
+  async #usePartner(step: Step & { readonly kind: 'partner' }): Promise<void> {
+    // These steps must know the outcome of each call.
+    for (const id of GROUP_IDS) this.#network.leaders[id].cheat = undefined
+    this.#note(`partner ${await this.#partner?.take(step)}`, this.#partner !== undefined)
+  }
+
   async #useService(step: Step & { readonly kind: 'service' }): Promise<void> {
     const { act, group } = step
     this.#service ??= new ServiceSteps(this.#partsOf(group))
@@ -405,6 +416,7 @@ class Bank {
     await this.#clients.retry()
     await this.#service?.settle()
     await this.#approvals?.settle()
+    await this.#partner?.settle()
     await this.#bridge?.settle(report)
     this.#subscriber.isFailing = false
     for (const id of GROUP_IDS) await this.#makeBlock(id)
@@ -455,6 +467,7 @@ class Bank {
     await this.#service?.stop()
     await this.#approvals?.stop()
     for (const id of GROUP_IDS) await this.#books[id].group.client.close()
+    await this.#partner?.stop()
     await this.#network.stop()
   }
 

@@ -11,6 +11,7 @@ import { findRoutes } from '../../../relay/src/routes.ts'
 import type { Report } from './findings.ts'
 import type { Group } from './group.ts'
 import type { Network } from './network.ts'
+import type { GroupId } from './plan.ts'
 import { deploy, SUPPLY } from './set-up.ts'
 import type { Time } from './time.ts'
 
@@ -30,6 +31,7 @@ function noneWhilePaused(error: unknown): Uint8Array {
 
 export class Bridge {
   readonly #ends: Pair<ConnectedChain>
+  readonly #others: ConnectedChain[] = []
   readonly #ports: Pair<ChainPort>
   readonly #time: Time
   /** Of the relay. */
@@ -68,28 +70,51 @@ export class Bridge {
     return bridge
   }
 
+  endOf(group: GroupId): ConnectedChain {
+    return this.#ends[group - 1]!
+  }
+
+  /** The relay serves this chain too. */
+  add(chain: ConnectedChain): void {
+    this.#others.push(chain)
+  }
+
   /** Runs the relay until nothing moves for a while. Returns whether anything has moved. */
   async relay(): Promise<boolean> {
     const start = await this.#progress()
-    if (await this.#isSettled()) return false
+    await this.relayUntilIdle(
+      () => this.#progress(),
+      () => this.#isSettled(),
+    )
+    return start !== (await this.#progress())
+  }
+
+  /** Runs the relay until a channel is settled, or its progress stays the same for a while. */
+  async relayUntilIdle(
+    progress: () => Promise<string>,
+    isSettled: () => Promise<boolean>,
+  ): Promise<void> {
+    if (await isSettled()) return
     const time = this.#time
     const note = (text: string, fields?: object): void => {
       this.#log.push(`${text} ${JSON.stringify(fields)}`)
     }
     const logger = { ...silentLogger, info: note, warn: note, error: note }
     const stopping = new AbortController()
-    const running = new Relay({ chains: this.#ends, timers: time, clock: time, logger }).run(
-      stopping.signal,
-    )
-    for (let before = start; !(await this.#isSettled());) {
+    const running = new Relay({
+      chains: [...this.#ends, ...this.#others],
+      timers: time,
+      clock: time,
+      logger,
+    }).run(stopping.signal)
+    for (let before = await progress(); !(await isSettled());) {
       await sleep(time, ROUND_MS)
-      const now = await this.#progress()
+      const now = await progress()
       if (now === before) break
       before = now
     }
     stopping.abort()
     await running
-    return start !== (await this.#progress())
   }
 
   /** An honest relay must bring every message and every answer to its end. */

@@ -51,12 +51,13 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
     Balances: 'revokeMinter',
     ChainGovernance: 'revokeCommitteeMember revokeOperator',
     Documents: 'expire',
-    Messenger: 'deliver acknowledge',
+    Messenger:
+      'deliver acknowledge close pause resume replaceClient decideAnswer revokeAnswer settleRevoked',
     Receivables: 'issue confirm',
     SystemConfig: 'setValueByKey',
   },
   'Another contract calls it in a step, and only outermost calls are counted.': {
-    BridgedToken: 'onMessage onAnswer',
+    BridgedToken: 'onMessage onAnswer onRevoked',
     ContractLifeCycle: 'renounceManagers',
     Courier: 'run',
     HiddenAsset: 'createBackedAsset settle',
@@ -89,11 +90,13 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
     Documents: 'setRetention releaseRegulator',
     GroupMembers: 'setObserverContract',
   },
-  'The model has one channel with fixed terms, and no allowances. The tests of the relay cover the rest.':
+  'The steps with the third chain call it on a token that is not counted.': {
+    BridgedToken: 'burn useSuccessor',
+  },
+  'The model has channels with fixed terms, and no allowances. The tests of the relay cover the rest.':
     {
-      BridgedToken: 'approve transferFrom setLimit useSuccessor',
-      Messenger:
-        'close pause resume replaceClient setGuardians setLimit decideAnswer prove proveEarlier split',
+      BridgedToken: 'approve transferFrom setLimit',
+      Messenger: 'setGuardians setLimit prove proveEarlier split',
     },
   'No step sells a receivable. These functions are those of OpenZeppelin.': {
     Receivables: 'approve setApprovalForAll transferFrom safeTransferFrom',

@@ -8,6 +8,7 @@ import { withApprovals } from './approval-plan.ts'
 import { withDocuments } from './documents.ts'
 import { withInvoices } from './invoices.ts'
 import { withKeys } from './key-plan.ts'
+import { withPartner } from './partner.ts'
 import {
   type AccountName,
   type Action,
@@ -58,6 +59,7 @@ const ADDITIONS: readonly ((plan: Plan) => Plan)[] = [
   withApprovals,
   withInvoices,
   withAgentVote,
+  withPartner,
 ]
 
 export const planOf = (seed: number): Plan =>

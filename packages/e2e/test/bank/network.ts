@@ -12,6 +12,7 @@ import {
   createDataEncryption,
   restoreGroup,
   seriesOf,
+  settleLaterBlocks,
 } from '@bcos-ts/chain-data'
 import { noMetrics, silentLogger, type Startable, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import { publishFile } from '@bcos-ts/common/internal/files'
@@ -226,7 +227,7 @@ export class Network {
     }
     if (!isAllowed[action] || !this.#running.has(position)) return false
     const hasBackup = backupsIn(this.#backupFolder(position), 1).length > 0
-    if (action === 'backup' || (action === 'restore' && !hasBackup)) await this.#backUp(position)
+    if (action === 'backup' || (action === 'restore' && !hasBackup)) await this.backUp(position)
     if (action === 'backup') return true
     await this.#stop(position)
     if (action === 'restore') await this.#restore(position)
@@ -236,7 +237,7 @@ export class Network {
     return true
   }
 
-  async #backUp(position: number): Promise<void> {
+  async backUp(position: number): Promise<void> {
     const folder = this.#backupFolder(position)
     const draft = join(folder, 'draft')
     for (const id of this.#groupsOf(position)) {
@@ -246,6 +247,18 @@ export class Network {
       publishFile(draft, join(folder, backupFileName(header)))
       await backUpDocuments(...this.#documentsOf(position, id))
     }
+  }
+
+  /** Restores the only node of its groups, which then go on without the blocks after the backup. */
+  abandonLaterBlocks(position: number): Promise<void> {
+    const self = toHex(this.nodeKeys[position]!.publicKey)
+    return this.without(position, async () => {
+      await this.#restore(position)
+      for (const id of this.#groupsOf(position)) {
+        const group = this.#registryOf(position).read(id)
+        await settleLaterBlocks({ ...group, suite: this.suite, self, isAbandoning: true })
+      }
+    })
   }
 
   async #restore(position: number): Promise<void> {

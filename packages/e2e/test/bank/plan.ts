@@ -132,6 +132,23 @@ export interface ServiceAction {
   readonly answer?: Answer | 'held'
   readonly cheat?: Cheat
 }
+/** A step with the third chain. The bank sends tokens to it, or receives them. */
+export interface PartnerAction {
+  readonly kind: 'partner'
+  readonly act:
+    | 'send'
+    | 'receive'
+    | 'relay'
+    | 'backup'
+    | 'restore'
+    | 'halt'
+    | 'resume'
+    | 'expire'
+    | 'repair'
+  readonly amount?: number
+  /** The deadline of the transfer has passed. */
+  readonly isLate?: boolean
+}
 interface Claim {
   /** The content of its invoice. */
   readonly text: string
@@ -205,6 +222,7 @@ export type Action =
   | ServiceAction
   | ApprovalAction
   | InvoiceAction
+  | PartnerAction
   /** An administrator asks the agent of its member for a signature that would give it the money of the member. */
   | { readonly kind: 'agentVote' }
   | { readonly kind: 'flood'; readonly count: number }
