@@ -1,19 +1,20 @@
 import { join } from 'node:path'
+import type { Clock } from '@bcos-ts/common'
 import { isRelayRunning, keptRelayOf } from '@bcos-ts/provision/internal/autostart'
 import { keptRelayFiles } from '@bcos-ts/relay/internal/partners'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { failed, type Finding, ok, warning } from './finding.ts'
-import { checkRelayContracts } from './old-relay-contracts.ts'
+import { checkRelayContracts } from './relay-channels.ts'
 
 const CHECK = 'relay'
 
 /** Checks the relay that a member keeps, and its chains. A folder without one has no findings. */
-export async function checkKeptRelay(folder: string): Promise<readonly Finding[]> {
+export async function checkKeptRelay(folder: string, clock: Clock): Promise<readonly Finding[]> {
   try {
     const isKept = keptRelayOf(folder) !== undefined
     const files = await keptRelayFiles(folder)
     if (!isKept && files.length === 0) return []
-    const chains = await Promise.all(files.map((file) => checkRelayContracts(file)))
+    const chains = await Promise.all(files.map((file) => checkRelayContracts(file, clock)))
     return [checkProcess(folder, isKept), ...chains.flat()]
   } catch (error) {
     return [failed(CHECK, error)]

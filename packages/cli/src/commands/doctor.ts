@@ -93,8 +93,8 @@ async function examineFolder(
     (relay !== undefined || file === own) && !existsSync(join(nodeFolderOf(folder), 'config.ini'))
   return [
     ...(isOnlyRelay ? [] : await examineNode(nodeFolderOf(folder), clock, timers)),
-    ...(file === undefined ? [] : await checkRelayContracts(file)),
-    ...(await checkKeptRelay(organisationOf(folder) ?? folder)),
+    ...(file === undefined ? [] : await checkRelayContracts(file, clock)),
+    ...(await checkKeptRelay(organisationOf(folder) ?? folder, clock)),
   ]
 }
 
