@@ -25,6 +25,41 @@ export class UnsupportedSuiteError extends RelayError<
   }
 }
 
+/** What a partner has deployed is not what the command expects. */
+export class PartnerDiffersError extends RelayError<
+  'RELAY_PARTNER_DIFFERS',
+  { readonly partner: string }
+> {
+  constructor(partner: string, reason: string) {
+    super('RELAY_PARTNER_DIFFERS', `the check of ${partner} has failed: ${reason}`, {
+      details: { partner },
+    })
+  }
+}
+
+/** A transaction was meant for the chain of a partner. */
+export class ReadOnlyChainError extends RelayError<'RELAY_READ_ONLY', { readonly chain: string }> {
+  constructor(chain: string) {
+    super('RELAY_READ_ONLY', `you only read the chain ${chain}; its own members send to it`, {
+      details: { chain },
+    })
+  }
+}
+
+/** The chain of a partner has refused tokens, and the payer has them again. */
+export class TransferReturnedError extends RelayError<
+  'RELAY_TRANSFER_RETURNED',
+  { readonly partner: string }
+> {
+  constructor(partner: string, amount: string) {
+    super(
+      'RELAY_TRANSFER_RETURNED',
+      `the chain of ${partner} has refused ${amount}, and you have them again`,
+      { details: { partner } },
+    )
+  }
+}
+
 /** The file `relay.json` cannot be read, or lacks what the command needs. */
 export class InvalidSettingsError extends RelayError<
   'RELAY_INVALID_SETTINGS',
@@ -116,6 +151,51 @@ export class NotRepairableError extends RelayError<
   constructor(channel: string, reason: string) {
     super('RELAY_NOT_REPAIRABLE', `nothing was changed on channel ${channel}: ${reason}`, {
       details: { channel },
+    })
+  }
+}
+
+/** One end of a channel has taken blocks, messages or answers that the other chain does not have. */
+export class ContradictionError extends RelayError<
+  'RELAY_CONTRADICTION',
+  { readonly channel: string }
+> {
+  constructor(channel: string, reason: string) {
+    super('RELAY_CONTRADICTION', `the chains of ${channel} contradict each other: ${reason}`, {
+      details: { channel },
+    })
+  }
+}
+
+/** The light client of an end has got no header for half of its period of trust, or for all of it. */
+export class ClientExpiresError extends RelayError<
+  'RELAY_CLIENT_EXPIRES' | 'RELAY_CLIENT_EXPIRED',
+  { readonly channel: string; readonly date: string }
+> {
+  constructor(channel: string, date: string, hasExpired: boolean) {
+    super(
+      hasExpired ? 'RELAY_CLIENT_EXPIRED' : 'RELAY_CLIENT_EXPIRES',
+      `the light client of ${channel} ${hasExpired ? 'has expired' : 'gets no headers, and expires'} at ${date}`,
+      { details: { channel, date } },
+    )
+  }
+}
+
+/** A chain, or what one of its channels needs, cannot be read. */
+export class ChainAwayError extends RelayError<'RELAY_CHAIN_AWAY', { readonly name: string }> {
+  constructor(name: string, reason: string) {
+    super('RELAY_CHAIN_AWAY', `${name} cannot be read: ${reason}`, { details: { name } })
+  }
+}
+
+/** A chain answers, and has no contract at the address of its messenger. */
+export class NoMessengerError extends RelayError<
+  'RELAY_NO_MESSENGER',
+  { readonly chain: string; readonly messenger: string }
+> {
+  constructor(chain: string, messenger: string) {
+    super('RELAY_NO_MESSENGER', `${chain} has no messenger at 0x${messenger}`, {
+      details: { chain, messenger },
     })
   }
 }

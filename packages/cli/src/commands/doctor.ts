@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Clock, messageOf, type Timers } from '@bcos-ts/common'
 import {
+  checkKeptRelay,
   checkRelayContracts,
   examineNode,
   examineNodeBriefly,
@@ -92,7 +93,8 @@ async function examineFolder(
     (relay !== undefined || file === own) && !existsSync(join(nodeFolderOf(folder), 'config.ini'))
   return [
     ...(isOnlyRelay ? [] : await examineNode(nodeFolderOf(folder), clock, timers)),
-    ...(file === undefined ? [] : await checkRelayContracts(file)),
+    ...(file === undefined ? [] : await checkRelayContracts(file, clock)),
+    ...(await checkKeptRelay(organisationOf(folder) ?? folder, clock)),
   ]
 }
 
