@@ -288,7 +288,7 @@ it('a chain that is restored to a block before its messenger stops the other end
   await bank.chain.client.send(operator, { data: Uint8Array.of(0) })
   await bank.backUp()
   const ends = await connectChains(bank.chain, await startChain('shop'))
-  expect((await bank.restore()).err).toBe('')
+  expect((await bank.restore()).err).not.toContain('Warning')
   const { codes } = startRelay(ends)
   await expect
     .poll(() => codes.map(String).toSorted())

@@ -8,15 +8,7 @@ import { extendHead } from './backlog.ts'
 import { ChainPort } from './chain-port.ts'
 import { ContradictionError } from './errors.ts'
 import { hasBlock, readTogether, tipOf, unlessRefused } from './light-client-tip.ts'
-import {
-  endAt,
-  isPair,
-  type KnownChannel,
-  type Link,
-  nameOf,
-  type Route,
-  routeOf,
-} from './routes.ts'
+import { endAt, isPair, type ChannelEnd, type Link, nameOf, type Route, routeOf } from './routes.ts'
 import type { Progress } from './target-port.ts'
 
 /** Returns the reason, if the end of a link contradicts its peer. */
@@ -95,7 +87,7 @@ async function isPrefix({ source, target }: Route, isAnswers: boolean): Promise<
 }
 
 /** Count and head. The first messengers of version 1 do not show their heads. */
-function inboxOf({ port, channel }: KnownChannel, isAnswers: boolean) {
+function inboxOf({ port, channel }: ChannelEnd, isAnswers: boolean) {
   return unlessRefused(
     readTogether(
       async () => (await port.progress(channel))[isAnswers ? 'answered' : 'received'],

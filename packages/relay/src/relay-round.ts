@@ -47,7 +47,9 @@ export async function relay(route: Route): Promise<RelayResult> {
     if (state.phase !== 'open') return nothing([`MESSENGER_${state.phase.toUpperCase()}`])
     await target.port.checkAccount()
   }
-  await requireSameBlocks({ end: target, peer: source.port, other: source })
+  const remote = { remote: source.port.messenger.address, remoteChannel: source.channel }
+  const end = { ...target, ...remote, client: route.client }
+  await requireSameBlocks({ end, peer: source.port, other: source })
   const ranges = await Promise.all(waiting.map((range) => provenPart(route, range)))
   const unproven = waiting.filter((_, index) => ranges[index]?.count === 0)
   const heads = unproven.length > 0 ? await headsFor(route, unproven, there.changedAt) : undefined

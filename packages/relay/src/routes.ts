@@ -24,7 +24,7 @@ export interface KnownChannel<TPort extends TargetPort = TargetPort> extends Cha
 /** A direction between two chains. */
 export interface Route {
   readonly source: KnownChannel<ChainPort>
-  readonly target: KnownChannel
+  readonly target: ChannelEnd
   /** The contract on the target that follows the source. */
   readonly client: Address
 }
