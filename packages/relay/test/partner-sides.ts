@@ -14,7 +14,7 @@ import {
   type Member,
   openKeptRelays,
   Partner,
-  type Patience,
+  type WaitOptions,
   prepareEnd,
   sendTokens,
   shareToken,
@@ -26,13 +26,13 @@ const timers: Timers = {
   ...systemTimers,
   after: (ms, run) => systemTimers.after(Math.min(ms, 200), run),
 }
-export const patient: Patience = {
+export const patient: WaitOptions = {
   seconds: Infinity,
   clock: systemClock,
   timers,
   onStatus: () => {},
 }
-export const hasty: Patience = { ...patient, seconds: 0 }
+export const hasty: WaitOptions = { ...patient, seconds: 0 }
 
 /** One member, with its name for the other one. */
 export class Side {
@@ -63,18 +63,18 @@ export class Side {
     )
   }
 
-  connect(patience = patient): Promise<boolean> {
-    return this.use((one) => connectEnds(one, {}, patience))
+  connect(waiting = patient): Promise<boolean> {
+    return this.use((one) => connectEnds(one, {}, waiting))
   }
 
-  token(terms: TokenTerms, patience = patient): Promise<boolean> {
-    return this.use((one) => shareToken(one, terms, patience))
+  token(terms: TokenTerms, waiting = patient): Promise<boolean> {
+    return this.use((one) => shareToken(one, terms, waiting))
   }
 
-  async send(amount: bigint, patience = patient): Promise<TransferReport | undefined> {
+  async send(amount: bigint, waiting = patient): Promise<TransferReport | undefined> {
     let report: TransferReport | undefined
     await this.use((one) =>
-      sendTokens(one, { token: 'points', amount }, patience, (found) => (report = found)),
+      sendTokens(one, { token: 'points', amount }, waiting, (found) => (report = found)),
     )
     return report
   }

@@ -24,7 +24,7 @@ import { relayAccountOf, type RelayChainSetting } from '../settings/relay-file.t
 import { keepFile } from './kept-settings.ts'
 import { encodeLine, type PartnerLine, reachableUrl } from './line.ts'
 import { announce, Notices } from './notices.ts'
-import { type Partner, type Patience, waitFor } from './partner.ts'
+import { type Partner, type WaitOptions, waitFor } from './partner.ts'
 import { callOf, creationOf, doneStepOf, once } from './steps.ts'
 
 /** Requests per second that a partner may send. Its relay needs a few, and this many to catch up. */
@@ -174,7 +174,7 @@ export function isCreation({ to, input }: TransactionReceipt, data: Uint8Array):
 export async function connectEnds(
   partner: Partner,
   trust: TrustOptions,
-  patience: Patience,
+  waiting: WaitOptions,
 ): Promise<boolean> {
   const { steps, channels } = partner.state
   if ('open' in steps && !('trust' in steps) && trustArguments(trust) !== undefined)
@@ -189,13 +189,13 @@ export async function connectEnds(
   const channel = await openEnd(partner, [here, there], trust)
   const notices = new Notices(there, partner.state.line?.account ?? '')
   const what = `the end of ${partner.name}`
-  const remote = await waitFor(patience, what, async () =>
+  const remote = await waitFor(waiting, what, async () =>
     findEnd(here, there, await notices.list()),
   )
   if (remote === undefined) return false
   const messenger = { address: here.messenger, abi: MESSENGER_ABI }
   await once(partner, 'connect', () => callOf(here, messenger, 'connect', [channel, remote]))
-  const connectedTo = await waitFor(patience, `${what} to connect`, async () => {
+  const connectedTo = await waitFor(waiting, `${what} to connect`, async () => {
     const [, , number, isConnected] = await messengerOf(there).call('channelOf', remote)
     return isConnected ? Number(number) : undefined
   })

@@ -47,7 +47,7 @@ export interface PartnerState {
 }
 
 /** How long a command waits for the partner. */
-export interface Patience {
+export interface WaitOptions {
   readonly seconds: number
   readonly clock: Pick<Clock, 'nowMs'>
   readonly timers: Timers
@@ -178,7 +178,7 @@ function isState(settings: object): settings is PartnerState {
 
 /** Resolves with the first result of `look`, or with `undefined` when the time is over. */
 export async function waitFor<T>(
-  { seconds, clock, timers, onStatus }: Patience,
+  { seconds, clock, timers, onStatus }: WaitOptions,
   what: string,
   look: () => Promise<T | undefined>,
 ): Promise<T | undefined> {

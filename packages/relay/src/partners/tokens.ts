@@ -10,7 +10,13 @@ import type { RelayChain } from '../chain-port.ts'
 import { PartnerDiffersError } from '../errors.ts'
 import { isCreation } from './link.ts'
 import { announce, Notices } from './notices.ts'
-import { type Partner, type Patience, requireName, type SharedToken, waitFor } from './partner.ts'
+import {
+  type Partner,
+  type WaitOptions,
+  requireName,
+  type SharedToken,
+  waitFor,
+} from './partner.ts'
 import { callOf, creationOf, once } from './steps.ts'
 
 const DAY_MS = 86_400_000
@@ -48,7 +54,7 @@ export function tokenNamed({ state }: Partner, name: string): SharedToken | unde
 export async function shareToken(
   partner: Partner,
   terms: TokenTerms,
-  patience: Patience,
+  waiting: WaitOptions,
 ): Promise<boolean> {
   requireName(terms.name)
   const known = tokenNamed(partner, terms.name)
@@ -60,7 +66,7 @@ export async function shareToken(
       terms.name,
       `this token has --${known.isIssuer ? 'issue' : 'accept'} ${known.supply}; repeat that, or choose another name`,
     )
-  const address = known?.address ?? (await connectContracts(partner, terms, patience))
+  const address = known?.address ?? (await connectContracts(partner, terms, waiting))
   if (address === undefined) return false
   await noteToken(partner, terms, address)
   if (known?.address !== undefined) await setLimit(await partner.here(), address, terms)
@@ -89,7 +95,7 @@ async function setLimit(
 async function connectContracts(
   partner: Partner,
   terms: TokenTerms,
-  patience: Patience,
+  waiting: WaitOptions,
 ): Promise<string | undefined> {
   const { name, supply, isIssuer } = terms
   const { line, channels } = partner.linked()
@@ -114,19 +120,19 @@ async function connectContracts(
   const what = `the token ${name} of ${partner.name}`
   // Terms that differ are found before they use up the name.
   if (isIssuer) await findPeer()
-  else if ((await waitFor(patience, what, findPeer)) === undefined) return undefined
+  else if ((await waitFor(waiting, what, findPeer)) === undefined) return undefined
   await noteToken(partner, terms)
   const own = await once(partner, `token ${name}`, () =>
     creationOf(here, 'BridgedToken', [name, isIssuer ? supply : 0, here.messenger, channels[0]]),
   )
   await setLimit(here, own.address, terms)
   await announce(here, own)
-  const peer = await waitFor(patience, what, findPeer)
+  const peer = await waitFor(waiting, what, findPeer)
   if (peer === undefined) return undefined
   const { abi } = await compiledContract('BridgedToken')
   await once(partner, `peer of ${name}`, () => callOf(here, { ...own, abi }, 'setPeer', [peer]))
   const other = await tokenAt(there, peer)
-  const connectedTo = await waitFor(patience, `${what} to connect`, async () => {
+  const connectedTo = await waitFor(waiting, `${what} to connect`, async () => {
     const address = bareHex(String((await other.call('peer'))[0]))
     return /[^0]/.test(address) ? address : undefined
   })

@@ -10,7 +10,7 @@ import { UsageError } from '@bcos-ts/shell'
 import { compiledContract } from '../artifacts.ts'
 import { ChainPort } from '../chain-port.ts'
 import { TransferReturnedError } from '../errors.ts'
-import { type DoneStep, type Partner, type Patience, waitFor } from './partner.ts'
+import { type DoneStep, type Partner, type WaitOptions, waitFor } from './partner.ts'
 import { callOf, forget, once } from './steps.ts'
 import { amountOf, tokenAt, tokenNamed } from './tokens.ts'
 
@@ -42,7 +42,7 @@ export interface TransferReport {
 export async function sendTokens(
   partner: Partner,
   transfer: Transfer,
-  patience: Patience,
+  waiting: WaitOptions,
   report: (outcome: TransferReport) => void,
 ): Promise<void> {
   const { line, channels } = partner.linked()
@@ -60,7 +60,7 @@ export async function sendTokens(
   })
   const port = new ChainPort(here)
   const message = `${here.name}/${channels[0]}/${sent.result}`
-  const isAnswered = await waitFor(patience, `the answer to message ${message}`, async () => {
+  const isAnswered = await waitFor(waiting, `the answer to message ${message}`, async () => {
     if ((await port.progress(channels[0])).answered <= sent.result) return undefined
     return (await port.messenger.call('isUnsettled', channels[0], sent.result))[0]
       ? undefined

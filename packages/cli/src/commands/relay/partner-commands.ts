@@ -18,7 +18,7 @@ import {
   openTransfersOf,
   Partner,
   partnerNames,
-  type Patience,
+  type WaitOptions,
   prepareEnd,
   reachableUrl,
   sendTokens,
@@ -124,7 +124,7 @@ function withPartner<T>(
   return Partner.use(memberIn(folder), name, work)
 }
 
-function patienceOf({ terminal, timers }: RelayContext, { wait }: PartnerFlags): Patience {
+function waitOptionsOf({ terminal, timers }: RelayContext, { wait }: PartnerFlags): WaitOptions {
   const seconds = wholeNumber('--wait', wait, { min: 0 })
   return { seconds, timers, clock: monotonicClock, onStatus: (text) => terminal.status(text) }
 }
@@ -137,7 +137,7 @@ function unfinished({ terminal }: RelayContext, reason: string): number {
 async function link(context: RelayContext, partner: Partner, flags: LinkFlags): Promise<number> {
   const { terminal } = context
   const { name, member } = partner
-  const [trust, patience] = [trustOptionsOf(flags), patienceOf(context, flags)]
+  const [trust, waiting] = [trustOptionsOf(flags), waitOptionsOf(context, flags)]
   const end = {
     url: flags.url && reachableUrl(flags.url, '--url'),
     ca: flags.caFile && (await readAuthority(flags.caFile)),
@@ -157,7 +157,7 @@ async function link(context: RelayContext, partner: Partner, flags: LinkFlags): 
   terminal.print(`Your words: ${phraseOf(digest)}\nor as digits: ${digitsOf(digest)}`)
   if ((!partner.knowsOtherChain || flags.newLine) && !(await askForLine(context, partner)))
     return unfinished(context, `The line and the words of ${name} are missing.`)
-  if (!(await connectEnds(partner, trust, patience)))
+  if (!(await connectEnds(partner, trust, waiting)))
     return unfinished(context, `${name} has not connected its end yet.`)
   await runWithMember(terminal, member)
   terminal.clearStatus()
@@ -222,8 +222,8 @@ async function share(
     isIssuer: issue !== undefined,
     dailyLimit: dailyLimit === undefined ? undefined : unitsOf('--daily-limit', dailyLimit),
   }
-  const patience = patienceOf(context, flags)
-  if (!(await withPartner(name, flags, (partner) => shareToken(partner, terms, patience))))
+  const waiting = waitOptionsOf(context, flags)
+  if (!(await withPartner(name, flags, (partner) => shareToken(partner, terms, waiting))))
     return unfinished(context, `${name} has not completed its side of ${token} yet.`)
   context.terminal.clearStatus()
   context.terminal.print(
@@ -243,7 +243,7 @@ function addSend(context: RelayContext): void {
     const to = flags.to === undefined ? undefined : addressOf(flags.to)
     const transfer = { token, amount: unitsOf('the amount', units), to }
     const what = `${units} ${token} to ${to === undefined ? name : `0x${to} at ${name}`}`
-    const patience = patienceOf(context, flags)
+    const waiting = waitOptionsOf(context, flags)
     let exitCode = EXIT_OK
     await withPartner(name, flags, async (partner) => {
       const report = ({ isDelivered, isContinued, message }: TransferReport): void => {
@@ -257,7 +257,7 @@ function addSend(context: RelayContext): void {
             `Under way: ${what}. "bcos-ts relay why ${message} -f ${partner.file}" says where.`,
           )
       }
-      await sendTokens(partner, transfer, patience, report).catch((error: unknown) => {
+      await sendTokens(partner, transfer, waiting, report).catch((error: unknown) => {
         if (!isOpen(partner, transfer)) throw error
         exitCode = unfinished(context, `The outcome of ${what} is not known: ${messageOf(error)}.`)
       })
