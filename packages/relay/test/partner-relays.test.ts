@@ -5,7 +5,7 @@ import { until } from '@bcos-ts/common/internal/testing'
 import { Contract } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { LIGHT_CLIENT_ABI, MESSENGER_ABI } from '../src/index.ts'
-import { hasty, type Side, TwoChains } from './partner-sides.ts'
+import { NO_WAIT, type Side, TwoChains } from './partner-sides.ts'
 
 const DAY_MS = 86_400_000
 const chains = new TwoChains()
@@ -26,7 +26,7 @@ afterAll(() => chains.stop())
 
 describe('two partners', { concurrent: false }, () => {
   it('deliver a transfer that has waited, and return one above the limit', async () => {
-    await bank.send(25n, hasty)
+    await bank.send(25n, NO_WAIT)
     await Promise.all([bank.relayDuringTest(), shop.relayDuringTest()])
     expect(await bank.send(25n)).toEqual({
       isDelivered: true,
@@ -45,7 +45,7 @@ describe('two partners', { concurrent: false }, () => {
 
   it('learn from the own chain that a transfer has arrived, while the partner is away', async () => {
     await Promise.all([bank.relayDuringTest(), shop.relayDuringTest()])
-    await shop.send(3n, hasty)
+    await shop.send(3n, NO_WAIT)
     const setGroup = (group: number) =>
       shop.use((one) =>
         one.save({

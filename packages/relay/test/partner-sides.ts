@@ -26,13 +26,13 @@ const timers: Timers = {
   ...systemTimers,
   after: (ms, run) => systemTimers.after(Math.min(ms, 200), run),
 }
-export const patient: WaitOptions = {
+export const LONG_WAIT: WaitOptions = {
   seconds: Infinity,
   clock: systemClock,
   timers,
   onStatus: () => {},
 }
-export const hasty: WaitOptions = { ...patient, seconds: 0 }
+export const NO_WAIT: WaitOptions = { ...LONG_WAIT, seconds: 0 }
 
 /** One member, with its name for the other one. */
 export class Side {
@@ -63,15 +63,15 @@ export class Side {
     )
   }
 
-  connect(waiting = patient): Promise<boolean> {
+  connect(waiting = LONG_WAIT): Promise<boolean> {
     return this.use((one) => connectEnds(one, {}, waiting))
   }
 
-  token(terms: TokenTerms, waiting = patient): Promise<boolean> {
+  token(terms: TokenTerms, waiting = LONG_WAIT): Promise<boolean> {
     return this.use((one) => shareToken(one, terms, waiting))
   }
 
-  async send(amount: bigint, waiting = patient): Promise<TransferReport | undefined> {
+  async send(amount: bigint, waiting = LONG_WAIT): Promise<TransferReport | undefined> {
     let report: TransferReport | undefined
     await this.use((one) =>
       sendTokens(one, { token: 'points', amount }, waiting, (found) => (report = found)),

@@ -20,7 +20,7 @@ import {
 import { encodeLine } from '../src/partners/line.ts'
 import { announce } from '../src/partners/notices.ts'
 import { callOf, creationOf, once } from '../src/partners/steps.ts'
-import { hasty, patient, Side, TwoChains } from './partner-sides.ts'
+import { NO_WAIT, LONG_WAIT, Side, TwoChains } from './partner-sides.ts'
 
 const chains = new TwoChains()
 const points = { name: 'points', supply: 1000n }
@@ -53,10 +53,10 @@ describe('two partners', { concurrent: false }, () => {
 
   it('connect at different times, and deploy nothing twice', async () => {
     const { client } = await bank.use((one) => one.here())
-    expect(await bank.connect(hasty)).toBe(false)
+    expect(await bank.connect(NO_WAIT)).toBe(false)
     const height = await client.getBlockNumber()
     await bank.line()
-    expect(await bank.connect(hasty)).toBe(false)
+    expect(await bank.connect(NO_WAIT)).toBe(false)
     expect(await client.getBlockNumber()).toBe(height)
     await expect(bank.token({ ...points, isIssuer: true })).rejects.toThrow('there is no channel')
     expect(await Promise.all([bank.connect(), shop.connect()])).toEqual([true, true])
@@ -80,8 +80,8 @@ describe('two partners', { concurrent: false }, () => {
       address: forged.contractAddress,
       abi: '[]',
     })
-    expect(await shop.token({ ...points, isIssuer: false }, hasty)).toBe(false)
-    expect(await bank.token({ ...points, isIssuer: true }, hasty)).toBe(false)
+    expect(await shop.token({ ...points, isIssuer: false }, NO_WAIT)).toBe(false)
+    expect(await bank.token({ ...points, isIssuer: true }, NO_WAIT)).toBe(false)
     for (const terms of [
       { ...points, isIssuer: true },
       { ...points, supply: 100n, isIssuer: false },
@@ -109,11 +109,11 @@ describe('two partners', { concurrent: false }, () => {
     await expect(bank.send(25n)).rejects.toThrow('no backup')
     expect(await bank.balance()).toBe(1000n)
     bank.onBackUp = () => cpSync(file, copy)
-    expect(await bank.send(25n, hasty)).toMatchObject({ isDelivered: false, message: 'bank/0/0' })
+    expect(await bank.send(25n, NO_WAIT)).toMatchObject({ isDelivered: false, message: 'bank/0/0' })
     bank.onBackUp = () => {}
     cpSync(copy, file)
     expect(await bank.use((one) => Promise.resolve(openTransfersOf(one)))).toHaveLength(1)
-    expect(await bank.send(25n, hasty)).toMatchObject({ isContinued: true, message: 'bank/0/0' })
+    expect(await bank.send(25n, NO_WAIT)).toMatchObject({ isContinued: true, message: 'bank/0/0' })
     expect(await bank.balance()).toBe(975n)
   })
 
@@ -152,7 +152,7 @@ describe('two partners', { concurrent: false }, () => {
         ),
       )
     })
-    await expect(one.use((partner) => connectEnds(partner, {}, patient))).rejects.toThrow(
+    await expect(one.use((partner) => connectEnds(partner, {}, LONG_WAIT))).rejects.toThrow(
       'does not follow your chain',
     )
   })
