@@ -4,19 +4,22 @@ import type { Address } from '@bcos-ts/protocol'
 import { TRUST_ABI } from './abi.ts'
 import type { ChainPort } from './chain-port.ts'
 import { encodeHeaders, encodeSigners } from './encode.ts'
-import type { Route } from './routes.ts'
+import type { ChannelEnd, Route } from './routes.ts'
 import type { ContractCall, Limits, TargetPort } from './target-port.ts'
+
+/** What following the headers of a source needs of a route. */
+type HeaderRoute = Omit<Route, 'source'> & { readonly source: ChannelEnd<ChainPort> }
 
 const REQUESTS_MAX = 20
 /** A light client gets new headers this often, so that it does not expire on a quiet channel. */
 const REFRESH_MS = 86_400_000
 
-export async function limitsOf({ source, target }: Route): Promise<Limits> {
+export async function limitsOf({ source, target }: HeaderRoute): Promise<Limits> {
   return target.port.limitsFor(await source.port.client.suite())
 }
 
 /** The newest block of the source that the target has verified. */
-export async function verifiedHeight({ target, client }: Route): Promise<number> {
+export async function verifiedHeight({ target, client }: HeaderRoute): Promise<number> {
   const [height] = await target.port.lightClient(client).call('height')
   return Number(height)
 }
@@ -26,7 +29,7 @@ export async function verifiedHeight({ target, client }: Route): Promise<number>
  * after the last one must exist.
  */
 export async function followCalls(
-  { source, target, client }: Route,
+  { source, target, client }: HeaderRoute,
   height: number,
   block: number,
 ): Promise<readonly ContractCall[]> {
@@ -60,7 +63,7 @@ export type HeaderUpdate =
   | { readonly refusals: readonly string[] }
 
 /** Lets the target verify `block`, except for the calls of the last transaction. */
-export async function followUpTo(route: Route, block: number): Promise<HeaderUpdate> {
+export async function followUpTo(route: HeaderRoute, block: number): Promise<HeaderUpdate> {
   const { source, target } = route
   let height = await verifiedHeight(route)
   if (height < block && (await source.port.client.getBlockNumber()) <= block) {
@@ -81,7 +84,7 @@ export async function followUpTo(route: Route, block: number): Promise<HeaderUpd
  * Sends headers without a message, if the sealers have changed or the last ones are a day old. Otherwise the target would
  * go on trusting sealers that have left. Returns the reasons of refusals. Throws `RELAY_ACCOUNT_HAS_RIGHTS`.
  */
-export async function refresh(route: Route, nowMs: number): Promise<readonly string[]> {
+export async function refresh(route: HeaderRoute, nowMs: number): Promise<readonly string[]> {
   const { port } = route.source
   const height = await verifiedHeight(route)
   const newest = await port.client.getBlockNumber()

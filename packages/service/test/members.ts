@@ -69,13 +69,11 @@ export async function startMembers(
         groups: async () => GROUPS.slice(0, inSecondGroup.has(self) ? 2 : 1),
         register: async ({ account, group, label }) => {
           if (label !== undefined)
-            accounts
-              .get(self)
-              ?.set(group === 1 ? account : `${account} ${group}`, {
-                address: `0x${account}`,
-                group,
-                label,
-              })
+            accounts.get(self)?.set(group === 1 ? account : `${account} ${group}`, {
+              address: `0x${account}`,
+              group,
+              label,
+            })
           return {}
         },
         backUp: async () => [],

@@ -82,10 +82,7 @@ describe('pending income', () => {
     const counts = []
     for (const isOnlySigner of [false, true]) {
       shiftMs += 60_000
-      await tidying.run(
-        async () => true,
-        () => isOnlySigner,
-      )
+      await tidying.run(() => isOnlySigner)
       counts.push(await pending())
     }
     expect(counts).toEqual([101n, 0n])
@@ -101,10 +98,7 @@ describe('pending income', () => {
       await until('tidying waits', () => isQueued)
       return pending()
     })
-    await tidying.run(
-      async () => true,
-      () => (isQueued = true),
-    )
+    await tidying.run(() => (isQueued = true))
     expect([await seen, await pending()]).toEqual([100n, 0n])
   })
 

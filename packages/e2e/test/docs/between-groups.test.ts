@@ -1,6 +1,6 @@
 // @module-tag long
 /** The guide on payments between groups, after that on alliances. */
-import { until } from '@bcos-ts/common/internal/testing'
+import { HANG_MS, until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { errorsOf, openBrowser, whyNoBrowser } from '../../../web/test/browser.ts'
 import { check, dialog, panel, press, sees, WIDE } from '../business-pages/pages.ts'
@@ -14,11 +14,11 @@ const LONG_MS = 900_000
 
 let members: GuideMembers
 
-/** The second machine is this one, with further ports. */
+/** The second machine is this one, with reserved ports that this page does not name. */
 const localised = (command: string): string =>
   command
-    .replace('--host 10.0.0.7', '--host 127.0.0.1 --ports 30304,20204,8549,30404')
-    .replace('10.0.0.7', '127.0.0.1:30304')
+    .replace('--host 10.0.0.7', '--host 127.0.0.1 --ports 20300,4433,8645,9500')
+    .replace('10.0.0.7', '127.0.0.1:20300')
 
 async function type(block: Block): Promise<string> {
   let output = ''
@@ -84,13 +84,15 @@ it.skipIf(reason !== undefined)(
     const browser = await openBrowser()
     onTestFinished(() => browser.close())
     const page = await browser.newPage({ viewport: WIDE, locale: 'en-GB' })
-    page.setDefaultTimeout(LONG_MS)
+    page.setDefaultTimeout(HANG_MS)
     const errors = errorsOf(page)
     await page.goto(link)
     await page.getByRole('navigation').first().waitFor()
     await page.goto(`${link.split('#')[0]}#/2/desk`)
     await press(page, 'Pay to another group')
-    await dialog(page).getByLabel('Receiver', { exact: true }).selectOption('bank-c')
+    await dialog(page)
+      .getByLabel(/^Receiver/)
+      .selectOption('bank-c')
     await dialog(page).getByLabel('Asset').selectOption('cny')
     await dialog(page).getByLabel('Amount').fill('1.50')
     await check(page, 'transfer-form')

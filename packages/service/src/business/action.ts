@@ -54,8 +54,11 @@ interface ActionStore {
   setCounter(name: string, value: bigint | number): void
 }
 
-export interface ActionScope extends Scope {
+export interface ScopeWithStore extends Scope {
   readonly store: ActionStore
+}
+
+export interface ActionScope extends ScopeWithStore {
   /** `undefined` unless this member is in the group of this name or number. */
   otherScope(group: string): Promise<ActionScope | undefined>
 }

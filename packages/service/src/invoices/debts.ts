@@ -4,7 +4,7 @@
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
-import type { ActionScope, ScopeWithNotes } from '../business/action.ts'
+import type { ScopeWithStore, ScopeWithNotes } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'
 import type { Debt, DebtReading, Debts, OpenClaim } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
@@ -75,7 +75,7 @@ export function namedDebtError(
 
 /** The terms that say which invoices a payment keeps open. Throws `SERVICE_REFUSED` if it names one and does not insist. */
 export async function checkNamedDebts(
-  scope: ActionScope,
+  scope: ScopeWithStore,
   payment: Payment & Pick<Terms, 'keepsInvoiceOpen'>,
 ): Promise<Terms> {
   const { keepsInvoiceOpen, reference } = payment
@@ -96,7 +96,7 @@ export async function checkNamedDebts(
 
 /** Another amount can be interest or a fee, so only the amount of a repaid invoice stops a payment. */
 export async function assertNotRepaid(
-  { group, store }: ActionScope,
+  { group, store }: ScopeWithStore,
   payment: Payment,
 ): Promise<void> {
   for (const number of store.invoices.repaidWith(payment)) {

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Terms } from '../api/types.ts'
-import type { ActionScope, Scope, StoredOperation } from '../business/action.ts'
+import type { ScopeWithStore, Scope, StoredOperation } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
 import { isSameAsset } from '../business/asset-claims.ts'
 import { moneyOf } from '../business/money.ts'
@@ -35,7 +35,7 @@ export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Pr
 
 /** Throws `SERVICE_REFUSED` if a payment has kept the invoice open, unless the repayment insists. `insisting` says how it does. */
 export async function assertNoInstalment(
-  scope: ActionScope,
+  scope: ScopeWithStore,
   repayment: Terms,
   insisting?: string,
 ): Promise<void> {
@@ -50,7 +50,10 @@ export async function assertNoInstalment(
 }
 
 /** A payment can be older than its invoice. Nothing would stop it once the repayment has ended that invoice. */
-export async function assertNoWaitingPayment(scope: ActionScope, repayment: Terms): Promise<void> {
+export async function assertNoWaitingPayment(
+  scope: ScopeWithStore,
+  repayment: Terms,
+): Promise<void> {
   const waiting = scope.store
     .unfinished()
     .filter(({ kind, state }) => kind === 'pay' && state === 'awaitingApproval')

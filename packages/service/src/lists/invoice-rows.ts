@@ -4,7 +4,7 @@
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import type { ListRow } from '../api/list-types.ts'
-import type { ActionScope } from '../business/action.ts'
+import type { ScopeWithStore } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
 import type { Debt, Debts } from '../business/group-memory.ts'
 import { assertNotRepaid, namedDebtError, ownDebts } from '../invoices/debts.ts'
@@ -29,7 +29,7 @@ export type Meaning =
 
 /** Takes the open rows of one file. Throws `SERVICE_UNAVAILABLE` while the index is behind. */
 export async function meaningsOf(
-  scope: ActionScope,
+  scope: ScopeWithStore,
   rows: readonly Row[],
   options: InvoiceOptions,
 ): Promise<ReadonlyMap<Row, Meaning>> {
@@ -51,7 +51,7 @@ const namingText = ({ invoice, request, remarks }: Row): string =>
 
 /** What earlier payments and the rows above have done for the same invoice. `repaidIn` has the line that repays each receivable. */
 async function refusalOf(
-  scope: ActionScope,
+  scope: ScopeWithStore,
   row: Row,
   { receivable, invoiceNumber }: Pick<ListRow, 'receivable' | 'invoiceNumber'>,
   repaidIn: Map<number, number>,
