@@ -1,12 +1,12 @@
 // Sums of multiples of many points, for zero-knowledge proofs. src/point-sums.ts describes the slots.
 #pragma once
 #include "together.h"
+#include "buckets.h"
 
 #define SLOTS_MAX 320
 #define POINT_BYTES 33
 // One multiple for each byte of a factor, and one for the carry of the signed digits.
 #define TABLE_POINTS 33
-#define TABLE_BUCKETS 128
 // A table costs as much as it saves in about this many sums.
 #define SUMS_BEFORE_TABLE 8
 // Fewer points are not worth the buckets that tables need.
@@ -52,13 +52,13 @@ static bool use_table(Slot *slot) {
 }
 
 // With tables, all bytes of all factors share one set of buckets, and nothing is doubled.
-static void add_by_table(Sum *buckets, const Point *table, Number factor) {
+static void add_by_table(Buckets *buckets, const Point *table, Number factor) {
   // Small negative factors are frequent, and have few digits as such.
   bool is_negative = factor.word[3] == UINT64_MAX;
   if (is_negative) subtract(&factor, &ORDER, &factor);
   for (int i = 0; i < TABLE_POINTS; i++) {
     int digit = i < 32 ? signed_digit(&factor, 8 * i, 8) : bits_of(&factor, 255, 1);
-    if (digit != 0) add_point(&buckets[__builtin_abs(digit) - 1], &table[i], (digit < 0) != is_negative);
+    if (digit != 0) add_to_bucket(buckets, __builtin_abs(digit) - 1, table[i], (digit < 0) != is_negative);
   }
 }
 
@@ -74,18 +74,19 @@ static void write_point(uint8_t *out, const Sum *sum) {
 // Writes the sum of the points times their factors of 32 bytes. Returns whether all factors are below the order.
 static bool sum_points(uint8_t *out, Slot *slots, const uint8_t *factors, int count) {
   Term terms[2 * SLOTS_MAX];
-  Sum buckets[TABLE_BUCKETS];
+  Buckets buckets;
   int used = 0;
-  for (int i = 0; i < TABLE_BUCKETS; i++) buckets[i] = INFINITE;
+  clear_buckets(&buckets);
   for (int i = 0; i < count; i++) {
     Number factor = number_of(factors + 32 * i);
     if (!is_less(&factor, &ORDER)) return false;
     if (!slots[i].is_finite || is_equal(&factor, &ZERO)) continue;
-    if (count >= TABLES_FROM && use_table(&slots[i])) add_by_table(buckets, slots[i].table, factor);
+    if (count >= TABLES_FROM && use_table(&slots[i])) add_by_table(&buckets, slots[i].table, factor);
     else used += split_term(terms + used, &slots[i].table[0], &factor);
   }
   Sum total = sum_of_terms(terms, used);
-  add_buckets(&total, buckets, TABLE_BUCKETS);
+  finish_buckets(&buckets);
+  add_buckets(&total, buckets.sums, BUCKETS);
   write_point(out, &total);
   return true;
 }

@@ -57,6 +57,27 @@ it.each(engines.slice(1))(
   },
 )
 
+it.each(engines.slice(1))(
+  '$engine adds many equal and opposite points that are used often',
+  (sums) => {
+    const numbers = Array.from(
+      { length: POINT_SLOTS },
+      (_, i) => [1n, ORDER - 1n, 2n, 256n, 3n][i % 5]!,
+    )
+    sums.read(0, concatBytes(...numbers.map(pointOf)))
+    const factor = fc.constantFrom(0n, ...EXTREME)
+    const lists = fc.sample(fc.array(factor, { minLength: 1, maxLength: 7 }), {
+      numRuns: 60,
+      seed: 1,
+    })
+    for (const list of lists) {
+      const factors = numbers.map((_, i) => list[i % list.length]!)
+      const expected = factors.reduce((sum, one, i) => sum + one * numbers[i]!, 0n) % ORDER
+      expect(sums.sum(0, concatBytes(...factors.map(word)))).toEqual(pointOf(expected))
+    }
+  },
+)
+
 describe.each(engines)('sums of points by $engine', (sums) => {
   it('are those of the multiples, with equal, opposite and infinite points', () => {
     const some = fc.constantFrom(0n, 1n, 2n, 3n, ORDER - 1n, ORDER - 2n)

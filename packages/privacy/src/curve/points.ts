@@ -90,3 +90,13 @@ export function scalarAt(bytes: Uint8Array, at: number): bigint {
 export function randomScalar(random: RandomSource): bigint {
   return randomInteger(random, ORDER - 1n) + 1n
 }
+
+/** Never zero, and uniform except for a difference of 2^-64. They take one draw, because a draw can be a system call. */
+export function randomScalars(random: RandomSource, count: number): readonly bigint[] {
+  const size = SCALAR_BYTES + 8
+  const bytes = random.bytes(size * count)
+  return Array.from(
+    { length: count },
+    (_, i) => 1n + (bytesToBigInt(bytes, size * i, size * (i + 1)) % (ORDER - 1n)),
+  )
+}

@@ -97,7 +97,7 @@ export function opens(
 const INVERSES = new WeakMap<Uint8Array, { readonly secret: bigint; readonly inverse: bigint }>()
 
 /** A list of payments inverts its key once. The caller may have written another key into the same bytes. */
-function inverseOf(viewingKey: Uint8Array): bigint {
+export function inverseOf(viewingKey: Uint8Array): bigint {
   const [secret, known] = [secretOf(viewingKey), INVERSES.get(viewingKey)]
   if (known?.secret === secret) return known.inverse
   const inverse = invertSecret(secret)

@@ -4,10 +4,10 @@
  */
 import type { RandomSource } from '@bcos-ts/common'
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
-import { invert, modulo, ORDER, randomScalar, scalarBytes } from '../curve/points.ts'
+import { invert, modulo, ORDER, randomScalar, randomScalars, scalarBytes } from '../curve/points.ts'
 import type { Transcript } from '../curve/transcript.ts'
 import { RANGE_BITS, SLOT, sumOf } from './generators.ts'
-import { bitWeights, powersOf } from './range-challenges.ts'
+import { bitWeights, noFactors, powersOf, timesEach } from './range-challenges.ts'
 import type { ProofParts } from './statement.ts'
 
 type Vector = readonly bigint[]
@@ -26,11 +26,13 @@ export function proveRange(
   sums: PointSums,
   { transcript, random, values, blindings }: RangeSecrets,
 ): RangeParts {
-  const randomVector = (): Vector => Array.from({ length: RANGE_BITS }, () => randomScalar(random))
   const bits = values.flatMap((value) =>
     Array.from({ length: RANGE_BITS / values.length }, (_, bit) => (value >> BigInt(bit)) & 1n),
   )
-  const [leftNoise, rightNoise] = [randomVector(), randomVector()]
+  const [leftNoise, rightNoise] = [
+    randomScalars(random, RANGE_BITS),
+    randomScalars(random, RANGE_BITS),
+  ]
   const [ofBits, ofNoise] = [randomScalar(random), randomScalar(random)]
   const [tau1, tau2] = [randomScalar(random), randomScalar(random)]
   const commit = (left: Vector, right: Vector, blinding: bigint): Uint8Array =>
@@ -47,7 +49,7 @@ export function proveRange(
   const right0 = bits.map((bit, i) =>
     modulo((powersOfY[i] ?? 0n) * (bit - 1n + z) + (weights[i] ?? 0n)),
   )
-  const right1 = rightNoise.map((noise, i) => ((powersOfY[i] ?? 0n) * noise) % ORDER)
+  const right1 = timesEach(rightNoise, powersOfY)
   const t1 = modulo(product(left0, right1) + product(leftNoise, right0))
   const t2 = product(leftNoise, right1)
   const T1 = sumOf(sums, SLOT.value, [t1, 0n, tau1])
@@ -71,6 +73,19 @@ function product(a: Vector, b: Vector): bigint {
   return a.reduce((sum, value, i) => sum + value * (b[i] ?? 0n), 0n) % ORDER
 }
 
+/** The factors of all generators: in each block, its factor times the values in one half, and zeros in the other. */
+function inBlocks(blocks: Vector, values: Vector, isHighHalf: boolean): Vector {
+  const factors = noFactors(RANGE_BITS)
+  for (const [block, factor] of blocks.entries()) {
+    const first = values.length * (2 * block + Number(isHighHalf))
+    for (const [i, value] of values.entries()) factors[first + i] = (factor * value) % ORDER
+  }
+  return factors
+}
+
+const splitBlocks = (blocks: Vector, ofLow: bigint, ofHigh: bigint): Vector =>
+  blocks.flatMap((factor) => [(factor * ofLow) % ORDER, (factor * ofHigh) % ORDER])
+
 interface Vectors {
   readonly left: Vector
   readonly right: Vector
@@ -80,8 +95,8 @@ interface Vectors {
 }
 
 /**
- * Shows the inner product of two vectors by halving them. The generators stay, and their factors change: the generator at i
- * belongs to the element at i modulo the current length.
+ * Shows the inner product of two vectors by halving them. The generators stay, and their factors change. They form blocks of the
+ * current length, whose generators share a factor. A right generator also has the power of 1 / y for its place in its block.
  */
 function halve(
   sums: PointSums,
@@ -89,23 +104,17 @@ function halve(
   { w, inverse, ...vectors }: Vectors,
 ): Pick<ProofParts, 'rounds' | 'end'> {
   let { left, right } = vectors
-  let ofLeft: Vector = Array.from({ length: RANGE_BITS }, () => 1n)
-  let ofRight: Vector = powersOf(inverse, RANGE_BITS)
+  let [ofLeft, ofRight]: readonly [Vector, Vector] = [[1n], [1n]]
+  const powers = powersOf(inverse, RANGE_BITS)
   const rounds: Uint8Array[] = []
   while (left.length > 1) {
-    const { length } = left
-    const half = length / 2
-    const isLow = (i: number): boolean => i % length < half
+    const half = left.length / 2
     const [leftLow, leftHigh] = [left.slice(0, half), left.slice(half)]
     const [rightLow, rightHigh] = [right.slice(0, half), right.slice(half)]
     const cross = (a: Vector, b: Vector, isOfHigh: boolean): Uint8Array =>
       sumOf(sums, SLOT.left, [
-        ...ofLeft.map((factor, i) =>
-          isLow(i) === isOfHigh ? 0n : (factor * (a[i % half] ?? 0n)) % ORDER,
-        ),
-        ...ofRight.map((factor, i) =>
-          isLow(i) === isOfHigh ? (factor * (b[i % half] ?? 0n)) % ORDER : 0n,
-        ),
+        ...inBlocks(ofLeft, a, isOfHigh),
+        ...inBlocks(ofRight, timesEach(b, powers.slice(isOfHigh ? 0 : half)), !isOfHigh),
         0n,
         (product(a, b) * w) % ORDER,
       ])
@@ -115,8 +124,8 @@ function halve(
     const v = invert(u)
     left = leftLow.map((value, i) => (u * value + v * (leftHigh[i] ?? 0n)) % ORDER)
     right = rightLow.map((value, i) => (v * value + u * (rightHigh[i] ?? 0n)) % ORDER)
-    ofLeft = ofLeft.map((factor, i) => (factor * (isLow(i) ? v : u)) % ORDER)
-    ofRight = ofRight.map((factor, i) => (factor * (isLow(i) ? u : v)) % ORDER)
+    ofLeft = splitBlocks(ofLeft, v, u)
+    ofRight = splitBlocks(ofRight, u, (v * (powers[half] ?? 0n)) % ORDER)
     rounds.push(L, R)
   }
   return { rounds, end: [...left, ...right].map(scalarBytes) }

@@ -9,7 +9,6 @@ import {
   BASE,
   type CurvePoint,
   INFINITY,
-  invertSecret,
   modulo,
   POINT_BYTES,
   pointBytes,
@@ -21,7 +20,7 @@ import {
 } from '../curve/points.ts'
 import { Transcript } from '../curve/transcript.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
-import { LIMB, limbsOf, opens } from './amounts.ts'
+import { inverseOf, LIMB, limbsOf, opens } from './amounts.ts'
 import { SLOT, sumOf } from './generators.ts'
 import { publicViewingKey, secretOf } from './keys.ts'
 import { proveRange } from './prove-range.ts'
@@ -79,7 +78,7 @@ export function proveHalves(
   const statement = prover.statement({ values, blindings, rest, restBlindings })
   const [k0, k1] = restBlindings
   const secrets = [
-    invertSecret(secretOf(viewingKey)),
+    inverseOf(viewingKey),
     ...blindings,
     ...values,
     modulo(rest[0] + LIMB * rest[1]),

@@ -3,6 +3,15 @@ import { RANGE_BITS } from './generators.ts'
 
 const LIMB_BITS = 32
 
+export function noFactors(count: number): bigint[] {
+  return Array.from({ length: count }, () => 0n)
+}
+
+/** As many products as `first` has values. */
+export function timesEach(first: readonly bigint[], second: readonly bigint[]): readonly bigint[] {
+  return first.map((value, i) => (value * (second[i] ?? 0n)) % ORDER)
+}
+
 /** 1, base, base², … */
 export function powersOf(base: bigint, count: number): readonly bigint[] {
   const powers = [1n]

@@ -16,7 +16,8 @@ import {
 import { POINT_SLOTS, type PointSums } from '@bcos-ts/crypto/point-sums'
 import { INFINITY, modulo, POINT_BYTES } from '../curve/points.ts'
 import { SLOT, sumOf } from './generators.ts'
-import { equationOf, noFactors, PROVEN_POINTS, type TransferClaim, weigh } from './verify.ts'
+import { noFactors } from './range-challenges.ts'
+import { equationOf, PROVEN_POINTS, type TransferClaim, weigh } from './verify.ts'
 
 const WEIGHT_BYTES = 16
 

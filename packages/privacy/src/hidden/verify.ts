@@ -9,7 +9,7 @@ import { AT, pointsOf, STATEMENT_POINTS } from '@bcos-ts/protocol/internal/hidde
 import { INFINITY, invertAll, modulo, ORDER, scalarAt } from '../curve/points.ts'
 import { Transcript } from '../curve/transcript.ts'
 import { RANGE_BITS, SLOT, sumOf } from './generators.ts'
-import { deltaOf, powersOf } from './range-challenges.ts'
+import { deltaOf, noFactors, powersOf, timesEach } from './range-challenges.ts'
 import {
   addStatement,
   partsOf,
@@ -98,10 +98,6 @@ export function weigh(
     addRelations(factors, parts, challenges)
     return factors.ofProof()
   })
-}
-
-export function noFactors(count: number): bigint[] {
-  return Array.from({ length: count }, () => 0n)
 }
 
 /** A transfer that someone claims to be valid. */
@@ -228,10 +224,6 @@ function at(values: readonly bigint[], index: number): bigint {
 
 function productOf(values: readonly bigint[]): bigint {
   return values.reduce((product, value) => (product * value) % ORDER)
-}
-
-function timesEach(first: readonly bigint[], second: readonly bigint[]): readonly bigint[] {
-  return first.map((value, i) => (value * at(second, i)) % ORDER)
 }
 
 function squaresOf(values: readonly bigint[]): readonly bigint[] {

@@ -1,0 +1,91 @@
+// Buckets that add their points in affine coordinates. Many additions share one inversion, so each costs 6 products instead of 11.
+#pragma once
+#include "point.h"
+
+#define BUCKETS 128
+#define PAIRS_MAX 512
+// Fewer additions are not worth an inversion.
+#define PAIRS_MIN 48
+
+// Two points of a bucket with different x.
+typedef struct {
+  Point first, second;
+  int bucket;
+} Pair;
+
+// The content of a bucket is its sum, its single point, and its pairs.
+typedef struct {
+  Sum sums[BUCKETS];
+  Point singles[BUCKETS];
+  bool has_single[BUCKETS];
+  Pair pairs[PAIRS_MAX];
+  int pair_count;
+} Buckets;
+
+static void clear_buckets(Buckets *buckets) {
+  for (int i = 0; i < BUCKETS; i++) buckets->sums[i] = INFINITE, buckets->has_single[i] = false;
+  buckets->pair_count = 0;
+}
+
+// There must be room for a pair.
+INLINE void place_point(Buckets *buckets, int bucket, const Point *point) {
+  Point *single = &buckets->singles[bucket];
+  if (!buckets->has_single[bucket]) {
+    *single = *point;
+    buckets->has_single[bucket] = true;
+    return;
+  }
+  Number run;
+  field_sub(&run, &point->x, &single->x);
+  // Equal and opposite points have no slope between them.
+  if (field_is_zero(&run)) return add_point(&buckets->sums[bucket], point, false);
+  buckets->pairs[buckets->pair_count++] = (Pair){*single, *point, bucket};
+  buckets->has_single[bucket] = false;
+}
+
+// Replaces each pair by its sum. The sums form at most (count + BUCKETS) / 2 new pairs, which overwrite pairs that have been read.
+static void add_pairs(Buckets *buckets) {
+  int count = buckets->pair_count;
+  Number runs[PAIRS_MAX], later[PAIRS_MAX], product = ONE;
+  for (int i = count - 1; i >= 0; i--) {
+    field_sub(&runs[i], &buckets->pairs[i].second.x, &buckets->pairs[i].first.x);
+    later[i] = product;
+    field_mul(&product, &product, &runs[i]);
+  }
+  Number inverse = inverse_of(product, &PRIME);
+  buckets->pair_count = 0;
+  for (int i = 0; i < count; i++) {
+    const Pair *pair = &buckets->pairs[i];
+    Number slope, rise;
+    Point sum;
+    field_sub(&rise, &pair->second.y, &pair->first.y);
+    field_mul(&slope, &rise, &later[i]);
+    field_mul(&slope, &slope, &inverse);
+    field_mul(&inverse, &inverse, &runs[i]);
+    field_square(&sum.x, &slope);
+    field_sub(&sum.x, &sum.x, &pair->first.x);
+    field_sub(&sum.x, &sum.x, &pair->second.x);
+    field_sub(&sum.y, &pair->first.x, &sum.x);
+    field_mul(&sum.y, &sum.y, &slope);
+    field_sub(&sum.y, &sum.y, &pair->first.y);
+    place_point(buckets, pair->bucket, &sum);
+  }
+}
+
+static void add_to_bucket(Buckets *buckets, int bucket, Point point, bool is_negative) {
+  if (is_negative) field_sub(&point.y, &ZERO, &point.y);
+  if (buckets->pair_count == PAIRS_MAX) add_pairs(buckets);
+  place_point(buckets, bucket, &point);
+}
+
+// Afterwards the sums are the whole content.
+static void finish_buckets(Buckets *buckets) {
+  while (buckets->pair_count >= PAIRS_MIN) add_pairs(buckets);
+  for (const Pair *pair = buckets->pairs; pair < buckets->pairs + buckets->pair_count; pair++) {
+    add_point(&buckets->sums[pair->bucket], &pair->first, false);
+    add_point(&buckets->sums[pair->bucket], &pair->second, false);
+  }
+  for (int i = 0; i < BUCKETS; i++) {
+    if (buckets->has_single[i]) add_point(&buckets->sums[i], &buckets->singles[i], false);
+  }
+}
