@@ -55,6 +55,17 @@ describe('an issuer that loses its journal', () => {
   })
 })
 
+describe('an issuer with a busy node', () => {
+  it('finds an order, although a page of the index is empty', async () => {
+    const asset = await all.linkedAsset(100)
+    all.link.isBusy = true
+    const id = await all.order(asset, 10)
+    expect(await all.show('bank', id, 30)).toMatchObject({ id })
+    expect(await all.end(id)).toMatchObject({ state: 'delivered' })
+    all.link.isBusy = false
+  })
+})
+
 describe('an issuer that is short of money', () => {
   it('returns a transfer as soon as it can', async () => {
     const asset = await all.linkedAsset(0)

@@ -3,7 +3,8 @@
  * @module
  */
 import { rmSync } from 'node:fs'
-import { systemClock, systemTimers } from '@bcos-ts/common'
+import { recordOf, systemClock, systemTimers } from '@bcos-ts/common'
+import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
 import { memberPath } from '@bcos-ts/shell/internal'
 import type { Api, Desk, Kind, Operation, ServiceClient, Transfer } from '../src/internal.ts'
 import { GROUP, type Members, SECOND_GROUP, startMembers } from './members.ts'
@@ -22,8 +23,17 @@ const time: typeof quickTime = {
 class GroupHold extends HoldingLink {
   heldGroup: number | undefined
 
-  override request(method: string, params: readonly unknown[]): Promise<unknown> {
+  /** As a busy node, it ends the first request of each search before any item. */
+  isBusy = false
+
+  override async request(method: string, params: readonly unknown[]): Promise<unknown> {
     this.isHolding = params[0] === this.heldGroup
+    const { cursor, ...filter } = recordOf(params[1])
+    if (this.isBusy && method === INDEX_METHODS.transfers) {
+      const isFirst = cursor === undefined
+      const page = await super.request(method, [params[0], cursor === '0' ? filter : params[1]])
+      return isFirst ? { ...recordOf(page), items: [], next: '0' } : page
+    }
     return super.request(method, params)
   }
 }

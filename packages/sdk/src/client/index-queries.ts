@@ -62,3 +62,22 @@ export async function* everyItem<TFilter extends PageFilter, T>(
     cursor = page.next ?? undefined
   } while (cursor !== undefined)
 }
+
+/** A page that is short only if nothing follows. A busy node ends a single request early, even without an item. */
+export async function fullPage<TFilter extends PageFilter, T>(
+  query: (filter?: TFilter) => Promise<IndexPage<T>>,
+  filter: NoInfer<TFilter> & { readonly limit: number },
+): Promise<IndexPage<T>> {
+  let page = await query(filter)
+  while (page.next !== null && page.items.length < filter.limit) {
+    const { items, gaps = [], next: cursor, indexedBlock } = page
+    const more = await query({ ...filter, cursor, limit: filter.limit - items.length })
+    page = {
+      ...more,
+      items: [...items, ...more.items],
+      gaps: [...gaps, ...(more.gaps ?? [])],
+      indexedBlock,
+    }
+  }
+  return page
+}

@@ -9,6 +9,7 @@ import { findVault } from '@bcos-ts/privacy/internal'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { everyItem } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
+import { fullPage } from '@bcos-ts/sdk/internal'
 import type { Party } from '../api/types.ts'
 import { unlessOutage, unlessRefused } from '../errors.ts'
 import type { AssetRef } from './group-memory.ts'
@@ -205,7 +206,7 @@ async function ageOf(group: Group, entry: string): Promise<Age> {
   if ((await findVault(hidden, entry)) !== undefined) {
     // No transaction names the creation of a vault, so its first use counts.
     const first = { contract: issuer, outcome: 'success', order: 'oldest', limit: 1 } as const
-    const [used] = (await client.index.transactions(first)).items
+    const [used] = (await fullPage(client.index.transactions, first)).items
     return exactly(used?.blockNumber)
   }
   const { creation } = await client.index.address({ address: issuer })

@@ -5,6 +5,7 @@
 import { messageOf } from '@bcos-ts/common'
 import { checkAuditor } from '@bcos-ts/privacy/internal'
 import type { SigningAccount } from '@bcos-ts/sdk'
+import { fullPage } from '@bcos-ts/sdk/internal'
 import type { Asset, Balance, Page } from '../api/types.ts'
 import { unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
@@ -69,7 +70,7 @@ async function assetsOf(
   { address }: SigningAccount,
   gaps: string[],
 ): Promise<readonly KnownAsset[]> {
-  const { items, next } = await group.client.index.balances({
+  const { items, next } = await fullPage(group.client.index.balances, {
     holder: `0x${address}`,
     order: 'oldest',
     limit: TOKENS_MAX,

@@ -19,6 +19,7 @@ import {
   releaseEndedOffers,
 } from '@bcos-ts/privacy/internal'
 import { ownershipOf, type SigningAccount } from '@bcos-ts/sdk'
+import { fullPage } from '@bcos-ts/sdk/internal'
 import { z } from 'zod'
 import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import { Connection } from '../business/connection.ts'
@@ -111,8 +112,11 @@ async function takenOverIn(
     .record
   const [own, other] = [await lineOf(group, owner), await lineOf(group, to)]
   if (from !== owner || to === owner || own.at(-1) !== other.at(-1)) return undefined
-  const filter = { from, to, fromBlock: blockNumber, toBlock: blockNumber }
-  const { items } = await client.index.transfers({ ...filter, token: `0x${hidden.address}` })
+  const filter = { from, to, fromBlock: blockNumber, toBlock: blockNumber, limit: 1000 }
+  const { items } = await fullPage(client.index.transfers, {
+    ...filter,
+    token: `0x${hidden.address}`,
+  })
   return items.length > 0 && items.every(({ sender }) => sender === to) ? blockNumber : undefined
 }
 

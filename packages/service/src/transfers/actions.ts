@@ -59,7 +59,7 @@ async function counterpartOf(asset: KnownAsset, there: ActionScope): Promise<Kno
 }
 
 /** The open link to a group, by its name or number. Only the issuer says the name of a group that this member is not in. */
-async function requiredLink(scope: ActionScope, asset: KnownAsset, text: string) {
+async function requiredLink(scope: ActionScope, asset: KnownAsset, text: string, name = text) {
   const known = (await scope.otherScope(text))?.group.number
   const links = await openLinksOf(scope, asset)
   const meant = links.filter(({ otherGroup, otherGroupName }) =>
@@ -74,7 +74,7 @@ async function requiredLink(scope: ActionScope, asset: KnownAsset, text: string)
     meant[0] ??
     fail(
       'SERVICE_NOT_FOUND',
-      `${asset.name} has no open link to the group "${text}"${others && `, but to ${others}`}; its issuer ${partyText(asset.issuer)} makes one with "bcos-ts asset link"`,
+      `${asset.name} has no open link to the group "${name}"${others && `, but to ${others}`}; its issuer ${partyText(asset.issuer)} makes one with "bcos-ts asset link"`,
     )
   )
 }
@@ -189,7 +189,7 @@ async function planOrder(step: Step): Promise<Plan> {
   const { terms } = step
   const { group = 0 } = terms.transfer ?? {}
   const { asset, units } = await moneyOf(step, terms)
-  const link = await requiredLink(step, asset, String(group))
+  const link = await requiredLink(step, asset, String(group), terms.toGroup)
   await assertTakes(step, link, units)
   const transfer = { role: 'order', group, link: link.address } as const
   return planPayment({ ...step, terms: { ...terms, transfer } }, link.account)

@@ -18,8 +18,9 @@ import { hasForeignEnding } from '../operations/step.ts'
 import { below, padded } from '../store/journal.ts'
 import { type NextStep, nextStep } from './decision.ts'
 import { type Link, type LinkState, type Report, reportCall, reportOf, stateOf } from './links.ts'
+import { sealedNoteOf } from './notes.ts'
 import { deliveryKey, deliveryOf, returnKey, returnTermsOf } from './payouts.ts'
-import { indexedPaymentsOf, type PartPayment, readPart } from './status.ts'
+import { indexedPaymentsOf, type PartPayment } from './status.ts'
 
 /** So many orders are worked on together. Those that pause do not count. */
 const ACTIVE_MAX = 200
@@ -266,14 +267,21 @@ export class LinkClearing {
     return reopened.has(id) ? undefined : this.#return(found, 'unpaid')
   }
 
-  /** It asks the chain again, because a restored chain can have lost the order. `undefined` for a payment that is no order. */
+  /**
+   * It asks the chain again, because a restored chain can have lost the order. `undefined` for a payment that is no order.
+   * That ends the work on it, so it follows only from facts of the payment, and never from a read that has found nothing.
+   */
   async #read({ id }: OpenOrder, { reader }: Round): Promise<PartPayment | undefined> {
-    const payments = await indexedPaymentsOf(this.#here, id)
-    if (payments === undefined) fail('SERVICE_UNAVAILABLE', 'the node lacks the order')
-    const found = await readPart(this.#here, reader, payments[0])
-    return found?.link.address === this.link.address && found.part.role === 'order'
-      ? found
-      : undefined
+    const [indexed] = (await indexedPaymentsOf(this.#here, id)) ?? []
+    if (indexed === undefined) fail('SERVICE_UNAVAILABLE', 'the node lacks the order')
+    const { link } = this
+    if ((await sealedNoteOf(this.#here.group, indexed))?.link !== link.address) return undefined
+    const payment = await reader.show(indexed)
+    if (payment?.smallestUnits === '0') return undefined
+    const part = payment?.transfer
+    if (payment === undefined || part === undefined)
+      fail('SERVICE_UNAVAILABLE', 'the order cannot be read now')
+    return part.role === 'order' ? { link, part, payment } : undefined
   }
 
   async #deliver(order: PartPayment, { there, state }: Round): Promise<void> {

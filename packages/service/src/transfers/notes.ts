@@ -34,7 +34,10 @@ function membersIn(extraData: Uint8Array): Readonly<Record<string, unknown>> {
 }
 
 /** Only a direct call of the asset has a note, so that its transaction has exactly one payment. */
-async function sealedNoteOf(group: Group, payment: IndexedTransfer) {
+export async function sealedNoteOf(
+  group: Group,
+  payment: IndexedTransfer,
+): Promise<{ readonly link: string; readonly sealed: SealedReference | undefined } | undefined> {
   const { transactionHash: hash, token, standard, from, sender } = payment
   if (from !== sender) return undefined
   const { to, input, extraData } =

@@ -5,6 +5,7 @@
  */
 import { sleep } from '@bcos-ts/common'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import { fullPage } from '@bcos-ts/sdk/internal'
 import type { Page, Payment, Transfer, TransferPart } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import type { Freshness } from '../business/freshness.ts'
@@ -36,14 +37,15 @@ export interface PartPayment {
   readonly payment: Payment
 }
 
-/** The payments of a transaction; `undefined` while the node or its index lacks it. */
+/** The first payments of a transaction; `undefined` while the node or its index lacks it. */
 export async function indexedPaymentsOf(
   { group: { client } }: Scope,
   transaction: string,
 ): Promise<readonly IndexedTransfer[] | undefined> {
   const block = (await client.getTransactionReceipt(transaction))?.blockNumber
   if (block === undefined) return undefined
-  const page = await client.index.transfers({ transaction, fromBlock: block, toBlock: block })
+  const filter = { transaction, fromBlock: block, toBlock: block, limit: 1 }
+  const page = await fullPage(client.index.transfers, filter)
   return page.indexedBlock < block ? undefined : page.items
 }
 

@@ -16,6 +16,7 @@ import { encryptNewKeys } from '@bcos-ts/node/internal'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { backUpNewKey } from '@bcos-ts/recovery'
 import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
+import { fullPage } from '@bcos-ts/sdk/internal'
 import { extensionsSection, settingsOfAllianceGroup } from '../../build-chain/extensions.ts'
 import { type ChainIdUse, runningChainIds } from '../../extension/chain-ids.ts'
 import { pastFileOf } from '../group-past.ts'
@@ -161,8 +162,8 @@ export class FileNodeHost implements NodeHost {
     group: number,
     holder: string,
   ): Promise<readonly Pick<Holding, 'token' | 'amount'>[]> {
-    const { items } = await this.#init.client.group(group).index.balances({ holder, limit: 1000 })
-    return items
+    const { balances } = this.#init.client.group(group).index
+    return (await fullPage(balances, { holder, limit: 1000 })).items
   }
 
   hiddenAssetsOf(group: number, holder: string): Promise<readonly string[]> {
