@@ -43,7 +43,7 @@ export async function checkRelayContracts(
       Promise.all(chains.map(checkVersion)),
       findChannelProblems(chains, clock),
     ])
-    return [...versions.flat(), ...problems.map(findingOf)]
+    return [...versions.flat(), ...problems.map((one) => findingOf(one, settings.chains))]
   } catch (error) {
     return [failed(check, error)]
   } finally {
@@ -69,9 +69,15 @@ async function checkVersion(chain: Chain): Promise<readonly Finding[]> {
   )
 }
 
-/** Another chain that is away is no fault of this node, so it is only a warning. */
-function findingOf({ message, code }: RelayError): Finding {
-  const isWarning = code === 'RELAY_CHAIN_AWAY' || code === 'RELAY_CLIENT_EXPIRES'
+/** Another chain that is away, or a channel that a stranger has opened, is no fault of this node, so it is only a warning. */
+function findingOf(
+  { message, code, details }: RelayError,
+  chains: readonly RelayChainSetting[],
+): Finding {
+  const [, name, number] = /^(.*)\/(\d+)$/.exec(String(details['channel'])) ?? []
+  const isForeign =
+    chains.find((one) => one.name === name)?.channels?.includes(Number(number)) === false
+  const isWarning = isForeign || code === 'RELAY_CHAIN_AWAY' || code === 'RELAY_CLIENT_EXPIRES'
   const make = isWarning ? warning : wrong
   return make('channels of the relay', `${message} (${code})`, relayErrorGuide[code].remedy)
 }

@@ -59,16 +59,22 @@ export class Carrier {
   #lookAt = 0
   #refusedRounds = 0
 
-  constructor(end: ChannelEnd, chains: readonly ChainChannels[], parts: RelayParts) {
+  /** An end that is not watched has no gauges. */
+  constructor(
+    end: ChannelEnd & { readonly isWatched: boolean },
+    chains: readonly ChainChannels[],
+    parts: RelayParts,
+  ) {
     this.#end = end
     this.#chains = chains
     this.#parts = parts
     this.#way = nameOf(end)
-    const labels = { channel: nameOf(end) }
+    const gauge = (name: string) =>
+      end.isWatched ? gaugeOf(parts.metrics, name, { channel: nameOf(end) }) : () => {}
     this.#record = {
-      stopped: gaugeOf(parts.metrics, 'relay_channel_stopped', labels),
-      expiry: gaugeOf(parts.metrics, 'relay_client_expiry_timestamp_seconds', labels),
-      expiring: gaugeOf(parts.metrics, 'relay_client_expiring', labels),
+      stopped: gauge('relay_channel_stopped'),
+      expiry: gauge('relay_client_expiry_timestamp_seconds'),
+      expiring: gauge('relay_client_expiring'),
     }
   }
 

@@ -28,6 +28,11 @@ export interface RelayChain {
   readonly account: SigningAccount
   readonly messenger: Address
   readonly courier: Address
+  /**
+   * The numbers of the ends whose problems a relay reports in its metrics. It serves all others too.
+   * @default all
+   */
+  readonly channels?: readonly number[] | undefined
 }
 
 /** The latest heads in a block, and their receipt. */

@@ -15,10 +15,19 @@ const GUIDE = {
     remedy:
       'Call the partner, and compare your commands and `bcos-ts version`. What is deployed cannot change, so go on with another name for the partner or the token.',
   },
+  RELAY_PARTNER_STOPPED: {
+    cause:
+      'A node does not answer, an end is paused, closed or expired, or one chain was restored.',
+    evidence:
+      'Thrown by `bcos-ts relay link`, and by `bcos-ts relay send` before it takes any token.',
+    remedy:
+      'Wait for the node or the guardian. After a restore or an expiry, both partners run `bcos-ts relay repair`.',
+  },
   RELAY_READ_ONLY: {
     cause: 'The command needs a transaction on the chain of a partner, where you have no account.',
     evidence: 'Thrown by the commands of guardians, for a chain with `isReadOnly` in the settings.',
-    remedy: 'Name your own end of the channel, or let the partner run the command.',
+    remedy:
+      'Name your own end of the channel, or let the partner run the command. Partners replace their channel with `bcos-ts relay repair`.',
   },
   RELAY_TRANSFER_RETURNED: {
     cause: 'The token of the partner has reached its daily limit, or is frozen.',
@@ -89,7 +98,7 @@ const GUIDE = {
     evidence:
       'In the log of the relay, which carries nothing in either direction while it lasts. Also in `bcos-ts relay status`, `bcos-ts doctor` and the metric `relay_channel_stopped`. Thrown by `bcos-ts relay replace-client` when a new light client cannot help.',
     remedy:
-      'If the node is only behind, wait. Otherwise pause both ends with `bcos-ts relay pause`, and follow "After a restore" in the guide "Connect chains".',
+      'If the node is only behind, wait. Two partners run `bcos-ts relay repair`. Others pause both ends with `bcos-ts relay pause`, and follow "After a restore" in the guide "Connect chains".',
   },
   RELAY_CLIENT_EXPIRES: {
     cause:

@@ -37,6 +37,18 @@ export class PartnerDiffersError extends RelayError<
   }
 }
 
+/** The channel to a partner cannot carry a transfer now. */
+export class PartnerStoppedError extends RelayError<
+  'RELAY_PARTNER_STOPPED',
+  { readonly partner: string }
+> {
+  constructor(partner: string, reason: string) {
+    super('RELAY_PARTNER_STOPPED', `the channel to ${partner} carries nothing now: ${reason}`, {
+      details: { partner },
+    })
+  }
+}
+
 /** A transaction was meant for the chain of a partner. */
 export class ReadOnlyChainError extends RelayError<'RELAY_READ_ONLY', { readonly chain: string }> {
   constructor(chain: string) {

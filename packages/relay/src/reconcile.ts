@@ -62,8 +62,21 @@ export async function reconcileChannel(
   from = 0,
 ): Promise<Reconciliation> {
   integerArgument(from, 'from', 0, Number.MAX_SAFE_INTEGER)
+  return reconcileSenders(chains, { chain, channel }, () => true, from)
+}
+
+/** Whether the messages of a contract count. */
+type SenderFilter = (chain: string, sender: Address) => boolean
+
+/** The same for the messages of some contracts. */
+export async function reconcileSenders(
+  chains: readonly RelayChain[],
+  { chain, channel }: Omit<MessageName, 'sequence'>,
+  isWanted: SenderFilter,
+  from = 0,
+): Promise<Reconciliation> {
   const [here, there] = await closedSides(chains, `${chain}/${channel}`)
-  const comparison = new Comparison()
+  const comparison = new Comparison(isWanted)
   await comparison.add(here, there, from)
   await comparison.add(there, here, from)
   const { differences, decisions, supplies } = comparison
@@ -95,10 +108,17 @@ class Comparison {
   readonly decisions: Decision[] = []
   readonly supplies = new Map<string, Supply>()
   readonly #tokens = new Map<string, Token | undefined>()
+  readonly #isWanted: SenderFilter
+
+  constructor(isWanted: SenderFilter) {
+    this.#isWanted = isWanted
+  }
 
   /** Compares one direction. */
   async add(source: Side, target: Side, from: number): Promise<void> {
     const [{ sent, answered }, { received }] = [await progressOf(source), await progressOf(target)]
+    const isWanted = (message: Uint8Array) =>
+      this.#isWanted(source.port.name, addressAt(message, 0))
     for (let first = from; first < Math.max(sent, received); first += PAGE) {
       const upTo = (end: number) => ({ first, count: Math.max(0, Math.min(PAGE, end - first)) })
       const [sending, arriving] = [{ ...upTo(sent), isAnswers: false }, upTo(received)]
@@ -107,13 +127,13 @@ class Comparison {
       for (let at = 0; at < Math.max(messages.length, arrivals.length); at++) {
         const [message, arrival, sequence] = [messages[at], arrivals[at], first + at]
         const isSame = arrival && message && equalBytes(arrival.message, message)
-        if (arrival?.isHandled === true && isSame !== true) {
+        if (arrival?.isHandled === true && isSame !== true && isWanted(arrival.message)) {
           const what = await this.#describe(arrival.message, source, target)
           this.differences.push(
             `${target.port.name} has handled a message ${sequence} that ${source.port.name} has lost: ${what}.`,
           )
         }
-        if (message === undefined) continue
+        if (message === undefined || !isWanted(message)) continue
         const one = { message, sequence, hasAnswer: sequence < answered }
         await this.#decide(
           { ...one, arrival: isSame === true ? arrival : undefined },

@@ -93,6 +93,8 @@ export class Relay {
     const { logger, metrics, timers } = this.#parts
     const carriers = new Map<number, Promise<void>>()
     const recordUp = gaugeOf(metrics, 'relay_chain_up', { chain: port.name })
+    const chain = this.#chains[this.#ports.indexOf(port)]
+    const watched = chain !== undefined && 'channels' in chain ? chain.channels : undefined
     let lastCode: string | undefined
     for (let found = first; !signal.aborted;) {
       const problem = found.error === undefined ? undefined : asProblem(port, found.error)
@@ -106,7 +108,11 @@ export class Relay {
       lastCode = problem?.code
       for (const { channel } of found.ends ?? []) {
         if (carriers.has(channel)) continue
-        carriers.set(channel, new Carrier({ port, channel }, known, this.#parts).run(signal))
+        const isWatched = watched?.includes(channel) ?? true
+        carriers.set(
+          channel,
+          new Carrier({ port, channel, isWatched }, known, this.#parts).run(signal),
+        )
       }
       await pause(timers, REST_MS, signal)
       if (!signal.aborted) found = await this.#read(port, known)

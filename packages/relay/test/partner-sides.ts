@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { systemClock, systemTimers, type Timers } from '@bcos-ts/common'
 import { startDevNode } from '@bcos-ts/node'
+import { Client } from '@bcos-ts/sdk'
+import { transactionOf } from '@bcos-ts/sdk/internal'
 import { expect, onTestFinished } from 'vitest'
+import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { Relay } from '../src/index.ts'
 import {
   acceptLine,
@@ -16,6 +19,8 @@ import {
   Partner,
   type WaitOptions,
   prepareEnd,
+  type Repair,
+  repairChannel,
   sendTokens,
   shareToken,
   type TokenTerms,
@@ -79,6 +84,10 @@ export class Side {
     return report
   }
 
+  repair(waiting = LONG_WAIT): Promise<Repair> {
+    return this.use((one) => repairChannel(one, waiting))
+  }
+
   async balance(): Promise<bigint | undefined> {
     return (await this.use(balancesOf))[0]?.own
   }
@@ -106,6 +115,22 @@ export class TwoChains {
   async stop(): Promise<void> {
     for (const node of this.#nodes) await node.stop()
     rmSync(this.root, { recursive: true })
+  }
+
+  /** Remembers the transactions of the first chain. The result replaces it by a chain that has only those. */
+  async backUpFirst(): Promise<() => Promise<void>> {
+    const { url } = this.#nodes[0]!
+    const open = () => new Client({ transport: plainHttp(url) })
+    const [client, raws] = [open(), [] as Uint8Array[]]
+    for (let number = 1; number <= (await client.getBlockNumber()); number++) {
+      for (const one of (await client.getFullBlock(number)).transactions)
+        raws.push(transactionOf(one, one.hash, await client.suite())!.raw)
+    }
+    return async () => {
+      await this.#nodes[0]!.stop()
+      this.#nodes = this.#nodes.with(0, await startDevNode({ port: Number(new URL(url).port) }))
+      for (const raw of raws) await open().transactRaw(raw)
+    }
   }
 
   /** A new member on each chain, each with the line of the other. */

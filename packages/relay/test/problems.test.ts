@@ -67,6 +67,16 @@ it('an expired channel refuses to send, and says so while the other chain is awa
   expect(metrics.snapshot()).toMatchObject({ 'relay_client_expiring{channel="bank/0"}': 1 })
 })
 
+it('raises no alert for an expired channel that is not among its own', async () => {
+  const ends = await connectChains(await startChain('bank'), await startChain('shop'))
+  const realNowMs = systemClock.nowMs.bind(systemClock)
+  const clock = vi.spyOn(systemClock, 'nowMs').mockImplementation(() => realNowMs() + 31 * DAY_MS)
+  onTestFinished(() => clock.mockRestore())
+  const { codes, metrics } = startRelay([{ ...ends[0], channels: [1] }])
+  await expect.poll(() => codes).toEqual(['RELAY_CLIENT_EXPIRED'])
+  expect(Object.keys(metrics.snapshot()).join()).not.toContain('bank/0')
+})
+
 it('carries nothing in either direction while one node lacks a verified block', async () => {
   const bank = await startChain('bank')
   const transport = plainHttp(bank.url)

@@ -6,6 +6,7 @@ import { addConnect, addConnectEthereum, warnOfOldContracts } from './relay/conn
 import { addGuardianCommands } from './relay/guardian-commands.ts'
 import { addPartnerCommands } from './relay/partner-commands.ts'
 import { addReconcileCommands } from './relay/reconcile-commands.ts'
+import { addRepairCommands } from './relay/repair-commands.ts'
 import { addStart } from './relay/start-command.ts'
 
 export function addRelay({ program, ...context }: CommandContext): void {
@@ -15,6 +16,7 @@ export function addRelay({ program, ...context }: CommandContext): void {
   addConnectEthereum(parts)
   addStart(parts)
   addPartnerCommands(parts)
+  addRepairCommands(parts)
   addWhy(parts)
   addStatus(parts)
   addGuardianCommands(parts)

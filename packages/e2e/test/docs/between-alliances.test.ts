@@ -141,10 +141,8 @@ describe('two alliances', { concurrent: false, timeout: 0 }, () => {
 
   it('comes back from the backup', async () => {
     await members.type('bank-a', 'sh alliance/stop_all.sh && rm -r alliance')
-    await members.type(
-      'bank-a',
-      'bcos-ts recover ../bank-a.recovery --passphrase-file ../bank-a.words',
-    )
+    const recover = 'bcos-ts recover ../bank-a.recovery --passphrase-file ../bank-a.words'
+    expect(await members.type('bank-a', recover)).toContain('has channels to other chains')
     await untilGroupAnswers('bank-a')
     expect(plainSecretsOf('bank-a')).toEqual([])
     expect(await members.type('bank-a', 'bcos-ts relay send shop 7 points')).toContain('Delivered')
@@ -174,8 +172,26 @@ describe('two alliances', { concurrent: false, timeout: 0 }, () => {
   it('keeps the relay of any settings file', async () => {
     await members.type('shop', 'mkdir old && cp -r alliance/partners alliance/keys old')
     await members.type('shop', 'bcos-ts relay start --keep -f old/partners/bank-a.json')
-    await members.type('shop', 'rm -r old alliance/partners && sh alliance/relay/stop.sh')
+    await members.type('shop', 'rm -r old && mv alliance/partners . && sh alliance/relay/stop.sh')
     await members.type('shop', 'sh alliance/start_all.sh')
     expect(await members.type('bank-a', 'bcos-ts relay send shop 2 points')).toContain('Delivered')
+    await members.type('shop', 'mv partners alliance')
+  })
+
+  it('takes no tokens at a closed end, and begins its repair', async () => {
+    const file = '-f alliance/partners/shop.json'
+    await members.type('bank-a', 'bcos-ts relay repair shop', { exitCode: 1 })
+    await members.type('bank-a', `bcos-ts relay close bank-a/0 ${file}`)
+    expect(
+      await members.type('bank-a', 'bcos-ts relay send shop 1 points', { exitCode: 1 }),
+    ).toContain('relay repair shop')
+    const repairs = NAMES.map((name, at) =>
+      members.type(name, `bcos-ts relay repair ${NAMES[1 - at]}`, { exitCode: 3 }),
+    )
+    for (const output of await Promise.all(repairs))
+      expect(output).toContain('Both ends are closed')
+    expect(
+      await members.type('bank-a', 'bcos-ts relay burn shop 1 points', { exitCode: 2 }),
+    ).toContain('the surplus is only 0')
   })
 })

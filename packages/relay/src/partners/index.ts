@@ -4,8 +4,16 @@
  */
 export { keepSettings, keptRelayFiles, openKeptRelays } from './kept-settings.ts'
 export { decodeLine, digestOf, type PartnerLine, reachableUrl } from './line.ts'
+export { requireWorking } from './health.ts'
 export { acceptLine, connectEnds, endLink, prepareEnd } from './link.ts'
 export type { Member } from './member.ts'
 export { Partner, partnerNames, type WaitOptions } from './partner.ts'
-export { balancesOf, shareToken, type TokenTerms } from './tokens.ts'
-export { isOpen, openTransfersOf, sendTokens, type TransferReport } from './transfers.ts'
+export { type Repair, repairChannel } from './repair.ts'
+export { balancesOf, shareToken, suppliesOf, type TokenSupply, type TokenTerms } from './tokens.ts'
+export {
+  burnSurplus,
+  isOpen,
+  openTransfersOf,
+  sendTokens,
+  type TransferReport,
+} from './transfers.ts'

@@ -39,7 +39,10 @@ export function encodeLine({ url, token, ca, group, account, deployment }: Partn
 export function decodeLine(text: string): PartnerLine {
   const fields = fieldsOf(text.replaceAll(/\s/g, ''))
   if (isLine(fields)) return fields
-  throw new UsageError('the line of the partner', `paste all of it; it begins with ${START}`)
+  throw new UsageError(
+    'the line of the partner',
+    `paste all of it, as one line; it begins with ${START}`,
+  )
 }
 
 function fieldsOf(text: string): unknown {

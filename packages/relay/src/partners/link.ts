@@ -3,7 +3,7 @@
  * Both take the same steps, and no account writes to both chains.
  * @module
  */
-import { bareHex, bytesToBigInt, equalBytes } from '@bcos-ts/common'
+import { bareHex, bytesToBigInt, equalBytes, messageOf } from '@bcos-ts/common'
 import { acceptOwner, Client, httpTransport, type TransactionReceipt } from '@bcos-ts/sdk'
 import { createAccountFile, UsageError } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
@@ -24,7 +24,7 @@ import { relayAccountOf, type RelayChainSetting } from '../settings/relay-file.t
 import { keepFile } from './kept-settings.ts'
 import { encodeLine, type PartnerLine, reachableUrl } from './line.ts'
 import { announce, Notices } from './notices.ts'
-import { type Partner, type WaitOptions, waitFor } from './partner.ts'
+import { type ChannelPair, type Partner, type WaitOptions, waitFor } from './partner.ts'
 import { callOf, creationOf, doneStepOf, once } from './steps.ts'
 
 /** Requests per second that a partner may send. Its relay needs a few, and this many to catch up. */
@@ -135,7 +135,13 @@ export async function acceptLine(partner: Partner, line: PartnerLine): Promise<v
     throw new PartnerDiffersError(name, 'this line belongs to another channel than its first one')
   const url = `${reachableUrl(line.url, 'the line of the partner')}?token=${line.token}`
   const client = new Client({ transport: httpTransport({ url, ca }), groupId: group })
-  const receipt = await client.getTransactionReceipt(deployment)
+  const receipt = await client.getTransactionReceipt(deployment).catch((error: unknown) => {
+    if (!messageOf(error).includes('--ca-file')) throw error
+    throw new PartnerDiffersError(
+      name,
+      'no known authority has signed the certificate of its node; let it repeat its "relay link" with --ca-file, and paste the new line',
+    )
+  })
   const { code } = await compiledContract('Messenger', (await client.suite()).name)
   if (receipt?.status !== 0 || bareHex(receipt.from) !== account || !isCreation(receipt, code))
     throw new PartnerDiffersError(name, 'its messenger is not that of this release')
@@ -183,6 +189,20 @@ export async function connectEnds(
       'your end exists already; change them with "bcos-ts relay replace-client"',
     )
   if (channels !== undefined) return true
+  const opened = await openPair(partner, trust, waiting)
+  if (opened === undefined) return false
+  await partner.save({ channels: opened })
+  await partner.member.backUp()
+  return true
+}
+
+/** Opens the first channel, or the successor of the present one. Resolves with `undefined` unless both ends are connected in time. */
+export async function openPair(
+  partner: Partner,
+  trust: TrustOptions,
+  waiting: WaitOptions,
+): Promise<ChannelPair | undefined> {
+  const [, earlier = -1] = partner.state.channels ?? []
   const [here, there] = [await partner.here(), await partner.there()]
   await checkSuites(here, there)
   await checkConsensus(there)
@@ -190,21 +210,26 @@ export async function connectEnds(
   const notices = new Notices(there, partner.state.line?.account ?? '')
   const what = `the end of ${partner.name}`
   const remote = await waitFor(waiting, what, async () =>
-    findEnd(here, there, await notices.list()),
+    findEnd(here, there, await notices.list(), earlier),
   )
-  if (remote === undefined) return false
+  if (remote === undefined) return undefined
   const messenger = { address: here.messenger, abi: MESSENGER_ABI }
-  await once(partner, 'connect', () => callOf(here, messenger, 'connect', [channel, remote]))
+  await once(partner, stepOf(partner, 'connect'), () =>
+    callOf(here, messenger, 'connect', [channel, remote]),
+  )
   const connectedTo = await waitFor(waiting, `${what} to connect`, async () => {
     const [, , number, isConnected] = await messengerOf(there).call('channelOf', remote)
     return isConnected ? Number(number) : undefined
   })
-  if (connectedTo === undefined) return false
+  if (connectedTo === undefined) return undefined
   if (connectedTo !== channel)
     throw new PartnerDiffersError(partner.name, 'its end leads to another channel')
-  await partner.save({ channels: [channel, remote] })
-  await partner.member.backUp()
-  return true
+  return [channel, remote]
+}
+
+/** Each channel has steps of its own. */
+function stepOf({ state: { channels } }: Partner, name: string): string {
+  return channels === undefined ? name : `${name} after ${channels[0]}`
 }
 
 async function openEnd(
@@ -212,31 +237,34 @@ async function openEnd(
   [here, there]: readonly [RelayChain, RelayChain],
   trust: TrustOptions,
 ): Promise<number> {
-  const client = await once(partner, 'light client', async () =>
+  const client = await once(partner, stepOf(partner, 'light client'), async () =>
     creationOf(here, 'LightClient', await trustIn(there)),
   )
   const args = trustArguments(trust)
   if (args !== undefined)
-    await once(partner, 'trust', () =>
+    await once(partner, stepOf(partner, 'trust'), () =>
       callOf(here, { ...client, abi: TRUST_ABI }, 'configure', args),
     )
   const messenger = { address: here.messenger, abi: [...MESSENGER_ABI, ...CONTROL_ABI] }
-  const opened = await once(partner, 'open', () =>
+  const opened = await once(partner, stepOf(partner, 'open'), () =>
     callOf(here, messenger, 'open', [client.address, there.messenger]),
   )
   const [own] = partner.state.chains
   const relays = own === undefined ? [] : [(await relayAccountOf(own, partner.file)).address]
-  await once(partner, 'relays', () => callOf(here, messenger, 'setRelays', [opened.result, relays]))
+  await once(partner, stepOf(partner, 'relays'), () =>
+    callOf(here, messenger, 'setRelays', [opened.result, relays]),
+  )
   await announce(here, client)
   await announce(here, opened)
   return opened.result
 }
 
-/** The number of the partner's end, if it has announced one. Its light client must have started with a block of the own chain. */
+/** The number of the partner's end, if it has announced one after the `earlier` one. Its light client must have started with a block of the own chain. */
 async function findEnd(
   here: RelayChain,
   there: RelayChain,
   notices: readonly TransactionReceipt[],
+  earlier: number,
 ): Promise<number | undefined> {
   const messenger = { address: there.messenger, abi: MESSENGER_ABI }
   const selector = callOf(there, messenger, 'open', [here.messenger, here.messenger]).data.subarray(
@@ -244,8 +272,10 @@ async function findEnd(
     4,
   )
   const opening = notices.find(
-    ({ to, input }) =>
-      bareHex(to) === there.messenger && equalBytes(input.subarray(0, 4), selector),
+    (one) =>
+      bareHex(one.to) === there.messenger &&
+      equalBytes(one.input.subarray(0, 4), selector) &&
+      doneStepOf(one).result > earlier,
   )
   if (opening === undefined) return undefined
   const channel = doneStepOf(opening).result

@@ -34,13 +34,20 @@ export interface SharedToken {
   readonly address?: string
 }
 
+/** The numbers of the own end and of the other one. */
+export type ChannelPair = readonly [own: number, remote: number]
+
 export interface PartnerState {
   readonly chains: readonly RelayChainSetting[]
   readonly ownLine?: PartnerLine
   /** After its words were compared. */
   readonly line?: PartnerLine
-  /** The numbers of the own end and of the other one, once both are connected and checked. */
-  readonly channels?: readonly [number, number]
+  /** Once both ends are connected and checked. */
+  readonly channels?: ChannelPair
+  /** The channel that a repair has opened, until the tokens use it. */
+  readonly successors?: ChannelPair | undefined
+  /** The own successor that was named when the old end was closed. */
+  readonly closedFor?: number
   /** By their purpose: signed transactions whose outcome is unknown, and committed ones. */
   readonly steps: Readonly<Record<string, { readonly raw: string } | DoneStep>>
   readonly tokens: Readonly<Record<string, SharedToken>>
@@ -131,7 +138,7 @@ export class Partner {
   }
 
   async save(changes: Partial<PartnerState>): Promise<void> {
-    const state = { ...this.#state, ...changes }
+    const state = withWatchedChannels({ ...this.#state, ...changes })
     await writePrivate(this.file, `${JSON.stringify(state, null, 2)}\n`)
     this.#state = state
   }
@@ -170,6 +177,16 @@ export class Partner {
     const url = own.url.replace(/^[^?]*/, this.member.nodeUrl)
     return url === own.url ? undefined : [{ ...own, url }, ...others]
   }
+}
+
+/** Anybody in a group can open further channels on a messenger. Those must not raise the alerts of a member. */
+function withWatchedChannels(state: PartnerState): PartnerState {
+  const pairs = [state.channels, state.successors].filter((pair) => pair !== undefined)
+  const chains = state.chains.map((chain, at) => ({
+    ...chain,
+    channels: pairs.flatMap((pair) => pair[at] ?? []),
+  }))
+  return { ...state, chains }
 }
 
 function isState(settings: object): settings is PartnerState {

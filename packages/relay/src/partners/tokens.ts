@@ -8,6 +8,7 @@ import { UsageError } from '@bcos-ts/shell'
 import { compiledContract } from '../artifacts.ts'
 import type { RelayChain } from '../chain-port.ts'
 import { PartnerDiffersError } from '../errors.ts'
+import { unlessRefused } from '../light-client-tip.ts'
 import { isCreation } from './link.ts'
 import { announce, Notices } from './notices.ts'
 import {
@@ -111,7 +112,8 @@ async function connectContracts(
     const creation = await creationNamed(there, await notices.list(), name)
     if (creation === undefined) return undefined
     if (isCreation(creation, expected.data)) return bareHex(creation.contractAddress)
-    const wanted = isIssuer ? 'is no empty counterpart of yours' : `has not the supply ${supply}`
+    const issued = await amountOf(await tokenAt(there, creation.contractAddress), 'issued')
+    const wanted = `has issued ${issued} units instead of ${isIssuer ? 0 : supply}`
     throw new PartnerDiffersError(
       partner.name,
       `its token ${name} ${wanted}, or is not the contract of this release`,
@@ -174,6 +176,66 @@ export async function balancesOf(partner: Partner): Promise<readonly Balance[]> 
     })
   }
   return balances
+}
+
+interface TokenContracts {
+  readonly token: string
+  readonly supply: bigint
+  /** A restored chain can have lost its contract. */
+  readonly here: string | undefined
+  readonly there: string | undefined
+}
+
+/** The two contracts of each token that is ready. */
+export async function contractsOf(partner: Partner): Promise<readonly TokenContracts[]> {
+  const [here, there] = [await partner.here(), await partner.there()]
+  const peerOf = async (chain: RelayChain, address: string): Promise<string | undefined> => {
+    if ((await chain.client.getCode(address)).length === 0) return undefined
+    const [peer] = (await unlessRefused((await tokenAt(chain, address)).call('peer'))) ?? []
+    return typeof peer === 'string' && /[^0]/.test(bareHex(peer)) ? bareHex(peer) : undefined
+  }
+  const found: TokenContracts[] = []
+  for (const [token, { address, supply }] of Object.entries(partner.state.tokens)) {
+    if (address === undefined) continue
+    const peer = await peerOf(here, address)
+    const isWhole = peer !== undefined && (await peerOf(there, peer)) === address
+    found.push({
+      token,
+      supply: BigInt(supply),
+      here: peer && address,
+      there: isWhole ? peer : undefined,
+    })
+  }
+  return found
+}
+
+/** What exists of a token on both chains, without what is under way. */
+export interface TokenSupply {
+  readonly token: string
+  readonly issued: bigint
+  /** `undefined` if a chain has lost its contract. */
+  readonly total: bigint | undefined
+  readonly surplus: bigint
+}
+
+export async function suppliesOf(partner: Partner): Promise<readonly TokenSupply[]> {
+  const totalOf = async (chain: RelayChain, address: string) =>
+    amountOf(await tokenAt(chain, address), 'totalSupply')
+  const supplies: TokenSupply[] = []
+  for (const { token, supply: issued, here, there } of await contractsOf(partner)) {
+    const total =
+      here === undefined || there === undefined
+        ? undefined
+        : (await totalOf(await partner.here(), here)) +
+          (await totalOf(await partner.there(), there))
+    supplies.push({
+      token,
+      issued,
+      total,
+      surplus: total !== undefined && total > issued ? total - issued : 0n,
+    })
+  }
+  return supplies
 }
 
 export async function amountOf(

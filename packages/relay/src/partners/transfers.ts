@@ -3,16 +3,24 @@
  * continues it meanwhile.
  * @module
  */
-import { bytesToBigInt } from '@bcos-ts/common'
+import { bytesToBigInt, isBcosError } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { assertPayable } from '@bcos-ts/sdk'
 import { UsageError } from '@bcos-ts/shell'
 import { compiledContract } from '../artifacts.ts'
 import { ChainPort } from '../chain-port.ts'
-import { TransferReturnedError } from '../errors.ts'
-import { type DoneStep, type Partner, type WaitOptions, waitFor } from './partner.ts'
+import { PartnerStoppedError, TransferReturnedError } from '../errors.ts'
+import { outcomeOf } from '../reconcile.ts'
+import { requireWorking } from './health.ts'
+import {
+  type DoneStep,
+  type Partner,
+  type PartnerState,
+  type WaitOptions,
+  waitFor,
+} from './partner.ts'
 import { callOf, forget, once } from './steps.ts'
-import { amountOf, tokenAt, tokenNamed } from './tokens.ts'
+import { amountOf, suppliesOf, tokenAt, tokenNamed } from './tokens.ts'
 
 const WORD = 32
 const STEP = 'transfer '
@@ -37,7 +45,7 @@ export interface TransferReport {
 
 /**
  * Calls `report` before it forgets a delivered transfer, so that no interruption leaves one that nobody has heard of. Throws
- * `RELAY_TRANSFER_RETURNED`, `CLI_USAGE`, and errors of the chains.
+ * `RELAY_TRANSFER_RETURNED`, `RELAY_PARTNER_STOPPED`, `CLI_USAGE`, and errors of the chains.
  */
 export async function sendTokens(
   partner: Partner,
@@ -51,6 +59,7 @@ export async function sendTokens(
   const here = await partner.here()
   const step = stepOf(partner, transfer)
   const isContinued = isOpen(partner, transfer)
+  await requireWorking(partner, { mayWait: isContinued })
   const sent = await once(partner, step, async () => {
     const balance = await amountOf(await tokenAt(here, address), 'balanceOf', here.account.address)
     if (balance < amount) throw new UsageError(`${amount} ${token}`, `you have only ${balance}`)
@@ -58,6 +67,10 @@ export async function sendTokens(
     const { abi } = await compiledContract('BridgedToken')
     return callOf(here, { address, abi }, 'transferAcross', [to, amount, NO_DEADLINE])
   })
+  // A later message has the number of one that a restored chain has lost.
+  if ((await here.client.getTransactionReceipt(sent.hash)) === undefined) {
+    throw new PartnerStoppedError(partner.name, `your node lacks the transaction ${sent.hash}`)
+  }
   const port = new ChainPort(here)
   const message = `${here.name}/${channels[0]}/${sent.result}`
   const isAnswered = await waitFor(waiting, `the answer to message ${message}`, async () => {
@@ -87,6 +100,49 @@ export function openTransfersOf({ state }: Partner): readonly string[] {
   return Object.keys(state.steps).flatMap((step) =>
     step.startsWith(STEP) ? step.slice(STEP.length) : [],
   )
+}
+
+/** For a closed channel whose messages are decided: the end of each open transfer, and the steps without them. */
+export async function endOpenTransfers(
+  partner: Partner,
+): Promise<{ readonly outcomes: readonly string[] } & Pick<PartnerState, 'steps'>> {
+  const here = await partner.here()
+  const end = { port: new ChainPort(here), channel: partner.linked().channels[0] }
+  const unsent = new RangeError('no block has it')
+  const outcomes: string[] = []
+  for (const name of openTransfersOf(partner)) {
+    const sent = await once(partner, STEP + name, () => Promise.reject(unsent)).catch(
+      (error: unknown) => {
+        if (error !== unsent && !isBcosError(error, 'SDK_TRANSACTION_FAILED')) throw error
+      },
+    )
+    if (!sent || (await here.client.getTransactionReceipt(sent.hash)) === undefined) {
+      outcomes.push(
+        `Your chain does not have the transfer of ${name}. It has arrived only if a line above says so.`,
+      )
+      continue
+    }
+    const { isHandled = false } = (await outcomeOf(end, sent.result)) ?? {}
+    outcomes.push(`The transfer of ${name} has ${isHandled ? 'arrived' : 'returned'}.`)
+  }
+  const others = Object.entries(partner.state.steps).filter(([name]) => !name.startsWith(STEP))
+  return { outcomes, steps: Object.fromEntries(others) }
+}
+
+/** Destroys own tokens that exist twice. An interrupted call is continued. Throws `CLI_USAGE`, and errors of the chains. */
+export async function burnSurplus(partner: Partner, { token, amount }: Transfer): Promise<void> {
+  const [address, here] = [addressOf(partner, token), await partner.here()]
+  const step = `burn ${amount} ${token}`
+  await once(partner, step, async () => {
+    const { surplus = 0n } = (await suppliesOf(partner)).find((one) => one.token === token) ?? {}
+    const balance = await amountOf(await tokenAt(here, address), 'balanceOf', here.account.address)
+    if (amount > surplus)
+      throw new UsageError(`${amount} ${token}`, `the surplus is only ${surplus}`)
+    if (amount > balance) throw new UsageError(`${amount} ${token}`, `you have only ${balance}`)
+    const { abi } = await compiledContract('BridgedToken')
+    return callOf(here, { address, abi }, 'burn', [amount])
+  })
+  await forget(partner, step)
 }
 
 function addressOf(partner: Partner, token: string): string {

@@ -11,6 +11,7 @@ import {
   type ConnectedChain,
   type TrustOptions,
 } from '../connect.ts'
+import { ReadOnlyChainError } from '../errors.ts'
 import { connectToEthereum } from '../ethereum/connect-to-ethereum.ts'
 import {
   type NamedSetting,
@@ -40,6 +41,8 @@ export async function connectAndSave(
   { file, deployers, trust, onDeploy }: ConnectOptions,
 ): Promise<readonly [ConnectedChain, ConnectedChain]> {
   const before = await readRelayFile(file)
+  const partner = before?.chains.find(({ isReadOnly }) => isReadOnly)
+  if (partner !== undefined) throw new ReadOnlyChainError(partner.name)
   const settings = await withAccounts(wanted, file)
   const [one, other] = await openToConnect(settings, deployers, file)
   if (one === undefined || other === undefined) throw new RangeError('two chains are opened')
@@ -48,11 +51,16 @@ export async function connectAndSave(
   const remote = await connectAccounts(...connected)
   let chains = before?.chains ?? []
   for (const [index, setting] of settings.entries()) {
-    const { messenger, courier } = connected[index] ?? {}
+    const { messenger, courier, channel = 0 } = connected[index] ?? {}
     const accounts = new Map(Object.entries(setting.remoteAccounts ?? {}))
     accounts.set(settings[1 - index]?.name ?? '', remote[index] ?? '')
     const remoteAccounts = Object.fromEntries(accounts)
-    chains = withChain(chains, { ...setting, messenger, courier, remoteAccounts })
+    chains = withChain(chains, {
+      ...withChannel(setting, channel),
+      messenger,
+      courier,
+      remoteAccounts,
+    })
   }
   writeRelayFile(file, { ...before, chains })
   return connected
@@ -73,9 +81,9 @@ export async function connectEthereumAndSave(
   if (setting === undefined || source === undefined) throw new RangeError('one chain is opened')
   onDeploy()
   const ends = await connectToEthereum(source, { ...access, messenger: known?.messenger }, trust)
-  const [{ messenger, courier }, there] = ends
+  const [{ messenger, courier, channel }, there] = ends
   writeRelayFile(file, {
-    chains: withChain(chains, { ...setting, messenger, courier }),
+    chains: withChain(chains, { ...withChannel(setting, channel), messenger, courier }),
     ethereumChains: withChain(ethereumChains, { ...target, messenger: there.messenger }),
   })
   return ends
@@ -96,6 +104,12 @@ async function openToConnect(
     }
   }
   return chains
+}
+
+/** Settings that have a messenger and no list of its channels keep watching all of them. */
+function withChannel(setting: RelayChainSetting, channel: number): RelayChainSetting {
+  const known = setting.messenger === undefined ? [] : setting.channels
+  return { ...setting, channels: known && [...known, channel] }
 }
 
 function withChain<T extends { readonly name: string }>(known: readonly T[], chain: T): T[] {

@@ -49,6 +49,11 @@ export interface RelayChainSetting extends ChainSetting {
    * @default false
    */
   readonly isReadOnly?: boolean
+  /**
+   * The numbers of the ends whose problems raise alerts. Anybody can open further ones, which are served too.
+   * @default all
+   */
+  readonly channels?: readonly number[] | undefined
 }
 
 /** A chain that may have no account yet. */
@@ -71,6 +76,8 @@ export async function readRelayFile(file: string): Promise<RelaySettings | undef
   if (!settings.chains.every(hasValidRelayAccount)) {
     throw new InvalidSettingsError(file, 'relayAccount must be the path of a key file')
   }
+  if (!settings.chains.every(hasValidChannels))
+    throw new InvalidSettingsError(file, 'channels must be a list of numbers, such as [0]')
   const others = 'ethereumChains' in settings ? settings.ethereumChains : []
   if (Array.isArray(others) && others.every(isEthereumSetting)) return settings
   throw new InvalidSettingsError(file, `each of ethereumChains needs ${ETHEREUM_KEYS.join(', ')}`)
@@ -78,6 +85,11 @@ export async function readRelayFile(file: string): Promise<RelaySettings | undef
 
 function hasValidRelayAccount(chain: ChainSetting): boolean {
   return !('relayAccount' in chain) || typeof chain.relayAccount === 'string'
+}
+
+function hasValidChannels(chain: ChainSetting): boolean {
+  const { channels = [] } = recordOf(chain)
+  return Array.isArray(channels) && channels.every((one) => Number.isSafeInteger(one))
 }
 
 function isEthereumSetting(value: unknown): boolean {
@@ -222,7 +234,10 @@ export function chainNamed<TChain extends { readonly name: string }>(
 async function settingsIn(file: string): Promise<readonly RelayChainSetting[]> {
   const settings = await readRelayFile(file)
   if (settings !== undefined) return settings.chains
-  throw new UsageError('--file', `${file} does not exist; create it with bcos-ts relay connect`)
+  throw new UsageError(
+    '--file',
+    `${file} does not exist; create it with bcos-ts relay connect, or name a file of the folder partners`,
+  )
 }
 
 async function chainOf(
@@ -230,15 +245,16 @@ async function chainOf(
   account: SigningAccount,
   file: string,
 ): Promise<RelayChain> {
-  const { name, group, messenger = '', courier = '' } = setting
+  const { name, group, messenger = '', courier = '', channels } = setting
   const client = new Client({
     transport: httpTransport(await addressOf(setting, file)),
     groupId: group,
   })
-  if (setting.isReadOnly !== true) return { name, client, account, messenger, courier }
+  const chain = { name, client, account, messenger, courier, channels }
+  if (setting.isReadOnly !== true) return chain
   const { address, publicKey, suite } = account
   const sign = (): never => {
     throw new ReadOnlyChainError(name)
   }
-  return { name, client, account: { address, publicKey, suite, sign }, messenger, courier }
+  return { ...chain, account: { address, publicKey, suite, sign } }
 }

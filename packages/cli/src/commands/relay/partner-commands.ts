@@ -21,6 +21,7 @@ import {
   type WaitOptions,
   prepareEnd,
   reachableUrl,
+  requireWorking,
   sendTokens,
   shareToken,
   type TransferReport,
@@ -42,7 +43,7 @@ import { FOLDER_OPTION, memberIn, runWithMember } from './member.ts'
 const EXIT_UNFINISHED = 3
 const REPEAT = 'Type the same command again: it continues, and does nothing twice.'
 
-interface PartnerFlags {
+export interface PartnerFlags {
   readonly folder: string
   readonly wait: string
 }
@@ -107,7 +108,7 @@ export function addPartnerCommands(context: RelayContext): void {
   addUnlink(context)
 }
 
-function commandOf({ relay }: RelayContext, name: string, description: string): Command {
+export function commandOf({ relay }: RelayContext, name: string, description: string): Command {
   return relay
     .command(name)
     .description(description)
@@ -116,7 +117,7 @@ function commandOf({ relay }: RelayContext, name: string, description: string): 
     .option('--wait <seconds>', 'how long to wait for the partner; then the exit code is 3', '600')
 }
 
-function withPartner<T>(
+export function withPartner<T>(
   name: string,
   { folder }: PartnerFlags,
   work: (partner: Partner) => Promise<T>,
@@ -124,12 +125,15 @@ function withPartner<T>(
   return Partner.use(memberIn(folder), name, work)
 }
 
-function waitOptionsOf({ terminal, timers }: RelayContext, { wait }: PartnerFlags): WaitOptions {
+export function waitOptionsOf(
+  { terminal, timers }: RelayContext,
+  { wait }: PartnerFlags,
+): WaitOptions {
   const seconds = wholeNumber('--wait', wait, { min: 0 })
   return { seconds, timers, clock: monotonicClock, onStatus: (text) => terminal.status(text) }
 }
 
-function unfinished({ terminal }: RelayContext, reason: string): number {
+export function unfinished({ terminal }: RelayContext, reason: string): number {
   terminal.say(`${reason} ${REPEAT}`)
   return EXIT_UNFINISHED
 }
@@ -161,6 +165,7 @@ async function link(context: RelayContext, partner: Partner, flags: LinkFlags): 
     return unfinished(context, `${name} has not connected its end yet.`)
   await runWithMember(terminal, member)
   terminal.clearStatus()
+  await requireWorking(partner)
   terminal.print(`The channel to ${name} is open, and the relay runs with the organisation.`)
   return EXIT_OK
 }
@@ -171,7 +176,7 @@ async function onlyGroupOf(folder: string): Promise<number> {
   if (only !== undefined && other === undefined) return only.number
   throw new UsageError(
     '--group',
-    `name one of your groups: ${groups.map(({ name }) => name).join(', ') || 'none runs yet'}`,
+    `name one of your groups: ${groups.map(({ name }) => name).join(', ') || 'none runs yet; see "bcos-ts group create"'}`,
   )
 }
 
@@ -199,7 +204,7 @@ async function askForLine(context: RelayContext, partner: Partner): Promise<bool
 }
 
 /** These tokens have no decimals, and a separator could mean either thousands or a fraction. */
-function unitsOf(place: string, text: string): bigint {
+export function unitsOf(place: string, text: string): bigint {
   if (/^[1-9]\d{0,35}$/.test(text)) return BigInt(text)
   throw new UsageError(
     place,

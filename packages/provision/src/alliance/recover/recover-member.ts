@@ -28,6 +28,7 @@ import { isJournalLost, restoreOperations, withGuardsFor } from '@bcos-ts/recove
 import { UsageError } from '@bcos-ts/shell'
 import { CONFIRM_GUARDS, doubtsAboutGuards, MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { keyIdIn, memberKeyId } from '@bcos-ts/shell/internal/secrets'
+import { keptRelayOf } from '../../autostart/kept-relay.ts'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
 import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
 import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node.ts'
@@ -41,6 +42,9 @@ import { findLosses, type Losses, unfinishedFileOf } from './losses.ts'
 import { type BlockChoice, findLostData, restoreData } from './lost-data.ts'
 import { moveFolder, placeAfter } from './place.ts'
 import { resumeNode, untilFetched } from './recover-organisation.ts'
+
+const CHANNEL_WARNING =
+  'Warning: this member has channels to other chains. Unless another node has the blocks after the backup, tokens that have crossed since then are lost or exist twice. The channel then stops, "bcos-ts doctor" says so, and "bcos-ts relay repair" corrects it.'
 
 /** The options of `bcos-ts recover`. */
 export interface RecoverMemberRequest extends BackupChoice, BlockChoice {
@@ -102,6 +106,7 @@ async function restoreMember(
   if (needsKey || isMoved || data.groups.length > 0) {
     if (data.hasLostVotes) assertMembersAnswer(run)
     await stopNode(run, needsKey)
+    if (data.groups.length > 0 && keptRelayOf(folder) !== undefined) onReport(CHANNEL_WARNING)
     await restoreData(run, data)
   } else if (hasAllFiles(run)) onReport(`Nothing is lost in ${folder}.`)
   await restoreOperations(run, folder, (await openNodeData(folder)).source)

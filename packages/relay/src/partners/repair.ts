@@ -1,0 +1,137 @@
+/**
+ * Replaces a stopped or expired channel of two partners, by the steps of guardians (ADR 0057). Each takes them on its own chain.
+ *
+ * Invariant: a message is decided only after both ends are closed. A node that shows the closing has all earlier blocks, so a node
+ * that was only behind costs a day, and no token.
+ * @module
+ */
+import { isBcosError, messageOf } from '@bcos-ts/common'
+import { ChainPort, type RelayChain } from '../chain-port.ts'
+import { ChannelControl } from '../channel-control.ts'
+import type { TrustOptions } from '../connect.ts'
+import { NotRepairableError } from '../errors.ts'
+import { dateOf, trustOf } from '../light-client-tip.ts'
+import { type Decision, reconcileSenders } from '../reconcile.ts'
+import { endAt } from '../routes.ts'
+import { chainNamed, relayChainsIn } from '../settings/relay-file.ts'
+import { needsRepair } from './health.ts'
+import { openPair } from './link.ts'
+import { type Partner, type WaitOptions, waitFor } from './partner.ts'
+import { amountOf, contractsOf, tokenAt } from './tokens.ts'
+import { endOpenTransfers } from './transfers.ts'
+
+const DAY_MS = 86_400_000
+const VOTE = 'Your vote is counted. The other guardians of your end must vote too.'
+
+/** How far a repair has come. */
+export interface Repair {
+  /** What it waits for; `undefined` when the new channel works. */
+  readonly waitsFor: string | undefined
+  /** One sentence for each message on which the chains disagree, and for each transfer that no command has reported. */
+  readonly findings: readonly string[]
+}
+
+/** It continues where it was. Throws `RELAY_NOT_REPAIRABLE`, `RELAY_PARTNER_DIFFERS`, and errors of the chains. */
+export async function repairChannel(partner: Partner, waiting: WaitOptions): Promise<Repair> {
+  const waitsFor = await closeEnds(partner, waiting)
+  if (waitsFor !== undefined) return { waitsFor, findings: [] }
+  const [own] = partner.linked().channels
+  const here = await partner.here()
+  const { waitsUntil = 0 } = (await new ChainPort(here).stateOf(own)) ?? {}
+  return decideMessages(partner).catch((error: unknown) => {
+    if (!isEarly(error)) throw error
+    return { waitsFor: `Both ends are closed. Go on after ${dateOf(waitsUntil)}.`, findings: [] }
+  })
+}
+
+const isEarly = (error: unknown): boolean =>
+  isBcosError(error) && messageOf(error).includes('MESSENGER_WAITS')
+
+/** Opens the successor, and closes the old end. Resolves with what is missing. */
+async function closeEnds(partner: Partner, waiting: WaitOptions): Promise<string | undefined> {
+  const [own, remote] = partner.linked().channels
+  const [here, there] = [await partner.here(), await partner.there()]
+  const phaseOf = async (chain: RelayChain, channel: number) =>
+    (await new ChainPort(chain).stateOf(channel))?.phase
+  const control = new ChannelControl(here, own)
+  if (partner.state.successors === undefined) {
+    if (!(await needsRepair(partner)))
+      throw new NotRepairableError(`${here.name}/${own}`, 'it has neither stopped nor expired')
+    if ((await phaseOf(here, own)) === 'open') await control.pause()
+    // A signed transfer gets its outcome now, while it cannot take the new channel.
+    await endOpenTransfers(partner)
+    const successors = await openPair(partner, await trustAt(here, own), waiting)
+    if (successors === undefined) return `${partner.name} has not begun its repair yet.`
+    await partner.save({ successors })
+    await partner.member.backUp()
+  }
+  const [successor] = partner.state.successors ?? [own]
+  if (partner.state.closedFor !== successor || (await phaseOf(here, own)) !== 'closed') {
+    if (!(await control.close(successor))) return VOTE
+    await partner.save({ closedFor: successor })
+  }
+  const isClosed = await waitFor(waiting, `${partner.name} to close its end`, async () =>
+    (await phaseOf(there, remote)) === 'closed' ? true : undefined,
+  )
+  return isClosed ? undefined : `${partner.name} has not closed its end yet.`
+}
+
+/** The new light client trusts as the old one does. */
+async function trustAt(chain: RelayChain, channel: number): Promise<TrustOptions> {
+  const end = await endAt({ port: new ChainPort(chain), channel })
+  const trust = end && (await trustOf(end))
+  if (trust === undefined) return {}
+  const trustDays = (2 * (trust.expiresAt - trust.warnsAt)) / DAY_MS
+  return { trustLevel: trust.needsQuorum ? 'quorum' : 'third', trustDays }
+}
+
+/** Only the messages of the shared tokens count, so that no other contract of a group can hold up the repair. */
+async function decideMessages(partner: Partner): Promise<Repair> {
+  const { name, state } = partner
+  const [own] = partner.linked().channels
+  const [here, chains] = [await partner.here(), await relayChainsIn(partner.file)]
+  const tokens = await contractsOf(partner)
+  const compare = () =>
+    reconcileSenders(chains, { chain: here.name, channel: own }, (chain, sender) =>
+      tokens.some((one) => sender === (chain === name ? one.there : one.here)),
+    )
+  let isVoting = false
+  for (const one of (await compare()).decisions.filter(({ chain }) => chain !== name))
+    if (!(await decide(here, chains, one))) isVoting = true
+  const { differences: findings, decisions } = await compare()
+  if (isVoting) return { waitsFor: VOTE, findings }
+  if (decisions.some(({ chain }) => chain !== name))
+    return { waitsFor: 'Lost transfers return at the times above.', findings }
+  if (decisions.length > 0) return { waitsFor: `${name} has transfers left to decide.`, findings }
+  const ended = await endOpenTransfers(partner)
+  for (const { here: address } of tokens) {
+    const token = address === undefined ? undefined : await tokenAt(here, address)
+    if (token !== undefined && (await amountOf(token, 'channel')) === BigInt(own))
+      await token.send('useSuccessor')
+  }
+  await partner.save({
+    channels: state.successors ?? partner.linked().channels,
+    successors: undefined,
+    steps: ended.steps,
+  })
+  await partner.member.backUp()
+  return { waitsFor: undefined, findings: [...findings, ...ended.outcomes] }
+}
+
+/** Resolves with `false` if further guardians must vote. */
+async function decide(
+  here: RelayChain,
+  chains: readonly RelayChain[],
+  { channel, sequence, action }: Decision,
+): Promise<boolean> {
+  const control = new ChannelControl(here, channel)
+  if (action === 'revoke') return control.revokeAnswer(sequence)
+  if (action !== 'settle' && !(await control.decideAnswer(sequence, action === 'handled')))
+    return false
+  await new ChannelControl(chainNamed(chains, here.name), channel)
+    .settle(sequence, chains)
+    .catch((error: unknown) => {
+      if (!isEarly(error)) throw error
+    })
+  return true
+}
