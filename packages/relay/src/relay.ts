@@ -93,8 +93,6 @@ export class Relay {
     const { logger, metrics, timers } = this.#parts
     const carriers = new Map<number, Promise<void>>()
     const recordUp = gaugeOf(metrics, 'relay_chain_up', { chain: port.name })
-    const chain = this.#chains[this.#ports.indexOf(port)]
-    const watched = chain !== undefined && 'channels' in chain ? chain.channels : undefined
     let lastCode: string | undefined
     for (let found = first; !signal.aborted;) {
       const problem = found.error === undefined ? undefined : asProblem(port, found.error)
@@ -108,16 +106,18 @@ export class Relay {
       lastCode = problem?.code
       for (const { channel } of found.ends ?? []) {
         if (carriers.has(channel)) continue
-        const isWatched = watched?.includes(channel) ?? true
-        carriers.set(
-          channel,
-          new Carrier({ port, channel, isWatched }, known, this.#parts).run(signal),
-        )
+        const end = { port, channel, isWatched: this.#isWatched(port, channel) }
+        carriers.set(channel, new Carrier(end, known, this.#parts).run(signal))
       }
       await pause(timers, REST_MS, signal)
       if (!signal.aborted) found = await this.#read(port, known)
     }
     await Promise.all(carriers.values())
+  }
+
+  #isWatched(port: TargetPort, channel: number): boolean {
+    const chain = this.#chains[this.#ports.indexOf(port)]
+    return !(chain && 'channels' in chain) || chain.channels?.includes(channel) !== false
   }
 
   /** Warns of the contracts and the account of a chain, as soon as it answers. */

@@ -47,12 +47,13 @@ export async function repairChannel(partner: Partner, waiting: WaitOptions): Pro
 const isEarly = (error: unknown): boolean =>
   isBcosError(error) && messageOf(error).includes('MESSENGER_WAITS')
 
+const phaseOf = async (chain: RelayChain, channel: number) =>
+  (await new ChainPort(chain).stateOf(channel))?.phase
+
 /** Opens the successor, and closes the old end. Resolves with what is missing. */
 async function closeEnds(partner: Partner, waiting: WaitOptions): Promise<string | undefined> {
   const [own, remote] = partner.linked().channels
   const [here, there] = [await partner.here(), await partner.there()]
-  const phaseOf = async (chain: RelayChain, channel: number) =>
-    (await new ChainPort(chain).stateOf(channel))?.phase
   const control = new ChannelControl(here, own)
   if (partner.state.successors === undefined) {
     if (!(await needsRepair(partner)))

@@ -186,14 +186,15 @@ interface TokenContracts {
   readonly there: string | undefined
 }
 
+const peerOf = async (chain: RelayChain, address: string): Promise<string | undefined> => {
+  if ((await chain.client.getCode(address)).length === 0) return undefined
+  const [peer] = (await unlessRefused((await tokenAt(chain, address)).call('peer'))) ?? []
+  return typeof peer === 'string' && /[^0]/.test(bareHex(peer)) ? bareHex(peer) : undefined
+}
+
 /** The two contracts of each token that is ready. */
 export async function contractsOf(partner: Partner): Promise<readonly TokenContracts[]> {
   const [here, there] = [await partner.here(), await partner.there()]
-  const peerOf = async (chain: RelayChain, address: string): Promise<string | undefined> => {
-    if ((await chain.client.getCode(address)).length === 0) return undefined
-    const [peer] = (await unlessRefused((await tokenAt(chain, address)).call('peer'))) ?? []
-    return typeof peer === 'string' && /[^0]/.test(bareHex(peer)) ? bareHex(peer) : undefined
-  }
   const found: TokenContracts[] = []
   for (const [token, { address, supply }] of Object.entries(partner.state.tokens)) {
     if (address === undefined) continue
@@ -218,9 +219,10 @@ export interface TokenSupply {
   readonly surplus: bigint
 }
 
+const totalOf = async (chain: RelayChain, address: string) =>
+  amountOf(await tokenAt(chain, address), 'totalSupply')
+
 export async function suppliesOf(partner: Partner): Promise<readonly TokenSupply[]> {
-  const totalOf = async (chain: RelayChain, address: string) =>
-    amountOf(await tokenAt(chain, address), 'totalSupply')
   const supplies: TokenSupply[] = []
   for (const { token, supply: issued, here, there } of await contractsOf(partner)) {
     const total =
