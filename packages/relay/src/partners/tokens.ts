@@ -222,6 +222,7 @@ export interface TokenSupply {
 const totalOf = async (chain: RelayChain, address: string) =>
   amountOf(await tokenAt(chain, address), 'totalSupply')
 
+/** It reads both chains. */
 export async function suppliesOf(partner: Partner): Promise<readonly TokenSupply[]> {
   const supplies: TokenSupply[] = []
   for (const { token, supply: issued, here, there } of await contractsOf(partner)) {

@@ -26,9 +26,13 @@ import {
 } from '@bcos-ts/recovery'
 import { isJournalLost, restoreOperations, withGuardsFor } from '@bcos-ts/recovery/internal'
 import { UsageError } from '@bcos-ts/shell'
-import { CONFIRM_GUARDS, doubtsAboutGuards, MEMBER_FOLDER } from '@bcos-ts/shell/internal'
+import {
+  CONFIRM_GUARDS,
+  doubtsAboutGuards,
+  MEMBER_FOLDER,
+  memberPath,
+} from '@bcos-ts/shell/internal'
 import { keyIdIn, memberKeyId } from '@bcos-ts/shell/internal/secrets'
-import { keptRelayOf } from '../../autostart/kept-relay.ts'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
 import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
 import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node.ts'
@@ -106,7 +110,8 @@ async function restoreMember(
   if (needsKey || isMoved || data.groups.length > 0) {
     if (data.hasLostVotes) assertMembersAnswer(run)
     await stopNode(run, needsKey)
-    if (data.groups.length > 0 && keptRelayOf(folder) !== undefined) onReport(CHANNEL_WARNING)
+    if (data.groups.length > 0 && existsSync(memberPath(folder, 'relaySettings')))
+      onReport(CHANNEL_WARNING)
     await restoreData(run, data)
   } else if (hasAllFiles(run)) onReport(`Nothing is lost in ${folder}.`)
   await restoreOperations(run, folder, (await openNodeData(folder)).source)
