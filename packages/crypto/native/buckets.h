@@ -39,43 +39,51 @@ INLINE void place_point(Buckets *buckets, int bucket, const Point *point) {
   field_sub(&run, &point->x, &single->x);
   // Equal and opposite points have no slope between them.
   if (field_is_zero(&run)) return add_point(&buckets->sums[bucket], point, false);
-  buckets->pairs[buckets->pair_count++] = (Pair){*single, *point, bucket};
+  Pair *pair = &buckets->pairs[buckets->pair_count++];
+  pair->first = *single, pair->second = *point, pair->bucket = bucket;
   buckets->has_single[bucket] = false;
 }
 
 // Replaces each pair by its sum. The sums form at most (count + BUCKETS) / 2 new pairs, which overwrite pairs that have been read.
+// Each loop has products that do not wait for each other, so that the processor overlaps them.
 static void add_pairs(Buckets *buckets) {
   int count = buckets->pair_count;
-  Number runs[PAIRS_MAX], later[PAIRS_MAX], product = ONE;
+  Pair *pairs = buckets->pairs;
+  Number slopes[PAIRS_MAX], product = ONE;
   for (int i = count - 1; i >= 0; i--) {
-    field_sub(&runs[i], &buckets->pairs[i].second.x, &buckets->pairs[i].first.x);
-    later[i] = product;
-    field_mul(&product, &product, &runs[i]);
+    Number run, rise;
+    field_sub(&run, &pairs[i].second.x, &pairs[i].first.x);
+    field_sub(&rise, &pairs[i].second.y, &pairs[i].first.y);
+    field_mul(&slopes[i], &rise, &product);
+    field_mul(&product, &product, &run);
   }
   Number inverse = inverse_of(product, &PRIME);
-  buckets->pair_count = 0;
   for (int i = 0; i < count; i++) {
-    const Pair *pair = &buckets->pairs[i];
-    Number slope, rise;
-    Point sum;
-    field_sub(&rise, &pair->second.y, &pair->first.y);
-    field_mul(&slope, &rise, &later[i]);
-    field_mul(&slope, &slope, &inverse);
-    field_mul(&inverse, &inverse, &runs[i]);
-    field_square(&sum.x, &slope);
-    field_sub(&sum.x, &sum.x, &pair->first.x);
-    field_sub(&sum.x, &sum.x, &pair->second.x);
-    field_sub(&sum.y, &pair->first.x, &sum.x);
-    field_mul(&sum.y, &sum.y, &slope);
-    field_sub(&sum.y, &sum.y, &pair->first.y);
-    place_point(buckets, pair->bucket, &sum);
+    Number run;
+    field_sub(&run, &pairs[i].second.x, &pairs[i].first.x);
+    field_mul(&slopes[i], &slopes[i], &inverse);
+    field_mul(&inverse, &inverse, &run);
   }
+  // The sum replaces the second point.
+  for (int i = 0; i < count; i++) {
+    Number square, both;
+    field_add(&both, &pairs[i].first.x, &pairs[i].second.x);
+    field_square(&square, &slopes[i]);
+    field_sub(&pairs[i].second.x, &square, &both);
+  }
+  for (int i = 0; i < count; i++) {
+    Number y;
+    field_sub(&y, &pairs[i].first.x, &pairs[i].second.x);
+    field_mul(&y, &y, &slopes[i]);
+    field_sub(&pairs[i].second.y, &y, &pairs[i].first.y);
+  }
+  buckets->pair_count = 0;
+  for (int i = 0; i < count; i++) place_point(buckets, pairs[i].bucket, &pairs[i].second);
 }
 
-static void add_to_bucket(Buckets *buckets, int bucket, Point point, bool is_negative) {
-  if (is_negative) field_sub(&point.y, &ZERO, &point.y);
+static void add_to_bucket(Buckets *buckets, int bucket, const Point *point) {
   if (buckets->pair_count == PAIRS_MAX) add_pairs(buckets);
-  place_point(buckets, bucket, &point);
+  place_point(buckets, bucket, point);
 }
 
 // Afterwards the sums are the whole content.

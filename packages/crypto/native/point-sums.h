@@ -11,6 +11,10 @@
 #define SUMS_BEFORE_TABLE 8
 // Fewer points are not worth the buckets that tables need.
 #define TABLES_FROM 16
+#define FEW_TERMS 16
+#define FEW_WIDTH 4
+// The digits of a half, with its last carry.
+#define FEW_PLACES (128 + FEW_WIDTH + 1)
 
 // Zeros are the point at infinity.
 typedef struct {
@@ -56,10 +60,33 @@ static void add_by_table(Buckets *buckets, const Point *table, Number factor) {
   // Small negative factors are frequent, and have few digits as such.
   bool is_negative = factor.word[3] == UINT64_MAX;
   if (is_negative) subtract(&factor, &ORDER, &factor);
+  Point opposites[TABLE_POINTS];
+  for (int i = 0; i < TABLE_POINTS; i++) opposites[i].x = table[i].x, field_sub(&opposites[i].y, &ZERO, &table[i].y);
   for (int i = 0; i < TABLE_POINTS; i++) {
     int digit = i < 32 ? signed_digit(&factor, 8 * i, 8) : bits_of(&factor, 255, 1);
-    if (digit != 0) add_to_bucket(buckets, __builtin_abs(digit) - 1, table[i], (digit < 0) != is_negative);
+    if (digit != 0) add_to_bucket(buckets, __builtin_abs(digit) - 1, ((digit < 0) != is_negative ? opposites : table) + i);
   }
+}
+
+// Straus's method: the terms share their doublings, and each has its odd multiples. Buckets pay only for more terms.
+static Sum sum_of_few(const Term *terms, int count) {
+  Sum multiples[FEW_TERMS][1 << (FEW_WIDTH - 2)], total = INFINITE;
+  int16_t digits[FEW_TERMS][FEW_PLACES] = {{0}};
+  for (int i = 0; i < count; i++) {
+    const Half *factor = &terms[i].factor;
+    odd_multiples(multiples[i], sum_of(&terms[i].point), 1 << (FEW_WIDTH - 2));
+    write_odd_digits(digits[i], FEW_PLACES, &factor->size, FEW_WIDTH, factor->is_negative ? -1 : 1);
+  }
+  for (int place = FEW_PLACES - 1; place >= 0; place--) {
+    if (!is_infinite(&total)) double_sum(&total);
+    for (int i = 0; i < count; i++) {
+      if (digits[i][place] == 0) continue;
+      Sum multiple = multiples[i][__builtin_abs(digits[i][place]) / 2];
+      if (digits[i][place] < 0) field_sub(&multiple.y, &ZERO, &multiple.y);
+      add_sum(&total, &multiple);
+    }
+  }
+  return total;
 }
 
 static void write_point(uint8_t *out, const Sum *sum) {
@@ -84,7 +111,7 @@ static bool sum_points(uint8_t *out, Slot *slots, const uint8_t *factors, int co
     if (count >= TABLES_FROM && use_table(&slots[i])) add_by_table(&buckets, slots[i].table, factor);
     else used += split_term(terms + used, &slots[i].table[0], &factor);
   }
-  Sum total = sum_of_terms(terms, used);
+  Sum total = used <= FEW_TERMS ? sum_of_few(terms, used) : sum_of_terms(terms, used);
   finish_buckets(&buckets);
   add_buckets(&total, buckets.sums, BUCKETS);
   write_point(out, &total);

@@ -13,7 +13,7 @@ import type { ContractCall } from '../hidden/contract.ts'
 import { ChainPlan, type Link, type LinkOrder } from './chain-plan.ts'
 
 /** The most payments of one account that are on their way together. */
-const CHAIN_LINKS_MAX = 32
+const CHAIN_LINKS_MAX = 100
 const FIRST_LINKS = 16
 /** While failures keep chains shorter than this, proofs for the next chain would mostly be wasted. */
 const AHEAD_LINKS_MIN = 8

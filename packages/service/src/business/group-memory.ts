@@ -4,7 +4,7 @@
  */
 import { type Clock, LruMap } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
-import type { OpenedReference } from '@bcos-ts/privacy/internal'
+import type { AuditorCheck, OpenedReference } from '@bcos-ts/privacy/internal'
 import type { ChainPosition } from '@bcos-ts/protocol/ports'
 import type { Party, Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
@@ -149,9 +149,12 @@ export class ReferenceMemory {
   readonly recentKeys: Cache<ReaderKeys>
   /** A service waits only once for the key of a receiver, because some accounts never sign. */
   readonly waits: Cache<void>
+  /** Payments that are checked together share a running read of their auditor. No answer is kept. */
+  readonly auditors: Cache<AuditorCheck>
 
   constructor(clock: Clock) {
     this.recentKeys = new Cache(clock, KEYS_VALID_MS)
+    this.auditors = new Cache(clock, 0)
     this.waits = new Cache(clock, Infinity)
   }
 }

@@ -48,9 +48,9 @@ export async function checkMoney(scope: Scope, money: Money): Promise<Terms> {
 }
 
 /** Who will read the amount of a payment or an offer. It is part of the terms, so that those who approve them see it. */
-export async function auditorOf(scope: Scope, money: Money): Promise<AuditorCheck> {
-  const { id, isHidden } = await scope.names.asset(money.asset ?? '')
-  return isHidden ? checkAuditor(scope.group.hidden, id) : {}
+export async function auditorOf({ group, names }: Scope, money: Money): Promise<AuditorCheck> {
+  const { id, isHidden } = await names.asset(money.asset ?? '')
+  return isHidden ? group.references.auditors.get(id, () => checkAuditor(group.hidden, id)) : {}
 }
 
 /** A wallet that can spend the amount, and shows it only to the auditor of the terms. */

@@ -17,7 +17,7 @@ import { type BatchRecord, type BatchStore, isUnfinished, type StoredRow } from 
 import { resultOf } from './plan.ts'
 
 /** One chain of hidden payments is sent while the next is proved. A cancellation does not recall this many rows. */
-const IN_FLIGHT = { public: 200, hidden: 64 }
+const IN_FLIGHT = 200
 const PAUSE_MS = 2000
 
 /** Why a batch ends before all its rows have begun. */
@@ -119,8 +119,7 @@ export class Batch {
         if (this.rows[index]?.status === 'unknown') await this.#follow(index)
       }
     }
-    const isHidden = this.#record.totals.some(({ assetId }) => assetId?.startsWith('hidden:'))
-    await Promise.all(Array.from({ length: IN_FLIGHT[isHidden ? 'hidden' : 'public'] }, worker))
+    await Promise.all(Array.from({ length: IN_FLIGHT }, worker))
   }
 
   async #awaitConsent(): Promise<void> {
