@@ -1,7 +1,6 @@
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, isUserTable } from '@bcos-ts/protocol'
 import type { CellSource } from '@bcos-ts/protocol/internal/cells'
-import { isOrdinaryField } from '@bcos-ts/protocol/internal/conditions'
 import {
   type Condition,
   type Entry,
@@ -12,7 +11,8 @@ import {
 } from '@bcos-ts/protocol/ports'
 import { UndeclaredFieldError } from '../errors.ts'
 import { assertField, assertPlace } from './byte-text.ts'
-import { type Cell, type TableShape, Use } from './cell.ts'
+import { CellEntry } from './cell-entry.ts'
+import { type Cell, shapeOf, Use } from './cell.ts'
 import type { ChangeLog } from './change-log.ts'
 import { KeyMatcher, type Matcher, type TableCondition } from './condition.ts'
 import type { EditableTable, WriteOptions } from './editable-tables.ts'
@@ -62,6 +62,8 @@ export class BlockTable implements EditableTable {
   /** Committed rows that this block has inserted under another key. */
   #moved: Set<Row> | undefined
   #isClosed = false
+  /** It ends when a committed row is inserted again, because that row shares its id with a cell. */
+  #hasPlainCells: boolean
 
   constructor(init: BlockTableInit) {
     this.name = init.name
@@ -77,6 +79,7 @@ export class BlockTable implements EditableTable {
     this.cells = new TableCells(shapeOf(init), init.log, (key, row) => {
       if (this.#makeDirty(key, row)) this.#markUpdated(key, row.id)
     })
+    this.#hasPlainCells = this.cells.shape.valueField !== undefined
     this.#declared = new Set([init.keyField, ...init.valueFields, ...IMPLICIT_FIELDS])
   }
 
@@ -90,8 +93,11 @@ export class BlockTable implements EditableTable {
     return writer === undefined || this.accessList.length === 0 || this.accessList.includes(writer)
   }
 
-  select(key: ByteText, condition?: Condition): readonly Entry[] {
-    return this.#select(key, this.#condition(key, condition, false))
+  select(key: ByteText, given?: Condition): readonly Entry[] {
+    const condition = this.#condition(key, given, false)
+    const cell = this.#selectPlain(key, condition)
+    if (cell === undefined) return this.#select(key, condition)
+    return [cell.isChanged ? new CellEntry(this.cells, cell) : Row.of(cell.rowBefore())]
   }
 
   first(key: ByteText): Pick<Entry, 'get'> | undefined {
@@ -108,7 +114,12 @@ export class BlockTable implements EditableTable {
       values.write(field, value)
       return this.update(key, values)
     }
-    if (this.#isOfUsers) this.#log.meter?.write(field.length + value.length)
+    return this.#updatePlain(cell, value, field.length + value.length)
+  }
+
+  #updatePlain(cell: Cell, value: ByteText, bytes: number): number {
+    const field = this.cells.shape.valueField!
+    if (this.#isOfUsers) this.#log.meter?.write(bytes)
     this.#log.replaced({ type: 'update', row: cell, field, old: cell.value, isLater: false })
     this.#log.used(cell, Use.written)
     this.cells.set(cell, value)
@@ -117,15 +128,16 @@ export class BlockTable implements EditableTable {
   }
 
   /** The cell of a key, if it is plain. Reports the same work as the selection of its row. */
-  #selectPlain(key: ByteText): Cell | undefined {
+  #selectPlain(key: ByteText, condition?: TableCondition): Cell | undefined {
     const { meter, touches } = this.#log
-    if (this.cells.shape.valueField === undefined || touches !== undefined) return undefined
+    if (!this.#hasPlainCells || touches !== undefined) return undefined
     const cell = this.cells.of(key)
     if (!cell.isPlain) this.#loadPlain(cell)
-    if (!cell.isPlain) return undefined
+    if (!cell.isPlain || condition?.asksOnlyFor(cell) === false) return undefined
     this.#log.used(cell, Use.read)
     if (this.#isOfUsers || key !== CACHED_KEY) meter?.read(this.name, key)
-    if (this.#isOfUsers) meter?.search(2, cell.capacity())
+    const { fields, bytes } = condition?.size() ?? NO_CONDITION
+    if (this.#isOfUsers) meter?.search(2 + 2 * fields, 2 * bytes + cell.capacity())
     return cell
   }
 
@@ -140,7 +152,7 @@ export class BlockTable implements EditableTable {
     assertPlace(this.name, key)
     const row = asRow(entry)
     this.#checkFields(row)
-    if (row.id !== 0 && row.get(this.keyField) !== key) this.#noteMoved(row)
+    if (row.id !== 0) this.#noteCommitted(key, row)
     row.write(this.keyField, key)
     if (this.#isOfUsers) this.#log.meter?.write(row.capacity())
     this.#noteInsert(key, row)
@@ -157,7 +169,14 @@ export class BlockTable implements EditableTable {
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const source = asRow(values)
     this.#checkFields(source)
-    const rows = this.#select(key, this.#condition(key, write.condition, true))
+    const condition = this.#condition(key, write.condition, true)
+    const value = this.cells.onlyValueIn(source)
+    const cell = value === undefined ? undefined : this.#selectPlain(key, condition)
+    if (cell !== undefined) return this.#updatePlain(cell, value!, source.capacity())
+    return this.#updateRows(key, this.#select(key, condition), source)
+  }
+
+  #updateRows(key: ByteText, rows: readonly Row[], source: Row): number {
     if (this.#isOfUsers) this.#log.meter?.write(rows.length * source.capacity())
     let isLater = false
     for (const selected of rows) {
@@ -223,7 +242,10 @@ export class BlockTable implements EditableTable {
     row.isEdited = false
   }
 
-  #noteMoved(row: Row): void {
+  #noteCommitted(key: ByteText, row: Row): void {
+    if (this.#hasPlainCells) this.cells.allAsRows()
+    this.#hasPlainCells = false
+    if (row.get(this.keyField) === key) return
     if (this.dirtyRows.get(row.id) === row) this.#log.meter?.noteCppCrash()
     this.#moved = (this.#moved ?? new Set<Row>()).add(row)
   }
@@ -453,18 +475,11 @@ export class BlockTable implements EditableTable {
 }
 
 const NO_ROWS: readonly Row[] = []
+const NO_CONDITION = { fields: 0, bytes: 0 }
 /** The fixed price of a selection covers so many rows. */
 const FEW_ROWS = 8
 /** The code of an account is read only when it is in no cache of this process. */
 const CACHED_KEY = 'code'
-
-function shapeOf({ name, keyField, valueFields, isHashed }: BlockTableInit): TableShape {
-  const [field = ''] = valueFields
-  const hasTwoFields = valueFields.length === 1 && field !== keyField
-  const isOfState = isHashed && isOrdinaryField(field) && isOrdinaryField(keyField)
-  const isPlain = hasTwoFields && isOfState && !name.startsWith('_sys_')
-  return { name, keyField, valueField: isPlain ? field : undefined }
-}
 
 /** After the commit, the storage has the new rows of the block too, and they must not be found twice. */
 function withoutAdded(stored: readonly StoredRow[], added: readonly Row[] = NO_ROWS) {

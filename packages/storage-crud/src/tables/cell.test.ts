@@ -1,6 +1,6 @@
 import { deepStrictEqual } from 'node:assert'
 import { createHash } from 'node:crypto'
-import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
+import type { Entry, RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { cachedStorage } from '../cache/cached.ts'
@@ -20,7 +20,9 @@ const RARE = ['select', 'insert', 'remove', 'move', 'rollback', 'end'] as const
 const step = fc.record({
   action: fc.oneof(
     { weight: 3, arbitrary: fc.constantFrom('write', 'write', 'read') },
+    { weight: 3, arbitrary: fc.constantFrom('update', 'updateIf', 'hold', 'selectIf', 'readHeld') },
     fc.constantFrom(...RARE),
+    fc.constantFrom('editHeld', 'updateFromHeld', 'insertHeld'),
   ),
   table: fc.constantFrom(...TABLES),
   key: fc.constantFrom(...KEYS),
@@ -31,20 +33,40 @@ type Step = typeof step extends fc.Arbitrary<infer T> ? T : never
 /** The valid savepoints before the steps of the current transaction. */
 const savepoints = new WeakMap<EditableTables, number[]>()
 
+/** The entry that the current transaction has selected last, by its table. */
+const heldEntries = new WeakMap<EditableTables, Map<string, Entry | undefined>>()
+
 function endTransaction(tables: EditableTables): void {
   savepoints.delete(tables)
+  heldEntries.delete(tables)
   tables.endTransaction()
 }
 
 function run(tables: EditableTables, { action, key, value, ...rest }: Step, usesCells: boolean) {
   const { name, keyField, valueFields: field } = rest.table
+  tables.skipConditionChecks!()
   const table = tables.open(name)!
   const entry = tables.newEntry()
   entry.set(field, value)
   const taken = savepoints.get(tables) ?? []
   savepoints.set(tables, taken)
   taken.push(tables.savepoint())
+  const all = heldEntries.get(tables) ?? new Map<string, Entry | undefined>()
+  heldEntries.set(tables, all)
+  const held = all.get(name)
+  const condition = tables.newCondition()
+  if (value === '1') condition.eq(field, '0')
+  if (value === '22') condition.limit(1, 1)
+  if (value === 'a') condition.gt(keyField, 'b')
   const actions = {
+    update: () => table.update(key, entry),
+    updateIf: () => table.update(key, entry, { condition }),
+    selectIf: () => table.select(key, condition).map((row) => row.fields()),
+    hold: () => void all.set(name, table.select(key)[0]),
+    readHeld: () => held && [held.id, held.get(field), held.fields(), held.capacity()],
+    editHeld: () => held?.set(field, value),
+    updateFromHeld: () => held && table.update(key, held),
+    insertHeld: () => held && table.insert(key, held),
     read: () => (usesCells ? table.first!(key) : table.select(key)[0])?.get(field),
     write: () =>
       usesCells ? table.updateField!(key, field, value, undefined) : table.update(key, entry),
@@ -94,6 +116,8 @@ async function observe(storage: TableStorage, blocks: readonly Step[][], usesCel
   await fill(storage)
   for (const [index, steps] of blocks.entries()) {
     const tables = createBlockTables({ storage, hash })
+    // Tables that record their accesses have no plain cells.
+    if (!usesCells) tables.track()
     tables.reportTo!({ read: note, search: note, write: note })
     for (const one of steps) note(run(tables, one, usesCells))
     note(tables.stateRoot())
@@ -109,7 +133,7 @@ async function observe(storage: TableStorage, blocks: readonly Step[][], usesCel
 }
 
 it('cells in a cache give the same values, work, hashes and writes as rows without one', async () => {
-  const blocks = fc.array(fc.array(step, { maxLength: 30, size: 'max' }), {
+  const blocks = fc.array(fc.array(step, { maxLength: 50, size: 'max' }), {
     minLength: 4,
     maxLength: 6,
   })
@@ -149,7 +173,7 @@ it('shares on copies are merged into the result of serial execution, or not at a
         for (const copy of copies) copy.copies!.loadState(state)
         const seen = shares.map((steps, share) => transact(copies[share]!, steps))
         const isMerged =
-          block.copies!.merge(copies.map((copy) => copy.copies!.packShare())).length === 0
+          [block, ...copies].every(({ isExact }) => isExact) && block.copies!.merge(copies.map((copy) => copy.copies!.packShare())).length === 0
         counts[isMerged ? 'merged' : 'refused'] += 1
         deepStrictEqual(
           isMerged ? seen : shares.map((steps) => transact(block, steps)),

@@ -1,4 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
+import { isOrdinaryField } from '@bcos-ts/protocol/internal/conditions'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { Row } from './row.ts'
 
@@ -13,9 +14,26 @@ export interface TableShape {
   readonly valueField: string | undefined
 }
 
+/** Only a table of the state with one value field has plain cells. */
+export function shapeOf({
+  name,
+  keyField,
+  valueFields,
+  isHashed,
+}: Pick<TableShape, 'name' | 'keyField'> & {
+  readonly valueFields: readonly string[]
+  readonly isHashed: boolean
+}): TableShape {
+  const [field = ''] = valueFields
+  const hasTwoFields = valueFields.length === 1 && field !== keyField
+  const isOfState = isHashed && isOrdinaryField(field) && isOrdinaryField(keyField)
+  const isPlain = hasTwoFields && isOfState && !name.startsWith('_sys_')
+  return { name, keyField, valueField: isPlain ? field : undefined }
+}
+
 /**
  * One key of one table in a block. It is *plain* while it has one committed row with one value, and the block has only
- * read or replaced that value. A plain cell needs no rows. Contract storage and DagTransfer consist of such cells.
+ * read or replaced that value. A plain cell needs no rows. Contract storage, DagTransfer and user tables with one value field consist of such cells.
  */
 export class Cell {
   readonly table: TableShape

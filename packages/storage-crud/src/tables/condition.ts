@@ -16,6 +16,7 @@ import {
 } from '@bcos-ts/protocol/internal/conditions'
 import type { Condition, Entry } from '@bcos-ts/protocol/ports'
 import { assertField } from './byte-text.ts'
+import type { Cell } from './cell.ts'
 import type { Row } from './row.ts'
 
 interface Checks {
@@ -149,6 +150,12 @@ export class TableCondition implements Condition, Matcher {
       bytes += left.value.length + right.value.length
     }
     return { fields: this.#ranges.size, bytes }
+  }
+
+  /** Whether it asks only for the key of a plain cell, without a limit. As any selection, this writes the key into it. */
+  asksOnlyFor(cell: Cell): boolean {
+    this.eq(cell.table.keyField, cell.key)
+    return this.#ranges.size === 1 && !this.#hasLimit && this.matchesFields(cell)
   }
 
   /** Applies the limit to the result, if there is one. */

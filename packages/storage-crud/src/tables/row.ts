@@ -82,6 +82,10 @@ export class Row implements Entry {
     this.#own = undefined
   }
 
+  get fieldCount(): number {
+    return this.#fields?.size ?? Number(this.#onlyName !== undefined)
+  }
+
   names(): Iterable<string> {
     return this.#fields?.keys() ?? (this.#onlyName === undefined ? [] : [this.#onlyName])
   }

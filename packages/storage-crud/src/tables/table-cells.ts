@@ -50,6 +50,14 @@ export class TableCells {
     cell.value = value
   }
 
+  /** The value of a row whose update of a plain cell would write nothing else. */
+  onlyValueIn(row: Row): ByteText | undefined {
+    const { keyField, valueField } = this.shape
+    const value = valueField === undefined ? undefined : row.get(valueField)
+    if (value === undefined || row.fieldCount === 1) return value
+    return row.fieldCount === 2 && row.get(keyField) !== undefined ? value : undefined
+  }
+
   /** The cell of a key. A plain one turns into rows for the rest of the block. */
   asRows(key: ByteText): Cell {
     const cell = this.of(key)

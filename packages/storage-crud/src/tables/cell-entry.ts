@@ -1,0 +1,50 @@
+import type { ByteText } from '@bcos-ts/common'
+import type { Entry } from '@bcos-ts/protocol/ports'
+import type { Cell } from './cell.ts'
+import { Row } from './row.ts'
+import type { TableCells } from './table-cells.ts'
+
+/**
+ * The row of a plain cell that the block has changed. All who select a changed row share it, so it shows later writes, and
+ * `set` changes the table. Only that, or its use in a write, turns the cell into a row.
+ */
+export class CellEntry implements Entry {
+  readonly #cells: TableCells
+  readonly #cell: Cell
+
+  constructor(cells: TableCells, cell: Cell) {
+    this.#cells = cells
+    this.#cell = cell
+  }
+
+  get id(): number {
+    return this.#cell.id
+  }
+
+  get(field: string): ByteText | undefined {
+    return (this.#cell.row ?? this.#cell).get(field)
+  }
+
+  set(field: string, value: ByteText): void {
+    this.asRow().set(field, value)
+  }
+
+  fields(): ReturnType<Entry['fields']> {
+    if (this.#cell.row !== undefined) return this.#cell.row.fields()
+    const row = Row.of(this.#cell.rowBefore())
+    row.write(this.#cell.table.valueField!, this.#cell.value)
+    return row.fields()
+  }
+
+  capacity(): number {
+    const { row, table, key, value } = this.#cell
+    return (
+      row?.capacity() ??
+      table.keyField.length + key.length + table.valueField!.length + value.length
+    )
+  }
+
+  asRow(): Row {
+    return this.#cells.asRows(this.#cell.key).row!
+  }
+}
