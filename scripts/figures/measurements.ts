@@ -29,17 +29,26 @@ const script = (folder: string, name: string, words: string): string =>
 
 const BENCH = 'node --import tsx scripts/figures/report-bench.ts'
 const THREADS = `${BENCH} -n 1 -t {40000|300} --warm-up {20000|0}`
+const ONE_NODE = `${THREADS} -w`
 const START = 'node --import ./scripts/figures/report-exit.mjs'
 const PORTS = '--first-port 23000'
 
 export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   records: {
-    title: 'Solidity transfers between the rows of a table',
-    columns: { perSecond: 'tx/s', allUs: 'CPU µs of a transfer' },
-    runs: [{ row: 'one node', command: `${BENCH} -n 1 -w records -t {20000|100}` }],
+    title: 'transfers on one node',
+    columns: {
+      perSecond: 'tx/s',
+      allUs: 'CPU µs of a transfer',
+      mainUs: 'of it on the main thread',
+    },
+    runs: [
+      { row: 'a native contract', command: `${ONE_NODE} transfer` },
+      { row: 'an ERC-20 token', command: `${ONE_NODE} erc20` },
+      { row: 'Solidity, between the rows of a table', command: `${ONE_NODE} records` },
+    ],
     rounds: 3,
     method:
-      'Medians of three runs of `npx bcos-ts bench -n 1 -w records`, with 20,000 transfers after 10,000 that warm up.',
+      'Three rounds of `npx bcos-ts bench -n 1 -t 40000 --warm-up 20000`, with the workloads `transfer`, `erc20` and `records`.',
   },
   latency: {
     title: 'ms until a pushed receipt',
@@ -50,7 +59,9 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
         command: `${BENCH} --channel -b 1 -c 1 --window 1 -t {200|5} --warm-up {20|0}`,
       },
     ],
-    method: 'One run of 200 native transfers over Channel, one at a time, after 20 that warm up.',
+    rounds: 3,
+    method:
+      'Three rounds of 200 native transfers over Channel, one at a time, after 20 that warm up.',
   },
   flood: {
     title: 'during the flood',
@@ -91,7 +102,8 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     title: 'CPU ms for',
     columns: { proveMs: 'proving', verifyMs: 'verifying' },
     runs: [{ command: script('privacy', 'browser', '--node-only') }],
-    method: 'Medians of 20 proofs.',
+    rounds: 3,
+    method: 'Three rounds, each with the medians of 20 proofs.',
   },
   'pay-list': {
     title: 'hidden payments of one account',
@@ -102,7 +114,7 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
         command: `node scripts/bench-pay-list.mjs --payments {300|4} --rounds {3|1} ${PORTS}`,
       },
     ],
-    method: 'Medians of three lists of 300 payments, in an alliance of four members.',
+    method: 'Three lists of 300 payments, in an alliance of four members.',
   },
   member: {
     title: 'a member of an alliance',

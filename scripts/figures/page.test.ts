@@ -21,9 +21,9 @@ describe('the page about performance', () => {
     expect(markedNames(first)).toEqual(markedNames(page))
   })
 
-  it('shows the median of the rounds', () => {
+  it('shows the median of the rounds, and their range', () => {
     expect(tableOf(table, rounds('rate', '10000', '900', '4812.5'))).toBe(
-      '| chain | tx/s |\n| --- | --: |\n| one node | 4,810 |',
+      '| chain | tx/s |\n| --- | --: |\n| one node | 4,810 (900–10,000) |',
     )
   })
 

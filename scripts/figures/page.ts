@@ -26,17 +26,22 @@ export function withText(page: string, name: string, text: string): string {
   )
 }
 
-function medianOf(figures: readonly Figure[], row: string, column: string): string {
+const textOf = (value: number): string =>
+  value.toLocaleString('en', { maximumSignificantDigits: value < 10 ? 2 : 3 })
+
+function cellOf(figures: readonly Figure[], row: string, column: string): string {
   const values = figures
     .filter((one) => one.row === row && one.column === column)
     .map(({ value }) => Number(value))
-  const median = values.toSorted((a, b) => a - b)[values.length >> 1]
+  values.sort((a, b) => a - b)
+  const median = values[values.length >> 1]
   if (median === undefined || values.some(Number.isNaN))
     throw new Error(`the benchmark reported no "${column}" for "${row}"`)
-  return median.toLocaleString('en', { maximumSignificantDigits: median < 10 ? 2 : 3 })
+  const [least, most] = [Math.min(...values), Math.max(...values)].map(textOf)
+  return least === most ? textOf(median) : `${textOf(median)} (${least}–${most})`
 }
 
-/** Each cell is the median of its rounds. Throws when a cell has no figure. */
+/** Each cell has the median of its rounds, and their range. Throws when a cell has no figure. */
 export function tableOf(
   { title, columns }: Pick<Measurement, 'title' | 'columns'>,
   figures: readonly Figure[],
@@ -46,7 +51,7 @@ export function tableOf(
   return [
     [title, ...Object.values(columns)],
     ['---', ...keys.map(() => '--:')],
-    ...rows.map((row) => [row].concat(keys.map((key) => medianOf(figures, row, key)))),
+    ...rows.map((row) => [row].concat(keys.map((key) => cellOf(figures, row, key)))),
   ]
     .map((cells) => `| ${cells.join(' | ')} |`)
     .join('\n')

@@ -22,7 +22,7 @@ const { values, positionals } = parseArgs({
   options: {
     rounds: { type: 'string', default: '3' },
     transactions: { type: 'string', default: '30000' },
-    only: { type: 'string', default: 'transfer:4,hello:4,parallel:4,transfer:1' },
+    only: { type: 'string', default: 'transfer:4,hello:4,parallel:4,transfer:1,records:1:1000000' },
     channel: { type: 'boolean', default: false },
     guomi: { type: 'boolean', default: false },
     'guomi-channel': { type: 'boolean', default: false },
@@ -34,7 +34,9 @@ const { values, positionals } = parseArgs({
 })
 const [cpp] = positionals
 if (cpp === undefined || !existsSync(cpp)) {
-  write('usage: beside-cpp PROGRAM [--rounds N] [--transactions N] [--only WORKLOAD:NODES,…]')
+  write(
+    'usage: beside-cpp PROGRAM [--rounds N] [--transactions N] [--only WORKLOAD:NODES[:ROWS],…]',
+  )
   write('  [--channel] [--guomi] [--guomi-channel] [--java-sdk FOLDER]')
   write('  [--batch N] [--concurrency N] [--warm-up N]')
   exit(2)
@@ -75,8 +77,11 @@ for (const name of values.only.split(',')) {
   const rounds: { readonly ours: Measurement; readonly theirs: Measurement }[] = []
   const count = Number(values.transactions)
   while (rounds.length < Number(values.rounds)) {
+    const measureCpp = () => measure(name, count, { ...setup, program: resolve(cpp) })
+    // The first chain of a round meets a cooler processor and an emptier disk cache.
+    const early = rounds.length % 2 === 1 ? await measureCpp() : undefined
     const ours = await measure(name, count, setup)
-    const theirs = await measure(name, count, { ...setup, program: resolve(cpp) })
+    const theirs = early ?? (await measureCpp())
     rounds.push({ ours, theirs })
     const [busiest] = ours.threads ?? []
     write(

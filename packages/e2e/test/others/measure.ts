@@ -29,18 +29,19 @@ async function chainOf(nodeCount: number, setup: Setup): Promise<BenchChain> {
   }
 }
 
-/** Measures `WORKLOAD:NODES` on a new chain. */
+/** Measures `WORKLOAD:NODES`, or `WORKLOAD:NODES:ROWS`, on a new chain. */
 export async function measure(
   name: string,
   transactions: number,
   setup: Setup = {},
 ): Promise<Measurement> {
-  const [workload, nodes = '4'] = name.split(':')
+  const [workload, nodes = '4', rows] = name.split(':')
+  const stateSize = rows === undefined ? undefined : Number(rows)
   const { measurements } = await bench(
     {
       openChain: () => chainOf(Number(nodes), setup),
       workloads: WORKLOADS.filter((one) => one.name === workload),
-      plan: { ...LOAD, transactions, rate: undefined, conflicts: 0, ...setup.load },
+      plan: { ...LOAD, transactions, rate: undefined, conflicts: 0, stateSize, ...setup.load },
       accountCount: 16,
       seed: name,
       command: 'bench',

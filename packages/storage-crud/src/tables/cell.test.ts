@@ -173,7 +173,8 @@ it('shares on copies are merged into the result of serial execution, or not at a
         for (const copy of copies) copy.copies!.loadState(state)
         const seen = shares.map((steps, share) => transact(copies[share]!, steps))
         const isMerged =
-          [block, ...copies].every(({ isExact }) => isExact) && block.copies!.merge(copies.map((copy) => copy.copies!.packShare())).length === 0
+          [block, ...copies].every(({ isExact }) => isExact) &&
+          block.copies!.merge(copies.map((copy) => copy.copies!.packShare())).length === 0
         counts[isMerged ? 'merged' : 'refused'] += 1
         deepStrictEqual(
           isMerged ? seen : shares.map((steps) => transact(block, steps)),
