@@ -23,27 +23,29 @@ export interface SearchSize {
   readonly reach: number
 }
 
-/** The small table serves the numbers below this. */
-const USUAL = 2 ** 22
-const SMALL: SearchSize = { multiples: 2 ** 10, reach: 2 ** 10 }
-/** A full round covers 2^35 numbers: the halves of eight payments. */
-const LARGE: SearchSize = { multiples: 2 ** 20, reach: 2 ** 13 }
+/** Each table serves the numbers below its `end`. A full round of the last one covers 2^35 numbers: the halves of eight payments. */
+const SIZES: readonly (SearchSize & { readonly end: number })[] = [
+  { multiples: 2 ** 10, reach: 2 ** 10, end: 2 ** 22 },
+  { multiples: 2 ** 15, reach: 2 ** 10, end: 2 ** 28 },
+  { multiples: 2 ** 20, reach: 2 ** 13, end: Infinity },
+]
 
 let field: PrimeField<unknown> | undefined
-let small: AmountSearch<unknown> | undefined
-let large: AmountSearch<unknown> | undefined
+/** The largest table so far, which serves all smaller numbers too. */
+let table: { readonly search: AmountSearch<unknown>; readonly end: number } | undefined
 
-/** The number below `limit` whose multiple of the value point this is. The first large one computes a table of 16 MB. */
+/** The number below `limit` whose multiple of the value point this is. The first one from 2^28 on computes a table of 16 MB. */
 export function findAmount(point: CurvePoint, limit: number): number | undefined {
   if (point.is0() && limit > 0) return 0
-  if (large !== undefined) return large.find(point, limit)
   const { ORDER } = secp256k1.Point.Fp
   field ??= wasmField(ORDER) ?? new Residues(ORDER)
-  small ??= new AmountSearch(field, SMALL)
-  const usual = small.find(point, Math.min(limit, USUAL))
-  if (usual !== undefined || limit <= USUAL) return usual
-  large = new AmountSearch(field, LARGE)
-  return large.find(point, limit)
+  for (const size of SIZES) {
+    if (size.end < (table?.end ?? 0)) continue
+    if (table?.end !== size.end) table = { search: new AmountSearch(field, size), end: size.end }
+    const found = table.search.find(point, Math.min(limit, size.end))
+    if (found !== undefined || limit <= size.end) return found
+  }
+  return undefined
 }
 
 export class AmountSearch<T> {
