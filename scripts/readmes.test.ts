@@ -13,7 +13,7 @@ const CORE = [
   'node',
 ]
 const SECTION = /^## (Example$|Compared with(?= \S)|Limits$|Reference$)/gm
-const BOLD_FIGURE = /\*\*([\d,.]+)\*\*/g
+const BOLD_FIGURE = /\*\*([\d,.]+ \([\d,.–]+\))\*\*/g
 
 const read = (page: string): string => readFileSync(join(ROOT, page), 'utf8')
 const findAll = (text: string, pattern: RegExp): string[] =>
