@@ -54,13 +54,13 @@ async function obstaclesOf(partner: Partner): Promise<readonly Obstacle[]> {
   return obstacles.toSorted((a, b) => rankOf(a) - rankOf(b))
 }
 
-/** Throws `RELAY_PARTNER_STOPPED`. With `mayWait`, an outage or a pause is no reason. */
+/** Throws `RELAY_PARTNER_STOPPED` for an obstacle of any other kind than the `tolerated` ones. */
 export async function requireWorking(
   partner: Partner,
-  { mayWait = false }: { readonly mayWait?: boolean } = {},
+  tolerated: readonly ('away' | 'paused')[] = [],
 ): Promise<void> {
   const found = (await obstaclesOf(partner)).find(
-    ({ kind }) => !mayWait || kind === 'broken' || kind === 'lost',
+    ({ kind }) => !tolerated.some((one) => one === kind),
   )
   if (found !== undefined)
     throw new PartnerStoppedError(partner.name, `${found.reason}. ${remedyOf(partner, found.kind)}`)

@@ -59,7 +59,7 @@ export async function sendTokens(
   const here = await partner.here()
   const step = stepOf(partner, transfer)
   const isContinued = isOpen(partner, transfer)
-  await requireWorking(partner, { mayWait: isContinued })
+  await requireWorking(partner, isContinued ? ['away', 'paused'] : [])
   const sent = await once(partner, step, async () => {
     const balance = await amountOf(await tokenAt(here, address), 'balanceOf', here.account.address)
     if (balance < amount) throw new UsageError(`${amount} ${token}`, `you have only ${balance}`)

@@ -8,7 +8,6 @@ import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type { Client } from '../client/client.ts'
-import { fullPage } from '../client/index-queries.ts'
 import type { TracedCall } from '../json/trace.ts'
 import { NATIVE } from './contents.ts'
 import type { EvidenceSummary } from './format.ts'
@@ -52,9 +51,7 @@ export async function findUndoneWrites(
   client: Client,
   { transactionHash: transaction, contract, events }: EvidenceSummary,
 ): Promise<UndoneWrites> {
-  const listed = await fullPage(client.index.transactions, { transaction, limit: 1 }).catch(
-    unlessRefused,
-  )
+  const listed = await client.index.transactions({ transaction }).catch(unlessRefused)
   const [item] = listed?.items ?? []
   if (item?.hasUndoneWrites === true) return 'found'
   const trace = await client.getTransactionTrace(transaction).catch(unlessRefused)

@@ -165,7 +165,8 @@ async function link(context: RelayContext, partner: Partner, flags: LinkFlags): 
     return unfinished(context, `${name} has not connected its end yet.`)
   await runWithMember(terminal, member)
   terminal.clearStatus()
-  await requireWorking(partner)
+  // A partner that has ended the link needs this line before it answers again.
+  await requireWorking(partner, ['away'])
   terminal.print(`The channel to ${name} is open, and the relay runs with the organisation.`)
   return EXIT_OK
 }
