@@ -102,6 +102,7 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
     Receivables: 'approve setApprovalForAll transferFrom safeTransferFrom',
   },
   'The service deploys this contract. The member test and the tests of the service call it.': {
+    AssetLink: 'setLimit report',
     HiddenIssuer: 'issue',
     InvoiceBook: 'issue confirm share reject cancel repay repayInToken acceptRepayment',
     PublicAsset: 'issue transfer',
