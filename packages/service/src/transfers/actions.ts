@@ -58,8 +58,18 @@ async function counterpartOf(asset: KnownAsset, there: ActionScope): Promise<Kno
   return other
 }
 
+/** The names of accounts are kept for a moment, in which an issuer can make its link. So a refusal needs a fresh look. */
+function requiredLink(scope: ActionScope, asset: KnownAsset, text: string, name = text) {
+  return knownLink(scope, asset, text, name).catch(async (error: unknown) => {
+    unlessOutage(error)
+    scope.group.parties.refresh()
+    scope.names.refresh()
+    return knownLink(scope, await scope.names.asset(assetIdOf(asset)), text, name)
+  })
+}
+
 /** The open link to a group, by its name or number. Only the issuer says the name of a group that this member is not in. */
-async function requiredLink(scope: ActionScope, asset: KnownAsset, text: string, name = text) {
+async function knownLink(scope: ActionScope, asset: KnownAsset, text: string, name: string) {
   const known = (await scope.otherScope(text))?.group.number
   const links = await openLinksOf(scope, asset)
   const meant = links.filter(({ otherGroup, otherGroupName }) =>
@@ -158,8 +168,9 @@ async function checkOrder(request: Requests['transfer'], scope: ActionScope): Pr
   const link = await requiredLink(scope, asset, request.toGroup)
   await assertTakes(scope, link, units)
   const to = await checkReceiver(scope, link, request.to)
-  const isOwnLink = asset.issuer.isOwn && foldedName(request.account ?? '') === LINK_ACCOUNT
-  if (isOwnLink || to === `${foldedName(memberOf(asset.issuer))}/${LINK_ACCOUNT}`)
+  const { issuer } = link.asset
+  const isOwnLink = issuer.isOwn && foldedName(request.account ?? '') === LINK_ACCOUNT
+  if (isOwnLink || to === `${foldedName(memberOf(issuer))}/${LINK_ACCOUNT}`)
     fail('SERVICE_REFUSED', `the account ${LINK_ACCOUNT} of the issuer only carries transfers`)
   const money = await checkMoney(scope, request)
   const payment = { ...request, ...money, to }
