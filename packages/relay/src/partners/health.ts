@@ -25,7 +25,7 @@ const remedyOf = ({ name }: Partner, kind: Obstacle['kind']): string =>
     away: 'Try again when that node runs',
     paused: 'Its guardian ends the pause with "bcos-ts relay resume"',
     broken: `Both partners repair it, you with "bcos-ts relay repair ${name}"`,
-    lost: 'Its tokens there are gone too. Link again under another name',
+    lost: 'If that node is not behind, its chain has lost the end. Link again under another name',
   })[kind]
 
 /** The worst comes first. */

@@ -112,12 +112,14 @@ async function connectContracts(
     const creation = await creationNamed(there, await notices.list(), name)
     if (creation === undefined) return undefined
     if (isCreation(creation, expected.data)) return bareHex(creation.contractAddress)
-    const issued = await amountOf(await tokenAt(there, creation.contractAddress), 'issued')
-    const wanted = `has issued ${issued} units instead of ${isIssuer ? 0 : supply}`
-    throw new PartnerDiffersError(
-      partner.name,
-      `its token ${name} ${wanted}, or is not the contract of this release`,
-    )
+    const wanted = isIssuer ? 0n : supply
+    const other = await tokenAt(there, creation.contractAddress)
+    const issued = (await unlessRefused(amountOf(other, 'issued'))) ?? wanted
+    const difference =
+      issued === wanted
+        ? 'is not the contract of this release, or belongs to another channel'
+        : `has issued ${issued} units instead of ${wanted}`
+    throw new PartnerDiffersError(partner.name, `its token ${name} ${difference}`)
   }
   const what = `the token ${name} of ${partner.name}`
   // Terms that differ are found before they use up the name.

@@ -48,7 +48,7 @@ import { moveFolder, placeAfter } from './place.ts'
 import { resumeNode, untilFetched } from './recover-organisation.ts'
 
 const CHANNEL_WARNING =
-  'Warning: this member has channels to other chains. Unless another node has the blocks after the backup, tokens that have crossed since then are lost or exist twice. The channel then stops, "bcos-ts doctor" says so, and "bcos-ts relay repair" corrects it.'
+  'Warning: this member has channels to other chains. Unless another node has the blocks after the backup, tokens that have crossed since then are lost or exist twice. The channel then stops, and "bcos-ts doctor" says how to correct it.'
 
 /** The options of `bcos-ts recover`. */
 export interface RecoverMemberRequest extends BackupChoice, BlockChoice {
