@@ -33,6 +33,8 @@ export async function meaningsOf(
   rows: readonly Row[],
   options: InvoiceOptions,
 ): Promise<ReadonlyMap<Row, Meaning>> {
+  // The kept debts can still have an invoice that the list before this one has repaid.
+  scope.group.invoices.debts.forget('')
   const debts = await ownDebts(scope)
   const repaidIn = new Map<number, number>()
   const meanings = new Map<Row, Meaning>()
