@@ -90,6 +90,42 @@ describe('hot code', () => {
     }
   })
 
+  it.each([0, 1, 7, 31, 32, 33, 300, 2n ** 60n, 2n ** 255n])(
+    'clears the last %s bytes of a word as Solidity does for a string',
+    async (count) => {
+      const data = Uint8Array.from({ length: 96 }, (_, i) => i + 1)
+      const mask = `6001 7f${count.toString(16).padStart(64, '0')} 34 01 610100 0a 03 19`
+      const cleared = [
+        `6005 51 ${mask} 16`,
+        `${mask} 6005 51 16`,
+        `6005 51 ${mask} 16 60ee 6006 53`,
+      ]
+      for (const word of cleared)
+        for (const to of ['6005', '6002', '6014 34 01', '80 6040 52 6005']) {
+          const code = `36 6000 6000 37 ${word} ${to} 52 36 6000 f3`
+          const world = await worldWith(code, 0)
+          const interpreted = world.call(CONTRACT, data)
+          expect(interpreted.status).toBe('success')
+          expect(world.call(CONTRACT, data), code).toEqual(interpreted)
+        }
+    },
+  )
+
+  it.each(['00', '01', '80000000', 'ffffffff', '01fedcba98', 'ab'.repeat(32)])(
+    'moves the selector in %s to the start of a word',
+    async (word) => {
+      const data = fromHex(word.padStart(64, '0'))
+      const expected = word.padStart(8, '0').slice(-8).padEnd(64, '0')
+      for (const mask of ['', '63ffffffff 16', '64ffffffffff 16'])
+        for (const shift of ['60e0 1b', `7c01${'00'.repeat(28)} 02`]) {
+          const code = `6000 19 6001 52 6000 35 ${mask} ${shift} 6001 52 6020 6001 f3`
+          const world = await worldWith(code, 0)
+          for (let i = 0; i < 3; i++)
+            expect(toHex(world.call(CONTRACT, data).output)).toBe(expected)
+        }
+    },
+  )
+
   it('takes no name or text from a contract into its source', async () => {
     // Push data and call data that would end a string or a statement.
     const evil = toHex(utf8('");process.exit(1)//`${x}`'))

@@ -40,19 +40,29 @@ export function addressOfNative(name: keyof typeof NativeNumber): Address {
 
 /** The native contracts, and the first 16,384 tables, entries and conditions that a block opens. */
 const INTERNED_BELOW = 0x1_4000
-const interned = /* @__PURE__ */ new Map<number, Address>()
+const FIRST_OBJECT = 0x1_0001
+const contracts = /* @__PURE__ */ new Map<number, Address>()
+/** Objects are numbered consecutively, so an array finds them faster than a map. */
+const objects: Address[] = []
 
 /**
  * A whole number as 40 hexadecimal digits. Contracts call the same small addresses in every block. Each of these is one
  * interned string, which the engine compares and looks up without reading its characters.
  */
 export function addressOfNumber(number: number): Address {
-  let address = interned.get(number)
-  if (address !== undefined) return address
-  address = number.toString(16).padStart(40, '0')
-  if (number >= INTERNED_BELOW) return address
-  // The engine interns the names of properties.
-  address = Object.keys({ __proto__: null, [address]: 0 })[0]!
-  interned.set(number, address)
+  if (number >= INTERNED_BELOW) return digitsOf(number)
+  if (number >= FIRST_OBJECT) {
+    const index = number - FIRST_OBJECT
+    while (objects.length <= index) objects.push(internedOf(FIRST_OBJECT + objects.length))
+    return objects[index]!
+  }
+  let address = contracts.get(number)
+  if (address === undefined) contracts.set(number, (address = internedOf(number)))
   return address
 }
+
+const digitsOf = (number: number): Address => number.toString(16).padStart(40, '0')
+
+/** The engine interns the names of properties. */
+const internedOf = (number: number): Address =>
+  Object.keys({ __proto__: null, [digitsOf(number)]: 0 })[0]!

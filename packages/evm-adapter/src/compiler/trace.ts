@@ -11,11 +11,13 @@ import type {
   Instruction,
   Opcode,
   Program,
+  PureOpcode,
   Segment,
 } from '../interpreter/machine.ts'
 import { exp, significantBytes, type Word } from '../interpreter/words.ts'
 import { callOf, computed, constantsOf, tested } from './arithmetic.ts'
 import { KnownMemory } from './known-memory.ts'
+import { KnownPatterns } from './known-patterns.ts'
 import {
   callDataValue,
   constantValue,
@@ -62,6 +64,7 @@ export class Trace {
   readonly #writer = new Writer()
   readonly #stack = new VirtualStack(this.#writer)
   readonly #memory = new KnownMemory()
+  readonly #patterns = new KnownPatterns()
   readonly #reads = new Map<string, Value>()
   readonly #visits = new Map<Segment, number>()
   #instructions = 0
@@ -164,7 +167,7 @@ export class Trace {
       case 'drop':
         return void this.#stack.pop()
       case 'pure':
-        return this.#stack.push(computed(this.#writer, opcode, this.#operands(opcode)))
+        return this.#stack.push(this.#computed(opcode))
       case 'test':
         return this.#stack.push(tested(this.#writer, opcode, this.#operands(opcode)))
       case 'read':
@@ -173,6 +176,11 @@ export class Trace {
         return this.#effect(opcode, instruction)
       default:
     }
+  }
+
+  #computed(opcode: PureOpcode): Value {
+    const operands = this.#operands(opcode)
+    return this.#patterns.note(opcode.name, operands, computed(this.#writer, opcode, operands))
   }
 
   #operands({ pops }: { readonly pops: number }): Value[] {
@@ -201,7 +209,9 @@ export class Trace {
       case 'sha3':
         return this.#stack.push(this.#hash(operands[0]!, operands[1]!))
       case 'exp':
-        return this.#stack.push(this.#power(operands[0]!, operands[1]!))
+        return this.#stack.push(
+          this.#patterns.note('exp', operands, this.#power(operands[0]!, operands[1]!)),
+        )
       default:
     }
     const words = operands.map((one) => this.#writer.word(one))
@@ -226,17 +236,28 @@ export class Trace {
 
   #store(offset: Value, value: Value): void {
     const at = this.#expanded(offset)
+    const pattern = this.#patterns.of(value)
+    const copied = pattern?.type === 'cleared' ? pattern.word : value
     // Solidity copies strings word by word, and each word would become a bigint.
-    const source = value.name === undefined ? this.#memory.sourceOf(value) : undefined
+    const source = value.name === undefined ? this.#memory.sourceOf(copied) : undefined
     if (typeof offset.constant === 'number') {
       if (this.#memory.holds(offset.constant, value)) return
       this.#memory.store(offset.constant, value)
     } else {
       this.#memory.forgetAll()
     }
-    if (source !== undefined) this.#writer.write(`M.move(${at}, ${source}, ${WORD})`)
-    else if (typeof value.constant === 'bigint') this.#storeConstant(at, value.constant)
-    else this.#writer.write(`M.storeWord(${at}, ${this.#writer.word(value)})`)
+    const writer = this.#writer
+    if (source !== undefined) {
+      if (source !== at) writer.write(`M.moveWord(${at}, ${source})`)
+      if (pattern?.type === 'cleared')
+        writer.write(`M.clearEnd(${at}, ${writer.word(pattern.count)})`)
+    } else if (typeof value.constant === 'bigint') {
+      this.#storeConstant(at, value.constant)
+    } else if (pattern?.type === 'selector') {
+      writer.write(`M.storeWord(${at}, 0); M.storeLimb(${at}, ${writer.word(pattern.number)})`)
+    } else {
+      writer.write(`M.storeWord(${at}, ${writer.word(value)})`)
+    }
   }
 
   /** Most large constants are selectors and short strings, which end with zeros. */

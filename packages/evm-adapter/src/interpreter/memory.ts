@@ -86,6 +86,19 @@ export class Memory {
     this.#bytes.copyWithin(to, from, from + length)
   }
 
+  /** Like {@link move} for one word, without a call into the engine. */
+  moveWord(to: number, from: number): void {
+    const view = this.#view
+    if (to < from) for (let i = 0; i < WORD; i += 4) view.setInt32(to + i, view.getInt32(from + i))
+    else for (let i = WORD - 4; i >= 0; i -= 4) view.setInt32(to + i, view.getInt32(from + i))
+  }
+
+  /** Clears the last bytes of a word, or all of it. */
+  clearEnd(at: number, count: Word): void {
+    const bytes = this.#bytes
+    for (let i = count < WORD ? WORD - Number(count) : 0; i < WORD; i++) bytes[at + i] = 0
+  }
+
   /** Writes `length` bytes of `source`, starting at `from`, with zeros after its end. */
   write(
     at: number,

@@ -33,9 +33,9 @@ export function fromWord(word: Word): bigint {
   return typeof word === 'number' ? BigInt(word) : word
 }
 
-/** The low bits of a word as a number. At most 53. */
-function lowBits(word: Word, bits: number): number {
-  return typeof word === 'number' ? word % 2 ** bits : Number(BigInt.asUintN(bits, word))
+/** The low 53 bits of a word. */
+function lowBits(word: Word): number {
+  return typeof word === 'number' ? word : Number(BigInt.asUintN(BITS_OF_NUMBER, word))
 }
 
 /** The low 32 bits. */
@@ -139,7 +139,8 @@ export function exp(base: Word, exponent: Word): Word {
 
 /** Number of bytes without leading zeros. */
 export function significantBytes(word: Word): number {
-  return word === 0 ? 0 : Math.ceil(word.toString(16).length / 2)
+  if (word < 256) return word === 0 ? 0 : 1
+  return Math.ceil(word.toString(16).length / 2)
 }
 
 /** Extends the sign of byte `size`, counted from the lowest. */
@@ -174,8 +175,8 @@ export function iszero(a: Word): boolean {
 
 export function and(a: Word, b: Word): Word {
   if (typeof a === 'number' || typeof b === 'number') {
-    const x = lowBits(a, BITS_OF_NUMBER)
-    const y = lowBits(b, BITS_OF_NUMBER)
+    const x = lowBits(a)
+    const y = lowBits(b)
     return (Math.floor(x / LIMB) & Math.floor(y / LIMB)) * LIMB + ((x & y) >>> 0)
   }
   return toWord(a & b)

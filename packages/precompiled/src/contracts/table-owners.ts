@@ -3,7 +3,7 @@
  * @module
  */
 import { EXTENSION_KEYS, userTable } from '@bcos-ts/protocol'
-import type { Table, Writer } from '@bcos-ts/protocol/ports'
+import type { StateTables, Table, Writer } from '@bcos-ts/protocol/ports'
 import { readValue, writeValue } from '../closed-group/stored.ts'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
@@ -16,8 +16,17 @@ const UNLISTED = 'unlisted'
 
 const ownerKey = (table: string): string => `table_owner_${table}`
 
+/** Each write asks, and the committed state of tables does not change. */
+const answers = new WeakMap<StateTables, boolean>()
+
 function hasTableOwners({ tables }: Frame): boolean {
-  return committedConfig(tables, EXTENSION_KEYS.table_owners) !== undefined
+  let answer = answers.get(tables)
+  if (answer === undefined)
+    answers.set(
+      tables,
+      (answer = committedConfig(tables, EXTENSION_KEYS.table_owners) !== undefined),
+    )
+  return answer
 }
 
 /** Makes the direct caller the owner of the table that it has just created. */

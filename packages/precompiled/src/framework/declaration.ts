@@ -216,9 +216,20 @@ export function functionsOf<TSelf>(): DeclareFunction<TSelf> {
       charges: details.charges ?? [],
       existsIn: details.existsIn,
       criticalFields: criticalFields && ((args) => criticalFields(...args)),
-      run: (call, args) => run(isComplete(call) ? call : withDefaults(call), ...args),
+      run: (call, args) => spread(run, isComplete(call) ? call : withDefaults(call), args),
     }
   }
+}
+
+/** Most functions of tables have up to two arguments, and the engine calls them faster without `...`. */
+function spread<TSelf>(
+  run: ErasedDetails<TSelf>['run'],
+  call: NativeFrame<TSelf>,
+  args: readonly ArgumentValue[],
+): NativeResult {
+  if (args.length === 0) return run(call)
+  if (args.length === 1) return run(call, args[0]!)
+  return args.length === 2 ? run(call, args[0]!, args[1]!) : run(call, ...args)
 }
 
 function isComplete<TSelf>(call: NativeFrameInit<TSelf>): call is NativeFrame<TSelf> {

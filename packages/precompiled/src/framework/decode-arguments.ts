@@ -5,8 +5,8 @@
  */
 import { bytesToBigInt, EMPTY_BYTES, rangeToHex } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { textAt } from '@bcos-ts/protocol/internal/cells'
 import { addressOfNumber } from '@bcos-ts/protocol/internal/contracts'
+import { recentTextAt } from './recent-texts.ts'
 import type { ArgumentValue, ElementaryType, InputParameter } from './signature.ts'
 
 const WORD = 32
@@ -19,12 +19,14 @@ export function decodeArguments(
   data: Uint8Array,
   start = 0,
 ): ArgumentValue[] {
-  const values = parameters.map(emptyValue)
-  for (let index = 0; index < values.length; index++) {
+  const values = new Array<ArgumentValue>(parameters.length)
+  let index = 0
+  for (; index < values.length; index++) {
     const value = readArgument(parameters[index]!.type, data, start + WORD * index, start)
     if (value === undefined) break
     values[index] = value
   }
+  for (; index < values.length; index++) values[index] = emptyValue(parameters[index]!)
   return values
 }
 
@@ -54,7 +56,7 @@ export function readArgument(
     case 'bytes':
       return readDynamic(data, head, start, bytesAt)
     case 'string':
-      return readDynamic(data, head, start, textAt)
+      return readDynamic(data, head, start, recentTextAt)
   }
 }
 

@@ -22,8 +22,11 @@ const OBJECT_PREFIX = '0'.repeat(26)
 export class ObjectRegistry implements NativeObjects {
   /** Called before `get` refuses an address. A C++ node ends there. */
   onWrongKind: (() => void) | undefined
-  /** In the order of their addresses, with gaps for the objects of other threads. */
-  #instances: Instance[] | undefined
+  /**
+   * The kind and then the object, in the order of their addresses, with gaps for the objects of other threads. They live as long as
+   * their block, so an {@link Instance} for each would burden the garbage collector.
+   */
+  #slots: unknown[] | undefined
   /** The address of the first of them, as a number. */
   #first = 0
   /** A call of Solidity asks for its object three times. */
@@ -51,10 +54,11 @@ export class ObjectRegistry implements NativeObjects {
     this.#isUsed = true
     this.#counter += 1
     const address = nativeAddress(this.#counter)
-    if (this.#instances === undefined) this.#first = this.#counter
-    this.#instances ??= []
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only the functions of its kind get it
-    this.#instances[this.#counter - this.#first] = { address, kind, self: self as never }
+    if (this.#slots === undefined) this.#first = this.#counter
+    const at = 2 * (this.#counter - this.#first)
+    this.#slots ??= []
+    this.#slots[at] = kind
+    this.#slots[at + 1] = self
     return address
   }
 
@@ -88,18 +92,21 @@ export class ObjectRegistry implements NativeObjects {
 
   restartAfter(count: number): void {
     this.#counter = COUNTER_START + count
-    this.#instances = this.#last = undefined
+    this.#slots = this.#last = undefined
     this.#isUsed = false
   }
 
   #lookUp(address: Address): Instance | undefined {
     // A custom contract in JavaScript can pass any value.
-    if (this.#instances === undefined || typeof address !== 'string') return undefined
+    const slots = this.#slots
+    if (slots === undefined || typeof address !== 'string') return undefined
     if (this.#last?.address === address) return this.#last
-    const index = lastDigitsOf(address) - this.#first
-    const instance =
-      index >= 0 && index < this.#instances.length ? this.#instances[index] : undefined
-    return instance?.address === address ? (this.#last = instance) : undefined
+    const number = lastDigitsOf(address)
+    const at = 2 * (number - this.#first)
+    const kind = at >= 0 && at < slots.length ? slots[at] : undefined
+    if (kind === undefined || nativeAddress(number) !== address) return undefined
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `add` has stored both, and only the functions of its kind get an object
+    return (this.#last = { address, kind, self: slots[at + 1] } as Instance)
   }
 
   #instanceAt(address: Address): Instance | undefined {

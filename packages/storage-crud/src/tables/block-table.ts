@@ -11,7 +11,7 @@ import {
 } from '@bcos-ts/protocol/ports'
 import { UndeclaredFieldError } from '../errors.ts'
 import { assertField, assertPlace } from './byte-text.ts'
-import { CellEntry } from './cell-entry.ts'
+import { CellEntry, CommittedEntry } from './cell-entry.ts'
 import { type Cell, shapeOf, Use } from './cell.ts'
 import type { ChangeLog } from './change-log.ts'
 import { KeyMatcher, type Matcher, type TableCondition } from './condition.ts'
@@ -97,7 +97,7 @@ export class BlockTable implements EditableTable {
     const condition = this.#condition(key, given, false)
     const cell = this.#selectPlain(key, condition)
     if (cell === undefined) return this.#select(key, condition)
-    return [cell.isChanged ? new CellEntry(this.cells, cell) : Row.of(cell.rowBefore())]
+    return [cell.isChanged ? new CellEntry(this.cells, cell) : new CommittedEntry(cell)]
   }
 
   first(key: ByteText): Pick<Entry, 'get'> | undefined {
@@ -363,8 +363,7 @@ export class BlockTable implements EditableTable {
 
   /** Order: committed rows by id, rows that match only since their update, new rows (protocol/tables §6). */
   #select(key: ByteText, condition: TableCondition | undefined): readonly Row[] {
-    // Changes the condition permanently. Using it again with another key overwrites this part.
-    condition?.eq(this.keyField, key)
+    condition?.selectKey(this.keyField, key)
     this.#log.touches?.read(this.name, key)
     const cell = this.cells.asRows(key)
     this.#log.used(cell, Use.read)
@@ -372,7 +371,8 @@ export class BlockTable implements EditableTable {
     const stored = this.#rowsBefore(cell)
     const committed = this.#log.isFinished ? withoutAdded(stored, added) : stored
     if (this.#log.meter !== undefined) this.#report(key, condition, committed, added)
-    const only = condition === undefined && added === undefined && this.#onlyRow(key, committed)
+    const only =
+      (condition?.asksOnlyForKey() ?? true) && added === undefined && this.#onlyRow(key, committed)
     return only || this.#selectAmong(key, condition, committed, added)
   }
 
@@ -468,6 +468,7 @@ export class BlockTable implements EditableTable {
   }
 
   #checkFields(row: Row): void {
+    if (row.fieldCount === 1 && row.get(this.valueFields[0]!) !== undefined) return
     for (const field of row.names()) {
       if (!this.#declared.has(field)) throw new UndeclaredFieldError(this.name, field)
     }

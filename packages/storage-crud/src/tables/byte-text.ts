@@ -10,7 +10,7 @@ import { NotByteTextError } from '../errors.ts'
 /** The engine keeps byte text with one byte for each character, and then answers without reading it. */
 const WIDE = /[\u0100-\uFFFF]/
 
-const isByteText = (text: unknown): boolean => typeof text === 'string' && !WIDE.test(text)
+export const isByteText = (text: unknown): boolean => typeof text === 'string' && !WIDE.test(text)
 
 /** Throws {@link NotByteTextError} for other types than strings. It reads no text, so every read can afford it. */
 export function assertStrings(table: string, key: ByteText): void {

@@ -37,14 +37,45 @@ export class CellEntry implements Entry {
   }
 
   capacity(): number {
-    const { row, table, key, value } = this.#cell
-    return (
-      row?.capacity() ??
-      table.keyField.length + key.length + table.valueField!.length + value.length
-    )
+    return this.#cell.row?.capacity() ?? this.#cell.capacityWith(this.#cell.value)
   }
 
   asRow(): Row {
     return this.#cells.asRows(this.#cell.key).row!
+  }
+}
+
+/** The row of a plain cell before the block. It is a copy, so neither `set` nor a later write of the cell reaches the other. */
+export class CommittedEntry implements Entry {
+  readonly #cell: Cell
+  #row: Row | undefined
+
+  constructor(cell: Cell) {
+    this.#cell = cell
+  }
+
+  get id(): number {
+    return this.#cell.id
+  }
+
+  get(field: string): ByteText | undefined {
+    if (this.#row !== undefined) return this.#row.get(field)
+    return field === this.#cell.table.valueField ? this.#cell.before : this.#cell.get(field)
+  }
+
+  set(field: string, value: ByteText): void {
+    this.asRow().set(field, value)
+  }
+
+  fields(): ReturnType<Entry['fields']> {
+    return this.asRow().fields()
+  }
+
+  capacity(): number {
+    return this.#row?.capacity() ?? this.#cell.capacityWith(this.#cell.before)
+  }
+
+  asRow(): Row {
+    return (this.#row ??= Row.of(this.#cell.rowBefore()))
   }
 }

@@ -101,8 +101,12 @@ export class Cell {
 
   /** Size of the names and values of a plain cell. A changed one counts with its old and its new row. */
   capacity(): number {
+    return this.capacityWith(this.before) + (this.isChanged ? this.capacityWith(this.value) : 0)
+  }
+
+  /** Size of the names and values of its row with this value. */
+  capacityWith(value: ByteText): number {
     const { keyField, valueField = '' } = this.table
-    const fixed = keyField.length + valueField.length + this.key.length
-    return fixed + this.before.length + (this.isChanged ? fixed + this.value.length : 0)
+    return keyField.length + valueField.length + this.key.length + value.length
   }
 }

@@ -15,7 +15,7 @@ import {
   withComparison,
 } from '@bcos-ts/protocol/internal/conditions'
 import type { Condition, Entry } from '@bcos-ts/protocol/ports'
-import { assertField } from './byte-text.ts'
+import { assertField, isByteText } from './byte-text.ts'
 import type { Cell } from './cell.ts'
 import type { Row } from './row.ts'
 
@@ -56,7 +56,11 @@ export class KeyMatcher implements Matcher {
 
 /** Conditions per field, as C++ nodes interpret them (protocol/tables §5). */
 export class TableCondition implements Condition, Matcher {
-  readonly #ranges = new Map<string, FieldRange>()
+  /** Most conditions of contracts are empty, and live as long as their block. They get no map. */
+  #ranges: Map<string, FieldRange> | undefined
+  /** Without a map: the field and the key of the last selection, which are all that the condition has. */
+  #keyField: string | undefined
+  #key: ByteText = ''
   readonly #rules: VersionRules
   readonly #checksArguments: boolean
   readonly #checks: Checks
@@ -87,12 +91,30 @@ export class TableCondition implements Condition, Matcher {
     const value = this.#checksArguments && isInteger ? BigInt(given).toString() : given
     if (this.#checksArguments) assertField(value, field)
     const comparison = { field, operation, value }
-    this.#ranges.set(field, withComparison(this.#ranges.get(field), comparison))
+    const ranges = this.#asMap()
+    ranges.set(field, withComparison(ranges.get(field), comparison))
     if (this.#given === undefined) return this
     const kept = this.#given.filter((old, at) => at >= this.#used || !renews(comparison, old))
     this.#used -= this.#given.length - kept.length
     this.#given = [...kept, comparison]
     return this
+  }
+
+  #asMap(): Map<string, FieldRange> {
+    if (this.#ranges !== undefined) return this.#ranges
+    const [field, value] = [this.#keyField, this.#key]
+    this.#ranges = new Map()
+    if (field !== undefined)
+      this.#ranges.set(field, withComparison(undefined, { field, operation: 'eq', value }))
+    return this.#ranges
+  }
+
+  /** Each selection changes its condition permanently. A selection of another key overwrites this part. */
+  selectKey(field: string, key: ByteText): void {
+    const isAlone = this.#ranges === undefined && (this.#keyField ?? field) === field
+    if (!isAlone || this.#given !== undefined || !isByteText(key)) return void this.eq(field, key)
+    this.#keyField = field
+    this.#key = key
   }
 
   eq(field: string, value: ByteText): this {
@@ -145,6 +167,8 @@ export class TableCondition implements Condition, Matcher {
 
   /** What is compared with each row. */
   size(): { readonly fields: number; readonly bytes: number } {
+    if (this.#ranges === undefined)
+      return { fields: Number(this.#keyField !== undefined), bytes: 2 * this.#key.length }
     let bytes = 0
     for (const { left, right } of this.#ranges.values()) {
       bytes += left.value.length + right.value.length
@@ -154,8 +178,13 @@ export class TableCondition implements Condition, Matcher {
 
   /** Whether it asks only for the key of a plain cell, without a limit. As any selection, this writes the key into it. */
   asksOnlyFor(cell: Cell): boolean {
-    this.eq(cell.table.keyField, cell.key)
-    return this.#ranges.size === 1 && !this.#hasLimit && this.matchesFields(cell)
+    this.selectKey(cell.table.keyField, cell.key)
+    return this.asksOnlyForKey()
+  }
+
+  /** After {@link selectKey}: whether it has no other comparison, and no limit. */
+  asksOnlyForKey(): boolean {
+    return (this.#ranges?.size ?? 1) === 1 && !this.#hasLimit
   }
 
   /** Applies the limit to the result, if there is one. */
@@ -171,6 +200,10 @@ export class TableCondition implements Condition, Matcher {
   }
 
   matchesFields(row: { get(field: string): ByteText | undefined }): boolean {
+    if (this.#ranges === undefined) {
+      const field = this.#keyField ?? ''
+      return !isOrdinaryField(field) || row.get(field) === this.#key
+    }
     for (const [field, range] of this.#ranges) {
       if (!isOrdinaryField(field)) continue
       const value = row.get(field)

@@ -4,14 +4,14 @@
  */
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { Condition, Entry } from '@bcos-ts/protocol/ports'
-import { CellEntry } from './cell-entry.ts'
+import { CellEntry, CommittedEntry } from './cell-entry.ts'
 import { TableCondition } from './condition.ts'
 import type { NewTable, WriteOptions } from './editable-tables.ts'
 import { Row } from './row.ts'
 
 export function asRow(entry: Entry): Row {
   if (entry instanceof Row) return entry
-  if (entry instanceof CellEntry) return entry.asRow()
+  if (entry instanceof CellEntry || entry instanceof CommittedEntry) return entry.asRow()
   throw new InvalidArgumentError('an entry', 'must come from newEntry or select')
 }
 
