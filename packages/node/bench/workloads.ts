@@ -243,6 +243,7 @@ export function parallelWorkloads(): readonly Workload[] {
     grind(),
     undeclared(),
     tablePayments('expensive calls with tables', EXPENSIVE, 10n),
+    tablePayments('ten times that work in tables', EXPENSIVE, 100n),
     tablePayments('payments in a table', 10 * EXPENSIVE, 1n),
     grindTogether(),
     nativeTransfers,

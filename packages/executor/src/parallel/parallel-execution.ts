@@ -45,8 +45,10 @@ interface Progress extends LaneRun {
 const TIMED_TOGETHER = 16
 /** From this many microseconds of work on, a lane gets several batches, so that a fast lane can help a slow one. */
 const SEVERAL_BATCHES_US = 20_000
+/** So it does with less work, if the average call takes this long. Few calls have few changes to copy for each batch. */
+const EXPENSIVE_CALL_US = 250
 /** Each batch opens its own tables, so the shortest one takes at least this long. */
-const BATCH_US_MIN = 2000
+const BATCH_US_MIN = 1000
 const ROUNDS_MAX = 6
 /** A segment that exceeds the time limit of the lanes is lost, so it is planned for this part of it. */
 const SEGMENT_OF_LIMIT = 1 / 4
@@ -167,7 +169,7 @@ export class ParallelExecution {
       if (run.place.tables.isExact === false || tookUs >= limitUs) break
       if (run.world.native.objects?.hasMissed === true) break
       const startUs = now()
-      const batches = segment.batches(lanes, roundsOf(segment.cost / lanes))
+      const batches = segment.batches(lanes, roundsOf(segment, lanes))
       const rejection = this.#executeSegment(run, batches, limitUs - tookUs)
       tookUs += now() - startUs
       if (rejection === undefined) savedUs += segment.cost
@@ -234,7 +236,9 @@ export class ParallelExecution {
   }
 }
 
-function roundsOf(laneUs: number): number {
-  if (laneUs < SEVERAL_BATCHES_US) return 1
+function roundsOf({ start, end, cost }: Segment & { type: 'parallel' }, lanes: number): number {
+  const laneUs = cost / lanes
+  const isExpensive = cost >= EXPENSIVE_CALL_US * (end - start)
+  if (laneUs < (isExpensive ? BATCH_US_MIN : SEVERAL_BATCHES_US)) return 1
   return Math.min(ROUNDS_MAX, 1 + Math.floor(Math.log2(laneUs / BATCH_US_MIN)))
 }
