@@ -1702,6 +1702,9 @@ importers:
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../node
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../rpc
       '@bcos-ts/solidity':
         specifier: workspace:^
         version: link:../solidity

@@ -39,6 +39,8 @@ export interface MemoryNodesInit extends ReplaceableParts {
   /** Parent of the nodes' folders. */
   readonly folder: string
   readonly size: number
+  /** By position, for nodes whose folders have data already. @default new keys */
+  readonly secretKeys?: readonly Uint8Array[] | undefined
   readonly suites: NodeSuites
   readonly suite: CryptoSuite
   /** Initial sealers of each group, by position. */
@@ -73,10 +75,12 @@ export interface MemoryNode {
 
 const GENESIS_MS = 1_795_327_204_000n
 
-/** Writes the files of nodes with new keys, which share a network in memory. */
+/** Writes the files of nodes, which share a network in memory. */
 export function memoryNodes(init: MemoryNodesInit): readonly MemoryNode[] {
   const hub = createMemoryHub()
-  const keys = Array.from({ length: init.size }, () => init.suite.keyPair(systemRandom.bytes(32)))
+  const keys = Array.from({ length: init.size }, (_, position) =>
+    init.suite.keyPair(init.secretKeys?.[position] ?? systemRandom.bytes(32)),
+  )
   const ids = keys.map(({ publicKey }) => toHex(publicKey))
   return keys.map((own, position) => {
     const nodeId = toHex(own.publicKey)

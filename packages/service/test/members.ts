@@ -6,7 +6,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { startDevNode } from '@bcos-ts/node'
+import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import type { Actor, NamedMember, ServiceInit } from '../src/index.ts'
 import { LOCAL_ACTOR, ServiceClient, ServiceGateway } from '../src/internal.ts'
@@ -43,9 +43,18 @@ export async function startMembers(
   const groupCount = second.length > 0 ? 2 : 1
   const options = { isGuomi, refusesUndoneWrites, groupCount }
   const node = await startDevNode({ hasHiddenSettlement: true, ...options })
+  return membersAt(node, mkdtempSync(join(tmpdir(), 'service-')), names, second)
+}
+
+/** The same on a running node. `stop` stops it, and removes `parent`, which has the folders of the members. */
+export function membersAt(
+  node: Pick<DevNode, 'url' | 'stop'>,
+  parent: string,
+  names: readonly string[],
+  second: readonly string[],
+): Members {
   const inSecondGroup = new Set(second)
   const client = new Client({ transport: httpTransport({ url: node.url }) })
-  const parent = mkdtempSync(join(tmpdir(), 'service-'))
   const accounts = new Map(
     names.map((name) => [name, new Map<string, NamedMember['accounts'][number]>()]),
   )

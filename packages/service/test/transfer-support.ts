@@ -45,7 +45,7 @@ export class TwoGroups {
   link: GroupHold
   #assets = 0
 
-  private constructor(members: Members) {
+  constructor(members: Members) {
     const open = (name: Name) => members.open(name, { parts: { time } })
     this.members = members
     this.link = new GroupHold(members.nodeUrl)
@@ -57,11 +57,15 @@ export class TwoGroups {
     const all = new TwoGroups(
       await startMembers(['bank', 'shop', 'mill', 'spy'], { second, isGuomi }),
     )
-    // An account shows its key with its first transaction.
-    const first = { name: 'first', decimals: 0, isPublic: true }
-    await all.inSecond('mill', 'createAsset', first)
-    await write(all.of.shop, 'createAsset', first)
+    await all.showKeys()
     return all
+  }
+
+  /** An account shows its key with its first transaction. */
+  async showKeys(): Promise<void> {
+    const first = { name: 'first', decimals: 0, isPublic: true }
+    await this.inSecond('mill', 'createAsset', first)
+    await write(this.of.shop, 'createAsset', first)
   }
 
   #openBank(): ServiceClient {
