@@ -144,21 +144,19 @@ process.on('exit', () => {
   if (options.keep === undefined) rmSync(site, { recursive: true, force: true, maxRetries: 5 })
 })
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(2))
-if (existsSync(join(site, 'list.csv'))) runScript('start_all.sh')
-else await setUp()
-await runSoon('balance')
-for (const folder of [cache, join(site, 'alliance/service/local/readings')])
-  rmSync(folder, { recursive: true, force: true })
-for (const [name, line, short] of COMMANDS) {
-  const first = measure(line)
-  const repeated = Array.from({ length: Number(options.rounds) }, () => measure(line))
-  const start = measure(short)
-  if (repeated.some(({ text }) => text !== first.text) || !/101\.?25/.test(first.text))
-    throw new Error(`"${line}" does not list the same amounts each time`)
-  const times = repeated.map(({ seconds }) => seconds)
-  console.log(
-    `${line}\n  first ${first.seconds} s, again ${times.join(', ')} s, start ${start.seconds} s`,
-  )
-  for (const again of times)
-    reportFigures({ first: first.seconds, again, start: start.seconds }, name)
+if (!existsSync(join(site, 'list.csv'))) await setUp()
+for (let round = 0; round < Number(options.rounds); round++) {
+  // The service also has its readings in memory.
+  runScript('stop_all.sh')
+  for (const folder of [cache, join(site, 'alliance/service/local/readings')])
+    rmSync(folder, { recursive: true, force: true })
+  runScript('start_all.sh')
+  await runSoon('balance')
+  for (const [name, line, short] of COMMANDS) {
+    const [first, again, start] = [measure(line), measure(line), measure(short)]
+    if (again.text !== first.text || !/101\.?25/.test(first.text))
+      throw new Error(`"${line}" does not list the same amounts each time`)
+    console.log(`${line}\n  first ${first.seconds} s, again ${again.seconds} s, start ${start.seconds} s`)
+    reportFigures({ first: first.seconds, again: again.seconds, start: start.seconds }, name)
+  }
 }

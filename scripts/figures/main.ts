@@ -20,6 +20,7 @@ import { type Figure, PAGE, ROOT, tableOf, withText } from './page.ts'
 
 /** The machine counts as idle while other programs use less than this part of one core. */
 const IDLE_SHARE = 0.1
+const ROUNDS = 3
 const RUN_MINUTES_MAX = 20
 const ALL = Object.keys(MEASUREMENTS)
 const USAGE = `Usage: npm run figures -- [NAME…] [--write | --smoke]
@@ -90,13 +91,13 @@ function writeToPage(name: string, text: string): void {
 
 async function measure(name: string): Promise<void> {
   const measurement = MEASUREMENTS[name]!
-  const { runs, rounds = 1, method } = measurement
+  const { runs, hasOwnRounds = false, method } = measurement
   const [startMs, stopWatching] = [performance.now(), watchOtherPrograms(folder)]
   const figures: Figure[] = []
   let othersMs: number
   writeFileSync(logOf(name), '')
   try {
-    for (let round = 0; round < (isSmoke ? 1 : rounds); round++)
+    for (let round = 0; round < (isSmoke || hasOwnRounds ? 1 : ROUNDS); round++)
       for (const run of runs) figures.push(...(await figuresOf(run, logOf(name))))
   } finally {
     othersMs = stopWatching()

@@ -15,8 +15,8 @@ export interface Measurement {
   /** The other headings, by the keys that the benchmark gives to `reportFigures`. */
   readonly columns: Readonly<Record<string, string>>
   readonly runs: readonly Run[]
-  /** How often each command is started. @default 1 */
-  readonly rounds?: number
+  /** Whether each command reports three rounds itself. Otherwise it is started three times. */
+  readonly hasOwnRounds?: true
   /** The text below the table. */
   readonly method: string
 }
@@ -46,7 +46,6 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
       { row: 'an ERC-20 token', command: `${ONE_NODE} erc20` },
       { row: 'Solidity, between the rows of a table', command: `${ONE_NODE} records` },
     ],
-    rounds: 3,
     method:
       'Three rounds of `npx bcos-ts bench -n 1 -t 40000 --warm-up 20000`, with the workloads `transfer`, `erc20` and `records`.',
   },
@@ -59,7 +58,6 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
         command: `${BENCH} --channel -b 1 -c 1 --window 1 -t {200|5} --warm-up {20|0}`,
       },
     ],
-    rounds: 3,
     method:
       'Three rounds of 200 native transfers over Channel, one at a time, after 20 that warm up.',
   },
@@ -70,7 +68,7 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
       { command: script('e2e', 'public-load', 'leveldb {40|11 2.x junk}'), missedGoalCode: 3 },
     ],
     method:
-      'One flood of 40 s, after the nodes have warmed up. The time of a payment ends with its receipt.',
+      'Three floods of 40 s, each after the nodes have warmed up. The time of a payment ends with its receipt.',
   },
   threads: {
     title: 'CPU µs of a transfer, by `BCOS_TS_CORES`',
@@ -88,7 +86,7 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
       { row: '8', command: `BCOS_TS_CORES=8 ${THREADS}` },
       { row: '8, ERC-20', command: `BCOS_TS_CORES=8 ${THREADS} -w erc20` },
     ],
-    method: 'Each row is one run of `npx bcos-ts bench -n 1 -t 40000 --warm-up 20000`.',
+    method: 'Three rounds of `npx bcos-ts bench -n 1 -t 40000 --warm-up 20000`.',
   },
   allocation: {
     title: 'a native transfer over Channel',
@@ -96,13 +94,12 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     runs: [
       { row: 'one node', command: script('e2e', 'allocation', '{10000|1000}'), missedGoalCode: 3 },
     ],
-    method: 'One run of 10,000 transfers, after 20,000 that warm up. The limit is 12.5 KB.',
+    method: 'Three rounds of 10,000 transfers, each after 20,000 that warm up. The limit is 12.5 KB.',
   },
   proofs: {
     title: 'CPU ms for',
     columns: { proveMs: 'proving', verifyMs: 'verifying' },
     runs: [{ command: script('privacy', 'browser', '--node-only') }],
-    rounds: 3,
     method: 'Three rounds, each with the medians of 20 proofs.',
   },
   'pay-list': {
@@ -114,6 +111,7 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
         command: `node scripts/bench-pay-list.mjs --payments {300|4} --rounds {3|1} ${PORTS}`,
       },
     ],
+    hasOwnRounds: true,
     method: 'Three lists of 300 payments, in an alliance of four members.',
   },
   member: {
@@ -126,11 +124,12 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     runs: [
       {
         row: 'node, agent and service',
-        command: `node scripts/bench-member.mjs --idle-seconds {60|1} --rounds {3|1} ${PORTS}`,
+        command: `node scripts/bench-member.mjs --idle-seconds {30|1} --rounds {3|1} ${PORTS}`,
       },
     ],
+    hasOwnRounds: true,
     method:
-      'Medians of three rounds. `balance` includes the command. Memory is resident, so it counts the shared pages of Node.js three times.',
+      'Three rounds, each with 30 idle seconds. `balance` includes the command. Memory is resident, so it counts the shared pages of Node.js three times.',
   },
   listing: {
     title: 'CPU seconds to list hidden payments',
@@ -140,16 +139,17 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
         command: `node scripts/bench-read-payments.mjs --payments {1000|4} --rounds {3|1} ${PORTS}`,
       },
     ],
-    method:
-      'Each command lists 1,000 payments, and the time includes the nodes. The column "again" has medians of three listings, and the others have single runs.',
+    hasOwnRounds: true,
+    method: 'Three rounds. Each command lists 1,000 payments, and the time includes the nodes.',
   },
   settlements: {
     title: 'per second',
     columns: { offers: 'offers', settlements: 'settlements', sales: 'whole sales' },
     runs: [
-      { row: 'four nodes', command: script('e2e', 'settlements', '--accounts {200|3} --rounds 2') },
+      { row: 'four nodes', command: script('e2e', 'settlements', '--accounts {200|3} --rounds {4|2}') },
     ],
-    method: 'One round of 200 sales, after one that warms up. The proofs are made beforehand.',
+    hasOwnRounds: true,
+    method: 'Three rounds of 200 sales, after one that warms up. The proofs are made beforehand.',
   },
   service: {
     title: 'public payments per second',
@@ -161,18 +161,19 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     runs: [
       {
         row: '500 at a time',
-        command: script('e2e', 'service-rate', '--payments {6000|20} --rounds 1 --no-http'),
+        command: script('e2e', 'service-rate', '--payments {6000|20} --rounds {3|1} --no-http'),
       },
       {
         row: '1,000 at a time, in batches of 100',
         command: script(
           'e2e',
           'service-rate',
-          '--payments {6000|100} --rounds 1 --no-http --open 1000 --batch 100',
+          '--payments {6000|100} --rounds {3|1} --no-http --open 1000 --batch 100',
         ),
       },
     ],
-    method: 'One round of 6,000 payments on one node, after 1,500 that warm up.',
+    hasOwnRounds: true,
+    method: 'Three rounds of 6,000 payments on one node, after 1,500 that warm up. The memory is the peak of all rounds.',
   },
   start: {
     title: 'program',
@@ -181,8 +182,7 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
       { row: '`bcos-ts --help`', command: `${START} packages/cli/bin/bcos-ts.js --help` },
       { row: "`import '@bcos-ts/node'`", command: `${START} packages/node/dist/index.js` },
     ],
-    rounds: 3,
-    method: 'Medians of three runs.',
+    method: 'Three rounds.',
   },
   'large-state': {
     title: 'to execute and store a transfer',
@@ -194,10 +194,10 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
       },
       {
         row: '10⁷ balances',
-        command: script('node', 'bench:state', 'token {10000000|2000} --transfers {100000|1000}'),
+        command: script('node', 'bench:state', 'token {10000000|2000} --transfers {100000|1000} --keep "$TMPDIR/large-state"'),
       },
     ],
-    method: 'One round of 100,000 transfers in LevelDB, after 25,000 that warm up.',
+    method: 'Three rounds of 100,000 transfers in LevelDB, each after 25,000 that warm up.',
   },
   'many-rows': {
     title: 'work',
@@ -212,7 +212,7 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
         command: script('node', 'bench:state', 'list {100000|100}'),
       },
     ],
-    method: 'One snapshot, and the median of nine pages.',
+    method: 'Three rounds, each with one snapshot and the median of nine pages.',
   },
   'further-nodes': {
     title: 'two groups',
@@ -220,21 +220,23 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
       microseconds: 'CPU µs of the busiest node for each transaction',
       perSecond: 'tx/s of both groups',
     },
-    runs: [{ command: script('e2e', 'capacity', '{10000|50} 1') }],
-    method: 'One round of 10,000 transfers in each group, after one that warms up.',
+    runs: [{ command: script('e2e', 'capacity', '{10000|50} {3|1}') }],
+    hasOwnRounds: true,
+    method: 'Three rounds of 10,000 transfers in each group, after one that warms up.',
   },
   index: {
     title: 'ERC-20 transfers on one node',
     columns: { perSecond: 'tx/s', cpuSeconds: 'CPU seconds, with the warm-up' },
     runs: [{ command: script('e2e', 'databases', '{30000|100} 1 leveldb erc20 on,off {3|1}') }],
-    method: 'Medians of three rounds of 30,000 transfers, each after 10,000 that warm up.',
+    hasOwnRounds: true,
+    method: 'Three rounds of 30,000 transfers, each after 10,000 that warm up.',
   },
   queries: {
     title: 'query',
     columns: { ms: 'ms until it has 50 items, or has searched everything' },
     runs: [{ command: script('indexer', 'bench:queries', '{1|0.005}') }],
     method:
-      'Each query runs once on 10⁶ made-up transactions, without encryption or a network. The bank has 100 accounts.',
+      'Three rounds, each on a new index of 10⁶ made-up transactions, without encryption or a network. The bank has 100 accounts.',
   },
   history: {
     title: 'CPU µs to execute and store',
@@ -242,12 +244,12 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     runs: [
       { row: 'an ERC-20 transfer', command: script('node', 'bench:execution', '{20|1} ERC-20') },
     ],
-    method: 'One run of 20 blocks, after five that warm up.',
+    method: 'Three rounds of 20 blocks, each after five that warm up.',
   },
   import: {
     title: 'method',
     columns: { perSecond: 'tx/s', growthMiB: 'growth of memory, MiB' },
     runs: [{ command: script('node', 'bench:import', '{500000|30000} --tenth-only') }],
-    method: 'One run with 50,000 native transactions. Synchronising uses no network.',
+    method: 'Three rounds with 50,000 native transactions. Synchronising uses no network.',
   },
 }

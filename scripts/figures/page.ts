@@ -33,10 +33,14 @@ function cellOf(figures: readonly Figure[], row: string, column: string): string
   const values = figures
     .filter((one) => one.row === row && one.column === column)
     .map(({ value }) => Number(value))
-  values.sort((a, b) => a - b)
-  const median = values[values.length >> 1]
-  if (median === undefined || values.some(Number.isNaN))
+  if (values.length === 0 || values.some(Number.isNaN))
     throw new Error(`the benchmark reported no "${column}" for "${row}"`)
+  return withRange(values)
+}
+
+/** The median, and the range behind it. */
+export function withRange(values: readonly number[]): string {
+  const median = values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN
   const [least, most] = [Math.min(...values), Math.max(...values)].map(textOf)
   return least === most ? textOf(median) : `${textOf(median)} (${least}–${most})`
 }

@@ -1,6 +1,6 @@
 /**
- * Measures chains of C++ nodes and of bcos-ts in turns, with the same files and the same load. Prints the medians, and
- * the median of the ratios of each round. Needs the program of a C++ node 2.x and a built command:
+ * Measures chains of C++ nodes and of bcos-ts in turns, with the same files and the same load. Prints the medians
+ * and ranges, also of the ratios of each round. Needs the program of a C++ node 2.x and a built command:
  *
  *     pnpm --filter @bcos-ts/e2e beside-cpp /usr/bin/fisco-bcos [--rounds 3] [--transactions 30000] [--only transfer:4]
  *
@@ -12,8 +12,9 @@ import { resolve } from 'node:path'
 import { exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
 import type { Measurement } from '@bcos-ts/bench'
+import { withRange } from '../../../scripts/figures/page.ts'
 import { LOAD } from './others/load.ts'
-import { measure, median, type Setup } from './others/measure.ts'
+import { measure, type Setup } from './others/measure.ts'
 
 const write = (line: string): void => void stdout.write(`${line}\n`)
 
@@ -90,9 +91,9 @@ for (const name of values.only.split(',')) {
     )
   }
   for (const [title, [of, ofCpp = of]] of Object.entries(FIGURES)) {
-    const here = median(rounds.map(({ ours }) => of(ours)))
-    const there = median(rounds.map(({ theirs }) => ofCpp(theirs)))
-    const ratio = median(rounds.map(({ ours, theirs }) => of(ours) / ofCpp(theirs)))
-    write(`  ${title}: ${here} here, ${there} C++, ratio ${ratio.toFixed(2)}`)
+    const here = withRange(rounds.map(({ ours }) => of(ours)))
+    const there = withRange(rounds.map(({ theirs }) => ofCpp(theirs)))
+    const ratio = withRange(rounds.map(({ ours, theirs }) => of(ours) / ofCpp(theirs)))
+    write(`  ${title}: ${here} here, ${there} C++, ratio ${ratio}`)
   }
 }

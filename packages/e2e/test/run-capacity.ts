@@ -31,7 +31,7 @@ const median = (values: readonly number[]): number =>
   values.toSorted((x, y) => x - y)[values.length >> 1]!
 
 /** Loads both groups at once. The first round only warms up. */
-async function measure(machine: Machine, pids: readonly string[], urls: readonly string[]) {
+async function measure(row: string, machine: Machine, pids: readonly string[], urls: readonly string[]) {
   const rounds = []
   for (let round = 0; round <= ROUNDS; round++) {
     const seed = `capacity ${runs++}`
@@ -60,6 +60,7 @@ async function measure(machine: Machine, pids: readonly string[], urls: readonly
       microseconds: (ticks * MICROSECONDS_PER_TICK) / (2 * TRANSACTIONS),
     })
   }
+  for (const round of rounds.slice(1)) reportFigures(round, row)
   return {
     perSecond: Math.round(median(rounds.slice(1).map((one) => one.perSecond))),
     microseconds: Math.round(median(rounds.slice(1).map((one) => one.microseconds))),
@@ -76,11 +77,9 @@ try {
     execFileSync('taskset', ['-a', '-p', '-c', String(core), pid])
   for (const group of ['loans', 'bonds'])
     await machine.do('group', 'assign', group, 'first', '--force')
-  const one = await measure(machine, pids, [urls[0], urls[0]])
+  const one = await measure('both on one node', machine, pids, [urls[0], urls[0]])
   await machine.do('group', 'assign', 'bonds', further, '--small-group')
-  const two = await measure(machine, pids, urls)
-  reportFigures(one, 'both on one node')
-  reportFigures(two, 'one on each of two nodes')
+  const two = await measure('one on each of two nodes', machine, pids, urls)
   for (const [name, unit] of [
     ['perSecond', 'tx/s'],
     ['microseconds', 'CPU µs of the busiest node for each transaction'],

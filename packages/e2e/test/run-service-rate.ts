@@ -124,7 +124,7 @@ try {
       rates[at]!.push(await rateOf(pay, Number(options.payments)))
   }
   for (const [at, name] of Object.keys(routes).entries()) {
-    reportFigures({ [name]: median(rates[at]!) })
+    for (const rate of rates[at]!) reportFigures({ [name]: rate })
     const ratio = median(rates[0]!.map((rate, round) => rate / rates[at]![round]!))
     stdout.write(
       `${name}: ${rates[at]!.map(Math.round).join(', ')} a second; the service reaches ${ratio.toFixed(2)} of it\n`,

@@ -4,7 +4,7 @@ import { RANGE_BITS } from './generators.ts'
 const LIMB_BITS = 32
 
 export function noFactors(count: number): bigint[] {
-  return Array.from({ length: count }, () => 0n)
+  return new Array<bigint>(count).fill(0n)
 }
 
 /** As many products as `first` has values. */
