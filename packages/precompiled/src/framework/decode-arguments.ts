@@ -19,6 +19,7 @@ export function decodeArguments(
   data: Uint8Array,
   start = 0,
 ): ArgumentValue[] {
+  // oxlint-disable-next-line unicorn/no-new-array -- `Array.from` and `push` cost more than the decoding
   const values = new Array<ArgumentValue>(parameters.length)
   let index = 0
   for (; index < values.length; index++) {

@@ -4,6 +4,7 @@ import { RANGE_BITS } from './generators.ts'
 const LIMB_BITS = 32
 
 export function noFactors(count: number): bigint[] {
+  // oxlint-disable-next-line unicorn/no-new-array -- `Array.from` is many times slower
   return new Array<bigint>(count).fill(0n)
 }
 
