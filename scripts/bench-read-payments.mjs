@@ -156,7 +156,9 @@ for (let round = 0; round < Number(options.rounds); round++) {
     const [first, again, start] = [measure(line), measure(line), measure(short)]
     if (again.text !== first.text || !/101\.?25/.test(first.text))
       throw new Error(`"${line}" does not list the same amounts each time`)
-    console.log(`${line}\n  first ${first.seconds} s, again ${again.seconds} s, start ${start.seconds} s`)
+    console.log(
+      `${line}\n  first ${first.seconds} s, again ${again.seconds} s, start ${start.seconds} s`,
+    )
     reportFigures({ first: first.seconds, again: again.seconds, start: start.seconds }, name)
   }
 }

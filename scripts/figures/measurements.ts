@@ -94,7 +94,8 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     runs: [
       { row: 'one node', command: script('e2e', 'allocation', '{10000|1000}'), missedGoalCode: 3 },
     ],
-    method: 'Three rounds of 10,000 transfers, each after 20,000 that warm up. The limit is 12.5 KB.',
+    method:
+      'Three rounds of 10,000 transfers, each after 20,000 that warm up. The limit is 12.5 KB.',
   },
   proofs: {
     title: 'CPU ms for',
@@ -146,7 +147,10 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     title: 'per second',
     columns: { offers: 'offers', settlements: 'settlements', sales: 'whole sales' },
     runs: [
-      { row: 'four nodes', command: script('e2e', 'settlements', '--accounts {200|3} --rounds {4|2}') },
+      {
+        row: 'four nodes',
+        command: script('e2e', 'settlements', '--accounts {200|3} --rounds {4|2}'),
+      },
     ],
     hasOwnRounds: true,
     method: 'Three rounds of 200 sales, after one that warms up. The proofs are made beforehand.',
@@ -173,7 +177,8 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
       },
     ],
     hasOwnRounds: true,
-    method: 'Three rounds of 6,000 payments on one node, after 1,500 that warm up. The memory is the peak of all rounds.',
+    method:
+      'Three rounds of 6,000 payments on one node, after 1,500 that warm up. The memory is the peak of all rounds.',
   },
   start: {
     title: 'program',
@@ -194,7 +199,11 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
       },
       {
         row: '10⁷ balances',
-        command: script('node', 'bench:state', 'token {10000000|2000} --transfers {100000|1000} --keep "$TMPDIR/large-state"'),
+        command: script(
+          'node',
+          'bench:state',
+          'token {10000000|2000} --transfers {100000|1000} --keep "$TMPDIR/large-state"',
+        ),
       },
     ],
     method: 'Three rounds of 100,000 transfers in LevelDB, each after 25,000 that warm up.',

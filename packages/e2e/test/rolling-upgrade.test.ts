@@ -1,10 +1,11 @@
 // @module-tag platform
-/** A drill for releases: an alliance of 0.2.0 is upgraded, killed and started again, member by member, while it pays. */
+/** A drill for releases: an alliance of each earlier release is upgraded, killed and started again, member by member, while it pays. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import type { Inbox } from '@bcos-ts/alliance'
 import { sleep, systemTimers } from '@bcos-ts/common'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
 import { readBody, serveHttp } from '@bcos-ts/secure-link/http'
@@ -14,7 +15,10 @@ import { invitationsIn, TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
 import { COMMAND } from './chain-kit.ts'
 
-const RELEASE = '4781da2c'
+const RELEASES = [
+  ['0.2.0', '4781da2c'],
+  ['0.3.0', '74a6cb36'],
+] as const
 const PID_FILES = ['node0/node.pid', 'agent/agent.pid', 'web/web.pid']
 const note = hasEarlierRelease ? '' : ' (skipped: run git fetch --unshallow)'
 
@@ -76,9 +80,18 @@ class Member {
 
   /** Runs the command of this release while the earlier one runs the service. */
   payListTooEarly(): Promise<unknown> {
-    writeFileSync(join(this.machine.folder, 'list.csv'), 'supplier,5,cny')
-    const words = [COMMAND, 'pay', '--list', 'list.csv', '--yes']
+    const words = [COMMAND, ...this.#listTo('supplier')]
     return promisify(execFile)(process.execPath, words, { cwd: this.machine.folder })
+  }
+
+  /** Runs the same list each time, with the release that the member has. */
+  payList(to: string): Promise<string> {
+    return this.machine.do(...this.#listTo(to))
+  }
+
+  #listTo(to: string): string[] {
+    writeFileSync(join(this.machine.folder, 'list.csv'), `${to},5,cny`)
+    return ['pay', '--list', 'list.csv', '--yes']
   }
 
   async upgrade(): Promise<void> {
@@ -124,8 +137,12 @@ class Member {
   }
 }
 
-async function found(alliance: TestAlliance, webhook: string): Promise<readonly Member[]> {
-  const program = buildEarlierRelease(alliance.folder, RELEASE)
+async function found(
+  alliance: TestAlliance,
+  commit: string,
+  webhook: string,
+): Promise<readonly Member[]> {
+  const program = buildEarlierRelease(alliance.folder, commit)
   const members = ['bank-a', 'bank-b', 'supplier'].map(
     (name) => new Member(alliance, name, program),
   )
@@ -145,10 +162,22 @@ async function found(alliance: TestAlliance, webhook: string): Promise<readonly 
   return members
 }
 
-it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
-  `an upgrade from ${RELEASE} and a crash of each member lose no payment and no webhook${note}`,
+/** The first step of "After all members have upgraded". */
+async function adoptAssetCreators([first, second]: readonly Member[]): Promise<void> {
+  const proposal = 'extension propose asset_creators -g business --folder alliance'
+  await eventually(() => first!.machine.do(...proposal.split(' ')))
+  await until('the group has the extension', async () => {
+    const { items }: Inbox = JSON.parse(await second!.machine.do('approve', '--json'))
+    for (const { id, kind } of items)
+      if (kind === 'extension') await second!.machine.run('approve', id)
+    return !(await first!.machine.run('doctor', 'alliance')).out.includes('asset_creators')
+  })
+}
+
+it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
+  `an upgrade from %s and a crash of each member lose no payment and no webhook${note}`,
   { timeout: 900_000 },
-  async () => {
+  async ([, commit]) => {
     const arrived = new Set<string>()
     const receiver = await serveHttp(
       { host: '127.0.0.1', port: 0 },
@@ -160,10 +189,11 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
     )
     const alliance = await TestAlliance.open()
     onTestFinished(() => alliance.dispose().then(() => receiver.stop()))
-    const members = await found(alliance, `http://127.0.0.1:${receiver.port}`)
+    const members = await found(alliance, commit, `http://127.0.0.1:${receiver.port}`)
     await expect(members[0]!.payListTooEarly()).rejects.toThrow(
       'restart the member with this release',
     )
+    await members[0]!.payList('bank-b')
     const expected: string[] = []
     const load = { rounds: 0, isOn: true }
     // Each member pays the next one, so a round changes no balance.
@@ -187,10 +217,13 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
           await until('all members pay again', () => load.rounds > rounds + 1)
         }
       }
+      await members[0]!.payList('bank-b')
+      await adoptAssetCreators(members)
     }
     await Promise.all([keepPaying(), disturb().finally(() => (load.isOn = false))])
     await until('every message has arrived', () => expected.every((one) => arrived.has(one)))
-    for (const { machine } of members) expect(await machine.do('balance')).toContain('900.00')
+    for (const [at, balance] of ['895.00', '905.00', '900.00'].entries())
+      expect(await members[at]!.machine.do('balance')).toContain(balance)
     expect((await members[0]!.machine.run('doctor', 'alliance')).out).toMatch(
       /OK quota for documents[^]*OK service[^]*OK release/,
     )

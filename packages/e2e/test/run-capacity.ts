@@ -31,7 +31,12 @@ const median = (values: readonly number[]): number =>
   values.toSorted((x, y) => x - y)[values.length >> 1]!
 
 /** Loads both groups at once. The first round only warms up. */
-async function measure(row: string, machine: Machine, pids: readonly string[], urls: readonly string[]) {
+async function measure(
+  row: string,
+  machine: Machine,
+  pids: readonly string[],
+  urls: readonly string[],
+) {
   const rounds = []
   for (let round = 0; round <= ROUNDS; round++) {
     const seed = `capacity ${runs++}`
