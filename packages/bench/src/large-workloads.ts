@@ -8,8 +8,8 @@ import { progressBar } from './progress-bar.ts'
 import type { BenchCall, Workload, WorkloadSetup } from './workload-types.ts'
 
 const STATE_DEFAULT = 1000
-/** Transactions that fill the state at once. */
-const FILLING_CALLS = 40
+/** The entries that are sent before the command waits for their blocks. Fewer would mostly wait for the next block. */
+const FILLED_AT_ONCE = 25_000
 
 /** Two holders that are spread over the whole state, and are the same in each run. */
 function pairOf(index: number, size: number): readonly [bigint, bigint] {
@@ -39,7 +39,7 @@ async function prepareMoves(
   for (let done = 0; done < size;) {
     onProgress?.(`filling the state: ${progressBar(done, size)}`)
     const calls: BenchCall[] = []
-    for (; calls.length < FILLING_CALLS && done < size; done += perCall)
+    for (; calls.length * perCall < FILLED_AT_ONCE && done < size; done += perCall)
       calls.push(fill(BigInt(done), BigInt(Math.min(perCall, size - done))))
     await sendAll(calls)
   }
