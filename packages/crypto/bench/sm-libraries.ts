@@ -1,7 +1,7 @@
 /**
  * Prints the table of the README, or the rows whose names contain the first argument.
  * It measures the processor time of this process, and the libraries take turns, so that
- * other programs on the machine disturb all of them alike. Each cell is the median of its rounds.
+ * other programs on the machine disturb all of them alike. Each cell is the median of its rounds, and a ratio also has their range.
  * @module
  */
 import { randomBytes } from 'node:crypto'
@@ -31,6 +31,7 @@ import { portableSm3Kdf } from '@bcos-ts/crypto/sm3-kdf'
 import { portableSm4Cbc, portableSm4Ctr, portableSm4Ecb } from '@bcos-ts/crypto/sm4'
 import { portableSm4Gcm } from '@bcos-ts/crypto/sm4-gcm'
 import * as v2 from 'sm-crypto-v2'
+import { withRange } from '../../../scripts/figures/page.ts'
 
 const ROUNDS = 11
 const ROUND_MICROSECONDS = 60_000
@@ -240,6 +241,8 @@ for (const [name, runs] of ROWS) {
   print(
     name,
     ...medians.map((rate) => (rate === 0 ? '' : Number(rate.toPrecision(2)).toLocaleString('en'))),
-    theirs === 0 ? '' : (Math.max(node, portable) / theirs).toFixed(1),
+    theirs === 0
+      ? ''
+      : withRange(rounds.map((round) => round[node > portable ? 0 : 1]! / round[2]!)),
   )
 }
