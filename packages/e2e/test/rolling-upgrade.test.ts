@@ -162,6 +162,14 @@ async function found(
   return members
 }
 
+/** The invoice has the amount of the list, which leaves it open in 0.3.0. */
+async function confirmListedInvoice([first, second]: readonly Member[]): Promise<void> {
+  writeFileSync(join(second!.machine.folder, 'invoice.txt'), 'Goods')
+  const terms = '--number A-1 --amount 5 --asset cny --due 2099-01-31'.split(' ')
+  await second!.machine.do('invoice', 'send', 'invoice.txt', 'bank-a', ...terms)
+  await eventually(() => first!.machine.do('invoice', 'confirm', '1', '5', 'cny'))
+}
+
 /** The first step of "After all members have upgraded". */
 async function adoptAssetCreators([first, second]: readonly Member[]): Promise<void> {
   const proposal = 'extension propose asset_creators -g business --folder alliance'
@@ -177,7 +185,7 @@ async function adoptAssetCreators([first, second]: readonly Member[]): Promise<v
 it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
   `an upgrade from %s and a crash of each member lose no payment and no webhook${note}`,
   { timeout: 900_000 },
-  async ([, commit]) => {
+  async ([release, commit]) => {
     const arrived = new Set<string>()
     const receiver = await serveHttp(
       { host: '127.0.0.1', port: 0 },
@@ -193,6 +201,9 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
     await expect(members[0]!.payListTooEarly()).rejects.toThrow(
       'restart the member with this release',
     )
+    // Invoices of 0.2.0 have no amount.
+    const hasInvoice = release !== '0.2.0'
+    if (hasInvoice) await confirmListedInvoice(members)
     await members[0]!.payList('bank-b')
     const expected: string[] = []
     const load = { rounds: 0, isOn: true }
@@ -222,6 +233,8 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
     }
     await Promise.all([keepPaying(), disturb().finally(() => (load.isOn = false))])
     await until('every message has arrived', () => expected.every((one) => arrived.has(one)))
+    const repayment = hasInvoice && (await members[0]!.machine.run('invoice', 'repay', '1'))
+    expect(JSON.stringify(repayment).includes('may be paid already')).toBe(hasInvoice)
     for (const [at, balance] of ['895.00', '905.00', '900.00'].entries())
       expect(await members[at]!.machine.do('balance')).toContain(balance)
     expect((await members[0]!.machine.run('doctor', 'alliance')).out).toMatch(

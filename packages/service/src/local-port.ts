@@ -104,7 +104,7 @@ async function forOlder(call: AnyCall): Promise<AnyCall> {
   if (/^(?:checkList|payList)$|Batch/.test(call.name))
     fail(
       'SERVICE_REFUSED',
-      'nothing was paid, because a program of an earlier release runs the service of this member. End the commands of that release, and restart the member with this release',
+      'nothing was done or paid, because a program of an earlier release runs the service of this member. End the commands of that release, and restart the member with this release',
     )
   return 'isUnchecked' in call ? (await import('./api/checked-call.ts')).checkedCall(call) : call
 }

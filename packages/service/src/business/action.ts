@@ -37,11 +37,23 @@ export interface StoredOperation {
   readonly result?: Result | undefined
 }
 
+export interface StoredPayment extends StoredOperation {
+  readonly id: string
+  readonly key: string
+  readonly timeMs: number
+}
+
 /** The part of `OperationStore` that an action uses. */
 interface ActionStore {
   readonly invoices: {
     paymentsKeeping(receivable: number): Promise<readonly StoredOperation[]>
     repaidWith(payment: Pick<Terms, 'amount' | 'reference'>): readonly number[]
+    comparedUntilMs(): number
+    saveFormerPayments(payments: ReadonlyMap<number, StoredPayment>, untilMs: number): Promise<void>
+    formerPaymentOf(receivable: number): StoredPayment | undefined
+  }
+  readonly lists: {
+    unbatchedSince(timeMs: number, amounts: ReadonlySet<string>): AsyncIterable<StoredPayment>
   }
   note(name: string): string | undefined
   setNote(name: string, text: string): void

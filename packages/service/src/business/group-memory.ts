@@ -99,7 +99,9 @@ export interface Debts {
    */
   namedBy(payment: Pick<Terms, 'to' | 'reference' | 'amount'>): readonly Debt[]
   withNumber(invoice: { readonly to: string; readonly invoiceNumber: string }): readonly Debt[]
-  withAmount(payment: Pick<Terms, 'to' | 'amount'>): Debt | undefined
+  /** The same member and amount give the same array. */
+  withAmount(payment: Pick<Terms, 'to' | 'amount'>): readonly Debt[]
+  readonly amounts: ReadonlySet<string>
   readonly isEmpty: boolean
 }
 
@@ -166,6 +168,9 @@ export class InvoiceMemory {
   readonly confirmationChecks: SerialQueue = new SerialQueue()
   /** Each update of the open claims goes on from the result of the one before it. */
   readonly openClaimUpdates: SerialQueue = new SerialQueue()
+  /** Repayments that begin together wait for one comparison with the payments of earlier releases. */
+  readonly formerComparisons: SerialQueue = new SerialQueue()
+  hasComparedFormerPayments = false
   openClaims: OpenClaims | undefined
   readonly debtReadings: WeakMap<OpenClaim, DebtReading> = new WeakMap()
   /** A stream of payments reads the debts about once a second. */

@@ -123,8 +123,11 @@ const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? 
 class DebtIndex implements Debts {
   /** The debts by the member that is their creditor or owner, and then by their folded number. */
   readonly #debts = new Map<string, Map<string, Debt[]>>()
-  /** By member and amount, and also with the last digits of the number. */
-  readonly #byAmount = new Map<string, Debt>()
+  /** By member and amount. */
+  readonly #byAmount = new Map<string, Debt[]>()
+  /** By member, amount and the last digits of the number. */
+  readonly #byDigits = new Map<string, Debt>()
+  readonly amounts = new Set<string>()
   readonly #holderOf: HolderOf
   #lengthMax = 0
 
@@ -132,6 +135,7 @@ class DebtIndex implements Debts {
     this.#holderOf = holderOf
     for (const { debt, folded = '' } of readings) {
       if (debt === undefined) continue
+      this.amounts.add(debt.amount)
       this.#lengthMax = Math.max(this.#lengthMax, folded.length)
       // Any member can make up an invoice and give it away. That must not stop the payments to its new owner.
       const parties = debt.isConfirmed ? [debt.creditor, debt.owner] : [debt.creditor]
@@ -140,8 +144,11 @@ class DebtIndex implements Debts {
         const same = numbers.get(folded) ?? []
         same.push(debt)
         this.#debts.set(member, numbers.set(folded, same))
-        this.#byAmount.set(`${member} ${debt.amount}`, debt)
-        this.#byAmount.set(`${member} ${debt.amount} ${digitsIn(folded).at(-1)}`, debt)
+        const money = `${member} ${debt.amount}`
+        const equal = this.#byAmount.get(money) ?? []
+        equal.push(debt)
+        this.#byAmount.set(money, equal)
+        this.#byDigits.set(`${money} ${digitsIn(folded).at(-1)}`, debt)
       }
     }
   }
@@ -156,7 +163,7 @@ class DebtIndex implements Debts {
     // People write "Invoice 101" for INV-101.
     const money = `${memberAt(to ?? '', this.#holderOf)} ${amount}`
     for (const digits of this.#byAmount.has(money) ? digitsIn(foldedNumber(reference)) : []) {
-      const debt = this.#byAmount.get(`${money} ${digits}`)
+      const debt = this.#byDigits.get(`${money} ${digits}`)
       if (debt !== undefined && !USUAL_DIGITS.test(digits)) named.add(debt)
     }
     return [...named]
@@ -166,8 +173,8 @@ class DebtIndex implements Debts {
     return this.#numbersOf(to)?.get(foldedNumber(invoiceNumber)) ?? []
   }
 
-  withAmount({ to = '', amount }: Payment): Debt | undefined {
-    return this.#byAmount.get(`${memberAt(to, this.#holderOf)} ${amount}`)
+  withAmount({ to = '', amount }: Payment): readonly Debt[] {
+    return this.#byAmount.get(`${memberAt(to, this.#holderOf)} ${amount}`) ?? []
   }
 
   get isEmpty(): boolean {

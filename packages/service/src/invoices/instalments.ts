@@ -11,9 +11,11 @@ import { fail } from '../errors.ts'
 import { checkTerms } from './agreed-terms.ts'
 import type { Claim } from './claims.ts'
 import { ownDebts } from './debts.ts'
+import { assertNoFormerPayment } from './former-payments.ts'
 import { restAdvice } from './terms-text.ts'
 
 const PAYMENTS_SHOWN = 3
+const IN_FULL = 'add --in-full (paysInFull in the API)'
 
 /** Throws `SERVICE_REFUSED` unless the offered money is a part of what the terms ask. */
 export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Promise<void> {
@@ -37,16 +39,13 @@ export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Pr
 export async function assertNoInstalment(
   scope: ScopeWithStore,
   repayment: Terms,
-  insisting?: string,
+  insisting: string = IN_FULL,
 ): Promise<void> {
   const { receivable = 0, paysInFull } = repayment
-  if (paysInFull !== true)
-    await assertNone(
-      scope,
-      repayment,
-      await scope.store.invoices.paymentsKeeping(receivable),
-      insisting,
-    )
+  if (paysInFull === true) return
+  const keeping = await scope.store.invoices.paymentsKeeping(receivable)
+  await assertNone(scope, repayment, keeping, insisting)
+  await assertNoFormerPayment(scope, receivable, insisting)
 }
 
 /** A payment can be older than its invoice. Nothing would stop it once the repayment has ended that invoice. */
@@ -69,7 +68,7 @@ async function assertNone(
   scope: Scope,
   repayment: Terms,
   payments: readonly StoredOperation[],
-  insisting = 'add --in-full (paysInFull in the API)',
+  insisting = IN_FULL,
 ): Promise<void> {
   if (payments.length === 0) return
   const { receivable = 0, amount, asset } = repayment

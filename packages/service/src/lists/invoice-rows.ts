@@ -140,7 +140,7 @@ function asPayment(row: Row, debts: Debts, options: InvoiceOptions, instalmentOf
 
 /** The number is that of no open invoice. It can belong to an invoice outside the chain, or be mistyped. */
 function whyNoOtherInvoice({ request, invoice }: Row, debts: Debts, { repaysAll }: InvoiceOptions) {
-  const likely = debts.withAmount(request)
+  const likely = debts.withAmount(request).at(-1)
   if (likely === undefined && !(repaysAll && !debts.isEmpty)) return undefined
   const hint =
     likely === undefined ? '' : `, but its open invoice "${likely.invoiceNumber}" has this amount`

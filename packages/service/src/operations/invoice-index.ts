@@ -54,6 +54,29 @@ export class InvoiceIndex {
     )
   }
 
+  /** The time of the last comparison of open invoices with the payments of earlier releases, or 0. */
+  comparedUntilMs(): number {
+    return Number(this.#journal.get(`formerPayment/${this.#group}`) ?? 0)
+  }
+
+  /** Takes the payments by the numbers of their receivables. A payment that was found before stays. */
+  saveFormerPayments(
+    payments: ReadonlyMap<number, { readonly id: string }>,
+    untilMs: number,
+  ): Promise<void> {
+    const place = `formerPayment/${this.#group}`
+    const found = [...payments]
+      .filter(([number]) => this.formerPaymentOf(number)?.state !== 'succeeded')
+      .map(([number, { id }]): Change => [`${place}/${number}`, id])
+    return this.#journal.write([...found, [place, String(untilMs)]])
+  }
+
+  formerPaymentOf(receivable: number): OperationRecord | undefined {
+    const id = this.#journal.get(`formerPayment/${this.#group}/${receivable}`)
+    const record = id === undefined ? undefined : this.#operationOf(id)
+    return mayTakeEffect(record) ? record : undefined
+  }
+
   /** Of the numbers that were repaid with an amount. Most amounts have none, so most payments need only this read. */
   #lengthMax(amount: string | undefined): number {
     return Number(this.#journal.get(`repaid/${this.#group}/${amount}`) ?? 0)

@@ -1,0 +1,64 @@
+/**
+ * Releases up to 0.3.0 could pay the creditor of an invoice without ending it, and such a release can have run before each start.
+ * The first repayment after a start therefore compares the open invoices with the payments since the last comparison.
+ * @module
+ */
+import type { ScopeWithStore, StoredPayment } from '../business/action.ts'
+import { moneyText } from '../business/amounts.ts'
+import type { Debt } from '../business/group-memory.ts'
+import { fail } from '../errors.ts'
+import { isListRow } from '../lists/keys.ts'
+import { ownDebts } from './debts.ts'
+
+/** Throws `SERVICE_REFUSED` if such a payment may have paid the invoice. `insisting` says how to repay it all the same. */
+export async function assertNoFormerPayment(
+  scope: ScopeWithStore,
+  receivable: number,
+  insisting: string,
+): Promise<void> {
+  await compareOnce(scope)
+  const payment = scope.store.invoices.formerPaymentOf(receivable)
+  if (payment === undefined) return
+  const { amount, asset, to, reference } = payment.terms
+  const day = new Date(payment.timeMs).toISOString().slice(0, 10)
+  const how = isListRow(payment) ? 'in a list' : `with the reference "${reference}"`
+  fail(
+    'SERVICE_REFUSED',
+    `receivable ${receivable} may be paid already, so nothing was paid now: this member sent ${moneyText(amount, asset)} to ${to} on ${day} (UTC), ${how}. If that was for this invoice, ask its owner to run "bcos-ts invoice cancel ${receivable}". Otherwise ${insisting}`,
+  )
+}
+
+function compareOnce(scope: ScopeWithStore): Promise<void> {
+  const { invoices: memory, clock } = scope.group
+  return memory.formerComparisons.run(async () => {
+    if (memory.hasComparedFormerPayments) return
+    const untilMs = clock.nowMs()
+    await scope.store.invoices.saveFormerPayments(await compare(scope), untilMs)
+    memory.hasComparedFormerPayments = true
+  })
+}
+
+/** A payment by the number of its receivable. It has the amount of the invoice, and names it or is a row of a list. */
+async function compare(scope: ScopeWithStore): Promise<ReadonlyMap<number, StoredPayment>> {
+  scope.group.invoices.debts.forget('')
+  const debts = await ownDebts(scope)
+  // Equal rows find the same array, so that many rows and many invoices of one amount are not multiplied.
+  const payments = new Map<readonly Debt[], StoredPayment>()
+  const { lists, invoices } = scope.store
+  for await (const payment of lists.unbatchedSince(invoices.comparedUntilMs(), debts.amounts)) {
+    const { terms } = payment
+    const named = debts.namedBy(terms).filter(({ amount }) => amount === terms.amount)
+    // Those releases did not store the column of invoices, so a row can be for any invoice of its amount.
+    const paid = named.length === 0 && isListRow(payment) ? debts.withAmount(terms) : named
+    if (paid.length > 0) keepCertain(payments, paid, payment)
+  }
+  const found = new Map<number, StoredPayment>()
+  for (const [paid, payment] of payments)
+    for (const { number } of paid) keepCertain(found, number, payment)
+  return found
+}
+
+/** An unfinished payment can still end without effect, so it replaces no other. */
+function keepCertain<TKey>(kept: Map<TKey, StoredPayment>, key: TKey, payment: StoredPayment) {
+  if (payment.state === 'succeeded' || !kept.has(key)) kept.set(key, payment)
+}

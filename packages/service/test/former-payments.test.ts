@@ -1,0 +1,131 @@
+/** The journal has payments for invoices that are still open, as releases up to 0.3.0 have left them. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { Connection } from '../src/business/connection.ts'
+import { ensureShared } from '../src/business/shipped.ts'
+import { digestOf } from '../src/digest.ts'
+import { commands, type ServiceClient } from '../src/internal.ts'
+import { claimCount } from '../src/invoices/claims.ts'
+import { keptKey, sealTerms } from '../src/invoices/sealed-terms.ts'
+import { type Members, startMembers } from './members.ts'
+import { runCommand } from './run-command.ts'
+import { expectBalance, quickTime, write } from './support.ts'
+
+let members: Members
+let buyer: ServiceClient
+let token = ''
+const connections: Connection[] = []
+const invoices = { named: 0, listed: 0, equal: 0, other: 0, ofBatch: 0, declared: 0 }
+
+const open = (name: string) => members.open(name, { parts: { time: quickTime } })
+const repay = (receivable: number, paysInFull?: true) =>
+  write(buyer, 'repayReceivable', { receivable, paysInFull })
+const pay = (to: string, amount: string, reference?: string, key?: string) =>
+  write(buyer, 'pay', { to, amount, asset: 'eur', reference }, key)
+/** Those releases order each row as a payment with such a key. */
+const payRow = (to: string, amount: string, reference?: string) =>
+  pay(to, amount, reference, `list-${digestOf([to, amount, reference])}-1`)
+
+function payList(content: string) {
+  const { folder } = members.initOf('buyer')
+  const file = join(folder, `${digestOf([content])}.csv`)
+  writeFileSync(file, content)
+  const list = { file, asset: 'eur', batch: undefined, isAgreed: true }
+  return runCommand((desk) => commands.payList(desk, list), { client: buyer, folder })
+}
+
+async function onChain(name: string) {
+  connections.push(new Connection(members.initOf(name), 'http'))
+  const own = await connections.at(-1)!.group(1)
+  return { own, account: await own.writer('main') }
+}
+
+async function invoiceMaker() {
+  const [creditor, debtor] = [await onChain('seller'), await onChain('buyer')]
+  await ensureShared(creditor.own, 'Receivables', creditor.account)
+  const book = await ensureShared(creditor.own, 'InvoiceBook', creditor.account)
+  return async (invoiceNumber: string, units: bigint): Promise<number> => {
+    const terms = { invoiceNumber, dueDate: '2027-03-31', units, assetId: token }
+    const { debt, sealed, key } = sealTerms(creditor.own, terms, '11'.repeat(32))
+    const { handed } = await keptKey(creditor.own, key)
+    await creditor.own.contract(creditor.account, book).write({
+      signature: 'issue(address,bytes32,bytes32,bytes,bytes)',
+      values: [debtor.account.address, new Uint8Array(32), debt, sealed, handed],
+    })
+    const receivable = await claimCount(creditor.own)
+    await debtor.own.contract(debtor.account, book).write({
+      signature: 'confirm(uint256,bytes)',
+      values: [receivable, (await keptKey(debtor.own, key)).handed],
+    })
+    return receivable
+  }
+}
+let confirmedInvoice: Awaited<ReturnType<typeof invoiceMaker>>
+
+beforeAll(async () => {
+  members = await startMembers(['bank', 'buyer', 'seller'])
+  const bank = open('bank')
+  buyer = open('buyer')
+  for (const one of [bank, buyer, open('seller')]) await write(one, 'openAccount', { name: 'main' })
+  const asset = { name: 'eur', decimals: 0, isPublic: true }
+  token = (await write(bank, 'createAsset', asset)).result!.address!
+  await write(bank, 'issue', { asset: 'eur', amount: '1000', to: 'buyer' })
+  // This release would stop these payments if their invoices were there.
+  await pay('seller', '10', 'Invoice A-1')
+  await payRow('seller', '20')
+  await pay('seller', '30', 'Rent')
+  await payRow('bank', '30')
+  await payRow('seller', '50', 'A-6')
+  await payList('seller,40')
+  confirmedInvoice = await invoiceMaker()
+  invoices.named = await confirmedInvoice('A-1', 10n)
+  invoices.listed = await confirmedInvoice('A-2', 20n)
+  invoices.other = await confirmedInvoice('A-3', 30n)
+  invoices.ofBatch = await confirmedInvoice('A-4', 40n)
+  invoices.equal = await confirmedInvoice('A-5', 50n)
+  invoices.declared = await confirmedInvoice('A-6', 50n)
+})
+afterAll(async () => {
+  for (const connection of connections) await connection.close()
+  await members.stop()
+})
+
+it('stops the repayment of an invoice that a payment has named, or whose amount a row has paid', async () => {
+  const refusals = [invoices.named, invoices.listed, invoices.declared].map((one) =>
+    repay(one).catch(String),
+  )
+  expect(await Promise.all(refusals)).toEqual([
+    expect.stringMatching(/10 eur to seller on .*, with the reference "Invoice A-1"/),
+    expect.stringMatching(/20 eur to seller on .*, in a list.*invoice cancel 2.*--in-full/),
+    expect.stringContaining('50 eur to seller'),
+  ])
+  const { exitCode, text } = await payList('to,amount,invoice\nseller,10,A-1')
+  expect([exitCode === 0, text]).toEqual([false, expect.stringContaining('may be paid already')])
+  await expectBalance(buyer, 'eur', '820')
+})
+
+it('repays after payments to another member, for something else, or of a batch', async () => {
+  for (const receivable of [invoices.other, invoices.ofBatch, invoices.equal])
+    await repay(receivable)
+  await expectBalance(buyer, 'eur', '700')
+})
+
+it('keeps the stops after a restart, adds none for later invoices, and lets the debtor insist', async () => {
+  const later = await confirmedInvoice('A-7', 20n)
+  await buyer.gateway.close()
+  buyer = open('buyer')
+  await repay(later)
+  await expect(repay(invoices.listed)).rejects.toThrow('may be paid already')
+  await repay(invoices.listed, true)
+  await expectBalance(buyer, 'eur', '660')
+})
+
+it('compares the rows that an earlier release has paid after a return to it', async () => {
+  const receivable = await confirmedInvoice('A-8', 60n)
+  await payRow('seller', '60')
+  await buyer.gateway.close()
+  buyer = open('buyer')
+  await expect(repay(receivable)).rejects.toThrow('60 eur to seller')
+  await expectBalance(buyer, 'eur', '600')
+})
