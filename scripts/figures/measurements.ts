@@ -95,7 +95,7 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
       { row: 'one node', command: script('e2e', 'allocation', '{10000|1000}'), missedGoalCode: 3 },
     ],
     method:
-      'Three rounds of 10,000 transfers, each after 20,000 that warm up. The limit is 12.5 KB.',
+      'Three rounds of 10,000 transfers, each after 20,000 that warm up. The benchmark fails above 12.5 KB.',
   },
   proofs: {
     title: 'CPU ms for',
