@@ -57,7 +57,7 @@ async function checkUsers(folder: string, clock: Clock): Promise<readonly Findin
       return [await checkConsole(folder), ...alerts.flatMap((one) => checkDelivery(one, clock))]
     const hasUsers = userFiles.some((path) => existsSync(resolve(folder, path)))
     if (!hasUsers && alerts.length === 0 && !places.some(hasLogins))
-      return [ok(CHECK, 'only commands use it')]
+      return [ok(CHECK, 'it needs no web console, because it has no users or webhooks')]
     const remedy = `End the console that runs, and repeat its command with --keep: bcos-ts web ${folder} --keep`
     return [warning(CHECK, 'nothing starts the web console, the API and the webhooks', remedy)]
   } catch (error) {

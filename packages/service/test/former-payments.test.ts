@@ -10,15 +10,16 @@ import { claimCount } from '../src/invoices/claims.ts'
 import { keptKey, sealTerms } from '../src/invoices/sealed-terms.ts'
 import { type Members, startMembers } from './members.ts'
 import { runCommand } from './run-command.ts'
-import { expectBalance, quickTime, write } from './support.ts'
+import { expectBalance, write } from './support.ts'
 
 let members: Members
 let buyer: ServiceClient
 let token = ''
 const connections: Connection[] = []
 const invoices = { named: 0, listed: 0, equal: 0, other: 0, ofBatch: 0, declared: 0 }
+const paidTogether: number[] = []
 
-const open = (name: string) => members.open(name, { parts: { time: quickTime } })
+const open = (name: string) => members.open(name)
 const repay = (receivable: number, paysInFull?: true) =>
   write(buyer, 'repayReceivable', { receivable, paysInFull })
 const pay = (to: string, amount: string, reference?: string, key?: string) =>
@@ -70,9 +71,10 @@ beforeAll(async () => {
   for (const one of [bank, buyer, open('seller')]) await write(one, 'openAccount', { name: 'main' })
   const asset = { name: 'eur', decimals: 0, isPublic: true }
   token = (await write(bank, 'createAsset', asset)).result!.address!
-  await write(bank, 'issue', { asset: 'eur', amount: '1000', to: 'buyer' })
+  await write(bank, 'issue', { asset: 'eur', amount: '1015', to: 'buyer' })
   // This release would stop these payments if their invoices were there.
   await pay('seller', '10', 'Invoice A-1')
+  await pay('seller', '15', 'B-1, B-2')
   await payRow('seller', '20')
   await pay('seller', '30', 'Rent')
   await payRow('bank', '30')
@@ -85,6 +87,7 @@ beforeAll(async () => {
   invoices.ofBatch = await confirmedInvoice('A-4', 40n)
   invoices.equal = await confirmedInvoice('A-5', 50n)
   invoices.declared = await confirmedInvoice('A-6', 50n)
+  paidTogether.push(await confirmedInvoice('B-1', 7n), await confirmedInvoice('B-2', 8n))
 })
 afterAll(async () => {
   for (const connection of connections) await connection.close()
@@ -96,10 +99,11 @@ it('stops the repayment of an invoice that a payment has named, or whose amount 
     repay(one).catch(String),
   )
   expect(await Promise.all(refusals)).toEqual([
-    expect.stringMatching(/10 eur to seller on .*, with the reference "Invoice A-1"/),
+    expect.stringMatching(/"A-1".* 10 eur to seller on .* with the reference "Invoice A-1"/),
     expect.stringMatching(/20 eur to seller on .*, in a list.*invoice cancel 2.*--in-full/),
-    expect.stringContaining('50 eur to seller'),
+    expect.stringMatching(/50 eur to seller on .*, in a list with the reference "A-6"/),
   ])
+  for (const one of paidTogether) await expect(repay(one)).rejects.toThrow('15 eur to seller')
   const { exitCode, text } = await payList('to,amount,invoice\nseller,10,A-1')
   expect([exitCode === 0, text]).toEqual([false, expect.stringContaining('may be paid already')])
   await expectBalance(buyer, 'eur', '820')

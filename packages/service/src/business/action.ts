@@ -53,7 +53,7 @@ interface ActionStore {
     formerPaymentOf(receivable: number): StoredPayment | undefined
   }
   readonly lists: {
-    unbatchedSince(timeMs: number, amounts: ReadonlySet<string>): AsyncIterable<StoredPayment>
+    unbatchedSince(timeMs: number): AsyncIterable<StoredPayment>
   }
   note(name: string): string | undefined
   setNote(name: string, text: string): void

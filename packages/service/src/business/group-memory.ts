@@ -101,7 +101,6 @@ export interface Debts {
   withNumber(invoice: { readonly to: string; readonly invoiceNumber: string }): readonly Debt[]
   /** The same member and amount give the same array. */
   withAmount(payment: Pick<Terms, 'to' | 'amount'>): readonly Debt[]
-  readonly amounts: ReadonlySet<string>
   readonly isEmpty: boolean
 }
 

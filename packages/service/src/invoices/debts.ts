@@ -127,7 +127,6 @@ class DebtIndex implements Debts {
   readonly #byAmount = new Map<string, Debt[]>()
   /** By member, amount and the last digits of the number. */
   readonly #byDigits = new Map<string, Debt>()
-  readonly amounts = new Set<string>()
   readonly #holderOf: HolderOf
   #lengthMax = 0
 
@@ -135,7 +134,6 @@ class DebtIndex implements Debts {
     this.#holderOf = holderOf
     for (const { debt, folded = '' } of readings) {
       if (debt === undefined) continue
-      this.amounts.add(debt.amount)
       this.#lengthMax = Math.max(this.#lengthMax, folded.length)
       // Any member can make up an invoice and give it away. That must not stop the payments to its new owner.
       const parties = debt.isConfirmed ? [debt.creditor, debt.owner] : [debt.creditor]

@@ -3,51 +3,57 @@
  * The first repayment after a start therefore compares the open invoices with the payments since the last comparison.
  * @module
  */
+import type { Terms } from '../api/types.ts'
 import type { ScopeWithStore, StoredPayment } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
 import type { Debt } from '../business/group-memory.ts'
+import { moneyOf } from '../business/money.ts'
 import { fail } from '../errors.ts'
 import { isListRow } from '../lists/keys.ts'
 import { ownDebts } from './debts.ts'
+import { restAdvice } from './terms-text.ts'
 
 /** Throws `SERVICE_REFUSED` if such a payment may have paid the invoice. `insisting` says how to repay it all the same. */
 export async function assertNoFormerPayment(
   scope: ScopeWithStore,
-  receivable: number,
+  repayment: Terms,
   insisting: string,
 ): Promise<void> {
+  const { receivable = 0, invoiceNumber } = repayment
   await compareOnce(scope)
   const payment = scope.store.invoices.formerPaymentOf(receivable)
   if (payment === undefined) return
   const { amount, asset, to, reference } = payment.terms
   const day = new Date(payment.timeMs).toISOString().slice(0, 10)
-  const how = isListRow(payment) ? 'in a list' : `with the reference "${reference}"`
+  const source = isListRow(payment) ? 'in a list' : 'as a single payment'
+  const text = reference ? `with the reference ${JSON.stringify(reference)}` : 'without a reference'
+  const { isHidden } = (await moneyOf(scope, repayment)).asset
   fail(
     'SERVICE_REFUSED',
-    `receivable ${receivable} may be paid already, so nothing was paid now: this member sent ${moneyText(amount, asset)} to ${to} on ${day} (UTC), ${how}. If that was for this invoice, ask its owner to run "bcos-ts invoice cancel ${receivable}". Otherwise ${insisting}`,
+    `invoice ${receivable} (no. ${JSON.stringify(invoiceNumber)}) may be paid already, so nothing was paid now: this member sent ${moneyText(amount, asset)} to ${to} on ${day} (UTC), ${source} ${text}. "bcos-ts payments" shows whether there were more. If nothing is left to pay, ask the owner to run "bcos-ts invoice cancel ${receivable}". If a part is left, ${restAdvice(receivable, isHidden)}. If all is left, ${insisting}`,
   )
 }
 
 function compareOnce(scope: ScopeWithStore): Promise<void> {
-  const { invoices: memory, clock } = scope.group
+  const memory = scope.group.invoices
   return memory.formerComparisons.run(async () => {
     if (memory.hasComparedFormerPayments) return
-    const untilMs = clock.nowMs()
+    const untilMs = scope.group.nowMs()
     await scope.store.invoices.saveFormerPayments(await compare(scope), untilMs)
     memory.hasComparedFormerPayments = true
   })
 }
 
-/** A payment by the number of its receivable. It has the amount of the invoice, and names it or is a row of a list. */
+/** A payment by the number of its receivable. It names the invoice, or is a row of a list with its amount. */
 async function compare(scope: ScopeWithStore): Promise<ReadonlyMap<number, StoredPayment>> {
   scope.group.invoices.debts.forget('')
   const debts = await ownDebts(scope)
   // Equal rows find the same array, so that many rows and many invoices of one amount are not multiplied.
   const payments = new Map<readonly Debt[], StoredPayment>()
   const { lists, invoices } = scope.store
-  for await (const payment of lists.unbatchedSince(invoices.comparedUntilMs(), debts.amounts)) {
+  for await (const payment of lists.unbatchedSince(invoices.comparedUntilMs())) {
     const { terms } = payment
-    const named = debts.namedBy(terms).filter(({ amount }) => amount === terms.amount)
+    const named = debts.namedBy(terms)
     // Those releases did not store the column of invoices, so a row can be for any invoice of its amount.
     const paid = named.length === 0 && isListRow(payment) ? debts.withAmount(terms) : named
     if (paid.length > 0) keepCertain(payments, paid, payment)

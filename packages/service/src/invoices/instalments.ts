@@ -45,7 +45,7 @@ export async function assertNoInstalment(
   if (paysInFull === true) return
   const keeping = await scope.store.invoices.paymentsKeeping(receivable)
   await assertNone(scope, repayment, keeping, insisting)
-  await assertNoFormerPayment(scope, receivable, insisting)
+  await assertNoFormerPayment(scope, repayment, insisting)
 }
 
 /** A payment can be older than its invoice. Nothing would stop it once the repayment has ended that invoice. */

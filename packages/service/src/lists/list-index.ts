@@ -94,17 +94,18 @@ export class ListIndex {
     return records
   }
 
-  /** The payments outside of batches that were requested since a time: rows of earlier releases, and single ones with these amounts. */
+  /** The payments outside of batches that were requested since a time: rows of earlier releases, and single ones with these amounts, or by default with a reference. */
   async *unbatchedSince(
     timeMs: number,
-    amounts: ReadonlySet<string>,
+    amounts?: ReadonlySet<string>,
   ): AsyncGenerator<OperationRecord> {
     const { gt, lt } = below(`list/${this.#group}/`)
     for await (const [, text] of this.#journal.entries({ gt: gt + padded(timeMs), lt })) {
       // A member can have millions of payments, so only the few that can matter are parsed.
       const mayMatter = text.includes('"key":"list-')
         ? !text.includes('"batchId":')
-        : amounts.has(/"amount":"([\d.]+)"/.exec(text)?.[1] ?? '')
+        : (amounts?.has(/"amount":"([\d.]+)"/.exec(text)?.[1] ?? '') ??
+          text.includes('"reference":'))
       const record: OperationRecord | undefined = mayMatter ? JSON.parse(text) : undefined
       if (record?.kind === 'pay' && mayTakeEffect(record)) yield record
     }
