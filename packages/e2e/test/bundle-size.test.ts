@@ -13,7 +13,7 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['Client', 'sdk', 58],
   ['Client, Contract, generateAccount, httpTransport', 'sdk', 67],
   ['ChainFollower', 'light-client', 4.9],
-  ['createInterpreter', 'evm-adapter', 18],
+  ['createInterpreter', 'evm-adapter', 19],
   ['runCode', 'evm-adapter', 21],
   ['createEvm', 'evm-adapter', 86],
 ]

@@ -191,7 +191,8 @@ describe('the lanes of eight cores', () => {
     )
     for (let round = 0; round < 2; round++) await mine(accounts, names.slice(0, 16).map(pay))
     // The first block with a function finds out how many objects it creates.
-    expect(batches).toEqual([8, 8, 8, 8, 8])
+    // Each lane has three batches for its 4 ms of a block of 32 calls, and two for its 2 ms of a block of 16.
+    expect(batches).toEqual([24, 24, 16, 16, 16])
   })
 })
 
