@@ -13,7 +13,7 @@ import {
   findChannelProblems,
 } from '@bcos-ts/relay'
 import { guardianIn, relayChainsIn } from '@bcos-ts/relay/settings'
-import { Client, Contract } from '@bcos-ts/sdk'
+import { Client, Contract, NoConnectionError, type Transport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { ChainPort } from '../../relay/src/chain-port.ts'
 import { messengerOf } from '../../relay/src/connect.ts'
@@ -216,6 +216,37 @@ it.each([1, 2, 3, 4])(
     ])
   },
 )
+
+it('a relay that still waits for the receipt of an answer does not send it to the restored chain', async () => {
+  const bank = await startBank()
+  const ends = await connectOldChains(bank.chain, await startChain('shop'))
+  await bank.backUp()
+  await send(ends[0], '0x01')
+  const http = plainHttp(bank.chain.url)
+  const outage = { isArmed: false, isOn: false }
+  const transport: Transport = {
+    ...http,
+    async request(method, params) {
+      if (outage.isOn) throw new NoConnectionError('bank', 'it is stopped', { wasSent: true })
+      if (outage.isArmed && method === 'sendRawTransaction')
+        Object.assign(outage, { isArmed: false, isOn: true })
+      return http.request(method, params)
+    },
+  }
+  const client = new Client({ transport, receiptTimeoutMs: 600_000 })
+  const routes = await findRoutes([new ChainPort({ ...ends[0], client }), new ChainPort(ends[1])])
+  const roundTo = (name: string) =>
+    relayRound(routes.find(({ target }) => target.port.name === name)!)
+  await roundTo('shop')
+  outage.isArmed = true
+  const answering = roundTo('bank').catch((error: unknown) => error)
+  await expect.poll(async () => (await countsOf(ends))[0]).toEqual([1, 0, 1])
+  await bank.restore()
+  await send(ends[0], '0x02')
+  outage.isOn = false
+  expect(await answering).toMatchObject({ code: 'RELAY_CONTRADICTION' })
+  expect((await countsOf(ends))[0]).toEqual([1, 0, 0])
+})
 
 it('a messenger refuses the answer to an abandoned message, and a relay does not trust a new light client alone', async () => {
   const waitADay = controlDays()

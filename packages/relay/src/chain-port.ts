@@ -1,7 +1,7 @@
 import { bareHex, bytesToBigInt, concatBytes, fromHex, to0x, toHex, utf8 } from '@bcos-ts/common'
 import type { SignedHeader } from '@bcos-ts/light-client'
 import { type Address, type CryptoSuite, encodeReceipt, versionRules } from '@bcos-ts/protocol'
-import { type AbiItem, decodeErrorText } from '@bcos-ts/protocol/abi'
+import { type AbiItem, decodeErrorText, encodeCall } from '@bcos-ts/protocol/abi'
 import {
   chainHeaderOf,
   chainReceiptOf,
@@ -11,13 +11,20 @@ import {
   type ReceiptLog,
   type ReceiptSummary,
   type SigningAccount,
+  type TransactOptions,
 } from '@bcos-ts/sdk'
 import { CONTROL_ABI, COURIER_ABI, MESSENGER_ABI } from './abi.ts'
 import { decodeContents, encodeProof, integerBytes } from './encode.ts'
 import { AccountHasRightsError, MissingEventError } from './errors.ts'
 import { isOldMessenger } from './old-contracts.ts'
 import { systemRightsOf } from './rights.ts'
-import { type ContractCall, type Limits, type Reader, TargetPort } from './target-port.ts'
+import {
+  type ContractCall,
+  functionOf,
+  type Limits,
+  type Reader,
+  TargetPort,
+} from './target-port.ts'
 
 /** A chain with the contracts that `connectChains` has deployed. */
 export interface RelayChain {
@@ -233,16 +240,16 @@ export class ChainPort extends TargetPort {
   }
 
   /** Makes calls in as few transactions as possible, up to the first one in which some fail. Returns their reasons. */
-  async run(calls: readonly ContractCall[]): Promise<readonly string[]> {
+  async run(calls: readonly ContractCall[], options?: TransactOptions): Promise<readonly string[]> {
     if (calls.length === 0) return []
     const at = calls.findIndex(({ isDirect }) => isDirect === true)
     const direct = calls[at]
-    if (direct === undefined || (await this.isOld())) return this.#runTogether(calls)
-    const before = await this.run(calls.slice(0, at))
+    if (direct === undefined || (await this.isOld())) return this.#runTogether(calls, options)
+    const before = await this.run(calls.slice(0, at), options)
     if (before.length > 0) return before
     const { to, data } = direct
-    const refusal = this.#reasonOf(await this.client.transact(this.#account, { to, data }))
-    return refusal === undefined ? this.run(calls.slice(at + 1)) : [refusal]
+    const refusal = this.#reasonOf(await this.client.transact(this.#account, { to, data }, options))
+    return refusal === undefined ? this.run(calls.slice(at + 1), options) : [refusal]
   }
 
   /** Lets the group make a block, which proves the one before. */
@@ -278,17 +285,24 @@ export class ChainPort extends TargetPort {
     return messages
   }
 
-  async #runTogether(calls: readonly ContractCall[]): Promise<readonly string[]> {
+  async #runTogether(
+    calls: readonly ContractCall[],
+    options?: TransactOptions,
+  ): Promise<readonly string[]> {
     const { suite } = this.#account
-    const { events } = await this.#courier.send(
-      'run',
-      concatBytes(
-        ...calls.flatMap(({ to, data }) => [fromHex(to), integerBytes(data.length, 4), data]),
-      ),
+    const packed = concatBytes(
+      ...calls.flatMap(({ to, data }) => [fromHex(to), integerBytes(data.length, 4), data]),
     )
-    return events.map(
-      ({ args }) => decodeErrorText(fromHex(args.reason), suite) ?? `failed: ${args.reason}`,
+    const data = encodeCall(functionOf(COURIER_ABI, 'run'), [packed], suite)
+    const receipt = await this.client.transact(
+      this.#account,
+      { to: this.#courier.address, data },
+      options,
     )
+    const { logs } = await this.client.requireSuccess(receipt, COURIER_ABI)
+    return this.#courier
+      .decodeEvents(logs)
+      .map(({ args }) => decodeErrorText(fromHex(args.reason), suite) ?? `failed: ${args.reason}`)
   }
 
   #isOurs({ address, topics }: ReceiptLog, kind: string, channel: number): boolean {

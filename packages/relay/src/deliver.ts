@@ -7,7 +7,7 @@ import { hasReason } from '@bcos-ts/common/internal'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { encodeContents } from './encode.ts'
 import type { ChannelEnd } from './routes.ts'
-import type { ChannelState, ContractCall, TargetPort } from './target-port.ts'
+import type { ChannelState, ContractCall } from './target-port.ts'
 
 /** The transaction has no receipt. Nodes drop one that needs too much work. */
 const DROPPED = 'dropped'
@@ -23,6 +23,9 @@ const TOO_MUCH: ReadonlySet<string> = new Set([
   `status ${TransactionStatus.outOfGas}`,
 ])
 
+/** Makes calls on the target, and returns the reasons of those that failed. */
+type Run = (calls: readonly ContractCall[]) => Promise<readonly string[]>
+
 /** Contents that lead to a proven head. */
 export interface Part {
   readonly isAnswers: boolean
@@ -37,26 +40,27 @@ export async function deliverPart(
   { port, channel }: ChannelEnd,
   { isAnswers, contents }: Part,
   state: ChannelState,
+  run: Run,
 ): Promise<readonly string[]> {
   const name = isAnswers ? 'acknowledgeSome' : 'deliverSome'
   const isStuck = (isAnswers ? state.answerStuckSince : state.messageStuckSince) > 0
   const encoded = encodeContents(contents)
   for (let most = isStuck ? 1 : contents.length; most > 0; most = Math.floor(most / 2)) {
     const call = port.messengerCall(name, channel, encoded, most)
-    const refusals = await runAfterPause(port, call).catch(asDropped)
+    const refusals = await runAfterPause(run, call).catch(asDropped)
     if (!refusals.some((reason) => TOO_MUCH.has(reason))) return refusals
   }
-  return runAfterPause(port, port.messengerCall('skip', channel, isAnswers, encoded))
+  return runAfterPause(run, port.messengerCall('skip', channel, isAnswers, encoded))
 }
 
 /**
  * Each drop pauses the account, soon for longer than the client waits. A new round would begin with all contents again, and
  * never get as far as skipping one.
  */
-async function runAfterPause(port: TargetPort, call: ContractCall): Promise<readonly string[]> {
+async function runAfterPause(run: Run, call: ContractCall): Promise<readonly string[]> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await port.run([call])
+      return await run([call])
     } catch (error) {
       if (!hasReason(error, 'senderPaused') || attempt === PAUSED_ATTEMPTS_MAX) throw error
     }

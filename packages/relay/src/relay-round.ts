@@ -47,9 +47,7 @@ export async function relay(route: Route): Promise<RelayResult> {
     if (state.phase !== 'open') return nothing([`MESSENGER_${state.phase.toUpperCase()}`])
     await target.port.checkAccount()
   }
-  const remote = { remote: source.port.messenger.address, remoteChannel: source.channel }
-  const end = { ...target, ...remote, client: route.client }
-  await requireSameBlocks({ end, peer: source.port, other: source })
+  await requireNoRestore(route)
   const ranges = await Promise.all(waiting.map((range) => provenPart(route, range)))
   const unproven = waiting.filter((_, index) => ranges[index]?.count === 0)
   const heads = unproven.length > 0 ? await headsFor(route, unproven, there.changedAt) : undefined
@@ -59,6 +57,12 @@ export async function relay(route: Route): Promise<RelayResult> {
   const plans = await Promise.all(planned.map((range) => planPart(route, range)))
   const refusals = await runPlans(route, proof.calls, plans, state)
   return outcomeOf(route, { plans, refusals, before: here })
+}
+
+function requireNoRestore({ source, target, client }: Route): Promise<void> {
+  const remote = { remote: source.port.messenger.address, remoteChannel: source.channel }
+  const end = { ...target, ...remote, client }
+  return requireSameBlocks({ end, peer: source.port, other: source })
 }
 
 function nothing(refusals: readonly string[]): RelayResult {
@@ -175,12 +179,16 @@ async function planPart({ source, target }: Route, range: ContentRange): Promise
 
 /** Returns the refusals of the first transaction with proofs that has some, or those of the deliveries. */
 async function runPlans(
-  { target }: Route,
+  route: Route,
   proof: readonly ContractCall[],
   plans: readonly Plan[],
   state: ChannelState | undefined,
 ): Promise<readonly string[]> {
+  const { target } = route
   const { port, channel } = target
+  // A client waits through an outage, in which the target can have been restored.
+  const run = (calls: readonly ContractCall[]) =>
+    port.run(calls, { beforeResend: () => requireNoRestore(route) })
   const dividers = plans.flatMap((plan) => plan.dividers.map((call) => [call]))
   const last = plans.flatMap(({ isAnswers, contents, splits }) => {
     if (state !== undefined) return splits
@@ -189,12 +197,12 @@ async function runPlans(
     return splits.concat(port.messengerCall(name, channel, encodeContents(contents)))
   })
   for (const calls of dividers.length > 0 ? [proof, ...dividers, last] : [[...proof, ...last]]) {
-    const refusals = await port.run(calls)
+    const refusals = await run(calls)
     if (refusals.length > 0) return refusals
   }
   if (state === undefined) return []
   const refusals: string[] = []
-  for (const plan of plans) refusals.push(...(await deliverPart(target, plan, state)))
+  for (const plan of plans) refusals.push(...(await deliverPart(target, plan, state, run)))
   return refusals
 }
 

@@ -1,6 +1,6 @@
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import { type AbiItem, type AbiValue, encodeCall } from '@bcos-ts/protocol/abi'
-import type { Contract } from '@bcos-ts/sdk'
+import type { Contract, TransactOptions } from '@bcos-ts/sdk'
 import { CONTROL_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
 
 /** One call of a relay. */
@@ -61,7 +61,10 @@ export abstract class TargetPort {
   abstract isOld(): Promise<boolean>
 
   /** Makes calls in order. Returns the reasons of those that failed. */
-  abstract run(calls: readonly ContractCall[]): Promise<readonly string[]>
+  abstract run(
+    calls: readonly ContractCall[],
+    options?: TransactOptions,
+  ): Promise<readonly string[]>
 
   /** The reason for which a call would fail now. */
   abstract refusalOf(call: ContractCall): Promise<string | undefined>

@@ -54,7 +54,7 @@ export {
   type ClientInit,
   type OutgoingTransaction,
 } from './client/client.ts'
-export type { SubmitOptions } from './client/submitter.ts'
+export type { SubmitOptions, TransactOptions } from './client/submitter.ts'
 export { isNeverCommitted, type NeverCommitted } from './client/never-committed.ts'
 export { isOutcomeUnknown, type UnknownOutcome } from './client/unknown-outcome.ts'
 export { type BlockName, GroupQueries, type ReceiptRange } from './client/group-queries.ts'

@@ -55,7 +55,7 @@ import { newerCodeAdvice, unknownInstruction } from './newer-code.ts'
 import { NodeApi } from './node-api.ts'
 import { type Pace, pacedTransport, paceOf } from './paced-transport.ts'
 import { isLasting } from './refusal.ts'
-import { type SubmitOptions, Submitter } from './submitter.ts'
+import { type SubmitOptions, Submitter, type TransactOptions } from './submitter.ts'
 
 /** Options of the caller. */
 export interface ClientInit {
@@ -265,6 +265,7 @@ export class Client extends GroupQueries {
   async transact(
     account: SigningAccount,
     transaction: OutgoingTransaction,
+    { beforeResend }: TransactOptions = {},
   ): Promise<TransactionReceipt> {
     const content = contentOf(transaction)
     for (let count = 1; ; count++) {
@@ -272,7 +273,7 @@ export class Client extends GroupQueries {
       const { queuedCount } = this.#pace
       const signedAt = Number(signed.blockLimit) - BLOCK_LIMIT_AHEAD
       try {
-        return await this.#submitter.transact(signed, { signedAt })
+        return await this.#submitter.transact(signed, { signedAt, beforeResend })
       } catch (error) {
         // Sealers would refuse the same call again.
         if (!isNeverCommitted(error) || isLasting(Number(error.details.status))) throw error

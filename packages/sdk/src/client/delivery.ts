@@ -61,6 +61,8 @@ export interface DeliveryInit<T> {
   readonly search?: () => NonceSearch
   /** Whether any committed transaction of the account with this nonce is the result. */
   readonly isReplacement?: boolean
+  /** Throws if the same bytes must not be sent again. */
+  readonly beforeResend?: (() => Promise<void>) | undefined
 }
 
 /**
@@ -193,6 +195,7 @@ export class Delivery<T> {
     const { raw } = this.#init.transaction
     const { clock } = this.#parts
     if (!this.#mustSend && clock.nowMs() < this.#probeAtMs) return undefined
+    if (this.#hasSubmitted) await this.#init.beforeResend?.()
     this.#mustSend = false
     const attempt = raw && (await this.#attempt(raw))
     this.#probeAtMs = clock.nowMs() + (this.#parts.pace.isLimited ? PROBE_MAX_MS : this.#probeMs)

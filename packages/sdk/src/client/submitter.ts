@@ -20,6 +20,15 @@ export interface SubmitOptions {
   readonly isHeld?: boolean
 }
 
+/** Options of `Client.transact`. */
+export interface TransactOptions {
+  /**
+   * Runs before the same bytes are sent again, such as after an outage. If it throws, they are not sent, and the wait ends
+   * with that error. An error of the connection only delays them.
+   */
+  readonly beforeResend?: (() => Promise<void>) | undefined
+}
+
 /** What the client knows about the past of a transaction. */
 export interface History {
   /** An earlier call may have delivered the same bytes. */
@@ -79,14 +88,18 @@ export class Submitter {
   }
 
   /** The receipt, whatever its status. */
-  transact(transaction: Transaction, history: History = {}): Promise<TransactionReceipt> {
-    const { wasSent = false, isReplacement = false, signedAt } = history
+  transact(
+    transaction: Transaction,
+    history: History & TransactOptions = {},
+  ): Promise<TransactionReceipt> {
+    const { wasSent = false, isReplacement = false, signedAt, beforeResend } = history
     const search = this.#searchOf(transaction, signedAt)
     return this.#receiptOf({
       transaction: factsOf(transaction),
       wasSent,
       isReplacement,
       search,
+      beforeResend,
       inTurn: (send) => this.#order.run(transaction, send),
     })
   }
