@@ -47,7 +47,7 @@ export async function unlockWithBackup(folder: string, backup: OpenBackup): Prom
   await unlockMember(folder)
 }
 
-/** Changes nothing. A file that is newer than its backup is not lost. An encrypted member needs {@link unlockWithBackup} first. */
+/** Changes nothing. A file that is newer than its backup is not lost. An encrypted member needs `unlockWithBackup` first. */
 export function findLostFiles(folder: string, backup: OpenBackup): readonly LostFile[] {
   const { index, repository, isIntact, checks } = backup
   const isEmpty = !existsSync(memberPath(folder, 'settings'))
