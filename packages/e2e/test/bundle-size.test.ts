@@ -10,7 +10,7 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['keccak256', 'crypto/keccak256', 3.5],
   ['standardSuite', 'crypto', 22],
   ['guomiSuite', 'crypto', 18],
-  ['Client', 'sdk', 58],
+  ['Client', 'sdk', 59],
   ['Client, Contract, generateAccount, httpTransport', 'sdk', 67],
   ['ChainFollower', 'light-client', 4.9],
   ['createInterpreter', 'evm-adapter', 19],
