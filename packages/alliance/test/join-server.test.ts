@@ -1,8 +1,5 @@
 import { connect } from 'node:net'
 import { silentLogger, systemRandom, systemTimers, toHex, utf8 } from '@bcos-ts/common'
-import { certificatesToPem, issueChainCa, issueLeaf } from '@bcos-ts/crypto/certificate'
-import { generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import type { Credentials } from '@bcos-ts/secure-link'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { checkInvitation } from '../src/agent/check-invitation.ts'
 import { InviterLog } from '../src/agent/inviter-log.ts'
@@ -12,21 +9,7 @@ import { RefusedError } from '../src/errors.ts'
 import { fingerprintOf, type Invitation, keysOfSecret, newSecret } from '../src/invitation.ts'
 import type { Organisation } from '../src/log/content.ts'
 import { idOf, proofDigest, signStatement } from '../src/log/statement.ts'
-import { HOUR_MS, TestLog, TestOrganisation } from './organisations.ts'
-
-/** The node of an organisation: what it proves its identity with. */
-function nodeOf({ name, keys, suite }: TestOrganisation) {
-  const node = generateNodeKey('secp256k1')
-  const authority = issueChainCa(name, keys, { fromMs: 0 })
-  const leaf = issueLeaf({ name: 'node0', role: 'node' }, node, authority, { fromMs: 0 })
-  const ca = certificatesToPem(authority.certificate)
-  const credentials: Credentials = {
-    ca,
-    certificate: certificatesToPem(leaf) + ca,
-    key: privateKeyToPem(node),
-  }
-  return { credentials, nodeId: toHex(node.publicKey), suite }
-}
+import { HOUR_MS, nodeOf, TestLog, TestOrganisation } from './organisations.ts'
 
 const GENESIS = '[group]\n    id=1\n'
 const [a, b] = [new TestOrganisation('bank-a'), new TestOrganisation('bank-b')]

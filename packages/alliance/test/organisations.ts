@@ -1,9 +1,10 @@
 import { toHex } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
-import { issueChainCa } from '@bcos-ts/crypto/certificate'
-import { type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
+import { certificatesToPem, issueChainCa, issueLeaf } from '@bcos-ts/crypto/certificate'
+import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { consentDigest } from '@bcos-ts/protocol/internal/groups'
+import type { Credentials } from '@bcos-ts/secure-link'
 import type { TrusteeChoice } from '../src/control/trustee-choice.ts'
 import { applyEntry, type Outcome } from '../src/log/apply.ts'
 import type {
@@ -57,6 +58,20 @@ export class TestOrganisation {
   signText(text: string): SignedText {
     return { text, signature: toHex(this.suite.sign(consentDigest(text, this.suite), this.keys)) }
   }
+}
+
+/** The node of an organisation: what it proves its identity with. */
+export function nodeOf({ name, keys, suite }: TestOrganisation) {
+  const node = generateNodeKey('secp256k1')
+  const authority = issueChainCa(name, keys, { fromMs: 0 })
+  const leaf = issueLeaf({ name: 'node0', role: 'node' }, node, authority, { fromMs: 0 })
+  const ca = certificatesToPem(authority.certificate)
+  const credentials: Credentials = {
+    ca,
+    certificate: certificatesToPem(leaf) + ca,
+    key: privateKeyToPem(node),
+  }
+  return { credentials, nodeId: toHex(node.publicKey), suite }
 }
 
 /** The log of an alliance, as its members write and apply it. */

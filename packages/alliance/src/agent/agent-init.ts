@@ -5,6 +5,7 @@ import type { Invitation } from '../invitation.ts'
 import type { Approvals, Organisation, Protection } from '../log/content.ts'
 import type { InviterLog } from './inviter-log.ts'
 import type { AgentMemory, MemoryStore, NodeHost } from './ports.ts'
+import type { Recovery } from './recovery.ts'
 
 /** The organisation and the parts of an {@link AllianceAgent}. */
 export interface AgentInit {
@@ -27,6 +28,8 @@ export interface AgentInit {
   readonly host: NodeHost
   /** Reports the present block of the first group and each new one, until the result is called. Without it, an idle agent polls. */
   readonly onBlock?: ((listener: () => void) => () => void) | undefined
+  /** New links to the other members, for the announcement of the next node when the revoked one is cut off. */
+  readonly otherMembers?: () => readonly Pick<Recovery, 'announceSuccessor' | 'close'>[]
   readonly memory: MemoryStore
   /** Called when the organisation has a new node. This agent has ended then, and another one must start. */
   readonly onReplaced?: () => void

@@ -21,11 +21,10 @@ import { InvitationError, OutdatedAgentError, RefusedError, UntrustedError } fro
 import { type Invitation, keysOfSecret } from '../invitation.ts'
 import { applyEntry } from '../log/apply.ts'
 import { mandateOfNewKey } from '../log/consent.ts'
-import type { Content, Place, SignedText } from '../log/content.ts'
+import type { Content, SignedText } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import { nextStatement } from '../log/next-statement.ts'
 import { furtherNodes, REVISION } from '../log/notes.ts'
-import { canLoseOne } from '../log/plan.ts'
 import { isReportExpected, obstacleTo } from '../log/revision.ts'
 import type { AllianceState } from '../log/state.ts'
 import { idOf, type LogEntry, proofDigest, statementId } from '../log/statement.ts'
@@ -34,13 +33,12 @@ import { assertAlliance } from './check-invitation.ts'
 import { FollowedLog } from './followed-log.ts'
 import type { JoinEndpoint } from './join-server.ts'
 import { NodeReconciler } from './node-reconciler.ts'
+import { NodeReplacement } from './node-replacement.ts'
 import { Pace, PERIOD_MS } from './pace.ts'
 import { type AgentMemory, type NodeHost, readAll, type StatementLog } from './ports.ts'
 
 const CATCH_UP_MS = 3000
 const REPORTS_MS = 30_000
-/** Others refuse a revoked certificate after this time, unless a group has no quorum without it. */
-const REPLACEMENT_MS = 60_000
 
 /** Acts for one organisation: founds or joins an alliance, follows its log, and reconciles the node with it. */
 export class AllianceAgent implements Startable, JoinEndpoint {
@@ -48,6 +46,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   readonly self: string
   readonly #init: AgentInit
   readonly #reconciler: NodeReconciler
+  readonly #replacement: NodeReplacement
   readonly #pace: Pace
   /** Outcomes of entries by id: the refusal, or `undefined`. */
   readonly #outcomes = new Map<string, string | undefined>()
@@ -59,7 +58,6 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   /** Statements of an organisation are valid in their order only, so they are written one after the other. */
   readonly #statements = new SerialQueue()
   #isOn = false
-  #replacingSinceMs: number | undefined
 
   constructor(init: AgentInit) {
     this.#init = init
@@ -70,6 +68,15 @@ export class AllianceAgent implements Startable, JoinEndpoint {
       ...init,
       self: this.self,
       clock: new SteadyClock(init.clock),
+    })
+    this.#replacement = new NodeReplacement(init, {
+      reconciler: this.#reconciler,
+      state: () => this.state,
+      ownerOf: (nodeId) => this.nodeOwners.get(nodeId),
+      memory: () => this.#memory,
+      remember: (more) => this.#remember(more),
+      declare: (content) => this.declare(content),
+      readToEnd: () => this.#readToEnd(),
     })
     this.#memory = init.memory.load()
     this.#phase = firstPhase(init, this.#memory)
@@ -339,12 +346,16 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     const { host } = this.#init
     this.#log ??= host.openLog(this.#memory.log ?? '')
     if (this.#memory.nextNode !== undefined) return this.#replaceNode()
-    await this.#readToEnd()
+    try {
+      await this.#readToEnd()
+    } catch (error) {
+      return this.#replacement.followWithoutLog(error)
+    }
     if (this.state.id === '' || this.entries.length < (this.#memory.entriesMin ?? 0)) return
     if (this.#init.furtherNodeOf !== undefined) return this.#follow()
     const own = this.state.members.get(this.self)
     if (own !== undefined) {
-      await this.#followNode(own.place)
+      await this.#replacement.follow(own.place)
       return this.#reconciler.reconcile(this.state)
     }
     this.#phase = 'leaving'
@@ -360,48 +371,10 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     else this.#phase = 'former'
   }
 
-  /** After a revocation, the organisation announces another node while the old one can still write to the log. */
-  async #followNode(place: Place): Promise<void> {
-    const { host, organisation } = this.#init
-    if (this.state.revoked.has(place.nodeId)) {
-      const nodeId = await host.prepareNode()
-      await this.declare({ kind: 'move', place: { ...place, nodeId } })
-      this.#remember({ nextNode: nodeId })
-    } else if (place.nodeId !== organisation.place.nodeId) {
-      this.#remember({ nextNode: place.nodeId })
-    }
-  }
-
-  /** The old node votes on its own removal first. Without its vote, small groups would stand still. */
   async #replaceNode(): Promise<void> {
-    const { host, onReplaced } = this.#init
-    if (this.#memory.isRestarting !== true && (await this.#isOldKeyNeeded())) return
-    this.#remember({ isRestarting: true })
-    await host.replaceNode()
-    this.#remember({ nextNode: undefined, isRestarting: undefined })
+    if (!(await this.#replacement.replace())) return
     this.stop()
-    onReplaced?.()
-  }
-
-  /** Throws while the node does not answer, because a group that still needs the key would be lost with it. */
-  async #isOldKeyNeeded(): Promise<boolean> {
-    const { clock, organisation } = this.#init
-    this.#replacingSinceMs ??= clock.nowMs()
-    const isLate = clock.nowMs() - this.#replacingSinceMs > REPLACEMENT_MS
-    await this.#readToEnd().catch((error: unknown) => {
-      // The first group may refuse to answer after it has dropped the node.
-      if (!(error instanceof RefusedError)) throw error
-    })
-    if (this.state.id !== '') await this.#reconciler.reconcileRoles(this.state)
-    return (await this.#reconciler.groupsInNeed(this.state)).some(({ sealers, connected }) => {
-      const others = sealers.filter((nodeId) => nodeId !== organisation.place.nodeId)
-      const mayReturn = others.every((id) => this.state.members.has(this.nodeOwners.get(id) ?? ''))
-      return (
-        !isLate ||
-        others.some((id) => connected.has(id)) ||
-        (mayReturn && !canLoseOne(sealers.length))
-      )
-    })
+    this.#init.onReplaced?.()
   }
 
   /** The others remove the node from all groups. Until then, the groups need its votes. */

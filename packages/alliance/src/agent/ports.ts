@@ -112,6 +112,8 @@ export interface AgentMemory {
   readonly ask?: string
   /** `true` when the node has joined the ledger, `false` after the membership has ended. */
   readonly isMember?: boolean
+  /** Id of the own node once its chain has shown its revocation, until the next node runs. */
+  readonly revokedNode?: string | undefined
   /** Id of the announced node, until it runs. */
   readonly nextNode?: string | undefined
   /** Whether the old node is no longer needed, and may have been stopped. */

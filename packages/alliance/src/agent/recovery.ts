@@ -113,6 +113,18 @@ export class Recovery {
     await this.#declare({ kind: 'move', place })
   }
 
+  /** Names the node that follows a revoked one, unless the log has it. Throws `ALLIANCE_REFUSED` if another node has followed. */
+  async announceSuccessor(revoked: string, nodeId: string): Promise<void> {
+    const { place } = (await this.read()).member
+    if (place.nodeId === nodeId) return
+    if (place.nodeId !== revoked) {
+      throw new RefusedError(
+        'this node is revoked, and the organisation has another one; stop this node and its agent',
+      )
+    }
+    await this.#declare({ kind: 'move', place: { ...place, nodeId } })
+  }
+
   async #declare(content: Content): Promise<void> {
     const { keys, suite, clock } = this.#init
     const { state } = await this.read()

@@ -96,7 +96,7 @@ export function untilNodeIsReplaced(machine: Machine, revoked: string): Promise<
   return eventually(async () => {
     const { members } = await connectAgent(join(machine.folder, 'alliance')).view()
     if (!members.some(({ isSelf, isOnline, nodeId }) => isSelf && isOnline && nodeId !== revoked))
-      throw new Error('the next node does not run')
+      throw new Error(`the next node does not run. Its agent says:\n${machine.log()}`)
   })
 }
 

@@ -15,6 +15,7 @@ import {
   ControlServer,
   InviterLog,
   JoinServer,
+  Recovery,
 } from '@bcos-ts/alliance/agent'
 import { declareThroughMember } from '@bcos-ts/alliance/internal/agent'
 import {
@@ -50,7 +51,7 @@ import { publicViewingKeyOf } from '../keys/viewing-key.ts'
 import { saveGroups } from '../known-groups.ts'
 import { addressTowards, localAddresses, targetOf } from '../own-address.ts'
 import { backupsOfAgent, blockAnswerOf } from '../recover/backups.ts'
-import { saveKnownMembers } from '../recover/known-members.ts'
+import { readKnownMembers, saveKnownMembers } from '../recover/known-members.ts'
 import { type AllianceSettings, filesOf, readJson, readSettings } from '../settings.ts'
 import { saveTrusteeChoice } from '../trustee-choice.ts'
 import { FileNodeHost } from './file-node-host.ts'
@@ -114,6 +115,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     host,
     // A twin that waits reads the log from its database.
     onBlock: host instanceof TwinHost ? undefined : pushedBlocks(url, getToken),
+    otherMembers: () => linksToMembers(folder, { ...common, keys, credentials }),
     memory,
     onReplaced,
   })
@@ -130,10 +132,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   })
   const copy = saveKeyCopy(folder, nodeKeys)
   const duties = dutiesOf({ folder, settings, agent, control, host, nodeId, copy }, parts)
-  const desk: Startable = {
-    start: async () => void (await reception.start()),
-    stop: () => reception.stop(),
-  }
+  const desk = startableOf(reception)
   const all = furtherNodeOf === undefined ? [desk, agent, ...duties, server] : [agent, server]
   all.push(statusFile(folder, agent, logger), groupsFile(folder, agent, logger))
   all.push(extensionVotes(agent, control, logger))
@@ -146,6 +145,18 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
       await stopAll([{ start: () => {}, stop: () => host.close() }, ...all])
     },
   }
+}
+
+function startableOf(reception: JoinServer): Startable {
+  return { start: async () => void (await reception.start()), stop: () => reception.stop() }
+}
+
+function linksToMembers(
+  folder: string,
+  init: Omit<ConstructorParameters<typeof Recovery>[0], 'host' | 'port'>,
+): readonly Recovery[] {
+  const { addresses } = readKnownMembers(folder)
+  return addresses.map((address) => new Recovery({ ...init, ...targetOf(address) }))
 }
 
 function pushedBlocks(url: string, getToken: () => string | undefined): AgentInit['onBlock'] {
