@@ -96,3 +96,18 @@ it('refuses a journal that is in use, and one whose data key config.ini has lost
   writeFileSync(join(path, '../../../node0/config.ini'), '')
   await expect(Journal.open(path, () => {})).rejects.toThrow('member_key_id')
 })
+
+it('finds payments by the digits of their references, and shows neither these nor the receiver', async () => {
+  const path = await plainJournal()
+  await encrypt(path)
+  const found: string[] = []
+  await using(path, async (journal) => {
+    await journal.write([
+      ['mention/1/seller 7731/first', 'first'],
+      ['mention/1/seller 77310/second', 'second'],
+    ])
+    for await (const [, id] of journal.entries(below('mention/1/seller 7731/'))) found.push(id)
+  })
+  expect(found).toEqual(['first'])
+  expect(Object.keys(await storedIn(path)).join()).not.toMatch(/seller|7731/)
+})

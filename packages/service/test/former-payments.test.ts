@@ -1,6 +1,7 @@
-/** The journal has payments for invoices that are still open, as releases up to 0.3.0 have left them. */
-import { writeFileSync } from 'node:fs'
+/** The journal has payments for invoices that are still open: prepayments, and those that releases up to 0.3.0 have left. */
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { Connection } from '../src/business/connection.ts'
 import { ensureShared } from '../src/business/shipped.ts'
@@ -132,4 +133,40 @@ it('compares the rows that an earlier release has paid after a return to it', as
   buyer = open('buyer')
   await expect(repay(receivable)).rejects.toThrow('60 eur to seller')
   await expectBalance(buyer, 'eur', '600')
+})
+
+it.each([
+  ['P-101', 'steel, p 0101'],
+  ['2027-202', 'Invoice 202'],
+  ['17/2027', '17/2027'],
+  ['7', '发票7'],
+  ['Deposit', 'DEPOSIT'],
+])(
+  'stops the repayment of %s, which has arrived after a payment for "%s"',
+  async (number, reference) => {
+    await pay('Seller/main', '5', reference)
+    const receivable = await confirmedInvoice(number, 5n)
+    await expect(repay(receivable)).rejects.toThrow(`with the reference "${reference}"`)
+  },
+)
+
+it('finds a prepayment to an address, in a batch, and in a journal that the chain has rebuilt', async () => {
+  await pay(`0x${(await onChain('seller')).account.address}`, '1', 'Q-301')
+  expect((await payList('to,amount,reference\nseller,2,Q-302')).exitCode).toBe(0)
+  const prepaid = [await confirmedInvoice('Q-301', 9n), await confirmedInvoice('Q-302', 2n)]
+  for (const one of prepaid) await expect(repay(one)).rejects.toThrow('may be paid already')
+  await buyer.gateway.close()
+  rmSync(memberPath(members.initOf('buyer').folder, 'journal'), { recursive: true })
+  buyer = open('buyer')
+  await expect(repay(prepaid[0]!)).rejects.toThrow('may be paid already')
+  const late = await confirmedInvoice('B-1/B-2', 3n)
+  await expect(repay(late)).rejects.toThrow('"B-1, B-2"')
+  await expectBalance(buyer, 'eur', '572')
+})
+
+it('repays after payments with the same digits for another invoice, or to another member', async () => {
+  await pay('seller', '1', 'R-4010, order 401 of 2027')
+  await pay('bank', '2', 'R-401')
+  await repay(await confirmedInvoice('R-401', 2n))
+  await expectBalance(buyer, 'eur', '567')
 })

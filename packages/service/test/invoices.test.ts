@@ -372,7 +372,10 @@ describe('a payment that names an open invoice', () => {
     await shown(buyer, receivable)
     for (const to of ['seller', 'bank'])
       await expect(pay('A-31', { to })).rejects.toThrow(`which bank owns now`)
-    await write(buyer.service, 'repayReceivable', { receivable })
+    await expect(write(buyer.service, 'repayReceivable', { receivable })).rejects.toThrow(
+      'with the reference "goods, a 0031"',
+    )
+    await write(buyer.service, 'repayReceivable', { receivable, paysInFull: true })
     await pay('A-31')
     await expect(pay('a31', { amount: '100' })).rejects.toThrow('has repaid with the same amount')
     const { items } = await bank.service.call('listPayments', { group, limit: 1 })

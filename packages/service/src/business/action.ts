@@ -48,6 +48,8 @@ interface ActionStore {
   readonly invoices: {
     paymentsKeeping(receivable: number): Promise<readonly StoredOperation[]>
     repaidWith(payment: Pick<Terms, 'amount' | 'reference'>): readonly number[]
+    paymentsMentioning(creditor: string, invoiceNumber: string): AsyncIterable<StoredPayment>
+    indexReference(payment: StoredPayment): void
     comparedUntilMs(): number
     saveFormerPayments(payments: ReadonlyMap<number, StoredPayment>, untilMs: number): Promise<void>
     formerPaymentOf(receivable: number): StoredPayment | undefined

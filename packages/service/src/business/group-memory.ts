@@ -101,6 +101,7 @@ export interface Debts {
   withNumber(invoice: { readonly to: string; readonly invoiceNumber: string }): readonly Debt[]
   /** The same member and amount give the same array. */
   withAmount(payment: Pick<Terms, 'to' | 'amount'>): readonly Debt[]
+  ofReceivable(receivable: number): Debt | undefined
   readonly isEmpty: boolean
 }
 

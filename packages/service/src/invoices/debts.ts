@@ -12,14 +12,12 @@ import { isAddress } from '../business/parties.ts'
 import { findShared } from '../business/shipped.ts'
 import { fail, ServiceError, unlessOutage } from '../errors.ts'
 import { type Claim, findClaim } from './claims.ts'
-import { foldedNumber, numbersIn } from './numbers.ts'
+import { digitsIn, foldedNumber, numbersIn, USUAL_DIGITS } from './numbers.ts'
 import { ownOpenClaims } from './open-claims.ts'
 import { knownTerms } from './sealed-terms.ts'
 import { termsText } from './terms-text.ts'
 
 const AT_ONCE = 32
-/** A day, a month or a year. */
-const USUAL_DIGITS = /^(?:\d\d?|20\d\d)$/
 /** The pause before the next attempt to read missing terms doubles up to this time. */
 const PAUSE_MS_MAX = 300_000
 
@@ -118,8 +116,6 @@ function memberAt(to: string, holderOf: HolderOf): string {
   return holderOf(to.toLowerCase()) ?? to.toLowerCase()
 }
 
-const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? []
-
 class DebtIndex implements Debts {
   /** The debts by the member that is their creditor or owner, and then by their folded number. */
   readonly #debts = new Map<string, Map<string, Debt[]>>()
@@ -127,6 +123,7 @@ class DebtIndex implements Debts {
   readonly #byAmount = new Map<string, Debt[]>()
   /** By member, amount and the last digits of the number. */
   readonly #byDigits = new Map<string, Debt>()
+  readonly #byReceivable = new Map<number, Debt>()
   readonly #holderOf: HolderOf
   #lengthMax = 0
 
@@ -134,6 +131,7 @@ class DebtIndex implements Debts {
     this.#holderOf = holderOf
     for (const { debt, folded = '' } of readings) {
       if (debt === undefined) continue
+      this.#byReceivable.set(debt.number, debt)
       this.#lengthMax = Math.max(this.#lengthMax, folded.length)
       // Any member can make up an invoice and give it away. That must not stop the payments to its new owner.
       const parties = debt.isConfirmed ? [debt.creditor, debt.owner] : [debt.creditor]
@@ -173,6 +171,10 @@ class DebtIndex implements Debts {
 
   withAmount({ to = '', amount }: Payment): readonly Debt[] {
     return this.#byAmount.get(`${memberAt(to, this.#holderOf)} ${amount}`) ?? []
+  }
+
+  ofReceivable(receivable: number): Debt | undefined {
+    return this.#byReceivable.get(receivable)
   }
 
   get isEmpty(): boolean {

@@ -1,6 +1,9 @@
 /**
- * Releases up to 0.3.0 could pay the creditor of an invoice without ending it, and such a release can have run before each start.
- * The first repayment after a start therefore compares the open invoices with the payments since the last comparison.
+ * Payments that no open invoice has stopped, and that may have paid one.
+ *
+ * A payment can be older than its invoice, so each repayment searches the references of all payments to its creditor.
+ * Releases up to 0.3.0 stopped no payment and indexed no reference, and such a release can have run before each start. The first
+ * repayment after a start therefore indexes the payments since the last comparison, and compares them with the open invoices.
  * @module
  */
 import type { Terms } from '../api/types.ts'
@@ -21,7 +24,8 @@ export async function assertNoFormerPayment(
 ): Promise<void> {
   const { receivable = 0, invoiceNumber } = repayment
   await compareOnce(scope)
-  const payment = scope.store.invoices.formerPaymentOf(receivable)
+  const payment =
+    scope.store.invoices.formerPaymentOf(receivable) ?? (await prepaymentOf(scope, receivable))
   if (payment === undefined) return
   const { amount, asset, to, reference } = payment.terms
   const day = new Date(payment.timeMs).toISOString().slice(0, 10)
@@ -32,6 +36,22 @@ export async function assertNoFormerPayment(
     'SERVICE_REFUSED',
     `invoice ${receivable} (no. ${JSON.stringify(invoiceNumber)}) may be paid already, so nothing was paid now: this member sent ${moneyText(amount, asset)} to ${to} on ${day} (UTC), ${source} ${text}. "bcos-ts payments" shows whether there were more. If nothing is left to pay, ask the owner to run "bcos-ts invoice cancel ${receivable}". If a part is left, ${restAdvice(receivable, isHidden)}. If all is left, ${insisting}`,
   )
+}
+
+/** A payment that awaits approval has its own refusal. */
+async function prepaymentOf(
+  scope: ScopeWithStore,
+  receivable: number,
+): Promise<StoredPayment | undefined> {
+  const debts = await ownDebts(scope)
+  const debt = debts.ofReceivable(receivable)
+  if (debt === undefined) return undefined
+  const { creditor, invoiceNumber } = debt
+  const member = creditor.registeredBy ?? creditor.name
+  for await (const payment of scope.store.invoices.paymentsMentioning(member, invoiceNumber))
+    if (payment.state !== 'awaitingApproval' && debts.namedBy(payment.terms).includes(debt))
+      return payment
+  return undefined
 }
 
 function compareOnce(scope: ScopeWithStore): Promise<void> {
@@ -52,6 +72,7 @@ async function compare(scope: ScopeWithStore): Promise<ReadonlyMap<number, Store
   const payments = new Map<readonly Debt[], StoredPayment>()
   const { lists, invoices } = scope.store
   for await (const payment of lists.unbatchedSince(invoices.comparedUntilMs())) {
+    invoices.indexReference(payment)
     const { terms } = payment
     const named = debts.namedBy(terms)
     // Those releases did not store the column of invoices, so a row can be for any invoice of its amount.

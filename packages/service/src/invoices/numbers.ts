@@ -33,6 +33,24 @@ const CONJUNCTION = /^(?:and|[和及与與码碼])$/i
 /** Ordinary texts have such words: no digit, up to three digits, or a year. */
 const ORDINARY = /^(?:\D*|\d{1,3}|(?:19|20)\d\d)$/
 
+/** A day, a month or a year. */
+export const USUAL_DIGITS: RegExp = /^(?:\d\d?|20\d\d)$/
+
+export const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? []
+
+/** A reference that names an invoice has the {@link searchTermOf} its number among these. */
+export function searchTermsIn(reference: string): ReadonlySet<string> {
+  const folded = [foldedNumber(reference), ...wordsOf(reference).map((word) => word.folded)]
+  return new Set(['', ...folded.flatMap(digitsIn)])
+}
+
+/** The digits of an invoice number that the fewest other references are likely to have. Empty for a number without digits. */
+export function searchTermOf(invoiceNumber: string): string {
+  const digits = digitsIn(foldedNumber(invoiceNumber))
+  const rare = digits.findLast((one) => !USUAL_DIGITS.test(one))
+  return rare ?? digits.findLast((one) => one.length <= 2) ?? digits.at(-1) ?? ''
+}
+
 interface Word {
   readonly text: string
   readonly folded: string

@@ -2,10 +2,17 @@
  * What the member has paid for its invoices, beside their state on the chain. Saving an operation writes it, so a scan restores it.
  * @module
  */
+import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
-import { foldedNumber, numbersIn } from '../invoices/numbers.ts'
+import { isAddress } from '../business/parties.ts'
+import { foldedNumber, numbersIn, searchTermOf, searchTermsIn } from '../invoices/numbers.ts'
 import { below, type Change, type Journal } from '../store/journal.ts'
 import { mayTakeEffect, type OperationRecord } from './record.ts'
+
+type Payment = Pick<OperationRecord, 'id' | 'terms'>
+
+/** The member of an address can become known after a payment, so all addresses share the empty text. */
+const receiverKey = (to = ''): string => (isAddress(to) ? '' : foldedName(to.split('/')[0] ?? ''))
 
 export class InvoiceIndex {
   readonly #journal: Journal
@@ -22,10 +29,14 @@ export class InvoiceIndex {
     this.#operationOf = operationOf
   }
 
-  changesOf({ id, kind, state, terms }: OperationRecord): readonly Change[] {
+  changesOf(record: OperationRecord, before: OperationRecord | undefined): readonly Change[] {
+    const { id, kind, state, terms } = record
     const { keptInvoices = [], amount, invoiceNumber = '', receivable } = terms
-    if (kind !== 'repayReceivable' || state !== 'succeeded')
-      return keptInvoices.map((one) => [`kept/${this.#group}/${one}/${id}`, id])
+    if (kind !== 'repayReceivable' || state !== 'succeeded') {
+      const kept = keptInvoices.map((one): Change => [`kept/${this.#group}/${one}/${id}`, id])
+      const isIndexed = before?.terms.reference === terms.reference && before?.terms.to === terms.to
+      return kind !== 'pay' || isIndexed ? kept : [...kept, ...this.#mentionsOf(record)]
+    }
     const folded = foldedNumber(invoiceNumber)
     const receivables = new Set([...this.#repaid(amount, folded), receivable])
     return [
@@ -43,6 +54,25 @@ export class InvoiceIndex {
         found.push(record)
     }
     return found
+  }
+
+  /** The payments to a member, or to any address, whose reference may name this invoice. They have had an effect, or still can. */
+  async *paymentsMentioning(
+    creditor: string,
+    invoiceNumber: string,
+  ): AsyncGenerator<OperationRecord> {
+    for (const receiver of new Set([receiverKey(creditor), ''])) {
+      const range = below(`mention/${this.#group}/${receiver} ${searchTermOf(invoiceNumber)}/`)
+      for await (const [, id] of this.#journal.entries(range)) {
+        const record = this.#operationOf(id)
+        if (record?.kind === 'pay' && mayTakeEffect(record)) yield record
+      }
+    }
+  }
+
+  /** For a payment that a release without this index has saved. */
+  indexReference(payment: Payment): void {
+    void this.#journal.write(this.#mentionsOf(payment))
   }
 
   /** The receivables that the member has repaid with this amount, and whose number is clearly in the reference. */
@@ -75,6 +105,12 @@ export class InvoiceIndex {
     const id = this.#journal.get(`formerPayment/${this.#group}/${receivable}`)
     const record = id === undefined ? undefined : this.#operationOf(id)
     return mayTakeEffect(record) ? record : undefined
+  }
+
+  #mentionsOf({ id, terms: { to, reference } }: Payment): readonly Change[] {
+    if (!reference) return []
+    const prefix = `mention/${this.#group}/${receiverKey(to)}`
+    return Array.from(searchTermsIn(reference), (term) => [`${prefix} ${term}/${id}`, id])
   }
 
   /** Of the numbers that were repaid with an amount. Most amounts have none, so most payments need only this read. */

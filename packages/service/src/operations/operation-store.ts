@@ -157,7 +157,7 @@ export class OperationStore {
     const kept = payload?.arguments && { arguments: payload.arguments }
     const stored = isOver ? { ...record, rule: undefined, payload: kept } : record
     const changes: Change[] = [
-      ...this.invoices.changesOf(record),
+      ...this.invoices.changesOf(record, before),
       ...this.#listed(record, before),
       ...this.lists.changesOf(record),
       ...this.#fenceFor(record),

@@ -15,7 +15,7 @@ import { fail } from '../errors.ts'
 const SECRET_PART = new RegExp(
   [
     String.raw`(?<=^(?:repaid|batchSerial)/\d+/|^listed/\d+/(?:hint|paid)/)(?!~$).+`,
-    String.raw`(?<=^batchOfList/\d+/|^listed/\d+/(?:row|former)/)[^/]+(?=/)`,
+    String.raw`(?<=^(?:batchOfList|mention)/\d+/|^listed/\d+/(?:row|former)/)[^/]+(?=/)`,
     String.raw`(?<=^counter/\d+/confirmed/)[\w-]{43}$`,
   ].join('|'),
   's',

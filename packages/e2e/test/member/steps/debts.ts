@@ -4,10 +4,10 @@
  */
 import type { Payment as ShownPayment, Problem } from '@bcos-ts/service/internal'
 import { LIMIT } from '../model.ts'
-import { demand, listOf } from '../orders.ts'
+import { demand, listOf, perform } from '../orders.ts'
 import { within } from '../system.ts'
 import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
-import { end, invoices, offerAndAccept } from './invoices.ts'
+import { end, expectListed, invoices, offerAndAccept, send } from './invoices.ts'
 
 async function expectRefusal(
   world: World,
@@ -26,6 +26,30 @@ async function expectRefusal(
 }
 
 export const DEBTS: Moves = {
+  /** The member pays in advance. The invoice arrives later, and a clerk who does not know of that payment repays it. */
+  prepay: move({
+    weights: { orders: 1, losses: 1 },
+    draw: () => ({}),
+    async take(world) {
+      const { model, rival } = world
+      const asset = model.money[0] ?? skip()
+      const amount = model.unique(LIMIT)
+      const reference = `Advance for P-${amount}`
+      const money = { amount: String(amount), asset: asset.name }
+      await demand(world, 'pay in advance', {
+        payment: { asset, from: 'home', to: 'rival', amount, reference },
+        request: ['payments', { ...money, to: 'rival', reference }],
+      })
+      const terms = `--number P-${amount} --amount ${amount} --asset ${asset.name}`
+      const receivable = await send(rival, `Prepaid ${amount}`, terms)
+      await expectListed(world, 'awaiting=true', receivable, 'unconfirmed')
+      await perform(world, 'business/confirmations', { receivable, ...money })
+      await expectRefusal(world, 'repayments', { receivable }, 'may be paid already')
+      const invoice = (await invoices(world)).find(({ number }) => number === receivable)
+      await end(world, invoice!, true)
+    },
+  }),
+
   /** A clerk pays an invoice by its number, and is stopped. The member then pays an instalment, and the owner accepts the rest. */
   payInParts: move({
     needs: ['bill'],

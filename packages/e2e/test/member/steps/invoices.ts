@@ -20,7 +20,7 @@ const isOpen = ({ state }: Receivable): boolean => state === 'confirmed' || stat
 export const invoices = (world: World, filter = ''): Promise<readonly Receivable[]> =>
   listOf<Receivable>(world, `business/receivables?limit=200${filter && `&${filter}`}`)
 
-async function expectListed(
+export async function expectListed(
   world: World,
   filter: string,
   number: number,
