@@ -8,6 +8,7 @@
 #include "sm2.h"
 #include "sm3.h"
 #include "together.h"
+#include "wide-buckets.h"
 #include "wide-keccak.h"
 #include "wide-recover.h"
 
@@ -137,23 +138,25 @@ static napi_value call_verify_sm2(napi_env env, napi_callback_info info) {
   return NULL;
 }
 
-// The arguments are slots and their points. For a sum they are slots, their factors, and room for the result.
-static napi_value call_with_slots(napi_env env, napi_callback_info info, bool is_sum) {
+// The arguments are slots and their points. For a sum, which has `add`, they are slots, their factors, and room for the result.
+static napi_value call_with_slots(napi_env env, napi_callback_info info, AddTables add) {
   static const napi_typedarray_type TYPES[3] = {napi_biguint64_array, napi_uint8_array, napi_uint8_array};
   void *at[3];
   size_t length[3] = {0};
+  bool is_sum = add != NULL;
   bool is_good = read_arrays(env, info, is_sum ? 3 : 2, TYPES, at, length);
   size_t count = 8 * length[0] / sizeof(Slot);
   is_good = is_good && count <= SLOTS_MAX && length[1] == count * (is_sum ? 32 : POINT_BYTES);
   napi_value result = NULL;
   if (is_good && !is_sum) napi_get_boolean(env, read_points(at[0], at[1], count), &result);
-  else if (is_good && length[2] == POINT_BYTES) napi_get_boolean(env, sum_points(at[2], at[0], at[1], count), &result);
+  else if (is_good && length[2] == POINT_BYTES) napi_get_boolean(env, sum_points(at[2], at[0], at[1], count, add), &result);
   else napi_throw_range_error(env, NULL, "the buffers hold different numbers of points, or too many");
   return result;
 }
 
-static napi_value call_read_points(napi_env env, napi_callback_info info) { return call_with_slots(env, info, false); }
-static napi_value call_sum_points(napi_env env, napi_callback_info info) { return call_with_slots(env, info, true); }
+static napi_value call_read_points(napi_env env, napi_callback_info info) { return call_with_slots(env, info, NULL); }
+static napi_value call_sum_points(napi_env env, napi_callback_info info) { return call_with_slots(env, info, add_tables); }
+static napi_value call_sum_wide(napi_env env, napi_callback_info info) { return call_with_slots(env, info, add_tables_wide); }
 
 NAPI_MODULE_INIT() {
   // A test compares it with the sources.
@@ -174,8 +177,9 @@ NAPI_MODULE_INIT() {
       {.utf8name = "recoverWide", .method = call_recover_wide},
       {.utf8name = "verifyWide", .method = call_verify_wide},
       {.utf8name = "hashWide", .method = call_hash_wide},
+      {.utf8name = "sumPointsWide", .method = call_sum_wide},
   };
-  if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 12 : are_hashes_supported ? 9 : 7, functions);
+  if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 13 : are_hashes_supported ? 9 : 7, functions);
   else napi_throw_error(env, NULL, "the processor has no BMI2 and ADX instructions");
   return exports;
 }

@@ -56,16 +56,43 @@ static bool use_table(Slot *slot) {
 }
 
 // With tables, all bytes of all factors share one set of buckets, and nothing is doubled.
-static void add_by_table(Buckets *buckets, const Point *table, Number factor) {
+typedef struct {
+  int count;
+  const Point *tables[SLOTS_MAX];
+  // One for each point of each table, from -BUCKETS to BUCKETS.
+  int16_t digits[SLOTS_MAX * TABLE_POINTS];
+} TableDigits;
+
+INLINE const Point *point_at(const TableDigits *all, int place) {
+  return all->tables[place / TABLE_POINTS] + place % TABLE_POINTS;
+}
+
+static void append_digits(TableDigits *all, const Point *table, Number factor) {
+  int16_t *digits = all->digits + TABLE_POINTS * all->count;
+  all->tables[all->count++] = table;
   // Small negative factors are frequent, and have few digits as such.
-  bool is_negative = factor.word[3] == UINT64_MAX;
-  if (is_negative) subtract(&factor, &ORDER, &factor);
-  Point opposites[TABLE_POINTS];
-  for (int i = 0; i < TABLE_POINTS; i++) opposites[i].x = table[i].x, field_sub(&opposites[i].y, &ZERO, &table[i].y);
-  for (int i = 0; i < TABLE_POINTS; i++) {
-    int digit = i < 32 ? signed_digit(&factor, 8 * i, 8) : bits_of(&factor, 255, 1);
-    if (digit != 0) add_to_bucket(buckets, __builtin_abs(digit) - 1, ((digit < 0) != is_negative ? opposites : table) + i);
+  int sign = factor.word[3] == UINT64_MAX ? -1 : 1;
+  if (sign < 0) subtract(&factor, &ORDER, &factor);
+  UNROLLED for (int i = 0; i < 32; i++) digits[i] = sign * signed_digit(&factor, 8 * i, 8);
+  digits[32] = sign * bits_of(&factor, 255, 1);
+}
+
+typedef void AddTables(Sum *total, const TableDigits *all);
+
+static void add_tables(Sum *total, const TableDigits *all) {
+  Buckets buckets;
+  clear_buckets(&buckets);
+  for (int i = 0; i < all->count; i++) {
+    const Point *table = all->tables[i];
+    Point opposites[TABLE_POINTS];
+    for (int j = 0; j < TABLE_POINTS; j++) opposites[j].x = table[j].x, field_sub(&opposites[j].y, &ZERO, &table[j].y);
+    for (int j = 0; j < TABLE_POINTS; j++) {
+      int digit = all->digits[TABLE_POINTS * i + j];
+      if (digit != 0) add_to_bucket(&buckets, __builtin_abs(digit) - 1, (digit < 0 ? opposites : table) + j);
+    }
   }
+  finish_buckets(&buckets);
+  add_buckets(total, buckets.sums, BUCKETS);
 }
 
 // Straus's method: the terms share their doublings, and each has its odd multiples. Buckets pay only for more terms.
@@ -99,21 +126,19 @@ static void write_point(uint8_t *out, const Sum *sum) {
 }
 
 // Writes the sum of the points times their factors of 32 bytes. Returns whether all factors are below the order.
-static bool sum_points(uint8_t *out, Slot *slots, const uint8_t *factors, int count) {
+static bool sum_points(uint8_t *out, Slot *slots, const uint8_t *factors, int count, AddTables add) {
   Term terms[2 * SLOTS_MAX];
-  Buckets buckets;
-  int used = 0;
-  clear_buckets(&buckets);
+  TableDigits with_tables;
+  int used = with_tables.count = 0;
   for (int i = 0; i < count; i++) {
     Number factor = number_of(factors + 32 * i);
     if (!is_less(&factor, &ORDER)) return false;
     if (!slots[i].is_finite || is_equal(&factor, &ZERO)) continue;
-    if (count >= TABLES_FROM && use_table(&slots[i])) add_by_table(&buckets, slots[i].table, factor);
+    if (count >= TABLES_FROM && use_table(&slots[i])) append_digits(&with_tables, slots[i].table, factor);
     else used += split_term(terms + used, &slots[i].table[0], &factor);
   }
   Sum total = used <= FEW_TERMS ? sum_of_few(terms, used) : sum_of_terms(terms, used);
-  finish_buckets(&buckets);
-  add_buckets(&total, buckets.sums, BUCKETS);
+  if (with_tables.count > 0) add(&total, &with_tables);
   write_point(out, &total);
   return true;
 }

@@ -4,9 +4,11 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
 import { nativePoints, x64PointSums } from '../src/node/native-points.ts'
-import { POINT_SLOTS, portablePointSums } from '../src/point-sums.ts'
+import { loadAddon } from '../src/node/x64-ecdsa.ts'
+import { POINT_SLOTS, type PointSums, portablePointSums } from '../src/point-sums.ts'
 import { wasmPointSums } from '../src/wasm/index.ts'
 import { WITHOUT_ADX } from './processor.ts'
+import { describeWide } from './wide-builds.ts'
 
 const { Point } = secp256k1
 const ORDER = Point.Fn.ORDER
@@ -14,7 +16,12 @@ const word = (value: bigint): Uint8Array => bigIntToBytes(value, 32)
 const INFINITY = new Uint8Array(33)
 const pointOf = (k: bigint): Uint8Array => (k === 0n ? INFINITY : Point.BASE.multiply(k).toBytes())
 
-const engines = [portablePointSums(), wasmPointSums()!, ...(WITHOUT_ADX ? [] : [x64PointSums()!])]
+function withoutLanes(): PointSums {
+  const addon = loadAddon()!
+  return x64PointSums(Object.create(addon, { sumPointsWide: { value: undefined } }))!
+}
+
+const engines = [portablePointSums(), wasmPointSums()!, ...(WITHOUT_ADX ? [] : [withoutLanes()])]
 
 /** Digits that carry, and numbers beside the ends of the range. */
 const EXTREME = [1n, 2n, 3n, 128n, 2n ** 128n, 2n ** 255n, 2n ** 255n - 1n, ORDER / 2n]
@@ -35,9 +42,10 @@ it.skipIf(nativeEcdsa() === undefined)(
   },
 )
 
-it.each(engines.slice(1))(
-  '$engine stays right for points that are used often, or replaced',
-  (sums) => {
+/** Points that are used often get tables. */
+function testTables(open: () => PointSums): void {
+  it('stays right for points that are used often, or replaced', () => {
+    const sums = open()
     const scalar = fc.oneof(
       fc.constantFrom(0n, ...EXTREME),
       fc.bigInt({ min: 0n, max: ORDER - 1n }),
@@ -54,12 +62,10 @@ it.each(engines.slice(1))(
       numbers[round % 40] = factors[0]!
       sums.read(round % 40, pointOf(factors[0]!))
     }
-  },
-)
+  })
 
-it.each(engines.slice(1))(
-  '$engine adds many equal and opposite points that are used often',
-  (sums) => {
+  it('adds many equal and opposite points that are used often', () => {
+    const sums = open()
     const numbers = Array.from(
       { length: POINT_SLOTS },
       (_, i) => [1n, ORDER - 1n, 2n, 256n, 3n][i % 5]!,
@@ -75,8 +81,11 @@ it.each(engines.slice(1))(
       const expected = factors.reduce((sum, one, i) => sum + one * numbers[i]!, 0n) % ORDER
       expect(sums.sum(0, concatBytes(...factors.map(word)))).toEqual(pointOf(expected))
     }
-  },
-)
+  })
+}
+
+describe.each(engines.slice(1))('$engine', (sums) => testTables(() => sums))
+describeWide('sums in eight lanes', (addon) => testTables(() => x64PointSums(addon())!))
 
 describe.each(engines)('sums of points by $engine', (sums) => {
   it('are those of the multiples, with equal, opposite and infinite points', () => {

@@ -15,15 +15,15 @@ import {
 import { KNOWN } from './known-answers.ts'
 import { loadBindings } from './native-ecdsa.ts'
 import { tested } from './self-test.ts'
-import { loadAddon } from './x64-ecdsa.ts'
+import { type Addon, loadAddon } from './x64-ecdsa.ts'
 
 const { Point } = secp256k1
 const KNOWN_POINT = concatBytes(Uint8Array.of(4), KNOWN.ecdsa.publicKey)
 
 /** Sums in the x64 engine; `undefined` where it does not run. Each result has slots of its own. */
-export function x64PointSums(): PointSums | undefined {
-  const addon = loadAddon()
+export function x64PointSums(addon: Addon | undefined = loadAddon()): PointSums | undefined {
   if (addon === undefined) return undefined
+  const sumPoints = addon.sumPointsWide ?? addon.sumPoints
   const words = addon.slotBytes / 8
   const memory = new BigUint64Array(words * POINT_SLOTS)
   const result = new Uint8Array(POINT_BYTES)
@@ -40,7 +40,7 @@ export function x64PointSums(): PointSums | undefined {
     sum(slot, factors) {
       factors = bytesArgument(factors, 'factors')
       const slots = slotsFrom(slot, factors.length / FACTOR_BYTES)
-      return addon.sumPoints(slots, factors, result) ? result.slice() : undefined
+      return sumPoints(slots, factors, result) ? result.slice() : undefined
     },
   }
   return tested(sums, () => {

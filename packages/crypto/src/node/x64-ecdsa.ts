@@ -31,6 +31,8 @@ export interface Addon {
   readonly verifyWide?: (...buffers: Buffers) => number
   /** keccak256, also only with AVX-512 IFMA. */
   readonly hashWide?: NativeHash
+  /** The result of `sumPoints`, also only with AVX-512 IFMA. */
+  readonly sumPointsWide?: Addon['sumPoints']
 }
 
 export type X64Ecdsa = Required<EcdsaVerifier> & EcdsaBatchVerifier
