@@ -170,3 +170,10 @@ it('repays after payments with the same digits for another invoice, or to anothe
   await repay(await confirmedInvoice('R-401', 2n))
   await expectBalance(buyer, 'eur', '567')
 })
+
+it('finds a prepayment whose row has the number in the column of invoices, beside another reference', async () => {
+  const { exitCode } = await payList('to,amount,reference,Invoice No\nseller,11,steel,S-501')
+  expect(exitCode).toBe(0)
+  await expect(repay(await confirmedInvoice('S-501', 11n))).rejects.toThrow('may be paid already')
+  await expectBalance(buyer, 'eur', '556')
+})

@@ -14,6 +14,7 @@ import { moneyOf } from '../business/money.ts'
 import { fail } from '../errors.ts'
 import { isListRow } from '../lists/keys.ts'
 import { ownDebts } from './debts.ts'
+import { namingTextsOf } from './numbers.ts'
 import { restAdvice } from './terms-text.ts'
 
 /** Throws `SERVICE_REFUSED` if such a payment may have paid the invoice. `insisting` says how to repay it all the same. */
@@ -47,10 +48,11 @@ async function prepaymentOf(
   const debt = debts.ofReceivable(receivable)
   if (debt === undefined) return undefined
   const { creditor, invoiceNumber } = debt
+  const isNaming = ({ terms }: StoredPayment): boolean =>
+    namingTextsOf(terms).some((reference) => debts.namedBy({ ...terms, reference }).includes(debt))
   const member = creditor.registeredBy ?? creditor.name
   for await (const payment of scope.store.invoices.paymentsMentioning(member, invoiceNumber))
-    if (payment.state !== 'awaitingApproval' && debts.namedBy(payment.terms).includes(debt))
-      return payment
+    if (payment.state !== 'awaitingApproval' && isNaming(payment)) return payment
   return undefined
 }
 

@@ -2,6 +2,7 @@
  * When two invoice numbers are the same, and which numbers a reference contains.
  * @module
  */
+import type { Terms } from '../api/types.ts'
 
 /** Pairs: a Cyrillic, Greek or other character, and the one for which a reader can take it. */
 const PAIRS = 'АAВBЕEЗ3КKМMНHОOРPСCТTУYХXЅSІIЈJԚQԜWҺHҮYӀIԀDѴVΑAΒBΕEΖZΗHΙIΚKΜMΝNΟOΡPΤTΥYΧXͿJϜFØO〇0'
@@ -38,10 +39,14 @@ export const USUAL_DIGITS: RegExp = /^(?:\d\d?|20\d\d)$/
 
 export const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? []
 
+/** The texts of a payment that can name an invoice: its reference, and the column of invoices of its row. */
+export const namingTextsOf = ({ reference, list }: Terms): readonly string[] =>
+  [reference ?? '', list?.invoice ?? ''].filter(Boolean)
+
 /** A reference that names an invoice has the {@link searchTermOf} its number among these. */
-export function searchTermsIn(reference: string): ReadonlySet<string> {
+export function searchTermsIn(reference: string): readonly string[] {
   const folded = [foldedNumber(reference), ...wordsOf(reference).map((word) => word.folded)]
-  return new Set(['', ...folded.flatMap(digitsIn)])
+  return ['', ...folded.flatMap(digitsIn)]
 }
 
 /** The digits of an invoice number that the fewest other references are likely to have. Empty for a number without digits. */

@@ -5,7 +5,13 @@
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
 import { isAddress } from '../business/parties.ts'
-import { foldedNumber, numbersIn, searchTermOf, searchTermsIn } from '../invoices/numbers.ts'
+import {
+  foldedNumber,
+  namingTextsOf,
+  numbersIn,
+  searchTermOf,
+  searchTermsIn,
+} from '../invoices/numbers.ts'
 import { below, type Change, type Journal } from '../store/journal.ts'
 import { mayTakeEffect, type OperationRecord } from './record.ts'
 
@@ -13,6 +19,8 @@ type Payment = Pick<OperationRecord, 'id' | 'terms'>
 
 /** The member of an address can become known after a payment, so all addresses share the empty text. */
 const receiverKey = (to = ''): string => (isAddress(to) ? '' : foldedName(to.split('/')[0] ?? ''))
+
+const indexedText = ({ terms }: Payment): string => JSON.stringify([terms.to, namingTextsOf(terms)])
 
 export class InvoiceIndex {
   readonly #journal: Journal
@@ -34,7 +42,7 @@ export class InvoiceIndex {
     const { keptInvoices = [], amount, invoiceNumber = '', receivable } = terms
     if (kind !== 'repayReceivable' || state !== 'succeeded') {
       const kept = keptInvoices.map((one): Change => [`kept/${this.#group}/${one}/${id}`, id])
-      const isIndexed = before?.terms.reference === terms.reference && before?.terms.to === terms.to
+      const isIndexed = before !== undefined && indexedText(before) === indexedText(record)
       return kind !== 'pay' || isIndexed ? kept : [...kept, ...this.#mentionsOf(record)]
     }
     const folded = foldedNumber(invoiceNumber)
@@ -107,10 +115,10 @@ export class InvoiceIndex {
     return mayTakeEffect(record) ? record : undefined
   }
 
-  #mentionsOf({ id, terms: { to, reference } }: Payment): readonly Change[] {
-    if (!reference) return []
-    const prefix = `mention/${this.#group}/${receiverKey(to)}`
-    return Array.from(searchTermsIn(reference), (term) => [`${prefix} ${term}/${id}`, id])
+  #mentionsOf({ id, terms }: Payment): readonly Change[] {
+    const prefix = `mention/${this.#group}/${receiverKey(terms.to)}`
+    const found = new Set(namingTextsOf(terms).flatMap((text) => searchTermsIn(text)))
+    return Array.from(found, (term) => [`${prefix} ${term}/${id}`, id])
   }
 
   /** Of the numbers that were repaid with an amount. Most amounts have none, so most payments need only this read. */
