@@ -1,4 +1,4 @@
-import { BcosError, type ErrorDetails } from '@bcos-ts/common'
+import { BcosError, type ErrorDetails, recordOf } from '@bcos-ts/common'
 import type { AllianceErrorCode } from './error-guide.ts'
 
 export type { AllianceErrorCode }
@@ -82,11 +82,14 @@ export class InvalidStatementError extends AllianceError<
 /** The agent of this organisation does not answer. */
 export class NoAgentError extends AllianceError<'ALLIANCE_NO_AGENT', { readonly folder: string }> {
   constructor(folder: string, cause?: unknown) {
-    super(
-      'ALLIANCE_NO_AGENT',
-      `no agent answers for ${folder}: run ${folder}/start_all.sh, or name another folder with --folder`,
-      { details: { folder }, cause },
-    )
+    const remedy =
+      recordOf(cause)['code'] === 'ECONNRESET'
+        ? 'it has stopped or restarted during the request, which may have taken effect; "bcos-ts alliance history" shows that'
+        : `run ${folder}/start_all.sh, or name another folder with --folder`
+    super('ALLIANCE_NO_AGENT', `no agent answers for ${folder}: ${remedy}`, {
+      details: { folder },
+      cause,
+    })
   }
 }
 

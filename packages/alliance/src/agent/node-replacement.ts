@@ -13,6 +13,8 @@ import type { AgentMemory } from './ports.ts'
 
 /** Time for the revoked node to announce the next one. Then the other members are asked too. */
 const OWN_NODE_MS = 5000
+/** Each further member is asked this much later, so that usually only one writes the announcement. */
+const STAGGER_MS = 1500
 const OTHER_MEMBER_MS = 30_000
 /** Others refuse a revoked certificate after this time, unless a group has no quorum without it. */
 const REPLACEMENT_MS = 60_000
@@ -100,7 +102,8 @@ export class NodeReplacement {
   /** All are asked, so a member that confirms the announcement without writing it does no harm. */
   #askMembers(revoked: string, nodeId: string): readonly Promise<void>[] {
     const { otherMembers, timers } = this.#init
-    return (otherMembers?.() ?? []).map(async (member) => {
+    return (otherMembers?.() ?? []).map(async (member, place) => {
+      await sleep(timers, place * STAGGER_MS)
       const cancel = timers.after(OTHER_MEMBER_MS, () => member.close())
       try {
         await member.announceSuccessor(revoked, nodeId)

@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { connectAgent } from './connect-agent.ts'
 import { followAgent } from './follow-agent.ts'
 import { filesOf } from './settings.ts'
 
@@ -16,7 +17,7 @@ it('waits for an agent that is slow to start or drops a connection, and not for 
   await once(agent.stdout, 'data')
   let requests = 0
   const server = createServer((_, response) =>
-    requests++ === 0 ? response.destroy() : response.end('{"result":{"phase":"member"}}'),
+    requests++ % 2 === 0 ? response.destroy() : response.end('{"result":{"phase":"member"}}'),
   )
   onTestFinished(() => {
     agent.kill()
@@ -31,6 +32,8 @@ it('waits for an agent that is slow to start or drops a connection, and not for 
   const { port } = server.address() as AddressInfo
   writeFileSync(control, JSON.stringify({ port, token: '00' }))
   expect(await following).toEqual({ phase: 'member' })
+
+  await expect(connectAgent(folder).leave()).rejects.toThrow('may have taken effect')
 
   rmSync(control)
   agent.kill()
