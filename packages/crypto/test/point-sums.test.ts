@@ -84,7 +84,9 @@ function testTables(open: () => PointSums): void {
   })
 }
 
-describe.each(engines.slice(1))('$engine', (sums) => testTables(() => sums))
+describe.each(engines.slice(1))('$engine', (sums) => {
+  testTables(() => sums)
+})
 describeWide('sums in eight lanes', (addon) => testTables(() => x64PointSums(addon())!))
 
 describe.each(engines)('sums of points by $engine', (sums) => {

@@ -21,7 +21,7 @@ export interface Addon {
   readonly sm2TablesBytes: number
   /** `slots` has one slot for each point or factor. It starts with zeros, and belongs to one thread. */
   readPoints(slots: BigUint64Array, points: Uint8Array): boolean
-  sumPoints(slots: BigUint64Array, factors: Uint8Array, sum: Uint8Array): boolean
+  readonly sumPoints: (slots: BigUint64Array, factors: Uint8Array, sum: Uint8Array) => boolean
   readonly slotBytes: number
   /** Both exist only with AVX2. */
   readonly keccak256?: NativeHash
