@@ -72,6 +72,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#replacement = new NodeReplacement(init, {
       reconciler: this.#reconciler,
       state: () => this.state,
+      ownPlace: () => this.state.members.get(this.self)?.place,
       ownerOf: (nodeId) => this.nodeOwners.get(nodeId),
       memory: () => this.#memory,
       remember: (more) => this.#remember(more),
@@ -349,7 +350,10 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     try {
       await this.#readToEnd()
     } catch (error) {
-      return this.#replacement.followWithoutLog(error)
+      // The last entries of a dropped node can have ended the membership.
+      const hasEnded = this.state.former.has(this.self) && !this.state.members.has(this.self)
+      if (!(error instanceof RefusedError && hasEnded))
+        return this.#replacement.followWithoutLog(error)
     }
     if (this.state.id === '' || this.entries.length < (this.#memory.entriesMin ?? 0)) return
     if (this.#init.furtherNodeOf !== undefined) return this.#follow()
@@ -408,7 +412,11 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     if (!this.#outcomes.has(id)) {
       const { refusal } = applyEntry(this.state, { timeMs: clock.nowMs(), bytes }, suite)
       if (refusal !== undefined) throw new RefusedError(refusal)
-      await this.#log?.post(bytes)
+      await this.#log?.post(bytes).catch(async (error: unknown) => {
+        // A node that is dropped because of this statement shows no receipt, but its log has the statement.
+        if (this.#phase === 'member') await this.#readToEnd().catch(emptyOnError)
+        if (!this.#outcomes.has(id)) throw error
+      })
     }
     while (!this.#outcomes.has(id)) await this.#read()
     const outcome = this.#outcomes.get(id)

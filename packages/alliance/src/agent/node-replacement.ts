@@ -23,6 +23,8 @@ const REPLACEMENT_MS = 60_000
 export interface ReplacingAgent {
   readonly reconciler: NodeReconciler
   state(): AllianceState
+  /** Its place in the log, as far as that is read. */
+  ownPlace(): Place | undefined
   ownerOf(nodeId: string): string | undefined
   memory(): AgentMemory
   remember(more: AgentMemory): void
@@ -61,7 +63,9 @@ export class NodeReplacement {
     if (!(failure instanceof RefusedError) || this.#init.furtherNodeOf !== undefined) throw failure
     this.#rememberRevocation()
     if (this.#agent.memory().revokedNode !== this.#ownNode) throw failure
-    await this.#announce(this.#ownNode, () => Promise.reject(failure))
+    const { nodeId = this.#ownNode } = this.#agent.ownPlace() ?? {}
+    if (nodeId === this.#ownNode) await this.#announce(nodeId, () => Promise.reject(failure))
+    else this.#agent.remember({ nextNode: nodeId })
   }
 
   /** Resolves with true when the announced node runs. The old node votes on its own removal first, or small groups would stand still. */

@@ -28,6 +28,7 @@ import { filesOf, withHistory } from '../settings.ts'
 import { BlockCache } from './block-cache.ts'
 import { ChainLog, createChainLog } from './chain-log.ts'
 import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
+import { withLastEntries } from './dropped-log.ts'
 import { forwardedSealers, heardSealers } from './forwarded-sealers.ts'
 import { hiddenAssetsOf } from './hidden-holdings.ts'
 import { writeNetworkFiles } from './network-files.ts'
@@ -68,7 +69,7 @@ export class FileNodeHost implements NodeHost {
   }
 
   openLog(address: string): StatementLog {
-    return new ChainLog(address, this.#init)
+    return withLastEntries(new ChainLog(address, this.#init), pastFileOf(this.#init.folder, 1))
   }
 
   genesis(): Promise<string | undefined> {

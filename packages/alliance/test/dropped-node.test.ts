@@ -1,4 +1,4 @@
-/** The others may drop or disconnect a revoked node before its agent knows that the next node is announced. */
+/** The others may drop or disconnect a node before its agent knows that the next node is announced, or that it has left. */
 import { silentLogger, systemTimers, type Timers, toHex, utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { expect, it, onTestFinished } from 'vitest'
@@ -154,4 +154,21 @@ it('keeps its key when only another member shows a revocation', async () => {
   await until('it reports a problem', () => agent.problem !== undefined)
   expect(agent.problem).toContain('the node is dropped')
   expect([nodeIn(log), machine.isReplaced]).toEqual([place.nodeId, false])
+})
+
+it('ends its membership when its node is dropped right after the statement that it leaves', async () => {
+  const log = new TestLog()
+  log.found(bank, 1)
+  log.admit(shop, [bank], true)
+  const machine = machineWith(log, [])
+  const agent = machine.start()
+  await until('it has read the log', () => agent.state.members.size === 2)
+  machine.post = (statement) => {
+    log.add(statement)
+    machine.read = async (from) => (from < log.entries.length ? log.entries.slice(from) : dropped())
+    return dropped()
+  }
+  await agent.declare({ kind: 'leave' })
+  await until('it has left', () => agent.phase === 'former')
+  expect(machine.memory.isMember).toBe(false)
 })
