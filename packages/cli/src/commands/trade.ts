@@ -79,10 +79,9 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
 }
 
 const confirming = (command: Command): Command =>
-  withAmount(command).option(
-    '--lost-up-to <invoice>',
-    'stop waiting for earlier documents that are lost or erased',
-  )
+  withAmount(command)
+    .option('--lost-up-to <invoice>', 'stop waiting for earlier documents that are lost or erased')
+    .option('--in-full', 'owe the whole amount although earlier payments may have paid the invoice')
 
 const repaying = (command: Command): Command =>
   paying(command)

@@ -105,6 +105,9 @@ export const INVOICE_BODIES: {
       receivable,
       ...BY_ACCOUNT,
       ...MONEY,
+      paysInFull: flag(
+        'Confirms the debt although earlier payments with its number add up to its amount.',
+      ),
       lostUpTo: whole(
         'Stops waiting for the lost or erased documents of this creditor, up to this receivable. The service cannot recognise their copies.',
         1,

@@ -234,7 +234,8 @@ export interface Requests extends TransferRequests {
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
   readonly createReceivable: ByAccount &
     InvoiceTerms & { readonly document: string; readonly debtor: string }
-  readonly confirmReceivable: OfReceivable & Optional<Money & { lostUpTo: number }>
+  readonly confirmReceivable: OfReceivable &
+    Optional<Money & { lostUpTo: number; paysInFull: boolean }>
   readonly shareReceivable: OfReceivable & { readonly to: string }
   readonly repayReceivable: OfReceivable & Optional<Money & { paysInFull: boolean }>
   readonly rejectReceivable: OfReceivable

@@ -9,6 +9,7 @@ import { fail } from '../errors.ts'
 import { checkTerms, readTerms } from '../invoices/agreed-terms.ts'
 import { type Claim, claimOf, openClaim } from '../invoices/claims.ts'
 import { assertFirstConfirmation } from '../invoices/confirmed-once.ts'
+import { assertNotPrepaid } from '../invoices/former-payments.ts'
 import { shownClaim } from '../invoices/lists.ts'
 import { keptKey, sealTerms } from '../invoices/sealed-terms.ts'
 import { termsText } from '../invoices/terms-text.ts'
@@ -166,12 +167,22 @@ export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable' | 'sh
       const claim = await claimOf(scope.group, request.receivable)
       const terms = await checkConfirmedTerms(scope, claim, request)
       const { number, document, documentName: name, creditor } = await shownClaim(scope, claim)
-      const { lostUpTo } = request
-      return { receivable: number, document, name, to: creditor.name, lostUpTo, ...terms }
+      const { lostUpTo, paysInFull } = request
+      const confirmation = {
+        receivable: number,
+        document,
+        name,
+        to: creditor.name,
+        lostUpTo,
+        paysInFull,
+        ...terms,
+      }
+      if (!claim.isConfirmed) await assertNotPrepaid(scope, confirmation)
+      return confirmation
     },
     plan: planConfirmation,
     text: ({ receivable, to, name, ...terms }) =>
-      `Confirm the debt to ${to} in receivable ${receivable}${name === undefined ? '' : `, for ${JSON.stringify(name)}`}${termsText(terms)}${terms.lostUpTo === undefined ? '' : `, and stop waiting for its lost invoices up to receivable ${terms.lostUpTo}`}`,
+      `Confirm the debt to ${to} in receivable ${receivable}${name === undefined ? '' : `, for ${JSON.stringify(name)}`}${termsText(terms)}${terms.paysInFull === true ? ', in full besides any earlier payment for it' : ''}${terms.lostUpTo === undefined ? '' : `, and stop waiting for its lost invoices up to receivable ${terms.lostUpTo}`}`,
   },
   shareReceivable: {
     approval: 'never',

@@ -174,7 +174,13 @@ export async function confirmInvoice(
   const question = `Confirm ${debt(documentName)}${termsText(invoice)}?`
   if (isAsked && (await declines(desk, invoice, question, 'confirmed'))) return EXIT_FAILURE
   const seen = isAsked || isConfirmed ? owedIn(invoice) : undefined
-  const request = { receivable, ...(money ?? seen), ...typedLoss(flags), ...signerOf(desk) }
+  const request = {
+    receivable,
+    ...(money ?? seen),
+    ...typedLoss(flags),
+    ...(flags.inFull === true && { paysInFull: true }),
+    ...signerOf(desk),
+  }
   return perform(desk, ['confirmReceivable', request], async (step) => {
     const { terms } = await step('confirmReceivable', request)
     return `Confirmed ${debt(terms.name ?? documentName)}${termsText(terms)}.`

@@ -3,12 +3,13 @@
  *
  * A payment can be older than its invoice, so each repayment searches the references of all payments to its creditor.
  * Releases up to 0.3.0 stopped no payment and indexed no reference, and such a release can have run before each start. The first
- * repayment after a start therefore indexes the payments since the last comparison, and compares them with the open invoices.
+ * confirmation or repayment after a start therefore indexes the payments since the last comparison, and compares them with the open invoices.
  * @module
  */
 import type { Terms } from '../api/types.ts'
 import type { ScopeWithStore, StoredPayment } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
+import { isSameAsset } from '../business/asset-claims.ts'
 import type { Debt } from '../business/group-memory.ts'
 import { moneyOf } from '../business/money.ts'
 import { fail } from '../errors.ts'
@@ -26,7 +27,7 @@ export async function assertNoFormerPayment(
   const { receivable = 0, invoiceNumber } = repayment
   await compareOnce(scope)
   const payment =
-    scope.store.invoices.formerPaymentOf(receivable) ?? (await prepaymentOf(scope, receivable))
+    scope.store.invoices.formerPaymentOf(receivable) ?? (await firstPrepaymentOf(scope, receivable))
   if (payment === undefined) return
   const { amount, asset, to, reference } = payment.terms
   const day = new Date(payment.timeMs).toISOString().slice(0, 10)
@@ -39,21 +40,48 @@ export async function assertNoFormerPayment(
   )
 }
 
-/** A payment that awaits approval has its own refusal. */
-async function prepaymentOf(
+/** Its creditor could sell a confirmed invoice, and the member would owe the buyer. A deposit does not stop the confirmation. */
+export async function assertNotPrepaid(scope: ScopeWithStore, confirmation: Terms): Promise<void> {
+  const { receivable = 0, invoiceNumber, amount, asset, paysInFull } = confirmation
+  if (paysInFull === true || invoiceNumber === undefined) return
+  await compareOnce(scope)
+  const owed = await moneyOf(scope, confirmation)
+  let paidUnits = 0n
+  for await (const { terms } of prepaymentsOf(scope, receivable)) {
+    const paid = await moneyOf(scope, terms)
+    if (isSameAsset(paid.asset, owed.asset)) paidUnits += paid.units
+    if (paidUnits < owed.units) continue
+    fail(
+      'SERVICE_REFUSED',
+      `invoice ${receivable} (no. ${JSON.stringify(invoiceNumber)}) may be paid already, so it was not confirmed: this member has sent at least ${moneyText(amount, asset)} to ${terms.to} with that number. If it is paid, run "bcos-ts invoice reject ${receivable}". If you owe it all the same, run "bcos-ts invoice confirm ${receivable} --in-full" (paysInFull in the API)`,
+    )
+  }
+}
+
+/** The payments to the creditor that name the invoice. One that awaits approval has its own refusal. */
+async function* prepaymentsOf(
   scope: ScopeWithStore,
   receivable: number,
-): Promise<StoredPayment | undefined> {
+): AsyncGenerator<StoredPayment, undefined> {
   const debts = await ownDebts(scope)
   const debt = debts.ofReceivable(receivable)
-  if (debt === undefined) return undefined
+  if (debt === undefined) return
   const { creditor, invoiceNumber } = debt
   const isNaming = ({ terms }: StoredPayment): boolean =>
     namingTextsOf(terms).some((reference) => debts.namedBy({ ...terms, reference }).includes(debt))
   const member = creditor.registeredBy ?? creditor.name
   for await (const payment of scope.store.invoices.paymentsMentioning(member, invoiceNumber))
-    if (payment.state !== 'awaitingApproval' && isNaming(payment)) return payment
-  return undefined
+    if (payment.state !== 'awaitingApproval' && isNaming(payment)) yield payment
+}
+
+async function firstPrepaymentOf(
+  scope: ScopeWithStore,
+  receivable: number,
+): Promise<StoredPayment | undefined> {
+  const payments = prepaymentsOf(scope, receivable)
+  const { value } = await payments.next()
+  await payments.return(undefined)
+  return value
 }
 
 function compareOnce(scope: ScopeWithStore): Promise<void> {

@@ -26,11 +26,11 @@ async function expectRefusal(
 }
 
 export const DEBTS: Moves = {
-  /** The member pays in advance. The invoice arrives later, and a clerk who does not know of that payment repays it. */
+  /** The member pays in advance. The invoice arrives later, and a clerk who does not know of that payment confirms and repays it. */
   prepay: move({
     weights: { orders: 1, losses: 1 },
-    draw: () => ({}),
-    async take(world) {
+    draw: (random) => ({ isDeposit: random.chance(0.5) }),
+    async take(world, { isDeposit }) {
       const { model, rival } = world
       const asset = model.money[0] ?? skip()
       const amount = model.unique(LIMIT)
@@ -40,10 +40,14 @@ export const DEBTS: Moves = {
         payment: { asset, from: 'home', to: 'rival', amount, reference },
         request: ['payments', { ...money, to: 'rival', reference }],
       })
-      const terms = `--number P-${amount} --amount ${amount} --asset ${asset.name}`
+      const owed = { ...money, amount: String(amount + Number(isDeposit)) }
+      const terms = `--number P-${amount} --amount ${owed.amount} --asset ${asset.name}`
       const receivable = await send(rival, `Prepaid ${amount}`, terms)
       await expectListed(world, 'awaiting=true', receivable, 'unconfirmed')
-      await perform(world, 'business/confirmations', { receivable, ...money })
+      const confirmation = { receivable, ...owed }
+      if (!isDeposit) await expectRefusal(world, 'confirmations', confirmation, 'was not confirmed')
+      const insisting = !isDeposit && { paysInFull: true }
+      await perform(world, 'business/confirmations', { ...confirmation, ...insisting })
       await expectRefusal(world, 'repayments', { receivable }, 'may be paid already')
       const invoice = (await invoices(world)).find(({ number }) => number === receivable)
       await end(world, invoice!, true)
