@@ -73,6 +73,11 @@ export class FrameDecoder {
     this.#queue.push(piece)
   }
 
+  /** Whether bytes wait that {@link next} has not returned as a frame. */
+  get hasBytes(): boolean {
+    return this.#queue.length > 0
+  }
+
   /** The next complete frame, or `undefined` until more data arrive. Throws {@link InvalidFrameError}. */
   next(): P2pFrame | undefined {
     const length = this.#queue.peekUint32(0)

@@ -201,6 +201,10 @@ export class P2pHost implements P2pNetwork {
     return this.#table.has(nodeId)
   }
 
+  isReceiving(nodeId: NodeId): boolean {
+    return this.#table.get(nodeId)?.isReceiving === true
+  }
+
   /** The bytes that wait to be sent to a node; 0 if it is not connected. */
   pendingBytes(nodeId: NodeId): number {
     return this.#table.get(nodeId)?.pendingBytes ?? 0

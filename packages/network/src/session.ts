@@ -7,6 +7,9 @@ import type { Connection, PeerIdentity } from './transport.ts'
 /** Maximum number of open requests to one peer. Further ones fail as `busy`. */
 const REQUESTS_MAX = 10_000
 
+/** TLS passes on whole records of 16 KiB, which are this far apart at 64 kbit/s. */
+const RECORD_GAP_MS = 2000
+
 export interface SessionOptions {
   readonly isCompressing: boolean
   readonly frameBytesMax: number
@@ -120,6 +123,11 @@ export class Session {
   /** Time since the last received data. */
   get silentMs(): number {
     return this.#parts.clock.nowMs() - this.#lastReadMs
+  }
+
+  /** Whether a frame is incomplete, and its bytes keep coming. */
+  get isReceiving(): boolean {
+    return this.#decoder.hasBytes && this.silentMs < RECORD_GAP_MS
   }
 
   /** Starts to read. */

@@ -68,7 +68,7 @@ export interface PbftHost {
   >
   readonly network: Pick<
     P2pNetwork,
-    'isConnected' | 'send' | 'multicast' | 'register' | 'onConnection'
+    'isConnected' | 'isReceiving' | 'send' | 'multicast' | 'register' | 'onConnection'
   >
   readonly sync: Pick<
     Synchronizer,

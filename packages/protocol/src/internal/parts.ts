@@ -51,3 +51,4 @@ export {
 export { forwarding } from '../complete/with-defaults.ts'
 export { namesTransaction } from '../work-errors.ts'
 export { cppSealersOf, dropUnsent, isHeadInDoubt } from '../complete/cpp-sealers.ts'
+export { TransferWait } from '../transfer-wait.ts'

@@ -43,6 +43,11 @@ export interface P2pNetwork extends Startable {
   peers(): readonly PeerInfo[]
   isConnected(nodeId: NodeId): boolean
   /**
+   * Whether a part of a message of this node has just arrived, and the rest has not. Its later messages wait behind that
+   * one, so its silence is no failure. Without this method, large blocks on narrow links are sent more often.
+   */
+  isReceiving?(nodeId: NodeId): boolean
+  /**
    * Registers the only handler of a protocol id. Messages of one peer arrive in order. The returned function removes
    * it.
    */

@@ -58,6 +58,11 @@ export class ModelNetwork implements P2pNetwork {
     return machine !== undefined && this.#environment.network.isConnected(machine)
   }
 
+  isReceiving(id: NodeId): boolean {
+    const machine = this.machineOf(id)
+    return machine !== undefined && this.#environment.network.isReceiving?.(machine) === true
+  }
+
   peers(): readonly PeerInfo[] {
     return [...this.#machines.keys()]
       .filter((id) => id !== this.self && this.isConnected(id))

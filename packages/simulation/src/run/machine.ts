@@ -50,6 +50,7 @@ export class Machine implements SimulatedNode {
       network: {
         send: (to, message) => network.send(to, { group, message }),
         isConnected: (to) => network.isConnected(to),
+        isReceiving: (from) => network.isReceiving?.(from) === true,
         onMessage: (deliver) => {
           this.#deliver[group] = deliver
         },

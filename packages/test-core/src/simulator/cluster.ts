@@ -1,6 +1,6 @@
 import type { Clock, Timers } from '@bcos-ts/common'
 import { type DiskOptions, SimulatedDisk } from './disk.ts'
-import { HEALTHY_LINKS, SimulatedNetwork } from './network.ts'
+import { HEALTHY_LINKS, type Links, SimulatedNetwork } from './network.ts'
 import { Prng } from './prng.ts'
 import { NO_SKEW, type Skew, SkewedClock, World } from './world.ts'
 
@@ -18,6 +18,8 @@ export interface NodeEnvironment<TMessage> {
   readonly network: {
     send(to: number, message: TMessage): void
     isConnected(to: number): boolean
+    /** Whether a part of a message of this machine has arrived, and the rest is under way. */
+    isReceiving?(from: number): boolean
     /** Receives all messages of this run. */
     onMessage(deliver: (message: TMessage, from: number) => void): void
   }
@@ -35,6 +37,8 @@ export interface ClusterInit<TMessage, TNode extends SimulatedNode> {
   readonly size: number
   readonly skews?: readonly Skew[]
   readonly disks?: readonly DiskOptions[]
+  /** @default links without a rate or a distance, which reorder messages */
+  readonly links?: Links<TMessage> | undefined
   /** Time of day at the start, milliseconds since the epoch. */
   readonly epochMs?: number
   /** Creates a node, initially and after each crash. */
@@ -67,7 +71,7 @@ export class SimulatedCluster<TMessage, TNode extends SimulatedNode> {
     this.#init = init
     this.size = init.size
     this.prng = new Prng(init.seed)
-    this.network = new SimulatedNetwork(this.world, this.prng.fork())
+    this.network = new SimulatedNetwork(this.world, this.prng.fork(), init.links)
     this.#slots = Array.from({ length: init.size }, (_, index) => ({
       disk: new SimulatedDisk(this.world, this.prng.fork(), init.disks?.[index]),
       skew: init.skews?.[index] ?? NO_SKEW,
@@ -186,6 +190,7 @@ export class SimulatedCluster<TMessage, TNode extends SimulatedNode> {
           if (!life.isOver) network.send(index, to, message)
         },
         isConnected: (to) => !life.isOver && network.isConnected(index, to),
+        isReceiving: (from) => !life.isOver && network.isSending(from, index),
         onMessage: (deliver) => network.attach(index, deliver),
       },
       isAlive: () => !life.isOver,

@@ -94,6 +94,11 @@ export class SimulatedDisk {
     return torn
   }
 
+  /** No write that starts from now on ends within this time. */
+  stall(forMs: number): void {
+    this.#freeAtMs = Math.max(this.#freeAtMs, this.#world.nowMs() + forMs)
+  }
+
   /** Lets every write fail with this error, as on a full disk; `undefined` repairs the disk. */
   failWith(error: Error | undefined): void {
     this.#failure = error

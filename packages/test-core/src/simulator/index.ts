@@ -9,6 +9,7 @@ export {
   SimulatedCluster,
   type SimulatedNode,
 } from './cluster.ts'
+export { CopyCounter } from './copies.ts'
 export { type DiskOptions, SimulatedDisk } from './disk.ts'
 export {
   type FaultKind,
@@ -23,10 +24,12 @@ export {
   type Delivery,
   HEALTHY_LINKS,
   type LinkFaults,
+  type Links,
   type Sent,
   SimulatedNetwork,
 } from './network.ts'
 export { Prng } from './prng.ts'
 export { runSeeds, type SeedFailure, type SeedReport, type SeedRun } from './run-seeds.ts'
+export { drawIdleMs, drawSite, progressBoundMs, type Site, transferMs } from './site.ts'
 export { createSimulatedSuite, simulatedHash } from './suite.ts'
 export { NO_SKEW, type Skew, SkewedClock, World, type WorldInit } from './world.ts'

@@ -1,4 +1,6 @@
 import type { Prng } from './prng.ts'
+import type { Site } from './site.ts'
+import { Uplink } from './uplink.ts'
 import type { World } from './world.ts'
 
 /** What the simulated network does to each message. Probabilities are from 0 to 1. */
@@ -15,6 +17,9 @@ export const HEALTHY_LINKS: LinkFaults = {
   duplicateProbability: 0,
 }
 
+/** Keeps two messages in their order in spite of rounding. */
+const ORDER_STEP_MS = 0.001
+
 /** Receives a message with the index of the machine that sent it. */
 export type Delivery<TMessage> = (message: TMessage, from: number) => void
 
@@ -25,9 +30,15 @@ export interface Sent<TMessage> {
   readonly message: TMessage
 }
 
+/** The links of a site, and the size of a message on them. */
+export interface Links<TMessage> extends Pick<Site, 'bytesPerMs' | 'delayMs'> {
+  bytesOf(message: TMessage): number
+}
+
 /**
  * A network that delays, loses, duplicates and reorders messages, and that can be partitioned. Nodes are numbers.
- * Messages to a crashed node are lost, even when it restarts before they arrive.
+ * Messages to a crashed node are lost, even when it restarts before they arrive. With {@link Links}, messages
+ * also wait for the uplink of their sender, and keep their order as long as the links are healthy.
  */
 export class SimulatedNetwork<TMessage> {
   readonly #world: World
@@ -41,9 +52,16 @@ export class SimulatedNetwork<TMessage> {
   readonly #unlinked = new Set<string>()
   #isDropped: (sent: Sent<TMessage>) => boolean = () => false
 
-  constructor(world: World, prng: Prng) {
+  readonly #links: Links<TMessage> | undefined
+  readonly #uplinks: readonly Uplink[]
+  /** The time at which the last message of each connection arrives. */
+  readonly #arrivalsMs = new Map<number, number>()
+
+  constructor(world: World, prng: Prng, links?: Links<TMessage>) {
     this.#world = world
     this.#prng = prng
+    this.#links = links
+    this.#uplinks = links?.bytesPerMs.map((rate) => new Uplink(world, rate)) ?? []
   }
 
   attach(node: number, deliver: Delivery<TMessage>): void {
@@ -52,6 +70,8 @@ export class SimulatedNetwork<TMessage> {
 
   detach(node: number): void {
     this.#nodes.delete(node)
+    for (const [from, uplink] of this.#uplinks.entries())
+      uplink.close((to) => from === node || to === node)
   }
 
   setFaults(faults: LinkFaults): void {
@@ -61,6 +81,7 @@ export class SimulatedNetwork<TMessage> {
   /** Links for which `isCut` returns true carry nothing until the next call. */
   partition(isCut: (from: number, to: number) => boolean): void {
     this.#isCut = isCut
+    for (const [from, uplink] of this.#uplinks.entries()) uplink.close((to) => isCut(from, to))
   }
 
   /** Messages for which `isDropped` returns true are lost until the next call. For targeted faults. */
@@ -80,6 +101,11 @@ export class SimulatedNetwork<TMessage> {
 
   isConnected(from: number, to: number): boolean {
     return this.#nodes.has(to) && this.#isLinked(from, to)
+  }
+
+  /** Whether a message is partly on its way, because the uplink of its sender has not sent the rest yet. */
+  isSending(from: number, to: number): boolean {
+    return this.#uplinks[from]?.isSending(to) === true
   }
 
   #isLinked(from: number, to: number): boolean {
@@ -104,9 +130,26 @@ export class SimulatedNetwork<TMessage> {
     for (let i = 0; i < copies; i++) {
       const delay = this.#prng.between(delayMs.min, delayMs.max)
       if (isLost || receiver === undefined || !this.#isLinked(from, to)) continue
-      this.#world.after(delay, () => {
+      this.#transfer({ from, to, message }, delay, () => {
         if (this.#nodes.get(to) === receiver) receiver(message, from)
       })
     }
+  }
+
+  #transfer({ from, to, message }: Sent<TMessage>, jitterMs: number, arrive: () => void): void {
+    const links = this.#links
+    const uplink = this.#uplinks[from]
+    if (links === undefined || uplink === undefined) return void this.#world.after(jitterMs, arrive)
+    const isOrdered = this.#faults === HEALTHY_LINKS
+    uplink.send(to, links.bytesOf(message), () => {
+      const nowMs = this.#world.nowMs()
+      let atMs = nowMs + jitterMs + (links.delayMs[from] ?? 0) + (links.delayMs[to] ?? 0)
+      if (isOrdered) {
+        const connection = from * this.#uplinks.length + to
+        atMs = Math.max(atMs, (this.#arrivalsMs.get(connection) ?? 0) + ORDER_STEP_MS)
+        this.#arrivalsMs.set(connection, atMs)
+      }
+      this.#world.after(atMs - nowMs, arrive)
+    })
   }
 }

@@ -83,6 +83,8 @@ export interface GroupThread {
   /** Resolves when the message has been handled, or lost with its connection. */
   receive(message: P2pMessage, from: NodeId): void | Promise<void>
   connection(change: ConnectionChange, peers: readonly PeerInfo[]): void
+  /** The peers of which a message has arrived in part, whenever they change. */
+  receiving?(peers: readonly NodeId[]): void
 }
 
 /** The functions of the node for that thread. */

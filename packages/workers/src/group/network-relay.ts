@@ -1,7 +1,7 @@
-import type { Logger } from '@bcos-ts/common'
+import { every, type Logger, type Timers } from '@bcos-ts/common'
 import type { Thread } from '@bcos-ts/common/threads'
 import type { NodeId } from '@bcos-ts/protocol'
-import type { P2pMessage, P2pNetwork } from '@bcos-ts/protocol/ports'
+import type { P2pMessage, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
 import { type GroupThread, compacted } from './messages.ts'
 
 /** Messages of one peer that wait for the thread. Later ones are lost, which the protocols of a group bear. */
@@ -10,8 +10,10 @@ const UNREAD_BYTES_MAX = 134_217_728
 const CONFIRMED_BYTES = 1_048_576
 /** Memory of a message beside its payload. */
 const MESSAGE_BYTES = 512
+/** Interval at which the thread learns which peers are in the middle of a message. */
+const RECEIVING_CHECK_MS = 100
 
-type Network = Pick<P2pNetwork, 'peers' | 'register' | 'onConnection'>
+type Network = Pick<P2pNetwork, 'peers' | 'register' | 'onConnection' | 'isReceiving'>
 
 interface Receiver extends Pick<Thread<GroupThread>, 'send'> {
   call(name: 'receive', message: P2pMessage, from: NodeId): Promise<void>
@@ -32,15 +34,26 @@ export class NetworkRelay {
   readonly #logger: Logger
   readonly #unread = new Map<NodeId, Unread>()
   readonly #handlers = new Map<number, () => void>()
-  readonly #stopWatching: () => void
+  readonly #stops: readonly (() => void)[]
+  #peers: readonly PeerInfo[]
+  #receiving: readonly NodeId[] = []
 
-  constructor(network: Network, thread: Receiver, logger: Logger) {
+  constructor(
+    network: Network,
+    thread: Receiver,
+    { logger, timers }: { readonly logger: Logger; readonly timers: Timers },
+  ) {
     this.#logger = logger
     this.#network = network
     this.#thread = thread
-    this.#stopWatching = network.onConnection((change) =>
-      thread.send('connection', change, network.peers()),
-    )
+    this.#peers = network.peers()
+    this.#stops = [
+      network.onConnection((change) => {
+        this.#peers = network.peers()
+        thread.send('connection', change, this.#peers)
+      }),
+      every(timers, RECEIVING_CHECK_MS, () => this.#checkReceiving()),
+    ]
   }
 
   register(protocolId: number): void {
@@ -55,8 +68,17 @@ export class NetworkRelay {
   }
 
   close(): void {
-    this.#stopWatching()
+    for (const stop of this.#stops) stop()
     for (const protocolId of this.#handlers.keys()) this.unregister(protocolId)
+  }
+
+  #checkReceiving(): void {
+    const receiving = this.#peers
+      .map(({ nodeId }) => nodeId)
+      .filter((nodeId) => this.#network.isReceiving?.(nodeId) === true)
+    if (receiving.join() === this.#receiving.join()) return
+    this.#receiving = receiving
+    this.#thread.send('receiving', receiving)
   }
 
   #pass(message: P2pMessage, from: NodeId): void {

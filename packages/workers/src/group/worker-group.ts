@@ -96,7 +96,8 @@ export class WorkerGroup implements Group {
       keepsAlive: true,
       timers,
     })
-    this.#network = new NetworkRelay(network, this.#thread, components.logger.child(`g:${groupId}`))
+    const logger = components.logger.child(`g:${groupId}`)
+    this.#network = new NetworkRelay(network, this.#thread, { logger, timers })
   }
 
   /** Opens the data of the group. After a failure, nothing remains open. */

@@ -13,6 +13,7 @@ export class WorkerNetwork implements P2pNetwork {
   readonly #connections = new Emitter<ConnectionChange>()
   #peers: readonly PeerInfo[] = []
   #connected: ReadonlySet<NodeId> = new Set()
+  #receiving: readonly NodeId[] = []
 
   constructor(self: NodeId, peers: readonly PeerInfo[], owner: WorkerChannel<GroupOwner>) {
     this.self = self
@@ -44,6 +45,14 @@ export class WorkerNetwork implements P2pNetwork {
 
   isConnected(nodeId: NodeId): boolean {
     return this.#connected.has(nodeId)
+  }
+
+  setReceiving(peers: readonly NodeId[]): void {
+    this.#receiving = peers
+  }
+
+  isReceiving(nodeId: NodeId): boolean {
+    return this.#receiving.includes(nodeId)
   }
 
   register(protocolId: number, handler: Handler): () => void {

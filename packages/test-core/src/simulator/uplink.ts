@@ -1,0 +1,74 @@
+import type { World } from './world.ts'
+
+interface Waiting {
+  bytesLeft: number
+  readonly onSent: () => void
+}
+
+/** Less than this is the error of rounding. */
+const SENT_BYTES = 0.01
+
+/**
+ * The link of one machine to all its peers. Each connection has a queue and keeps its order. The connections with
+ * waiting messages share the rate equally, as those of TCP do.
+ */
+export class Uplink {
+  readonly #world: World
+  readonly #bytesPerMs: number
+  /** Only connections with waiting messages have a queue. */
+  readonly #queues = new Map<number, Waiting[]>()
+  #updatedAtMs = 0
+  #cancel: (() => void) | undefined
+
+  constructor(world: World, bytesPerMs: number) {
+    this.#world = world
+    this.#bytesPerMs = bytesPerMs
+  }
+
+  /** Calls `onSent` when the last byte has left. */
+  send(to: number, bytes: number, onSent: () => void): void {
+    this.#update()
+    const queue = this.#queues.get(to) ?? []
+    queue.push({ bytesLeft: bytes, onSent })
+    this.#queues.set(to, queue)
+    this.#schedule()
+  }
+
+  /** Whether a part of a message has left for this machine, and the rest has not. */
+  isSending(to: number): boolean {
+    return this.#queues.has(to)
+  }
+
+  /** Discards the queues of the connections that have ended. */
+  close(isClosed: (to: number) => boolean): void {
+    this.#update()
+    for (const to of this.#queues.keys()) if (isClosed(to)) this.#queues.delete(to)
+    this.#schedule()
+  }
+
+  #update(): void {
+    const nowMs = this.#world.nowMs()
+    const share = ((nowMs - this.#updatedAtMs) * this.#bytesPerMs) / this.#queues.size
+    this.#updatedAtMs = nowMs
+    for (const [first] of this.#queues.values()) first!.bytesLeft -= share
+  }
+
+  #schedule(): void {
+    this.#cancel?.()
+    let least = Infinity
+    for (const [first] of this.#queues.values()) least = Math.min(least, first!.bytesLeft)
+    if (least === Infinity) return
+    const delayMs = (least * this.#queues.size) / this.#bytesPerMs
+    this.#cancel = this.#world.after(delayMs, () => this.#finish())
+  }
+
+  #finish(): void {
+    this.#update()
+    for (const [to, queue] of this.#queues) {
+      if (queue[0]!.bytesLeft > SENT_BYTES) continue
+      queue.shift()!.onSent()
+      if (queue.length === 0) this.#queues.delete(to)
+    }
+    this.#schedule()
+  }
+}
