@@ -3,11 +3,12 @@
  * they have the same values in the same order.
  * @module
  */
-import { concatBytes, equalBytes, fromUtf8, silentLogger, toHex, utf8 } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES, equalBytes, fromUtf8, silentLogger, toHex, utf8 } from '@bcos-ts/common'
 import {
   createSimulatedSuite,
   type NodeEnvironment,
   SimulatedCluster,
+  type Site,
 } from '@bcos-ts/testing/simulator'
 import { createOrderer, type OrdererInit, type OrdererStore } from '../../src/index.ts'
 import { USES_BUNDLES } from '../../src/ordering/links.ts'
@@ -38,17 +39,17 @@ export interface GroupOptions {
   readonly twinOf?: number
   /** What the stores of the machines hold at first. */
   readonly disks?: readonly Disk[]
+  /** @default fast disks, and links without a rate that reorder messages */
+  readonly site?: Site
+  /** Another release for some machines. */
+  readonly create?: (machine: number) => typeof createOrderer | undefined
   readonly change?: (init: Init, machine: number) => Partial<Init>
 }
 
-/** Writes take their turn, and a crashed member's timers never fire. */
-function storeOf(disk: Disk, { timers, prng }: NodeEnvironment<Uint8Array>): OrdererStore {
-  let last = Promise.resolve()
+/** The simulated disk gives each write its time, and ends none after a crash. */
+function storeOf(disk: Disk, environment: NodeEnvironment<Uint8Array>): OrdererStore {
   const write = (change: () => unknown): Promise<void> =>
-    (last = last.then(
-      () =>
-        new Promise((resolve) => timers.after(prng.between(1, 8), () => resolve(void change()))),
-    ))
+    environment.disk.write('turn', EMPTY_BYTES).then(() => void change())
   return {
     get: (key) => disk.get(key)?.slice(),
     put: (key, value) => write(() => disk.set(key, value.slice())),
@@ -59,7 +60,7 @@ function storeOf(disk: Disk, { timers, prng }: NodeEnvironment<Uint8Array>): Ord
 export class Group {
   readonly cluster: SimulatedCluster<Uint8Array, Machine>
   readonly disks: Disk[]
-  /** The value that the first member has delivered at each position. */
+  /** The start of the value that the first member has delivered at each position. */
   readonly log: string[] = []
   /** Every broken promise that the application has seen. */
   readonly violations: string[] = []
@@ -69,13 +70,14 @@ export class Group {
   readonly #states = new Map<number, string>()
 
   constructor(options: GroupOptions = {}) {
-    const { seed = 1, founders = 4, size = founders, twinOf } = options
+    const { seed = 1, founders = 4, size = founders, twinOf, site } = options
     const machines = twinOf === undefined ? size : size + 1
     this.options = options
     this.disks = Array.from({ length: machines }, (_, i): Disk => new Map(options.disks?.[i]))
     this.cluster = new SimulatedCluster({
       seed,
       size: machines,
+      ...(site && { disks: site.disks, links: { ...site, bytesOf: ({ length }) => length } }),
       createNode: (environment: NodeEnvironment<Uint8Array>) => new Machine(this, environment),
     })
     for (let member = 0; member < founders; member++) this.cluster.start(member)
@@ -160,7 +162,7 @@ export class Machine {
       },
       deliver: (value, position) => {
         if (position !== this.count) group.violations.push(`machine ${index} skips to ${position}`)
-        group.log[position] ??= fromUtf8(value)
+        group.log[position] ??= fromUtf8(value.subarray(0, 64))
         this.delivered++
         this.#state = suite.hash(concatBytes(this.#state, value))
         group.noteState(index, ++this.count, this.#state)
@@ -185,10 +187,17 @@ export class Machine {
       logger: silentLogger,
       onFailure: (error) => group.failures.push(error),
     }
-    this.orderer = createOrderer({ ...init, ...group.options.change?.(init, index) })
+    const create = group.options.create?.(index) ?? createOrderer
+    this.orderer = create({ ...init, ...group.options.change?.(init, index) })
     this.start = () => this.orderer.start().catch((error: Error) => void group.failures.push(error))
     network.onMessage((message, from) => this.orderer.receive(message, keyOf(memberAt(from))))
   }
 
   readonly start: () => Promise<void>
+}
+
+/** The seeds of a range such as `1-500`. */
+export function seedsOf(range: string): number[] {
+  const [first = 1, last = first] = range.split('-').map(Number)
+  return Array.from({ length: last - first + 1 }, (_, i) => first + i)
 }

@@ -7,7 +7,7 @@ import { faultsEndMs, injectFaults, MIXED_FAULTS, type Prng } from '@bcos-ts/tes
 import { describe, expect, it } from 'vitest'
 import { OrdererMessage } from '../../src/ordering/links.ts'
 import { PART_BYTES } from '../../src/ordering/snapshot.ts'
-import { Group, type Init, keyOf, typeOf } from './group.ts'
+import { Group, type Init, keyOf, seedsOf, typeOf } from './group.ts'
 
 const CHEATER = 3
 /** Member 4 is added, member 0 is removed, and member 5 is added. Four members or more always remain. */
@@ -104,11 +104,6 @@ async function simulate(protocol: 'pbft' | 'raft', seed: number): Promise<void> 
     expect(rounds).toEqual([...new Set(rounds)].toSorted((a, b) => a - b))
   }
   expect(group.machine(5).orderer.status().snapshotPosition).toBeGreaterThan(0)
-}
-
-function seedsOf(range: string): number[] {
-  const [first = 1, last = first] = range.split('-').map(Number)
-  return Array.from({ length: last - first + 1 }, (_, i) => first + i)
 }
 
 describe.each(['pbft', 'raft'] as const)('an orderer with %s', (protocol) => {
