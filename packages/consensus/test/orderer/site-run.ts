@@ -144,7 +144,7 @@ export class SiteRun {
     const pauseMs = 40 + 4 * (writeMs + deliverMs + saveMs / 5)
     let cancel = (): void => {}
     const load = (): void => {
-      group.machine(author).orderer.submit(this.#copies.value(SHORT))
+      group.machine(author).orderer.submit(this.#valueOf(SHORT))
       cancel = group.cluster.world.after(pauseMs, load)
     }
     load()
@@ -158,9 +158,8 @@ export class SiteRun {
     const stallMs = this.#prng.between(1000, 8000)
     this.#tell(`disks of ${stalled} stall for ${Math.round(stallMs)} ms`)
     for (const member of stalled) this.group.cluster.disk(member).stall(stallMs)
-    this.group.machine(0).orderer.submit(this.#copies.value(SHORT))
+    this.group.machine(0).orderer.submit(this.#valueOf(SHORT))
     await this.group.pass(stallMs)
-    this.#copies.takeExcess(Infinity)
     await this.#expectProgress([[this.#prng.pick(this.#members), SHORT]], 1)
   }
 
@@ -191,7 +190,7 @@ export class SiteRun {
 
   async #order(values: readonly (readonly [number, number])[], limitMs: number): Promise<void> {
     const calls = values.map(([member, bytes]) =>
-      this.group.machine(member).orderer.order(this.#copies.value(bytes), { timeoutMs: Infinity }),
+      this.group.machine(member).orderer.order(this.#valueOf(bytes), { timeoutMs: Infinity }),
     )
     const result = await this.group.outcome(Promise.all(calls), limitMs)
     if (!Array.isArray(result)) this.#fail(`not ordered within ${Math.round(limitMs)} ms`)
@@ -210,6 +209,11 @@ export class SiteRun {
     }
     const problem = group.violations[0] ?? group.failures[0] ?? this.#copies.takeExcess(copiesMax)
     if (problem !== undefined) this.#fail(String(problem))
+  }
+
+  /** PBFT repeats a short batch with its votes, so only the copies of longer values count. */
+  #valueOf(bytes: number): Uint8Array {
+    return bytes === SHORT ? new Uint8Array(SHORT) : this.#copies.value(bytes)
   }
 
   #some(count: number): number[] {
