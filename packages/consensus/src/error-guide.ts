@@ -39,6 +39,21 @@ const GUIDE = {
     remedy:
       'Repair the program, then create a new orderer with the same store: it loads the last signed snapshot and delivers the log after it again.',
   },
+  CONSENSUS_STORE_DAMAGED: {
+    cause:
+      'A record in the store of an orderer cannot be read, or other records show that it is missing. The disk has failed, keys were removed, or `put` is not atomic and durable. A damaged snapshot causes this error only in a group of one member, because it is fetched again.',
+    evidence: '`start` rejects, and `details.key` names the record. The store is unchanged.',
+    remedy:
+      'Keep the store. Call `removeMember` at the others, and add the member with a new key and a new store. With its old key, an empty store or an older copy could contradict its votes and lose a confirmed value.',
+  },
+  CONSENSUS_HISTORY_DIFFERS: {
+    cause:
+      'Members of an orderer have committed different batches with the same number. A member has voted after the loss of its votes, too many members have cheated, or a store is of an earlier group with the same keys and `name`.',
+    evidence:
+      'A member that no quorum agrees with stops, and `onFailure` gets this error. The others warn, and ignore that member.',
+    remedy:
+      'Keep all stores. Start a copy of each without a connection, and compare the values that they deliver. Order those that the continuing history lacks again. Then remove the stopped member, and add it with a new key and a new store.',
+  },
   CONSENSUS_VOTES_CORRUPT: {
     cause:
       "Both records of this node's own votes (`data/groupN/pbft/votes.0` and `votes.1`, for Raft in `raft`) are unreadable. A node that votes without them could contradict its earlier votes.",
@@ -48,7 +63,7 @@ const GUIDE = {
   },
   CONSENSUS_HOST_FAILED: {
     cause:
-      'The disk refused a vote or a block: it is full, read-only, or the database was closed while the node used it. In a program with `createOrderer`, the store failed, or `deliver`, `save` or `load` threw.',
+      'The disk refused a vote or a block: it is full, read-only, or the database was closed while the node used it. In a program with `createOrderer`, the store failed, or `deliver`, `save`, `load`, `sign` or `hash` threw.',
     evidence:
       'A `fatal` line in the log, `consensus stopped at height …`; the node ends with exit code 1. An orderer passes the error to `onFailure`, or its `start` rejects with it. Its `cause` is the original exception.',
     remedy:

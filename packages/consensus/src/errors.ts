@@ -96,6 +96,36 @@ export class StateDiffersError extends ConsensusError<
   }
 }
 
+/** A record in the store of an orderer cannot be read, or is missing. The member does not start. */
+export class StoreDamagedError extends ConsensusError<
+  'CONSENSUS_STORE_DAMAGED',
+  { readonly key: string }
+> {
+  constructor(key: string, problem: 'damaged' | 'missing', cause?: unknown) {
+    super(
+      'CONSENSUS_STORE_DAMAGED',
+      `the record ${key} in the store of this member is ${problem}; keep the store as it is, remove this member at the ` +
+        'others, and add it with a new key and a new store',
+      { details: { key }, cause },
+    )
+  }
+}
+
+/** Other members of an orderer have committed other batches than this one, and no quorum agrees with it. */
+export class HistoryDiffersError extends ConsensusError<
+  'CONSENSUS_HISTORY_DIFFERS',
+  { readonly batch: number }
+> {
+  constructor(batch: number, witness: string) {
+    super(
+      'CONSENSUS_HISTORY_DIFFERS',
+      `the log of this member up to batch ${batch} contradicts ${witness}; keep all stores, because each history may ` +
+        'have confirmed values that the other lacks',
+      { details: { batch } },
+    )
+  }
+}
+
 /** The disk, the ledger or the `deliver` of an orderer failed; the engine has stopped before it could say what it could not keep. */
 export class HostFailedError extends ConsensusError<
   'CONSENSUS_HOST_FAILED',

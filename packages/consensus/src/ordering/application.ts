@@ -1,5 +1,6 @@
 import { copyOfArgument } from '@bcos-ts/common/internal'
 import { HostFailedError, InvalidOrdererError } from '../errors.ts'
+import { isThenable } from './callbacks.ts'
 import type { MemberName, OrdererInit, OrdererSnapshots } from './init.ts'
 
 export interface ApplicationInit {
@@ -30,7 +31,7 @@ export class Application {
     this.isStarted = true
     try {
       const result: unknown = this.#init.init.deliver(new Uint8Array(value), position)
-      return result instanceof Promise ? this.#watch(result, position) : undefined
+      return isThenable(result) ? this.#watch(Promise.resolve(result), position) : undefined
     } catch (error) {
       throw this.#fail(`delivering the value at position ${position}`, error)
     }

@@ -3,7 +3,6 @@ import { SerialQueue } from '@bcos-ts/common/internal'
 import {
   type Block,
   type BlockHeader,
-  decodeBlock,
   type DecodedBlock,
   decodeList,
   encodeBytes,
@@ -14,10 +13,11 @@ import {
   TX_COUNT_LIMIT_DEFAULT,
   ZERO_HASH,
 } from '@bcos-ts/protocol'
-import { InvalidPacketError } from '../errors.ts'
+import { InvalidPacketError, StoreDamagedError } from '../errors.ts'
 import { announcedHash, decodeProposal, encodeWholeProposal } from '../pbft/proposal.ts'
 import { type Bundles, isBundle } from './bundle.ts'
 import { type Context, otherLog } from './context.ts'
+import { decodeStored, requireEnd } from './damage.ts'
 import { afterBundles, firstState, type LogState } from './log-state.ts'
 import { digestOfChange, encodeChange, type MemberHistory } from './member-history.ts'
 
@@ -36,12 +36,20 @@ export interface Submission {
   readonly values: readonly Uint8Array[]
 }
 
+/** A durable batch, and the states of the log around it. */
+export interface AppliedBatch {
+  readonly header: BlockHeader
+  readonly submissions: readonly Submission[]
+  readonly before: LogState
+  readonly after: LogState
+}
+
 export interface BatchLogInit {
   readonly context: Context
   readonly bundles: Bundles
   readonly history: MemberHistory
-  /** Gets each durable batch, in order. The next one waits for it. */
-  readonly onBatch: (submissions: readonly Submission[], before: LogState) => Promise<void>
+  /** Gets each batch, in order. */
+  readonly onBatch: (batch: AppliedBatch) => void
 }
 
 /** The committed batches, which the engine sees as a chain. A record is `[number, block, proof]`. */
@@ -52,6 +60,8 @@ export class BatchLog {
   readonly #writes = new SerialQueue()
   #last: ProvenBatch
   #state: LogState
+  /** The last batch whose write has begun. */
+  #written = 0
 
   constructor(init: BatchLogInit) {
     this.#init = init
@@ -70,12 +80,29 @@ export class BatchLog {
     return this.#last.block.header.number
   }
 
+  /** The first batch that is neither stored nor being written. */
+  get next(): number {
+    return Math.max(this.head, this.#written) + 1
+  }
+
   get state(): LogState {
     return this.#state
   }
 
   record(number: number): Uint8Array | undefined {
     return this.#context.store.get(`${BATCH_PREFIX}${number}`)
+  }
+
+  /** `undefined` for a batch that this member does not have. Throws a typed error for a damaged record. */
+  hashOf(number: number): Uint8Array | undefined {
+    if (number === this.head) return this.#last.hash
+    if (number === this.head - 1) return this.#last.block.header.parentHash
+    const record = number < this.head ? this.record(number) : undefined
+    if (record === undefined) return undefined
+    // The hash that the record names protects against a damaged header, and the header against a damaged hash.
+    const block = decodeList(decodeList(record).bytes(1))
+    const hash = this.#context.keyring.suite.hash(block.raw(0))
+    return equalBytes(hash, block.bytes(2)) ? hash : undefined
   }
 
   /** The next batch with its result in the receipts root, so that its commit votes prove a change of the members. */
@@ -91,41 +118,47 @@ export class BatchLog {
     return { block, hash: hashHeader(block.header, this.#context.keyring.suite) }
   }
 
-  /** Advances through the stored batches. */
-  replay(): Promise<void> {
+  /** Advances through the stored batches, and awaits `pace` after each. Throws for a damaged store. */
+  replay(pace: () => Promise<void>): Promise<void> {
     return this.#writes.run(async () => {
-      for (let record; (record = this.record(this.head + 1));) {
-        const items = decodeList(record)
-        const decoded = decodeBlock(items.bytes(1), this.#context.keyring.suite)
-        if (!equalBytes(decoded.block.header.parentHash, this.#last.hash)) throw otherLog()
-        await this.#advance({ ...decoded, proof: items.bytes(2) })
+      for (let record = this.record(this.head + 1); record !== undefined;) {
+        const [key, bytes] = [`${BATCH_PREFIX}${this.head + 1}`, record]
+        record = this.record(this.head + 2)
+        const batch = decodeStored(key, () => this.#decode(bytes))
+        if (this.head === 0 && !this.isContinuedBy(batch)) throw otherLog()
+        if (!this.isContinuedBy(batch)) throw new StoreDamagedError(key, 'damaged')
+        // The hash of a batch is the parent of the next one, so the last proof covers them all.
+        if (record === undefined) decodeStored(key, () => this.verify(bytes))
+        await this.#advance(batch)
+        await pace()
       }
+      requireEnd(this.#context, BATCH_PREFIX, this.head + 1)
     })
   }
 
-  /** The batch in the record of a peer, if it is the next one and committed. Throws a typed error for malformed bytes. */
+  /** The batch in a record, if it has the next number and is committed. Throws a typed error for malformed bytes. */
   verify(record: Uint8Array): ProvenBatch | undefined {
     const { keyring, protocol } = this.#context
-    const items = decodeList(record)
-    if (items.number(0) !== this.head + 1) return undefined
-    const bytes = items.bytes(1)
-    const proof = items.bytes(2)
-    const hash = announcedHash(bytes)
-    const terms = { hash, txCountLimit: TX_COUNT_LIMIT_DEFAULT }
-    const { block, header } = decodeProposal(bytes, terms, keyring.suite)
-    // The same members may have committed it in a log of another name.
-    if (block === undefined || !equalBytes(header.parentHash, this.#last.hash)) return undefined
-    const members = [...this.#state.members.keys()]
-    if (!protocol.isCommitted({ header, proof }, members, keyring)) return undefined
-    return { block, hash: fromHex(hash), proof }
+    const batch = this.#decode(record)
+    if (batch === undefined) return undefined
+    const commit = { header: batch.block.header, proof: batch.proof ?? EMPTY_BYTES }
+    return protocol.isCommitted(commit, [...this.#state.members.keys()], keyring)
+      ? batch
+      : undefined
   }
 
-  /** Stores and delivers the batch, unless the log has it. */
+  /** A committed batch may have another parent: the same members can commit one in a log of another name. */
+  isContinuedBy({ block }: ProvenBatch): boolean {
+    return equalBytes(block.header.parentHash, this.#last.hash)
+  }
+
+  /** Stores the batch, unless the log has it. */
   append(batch: ProvenBatch): Promise<void> {
     return this.#writes.run(async () => {
       const { keyring, store } = this.#context
       const { number } = batch.block.header
       if (number !== this.head + 1) return
+      this.#written = number
       const parts = [encodeWholeProposal(batch.block, keyring.suite), batch.proof ?? EMPTY_BYTES]
       const record = encodeList([encodeInteger(number), ...parts.map(encodeBytes)])
       await store.put(`${BATCH_PREFIX}${number}`, record)
@@ -133,14 +166,14 @@ export class BatchLog {
     })
   }
 
-  /** Continues after the batch of a snapshot, unless the log has reached it. No batch is added while `load` runs. */
+  /** Awaits `prepare`, while no batch is added. Then continues after the batch of a snapshot, unless the log has it. */
   skipTo(
     { header, state }: { readonly header: BlockHeader; readonly state: LogState },
-    load: () => Promise<void>,
+    prepare: () => Promise<void>,
   ): Promise<void> {
     return this.#writes.run(async () => {
+      await prepare()
       if (header.number <= this.head) return
-      await load()
       this.#last = this.#withoutValues(header)
       this.#state = state
     })
@@ -149,6 +182,16 @@ export class BatchLog {
   /** Resolves when no write is in progress. */
   idle(): Promise<void> {
     return this.#writes.settled()
+  }
+
+  #decode(record: Uint8Array): ProvenBatch | undefined {
+    const items = decodeList(record)
+    const bytes = items.bytes(1)
+    const hash = announcedHash(bytes)
+    const terms = { hash, txCountLimit: TX_COUNT_LIMIT_DEFAULT }
+    const { block, header } = decodeProposal(bytes, terms, this.#context.keyring.suite)
+    const isNext = header.number === this.head + 1 && items.number(0) === header.number
+    return block && isNext ? { block, hash: fromHex(hash), proof: items.bytes(2) } : undefined
   }
 
   async #advance(batch: ProvenBatch): Promise<void> {
@@ -164,7 +207,7 @@ export class BatchLog {
     }
     this.#last = batch
     this.#state = state
-    await this.#init.onBatch(submissions, before)
+    this.#init.onBatch({ header, submissions, before, after: state })
   }
 
   #applyPlain({ transactions }: Block): { state: LogState; submissions: Submission[] } {

@@ -1,38 +1,47 @@
-import { equalBytes } from '@bcos-ts/common'
-import { decodeList, encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { decodeList, encodeList, type NodeId } from '@bcos-ts/protocol'
+import type { BatchDownload } from './batch-download.ts'
 import type { BatchLog } from './batch-log.ts'
-import type { Context } from './context.ts'
+import type { Background, Context } from './context.ts'
+import { encodeHeartbeat, encodeRequest, type Heartbeat, type Request } from './heartbeat.ts'
+import type { HistoryCheck } from './history-check.ts'
 import type { MemberName } from './init.ts'
-import { type Links, OrdererMessage } from './links.ts'
+import type { Links } from './links.ts'
 import type { MemberHistory } from './member-history.ts'
-import type { Snapshots, SnapshotsInit } from './snapshots.ts'
+import { OrdererMessage } from './messages.ts'
+import type { Snapshots } from './snapshots.ts'
+import type { StoredVotes } from './stored-votes.ts'
+import type { Transport } from './transport.ts'
 
-export interface CatchUpInit extends Pick<SnapshotsInit, 'background'> {
+/** A range has one batch, or as many as fit into these bytes. */
+const RANGE_BYTES_MAX = 1 << 20
+/** A member of an earlier release gets the same batch again after a heartbeat for so many of its bytes. */
+const BYTES_FOR_A_BEAT = 1 << 16
+/** An earlier release answers each request with its batch. No log has this one. */
+const NO_BATCH = 2 ** 48
+
+export interface CatchUpInit {
   readonly context: Context
   readonly log: BatchLog
   readonly history: MemberHistory
+  readonly historyCheck: HistoryCheck
+  readonly votes: StoredVotes
   readonly snapshots: Snapshots
+  readonly download: BatchDownload
+  readonly transport: Transport
   readonly links: Links
-  readonly onBatch: () => void
+  readonly background: Background
   readonly onChange: () => void
 }
 
-/** `[next batch, known changes of the members, batch of the snapshot in download, log id]`. Release 0.3.0 sends the first item only. */
-interface Request {
-  readonly next: number
-  readonly changes: number
-  readonly downloading: number
-  readonly isOfThisLog: boolean
-}
-
 /**
- * Brings a member that lags up to date. Every heartbeat asks for what comes next. The answer is the next change of the
- * members, else the next batch, else the offer of a snapshot. Handlers throw a typed error for malformed bytes.
+ * Tells the others how far this member is, and gives those that lag what comes next: the next change of the members,
+ * else batches, else the offer of a snapshot. Handlers throw a typed error for malformed bytes.
  */
 export class CatchUp {
   readonly #init: CatchUpInit
-  readonly #ofOtherLog = new Set<NodeId>()
-  #isStoring = false
+  /** The last batch that each member of an earlier release has got. */
+  readonly #served = new Map<NodeId, { readonly batch: number; readonly untilBeat: number }>()
+  #beat = 0
 
   constructor(init: CatchUpInit) {
     this.#init = init
@@ -44,37 +53,55 @@ export class CatchUp {
     return log.state.members.has(id) || history.latest().includes(id)
   }
 
-  isOfThisLog(request: Uint8Array): boolean {
-    return this.#read(request).isOfThisLog
+  onHeartbeat(): void {
+    this.#beat++
+    this.tellAll()
   }
 
-  requestFromAll(): void {
-    const { log, history, links } = this.#init
-    const peers = new Set([...log.state.members.keys(), ...history.latest()])
-    links.post(peers, OrdererMessage.request, this.#request())
+  tellAll(): void {
+    const { log, history } = this.#init
+    for (const id of new Set([...log.state.members.keys(), ...history.latest()])) this.tell(id)
   }
 
-  onRequest(payload: Uint8Array, from: NodeId): void {
-    const { log, history, snapshots, links } = this.#init
-    const request = this.#read(payload)
-    if (!request.isOfThisLog) return this.#warnOfOtherLog(from)
-    if (request.changes < history.changesFor(from)) {
-      const change = history.record(request.changes + 1)
+  /** A silent member may run an earlier release. One that is connected gets a request in answer to its own. */
+  tell(id: NodeId): void {
+    const { transport, links, download } = this.#init
+    const name = transport.nameOf(id)
+    if (name === undefined) return
+    transport.send(name, this.#heartbeatFor(id))
+    const isSilent = !links.isConnected(id) && !download.isSource(id)
+    if (isSilent && transport.readsTags(id) !== true) this.#request(name, NO_BATCH)
+  }
+
+  /** Asks a member of an earlier release. */
+  requestBatch(from: NodeId, batch: number): void {
+    this.#request(this.#init.transport.nameOf(from)!, batch)
+  }
+
+  /** Answers the heartbeat of somebody who is or was a member. */
+  answer(heartbeat: Heartbeat, from: NodeId): void {
+    const { history, snapshots, transport, links } = this.#init
+    const { next, changes, head } = heartbeat
+    if (changes < history.changesFor(from)) {
+      const change = history.record(changes + 1)
       if (change !== undefined) links.post([from], OrdererMessage.change, change)
-    } else if (request.changes > history.changes && !this.isPeer(from)) {
-      // The sender may have been added again.
-      links.post([from], OrdererMessage.request, this.#request())
+    } else if (changes > history.changes) {
+      // A removed sender may have been added again.
+      if (!this.isPeer(from) || links.isEarlierRelease(from))
+        this.#askForChanges(transport.nameOf(from)!)
     } else if (!history.isRemoved(from)) {
-      const batch = request.next <= log.head ? log.record(request.next) : undefined
-      if (batch !== undefined) links.post([from], OrdererMessage.batch, batch)
-      snapshots.onRequest(from, { ...request, isServed: batch !== undefined })
+      snapshots.onRequest(from, heartbeat)
+      if (!links.isEarlierRelease(from)) return
+      this.#serveBatch(from, next)
+      // The request tells the member what to keep. It must not bring a batch from each member.
+      const own = this.#ownRequest().next
+      if (own === 0 || own > head) this.requestBatch(from, own)
     }
   }
 
   /** The sender may be a member that was added later, so it is asked for the changes that it claims to know. */
-  onRequestOfStranger(payload: Uint8Array, from: MemberName): void {
-    const { changes, isOfThisLog } = this.#read(payload)
-    if (isOfThisLog && changes > this.#init.history.changes) this.#ask(from)
+  answerStranger({ changes }: Heartbeat, from: MemberName): void {
+    if (changes > this.#init.history.changes) this.#askForChanges(from)
   }
 
   /** A change proves itself, so anybody may bring it. */
@@ -85,47 +112,63 @@ export class CatchUp {
     background('storing a change of the members', async () => {
       if (!(await history.add(items.raw(0), items.bytes(1)))) return
       onChange()
-      this.#ask(from)
+      this.#askForChanges(from)
     })
   }
 
-  onBatch(record: Uint8Array, from: NodeId): void {
-    const { log, links, background, onBatch } = this.#init
-    const batch = this.#isStoring ? undefined : log.verify(record)
-    if (batch === undefined) return
-    this.#isStoring = true
-    background('storing a batch', async () => {
-      await log.append(batch)
-      this.#isStoring = false
-      onBatch()
-      links.post([from], OrdererMessage.request, this.#request())
+  /** The request is `[first batch]`, and the answer `[record, …]`. */
+  onRangeRequest(payload: Uint8Array, from: NodeId): void {
+    const { log, links } = this.#init
+    if (!links.hasRoomFor(from)) return
+    const records: Uint8Array[] = []
+    for (let next = decodeList(payload, 1).number(0), bytes = 0; next <= log.head; next++) {
+      const record = bytes < RANGE_BYTES_MAX ? log.record(next) : undefined
+      if (record === undefined) break
+      bytes += record.length
+      if (records.length === 0 || bytes <= RANGE_BYTES_MAX) records.push(record)
+    }
+    links.post([from], OrdererMessage.range, encodeList(records))
+  }
+
+  #serveBatch(to: NodeId, batch: number): void {
+    const { log, links } = this.#init
+    const served = this.#served.get(to)
+    if (batch > log.head || (served?.batch === batch && this.#beat < served.untilBeat)) return
+    const record = links.hasRoomFor(to) ? log.record(batch) : undefined
+    if (record === undefined) return
+    this.#served.set(to, { batch, untilBeat: this.#beat + record.length / BYTES_FOR_A_BEAT })
+    links.post([to], OrdererMessage.batch, record)
+  }
+
+  /** The key and the release of the receiver need not be known. */
+  #askForChanges(name: MemberName): void {
+    const { context, transport } = this.#init
+    transport.send(name, this.#heartbeatFor(context.keyring.find(name)?.id ?? ''))
+    this.#request(name, NO_BATCH)
+  }
+
+  #request(to: MemberName, next: number): void {
+    const { context, transport } = this.#init
+    const request = encodeRequest({ ...this.#ownRequest(), next }, context.logId)
+    transport.send(to, transport.encode(OrdererMessage.request, false, request))
+  }
+
+  #ownRequest(): Request {
+    const { log, history, snapshots } = this.#init
+    const { downloading, isNeeded } = snapshots
+    return { next: isNeeded ? 0 : log.head + 1, changes: history.changes, downloading }
+  }
+
+  #heartbeatFor(id: NodeId): Uint8Array {
+    const { context, log, historyCheck, votes, transport } = this.#init
+    const heartbeat = encodeHeartbeat({
+      ...this.#ownRequest(),
+      head: log.head,
+      headHash: log.last.hash,
+      seesOtherHistory: historyCheck.hasSeenDifference(id),
+      hasVoted: context.isDurable && votes.hasVoted(context.self),
+      knowsOfVotes: votes.hasVoted(id),
     })
-  }
-
-  #ask(name: MemberName): void {
-    this.#init.links.reply(name, OrdererMessage.request, this.#request())
-  }
-
-  #request(): Uint8Array {
-    const { context, log, history, snapshots } = this.#init
-    const numbers = [log.head + 1, history.changes, snapshots.downloading].map(encodeInteger)
-    return encodeList([...numbers, encodeBytes(context.logId)])
-  }
-
-  #read(payload: Uint8Array): Request {
-    const items = decodeList(payload, 16)
-    const next = items.number(0)
-    if (items.length === 1) return { next, changes: 0, downloading: 0, isOfThisLog: true }
-    const isOfThisLog = equalBytes(items.bytes(3), this.#init.context.logId)
-    return { next, changes: items.number(1), downloading: items.number(2), isOfThisLog }
-  }
-
-  #warnOfOtherLog(id: NodeId): void {
-    if (this.#ofOtherLog.has(id)) return
-    this.#ofOtherLog.add(id)
-    const { context } = this.#init
-    context.warn(
-      `Member ${context.keyring.get(id)?.position} runs another log. Give all the same members in the same order, and the same name, protocol and hash`,
-    )
+    return transport.encode(OrdererMessage.heartbeat, true, heartbeat)
   }
 }

@@ -9,8 +9,9 @@ import {
 } from '@bcos-ts/protocol'
 import { StateDiffersError } from '../errors.ts'
 import type { Context } from './context.ts'
-import { type Links, OrdererMessage } from './links.ts'
+import type { Links } from './links.ts'
 import type { LogState } from './log-state.ts'
+import { OrdererMessage } from './messages.ts'
 import {
   type Certificate,
   type Manifest,
@@ -24,6 +25,9 @@ const WEIGHT_MIN: number = 16 << 20
 const WEIGHT_FOR_A_BYTE = 4
 /** The number of consecutive snapshots without a quorum that causes a warning. */
 const UNSIGNED_MAX = 8
+/** The number of votes of each member that wait for a slower application here. */
+const EARLY_VOTES_MAX = 256
+const SIGNATURE_BYTES_MAX = 1 << 16
 
 /** A member's signature for the manifest with this hash: `[batch, hash, signature]`. */
 interface Vote {
@@ -52,9 +56,10 @@ export interface CheckpointsInit {
 /** Decides after which batches a snapshot is taken, and collects the signatures of a quorum for it. */
 export class Checkpoints {
   readonly #init: CheckpointsInit
-  /** The last vote of each member for a batch that this member has not reached. */
-  readonly #early = new Map<NodeId, Vote>()
-  #candidate: Candidate | undefined
+  /** The last votes of each member, by batch. This member may not have reached those batches. */
+  readonly #early = new Map<NodeId, Map<number, Vote>>()
+  /** The newest snapshot, and before it one that waits for members whose applications are slower. */
+  #candidates: readonly Candidate[] = []
   #lastSize = 0
   #unsigned = 0
 
@@ -80,37 +85,40 @@ export class Checkpoints {
     const batch = header.number
     const signature = context.keyring.sign(snapshotDigest(batch, hash, context))
     const ownVote = encodeList([encodeInteger(batch), encodeBytes(hash), encodeBytes(signature)])
-    this.#unsigned = this.#candidate === undefined ? 0 : this.#unsigned + 1
+    this.#unsigned = this.#candidates.length === 0 ? 0 : this.#unsigned + 1
     if (this.#unsigned === UNSIGNED_MAX) {
       context.warn(
         'No quorum signs the snapshots of this member, so its log grows. Give all members the option snapshots, with the same every',
       )
     }
     this.#lastSize = data.length
-    this.#candidate = { manifest, data, ownVote, votes: new Map() }
-    this.sendVote()
+    const awaited = this.#candidates.find((one) => !this.#isPassed(one))
+    const candidate = { manifest, data, ownVote, votes: new Map() }
+    this.#candidates = awaited === undefined ? [candidate] : [awaited, candidate]
+    this.sendVotes()
     this.#count(context.self, { batch, hash, signature })
-    for (const [id, vote] of this.#early) this.#count(id, vote)
+    for (const [id, votes] of this.#early) if (votes.has(batch)) this.#count(id, votes.get(batch)!)
   }
 
   /** A loaded snapshot replaces any earlier one of this member. */
   onLoaded({ size }: Manifest): void {
-    this.#candidate = undefined
+    this.#candidates = []
     this.#lastSize = size
   }
 
-  /** Repeats the vote of this member until a quorum has signed. */
-  sendVote(): void {
-    if (this.#candidate === undefined) return
-    const { manifest, ownVote } = this.#candidate
-    this.#init.links.post(manifest.state.members.keys(), OrdererMessage.snapshotVote, ownVote)
+  /** Repeats the votes of this member until a quorum has signed. */
+  sendVotes(): void {
+    for (const { manifest, ownVote } of this.#candidates)
+      this.#init.links.post(manifest.state.members.keys(), OrdererMessage.snapshotVote, ownVote)
   }
 
   /** Returns the batch of the vote. Throws a typed error for malformed bytes. */
   onVote(payload: Uint8Array, from: NodeId): number {
     const items = decodeList(payload, 3)
     const vote = { batch: items.number(0), hash: items.fixed(1, 32), signature: items.bytes(2) }
-    if (vote.batch >= (this.#early.get(from)?.batch ?? 0)) this.#early.set(from, vote)
+    const early = this.#early.get(from) ?? new Map<number, Vote>()
+    if (payload.length <= SIGNATURE_BYTES_MAX) this.#early.set(from, early.set(vote.batch, vote))
+    if (early.size > EARLY_VOTES_MAX) early.delete(Math.min(...early.keys()))
     this.#count(from, vote)
     return vote.batch
   }
@@ -118,18 +126,28 @@ export class Checkpoints {
   /** The signatures of a quorum count as votes. Fewer may be old ones, from before the program was repaired. */
   onCertificate(certificate: Certificate): void {
     const { header, hash } = certificate
-    const manifest = this.#candidate?.manifest
-    if (manifest?.header.number !== header.number) return
+    const manifest = this.#candidateAt(header.number)?.manifest
+    if (manifest === undefined) return
     const members = [...manifest.state.members.keys()]
     const { signatures = [] } = verifyCertificate(certificate, members, this.#init.context) ?? {}
     for (const [id, signature] of signatures)
       this.#count(id, { batch: header.number, hash, signature })
   }
 
+  #candidateAt(batch: number): Candidate | undefined {
+    return this.#candidates.find(({ manifest }) => manifest.header.number === batch)
+  }
+
+  /** Whether a quorum with this member has voted for later snapshots, so that votes for this one were lost. */
+  #isPassed({ manifest: { header, state } }: Candidate): boolean {
+    const ahead = [...this.#early.values()].filter((one) => Math.max(...one.keys()) > header.number)
+    return ahead.length + 1 >= this.#init.context.protocol.quorum(state.members.size)
+  }
+
   #count(id: NodeId, vote: Vote): void {
     const { context } = this.#init
-    const candidate = this.#candidate
-    if (candidate?.manifest.header.number !== vote.batch) return
+    const candidate = this.#candidateAt(vote.batch)
+    if (candidate === undefined) return
     const { manifest, votes } = candidate
     if (!manifest.state.members.has(id) || votes.has(id)) return
     const digest = snapshotDigest(vote.batch, vote.hash, context)
@@ -145,12 +163,14 @@ export class Checkpoints {
     const equal = [...votes].filter(([, { hash }]) => equalBytes(hash, manifest.hash))
     const differing = votes.size - equal.length
     if (equal.length >= quorum) {
-      this.#candidate = undefined
+      const batch = manifest.header.number
+      this.#candidates = this.#candidates.filter((one) => one.manifest.header.number > batch)
+      this.#unsigned = 0
       const signatures = new Map(equal.map(([id, { signature }]) => [id, signature]))
       onCertified({ ...manifest, signatures }, data)
     } else if (differing > members.size - quorum) {
       // More members differ than may be faulty, so the cause is not a cheating member.
-      this.#candidate = undefined
+      this.#candidates = []
       onFailure(new StateDiffersError(position, differing))
     }
   }

@@ -1,11 +1,27 @@
-import { type Logger, silentLogger, systemTimers, type Timers, toHex, utf8 } from '@bcos-ts/common'
+import {
+  type Clock,
+  type Logger,
+  type RandomSource,
+  silentLogger,
+  SteadyClock,
+  systemClock,
+  systemRandom,
+  systemTimers,
+  type Timers,
+  toHex,
+  utf8,
+} from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { type BlockHeader, hashHeader, type NodeId, ZERO_HASH } from '@bcos-ts/protocol'
 import { InvalidOrdererError } from '../errors.ts'
+import { guardedLogger, saysYes } from './callbacks.ts'
 import type { MemberName, OrdererInit, OrdererStore } from './init.ts'
-import { isYes, Keyring } from './keyring.ts'
+import { Keyring } from './keyring.ts'
 import { checkedStore, checkOptions, unknownOptions } from './options.ts'
 import { type Protocol, PROTOCOLS } from './protocols.ts'
+
+/** Runs a task beside the protocol. Its failure stops the member. */
+export type Background = (action: string, task: () => Promise<void>) => void
 
 /** The checked options of a member, which all its parts share. */
 export interface Context {
@@ -17,18 +33,30 @@ export interface Context {
   /** The hash of {@link firstHeader}. Every signature depends on it. */
   readonly logId: Uint8Array
   readonly store: Required<OrdererStore>
+  /** Whether the store outlives the process. */
+  readonly isDurable: boolean
+  readonly clock: Clock
   readonly timers: Timers
+  readonly random: RandomSource
   readonly logger: Logger
   /** Reports a mistake in the options of the group. It reaches the user also without a logger. */
-  warn(message: string): void
+  readonly warn: (message: string) => void
+  /** Reports each problem once, with the detail of its first occurrence. */
+  readonly warnOnce: (problem: string, detail?: string) => void
 }
 
 /** Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
 export function contextOf(init: OrdererInit<MemberName>): Context {
   checkOptions(init)
-  const { protocol: protocolName = 'pbft', logger } = init
+  const { protocol: protocolName = 'pbft' } = init
+  const logger = init.logger && guardedLogger(init.logger)
   const warn = (message: string): void =>
     logger === undefined ? Object(globalThis).process?.emitWarning?.(message) : logger.warn(message)
+  const reported = new Set<string>()
+  const warnOnce = (problem: string, detail?: string): void => {
+    if (!reported.has(problem)) warn(detail === undefined ? problem : `${problem}: ${detail}`)
+    reported.add(problem)
+  }
   for (const name of unknownOptions(init))
     warn(`createOrderer has no option ${name}, and ignores it`)
   const founders = init.members.map(copyKey)
@@ -48,9 +76,13 @@ export function contextOf(init: OrdererInit<MemberName>): Context {
     firstHeader,
     logId: hashHeader(firstHeader, keyring.suite),
     store: init.store === undefined ? memoryStore() : checkedStore(init.store),
+    isDurable: init.store !== undefined,
+    clock: new SteadyClock(init.clock ?? systemClock),
     timers: init.timers ?? systemTimers,
+    random: init.random ?? systemRandom,
     logger: logger ?? silentLogger,
     warn,
+    warnOnce,
   }
 }
 
@@ -69,7 +101,8 @@ function selfOf(init: OrdererInit<MemberName>, keyring: Keyring): NodeId {
   if (keyring.founders.length === 0) throw new InvalidOrdererError('it has no founding members')
   const key = copyKey(self)
   const digest = keyring.suite.hash(utf8('bcos-ts/orderer/own-key'))
-  if (!isYes(init.verify(keyring.sign(digest), digest, key))) {
+  const signature = keyring.sign(digest)
+  if (!saysYes(() => init.verify(signature, digest, key))) {
     throw new InvalidOrdererError('verify refuses a signature of sign for the key in self')
   }
   return keyring.idOf(key)

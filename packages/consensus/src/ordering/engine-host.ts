@@ -1,7 +1,6 @@
-import { systemClock, systemRandom } from '@bcos-ts/common'
 import { ZERO_HASH } from '@bcos-ts/protocol'
 import { type ConsensusEngine, NO_TABLES } from '@bcos-ts/protocol/ports'
-import type { PbftHost } from '../driver/host.ts'
+import type { PbftHost, VoteStore } from '../driver/host.ts'
 import type { RaftHost } from '../raft/host.ts'
 import type { BatchLog, ProvenBatch } from './batch-log.ts'
 import type { Context } from './context.ts'
@@ -30,6 +29,7 @@ export interface EngineParts {
   readonly log: BatchLog
   readonly pool: ValuePool
   readonly links: Links
+  readonly votes: VoteStore
   readonly commit: (batch: ProvenBatch) => Promise<void>
   readonly onFailure: (error: Error) => void
 }
@@ -37,16 +37,16 @@ export interface EngineParts {
 /** The PBFT or Raft of a node, with the log as its chain. */
 export function createEngine(init: OrdererInit<MemberName>, parts: EngineParts): ConsensusEngine {
   const { context, log } = parts
-  const { protocol, store } = context
+  const { protocol } = context
   const host: PbftHost & RaftHost = {
     groupId: 1,
     self: context.self,
     keys: NO_KEYS,
     suite: context.keyring.suite,
-    clock: init.clock ?? systemClock,
+    clock: context.clock,
     // The timestamp of a batch is then its number, and no clocks have to agree.
     blockClock: { nowMs: () => 0 },
-    random: init.random ?? systemRandom,
+    random: context.random,
     timers: context.timers,
     logger: context.logger,
     chain: {
@@ -66,10 +66,7 @@ export function createEngine(init: OrdererInit<MemberName>, parts: EngineParts):
     pool: parts.pool,
     network: parts.links,
     sync: IN_SYNC,
-    votes: {
-      persist: (record) => store.put(protocol.votesKey, record),
-      restore: () => [store.get(protocol.votesKey)].filter((record) => record !== undefined),
-    },
+    votes: parts.votes,
     onFailure: parts.onFailure,
   }
   return protocol.createEngine(host, { minBlockGenerationMs: init.batchMs ?? BATCH_MS })

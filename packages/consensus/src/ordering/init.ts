@@ -39,7 +39,7 @@ export interface OrdererInit<TMember extends MemberName = number> {
    * @default 'pbft'
    */
   readonly protocol?: 'pbft' | 'raft'
-  /** Logs with the same members need different names, or the votes of one are valid in the other. @default '' */
+  /** Logs with the same members need different names, or the votes of one are valid in the other. They can then share a transport. @default '' */
   readonly name?: string
   /** A cryptographic hash of 32 bytes. */
   hash(bytes: Uint8Array): Uint8Array
@@ -47,14 +47,17 @@ export interface OrdererInit<TMember extends MemberName = number> {
   sign(digest: Uint8Array): Uint8Array
   /** An exception counts as `false`. */
   verify(signature: Uint8Array, digest: Uint8Array, publicKey: Uint8Array): boolean
-  /** Sends bytes for {@link Orderer.receive} of another member. They may be lost, repeated or late. An exception counts as a loss. */
+  /**
+   * Sends bytes for {@link Orderer.receive} of another member. They may be lost, repeated or late. An exception counts as a loss.
+   * After the result `false`, this member holds back what the other one needs to catch up, until a message is taken again.
+   */
   send(to: TMember, message: Uint8Array): void
   /**
    * Gets each value once, in the same order at all members, except the values that a loaded snapshot contains.
    * Positions start at 0. An exception stops this member. With `snapshots`, a promise of it is awaited.
    */
   deliver(value: Uint8Array, position: number): void
-  /** Whether a value may be ordered. Must depend on the value alone and must not throw. @default every value */
+  /** Whether a value may be ordered. Must depend on the value alone. An exception counts as `false`. @default every value */
   isValid?(value: Uint8Array): boolean
   /** Lets this member drop the log before a snapshot, and start from that snapshot. @default the log is kept for ever */
   readonly snapshots?: OrdererSnapshots
@@ -74,7 +77,7 @@ export interface OrdererInit<TMember extends MemberName = number> {
   onFailure?(error: Error): void
 }
 
-/** A running member. `start` throws `CONSENSUS_INVALID_ORDERER` for the store of another log. */
+/** A running member. `start` throws `CONSENSUS_INVALID_ORDERER` for the store of another log, and `CONSENSUS_STORE_DAMAGED`. */
 export interface Orderer<TMember extends MemberName = number> extends Startable {
   start(): Promise<void>
   stop(): Promise<void>
@@ -83,7 +86,7 @@ export interface Orderer<TMember extends MemberName = number> extends Startable 
    * invalid or longer than 1 MiB, while 32 MiB of this member's values are waiting, and after this member's removal.
    */
   submit(value: Uint8Array): boolean
-  /** Pass every message of another member. Invalid messages are dropped. */
+  /** Pass every message of another member. Invalid messages and those of other logs are dropped. */
   receive(message: Uint8Array, from: TMember): void
 }
 

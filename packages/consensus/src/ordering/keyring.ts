@@ -6,15 +6,13 @@ import { concatBytes, EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common'
 import { copyOfArgument } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
+import { saysYes } from './callbacks.ts'
 import type { MemberName, OrdererInit } from './init.ts'
 
 /** The signature of the transactions that contain values. */
 export const NO_SIGNATURE: Uint8Array = new Uint8Array(65)
 /** The user's function signs, so the engine has no key. */
 export const NO_KEYS: KeyPair = { secretKey: EMPTY_BYTES, publicKey: EMPTY_BYTES }
-
-/** A promise is no answer. As a truthy value, it would accept everything. */
-export const isYes = (answer: unknown): boolean => typeof answer !== 'object' && Boolean(answer)
 
 type Scheme = Pick<OrdererInit, 'hash' | 'sign' | 'verify'>
 
@@ -88,11 +86,7 @@ export class Keyring {
 
   verify(signature: Uint8Array, digest: Uint8Array, signer: NodeId): boolean {
     const key = this.get(signer)?.key
-    try {
-      return key !== undefined && isYes(this.#scheme.verify(signature, digest, key))
-    } catch {
-      return false
-    }
+    return key !== undefined && saysYes(() => this.#scheme.verify(signature, digest, key))
   }
 
   #insert(key: Uint8Array, id: NodeId): KnownMember {

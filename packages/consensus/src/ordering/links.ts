@@ -1,30 +1,15 @@
-import { concatBytes, Emitter, messageOf } from '@bcos-ts/common'
-import type { NodeId } from '@bcos-ts/protocol'
+import { Emitter } from '@bcos-ts/common'
+import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { TransferWait } from '@bcos-ts/protocol/internal/parts'
 import type { P2pMessage } from '@bcos-ts/protocol/ports'
 import type { Context } from './context.ts'
-import type { MemberName, OrdererInit } from './init.ts'
+import { Assembler, FRAGMENT_BYTES, Splitter } from './fragments.ts'
+import { SILENT_BEATS_MAX } from './heartbeat.ts'
+import { type Message, OrdererMessage } from './messages.ts'
+import type { Transport } from './transport.ts'
 
-/** Types of messages beside those of the engine. A request for the next batch is also the heartbeat. */
-export const OrdererMessage = {
-  value: 0x10,
-  request: 0x11,
-  batch: 0x12,
-  change: 0x13,
-  snapshotVote: 0x14,
-  snapshotOffer: 0x15,
-  partRequest: 0x16,
-  part: 0x17,
-} as const
-
-/**
- * A member that uses bundles sets this bit in the type of every message. Release 0.3.0 would deliver a bundle as one
- * value, and it ignores such types.
- */
-export const USES_BUNDLES = 0x80
-
-export const HEARTBEAT_MS = 500
-/** A member that is silent for so many heartbeats counts as disconnected. */
-export const SILENT_BEATS_MAX = 4
+/** The heartbeats after which an answer counts as lost without any evidence, unless a message is arriving. */
+const ANSWER_BEATS_MAX = 16
 
 type Handler = (message: P2pMessage, from: NodeId) => void
 
@@ -33,68 +18,145 @@ interface LinkChange {
   readonly isConnected: boolean
 }
 
-/** The network of the engine, made of the user's `send`. The first byte of a message is its type. */
+/** The link to a connected member. */
+interface Link {
+  readonly assembler: Assembler
+  silentBeats: number
+  /** The number of its heartbeats in the form of earlier releases. */
+  requests: number
+  /** The last ping that it has answered, and the last one before this member requested fragments. */
+  pong: number
+  pingBeforeRequest: number
+}
+
+/**
+ * The links to the other members, and the network of the engine.
+ *
+ * No timeout can tell a lost message from one that waits in a long queue. So a member that misses one sends a *ping*.
+ * The *pong* takes the same queues, and what has not arrived before it is lost. If the transport reorders messages,
+ * that conclusion only costs a further copy.
+ */
 export class Links {
-  /** Set when this member, its log or another member needs bundles. It is never cleared. */
-  usesBundles: boolean
-  readonly #init: OrdererInit<MemberName>
+  readonly #transport: Transport
   readonly #context: Context
-  /** Heartbeats of this member since the last message of each connected one. */
-  readonly #silence = new Map<NodeId, number>()
+  readonly #links = new Map<NodeId, Link>()
+  /** Those for whom the transport has refused the last message. */
+  readonly #congested = new Set<NodeId>()
+  readonly #splitter: Splitter
+  readonly #transfers: TransferWait
   readonly #changes = new Emitter<LinkChange>()
   #handler: Handler | undefined
-  #hasSendFailed = false
+  #beat = 0
+  #pings = 0
 
-  constructor(init: OrdererInit<MemberName>, context: Context) {
-    this.#init = init
+  constructor(transport: Transport, context: Context) {
+    this.#transport = transport
     this.#context = context
-    this.usesBundles = init.snapshots !== undefined || init.protocol === 'raft'
+    const firstId = context.random.bytes(4).reduce((id, byte) => 256 * id + byte, 0)
+    this.#splitter = new Splitter(firstId, (...pieces) =>
+      transport.encode(OrdererMessage.fragment, true, ...pieces),
+    )
+    this.#transfers = new TransferWait(this, context.clock)
+  }
+
+  /** Whether the member runs release 0.4.0 or an earlier one. */
+  isEarlierRelease(id: NodeId): boolean {
+    return this.#transport.readsTags(id) === false
   }
 
   /** Sends to those of these members that are not this one. */
   post(to: Iterable<NodeId>, type: number, payload: Uint8Array): void {
-    const { keyring, self } = this.#context
-    const message = this.#messageOf(type, payload)
-    for (const id of to) {
-      const member = id === self ? undefined : keyring.get(id)
-      if (member === undefined) continue
-      this.#send(typeof this.#init.self === 'number' ? member.position : member.key, message)
+    const others = [...to].filter((id) => id !== this.#context.self)
+    const tagged = others.filter((id) => !this.isEarlierRelease(id))
+    if (tagged.length < others.length) {
+      const message = this.#transport.encode(type, false, payload)
+      for (const id of others) if (!tagged.includes(id)) this.#send(id, message)
+    }
+    if (tagged.length === 0) return
+    const messages =
+      payload.length > FRAGMENT_BYTES
+        ? this.#splitter.split({ type, payload }, tagged)
+        : [this.#transport.encode(type, true, payload)]
+    // A stream takes a message although it returns `false`, so a refusal does not end the fragments.
+    for (const id of tagged) for (const message of messages) this.#send(id, message)
+  }
+
+  /** Whether the transport takes data that can wait. After a refusal, a short message finds that out. */
+  hasRoomFor(id: NodeId): boolean {
+    if (this.#congested.has(id)) this.#ping(id)
+    return !this.#congested.has(id)
+  }
+
+  /**
+   * Call it after a request to this member, and call its result at each heartbeat until the answer has come. The result
+   * tells whether the answer is lost, or the member is too slow.
+   */
+  watchAnswer(id: NodeId): () => boolean {
+    const [beat, ping, requests] = [this.#beat, this.#pings, this.#links.get(id)?.requests ?? 0]
+    return () => {
+      const link = this.#links.get(id)
+      const isLate = this.#beat - beat >= ANSWER_BEATS_MAX
+      // An earlier release knows no ping, and is silent while it sends a long message.
+      if (this.isEarlierRelease(id))
+        return isLate || (link?.requests ?? 0) - requests >= SILENT_BEATS_MAX
+      if (link === undefined) return true
+      if (isLate || link.pong > ping) return !this.#transfers.waitsFor(id)
+      this.#ping(id)
+      return false
     }
   }
 
-  /** Answers a sender, whose key this member need not know. */
-  reply(to: MemberName, type: number, payload: Uint8Array): void {
-    this.#send(to, this.#messageOf(type, payload))
+  /** Whether a long message of any member is arriving, and worth a wait. */
+  awaitsTransfer(): boolean {
+    return this.#transfers.waitsForAny(this.#links.keys())
   }
 
-  noteMessage(nodeId: NodeId, type: number): void {
-    if (type >= USES_BUNDLES) this.usesBundles = true
-    const isNew = !this.#silence.has(nodeId)
-    this.#silence.set(nodeId, 0)
-    if (isNew) this.#changes.emit({ nodeId, isConnected: true })
+  /** Notes a sign of life, and returns a whole message for the other parts. Throws a typed error for malformed bytes. */
+  accept(message: Message, from: NodeId): Message | undefined {
+    const link = this.#links.get(from) ?? this.#connect(from)
+    const { type, payload } = message
+    link.silentBeats = 0
+    if (type === OrdererMessage.fragment) return link.assembler.add(payload)
+    if (type === OrdererMessage.request) link.requests++
+    if (type === OrdererMessage.ping) this.#pong(from, decodeList(payload, 1).number(0))
+    else if (type === OrdererMessage.pong)
+      this.#onPong(from, link, decodeList(payload, 1).number(0))
+    else if (type === OrdererMessage.fragmentRequest) this.#sendAgain(from, payload)
+    else return message
+    return undefined
   }
 
-  noteHeartbeat(): void {
-    for (const [nodeId, beats] of this.#silence) {
-      this.#silence.set(nodeId, beats + 1)
-      if (beats < SILENT_BEATS_MAX) continue
-      this.#silence.delete(nodeId)
-      this.#changes.emit({ nodeId, isConnected: false })
+  onHeartbeat(): void {
+    this.#beat++
+    this.#transport.onHeartbeat()
+    this.#splitter.onHeartbeat()
+    for (const [nodeId, link] of this.#links) {
+      link.assembler.onHeartbeat()
+      if (link.silentBeats++ >= SILENT_BEATS_MAX) {
+        this.#links.delete(nodeId)
+        this.#changes.emit({ nodeId, isConnected: false })
+      } else if (link.assembler.requests().length > 0) {
+        this.#ping(nodeId)
+      }
     }
   }
 
   /** Passes a packet to the engine. Throws a typed error for malformed bytes. */
-  dispatch(packetType: number, payload: Uint8Array, from: NodeId): void {
+  dispatch({ type: packetType, payload }: Message, from: NodeId): void {
     if (!this.#context.protocol.admits(packetType, payload)) return
     this.#handler?.({ protocolId: 0, packetType, payload }, from)
   }
 
   connected(): NodeId[] {
-    return [...this.#silence.keys()]
+    return [...this.#links.keys()]
   }
 
   isConnected(nodeId: NodeId): boolean {
-    return this.#silence.has(nodeId)
+    return this.#links.has(nodeId)
+  }
+
+  isReceiving(nodeId: NodeId): boolean {
+    return this.#links.get(nodeId)?.assembler.isReceiving === true
   }
 
   send(to: NodeId, message: P2pMessage): void {
@@ -114,18 +176,41 @@ export class Links {
     return this.#changes.on(listener)
   }
 
-  /** An exception counts as a lost message. Otherwise a member that the transport refuses would stop the group for good. */
-  #send(to: MemberName, message: Uint8Array): void {
-    try {
-      this.#init.send(to, message)
-    } catch (error) {
-      if (!this.#hasSendFailed)
-        this.#context.warn(`send has thrown, so a member gets no messages: ${messageOf(error)}`)
-      this.#hasSendFailed = true
+  #connect(nodeId: NodeId): Link {
+    const assembler = new Assembler()
+    const link = { assembler, silentBeats: 0, requests: 0, pong: 0, pingBeforeRequest: 0 }
+    this.#links.set(nodeId, link)
+    this.#changes.emit({ nodeId, isConnected: true })
+    return link
+  }
+
+  #ping(id: NodeId): void {
+    this.post([id], OrdererMessage.ping, encodeList([encodeInteger(++this.#pings)]))
+  }
+
+  #pong(id: NodeId, ping: number): void {
+    this.post([id], OrdererMessage.pong, encodeList([encodeInteger(ping)]))
+  }
+
+  #onPong(id: NodeId, link: Link, ping: number): void {
+    link.pong = ping
+    if (ping <= link.pingBeforeRequest) return
+    link.pingBeforeRequest = this.#pings
+    for (const request of link.assembler.requests())
+      this.post([id], OrdererMessage.fragmentRequest, request)
+  }
+
+  #sendAgain(id: NodeId, request: Uint8Array): void {
+    for (const fragment of this.#splitter.requested(request, id)) {
+      if (!this.hasRoomFor(id)) return
+      this.#send(id, fragment)
     }
   }
 
-  #messageOf(type: number, payload: Uint8Array): Uint8Array {
-    return concatBytes(Uint8Array.of(this.usesBundles ? type | USES_BUNDLES : type), payload)
+  #send(id: NodeId, message: Uint8Array): void {
+    const name = this.#transport.nameOf(id)
+    if (name === undefined) return
+    if (this.#transport.send(name, message)) this.#congested.delete(id)
+    else this.#congested.add(id)
   }
 }

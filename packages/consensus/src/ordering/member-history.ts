@@ -1,9 +1,13 @@
 import { equalBytes } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { decodeList, encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { HistoryDiffersError, StoreDamagedError } from '../errors.ts'
 import { stringsOf } from './bundle.ts'
 import { type Context, otherLog } from './context.ts'
+import { decodeStored, requireEnd } from './damage.ts'
 import type { LogState } from './log-state.ts'
+
+export const CHANGE_PREFIX = 'members/'
 
 /** The members from the end of one batch on. */
 interface Epoch {
@@ -65,15 +69,19 @@ export class MemberHistory {
 
   /** Changes are numbered from 1. */
   record(change: number): Uint8Array | undefined {
-    return this.#context.store.get(`members/${change}`)
+    return this.#context.store.get(`${CHANGE_PREFIX}${change}`)
   }
 
-  /** Reads the stored changes. */
-  open(): void {
+  /** Reads the stored changes. Unless the store is known to be of this log, its first change may be of another. */
+  open(isOfThisLog: boolean): void {
     for (let record; (record = this.record(this.changes + 1));) {
-      if (!this.isNext(record)) throw otherLog()
+      const [key, bytes] = [`${CHANGE_PREFIX}${this.changes + 1}`, record]
+      if (!decodeStored(key, () => this.isNext(bytes))) {
+        throw isOfThisLog || this.changes > 0 ? new StoreDamagedError(key, 'damaged') : otherLog()
+      }
       this.#push(decodeList(record).raw(0))
     }
+    requireEnd(this.#context, CHANGE_PREFIX, this.changes + 1)
   }
 
   /** Whether the record is the next change, and proven. Throws a typed error for malformed bytes. */
@@ -91,10 +99,13 @@ export class MemberHistory {
       const number = decodeList(change).number(0)
       const known = this.#epochs[number]
       if (known === undefined) {
-        await this.#context.store.put(`members/${number}`, encodeList([change, encodeBytes(proof)]))
+        await this.#context.store.put(
+          `${CHANGE_PREFIX}${number}`,
+          encodeList([change, encodeBytes(proof)]),
+        )
         this.#push(change)
       } else if (!equalBytes(known.digest, digestOfChange(change, this.#context))) {
-        throw new Error(`two different changes of the members have the number ${number}`)
+        throw new HistoryDiffersError(known.batch, 'a proven change of the members')
       }
       return known === undefined
     })

@@ -5,6 +5,7 @@
 import { integerArgument } from '@bcos-ts/common/internal'
 import { ZERO_HASH } from '@bcos-ts/protocol'
 import { InvalidOrdererError } from '../errors.ts'
+import { isThenable } from './callbacks.ts'
 import type { MemberName, OrdererInit, OrdererSnapshots, OrdererStore } from './init.ts'
 
 type Init = OrdererInit<MemberName>
@@ -28,6 +29,7 @@ export function checkOptions(init: Init): void {
     throw new InvalidOrdererError('its store lacks get and put; pass await openRecordStore(folder)')
   if (logger !== undefined && !hasFunctions(logger, 'child'))
     throw new InvalidOrdererError('its logger is no Logger of @bcos-ts/common')
+  if (Number.isNaN(Number(init.batchMs ?? 0))) throw new InvalidOrdererError('batchMs is no number')
   checkSnapshots(init)
 }
 
@@ -70,7 +72,7 @@ export function checkedStore(store: OrdererStore): Required<OrdererStore> {
   return {
     get(key) {
       const value = store.get(key) ?? undefined
-      if (!(value instanceof Promise)) return value
+      if (!isThenable(value)) return value
       throw new InvalidOrdererError('get of its store is async, and must answer at once')
     },
     put: (key, value) => store.put(key, value),

@@ -1,20 +1,17 @@
-import { every, isBcosError, systemRandom, toHex } from '@bcos-ts/common'
+import { every, messageOf, toHex } from '@bcos-ts/common'
 import { copyOfArgument, InvalidArgumentError, SerialQueue } from '@bcos-ts/common/internal'
-import { decodeTransaction, type NodeId } from '@bcos-ts/protocol'
-import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 import {
   ConsensusError,
   HostFailedError,
   OutcomeUnknownError,
   ValueRefusedError,
 } from '../errors.ts'
-import { Application } from './application.ts'
 import { AwaitedValues, type Settle } from './awaited-values.ts'
-import { BatchLog, type Submission } from './batch-log.ts'
-import { Bundles, encodeVote, KEY_BYTES_MAX, type MemberVote, VALUE_BYTES_MAX } from './bundle.ts'
-import { CatchUp } from './catch-up.ts'
+import type { Submission } from './batch-log.ts'
+import { encodeVote, KEY_BYTES_MAX, type MemberVote, VALUE_BYTES_MAX } from './bundle.ts'
+import { catchRejection, saysYes } from './callbacks.ts'
 import { type Context, contextOf } from './context.ts'
-import { createEngine } from './engine-host.ts'
+import { HEARTBEAT_MS } from './heartbeat.ts'
 import type {
   MemberChangeOptions,
   MemberChangeResult,
@@ -24,14 +21,11 @@ import type {
   Replica,
   ReplicaStatus,
 } from './init.ts'
-import { isYes } from './keyring.ts'
-import { HEARTBEAT_MS, Links, OrdererMessage, USES_BUNDLES } from './links.ts'
-import { countVotes, hasBundles, type LogState } from './log-state.ts'
-import { MemberHistory } from './member-history.ts'
-import { Outbox } from './outbox.ts'
-import { QuorumGuard } from './quorum-guard.ts'
-import { Snapshots } from './snapshots.ts'
-import { ValuePool } from './value-pool.ts'
+import { countVotes, hasBundles } from './log-state.ts'
+import { LOST_VOTES } from './lost-votes.ts'
+import { createParts, type Parts } from './parts.ts'
+import { Router } from './router.ts'
+import { DAMAGED_SNAPSHOT } from './snapshots.ts'
 
 /**
  * One member of a replicated state machine. It orders any values with the PBFT or the Raft of the chain, and with any
@@ -50,71 +44,34 @@ interface Run {
   stopHeartbeat?: () => void
 }
 
-/** Connects the parts of a member, and starts and stops them. */
+/** The methods of a member. Starts and stops its parts. */
 class Member implements Replica<MemberName> {
   readonly #init: OrdererInit<MemberName>
   readonly #context: Context
-  readonly #application: Application
-  readonly #history: MemberHistory
-  readonly #log: BatchLog
-  readonly #links: Links
-  readonly #pool: ValuePool
-  readonly #outbox: Outbox
-  readonly #snapshots: Snapshots
-  readonly #catchUp: CatchUp
-  readonly #engine: ConsensusEngine
+  readonly #parts: Parts
+  readonly #router: Router
   readonly #awaited: AwaitedValues
-  readonly #guard: QuorumGuard
   /** The writes of one run must end before the next run reads its records. */
   readonly #lifecycle = new SerialQueue()
   readonly #tasks = new Set<Promise<void>>()
   #run: Run | undefined
   #isFlushDue = false
+  /** Meanwhile `start` reports a failure, and not `onFailure`. */
+  #isReadingStore = false
   #failure: Error | undefined
 
   constructor(init: OrdererInit<MemberName>, context: Context) {
     this.#init = init
     this.#context = context
-    const onFailure = (error: Error): void => this.#fail(error)
-    const background = (action: string, task: () => Promise<void>): void =>
-      void this.#attempt(action, task)
-    const bundles = new Bundles(context)
-    const history = (this.#history = new MemberHistory(context))
-    const links = (this.#links = new Links(init, context))
-    const onBatch = (submissions: readonly Submission[], before: LogState): Promise<void> =>
-      this.#onBatch(submissions, before)
-    const log = (this.#log = new BatchLog({ context, bundles, history, onBatch }))
-    const state = (): LogState => log.state
-    const application = new Application({ init, head: () => log.head, onFailure })
-    const isValid = (value: Uint8Array): boolean => this.#isValid(value)
-    const pool = (this.#pool = new ValuePool({ keyring: context.keyring, bundles, state, isValid }))
-    const parts = { context, log, history, links, background, onFailure }
-    const random = init.random ?? systemRandom
-    this.#application = application
-    this.#awaited = new AwaitedValues(context.timers, () => this.#guard.obstacle())
-    this.#guard = new QuorumGuard(context, links, state)
-    this.#outbox = new Outbox({ context, bundles, links, pool, random, state })
-    this.#snapshots = new Snapshots({
-      ...parts,
-      application,
-      options: init.snapshots,
-      onInstalled: () => {
-        this.#onAdvanced([])
-        this.#engine.onBlockCommitted()
-        this.#catchUp.requestFromAll()
-      },
-    })
-    this.#catchUp = new CatchUp({
-      ...parts,
-      snapshots: this.#snapshots,
-      onBatch: () => this.#engine.onBlockCommitted(),
+    this.#parts = createParts(init, context, {
+      attempt: (action, task) => this.#attempt(action, task),
+      isValid: (value) => this.#isValid(value),
+      onFailure: (error) => this.#fail(this.#failureOf('ordering values', error)),
+      onAdvanced: (submissions) => this.#onAdvanced(submissions),
       onChange: () => this.#checkRemoval(),
     })
-    this.#engine = createEngine(init, {
-      ...parts,
-      pool,
-      commit: (batch) => this.#attempt('storing a batch', () => log.append(batch)),
-    })
+    this.#router = new Router(context, this.#parts)
+    this.#awaited = new AwaitedValues(context.timers, () => this.#obstacle())
   }
 
   async start(): Promise<void> {
@@ -133,36 +90,52 @@ class Member implements Replica<MemberName> {
     if (this.#run === run) await this.#readStore()
     if (this.#failure !== undefined) throw this.#failure
     if (this.#run !== run) return
-    run.stopHeartbeat = every(this.#context.timers, HEARTBEAT_MS, () => this.#onHeartbeat())
-    await this.#engine.start()
+    run.stopHeartbeat = every(
+      this.#context.timers,
+      HEARTBEAT_MS,
+      () => void this.#attempt('sending a heartbeat', async () => this.#onHeartbeat()),
+    )
+    await this.#parts.engine.start()
     if (this.#run !== run) return
-    this.#catchUp.requestFromAll()
+    this.#parts.catchUp.tellAll()
     this.#flushSoon()
   }
 
   async #readStore(): Promise<void> {
+    const { votes, history, snapshots, log, delivery, application } = this.#parts
+    const delivered = async (): Promise<void> => {
+      await delivery.idle()
+      if (this.#failure !== undefined) throw this.#failure
+    }
+    this.#isReadingStore = true
     try {
-      this.#history.open()
-      await this.#snapshots.open()
+      delivery.resume()
+      history.open(votes.open())
+      await snapshots.open()
       this.#onAdvanced([])
-      await this.#log.replay()
+      await delivered()
+      await log.replay(delivered)
+      votes.check()
     } catch (error) {
       // The application has got only a part of the log.
-      if (this.#application.isStarted) {
+      if (application.isStarted) {
         this.#failure ??= this.#failureOf('delivering the stored log', error)
       }
       throw this.#failure ?? error
+    } finally {
+      this.#isReadingStore = false
     }
   }
 
   async stop(): Promise<void> {
+    if (this.#isReady) this.#parts.delivery.pause()
     this.#run?.stopHeartbeat?.()
     this.#run = undefined
-    const stopped = this.#engine.stop()
+    const stopped = this.#parts.engine.stop()
     const waiting = this.#awaited.take()
     await this.#lifecycle.run(async () => {
       await stopped
-      await this.#log.idle()
+      await this.#parts.log.idle()
       while (this.#tasks.size > 0) await Promise.all(this.#tasks)
       for (const settle of waiting) settle(new OutcomeUnknownError('stop', this.#failure))
     })
@@ -189,7 +162,7 @@ class Member implements Replica<MemberName> {
   ): Promise<MemberChangeResult> {
     const key = keyArgument(publicKey)
     const { keyring } = this.#context
-    const { members } = this.#log.state
+    const { members } = this.#parts.log.state
     if (members.size === 1 && members.has(keyring.idOf(key))) {
       throw new ValueRefusedError('the last member cannot be removed')
     }
@@ -201,15 +174,15 @@ class Member implements Replica<MemberName> {
 
   status(): ReplicaStatus {
     const { self } = this.#context
-    const { position, members } = this.#log.state
-    const isRemoved = this.#history.isRemoved(self)
+    const { members } = this.#parts.log.state
+    const isRemoved = this.#parts.history.isRemoved(self)
     return {
-      position,
-      ...this.#snapshots.status(),
+      position: this.#parts.delivery.position,
+      ...this.#parts.snapshots.status(),
       isMember: members.has(self) && !isRemoved,
       members: [...members].map(([id, { key }]) => ({
         publicKey: new Uint8Array(key),
-        isConnected: id === self || this.#links.isConnected(id),
+        isConnected: id === self || this.#parts.links.isConnected(id),
       })),
     }
   }
@@ -218,25 +191,7 @@ class Member implements Replica<MemberName> {
     // Parts of the message are kept, and a socket may use its buffer again.
     const message = copyOfArgument(bytes, 'message')
     const from = this.#senderArgument(sender)
-    const id = this.#context.keyring.find(from)?.id
-    const [marked] = message
-    if (!this.#isReady || marked === undefined || id === this.#context.self) return
-    const type = marked & ~USES_BUNDLES
-    const payload = message.subarray(1)
-    try {
-      if (type === OrdererMessage.change) {
-        this.#catchUp.onChange(payload, from)
-      } else if (id !== undefined && this.#catchUp.isPeer(id)) {
-        this.#links.noteMessage(id, marked)
-        this.#handle(type, payload, id)
-      } else if (type === OrdererMessage.request) {
-        if (this.#catchUp.isOfThisLog(payload)) this.#guard.noteCandidate(from)
-        if (id === undefined) this.#catchUp.onRequestOfStranger(payload, from)
-        else this.#catchUp.onRequest(payload, id)
-      }
-    } catch (error) {
-      if (!isBcosError(error)) throw error
-    }
+    if (this.#isReady) this.#router.receive(message, from)
   }
 
   get #isReady(): boolean {
@@ -249,49 +204,33 @@ class Member implements Replica<MemberName> {
     throw new InvalidArgumentError('from', 'must be the position of a member, as self is')
   }
 
-  #handle(type: number, payload: Uint8Array, from: NodeId): void {
-    const isRemoved = this.#history.isRemoved(from)
-    switch (type) {
-      case OrdererMessage.value:
-        return this.#pool.add(decodeTransaction(payload, this.#context.keyring.suite), from)
-      case OrdererMessage.request:
-        return this.#catchUp.onRequest(payload, from)
-      case OrdererMessage.batch:
-        return this.#catchUp.onBatch(payload, from)
-      case OrdererMessage.snapshotVote:
-        return this.#snapshots.onVote(payload, from)
-      case OrdererMessage.snapshotOffer:
-        return this.#snapshots.onOffer(payload)
-      case OrdererMessage.partRequest:
-        return isRemoved ? undefined : this.#snapshots.onPartRequest(payload, from)
-      case OrdererMessage.part:
-        return this.#snapshots.onPart(payload, from)
-      default:
-        return this.#links.dispatch(type, payload, from)
-    }
+  #onHeartbeat(): void {
+    const { links, historyCheck, guard, votes, snapshots, download, catchUp, outbox } = this.#parts
+    for (const part of [links, historyCheck, guard, snapshots, download, catchUp, outbox])
+      part.onHeartbeat()
+    votes.flush()
   }
 
-  #onHeartbeat(): void {
-    this.#links.noteHeartbeat()
-    this.#guard.onHeartbeat()
-    this.#snapshots.onHeartbeat()
-    this.#catchUp.requestFromAll()
-    this.#outbox.onHeartbeat()
+  /** Why this member cannot order values now, as far as it can tell. */
+  #obstacle(): string | undefined {
+    const { guard, delivery, lostVotes } = this.#parts
+    if (lostVotes.isAbstaining) return LOST_VOTES
+    return delivery.lacksState ? DAMAGED_SNAPSHOT : guard.obstacle()
   }
 
   async #vote(vote: MemberVote, options: MemberChangeOptions): Promise<MemberChangeResult> {
     const { keyring, protocol, self } = this.#context
     const id = keyring.idOf(vote.key)
-    const isRisky = options.force !== true && this.#guard.objectionTo(vote) !== undefined
-    if (isRisky && this.#run !== undefined) await this.#guard.awaitQuorum(vote)
+    const isRisky = options.force !== true && this.#parts.guard.objectionTo(vote) !== undefined
+    if (isRisky && this.#run !== undefined) await this.#parts.guard.awaitQuorum(vote)
     try {
       await this.#order(encodeVote(vote), true, options)
     } catch (error) {
       // A member may learn of its removal without the batch that has its vote.
-      if (vote.shouldBeMember || id !== self || !this.#history.isRemoved(self)) throw error
+      if (vote.shouldBeMember || id !== self || !this.#parts.history.isRemoved(self)) throw error
       return { isDone: true, missingVotes: 0 }
     }
-    const { members } = this.#log.state
+    const { members } = this.#parts.log.state
     if (members.has(id) === vote.shouldBeMember) return { isDone: true, missingVotes: 0 }
     const votes = countVotes(members).get(toHex(vote.key)) ?? 0
     return {
@@ -312,17 +251,20 @@ class Member implements Replica<MemberName> {
   /** Returns the reason for a refusal. */
   #propose(bytes: Uint8Array, isVote: boolean, settle: Settle | undefined): string | undefined {
     if (this.#failure !== undefined) return 'this member has failed'
-    if (this.#history.isRemoved(this.#context.self)) return 'this member has been removed'
+    if (this.#parts.history.isRemoved(this.#context.self)) return 'this member has been removed'
     if (bytes.length > VALUE_BYTES_MAX) return 'it is longer than 1 MiB'
     if (!isVote && !this.#isValid(bytes)) return 'isValid refuses it'
-    if (!this.#outbox.add({ bytes, isVote, settle })) return 'too many values are waiting'
-    if (isVote) this.#links.usesBundles = true
+    if (!this.#parts.outbox.add({ bytes, isVote, settle })) return 'too many values are waiting'
+    if (isVote) this.#parts.transport.usesBundles = true
     this.#flushSoon()
     return undefined
   }
 
   #isValid(value: Uint8Array): boolean {
-    return isYes(this.#init.isValid?.(new Uint8Array(value)) ?? true)
+    const init = this.#init
+    return (
+      init.isValid === undefined || saysYes(() => init.isValid?.(new Uint8Array(value)) ?? true)
+    )
   }
 
   /** The values that the program submits in one turn of the event loop share a bundle. */
@@ -331,38 +273,21 @@ class Member implements Replica<MemberName> {
     this.#isFlushDue = true
     this.#context.timers.after(0, () => {
       this.#isFlushDue = false
-      if (this.#isReady) void this.#attempt('sending values', async () => this.#outbox.flush())
+      if (this.#isReady)
+        void this.#attempt('sending values', async () => this.#parts.outbox.flush())
     })
   }
 
-  async #onBatch(submissions: readonly Submission[], before: LogState): Promise<void> {
-    // No value may follow one that was not delivered.
-    if (this.#failure !== undefined) throw this.#failure
-    let { position } = before
-    for (const { id, values } of submissions) {
-      const own = this.#outbox.take(id)
-      for (let i = 0; i < values.length; i++) {
-        const pending = this.#application.deliver(values[i]!, position)
-        if (pending !== undefined) await pending
-        own[i]?.settle?.(position)
-        position++
-      }
-      for (const vote of own.slice(values.length)) vote.settle?.(position)
-    }
-    this.#onAdvanced(submissions)
-    await this.#snapshots.afterBatch(before)
-  }
-
   #onAdvanced(submissions: readonly Submission[]): void {
-    if (hasBundles(this.#log.state)) this.#links.usesBundles = true
-    this.#pool.update(submissions)
-    this.#outbox.update()
+    if (hasBundles(this.#parts.log.state)) this.#parts.transport.usesBundles = true
+    this.#parts.pool.update(submissions)
+    this.#parts.outbox.update()
     this.#checkRemoval()
     this.#flushSoon()
   }
 
   #checkRemoval(): void {
-    if (this.#history.isRemoved(this.#context.self)) this.#outbox.abandon()
+    if (this.#parts.history.isRemoved(this.#context.self)) this.#parts.outbox.abandon()
   }
 
   /** Runs a task that `stop` waits for. Its failure stops this member. */
@@ -377,15 +302,22 @@ class Member implements Replica<MemberName> {
   #failureOf(action: string, error: unknown): Error {
     return error instanceof ConsensusError
       ? error
-      : new HostFailedError(action, this.#log.head, error)
+      : new HostFailedError(action, this.#parts.log.head, error)
   }
 
   #fail(failure: Error): void {
     if (this.#failure !== undefined) return
     this.#failure = failure
     void this.stop()
-    if (this.#init.onFailure === undefined) void Promise.reject(failure)
-    else this.#init.onFailure(failure)
+    if (this.#isReadingStore) return
+    const warn = (error: unknown): void =>
+      this.#context.warn(`onFailure has thrown: ${messageOf(error)}`)
+    try {
+      if (this.#init.onFailure === undefined) void Promise.reject(failure)
+      else catchRejection(this.#init.onFailure(failure), warn)
+    } catch (error) {
+      warn(error)
+    }
   }
 }
 

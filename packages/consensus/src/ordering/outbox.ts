@@ -1,16 +1,31 @@
-import type { RandomSource } from '@bcos-ts/common'
-import type { HashText, Transaction } from '@bcos-ts/protocol'
+import { fromHex, toHex } from '@bcos-ts/common'
+import {
+  decodeList,
+  encodeBytes,
+  encodeInteger,
+  encodeList,
+  type HashText,
+  type NodeId,
+  type Transaction,
+} from '@bcos-ts/protocol'
 import { OutcomeUnknownError } from '../errors.ts'
 import type { Settle } from './awaited-values.ts'
 import { BUNDLE_BYTES_MAX, type Bundles, costOf, MEMBER_BYTES_MAX } from './bundle.ts'
 import type { Context } from './context.ts'
-import { type Links, OrdererMessage } from './links.ts'
+import type { Delivery } from './delivery.ts'
+import type { Links } from './links.ts'
 import { hasBundles, type LogState, type MemberState } from './log-state.ts'
-import type { ValuePool } from './value-pool.ts'
+import { OrdererMessage } from './messages.ts'
+import type { Transport } from './transport.ts'
+import type { Offer, ValuePool } from './value-pool.ts'
 
 const NONCE_BYTES = 16
-/** The heartbeats before a transaction is sent again. Their number doubles each time, up to the second limit. */
+/**
+ * A member of an earlier release cannot request a transaction, and gets it again after some heartbeats. Their number
+ * doubles from `first` to `most`, and grows by one for each `BYTES_FOR_A_BEAT` of the transaction.
+ */
 const RESEND_BEATS = { first: 2, most: 16 }
+const BYTES_FOR_A_BEAT = 1 << 17
 
 /** A value or a vote of this member. */
 export interface Entry {
@@ -24,16 +39,31 @@ interface Sent {
   readonly entries: readonly Entry[]
   /** This member's state when it signed the bundle. A plain value has none. */
   readonly author: MemberState | undefined
+}
+
+/** The repetitions of the oldest transaction. */
+interface Resends {
+  readonly of: Sent
+  /** The heartbeats since it became the oldest, and their number when each member last got it. */
   beats: number
-  resendAtBeat: number
+  readonly sentAtBeat: Map<NodeId, number>
+}
+
+/** An offer, and the request that answers it, are `[hash, sequence number, heartbeat of the offer]`. */
+function decodeOffer(payload: Uint8Array): Offer & { readonly beat: number } {
+  const items = decodeList(payload, 3)
+  return { hash: toHex(items.fixed(0, 32)), sequence: items.number(1), beat: items.number(2) }
 }
 
 export interface OutboxInit {
   readonly context: Context
   readonly bundles: Bundles
+  readonly transport: Transport
   readonly links: Links
+  readonly delivery: Delivery
   readonly pool: ValuePool
-  readonly random: RandomSource
+  /** The members that may propose the next batches. */
+  readonly proposers: () => readonly NodeId[]
   readonly state: () => LogState
 }
 
@@ -46,6 +76,7 @@ export class Outbox {
   readonly #sent = new Map<HashText, Sent>()
   #queue: Entry[] = []
   #bytes = 0
+  #resends: Resends | undefined
 
   constructor(init: OutboxInit) {
     this.#init = init
@@ -61,12 +92,12 @@ export class Outbox {
 
   /** Sends the entries that may leave now. */
   flush(): void {
-    const { context, links, bundles, random } = this.#init
+    const { context, transport, bundles } = this.#init
     const author = this.#init.state().members.get(context.self)
     if (author === undefined || this.#queue.length === 0) return
-    if (!links.usesBundles) {
+    if (!transport.usesBundles) {
       for (const entry of this.#queue.splice(0)) {
-        const transaction = bundles.plain(entry.bytes, random.bytes(NONCE_BYTES))
+        const transaction = bundles.plain(entry.bytes, context.random.bytes(NONCE_BYTES))
         this.#send(transaction.hashText, { transaction, entries: [entry], author: undefined })
       }
     } else if (this.#sent.size === 0) {
@@ -74,14 +105,41 @@ export class Outbox {
     }
   }
 
-  /** Sends the oldest transaction again when it is overdue, because a message may be lost. */
+  /** Offers the oldest transaction, because a message may be lost and the proposers change. */
   onHeartbeat(): void {
+    const { links, proposers } = this.#init
     const [oldest] = this.#sent.values()
-    if (oldest === undefined || ++oldest.beats < oldest.resendAtBeat) return
-    oldest.resendAtBeat += Math.min(oldest.beats, RESEND_BEATS.most)
-    const { links } = this.#init
-    const connected = [...this.#init.state().members.keys()].filter((id) => links.isConnected(id))
-    links.post(connected, OrdererMessage.value, oldest.transaction.raw)
+    if (this.#resends?.of !== oldest)
+      this.#resends = oldest && { of: oldest, beats: 0, sentAtBeat: new Map() }
+    const resends = this.#resends
+    if (resends === undefined) return
+    const beats = ++resends.beats
+    const { transaction, author } = resends.of
+    const numbers = [author === undefined ? 0 : author.sequence + 1, beats].map(encodeInteger)
+    const offer = encodeList([encodeBytes(fromHex(transaction.hashText)), ...numbers])
+    for (const id of proposers().filter((one) => links.isConnected(one))) {
+      const last = resends.sentAtBeat.get(id) ?? 0
+      const pause = Math.min(Math.max(last, RESEND_BEATS.first), RESEND_BEATS.most)
+      if (!links.isEarlierRelease(id)) links.post([id], OrdererMessage.valueOffer, offer)
+      else if (beats - last >= pause + Math.floor(transaction.raw.length / BYTES_FOR_A_BEAT))
+        this.#resend(resends, id)
+    }
+  }
+
+  /** An offer follows its transaction, so one that is still missing is lost. Throws a typed error for malformed bytes. */
+  onOffer(payload: Uint8Array, from: NodeId): void {
+    const { links, pool } = this.#init
+    if (pool.wants(decodeOffer(payload), from) && !links.isReceiving(from))
+      links.post([from], OrdererMessage.valueRequest, payload)
+  }
+
+  /** Ignores the answer to an offer that has left before the last copy. Throws a typed error for malformed bytes. */
+  onRequest(payload: Uint8Array, from: NodeId): void {
+    const { hash, beat } = decodeOffer(payload)
+    const resends = this.#resends
+    if (resends?.of.transaction.hashText !== hash) return
+    if (Math.min(beat, resends.beats) > (resends.sentAtBeat.get(from) ?? 0))
+      this.#resend(resends, from)
   }
 
   /** Removes and returns the entries of an ordered transaction: first its values, then its votes. */
@@ -102,7 +160,10 @@ export class Outbox {
       if (now === undefined || (author !== undefined && author.joinedAt !== now.joinedAt)) {
         this.#abandon(this.take(id))
       } else if (now.lastBundle === id) {
-        this.take(id).forEach(({ settle }, i) => settle?.(now.lastPosition + i))
+        this.take(id)
+        this.#init.delivery.afterwards(() =>
+          entries.forEach(({ settle }, i) => settle?.(now.lastPosition + i)),
+        )
       } else if (author === undefined || now.sequence > author.sequence) {
         // A bundle from before a restart has taken the sequence number, or the log takes no more plain values.
         this.#sent.delete(id)
@@ -124,7 +185,7 @@ export class Outbox {
   }
 
   #sendBundle(author: MemberState): void {
-    const { context, bundles, random } = this.#init
+    const { context, bundles } = this.#init
     let bytes = 0
     const end = this.#queue.findIndex((entry) => (bytes += costOf(entry.bytes)) > BUNDLE_BYTES_MAX)
     const next = this.#queue.splice(0, end < 0 ? Infinity : end)
@@ -136,7 +197,7 @@ export class Outbox {
       values: values.map((entry) => entry.bytes),
       votes: votes.map((entry) => entry.bytes),
     }
-    const transaction = bundles.sign(content, random.bytes(NONCE_BYTES))
+    const transaction = bundles.sign(content, context.random.bytes(NONCE_BYTES))
     this.#send(bundles.read(transaction).id, {
       transaction,
       entries: [...values, ...votes],
@@ -144,10 +205,17 @@ export class Outbox {
     })
   }
 
-  #send(id: HashText, sent: Omit<Sent, 'beats' | 'resendAtBeat'>): void {
-    const { context, links, pool } = this.#init
-    this.#sent.set(id, { ...sent, beats: 0, resendAtBeat: RESEND_BEATS.first })
-    links.post(this.#init.state().members.keys(), OrdererMessage.value, sent.transaction.raw)
+  #send(id: HashText, sent: Sent): void {
+    const { context, links, pool, proposers } = this.#init
+    this.#sent.set(id, sent)
+    links.post(proposers(), OrdererMessage.value, sent.transaction.raw)
     pool.add(sent.transaction, context.self)
+  }
+
+  #resend({ of, beats, sentAtBeat }: Resends, to: NodeId): void {
+    const { links } = this.#init
+    if (!links.hasRoomFor(to)) return
+    sentAtBeat.set(to, beats)
+    links.post([to], OrdererMessage.value, of.transaction.raw)
   }
 }

@@ -37,6 +37,10 @@ export class PlainPool {
     return this.#waiting.get(hash)?.transaction
   }
 
+  knows(hash: HashText): boolean {
+    return this.#waiting.has(hash) || this.#ordered.has(hash)
+  }
+
   *waiting(): Iterable<Transaction> {
     for (const { transaction } of this.#waiting.values()) yield transaction
   }

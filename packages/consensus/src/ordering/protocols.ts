@@ -14,18 +14,23 @@ import {
   type NodeId,
 } from '@bcos-ts/protocol'
 import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
-import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
+import type { ConsensusEngine, CryptoSuite } from '@bcos-ts/protocol/ports'
 import { committeeOf } from '../committee.ts'
 import { createPbftEngine } from '../driver/engine.ts'
 import type { PbftHost } from '../driver/host.ts'
+import { decodeVoteRecord } from '../driver/vote-record.ts'
 import { bindingOf } from '../pbft/binding.ts'
 import { decodeBody, decodeEnvelope } from '../pbft/codec.ts'
 import { provesCommit } from '../pbft/commit-proof.ts'
 import { PacketId, PbftPacketType } from '../pbft/messages.ts'
 import { createRaftEngine } from '../raft/engine.ts'
 import type { RaftHost, RaftOptions } from '../raft/host.ts'
+import { decodeRaftRecord } from '../raft/record.ts'
 import { raftQuorum } from '../raft/step.ts'
 import type { Keyring } from './keyring.ts'
+
+/** A record of Raft without a batch has only a few numbers and a checksum. */
+const BATCHLESS_BYTES_MAX = 128
 
 /** The header of a batch, and what its engine has left as the proof of its commit. */
 export interface Commit {
@@ -38,6 +43,14 @@ export interface Protocol {
   readonly mark: bigint
   /** The key of the engine's votes in the store. */
   readonly votesKey: string
+  /** A batch that the log had when this record of votes was written, or `undefined` for a damaged record. */
+  headIn(votes: Uint8Array, suite: CryptoSuite): number | undefined
+  /** Whether {@link headIn} gives the last such batch. */
+  namesHead(votes: Uint8Array): boolean
+  /** Whether one member proposes all batches. Only that member then needs the waiting values. */
+  readonly hasOneLeader: boolean
+  /** How many of `n` members may cheat. */
+  cheaters(n: number): number
   /** How many of `n` members commit a batch or sign a snapshot. */
   quorum(n: number): number
   /** How many of `n` members add or remove one. */
@@ -60,6 +73,13 @@ export interface Protocol {
 const pbft: Protocol = {
   mark: 0n,
   votesKey: 'votes',
+  headIn(record, suite) {
+    const height = decodeVoteRecord(record, suite)?.votes.height
+    return height === undefined ? undefined : height - 1
+  },
+  namesHead: () => true,
+  hasOneLeader: false,
+  cheaters: (n) => n - quorumOf(n),
   quorum: quorumOf,
   votesForChange: quorumOf,
   createEngine: createPbftEngine,
@@ -88,6 +108,13 @@ const pbft: Protocol = {
 const raft: Protocol = {
   mark: 1n,
   votesKey: 'raft-votes',
+  headIn(record, suite) {
+    const kept = decodeRaftRecord(record, suite)?.kept
+    return kept && (kept.entry?.proposal.header.number ?? 1) - 1
+  },
+  namesHead: ({ length }) => length > BATCHLESS_BYTES_MAX,
+  hasOneLeader: true,
+  cheaters: () => 0,
   quorum: raftQuorum,
   votesForChange: () => 1,
   createEngine: createRaftEngine,

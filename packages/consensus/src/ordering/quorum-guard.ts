@@ -3,8 +3,9 @@ import type { NodeId } from '@bcos-ts/protocol'
 import { ValueRefusedError } from '../errors.ts'
 import type { MemberVote } from './bundle.ts'
 import type { Context } from './context.ts'
+import { HEARTBEAT_MS, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { MemberName } from './init.ts'
-import { HEARTBEAT_MS, type Links, SILENT_BEATS_MAX } from './links.ts'
+import type { Links } from './links.ts'
 import type { LogState } from './log-state.ts'
 
 /** A program that names members by position cannot tell which key a stranger has. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '@bcos-ts/protocol'
-import { HEARTBEAT_MS, type Links } from './links.ts'
+import { HEARTBEAT_MS } from './heartbeat.ts'
+import type { Links } from './links.ts'
 
 /** A member that lags keeps the log from being dropped for at least ten minutes, and at most for twice that time. */
 const GRACE_BEATS = 600_000 / HEARTBEAT_MS

@@ -1,25 +1,33 @@
 import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
 import type { Context } from './context.ts'
-import { type Links, OrdererMessage } from './links.ts'
+import type { Links } from './links.ts'
+import { OrdererMessage } from './messages.ts'
 import { type Certificate, isPartOf, partOf } from './snapshot.ts'
 
-/** The timeout of a request for a part, in heartbeats. */
-const ANSWER_BEATS_MAX = 6
-/** The number of heartbeats without a new part after which a download is stalled. */
+/** The heartbeats after which a member without work is asked for the part that another one owes. */
+const HELP_AFTER_BEATS = 6
+/** The number of heartbeats without a new part after which a download may be stalled. */
 const STALL_BEATS = 12
 
+interface Asked {
+  readonly index: number
+  readonly atBeat: number
+  readonly isLost: () => boolean
+}
+
 /**
- * Fetches the parts of a verified snapshot from all connected members. Each is asked for its next part when it has
- * delivered the last one, so a slow, silent or lying member delays nothing.
+ * Fetches the parts of a verified snapshot from all connected members. Each owes one part at a time, so a slow, silent or
+ * lying member delays little, and no link is flooded.
  */
 export class SnapshotDownload {
   readonly certificate: Certificate
   readonly data: Uint8Array
   readonly #context: Context
   readonly #links: Links
-  /** The missing parts. The first one is the one that was requested longest ago. */
   readonly #missing: Set<number>
-  readonly #askedAtBeat = new Map<NodeId, number>()
+  readonly #asked = new Map<NodeId, Asked>()
+  /** Those who have not sent their last part, in the order of their failures. */
+  readonly #failed = new Set<NodeId>()
   #beat = 0
   #progressAtBeat = 0
 
@@ -36,13 +44,21 @@ export class SnapshotDownload {
   }
 
   get isStalled(): boolean {
-    return this.#missing.size > 0 && this.#beat - this.#progressAtBeat >= STALL_BEATS
+    if (this.#missing.size === 0 || this.#beat - this.#progressAtBeat < STALL_BEATS) return false
+    return [...this.#asked.keys()].every((id) => this.#failed.has(id))
   }
 
   onHeartbeat(): void {
+    const failed = this.#failed
     this.#beat++
-    for (const id of this.#links.connected()) {
-      if (this.#beat - (this.#askedAtBeat.get(id) ?? -Infinity) >= ANSWER_BEATS_MAX) this.#ask(id)
+    for (const [id, { isLost }] of this.#asked) {
+      if (!isLost()) continue
+      this.#asked.delete(id)
+      failed.delete(id)
+      failed.add(id)
+    }
+    for (const id of [...this.#links.connected().filter((one) => !failed.has(one)), ...failed]) {
+      if (this.#links.isConnected(id)) this.#ask(id)
     }
   }
 
@@ -56,16 +72,27 @@ export class SnapshotDownload {
     partOf(this.data, index).set(part)
     this.#missing.delete(index)
     this.#progressAtBeat = this.#beat
+    this.#failed.delete(from)
+    if (this.#asked.get(from)?.index === index) this.#asked.delete(from)
     this.#ask(from)
   }
 
   #ask(id: NodeId): void {
-    const [index] = this.#missing
+    const index = this.#asked.has(id) ? undefined : this.#nextPart()
     if (index === undefined) return
-    this.#missing.delete(index)
-    this.#missing.add(index)
-    this.#askedAtBeat.set(id, this.#beat)
+    this.#asked.set(id, { index, atBeat: this.#beat, isLost: this.#links.watchAnswer(id) })
     const request = encodeList([this.certificate.header.number, index].map(encodeInteger))
     this.#links.post([id], OrdererMessage.partRequest, request)
+  }
+
+  /** A part that nobody owes, or else one that a single member has owed for long. */
+  #nextPart(): number | undefined {
+    const asked = [...this.#asked.values()]
+    const debtors = (index: number): number => asked.filter((one) => one.index === index).length
+    for (const index of this.#missing) if (debtors(index) === 0) return index
+    return asked.find(
+      ({ index, atBeat }) =>
+        this.#missing.has(index) && debtors(index) === 1 && this.#beat - atBeat >= HELP_AFTER_BEATS,
+    )?.index
   }
 }

@@ -1,4 +1,4 @@
-import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common'
+import { concatBytes, equalBytes, fromUtf8, utf8 } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import {
   decodeList,
@@ -7,19 +7,21 @@ import {
   encodeList,
   NewerDataError,
 } from '@bcos-ts/protocol'
-import { InvalidOrdererError } from '../errors.ts'
+import { quickCheck } from '../driver/sealed-record.ts'
 import { BATCH_PREFIX } from './batch-log.ts'
 import { type Context, otherLog } from './context.ts'
+import { decodeStored } from './damage.ts'
 import {
   type Certificate,
   decodeCertificate,
   encodeCertificate,
   isPartOf,
+  PART_BYTES,
   partOf,
 } from './snapshot.ts'
 
 const FORMAT = 1
-const INDEX_KEY = 'snapshot'
+export const INDEX_KEY = 'snapshot'
 const KEYS_IN_A_REMOVAL = 1000
 
 /** The keys with this prefix and a number from `start` up to, but without, `end`. */
@@ -27,6 +29,12 @@ interface KeyRange {
   readonly prefix: string
   readonly start: number
   readonly end: number
+}
+
+interface Index {
+  readonly newest: Certificate | undefined
+  readonly firstBatch: number
+  readonly obsolete: readonly KeyRange[]
 }
 
 const prefixOf = (batch: number): string => `snapshot/${batch}/`
@@ -37,7 +45,7 @@ function partsOf({ header, partHashes }: Certificate): KeyRange {
 
 /**
  * The stored snapshots, and the start of the stored log. One record is the index:
- * `[format, certificate, first batch, [[prefix, start, end], …]]`. It names the newest snapshot only when all parts are
+ * `[format, certificate, first batch, [[prefix, start, end], …], checksum]`. It names the newest snapshot only when all parts are
  * durable. It lists the keys that a start does not need before they are written, so that a crash leaves none behind.
  */
 export class SnapshotStore {
@@ -55,52 +63,51 @@ export class SnapshotStore {
     return this.#newest
   }
 
+  /** The store has the batches from this one on. */
+  get firstBatch(): number {
+    return this.#firstBatch
+  }
+
+  /** Throws for a damaged index, and for that of another log. */
   open(): void {
-    const index = this.#context.store.get(INDEX_KEY)
-    if (index === undefined) return
-    const items = decodeList(index)
-    const format = items.number(0)
-    if (format > FORMAT) throw new NewerDataError('the snapshot of this member', format, FORMAT)
-    const newest = items.isList(1) ? decodeCertificate(items.raw(1), this.#context) : undefined
+    const record = this.#context.store.get(INDEX_KEY)
+    if (record === undefined) return
+    const { newest, firstBatch, obsolete } = decodeStored(INDEX_KEY, () => this.#decode(record))
     if (newest !== undefined && !equalBytes(newest.logId, this.#context.logId)) throw otherLog()
-    const ranges = items.list(3)
     this.#newest = newest
-    this.#firstBatch = items.number(2)
-    this.#obsolete = ranges.items
-      .map((_, i) => ranges.list(i))
-      .map((row) => ({ prefix: fromUtf8(row.bytes(0)), start: row.number(1), end: row.number(2) }))
+    this.#firstBatch = firstBatch
+    this.#obsolete = obsolete
   }
 
   part(batch: number, index: number): Uint8Array | undefined {
     return this.#context.store.get(`${prefixOf(batch)}${index}`)
   }
 
-  /** The state of the application in a stored snapshot. */
-  read(certificate: Certificate): Uint8Array {
+  /** The state of the application in a stored snapshot, or `undefined` if a part is missing or damaged. */
+  read(certificate: Certificate): Uint8Array | undefined {
     const data = new Uint8Array(certificate.size)
     for (const index of certificate.partHashes.keys()) {
       const part = this.part(certificate.header.number, index)
-      if (part === undefined || !isPartOf(certificate, { index, part }, this.#context)) {
-        throw new InvalidOrdererError(
-          `part ${index} of its snapshot is missing or damaged; with an empty store, it fetches one from the others`,
-        )
-      }
+      if (part === undefined || !isPartOf(certificate, { index, part }, this.#context))
+        return undefined
       partOf(data, index).set(part)
     }
     return data
   }
 
-  /** Makes this snapshot the newest. `head` is the last stored batch, which is an earlier one for a fetched snapshot. */
+  /**
+   * Makes this snapshot the newest, or repairs the newest. `head` is the last stored batch, which is an earlier one for a
+   * fetched snapshot.
+   */
   add(certificate: Certificate, data: Uint8Array, head: number): Promise<void> {
     return this.#writes.run(async () => {
       const batch = certificate.header.number
-      if (batch <= (this.#newest?.header.number ?? 0)) return
+      const newest = this.#newest?.header.number ?? 0
+      if (batch <= newest) return batch < newest ? undefined : this.#writeParts(batch, data)
       const parts = partsOf(certificate)
       const others = this.#obsolete.filter(({ prefix }) => prefix !== parts.prefix)
       await this.#writeIndex(this.#newest, this.#firstBatch, [...others, parts])
-      for (let index = 0; index < parts.end; index++) {
-        await this.#context.store.put(`${parts.prefix}${index}`, partOf(data, index).slice())
-      }
+      await this.#writeParts(batch, data)
       if (this.#newest !== undefined) others.push(partsOf(this.#newest))
       if (head < batch)
         others.push({ prefix: BATCH_PREFIX, start: this.#firstBatch, end: head + 1 })
@@ -123,6 +130,33 @@ export class SnapshotStore {
     })
   }
 
+  /** The index of release 0.4.0 has no checksum. */
+  #decode(record: Uint8Array): Index | undefined {
+    const items = decodeList(record)
+    const format = items.number(0)
+    if (format > FORMAT) throw new NewerDataError('the snapshot of this member', format, FORMAT)
+    const content = concatBytes(...[0, 1, 2, 3].map((i) => items.raw(i)))
+    if (items.length > 4 && !equalBytes(items.bytes(4), quickCheck(content))) return undefined
+    const ranges = items.list(3)
+    return {
+      newest: items.isList(1) ? decodeCertificate(items.raw(1), this.#context) : undefined,
+      firstBatch: items.number(2),
+      obsolete: ranges.items
+        .map((_, i) => ranges.list(i))
+        .map((row) => ({
+          prefix: fromUtf8(row.bytes(0)),
+          start: row.number(1),
+          end: row.number(2),
+        })),
+    }
+  }
+
+  async #writeParts(batch: number, data: Uint8Array): Promise<void> {
+    for (let index = 0; index * PART_BYTES < data.length; index++) {
+      await this.#context.store.put(`${prefixOf(batch)}${index}`, partOf(data, index).slice())
+    }
+  }
+
   async #remove({ prefix, start, end }: KeyRange): Promise<void> {
     for (let first = start; first < end; first += KEYS_IN_A_REMOVAL) {
       const length = Math.min(KEYS_IN_A_REMOVAL, end - first)
@@ -138,12 +172,13 @@ export class SnapshotStore {
     const ranges = obsolete.map(({ prefix, start, end }) =>
       encodeList([encodeBytes(utf8(prefix)), encodeInteger(start), encodeInteger(end)]),
     )
-    const index = encodeList([
+    const items = [
       encodeInteger(FORMAT),
       newest === undefined ? encodeInteger(0) : encodeCertificate(newest),
       encodeInteger(firstBatch),
       encodeList(ranges),
-    ])
+    ]
+    const index = encodeList([...items, encodeBytes(quickCheck(concatBytes(...items)))])
     await this.#context.store.put(INDEX_KEY, index)
     this.#newest = newest
     this.#firstBatch = firstBatch

@@ -1,15 +1,18 @@
 import { decodeList, encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { StoreDamagedError } from '../errors.ts'
 import type { Application } from './application.ts'
-import type { BatchLog } from './batch-log.ts'
+import type { AppliedBatch, BatchLog } from './batch-log.ts'
 import { Checkpoints } from './checkpoints.ts'
-import type { Context } from './context.ts'
+import type { Background, Context } from './context.ts'
+import type { Delivery } from './delivery.ts'
+import type { Request } from './heartbeat.ts'
 import type { OrdererSnapshots, ReplicaStatus } from './init.ts'
-import { type Links, OrdererMessage } from './links.ts'
-import type { LogState } from './log-state.ts'
-import type { MemberHistory } from './member-history.ts'
+import type { Links } from './links.ts'
+import { CHANGE_PREFIX, type MemberHistory } from './member-history.ts'
+import { OrdererMessage } from './messages.ts'
 import { Retention } from './retention.ts'
 import { SnapshotDownload } from './snapshot-download.ts'
-import { SnapshotStore } from './snapshot-store.ts'
+import { INDEX_KEY, SnapshotStore } from './snapshot-store.ts'
 import {
   type Certificate,
   decodeCertificate,
@@ -17,15 +20,18 @@ import {
   verifyCertificate,
 } from './snapshot.ts'
 
+export const DAMAGED_SNAPSHOT =
+  'The stored snapshot is damaged. This member keeps its votes and its log, and delivers values again when it has fetched a snapshot from the others'
+
 export interface SnapshotsInit {
   readonly context: Context
   readonly options: OrdererSnapshots | undefined
   readonly application: Application
+  readonly delivery: Delivery
   readonly log: BatchLog
   readonly history: MemberHistory
   readonly links: Links
-  /** Runs a task beside the protocol. Its failure stops the member. */
-  readonly background: (action: string, task: () => Promise<void>) => void
+  readonly background: Background
   readonly onFailure: (error: Error) => void
   /** The log now continues after a fetched snapshot. */
   readonly onInstalled: () => void
@@ -66,6 +72,16 @@ export class Snapshots {
     return this.#download?.certificate.header.number ?? 0
   }
 
+  /** Whether this member fetches a snapshot, or waits for the offer of one. */
+  get isNeeded(): boolean {
+    return this.#download !== undefined || this.#init.delivery.lacksState
+  }
+
+  /** Whether a snapshot is arriving that replaces the next batches. */
+  get replacesLog(): boolean {
+    return this.downloading > this.#init.log.head && this.#download?.isStalled === false
+  }
+
   status(): Pick<ReplicaStatus, 'snapshotPosition' | 'download'> {
     const download = this.#download
     const totalParts = download?.certificate.partHashes.length ?? 0
@@ -75,31 +91,45 @@ export class Snapshots {
     }
   }
 
-  /** Gives the stored snapshot to the application, unless the log has passed it. */
+  /** Gives the stored snapshot to the application, unless the log has passed it. Throws for a damaged store. */
   async open(): Promise<void> {
+    const { context, log, history, application, delivery } = this.#init
     this.#store.open()
     const { newest } = this.#store
-    if (newest === undefined) return
-    await this.#init.log.skipTo(newest, () => this.#load(newest, this.#store.read(newest)))
+    if (newest === undefined || newest.header.number <= log.head) return
+    if (newest.state.changes > history.changes)
+      throw new StoreDamagedError(`${CHANGE_PREFIX}${history.changes + 1}`, 'missing')
+    const members = history.membersAfter(newest.header.number)
+    if (!verifyCertificate(newest, members, context))
+      throw new StoreDamagedError(INDEX_KEY, 'damaged')
+    application.requireSnapshots()
+    const data = this.#store.read(newest)
+    if (data === undefined && history.latest().every((id) => id === context.self))
+      throw new StoreDamagedError(`${INDEX_KEY}/${newest.header.number}/…`, 'damaged')
+    await log.skipTo(newest, async () => {
+      if (data !== undefined) return this.#load(newest, data)
+      delivery.lacksState = true
+      context.warn(DAMAGED_SNAPSHOT)
+    })
   }
 
   /** Takes a snapshot if one is due. Call it when the application has all values of a batch. */
-  async afterBatch(before: LogState): Promise<void> {
-    const { options, log, application } = this.#init
-    if (options === undefined || !this.#checkpoints.isDue(before, log.state)) return
-    await this.#checkpoints.propose(await application.save(), log.last.block.header, log.state)
+  async afterBatch({ header, before, after }: AppliedBatch): Promise<void> {
+    const { options, application } = this.#init
+    if (options === undefined || !this.#checkpoints.isDue(before, after)) return
+    await this.#checkpoints.propose(await application.save(), header, after)
   }
 
   onHeartbeat(): void {
-    const { context, links, log } = this.#init
-    this.#checkpoints.sendVote()
+    const { context, links } = this.#init
+    this.#checkpoints.sendVotes()
     this.#retention.onHeartbeat(this.#store.newest?.header.number ?? 0)
     this.#storeAndDrop()
     const offer = this.#offer
     const offered = offer?.header.number ?? 0
     const isReplaced = this.#download?.isStalled === true && offered > this.downloading
-    if (this.downloading <= log.head || isReplaced) this.#download = undefined
-    if (this.#download === undefined && offer !== undefined && offered > log.head) {
+    if (!this.#isOfUse(this.downloading) || isReplaced) this.#download = undefined
+    if (this.#download === undefined && offer !== undefined && this.#isOfUse(offered)) {
       context.logger.info('Fetching a snapshot', {
         position: offer.state.position,
         bytes: offer.size,
@@ -110,11 +140,10 @@ export class Snapshots {
     this.#download?.onHeartbeat()
   }
 
-  /** A member has asked for a batch, and has got it if `isServed`. Otherwise it may need a snapshot. */
-  onRequest(from: NodeId, request: { next: number; downloading: number; isServed: boolean }): void {
-    const { next, downloading, isServed } = request
+  /** Keeps what a member needs, and offers it a snapshot if this one has dropped its next batch. */
+  onRequest(from: NodeId, { next, downloading }: Request): void {
     const newest = this.#store.newest?.header.number ?? 0
-    const needsSnapshot = !isServed && next <= newest
+    const needsSnapshot = next < this.#store.firstBatch
     const snapshot = needsSnapshot ? downloading || newest : undefined
     this.#retention.note(from, {
       firstBatch: snapshot === undefined ? next : snapshot + 1,
@@ -131,11 +160,11 @@ export class Snapshots {
 
   /** Throws a typed error for malformed bytes, as the other handlers of messages do. */
   onOffer(payload: Uint8Array): void {
-    const { context, history, log, application, background } = this.#init
+    const { context, history, application, background } = this.#init
     const offer = decodeCertificate(payload, context)
     const batch = offer.header.number
     this.#checkpoints.onCertificate(offer)
-    if (batch <= Math.max(log.head, this.#offer?.header.number ?? 0)) return
+    if (!this.#isOfUse(batch) || batch <= (this.#offer?.header.number ?? 0)) return
     if (offer.state.changes > history.changes) return
     const verified = verifyCertificate(offer, history.membersAfter(batch), context)
     if (verified === undefined) return
@@ -146,7 +175,7 @@ export class Snapshots {
   onPartRequest(payload: Uint8Array, from: NodeId): void {
     const items = decodeList(payload, 2)
     const place = [items.number(0), items.number(1)] as const
-    const part = this.#store.part(...place)
+    const part = this.#init.links.hasRoomFor(from) ? this.#store.part(...place) : undefined
     if (part === undefined) return
     const answer = encodeList([...place.map(encodeInteger), encodeBytes(part)])
     this.#init.links.post([from], OrdererMessage.part, answer)
@@ -156,6 +185,12 @@ export class Snapshots {
     if (this.#download === undefined || this.#download.missingParts === 0) return
     this.#download.onPart(payload, from)
     this.#installIfComplete()
+  }
+
+  /** Whether the snapshot after this batch is ahead of the log, or can replace a damaged one. */
+  #isOfUse(batch: number): boolean {
+    const { log, delivery } = this.#init
+    return delivery.lacksState ? batch >= this.#store.newest!.header.number : batch > log.head
   }
 
   #sendOffer(to: NodeId): void {
@@ -170,18 +205,26 @@ export class Snapshots {
     const { log, background, onInstalled } = this.#init
     background('storing a snapshot', async () => {
       await log.skipTo(certificate, async () => {
+        if (!this.#isOfUse(certificate.header.number)) return
         await this.#store.add(certificate, data, log.head)
-        await this.#load(certificate, data)
+        this.#load(certificate, data)
       })
       if (this.#download?.data === data) this.#download = undefined
+      // The others have kept the log after this snapshot, so a newer one is needed only if they offer it again.
+      this.#offer = undefined
       onInstalled()
     })
   }
 
-  async #load(certificate: Certificate, data: Uint8Array): Promise<void> {
-    await this.#init.application.load(data)
-    this.#checkpoints.onLoaded(certificate)
-    this.#init.context.logger.info('Snapshot loaded', { position: certificate.state.position })
+  #load(certificate: Certificate, data: Uint8Array): void {
+    const { context, application, delivery } = this.#init
+    const { position } = certificate.state
+    const run = async (): Promise<void> => {
+      await application.load(data)
+      this.#checkpoints.onLoaded(certificate)
+      context.logger.info('Snapshot loaded', { position })
+    }
+    delivery.addSnapshot({ batch: certificate.header.number, position, run })
   }
 
   /** One write runs at a time, so a slow store skips snapshots instead of collecting them in memory. */

@@ -20,11 +20,19 @@ const SEQUENCES_AHEAD = 2
 /** Room for the signature of a bundle and for its encoding. */
 const ENVELOPE_BYTES_MAX = 1 << 17
 
+/** Names a transaction of a member. The sequence number of a plain value is 0. */
+export interface Offer {
+  readonly hash: HashText
+  readonly sequence: number
+}
+
 export interface ValuePoolInit {
   readonly keyring: Keyring
   readonly bundles: Bundles
   readonly state: () => LogState
   readonly isValid: (value: Uint8Array) => boolean
+  /** Whether this member must propose nothing now. */
+  readonly isHeld: () => boolean
 }
 
 /** The transactions that wait for a batch, in the form of the engine's pool. */
@@ -34,6 +42,8 @@ export class ValuePool {
   readonly #waiting = new Map<string, Transaction>()
   readonly #valid = new WeakSet<Transaction>()
   readonly #added = new Emitter<Transaction>()
+  /** The last transaction of each member that had its turn and was refused. */
+  readonly #refused = new Map<NodeId, HashText>()
   /** `undefined` once the log has a bundle. */
   #plain: PlainPool | undefined
 
@@ -47,7 +57,18 @@ export class ValuePool {
     const isAdded = isBundle(transaction)
       ? this.#addBundle(transaction, from)
       : this.#plain?.add(transaction, from)
-    if (isAdded === true) this.#added.emit(transaction)
+    if (isAdded === true) return this.#added.emit(transaction)
+    const hash = transaction.hashText
+    const sequence = isBundle(transaction) ? this.#init.bundles.read(transaction).sequence : 0
+    if (this.wants({ hash, sequence }, from)) this.#refused.set(from, hash)
+  }
+
+  /** Whether this transaction is missing, and could be added. */
+  wants({ hash, sequence }: Offer, author: NodeId): boolean {
+    if (this.#refused.get(author) === hash) return false
+    if (sequence === 0) return this.#plain?.knows(hash) === false
+    const distance = this.#distance({ author, sequence })
+    return distance >= 1 && distance <= SEQUENCES_AHEAD && this.get(hash) === undefined
   }
 
   /** Drops what the log has made obsolete. Call it after each batch, and without submissions after a snapshot. */
@@ -66,11 +87,13 @@ export class ValuePool {
   }
 
   size(): number {
+    if (this.#init.isHeld()) return 0
     return this.#nextBundles().length || (this.#plain?.size ?? 0)
   }
 
   /** A batch has bundles or plain values, never both. */
   fetch(limit: number): readonly Transaction[] {
+    if (this.#init.isHeld()) return []
     const bundles = this.#nextBundles()
     const batch: Transaction[] = []
     let bytes = 0
@@ -141,7 +164,7 @@ export class ValuePool {
   }
 
   /** It is 1 for the next bundle of a member, and less for one that can never be ordered. */
-  #distance({ author, sequence }: Bundle): number {
+  #distance({ author, sequence }: Pick<Bundle, 'author' | 'sequence'>): number {
     return sequence - (this.#init.state().members.get(author)?.sequence ?? Infinity)
   }
 

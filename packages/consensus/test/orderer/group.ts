@@ -3,7 +3,15 @@
  * they have the same values in the same order.
  * @module
  */
-import { concatBytes, EMPTY_BYTES, equalBytes, fromUtf8, silentLogger, toHex, utf8 } from '@bcos-ts/common'
+import {
+  concatBytes,
+  EMPTY_BYTES,
+  equalBytes,
+  fromUtf8,
+  silentLogger,
+  toHex,
+  utf8,
+} from '@bcos-ts/common'
 import {
   createSimulatedSuite,
   type NodeEnvironment,
@@ -11,14 +19,14 @@ import {
   type Site,
 } from '@bcos-ts/testing/simulator'
 import { createOrderer, type OrdererInit, type OrdererStore } from '../../src/index.ts'
-import { USES_BUNDLES } from '../../src/ordering/links.ts'
+
+export { typeOf } from '../../src/ordering/messages.ts'
 
 const suite = createSimulatedSuite()
 const KEYS = Array.from({ length: 9 }, (_, i) => suite.keyPair(new Uint8Array(32).fill(i + 1)))
 export const keyOf = (member: number): Uint8Array => KEYS[member]!.publicKey
 export const memberOf = (key: Uint8Array): number =>
   KEYS.findIndex(({ publicKey }) => equalBytes(publicKey, key))
-export const typeOf = (message: Uint8Array): number => message[0]! & ~USES_BUNDLES
 
 /** Tests take its functions apart. */
 export type Init = {

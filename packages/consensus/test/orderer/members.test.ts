@@ -2,7 +2,7 @@ import { concatBytes, utf8 } from '@bcos-ts/common'
 import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import { createOrderer, type Replica } from '../../src/index.ts'
-import { OrdererMessage } from '../../src/ordering/links.ts'
+import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { Group, type Init, keyOf, memberOf, typeOf } from './group.ts'
 
 const DONE = { isDone: true, missingVotes: 0 }

@@ -5,7 +5,7 @@
 import { utf8 } from '@bcos-ts/common'
 import { faultsEndMs, injectFaults, MIXED_FAULTS, type Prng } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
-import { OrdererMessage } from '../../src/ordering/links.ts'
+import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { PART_BYTES } from '../../src/ordering/snapshot.ts'
 import { Group, type Init, keyOf, seedsOf, typeOf } from './group.ts'
 

@@ -58,7 +58,14 @@ export class SiteRun {
     const founders = prng.pick(protocol === 'pbft' ? [4, 4, 4, 5] : [3, 3, 4, 5])
     const site = (this.#site = drawSite(founders, prng))
     const isPlain = prng.chance(0.15)
-    const paces = [{}, {}, {}, { deliverMs: 1500 }, { saveMs: 4000 }, { saveMs: 1500, loadMs: 4000 }]
+    const paces = [
+      {},
+      {},
+      {},
+      { deliverMs: 1500 },
+      { saveMs: 4000 },
+      { saveMs: 1500, loadMs: 4000 },
+    ]
     const pace = (this.#pace = { ...QUICK, ...(!isPlain && prng.pick(paces)) })
     const every = prng.pick([5, 20, 1000])
     this.#members = Array.from({ length: founders }, (_, member) => member)

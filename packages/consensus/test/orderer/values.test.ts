@@ -18,7 +18,7 @@ import {
   type OrdererInit,
   PacketId,
 } from '../../src/index.ts'
-import { OrdererMessage } from '../../src/ordering/links.ts'
+import { OrdererMessage } from '../../src/ordering/messages.ts'
 
 const suite = createSimulatedSuite()
 const KEYS = [1, 2, 3, 4].map((byte) => suite.keyPair(new Uint8Array(32).fill(byte)))

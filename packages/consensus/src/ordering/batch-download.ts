@@ -1,0 +1,161 @@
+import { isBcosError } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
+import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import type { BatchLog, ProvenBatch } from './batch-log.ts'
+import type { Background } from './context.ts'
+import type { HistoryCheck } from './history-check.ts'
+import type { Links } from './links.ts'
+import { OrdererMessage } from './messages.ts'
+
+/** One range is stored while the next one arrives. */
+const RANGES_MAX = 2
+
+export interface BatchDownloadInit {
+  readonly log: BatchLog
+  readonly links: Links
+  readonly historyCheck: HistoryCheck
+  readonly background: Background
+  /** Whether a snapshot is on its way, or the application lags. */
+  readonly isHeld: () => boolean
+  /** Whether the engine waits for its store. */
+  readonly isEngineBusy: () => boolean
+  /** Asks a member of an earlier release, which answers with one batch. */
+  readonly requestBatch: (from: NodeId, batch: number) => void
+  readonly onBatch: () => void
+}
+
+interface Asked {
+  readonly source: NodeId
+  readonly atBeat: number
+  readonly isLost: () => boolean
+}
+
+/** Fetches the batches that the engine has missed, one range at a time, from the member that answers fastest. */
+export class BatchDownload {
+  readonly #init: BatchDownloadInit
+  /** The last batch that each member claims to have. */
+  readonly #heads = new Map<NodeId, number>()
+  /** The bytes for each heartbeat in the last answer of a member, or 0 for none. The last entry is the newest. */
+  readonly #speeds = new Map<NodeId, number>()
+  readonly #stores = new SerialQueue()
+  #ranges = 0
+  #asked: Asked | undefined
+  #beat = 0
+  /** The highest of the heads at the last heartbeat. The engine has had time to reach it. */
+  #dueBatch = 0
+  /** Whether the last range has brought a batch, and no member has been level since. */
+  #isCatchingUp = false
+
+  constructor(init: BatchDownloadInit) {
+    this.#init = init
+  }
+
+  noteHead(id: NodeId, head: number): void {
+    this.#heads.set(id, head)
+    if (head < this.#init.log.next) this.#isCatchingUp = false
+    if (this.#isCatchingUp && this.#ranges === 0) this.#ask(this.#init.log.next)
+  }
+
+  isSource(id: NodeId): boolean {
+    return this.#asked?.source === id
+  }
+
+  onHeartbeat(): void {
+    const { log, links, isEngineBusy } = this.#init
+    this.#beat++
+    this.#reviewSource()
+    const due = this.#dueBatch
+    this.#dueBatch = Math.max(0, ...links.connected().map((id) => this.#heads.get(id) ?? 0))
+    if (this.#asked !== undefined || this.#ranges > 0 || due < log.next) return
+    // The engine may be about to commit a single missing batch, whose values would then come twice.
+    if (this.#dueBatch === log.next && (isEngineBusy() || links.awaitsTransfer())) return
+    this.#ask(log.next)
+  }
+
+  /** The records of consecutive batches. A late answer counts too. */
+  onRange(records: readonly Uint8Array[], from: NodeId): void {
+    const asked = this.#asked
+    if (asked?.source === from) {
+      const bytes = records.reduce((sum, { length }) => sum + length, 0)
+      this.#rate(from, bytes / (1 + this.#beat - asked.atBeat))
+    } else if (this.#ranges >= RANGES_MAX) {
+      return
+    }
+    this.#ranges++
+    this.#init.background('storing a batch', async () => {
+      await this.#stores.run(() => this.#store(records, from))
+      this.#ranges--
+    })
+  }
+
+  async #store(records: readonly Uint8Array[], from: NodeId): Promise<void> {
+    const { log, onBatch } = this.#init
+    let isFirst = true
+    for (const [index, record] of records.entries()) {
+      await log.idle()
+      const batch = this.#read(record, from)
+      if (batch === 'known') continue
+      if (batch === undefined) return this.#rate(from, 0)
+      this.#isCatchingUp = true
+      if (isFirst) this.#ask(log.next + records.length - index)
+      isFirst = false
+      await log.append(batch)
+      onBatch()
+    }
+  }
+
+  #read(record: Uint8Array, from: NodeId): ProvenBatch | 'known' | undefined {
+    const { log, historyCheck } = this.#init
+    try {
+      const number = decodeList(record).number(0)
+      if (number !== log.head + 1) return number <= log.head ? 'known' : undefined
+      const batch = log.verify(record)
+      if (batch === undefined || log.isContinuedBy(batch)) return batch
+      historyCheck.noteOtherParent(from)
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+    }
+    return undefined
+  }
+
+  /** A member that has failed before is asked only until a better one has the batch. */
+  #reviewSource(): void {
+    if (this.#asked === undefined) return
+    const { source, isLost } = this.#asked
+    const best = this.#bestSource(this.#init.log.next) ?? source
+    if (isLost() || (this.#speedOf(source) === 0 && this.#speedOf(best) > 0)) this.#rate(source, 0)
+  }
+
+  #ask(first: number): void {
+    const { links, isHeld, requestBatch } = this.#init
+    const source = this.#asked === undefined && !isHeld() ? this.#bestSource(first) : undefined
+    if (source === undefined) return
+    this.#asked = { source, atBeat: this.#beat, isLost: links.watchAnswer(source) }
+    if (links.isEarlierRelease(source)) requestBatch(source, first)
+    else links.post([source], OrdererMessage.rangeRequest, encodeList([encodeInteger(first)]))
+  }
+
+  /** Among equals, the one that was asked longest ago. */
+  #bestSource(first: number): NodeId | undefined {
+    const { links, historyCheck } = this.#init
+    const turns = [...this.#speeds.keys()]
+    return links
+      .connected()
+      .filter((id) => (this.#heads.get(id) ?? 0) >= first && !historyCheck.differs(id))
+      .toSorted(
+        (a, b) => this.#speedOf(b) - this.#speedOf(a) || turns.indexOf(a) - turns.indexOf(b),
+      )[0]
+  }
+
+  /** Every member gets a first chance. */
+  #speedOf(id: NodeId): number {
+    return this.#speeds.get(id) ?? Number.MAX_SAFE_INTEGER
+  }
+
+  /** Ends the wait for this member. */
+  #rate(id: NodeId, speed: number): void {
+    if (this.isSource(id)) this.#asked = undefined
+    this.#speeds.delete(id)
+    this.#speeds.set(id, speed)
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * What a member tells each other one twice a second.
+ * @module
+ */
+import { equalBytes } from '@bcos-ts/common'
+import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
+
+export const HEARTBEAT_MS = 500
+/** A member that is silent for so many heartbeats counts as disconnected. */
+export const SILENT_BEATS_MAX = 4
+const ITEMS_MAX = 32
+
+/** All that the heartbeat of an earlier release has. */
+export interface Request {
+  /** The first batch that the sender needs, or 0 while it needs a snapshot. */
+  readonly next: number
+  /** The number of changes of the members that it knows. */
+  readonly changes: number
+  /** The batch of the snapshot that it fetches, or 0. */
+  readonly downloading: number
+}
+
+export interface Heartbeat extends Request {
+  /** The number and the hash of the last batch of the sender. */
+  readonly head: number
+  readonly headHash?: Uint8Array
+  /** The sender has seen that the receiver has other batches than it has. */
+  readonly seesOtherHistory?: boolean
+  /** The sender has a vote in a durable store. */
+  readonly hasVoted?: boolean
+  /** The receiver has once said `hasVoted`. */
+  readonly knowsOfVotes?: boolean
+}
+
+export function encodeHeartbeat(beat: Required<Heartbeat>): Uint8Array {
+  const flags = [beat.seesOtherHistory, beat.hasVoted, beat.knowsOfVotes].map(Number)
+  const numbers = [beat.next, beat.changes, beat.downloading, beat.head, ...flags]
+  return encodeList([...numbers.map(encodeInteger), encodeBytes(beat.headHash)])
+}
+
+/** Throws a typed error for malformed bytes, as the other decoders do. */
+export function decodeHeartbeat(payload: Uint8Array): Heartbeat {
+  const items = decodeList(payload, ITEMS_MAX)
+  return {
+    next: items.number(0),
+    changes: items.number(1),
+    downloading: items.number(2),
+    head: items.number(3),
+    seesOtherHistory: items.number(4) === 1,
+    hasVoted: items.number(5) === 1,
+    knowsOfVotes: items.number(6) === 1,
+    headHash: items.fixed(7, 32).slice(),
+  }
+}
+
+/** `[next, changes, downloading, log id, 1]`. Release 0.4.0 sends four items, and release 0.3.0 one. */
+export function encodeRequest(request: Request, logId: Uint8Array): Uint8Array {
+  const numbers = [request.next, request.changes, request.downloading].map(encodeInteger)
+  return encodeList([...numbers, encodeBytes(logId), encodeInteger(1)])
+}
+
+export function decodeRequest(payload: Uint8Array): Heartbeat {
+  const items = decodeList(payload, ITEMS_MAX)
+  const next = items.number(0)
+  const [changes, downloading] = items.length === 1 ? [0, 0] : [items.number(1), items.number(2)]
+  return { next, changes, downloading, head: next - 1 }
+}
+
+export function originOfRequest(
+  payload: Uint8Array,
+  logId: Uint8Array,
+): { readonly isOfThisLog: boolean; readonly isOfEarlierRelease: boolean } {
+  const items = decodeList(payload, ITEMS_MAX)
+  return {
+    isOfThisLog: items.length === 1 || equalBytes(items.bytes(3), logId),
+    isOfEarlierRelease: items.length <= 4,
+  }
+}

@@ -1,0 +1,105 @@
+import { isBcosError, messageOf } from '@bcos-ts/common'
+import { decodeList, decodeTransaction, type NodeId } from '@bcos-ts/protocol'
+import type { Context } from './context.ts'
+import { decodeHeartbeat, decodeRequest, type Heartbeat } from './heartbeat.ts'
+import type { MemberName } from './init.ts'
+import { type Message, OrdererMessage } from './messages.ts'
+import type { Parts } from './parts.ts'
+
+/** More batches than fit into a range. */
+const RECORDS_MAX = 4096
+
+function heartbeatIn({ type, payload }: Message): Heartbeat | undefined {
+  if (type === OrdererMessage.heartbeat) return decodeHeartbeat(payload)
+  return type === OrdererMessage.request ? decodeRequest(payload) : undefined
+}
+
+/** Decides which part gets a message, and whose messages count. */
+export class Router {
+  readonly #context: Context
+  readonly #parts: Parts
+
+  constructor(context: Context, parts: Parts) {
+    this.#context = context
+    this.#parts = parts
+  }
+
+  /** Never throws. A message that cannot be handled counts as lost. */
+  receive(bytes: Uint8Array, from: MemberName): void {
+    try {
+      if (bytes.length > 0) this.#route(bytes, from)
+    } catch (error) {
+      if (isBcosError(error)) return
+      this.#context.warnOnce('hash or the store has thrown, so a message is lost', messageOf(error))
+    }
+  }
+
+  #route(bytes: Uint8Array, from: MemberName): void {
+    const { transport, links, catchUp, guard } = this.#parts
+    const id = this.#context.keyring.find(from)?.id
+    const message = id === this.#context.self ? undefined : transport.read(bytes, id)
+    if (message === undefined) return
+    if (message.type === OrdererMessage.change) return catchUp.onChange(message.payload, from)
+    if (id !== undefined && catchUp.isPeer(id)) {
+      const isNew = !links.isConnected(id)
+      transport.usesBundles ||= message.usesBundles
+      const whole = links.accept(message, id)
+      if (isNew) catchUp.tell(id)
+      return whole && this.#fromPeer(whole, id)
+    }
+    const heartbeat = heartbeatIn(message)
+    if (heartbeat === undefined) return
+    guard.noteCandidate(from)
+    if (id === undefined) catchUp.answerStranger(heartbeat, from)
+    else catchUp.answer(heartbeat, id)
+  }
+
+  #fromPeer(message: Message, from: NodeId): void {
+    const { catchUp, download, history, historyCheck, links, lostVotes } = this.#parts
+    const heartbeat = heartbeatIn(message)
+    if (heartbeat !== undefined) {
+      historyCheck.compare(heartbeat, from)
+      lostVotes.note(heartbeat, from)
+      download.noteHead(from, heartbeat.head)
+      return catchUp.answer(heartbeat, from)
+    }
+    if (historyCheck.differs(from)) return
+    if (message.type >= OrdererMessage.value) {
+      if (!history.isRemoved(from)) this.#serve(message, from)
+      return this.#take(message, from)
+    }
+    if (lostVotes.mayHear(from)) links.dispatch(message, from)
+  }
+
+  #serve({ type, payload }: Message, from: NodeId): void {
+    const { catchUp, outbox, snapshots } = this.#parts
+    if (type === OrdererMessage.rangeRequest) catchUp.onRangeRequest(payload, from)
+    else if (type === OrdererMessage.partRequest) snapshots.onPartRequest(payload, from)
+    else if (type === OrdererMessage.valueRequest) outbox.onRequest(payload, from)
+  }
+
+  #take({ type, payload }: Message, from: NodeId): void {
+    const { download, outbox, pool, snapshots } = this.#parts
+    switch (type) {
+      case OrdererMessage.value:
+        return pool.add(decodeTransaction(payload, this.#context.keyring.suite), from)
+      case OrdererMessage.valueOffer:
+        return outbox.onOffer(payload, from)
+      case OrdererMessage.batch:
+        return download.onRange([payload], from)
+      case OrdererMessage.range: {
+        const range = decodeList(payload, RECORDS_MAX)
+        return download.onRange(
+          range.items.map((_, i) => range.raw(i)),
+          from,
+        )
+      }
+      case OrdererMessage.snapshotVote:
+        return snapshots.onVote(payload, from)
+      case OrdererMessage.snapshotOffer:
+        return snapshots.onOffer(payload)
+      case OrdererMessage.part:
+        return snapshots.onPart(payload, from)
+    }
+  }
+}
