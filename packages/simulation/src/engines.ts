@@ -1,4 +1,4 @@
-import { createPbftEngine, maxFaulty, type PbftHost, type PbftOptions } from '@bcos-ts/consensus'
+import { createPbftEngine, maxFaulty, type PbftHost, type PbftOptions, raftQuorum } from '@bcos-ts/consensus'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 import type { Prng } from '@bcos-ts/test-core/internal'
 import type { ModelEpoch } from './model/chain.ts'
@@ -14,6 +14,8 @@ export interface EngineKind {
   readonly isSigned: boolean
   /** Maximum number of malicious nodes in a group of this size. */
   readonly liarsMax: (size: number) => number
+  /** Maximum number of nodes that may be down or malicious. @default {@link liarsMax} */
+  readonly faultyMax?: (size: number) => number
   /** rPBFT: number of working sealers, and length of an epoch in blocks. */
   readonly epochOf?: (size: number) => ModelEpoch
 }
@@ -49,5 +51,6 @@ export const ENGINES: readonly EngineKind[] = [
     isVoteJudged: false,
     isSigned: false,
     liarsMax: () => 0,
+    faultyMax: (size) => size - raftQuorum(size),
   },
 ]

@@ -26,11 +26,12 @@ export function describeMessage(message: ModelMessage, isRaft = false): string {
   if (message.kind === 'request') return `request blocks from ${message.first}`
   if (message.kind === 'blocks') return `${message.blocks.length} blocks`
   const { packetType, payload } = message
-  if (!isConsensusFrame(message)) return describeSync(payload)
+  const isRaftFrame = (message.protocolId & 0xffff) === P2pModule.raft
+  if (!isConsensusFrame(message) && !isRaftFrame) return describeSync(payload)
   if (packetType === PbftPacketType.requestTransactions) return 'request transactions'
   if (packetType === PbftPacketType.transactions) return 'transactions'
   try {
-    return isRaft ? describeRaft(payload) : describePacket(payload)
+    return isRaft || isRaftFrame ? describeRaft(payload) : describePacket(payload)
   } catch (error) {
     if (!isBcosError(error)) throw error
     return `garbage of ${payload.length} bytes`

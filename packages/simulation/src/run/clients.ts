@@ -28,6 +28,8 @@ const MS = 1000
 
 /** Clients of all groups. They send to running nodes and remember what honest ones accepted. */
 export class Clients {
+  /** While it is set, the groups are idle. */
+  isPaused = false
   readonly #init: ClientsInit
   readonly #accepted: Accepted[][]
   readonly #dropped = new Set<HashText>()
@@ -45,7 +47,7 @@ export class Clients {
   #sendLater(group: number): void {
     const { cluster, prng, perSecond } = this.#init
     cluster.world.after(prng.between(0, (2 * MS) / perSecond), () => {
-      this.#send(group)
+      if (!this.isPaused) this.#send(group)
       this.#sendLater(group)
     })
   }
@@ -62,6 +64,16 @@ export class Clients {
     // The simple pools do not distribute transactions, so clients send them to all nodes.
     const targets = companion === 'shipping' ? up.slice(0, 1) : up
     for (const machine of targets) this.#submit(group, machine, transaction)
+  }
+
+  /** Sends a transaction with these data to one node of the first group. */
+  sendValue(machine: number, data: Uint8Array): Transaction {
+    const { checkers, suite } = this.#init
+    const height = checkers[0]?.height() ?? 0
+    const transaction = modelTransaction(++this.#nonce, suite, { height, change: { data } })
+    checkers[0]?.onSubmitted(transaction.hashText)
+    this.#submit(0, machine, transaction)
+    return transaction
   }
 
   #submit(group: number, machine: number, transaction: Transaction): void {

@@ -6,6 +6,7 @@ import {
   injectFaults,
   type NodeEnvironment,
   Prng,
+  progressBoundMs,
   SimulatedCluster,
 } from '@bcos-ts/test-core/internal'
 import { ByzantineNode } from '../adversaries/byzantine-node.ts'
@@ -16,12 +17,16 @@ import type { ModelMessage } from '../model/message.ts'
 import { type ModelIdentity, ModelNode, type ModelNodeInit } from '../model/node.ts'
 import { describeMessage, voteKindOf } from '../model/trace.ts'
 import { Clients } from './clients.ts'
-import { type GroupMessage, Machine } from './machine.ts'
+import { Episodes } from './episodes.ts'
+import { bytesOf, type GroupMessage, Machine } from './machine.ts'
 import type { RunOptions, RunReport, Violation } from './options.ts'
 import { type Roles, rolesOf } from './roles.ts'
 
 /** Maximum time without progress after the end of faults. */
 const STUCK_MAX_MS = 60_000
+/** At a site, all nodes also need some blocks and transfers until they have mined what waits. */
+const SETTLING_BOUNDS = 4
+const EPISODES_IN_A_ROUND = 2
 const BLOCKS_AFTER_FAULTS = 2
 const FAULTS_MS = { min: 20_000, max: 90_000 }
 const CALM_MS = { min: 0, max: 8000 }
@@ -38,6 +43,7 @@ class GroupRun {
   readonly #cluster: SimulatedCluster<GroupMessage, Machine>
   readonly #checkers: readonly Checker[]
   readonly #clients: Clients
+  readonly #episodes: Episodes | undefined
   readonly #faults: Record<string, number> = {}
   readonly #clocks = new Map<number, Clock>()
   /** The largest lead of an honest clock over the time of the world so far. */
@@ -58,6 +64,7 @@ class GroupRun {
       size: this.#identities.length,
       skews: this.#roles.skews,
       disks: this.#roles.disks,
+      links: this.#roles.site && { ...this.#roles.site, bytesOf },
       createNode: (environment) => this.#createMachine(environment),
     })
     const sealerIds = sealers.map(({ nodeId }) => nodeId)
@@ -75,6 +82,28 @@ class GroupRun {
     })
     if (options.onTrace !== undefined) this.#cluster.startTracing(options.onTrace)
     this.#watch()
+    this.#episodes = this.#createEpisodes()
+  }
+
+  #createEpisodes(): Episodes | undefined {
+    const { site, isHonest, names } = this.#roles
+    const { engine, size } = this.#options
+    if (site === undefined) return undefined
+    return new Episodes({
+      cluster: this.#cluster,
+      site,
+      prng: this.#prng.fork(),
+      clients: this.#clients,
+      checker: this.#checkers[0]!,
+      honest: [...this.#identities.keys()].filter(isHonest),
+      spare: (engine.faultyMax ?? engine.liarsMax)(size) - names.length,
+      liarsMs: names.length === 0 ? 0 : STUCK_MAX_MS,
+      onFault: (kind) => this.#countFault(kind),
+    })
+  }
+
+  #countFault(kind: string): void {
+    this.#faults[kind] = (this.#faults[kind] ?? 0) + 1
   }
 
   #judge(group: number, sealers: readonly string[]): Checker {
@@ -134,6 +163,8 @@ class GroupRun {
     while (!isOver()) {
       await this.#faultyTime()
       await this.#recover()
+      for (let i = 0; i < EPISODES_IN_A_ROUND && this.#violation() === undefined; i++)
+        await this.#episodes?.run()
       await this.#runTo(world.nowMs() + this.#prng.between(CALM_MS.min, CALM_MS.max))
       onProgress?.(this.#report())
     }
@@ -156,12 +187,7 @@ class GroupRun {
       return kind !== undefined && prng.chance(voteLoss[kind])
     })
     const plan = { prng: this.#prng.fork(), profile, untilMs }
-    injectFaults(this.#cluster, {
-      ...plan,
-      onFault: (kind) => {
-        this.#faults[kind] = (this.#faults[kind] ?? 0) + 1
-      },
-    })
+    injectFaults(this.#cluster, { ...plan, onFault: (kind) => this.#countFault(kind) })
     await this.#runTo(faultsEndMs(plan))
   }
 
@@ -186,9 +212,22 @@ class GroupRun {
     }
     const isOver = (): boolean =>
       this.#violation() !== undefined || goals.every((_, group) => isGroupWell(group))
-    const isDone = await world.runUntil(isOver, fromMs + STUCK_MAX_MS)
+    const { site, names } = this.#roles
+    const boundMs = site === undefined ? 0 : progressBoundMs(site, 0)
+    if (site !== undefined && names.length === 0) await this.#expectBlock(boundMs)
+    const isDone = await world.runUntil(isOver, fromMs + STUCK_MAX_MS + SETTLING_BOUNDS * boundMs)
     this.#longestStuckMs = Math.max(this.#longestStuckMs, world.nowMs() - fromMs)
     if (!isDone) this.#noteStall(goals)
+  }
+
+  /** Clients send all the time, so each group has a value to commit. */
+  async #expectBlock(withinMs: number): Promise<void> {
+    const { world } = this.#cluster
+    const heights = this.#checkers.map((checker) => checker.height())
+    const stalled = (): Checker | undefined =>
+      this.#checkers.find((checker, group) => checker.height() === heights[group])
+    await world.runUntil(() => stalled() === undefined, world.nowMs() + withinMs)
+    stalled()?.fail(0, `progress: no block within ${(withinMs / 1000).toFixed(1)} s after the faults`)
   }
 
   #noteStall(
@@ -209,7 +248,7 @@ class GroupRun {
     })
     this.#stall = {
       invariant: 'progress',
-      message: `at ${seconds} s, a minute after the faults: ${groups.join('; ')}`,
+      message: `at ${seconds} s, long after the faults: ${groups.join('; ')}`,
     }
   }
 

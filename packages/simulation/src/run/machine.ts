@@ -8,6 +8,16 @@ export interface GroupMessage {
   readonly message: ModelMessage
 }
 
+/** The headers of a frame, of TLS and of TCP. */
+const OVERHEAD_BYTES = 100
+
+/** The size of a message on a link. */
+export function bytesOf({ message }: GroupMessage): number {
+  if (message.kind === 'p2p') return OVERHEAD_BYTES + message.payload.length
+  const blocks = message.kind === 'blocks' ? message.blocks : []
+  return blocks.reduce((bytes, { length }) => bytes + length, OVERHEAD_BYTES)
+}
+
 type Deliver = (message: ModelMessage, from: number) => void
 
 /** One run of a machine: a node of each group, with a shared disk, clock and network interface. */

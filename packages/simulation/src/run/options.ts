@@ -19,6 +19,11 @@ export interface RunOptions {
    */
   readonly adversaries: readonly AdversaryKind[] | 'random'
   readonly faults: FaultMix
+  /**
+   * The seed draws narrow links, distances and slow disks. Episodes follow each period of faults: restarts after an idle
+   * time, large values, and disks that stall. Default false.
+   */
+  readonly hasSite?: boolean
   /** Simulated time. */
   readonly hours: number
   /** Length of a period with faults. Default 20 to 90 seconds. */

@@ -1,5 +1,5 @@
 import type { PbftOptions } from '@bcos-ts/consensus'
-import type { DiskOptions, Prng, Skew } from '@bcos-ts/test-core/internal'
+import { type DiskOptions, drawSite, type Prng, type Site, type Skew } from '@bcos-ts/test-core/internal'
 import type { AdversaryKind } from '../adversaries/adversary.ts'
 import { ADVERSARIES } from '../adversaries/registry.ts'
 import type { CompanionKind } from '../model/companion.ts'
@@ -15,6 +15,7 @@ export interface Roles {
   readonly names: readonly string[]
   readonly skews: readonly Skew[]
   readonly disks: readonly DiskOptions[]
+  readonly site: Site | undefined
   readonly pbft: Partial<PbftOptions>
   readonly companion: CompanionKind
 }
@@ -33,7 +34,9 @@ export function rolesOf(options: RunOptions, prng: Prng): Roles {
   const identityOf = [...order.keys(), ...twins]
   const kindAt = (machine: number): AdversaryKind | undefined => liars.get(identityOf[machine] ?? 0)
   const needsShipping = kinds.some(({ companion }) => companion === 'shipping')
+  const site = options.hasSite === true ? drawSite(identityOf.length, prng) : undefined
   return {
+    site,
     identityOf,
     kindsOf: (machine) => {
       const kind = kindAt(machine)
@@ -45,7 +48,7 @@ export function rolesOf(options: RunOptions, prng: Prng): Roles {
       offsetMs: kindAt(machine)?.offsetMs ?? prng.between(-2000, 2000),
       drift: prng.between(-0.01, 0.01),
     })),
-    disks: identityOf.map(() => prng.pick([FAST_DISK, FAST_DISK, SLOW_DISK])),
+    disks: site?.disks ?? identityOf.map(() => prng.pick([FAST_DISK, FAST_DISK, SLOW_DISK])),
     pbft: {
       isPrepareByHashes: prng.chance(0.8),
       isTtlOptimized: prng.chance(0.8),

@@ -1,0 +1,179 @@
+/**
+ * Single events at a site, each with a deadline for the next value: a restart after an idle time, large values, and
+ * disks that stall.
+ * @module
+ */
+import { SEALED_BYTES_MAX, type Transaction, TRANSACTION_BYTES_MAX } from '@bcos-ts/protocol'
+import {
+  CopyCounter,
+  drawIdleMs,
+  type Prng,
+  progressBoundMs,
+  type SimulatedCluster,
+  type Site,
+  transferMs,
+} from '@bcos-ts/test-core/internal'
+import type { Checker } from '../checker.ts'
+import type { Clients } from './clients.ts'
+import type { GroupMessage, Machine } from './machine.ts'
+
+export interface EpisodesInit {
+  readonly cluster: SimulatedCluster<GroupMessage, Machine>
+  readonly site: Site
+  readonly prng: Prng
+  readonly clients: Clients
+  /** The checker of the first group, which gets the values. */
+  readonly checker: Checker
+  readonly honest: readonly number[]
+  /** The number of honest machines that may be down while the others are a quorum. */
+  readonly spare: number
+  /** The time that dishonest members may add to a deadline; 0 without any. */
+  readonly liarsMs: number
+  readonly onFault: (kind: string) => void
+}
+
+const SMALL_BYTES = 64
+/** Room for the other fields of a transaction. */
+const FIELDS_BYTES = 256
+const COPIES_MAX = 2
+/** A node waits only so long for a slow peer that a dishonest one cannot stop it. Then it asks another. */
+const COUNTED_TRANSFER_MS = 20_000
+/** Time for a node that lags to notice it, and to get the blocks. */
+const CATCH_UP_MS = 60_000
+
+export class Episodes {
+  readonly #init: EpisodesInit
+  readonly #copies = new CopyCounter()
+
+  constructor(init: EpisodesInit) {
+    this.#init = init
+    init.cluster.network.watch(({ to, message: { message } }) => {
+      if (message.kind === 'p2p') this.#copies.note(to, message.payload)
+    })
+  }
+
+  /** Runs one episode. All machines run and have all blocks before it, and after it. */
+  async run(): Promise<void> {
+    const { prng, clients } = this.#init
+    clients.isPaused = prng.chance(0.5)
+    const episode = prng.pick([this.#restart, this.#restart, this.#transfer, this.#stallDisks])
+    await episode.call(this)
+    clients.isPaused = false
+  }
+
+  /** Any subset of an idle group loses its power. Only a quorum needs to run again. */
+  async #restart(): Promise<void> {
+    const { cluster, prng, clients, honest, onFault } = this.#init
+    onFault('restart after an idle time')
+    clients.isPaused = true
+    await this.#pass(drawIdleMs(prng))
+    if (prng.chance(0.4)) {
+      // Some members have voted in a late view when the power fails.
+      this.#submit([SMALL_BYTES])
+      await this.#pass(prng.between(0, 1200))
+    }
+    const crashed = prng.shuffled(honest).slice(0, 1 + prng.below(honest.length))
+    for (const machine of crashed) cluster.crash(machine)
+    await this.#pass(prng.between(50, 40_000))
+    for (const machine of crashed.slice(this.#drawAbsent())) {
+      await this.#pass(prng.between(0, 1500))
+      cluster.start(machine)
+    }
+    const sizes = prng.chance(0.2) ? this.#drawSizes() : [SMALL_BYTES]
+    await this.#commitInTime(sizes, 'a restart')
+    await this.#catchUp(sizes)
+  }
+
+  /** Large values, while all connections last. Members that were down get them afterwards. */
+  async #transfer(): Promise<void> {
+    const { cluster, site, prng, checker, honest, liarsMs, onFault } = this.#init
+    onFault('large values')
+    for (const machine of prng.shuffled(honest).slice(0, this.#drawAbsent())) cluster.crash(machine)
+    await this.#commitInTime([SMALL_BYTES], 'a crash')
+    this.#copies.takeExcess(Infinity)
+    const sizes = this.#drawSizes()
+    await this.#commitInTime(sizes, 'large values were sent')
+    await this.#catchUp(sizes)
+    const excess = this.#copies.takeExcess(COPIES_MAX)
+    const isCounted = liarsMs === 0 && transferMs(site, sum(sizes)) <= COUNTED_TRANSFER_MS
+    if (excess !== undefined && isCounted) checker.fail(0, `copies: ${excess}`)
+  }
+
+  async #stallDisks(): Promise<void> {
+    const { cluster, prng, honest, onFault } = this.#init
+    onFault('stalled disks')
+    const forMs = prng.between(1000, 20_000)
+    for (const machine of prng.shuffled(honest).slice(0, 1 + prng.below(honest.length)))
+      cluster.disk(machine).stall(forMs)
+    this.#submit([SMALL_BYTES])
+    await this.#pass(forMs)
+    await this.#commitInTime([SMALL_BYTES], 'the disks work again')
+    await this.#catchUp([])
+  }
+
+  #drawAbsent(): number {
+    const { prng, spare } = this.#init
+    return prng.chance(0.6) ? spare : 0
+  }
+
+  /** One transaction or a whole block of them, up to their limits. */
+  #drawSizes(): number[] {
+    const { prng } = this.#init
+    const count = prng.pick([1, 1, 1, 4, 40])
+    const limit = count === 1 ? TRANSACTION_BYTES_MAX : SEALED_BYTES_MAX
+    const bytes = prng.chance(0.15) ? limit : prng.between(200_000, 2_500_000)
+    return Array.from({ length: count }, () => Math.floor(bytes / count) - FIELDS_BYTES)
+  }
+
+  /** One client sends the values to one honest node. */
+  #submit(sizes: readonly number[]): Transaction[] {
+    const { cluster, prng, clients, honest } = this.#init
+    const [machine = 0] = prng.shuffled(honest.filter((one) => cluster.isUp(one)))
+    cluster.trace(`n${machine} gets ${sizes.length} values with ${sum(sizes)} bytes`)
+    return sizes.map((bytes) => clients.sendValue(machine, this.#copies.value(bytes)))
+  }
+
+  async #commitInTime(sizes: readonly number[], after: string): Promise<void> {
+    const { cluster, site, checker, clients, liarsMs } = this.#init
+    // A node accepts transactions when it has started.
+    await this.#pass(1)
+    const values = this.#submit(sizes)
+    const boundMs = progressBoundMs(site, sum(sizes)) + liarsMs
+    const isMined = ({ hashText }: Transaction): boolean =>
+      checker.isMined(hashText, Infinity) || clients.isDropped(hashText)
+    if (await this.#until(() => values.every(isMined), boundMs)) return
+    const running = `${cluster.up().length} of ${cluster.size} nodes run`
+    const seconds = (boundMs / 1000).toFixed(1)
+    checker.fail(0, `progress: ${running}, and commit no value within ${seconds} s after ${after}`)
+  }
+
+  async #catchUp(sizes: readonly number[]): Promise<void> {
+    const { cluster, site, checker, honest, liarsMs } = this.#init
+    cluster.startAll()
+    const height = checker.height()
+    const lagging = (): number | undefined => honest.find((one) => this.#heightOf(one) < height)
+    const missed = height - Math.min(...honest.map((one) => this.#heightOf(one)))
+    const boundMs = CATCH_UP_MS + liarsMs + progressBoundMs(site, sum(sizes)) * (1 + missed / 8)
+    if (await this.#until(() => lagging() === undefined, boundMs)) return
+    checker.fail(lagging() ?? 0, `progress: it does not catch up with block ${height}`)
+  }
+
+  #heightOf(machine: number): number {
+    return this.#init.cluster.node(machine)?.groups[0]?.chain.height() ?? 0
+  }
+
+  async #pass(ms: number): Promise<void> {
+    const { cluster, checker } = this.#init
+    if (checker.violation === undefined) await cluster.world.pass(ms)
+  }
+
+  #until(isDone: () => boolean, withinMs: number): Promise<boolean> {
+    const { cluster, checker } = this.#init
+    const isOver = (): boolean => checker.violation !== undefined || isDone()
+    return cluster.world.runUntil(isOver, cluster.world.nowMs() + withinMs)
+  }
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((a, b) => a + b, 0)
+}
