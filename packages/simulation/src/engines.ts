@@ -1,4 +1,10 @@
-import { createPbftEngine, maxFaulty, type PbftHost, type PbftOptions, raftQuorum } from '@bcos-ts/consensus'
+import {
+  createPbftEngine,
+  maxFaulty,
+  type PbftHost,
+  type PbftOptions,
+  raftQuorum,
+} from '@bcos-ts/consensus'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 import type { Prng } from '@bcos-ts/test-core/internal'
 import type { ModelEpoch } from './model/chain.ts'

@@ -3,6 +3,7 @@
  * @module
  */
 import { type Clock, isBcosError, type Logger, sleep, toHex, unreachable } from '@bcos-ts/common'
+import type { BlockHeader, NodeId } from '@bcos-ts/protocol'
 import type { Attendance } from '../attendance.ts'
 import { HostFailedError } from '../errors.ts'
 import { prepareBinding, viewChangeBinding } from '../pbft/binding.ts'
@@ -27,6 +28,7 @@ import { reportCommit, reportTimeout } from './report.ts'
 import type { Sealer } from './sealing.ts'
 import type { Signer } from './signatures.ts'
 import { lookUp } from './transactions.ts'
+import type { ViewRequests } from './view-requests.ts'
 import { encodeVoteRecord } from './vote-record.ts'
 
 type Effect<T extends PbftEffect['type']> = Extract<PbftEffect, { readonly type: T }>
@@ -39,6 +41,8 @@ export interface EffectsInit {
   readonly signer: Signer
   readonly outgoing: Spreading
   readonly transactions: MissingTransactions
+  readonly viewRequests: ViewRequests
+  readonly isBcosTsPeer: (nodeId: NodeId) => boolean
   readonly rotation: CommitteeRotation | undefined
   readonly executions: Executions
   readonly check: ProposalCheck
@@ -52,6 +56,7 @@ export interface EffectsInit {
 
 export class Effects {
   readonly #init: EffectsInit
+  readonly #repeatedTo = new WeakMap<BlockHeader, Set<number>>()
   #sequence: number
   #keyReportMs = -Infinity
 
@@ -129,12 +134,12 @@ export class Effects {
    * sent as ordinary packets, which need no second request.
    */
   #propose(effect: Effect<'propose'>, state: PbftState): undefined {
-    const { signer, options, outgoing, host } = this.#init
-    const { height, view, proposal, isAgain } = effect
+    const { signer, outgoing, host } = this.#init
+    const { height, view, proposal } = effect
     const { hash } = proposal
     const isEmptyBlock = isEmpty(proposal)
-    const isByHashes =
-      options.isPrepareByHashes && !isEmptyBlock && (!isAgain || isLarge(proposal.block))
+    const isByHashes = !isEmptyBlock && this.#isByHashes(effect, state)
+    if (!isByHashes && !this.#maySendWhole(effect)) return undefined
     const packetType = isByHashes ? PbftPacketType.prepareWithHashes : PbftPacketType.packet
     const bond = prepareBinding(hash, host.suite)
     const body = signer.sign({ height, view, index: state.committee.self, hash, bond })
@@ -153,6 +158,23 @@ export class Effects {
     const to = state.committee.sealers[effect.to]
     if (to !== undefined) outgoing.sendPacket(to, PacketId.prepare, data, packetType)
     return undefined
+  }
+
+  /** Nodes of this implementation read hashes whatever their own option says. */
+  #isByHashes({ proposal, isAgain }: Effect<'propose'>, { committee }: PbftState): boolean {
+    const { options, host, isBcosTsPeer } = this.#init
+    if (options.isPrepareByHashes) return !isAgain || isLarge(proposal.block)
+    const reads = (id: NodeId): boolean => !host.network.isConnected(id) || isBcosTsPeer(id)
+    return isLarge(proposal.block) && committee.workingIds.every(reads)
+  }
+
+  /** The first copy of a large proposal may still be under way, so each sealer gets at most one more. */
+  #maySendWhole({ proposal, to }: Effect<'propose'>): boolean {
+    if (to === undefined || !isLarge(proposal.block)) return true
+    const repeatedTo = this.#repeatedTo.get(proposal.header) ?? new Set()
+    if (repeatedTo.has(to)) return false
+    this.#repeatedTo.set(proposal.header, repeatedTo.add(to))
+    return true
   }
 
   /**
@@ -219,9 +241,13 @@ export class Effects {
   async #persist(effect: Effect<'persist'>): Promise<undefined> {
     const { host } = this.#init
     this.#sequence++
-    const record = encodeVoteRecord({ sequence: this.#sequence, votes: effect.votes }, host.suite)
+    const { votes } = effect
+    // After a restart this node refuses earlier views, so it must be able to bring the others to its own.
+    const viewRequests =
+      votes.view > 0 ? [...this.#init.viewRequests.at(votes.height - 1).values()] : []
+    const record = encodeVoteRecord({ sequence: this.#sequence, votes, viewRequests }, host.suite)
     try {
-      await host.votes.persist(record)
+      await host.sync.yieldTo(host.votes.persist(record))
     } catch (error) {
       throw new HostFailedError('persisting a vote', effect.votes.height, error)
     }
@@ -236,11 +262,16 @@ export class Effects {
   }
 
   #sendViewChange(effect: Effect<'sendViewChange'>, state: PbftState): undefined {
-    const { signer, host } = this.#init
+    const { signer, host, viewRequests, outgoing } = this.#init
     const { height, view, hash } = effect.change
     const bond = viewChangeBinding(hash, host.suite)
     const body = signer.sign({ height, view, index: state.committee.self, hash, bond })
-    return this.#say(PacketId.viewChange, encodeBody(body), { to: effect.to, state })
+    this.#say(PacketId.viewChange, encodeBody(body), { to: effect.to, state })
+    const to = state.committee.sealers[effect.to ?? -1]
+    if (to === undefined || effect.withProof !== true) return
+    for (const [author, data] of viewRequests.at(height)) {
+      if (author !== effect.to) outgoing.sendPacket(to, PacketId.viewChange, data)
+    }
   }
 
   #sendLockProof(effect: Effect<'sendLockProof'>, state: PbftState): undefined {
@@ -260,7 +291,7 @@ export class Effects {
     if (host.chain.head().number < height && executed !== undefined) {
       try {
         const proof = this.#signing(() => this.#proofOf(effect, state))
-        await host.chain.commit(executed, signatures, proof)
+        await host.sync.yieldTo(host.chain.commit(executed, signatures, proof))
       } catch (error) {
         const isOvertaken = host.chain.head().number >= height
         if (!isOvertaken) throw new HostFailedError('committing the block', height, error)

@@ -72,7 +72,7 @@ export interface PbftHost {
   >
   readonly sync: Pick<
     Synchronizer,
-    'isSyncing' | 'isFarBehind' | 'status' | 'prioritize' | 'hasten' | 'difference'
+    'isSyncing' | 'isFarBehind' | 'status' | 'prioritize' | 'hasten' | 'difference' | 'yieldTo'
   >
   readonly votes: VoteStore
   /**

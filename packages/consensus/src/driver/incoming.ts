@@ -202,7 +202,9 @@ function readViewChange(context: ReadingContext, envelope: Envelope, from: numbe
   if (stale !== undefined && !wantsAnswer)
     return { reason: stale, own: index === from ? 'viewChange' : undefined }
   if (!isBoundTo(body, viewChangeBinding(hash, suite))) return dropped('the binding does not match')
-  const refusal = refusesOrigin(context, body, { from })
+  // The binding says that this is a view change, so anybody may bring it.
+  const isRelayed = bindingOf(body.timestamp) !== undefined
+  const refusal = refusesOrigin(context, body, { from, isRelayed })
   if (refusal !== undefined) return dropped(refusal)
   return { event: { type: 'viewChange', index, change, from, nowMs }, envelope, body }
 }

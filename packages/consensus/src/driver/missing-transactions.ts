@@ -1,6 +1,8 @@
+import type { Clock } from '@bcos-ts/common'
 import type { HashText, NodeId, Transaction } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import type { CryptoSuite, TxPool } from '@bcos-ts/protocol/ports'
+import { TransferWait } from '@bcos-ts/protocol/internal/parts'
+import type { CryptoSuite, P2pNetwork, TxPool } from '@bcos-ts/protocol/ports'
 import { decodeTransactionsAnswer, encodeTransactionsRequest } from '../pbft/codec.ts'
 import { PbftPacketType, type Proposal } from '../pbft/messages.ts'
 import type { CompleteProposal } from '../pbft/proposal.ts'
@@ -9,7 +11,12 @@ import type { Spreading } from './extension.ts'
 import { type HashedLock, withProposal } from './lock-proofs.ts'
 import { countWellSigned, lookInPool } from './transactions.ts'
 
+/** A sealer that sends nothing for this time after a request will not answer it. */
+const ANSWER_MS = 3000
+
 export interface MissingTransactionsInit {
+  readonly network: Pick<P2pNetwork, 'isConnected' | 'isReceiving'>
+  readonly clock: Clock
   readonly pool: Pick<TxPool, 'get' | 'import'>
   readonly suite: CryptoSuite
   readonly outgoing: Pick<Spreading, 'send'>
@@ -21,7 +28,11 @@ export interface MissingTransactionsInit {
  */
 export class MissingTransactions {
   readonly #init: MissingTransactionsInit
-  readonly #requested = new Set<HashText>()
+  readonly #wait: TransferWait
+  /** Each with the sealer that was asked last. */
+  readonly #requested = new Map<HashText, NodeId>()
+  /** Until when the answer of each asked sealer is expected. */
+  readonly #answerDueMs = new Map<NodeId, number>()
   /** The pool may refuse a transaction that is valid in a block. */
   readonly #received = new Map<HashText, Transaction>()
   /** Those of the last request that are not in the pool yet. */
@@ -31,15 +42,31 @@ export class MissingTransactions {
 
   constructor(init: MissingTransactionsInit) {
     this.#init = init
+    this.#wait = new TransferWait(init.network, init.clock)
   }
 
+  /** Leaves out the transactions whose answer may still come, also from the leader of an earlier view. */
   request(proposal: Proposal, to: NodeId): void {
-    const { missing } = lookInPool(proposal, this)
-    this.#awaited = new Set(missing.map(({ hash }) => hash))
-    for (const hash of this.#awaited) this.#requested.add(hash)
+    const { network, clock, outgoing } = this.#init
+    const lacking = lookInPool(proposal, this).missing
+    this.#awaited = new Set(lacking.map(({ hash }) => hash))
+    const answering = this.#answering()
+    const missing = lacking.filter(({ hash }) => !answering.has(this.#requested.get(hash)))
+    if (missing.length === 0 || !network.isConnected(to)) return
+    for (const { hash } of missing) this.#requested.set(hash, to)
+    this.#answerDueMs.set(to, clock.nowMs() + ANSWER_MS)
     const { hash, header } = proposal
     const request = encodeTransactionsRequest({ height: header.number, hash, missing })
-    this.#init.outgoing.send(to, PbftPacketType.requestTransactions, request)
+    outgoing.send(to, PbftPacketType.requestTransactions, request)
+  }
+
+  #answering(): ReadonlySet<NodeId | undefined> {
+    const { network, clock } = this.#init
+    for (const [sealer, dueMs] of this.#answerDueMs) {
+      const isComing = clock.nowMs() < dueMs || this.#wait.waitsFor(sealer)
+      if (!isComing || !network.isConnected(sealer)) this.#answerDueMs.delete(sealer)
+    }
+    return new Set(this.#answerDueMs.keys())
   }
 
   requestForLock(lock: HashedLock, from: number, to: NodeId): void {
@@ -106,6 +133,7 @@ export class MissingTransactions {
     this.#lock = undefined
     this.#awaited.clear()
     this.#requested.clear()
+    this.#answerDueMs.clear()
     this.#received.clear()
   }
 }

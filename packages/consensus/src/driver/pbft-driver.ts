@@ -15,7 +15,8 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { Attendance } from '../attendance.ts'
 import { isSealer } from '../committee.ts'
-import { decodeTransactionsRequest, encodeTransactionsAnswer } from '../pbft/codec.ts'
+import { refusesViewChange } from '../pbft/checks.ts'
+import { decodeBody, decodeTransactionsRequest, encodeTransactionsAnswer } from '../pbft/codec.ts'
 import { assertStep } from '../pbft/invariants.ts'
 import { PbftPacketType } from '../pbft/messages.ts'
 import { isAwaitedLeader, isTurnToSeal } from '../pbft/round.ts'
@@ -109,7 +110,7 @@ export class PbftDriver implements ConsensusEngine {
       onFailure: (error) => this.#fail(error),
     })
     this.type = init.extension?.type ?? 'pbft'
-    this.#outgoing = init.extension?.spreading(plain) ?? plain
+    this.#outgoing = init.extension?.spreading(plain, (id) => this.isBcosTsPeer(id)) ?? plain
     this.#logger = init.host.logger.child('CONSENSUS', 'PBFT')
   }
 
@@ -130,6 +131,7 @@ export class PbftDriver implements ConsensusEngine {
       restored: kept?.votes,
     })
     const running = this.#assemble(first.state, { txCountLimit, sequence: kept?.sequence ?? 0 })
+    for (const data of kept?.viewRequests ?? []) running.viewRequests.note(decodeBody(data), data)
     this.#running = running
     this.#first = first
     this.#isTickDue = true
@@ -151,6 +153,7 @@ export class PbftDriver implements ConsensusEngine {
       logger: this.#logger,
       clock: this.#clock,
       attendance: this.#attendance,
+      isBcosTsPeer: (id) => this.isBcosTsPeer(id),
       sequence,
       txCountLimit,
     })
@@ -377,6 +380,10 @@ export class PbftDriver implements ConsensusEngine {
       const { committee, head } = running.state
       const owner = committee.sealers[body.index] ?? from
       const { packetType } = message
+      const isNewRequest =
+        event.type === 'viewChange' &&
+        refusesViewChange(running.state, event.index, event.change) === undefined
+      if (isNewRequest) running.viewRequests.note(body, envelope.data)
       // Replies before processing, so that the requester does not wait for this node's execution.
       this.#outgoing.passOn({ envelope, packetType, body, from, owner }, committee, head.number)
     }
@@ -449,8 +456,9 @@ export class PbftDriver implements ConsensusEngine {
   }
 
   #onNewHeight(running: Running): void {
-    const { txCountLimit } = viewChain(this.#host)
+    const { txCountLimit, head } = viewChain(this.#host)
     running.txCountLimit = txCountLimit
+    running.viewRequests.dropBelow(head.number)
     running.sealer.onTxCountLimit(txCountLimit)
     running.executions.clear()
     running.check.clear()

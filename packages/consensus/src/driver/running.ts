@@ -9,6 +9,7 @@ import { MissingTransactions } from './missing-transactions.ts'
 import { ProposalCheck } from './proposal-check.ts'
 import { Sealer } from './sealing.ts'
 import { Signer } from './signatures.ts'
+import { ViewRequests } from './view-requests.ts'
 
 export interface Running {
   state: PbftState
@@ -18,6 +19,7 @@ export interface Running {
   readonly check: ProposalCheck
   readonly sealer: Sealer
   readonly transactions: MissingTransactions
+  readonly viewRequests: ViewRequests
   /** When to check again whether a block can be closed. */
   sealAtMs: number
   /** Sealers that sent a message at this height that only a malicious node sends. */
@@ -25,7 +27,10 @@ export interface Running {
   readonly subscriptions: readonly (() => void)[]
 }
 
-type Parts = Pick<Running, 'effects' | 'executions' | 'check' | 'sealer' | 'transactions'>
+type Parts = Pick<
+  Running,
+  'effects' | 'executions' | 'check' | 'sealer' | 'transactions' | 'viewRequests'
+>
 
 type PartsInit = Omit<ConstructorParameters<typeof Effects>[0], keyof Parts | 'signer'> & {
   readonly txCountLimit: number
@@ -34,7 +39,7 @@ type PartsInit = Omit<ConstructorParameters<typeof Effects>[0], keyof Parts | 's
 /** Creates the parts that a driver needs while it runs. */
 export function assembleParts({ txCountLimit, ...init }: PartsInit): Parts {
   const { host, options, outgoing, rotation, clock } = init
-  const { suite, rules, keys, chain, pool, blockClock } = host
+  const { suite, rules, keys, chain, pool, blockClock, network } = host
   const signer = new Signer({ suite, keys, clock: host.clock, isVoteBound: options.isVoteBound })
   const executions = new Executions({ executor: host.executor, pool, suite, signer, rules })
   const logger = host.logger.child('CONSENSUS', 'SEALER')
@@ -43,7 +48,8 @@ export function assembleParts({ txCountLimit, ...init }: PartsInit): Parts {
     executions,
     sealer: new Sealer(sealing, options, txCountLimit),
     check: new ProposalCheck({ host, executions, rotation }),
-    transactions: new MissingTransactions({ pool, suite, outgoing }),
+    transactions: new MissingTransactions({ pool, suite, outgoing, network, clock }),
+    viewRequests: new ViewRequests(),
   }
   return { ...parts, effects: new Effects({ ...init, ...parts, signer }) }
 }

@@ -3,7 +3,7 @@
  * @module
  */
 import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
-import { decodeBlock, encodeBytes, encodeInteger } from '@bcos-ts/protocol'
+import { decodeBlock, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { bindingOf, voteBinding } from '../pbft/binding.ts'
 import { decodeLockProof, lockProofPieces } from '../pbft/codec.ts'
@@ -20,6 +20,8 @@ export interface VoteRecord {
   /** Increases with every record. The highest readable one is valid. */
   readonly sequence: number
   readonly votes: DurableVotes
+  /** The signed view changes that prove the view of the votes. Earlier releases do not read them. */
+  readonly viewRequests?: readonly Uint8Array[]
 }
 
 /** The lock, in the same encoding as on the network. */
@@ -60,6 +62,7 @@ export function lockWith<TProposal extends Proposal>(
 /** The bytes end with a checksum, so that a torn record is detected. */
 export function encodeVoteRecord(record: VoteRecord, suite: CryptoSuite): Uint8Array {
   const { height, view, signed, lock } = record.votes
+  const { viewRequests = [] } = record
   // Older releases know only the hash. They still find the height and the vote in the record before this one.
   const isQuick = lock?.view === 0 && view === 0 && isLarge(lock.proposal.block)
   return sealRecord(
@@ -72,6 +75,7 @@ export function encodeVoteRecord(record: VoteRecord, suite: CryptoSuite): Uint8A
       ...(lock === undefined
         ? [encodeBytes(EMPTY_BYTES)]
         : stringOf(...lockProofPieces(proofOf(height, lock, suite)))),
+      ...(viewRequests.length === 0 ? [] : [encodeList(viewRequests.map(encodeBytes))]),
     ],
     isQuick ? quickCheck : suite.hash,
   )
@@ -83,8 +87,10 @@ export function decodeVoteRecord(bytes: Uint8Array, suite: CryptoSuite): VoteRec
   if (list === undefined) return undefined
   const signed = list.bytes(4)
   const lock = list.bytes(5)
+  const requests = list.length > 6 ? list.list(6) : undefined
   return {
     sequence: list.number(1),
+    ...(requests && { viewRequests: requests.items.map((_, i) => requests.bytes(i)) }),
     votes: {
       height: list.number(2),
       view: list.number(3),

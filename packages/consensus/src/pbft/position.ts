@@ -38,12 +38,17 @@ function linksAfter(
 }
 
 /** Everything that one sealer needs to continue: lock, view, proposal and votes of this node. */
-export function tellPosition(draft: Draft, to: number): void {
+export function tellPosition(draft: Draft, to: number, itsView = 0): void {
   const { head, toView } = draft.state
   update(draft, { toldAtMs: new Map(draft.state.toldAtMs).set(to, draft.nowMs) })
   offerLock(draft, to)
   const change = { height: head.number, view: toView, hash: head.hash }
-  draft.effects.push({ type: 'sendViewChange', change, to })
+  draft.effects.push({
+    type: 'sendViewChange',
+    change,
+    to,
+    ...(itsView < toView && { withProof: true }),
+  })
   proposeAgain(draft, to)
   voteAgain(draft, to)
 }

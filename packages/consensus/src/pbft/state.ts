@@ -264,6 +264,8 @@ export type PbftEffect =
       readonly type: 'sendViewChange'
       readonly change: ViewChange
       readonly to: number | undefined
+      /** The receiver may be in an earlier view, so it also gets the signed requests of the other sealers. */
+      readonly withProof?: boolean
     }
   | {
       readonly type: 'sendLockProof'

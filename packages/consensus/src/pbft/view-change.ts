@@ -53,7 +53,7 @@ function askForView(draft: Draft, toView: number): void {
 export function onViewChange(draft: Draft, event: ViewChangeEvent): void {
   const { index, change, from } = event
   if (index === from && isBehind(draft.state, { from, change }, draft.nowMs))
-    tellPosition(draft, from)
+    tellPosition(draft, from, change.view)
   if (refusesViewChange(draft.state, index, change) !== undefined) return
   update(draft, { viewChanges: new Map(draft.state.viewChanges).set(index, change) })
 }

@@ -45,14 +45,15 @@ function ownItems(message: RaftMessage): readonly Uint8Array[] {
     }
     case 'voteResponse':
       return [encodeLow32(message.flag), encodeLow32(message.lastLeaderTerm)]
-    case 'heartbeat':
-      return [
-        encodeLow32(message.leader),
-        encodeBytes(message.block),
-        encodeLow32(message.blockNumber),
-      ]
-    case 'heartbeatResponse':
-      return [hashItem(message.acceptedHash)]
+    case 'heartbeat': {
+      const { leader, block, blockNumber, beat, entryHash = NO_HASH } = message
+      const added = beat === undefined ? [] : [encodeLow32(beat), hashItem(entryHash)]
+      return [encodeLow32(leader), encodeBytes(block), encodeLow32(blockNumber), ...added]
+    }
+    case 'heartbeatResponse': {
+      const { acceptedHash, beat } = message
+      return [hashItem(acceptedHash), ...(beat === undefined ? [] : [encodeLow32(beat)])]
+    }
   }
 }
 
@@ -90,9 +91,15 @@ function readRecord(type: number, record: RlpList): RaftMessage {
         leader: safeInteger(record, 4),
         block: record.bytes(5),
         blockNumber: safeInteger(record, 6),
+        ...(record.length > 8 && { beat: safeInteger(record, 7), entryHash: hashAt(record, 8) }),
       }
     case RaftMessageType.heartbeatResponse:
-      return { type: 'heartbeatResponse', ...common, acceptedHash: readAccepted(record) }
+      return {
+        type: 'heartbeatResponse',
+        ...common,
+        acceptedHash: readAccepted(record),
+        ...(record.length > 5 && { beat: safeInteger(record, 5) }),
+      }
     default:
       throw new RangeError(`there is no message of type ${type}`)
   }

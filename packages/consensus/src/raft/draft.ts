@@ -1,5 +1,6 @@
 import type { Common } from './messages.ts'
 import type { Chance, RaftEffect, RaftState } from './state.ts'
+import { FAILED_TERMS_MAX } from './timing.ts'
 
 /** A mutable state during one step. */
 export interface RaftDraft extends Chance {
@@ -9,6 +10,15 @@ export interface RaftDraft extends Chance {
 
 export function update(draft: RaftDraft, change: Partial<RaftState>): void {
   draft.state = { ...draft.state, ...change }
+}
+
+/** Persists this term or a higher one, with the vote in it. */
+export function enterTerm(draft: RaftDraft, term: number, votedFor: number | undefined): void {
+  const { failedTerms = 0 } = draft.state
+  const isNew = term > draft.state.term
+  update(draft, { term, votedFor })
+  if (isNew) update(draft, { beat: 0, failedTerms: Math.min(failedTerms + 1, FAILED_TERMS_MAX) })
+  persist(draft)
 }
 
 /** Persists term and vote before anything is sent. */

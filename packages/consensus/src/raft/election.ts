@@ -2,17 +2,16 @@
  * Elects a leader (protocol/raft §3): trial, candidacy, votes.
  * @module
  */
-import { common, persist, type RaftDraft, update } from './draft.ts'
+import { common, enterTerm, type RaftDraft, update } from './draft.ts'
 import { beginLeading, isMajority } from './leading.ts'
 import { VoteFlag, type VoteRequest, type VoteResponse } from './messages.ts'
 import type { RaftState } from './state.ts'
-import { electionTimeoutMs, LOYALTY_MS } from './timing.ts'
+import { electionDeadlineMs, HEARTBEAT_MS, LOYALTY_MS, majorityTimeoutMs } from './timing.ts'
 
 /** A higher term makes this node a follower and ends its obligations of lower terms. */
 export function adoptTerm(draft: RaftDraft, term: number): void {
   if (term <= draft.state.term) return
-  update(draft, { term, votedFor: undefined })
-  persist(draft)
+  enterTerm(draft, term, undefined)
   follow(draft, undefined)
 }
 
@@ -23,7 +22,7 @@ export function follow(draft: RaftDraft, leader: number | undefined): void {
     supporters: new Set(),
     accepted: new Set(),
     members: new Map(),
-    deadlineMs: draft.nowMs + electionTimeoutMs(draft.chance),
+    deadlineMs: electionDeadlineMs(draft.state, draft),
   })
 }
 
@@ -37,7 +36,7 @@ export function tryOut(draft: RaftDraft): void {
     role: 'trial',
     leader: undefined,
     supporters: new Set([committee.self]),
-    deadlineMs: draft.nowMs + electionTimeoutMs(draft.chance),
+    deadlineMs: electionDeadlineMs(draft.state, draft),
   })
   if (isMajority(draft.state, draft.state.supporters)) return stand(draft)
   draft.effects.push({ type: 'broadcast', message: requestOf(draft.state, true) })
@@ -46,16 +45,21 @@ export function tryOut(draft: RaftDraft): void {
 /** Enters the next term and votes for itself. */
 function stand(draft: RaftDraft): void {
   const { committee, term } = draft.state
+  enterTerm(draft, term + 1, committee.self)
   update(draft, {
     role: 'candidate',
-    term: term + 1,
-    votedFor: committee.self,
+    isRefused: false,
     supporters: new Set([committee.self]),
     accepted: new Set(),
-    deadlineMs: draft.nowMs + electionTimeoutMs(draft.chance),
+    deadlineMs: draft.nowMs + majorityTimeoutMs(draft.state),
   })
-  persist(draft)
   if (isMajority(draft.state, draft.state.supporters)) return beginLeading(draft)
+  requestVotes(draft)
+}
+
+/** A candidate repeats its request, so that its voters wait for it although disks or links are slow. */
+export function requestVotes(draft: RaftDraft): void {
+  update(draft, { heartbeatAtMs: draft.nowMs + HEARTBEAT_MS })
   draft.effects.push({ type: 'broadcast', message: requestOf(draft.state, false) })
 }
 
@@ -76,6 +80,9 @@ function requestOf(state: RaftState, isTrial: boolean): VoteRequest {
 export function onVoteRequest(draft: RaftDraft, from: number, request: VoteRequest): void {
   if (request.candidate !== from) return
   const flag = request.isTrial ? judge(draft, request) : vote(draft, request)
+  // Two distant nodes that try at once would both stand, and split the votes. The one with the higher index yields.
+  const isRival = draft.state.role === 'trial' && from < draft.state.committee.self
+  if (isRival && flag === VoteFlag.firstVote) follow(draft, undefined)
   const message: VoteResponse = {
     type: 'voteResponse',
     ...common(draft.state),
@@ -120,7 +127,9 @@ function vote(draft: RaftDraft, request: VoteRequest): number {
   if (term < state.term) return VoteFlag.rejected
   const isSameTerm = term === state.term
   if (isSameTerm && state.votedFor !== undefined) {
-    return state.votedFor === candidate ? VoteFlag.granted : VoteFlag.discarded
+    if (state.votedFor !== candidate) return VoteFlag.discarded
+    if (state.leader === undefined) follow(draft, undefined)
+    return VoteFlag.granted
   }
   // This node has followed a leader of this term, which counts as a vote for it.
   if (isSameTerm && state.lastLeaderTerm === term) return VoteFlag.discarded
@@ -128,8 +137,7 @@ function vote(draft: RaftDraft, request: VoteRequest): number {
     adoptTerm(draft, term)
     return VoteFlag.outdated
   }
-  update(draft, { term, votedFor: candidate })
-  persist(draft)
+  enterTerm(draft, term, candidate)
   follow(draft, undefined)
   return VoteFlag.granted
 }
@@ -141,9 +149,17 @@ export function onVoteResponse(draft: RaftDraft, from: number, response: VoteRes
   const isYes = isTrial
     ? response.flag === VoteFlag.firstVote || response.flag === VoteFlag.granted
     : response.flag === VoteFlag.granted && response.term === state.term
-  if (!isYes || (!isTrial && state.role !== 'candidate')) return
+  if (!isTrial && state.role !== 'candidate') return
+  if (!isYes) return isTrial ? undefined : onRefusal(draft, from, response)
   update(draft, { supporters: new Set(state.supporters).add(from) })
   if (!isMajority(draft.state, draft.state.supporters)) return
   if (isTrial) stand(draft)
   else beginLeading(draft)
+}
+
+/** The votes may be split, so a candidate no longer waits long. A C++ node refuses the repetition of a granted request. */
+function onRefusal(draft: RaftDraft, from: number, { term }: VoteResponse): void {
+  const { state } = draft
+  if (term !== state.term || state.supporters.has(from) || state.isRefused === true) return
+  update(draft, { isRefused: true, deadlineMs: electionDeadlineMs(state, draft) })
 }

@@ -1,12 +1,13 @@
 /**
- * Leader: sends heartbeats with the uncommitted block and counts who has accepted it (protocol/raft §3).
+ * Leader: sends heartbeats and the uncommitted block, and counts who has accepted it (protocol/raft §3).
  * @module
  */
 import type { CompleteProposal } from '../pbft/proposal.ts'
 import { common, persist, type RaftDraft, update } from './draft.ts'
-import type { Heartbeat, HeartbeatResponse } from './messages.ts'
+import { type Heartbeat, type HeartbeatResponse, NO_HASH } from './messages.ts'
+import { needsEntry, withAnswer, withEntrySent } from './replication.ts'
 import type { RaftState } from './state.ts'
-import { HEARTBEAT_MS, MAJORITY_MS } from './timing.ts'
+import { HEARTBEAT_MS, majorityTimeoutMs } from './timing.ts'
 
 const NO_BLOCK = new Uint8Array(0)
 
@@ -29,7 +30,7 @@ export function beginLeading(draft: RaftDraft): void {
     lastLeaderTerm: term,
     supporters: new Set(),
     members: new Map(),
-    deadlineMs: draft.nowMs + MAJORITY_MS,
+    deadlineMs: draft.nowMs + majorityTimeoutMs(draft.state),
     entry: entry && { ...entry, term },
     accepted: new Set(entry === undefined ? [] : [committee.self]),
   })
@@ -40,19 +41,45 @@ export function beginLeading(draft: RaftDraft): void {
 
 export function beat(draft: RaftDraft): void {
   const { state, nowMs } = draft
-  const { entry, committee, head } = state
+  const { entry, committee, members } = state
+  const number = (state.beat ?? 0) + 1
   const message: Heartbeat = {
     type: 'heartbeat',
     ...common(state),
     leader: committee.self,
     block: NO_BLOCK,
-    blockNumber: entry === undefined ? 0 : head.number + 1,
+    blockNumber: entry === undefined ? 0 : state.head.number + 1,
+    beat: number,
+    entryHash: entry?.proposal.hash ?? NO_HASH,
   }
-  update(draft, { heartbeatAtMs: nowMs + HEARTBEAT_MS })
+  const entryTo = [...members.keys()].filter((index) => needsEntry(state, index))
+  update(draft, { heartbeatAtMs: nowMs + HEARTBEAT_MS, beat: number })
+  if (entryTo.length > 0)
+    update(draft, { members: withEntrySent(state, { to: entryTo, beat: number }) })
   // A single node is a majority and commits immediately.
-  if (isMajority(state, new Set([committee.self])))
-    update(draft, { deadlineMs: nowMs + MAJORITY_MS })
-  draft.effects.push({ type: 'sendHeartbeat', message, entry })
+  if (isMajority(state, new Set([committee.self]))) renewOffice(draft)
+  draft.effects.push({ type: 'sendHeartbeat', message, entry, entryTo })
+}
+
+/** A leader stays in office as long as it hears a majority. */
+function renewOffice(draft: RaftDraft): void {
+  const { state, nowMs } = draft
+  const timeoutMs = majorityTimeoutMs(state)
+  const recent = [...state.members].filter(([, { heardAtMs }]) => heardAtMs > nowMs - timeoutMs)
+  const heard = new Set([state.committee.self, ...recent.map(([index]) => index)])
+  if (isMajority(state, heard)) update(draft, { deadlineMs: nowMs + timeoutMs })
+}
+
+/** The answers of these followers wait behind other data. */
+export function hearFollowers(draft: RaftDraft, from: readonly number[]): void {
+  const members = new Map(draft.state.members)
+  for (const index of from) {
+    // The height of a follower is unknown until its first answer.
+    const member = members.get(index) ?? { height: -1, blockHash: NO_HASH }
+    members.set(index, { ...member, heardAtMs: draft.nowMs })
+  }
+  update(draft, { members })
+  renewOffice(draft)
 }
 
 /**
@@ -87,16 +114,14 @@ export function onHeartbeatResponse(
 ): void {
   const { state, nowMs } = draft
   if (state.role !== 'leader' || response.term !== state.term) return
-  const { height, blockHash, acceptedHash } = response
-  const members = new Map(state.members).set(from, { height, blockHash, heardAtMs: nowMs })
-  update(draft, { members })
-  const recent = [...members].filter(([, { heardAtMs }]) => heardAtMs > nowMs - MAJORITY_MS)
-  const heard = new Set([state.committee.self, ...recent.map(([index]) => index)])
-  if (isMajority(draft.state, heard)) update(draft, { deadlineMs: nowMs + MAJORITY_MS })
-  const isAcceptance = state.entry !== undefined && acceptedHash === state.entry.proposal.hash
-  if (!isAcceptance || height !== state.head.number) return
-  update(draft, { accepted: new Set(state.accepted).add(from) })
-  concludeAcceptances(draft)
+  const member = withAnswer(state, { from, response }, nowMs)
+  update(draft, { members: new Map(state.members).set(from, member) })
+  renewOffice(draft)
+  const isAcceptance = response.acceptedHash === state.entry?.proposal.hash
+  if (isAcceptance && response.height === state.head.number) {
+    update(draft, { accepted: new Set(state.accepted).add(from) })
+    concludeAcceptances(draft)
+  } else if (needsEntry(draft.state, from)) beat(draft)
 }
 
 /** A block that a majority has persisted in this term is committed: every later leader has it. */

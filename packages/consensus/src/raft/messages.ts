@@ -55,9 +55,13 @@ export interface VoteResponse extends Common {
 export interface Heartbeat extends Common {
   readonly type: 'heartbeat'
   readonly leader: number
-  /** The uncommitted block; empty without one. */
+  /** The uncommitted block, for a follower that needs it; otherwise empty. */
   readonly block: Uint8Array
   readonly blockNumber: number
+  /** Counts the heartbeats of this leader. C++ nodes do not read this item. */
+  readonly beat?: number
+  /** Hash of the uncommitted block, also where that is left out; zero without one. C++ nodes do not read this item. */
+  readonly entryHash?: HashText
 }
 
 /** Tells the leader that a follower is alive, and which block it holds. */
@@ -65,6 +69,8 @@ export interface HeartbeatResponse extends Common {
   readonly type: 'heartbeatResponse'
   /** Hash of the block accepted in this term; zero without one. */
   readonly acceptedHash: HashText
+  /** The last heartbeat that the follower has seen. C++ nodes do not read this item. */
+  readonly beat?: number
 }
 
 /** The four packets of Raft in 2.x, decoded. */

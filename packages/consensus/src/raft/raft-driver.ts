@@ -1,15 +1,8 @@
 import { type Clock, isBcosError, type Logger, SteadyClock, toHex } from '@bcos-ts/common'
-import {
-  type Block,
-  decodeBlock,
-  type NodeId,
-  SEALED_BYTES_MAX,
-  type Transaction,
-} from '@bcos-ts/protocol'
+import type { Block, NodeId } from '@bcos-ts/protocol'
 import {
   type ConsensusEngine,
   type ConsensusStatus,
-  type ExecutedBlock,
   P2pModule,
   protocolIdOf,
   type SyncedBlockCheck,
@@ -25,37 +18,26 @@ import { shortHash } from '../driver/report.ts'
 import { SyncView } from '../driver/sync-view.ts'
 import { WorkLoop } from '../driver/work-loop.ts'
 import { HostFailedError } from '../errors.ts'
-import {
-  completeProposal,
-  type CompleteProposal,
-  decodeProposal,
-  encodeWholeProposal,
-} from '../pbft/proposal.ts'
-import { Pace, pacedCount } from '../sealer/pace.ts'
-import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
-import { proposalBlock } from '../sealer/proposal-block.ts'
-import { executeWithinLimit } from '../sealer/work-limit.ts'
+import { encodeWholeProposal } from '../pbft/proposal.ts'
 import { createSyncedBlocks } from '../synced-blocks/synced-blocks.ts'
-import { decodeRaftMessage, encodeForPeers } from './codec.ts'
+import { encodeForPeers } from './codec.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
+import { readRaftPacket } from './incoming.ts'
 import { assertRaftStep } from './invariants.ts'
-import { isTurnToSealRaft } from './leading.ts'
-import type { Heartbeat, RaftMessage } from './messages.ts'
+import { Keepalive } from './keepalive.ts'
+import type { RaftMessage } from './messages.ts'
 import { encodeRaftRecord, newestRaftRecord } from './record.ts'
-import type { Chance, Entry, RaftEffect, RaftEvent, RaftState } from './state.ts'
+import { RaftSealer } from './sealer.ts'
+import type { Chance, RaftEffect, RaftEvent, RaftState } from './state.ts'
 import { raftStatusOf } from './status.ts'
 import { raftStep, startRaft } from './step.ts'
-import { raftDeadlineMs } from './timing.ts'
+import { HEARTBEAT_MS, raftDeadlineMs } from './timing.ts'
 
-/** Interval at which a synchronising leader checks whether it may seal. */
-const SYNC_POLL_MS = 200
 const PACKET_TYPE = 0
+/** A check of the links that comes later than this shows that the node was busy or suspended. */
+const LATE_MS = 100
 
-/** A new block, or the time of the next attempt. */
-interface Sealing {
-  readonly proposal?: CompleteProposal
-  readonly untilMs: number
-}
+type Effect<T extends RaftEffect['type']> = Extract<RaftEffect, { readonly type: T }>
 
 /** The node around the pure protocol, and changes to that protocol. */
 export interface RaftDriverInit {
@@ -69,8 +51,8 @@ export interface RaftDriverInit {
 export class RaftDriver implements ConsensusEngine {
   readonly type = 'raft'
   readonly #host: RaftHost & Pick<CompleteHost, 'pool' | 'sync'>
-  readonly #options: RaftOptions
-  readonly #pace = new Pace()
+  readonly #sealer: RaftSealer
+  readonly #keepalive: Keepalive
   readonly #step: typeof raftStep
   readonly #logger: Logger
   readonly #inbox = new Inbox()
@@ -85,28 +67,33 @@ export class RaftDriver implements ConsensusEngine {
   #isHeadDue = false
   #isTickDue = false
   #sealAtMs = Infinity
-  /** Execution result of one proposal at this height. The leader executes its block before it proposes it. */
-  /** What remains of a block that was too long. */
-  #shortened: { readonly parent: number; readonly transactions: readonly Transaction[] } | undefined
-  #executed: { readonly hash: string; readonly block: ExecutedBlock } | undefined
+  /** Time of the next check for messages that are still arriving. */
+  #checkAtMs = 0
 
   constructor(init: RaftDriverInit) {
     this.#host = completeHost(init.host)
     this.#sync = new SyncView(this.#host.sync)
     this.#synced = init.host.syncedBlocks ?? createSyncedBlocks('raft', init.host)
-    this.#options = { ...RAFT_DEFAULTS, ...init.options }
     this.#step = init.step ?? raftStep
     this.#clock = new SteadyClock(init.host.clock)
     this.#attendance = new Attendance(this.#clock)
     this.#logger = init.host.logger.child('CONSENSUS', 'RAFTENGINE')
+    this.#sealer = new RaftSealer({
+      host: this.#host,
+      options: { ...RAFT_DEFAULTS, ...init.options },
+      sync: this.#sync,
+      clock: this.#clock,
+      logger: this.#logger,
+    })
+    this.#keepalive = new Keepalive(init.host.timers, (to, message) => this.#send(to, message))
     this.#loop = new WorkLoop({
       clock: this.#clock,
       timers: init.host.timers,
       next: () => this.#nextWork(),
       deadlineMs: () =>
-        this.#state === undefined || this.#sync.isHalted()
+        this.#state === undefined || this.#sync.isHalted() || !isSealer(this.#state.committee)
           ? Infinity
-          : Math.min(raftDeadlineMs(this.#state), this.#sealAtMs),
+          : Math.min(raftDeadlineMs(this.#state), this.#sealAtMs, this.#checkAtMs),
       onDeadline: () => {
         this.#isTickDue = true
       },
@@ -127,6 +114,7 @@ export class RaftDriver implements ConsensusEngine {
       host.network.register(this.#protocolId, (message, from) => this.#receive({ message, from })),
       host.pool.onAdded(() => this.#tick()),
     ]
+    this.#checkAtMs = this.#clock.nowMs() + HEARTBEAT_MS
     this.#isTickDue = true
     await this.#loop.start()
   }
@@ -196,7 +184,7 @@ export class RaftDriver implements ConsensusEngine {
     }
     if (this.#isTickDue) {
       this.#isTickDue = false
-      return this.#onTick(state)
+      return this.#onTick()
     }
     const incoming = this.#inbox.shift()
     return incoming === undefined ? undefined : this.#onMessage(state, incoming)
@@ -214,111 +202,33 @@ export class RaftDriver implements ConsensusEngine {
       tx: transactions?.length ?? 0,
       nodeIdx: committee.self,
     })
-    this.#executed = undefined
+    this.#sealer.onNewHeight()
     await this.#submit({ type: 'head', head, committee, ...this.#moment() })
   }
 
-  async #onTick(state: RaftState): Promise<void> {
+  async #onTick(): Promise<void> {
     if (this.#sync.isHalted()) return
-    const moment = this.#moment()
-    if (moment.nowMs >= raftDeadlineMs(state)) await this.#submit({ type: 'timer', ...moment })
-    const { proposal, untilMs } = this.#trySeal()
-    this.#sealAtMs = untilMs
-    if (proposal === undefined || this.#state === undefined) return
+    if (this.#clock.nowMs() >= this.#checkAtMs) await this.#checkLinks()
+    if (this.#state !== undefined && this.#clock.nowMs() >= raftDeadlineMs(this.#state))
+      await this.#submit({ type: 'timer', ...this.#moment() })
+    if (this.#state === undefined) return
     const { term } = this.#state
-    await this.#submit({ type: 'sealed', term, proposal, ...this.#moment() })
+    const { proposal, untilMs } = this.#sealer.trySeal(this.#state)
+    this.#sealAtMs = untilMs
+    if (proposal !== undefined)
+      await this.#submit({ type: 'sealed', term, proposal, ...this.#moment() })
   }
 
-  #trySeal(): Sealing {
-    const state = this.#state
-    const { pool } = this.#host
-    if (state === undefined || !isTurnToSealRaft(state)) return { untilMs: Infinity }
-    const nowMs = this.#clock.nowMs()
-    if (this.#sync.isSyncing()) return { untilMs: nowMs + SYNC_POLL_MS }
-    const shortened = this.#shortened
-    this.#shortened = undefined
-    if (shortened?.parent === this.#host.chain.head().number) {
-      return this.#seal(shortened.transactions, state.committee, false)
-    }
-    // An idle leader seals nothing. Raft never commits empty blocks, and heartbeats show that the leader is alive.
-    if (pool.size() === 0) return { untilMs: Infinity }
-    const { txCountLimit } = viewChain(this.#host)
-    const { minBlockGenerationMs, isPaceAutomatic } = this.#options
-    const { lastConsensusMs, committee } = state
-    const load = {
-      nowMs,
-      height: this.#host.chain.head().number,
-      lastConsensusMs,
-      pending: pool.size(),
-    }
-    const decision = decideSealing({
-      ...load,
-      paced:
-        isPaceAutomatic === true
-          ? this.#pace.timesFor({ ...load, pending: pacedCount(load.pending, pool.budget) })
-          : undefined,
-      view: 0,
-      limit: pool.budget?.hasFullBlock() === true ? 1 : txCountLimit,
-      minBlockGenerationMs: Math.min(minBlockGenerationMs, EMPTY_BLOCK_INTERVAL_MS),
-    })
-    if (decision.type === 'wait') return { untilMs: decision.untilMs }
-    const transactions = pool.fetch(txCountLimit, new Set(), SEALED_BYTES_MAX)
-    // Their senders may rest.
-    if (transactions.length === 0) return { untilMs: nowMs + SYNC_POLL_MS }
-    return this.#seal(transactions, committee, true)
-  }
-
-  /** A majority must not accept a block that cannot be executed: it would block the group permanently. */
-  #seal(
-    transactions: readonly Transaction[],
-    committee: RaftState['committee'],
-    isTrial: boolean,
-  ): Sealing {
-    const { chain, blockClock, suite, rules } = this.#host
-    const parts = { parent: chain.head(), parentHash: chain.headHash(), transactions, committee }
-    const block = proposalBlock({ ...parts, rules, nowMs: blockClock.nowMs() }, suite)
-    const result = executeWithinLimit(block, this.#host, { isTrial })
-    if ('reason' in result) {
-      const { reason, fitting } = result
-      if (fitting === undefined) {
-        this.#logger.warn('The block cannot be executed', { num: block.header.number, reason })
-        return { untilMs: this.#clock.nowMs() + EMPTY_BLOCK_INTERVAL_MS }
-      }
-      if (fitting === 0) return { untilMs: this.#clock.nowMs() }
-      // Heartbeats must leave between the two executions.
-      this.#shortened = {
-        parent: parts.parent.number,
-        transactions: transactions.slice(0, fitting),
-      }
-      return { untilMs: this.#clock.nowMs() + 1 }
-    }
-    // Followers count no work, so the proposal tells them about a transaction that has failed for its work.
-    const header = { ...block.header, extraData: result.block.header.extraData }
-    const proposal = completeProposal({ ...block, header }, suite)
-    this.#executed = { hash: proposal.hash, block: result }
-    this.#logger.info('++++++++++++++++ Generating seal on', {
-      blkNum: block.header.number,
-      tx: transactions.length,
-      nodeIdx: committee.self,
-      hash: shortHash(proposal.hash),
-    })
-    return { proposal, untilMs: Infinity }
-  }
-
-  #execute(proposal: CompleteProposal): ExecutedBlock | undefined {
-    if (this.#executed?.hash === proposal.hash) return this.#executed.block
-    try {
-      const block = this.#host.executor.execute(proposal.block)
-      this.#executed = { hash: proposal.hash, block }
-      return block
-    } catch (error) {
-      if (!isBcosError(error)) throw error
-      this.#logger.warn('The block cannot be executed', {
-        num: proposal.header.number,
-        reason: error.message,
-      })
-      return undefined
-    }
+  /** Tells the protocol why members may seem silent: this node has not listened, or their messages are still arriving. */
+  async #checkLinks(): Promise<void> {
+    const moment = this.#moment()
+    const afterMs = moment.nowMs - this.#checkAtMs
+    this.#checkAtMs = moment.nowMs + HEARTBEAT_MS
+    if (afterMs > LATE_MS) await this.#submit({ type: 'resumed', afterMs, ...moment })
+    const sealers = this.#state?.committee.sealers ?? []
+    const { network } = this.#host
+    const from = [...sealers.keys()].filter((i) => network.isReceiving?.(sealers[i]!) === true)
+    if (from.length > 0) await this.#submit({ type: 'receiving', from, ...moment })
   }
 
   async #onMessage(state: RaftState, { message, from }: Incoming): Promise<void> {
@@ -326,59 +236,18 @@ export class RaftDriver implements ConsensusEngine {
     const { committee } = state
     const index = committee.sealers.indexOf(from)
     if (message.packetType !== PACKET_TYPE || index < 0 || index === committee.self) return
-    const event = this.#read(message.payload, index)
+    const event = this.#read(state, message.payload, index)
     if (event !== undefined) await this.#submit(event)
   }
 
-  /** The connection determines the sender. Messages in another node's name and malformed messages are dropped. */
-  #read(payload: Uint8Array, from: number): RaftEvent | undefined {
+  #read(state: RaftState, payload: Uint8Array, from: number): RaftEvent | undefined {
     try {
-      const message = decodeRaftMessage(payload)
-      if (message.index !== from) return undefined
-      return this.#eventOf(message, from)
+      return readRaftPacket({ host: this.#host, state, moment: this.#moment() }, payload, from)
     } catch (error) {
       if (!isBcosError(error)) throw error
       this.#logger.trace('Packet dropped', { reason: error.message })
       return undefined
     }
-  }
-
-  #eventOf(message: RaftMessage, from: number): RaftEvent {
-    const moment = this.#moment()
-    switch (message.type) {
-      case 'voteRequest':
-        return { type: 'voteRequest', from, message, ...moment }
-      case 'voteResponse':
-        return { type: 'voteResponse', from, message, ...moment }
-      case 'heartbeat':
-        return { type: 'heartbeat', from, message, proposal: this.#proposalIn(message), ...moment }
-      case 'heartbeatResponse':
-        return { type: 'heartbeatResponse', from, message, ...moment }
-    }
-  }
-
-  /** The next block of this chain with valid signatures, or `undefined`. */
-  #proposalIn({ block: bytes, term }: Heartbeat): CompleteProposal | undefined {
-    const state = this.#state
-    if (bytes.length === 0 || state === undefined || term < state.term) return undefined
-    const { suite, pool, rules } = this.#host
-    const { block } = decodeBlock(bytes, suite)
-    if (block.header.number !== state.head.number + 1) return undefined
-    const { hash } = completeProposal(block, suite)
-    if (state.entry?.proposal.hash === hash) return state.entry.proposal
-    const { txCountLimit, committee } = viewChain(this.#host)
-    const read = decodeProposal(bytes, { hash, txCountLimit, rules }, suite)
-    const isOfOurs =
-      toHex(read.header.parentHash) === state.head.hash &&
-      read.header.sealerList.join() === committee.workingIds.join()
-    if (!isOfOurs || read.block === undefined) return undefined
-    const transactions: Transaction[] = []
-    for (const transaction of read.block.transactions) {
-      const known = pool.get(transaction.hashText)
-      if (known === undefined && transaction.sender(suite) === undefined) return undefined
-      transactions.push(known ?? transaction)
-    }
-    return { ...read, block: { ...read.block, transactions } }
   }
 
   async #submit(first: RaftEvent): Promise<void> {
@@ -408,75 +277,80 @@ export class RaftDriver implements ConsensusEngine {
   async #carryOut(effect: RaftEffect, state: RaftState): Promise<RaftEvent | undefined> {
     switch (effect.type) {
       case 'persist':
-        await this.#persist(effect.record, state)
-        return undefined
+        return this.#keepalive.during(this.#persist(effect, state), state)
       case 'broadcast':
-        return this.#broadcast(effect.message, state)
+        return this.#sendAndNote(this.#others(state), effect.message)
       case 'sendHeartbeat':
-        return this.#broadcast({ ...effect.message, block: this.#bytesOf(effect.entry) }, state)
-      case 'answer': {
-        const to = state.committee.sealers[effect.to]
-        if (to !== undefined) this.#send([to], effect.message)
-        return undefined
-      }
+        return this.#sendHeartbeat(effect, state)
+      case 'answer':
+        return this.#sendAndNote(
+          state.committee.sealers.slice(effect.to, effect.to + 1),
+          effect.message,
+        )
       case 'commit':
-        return this.#commit(effect)
+        return this.#keepalive.during(this.#commit(effect), state)
     }
   }
 
-  async #persist(
-    kept: Extract<RaftEffect, { type: 'persist' }>['record'],
-    state: RaftState,
-  ): Promise<void> {
+  async #persist({ record: kept }: Effect<'persist'>, state: RaftState): Promise<undefined> {
     this.#sequence++
     const record = encodeRaftRecord({ sequence: this.#sequence, kept }, this.#host.suite)
     try {
-      await this.#host.votes.persist(record)
+      await this.#host.sync.yieldTo(this.#host.votes.persist(record))
     } catch (error) {
       throw new HostFailedError('persisting a vote', state.head.number + 1, error)
     }
   }
 
-  #bytesOf(entry: Entry | undefined): Uint8Array {
-    return entry === undefined
-      ? new Uint8Array(0)
-      : encodeWholeProposal(entry.proposal.block, this.#host.suite)
+  #others({ committee }: RaftState): NodeId[] {
+    return committee.sealers.filter((id) => id !== this.#host.self)
   }
 
-  #broadcast(message: RaftMessage, { committee }: RaftState): undefined {
+  #sendHeartbeat(
+    { message, entry, entryTo }: Effect<'sendHeartbeat'>,
+    state: RaftState,
+  ): undefined {
+    const others = this.#others(state)
+    const needy = entryTo?.map((index) => state.committee.sealers[index] ?? '') ?? others
+    const withBlock = entry === undefined ? [] : needy
+    if (entry !== undefined && withBlock.length > 0) {
+      const block = encodeWholeProposal(entry.proposal.block, this.#host.suite)
+      this.#send(withBlock, { ...message, block })
+    }
+    const small = { ...message, blockNumber: 0 }
+    this.#keepalive.note(others, small)
     this.#send(
-      committee.sealers.filter((id) => id !== this.#host.self),
-      message,
+      others.filter((id) => !withBlock.includes(id)),
+      small,
     )
+  }
+
+  /** Sends a message, and keeps it as the sign of life if it is one. */
+  #sendAndNote(to: readonly NodeId[], message: RaftMessage): undefined {
+    const isRequest = message.type === 'voteRequest' && !message.isTrial
+    if (isRequest || message.type === 'heartbeatResponse') this.#keepalive.note(to, message)
+    this.#send(to, message)
   }
 
   #send(to: readonly NodeId[], message: RaftMessage): void {
     const { network } = this.#host
+    const connected = to.filter((id) => network.isConnected(id))
+    if (connected.length === 0) return
     const payload = encodeForPeers(message)
-    network.multicast(
-      to.filter((id) => network.isConnected(id)),
-      {
-        protocolId: this.#protocolId,
-        packetType: PACKET_TYPE,
-        payload,
-      },
-    )
+    network.multicast(connected, { protocolId: this.#protocolId, packetType: PACKET_TYPE, payload })
   }
 
   /** Synchronisation may have committed the block first. Then there is nothing to write. */
-  async #commit({
-    proposal,
-    expected,
-  }: Extract<RaftEffect, { type: 'commit' }>): Promise<RaftEvent | undefined> {
+  async #commit({ proposal, expected }: Effect<'commit'>): Promise<RaftEvent | undefined> {
     const { chain } = this.#host
     const { number } = proposal.header
-    const executed = chain.head().number < number ? this.#execute(proposal) : undefined
+    const executed = chain.head().number < number ? this.#sealer.execute(proposal) : undefined
     const hash = executed === undefined ? undefined : toHex(executed.hash)
     const isOther = expected !== undefined && hash !== undefined && hash !== expected
     if (isOther) return { type: 'mismatched', hash: expected, ...this.#moment() }
     if (executed !== undefined) {
       try {
-        await chain.commit(executed, [])
+        await this.#host.sync.yieldTo(chain.commit(executed, []))
       } catch (error) {
         const isOvertaken = chain.head().number >= number
         if (!isOvertaken) throw new HostFailedError('committing the block', number, error)

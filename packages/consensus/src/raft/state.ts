@@ -26,11 +26,25 @@ export interface DurableRaft {
 /** `trial`: asks whether it would be elected, before it enters a new term. */
 export type RaftRole = 'follower' | 'trial' | 'candidate' | 'leader'
 
+/** The blocks that a leader has sent to one follower. */
+export interface Transfers {
+  /** The number of the last one. */
+  readonly number: number
+  /** The bytes of those that the follower has not committed yet. */
+  readonly sizes: readonly number[]
+  /** The heartbeat that had the last one. */
+  readonly beat: number
+  /** Answers to that heartbeat or a later one, and how many of them without an acceptance count as a loss. */
+  readonly misses: number
+  readonly missesMax: number
+}
+
 /** The leader's knowledge of a member. */
-interface Member {
+export interface Member {
   readonly height: number
   readonly blockHash: HashText
   readonly heardAtMs: number
+  readonly sent?: Transfers
 }
 
 /** All that one node knows about consensus. Only the part of {@link DurableRaft} survives a restart. */
@@ -43,11 +57,18 @@ export interface RaftState extends DurableRaft {
   /** Time of the leader's last message. */
   readonly leaderAtMs: number
   readonly lastLeaderTerm: number
-  /** Election timeout. For a leader: when it must have answers of a majority. */
+  /** Election timeout. For a leader or candidate: when it must have answers of a majority. */
   readonly deadlineMs: number
+  /** When a leader or candidate repeats its message. */
   readonly heartbeatAtMs: number
+  /** The last heartbeat of this term that this node has sent or received. */
+  readonly beat?: number
+  /** Each new term adds one, and each block halves the number. Timeouts grow with it. */
+  readonly failedTerms?: number
   /** Members that agreed to the trial or voted for this node. */
   readonly supporters: ReadonlySet<number>
+  /** A member has refused its vote to this candidate. */
+  readonly isRefused?: boolean
   readonly members: ReadonlyMap<number, Member>
   /** Members that have accepted the entry in this term. */
   readonly accepted: ReadonlySet<number>
@@ -92,6 +113,10 @@ export type RaftEvent =
       readonly from: number
       readonly message: HeartbeatResponse
     })
+  /** A message of each of these members is arriving. Their later messages wait behind it. */
+  | (Chance & { readonly type: 'receiving'; readonly from: readonly number[] })
+  /** This node could not read messages for this time, because of its disk or other work. */
+  | (Chance & { readonly type: 'resumed'; readonly afterMs: number })
   /** This node has sealed a block. */
   | (Chance & {
       readonly type: 'sealed'
@@ -111,6 +136,8 @@ export type RaftEffect =
       readonly type: 'sendHeartbeat'
       readonly message: Heartbeat
       readonly entry: Entry | undefined
+      /** The followers that need the block of `entry`. The others get the message without it. @default all */
+      readonly entryTo?: readonly number[]
     }
   | {
       readonly type: 'answer'

@@ -267,9 +267,9 @@ describe('a leader', () => {
   it('whom no majority answers leaves', () => {
     const node = new Node()
     node.lead()
-    for (let i = 0; i < 4; i++) {
+    for (let i = 0; i < 12; i++) {
       node.nowMs += 250
-      if (i < 3) node.acceptance(2, NO_HASH)
+      if (i < 11) node.acceptance(2, NO_HASH)
       node.feed({ type: 'timer' })
     }
     expect(node.state.role).toBe('follower')

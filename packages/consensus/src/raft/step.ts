@@ -1,5 +1,5 @@
 /**
- * The Raft of BCOS 2.x as a pure function (protocol/raft). Heartbeats replicate one block at a time. The README explains
+ * The Raft of BCOS 2.x as a pure function (protocol/raft). Heartbeats replicate one block at a time. `consensus-design.md` explains
  * where this implementation is safe and the C++ one is not.
  * @module
  */
@@ -8,11 +8,18 @@ import type { Committee } from '../committee.ts'
 import { isSameCommittee } from '../committee.ts'
 import type { Head } from '../pbft/state.ts'
 import { common, persist, type RaftDraft, update } from './draft.ts'
-import { adoptTerm, follow, onVoteRequest, onVoteResponse, tryOut } from './election.ts'
-import { beat, onHeartbeatResponse, onSealed } from './leading.ts'
+import {
+  adoptTerm,
+  follow,
+  onVoteRequest,
+  onVoteResponse,
+  requestVotes,
+  tryOut,
+} from './election.ts'
+import { beat, hearFollowers, onHeartbeatResponse, onSealed } from './leading.ts'
 import { NO_HASH } from './messages.ts'
 import type { DurableRaft, HeartbeatEvent, RaftEvent, RaftState, RaftTransition } from './state.ts'
-import { electionTimeoutMs } from './timing.ts'
+import { electionDeadlineMs, isRepeating, majorityTimeoutMs } from './timing.ts'
 
 /** What a node knows at its start, from which the first state is made. */
 export interface RaftInit {
@@ -45,7 +52,7 @@ export function startRaft(init: RaftInit): RaftState {
     leader: undefined,
     leaderAtMs: -Infinity,
     lastLeaderTerm: 0,
-    deadlineMs: nowMs + electionTimeoutMs(init.chance),
+    deadlineMs: electionDeadlineMs({}, init),
     heartbeatAtMs: nowMs,
     supporters: new Set(),
     members: new Map(),
@@ -78,6 +85,10 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
       return event.message.term > draft.state.term
         ? adoptTerm(draft, event.message.term)
         : onHeartbeatResponse(draft, event.from, event.message)
+    case 'receiving':
+      return onReceiving(draft, event.from)
+    case 'resumed':
+      return onResumed(draft, event.afterMs)
     case 'sealed':
       return onSealed(draft, event.term, event.proposal)
     case 'mismatched':
@@ -93,11 +104,33 @@ function onTimer(draft: RaftDraft): void {
     // A leader without answers of a majority cannot commit and must let others try.
     return state.role === 'leader' ? follow(draft, undefined) : tryOut(draft)
   }
-  if (state.role === 'leader' && nowMs >= state.heartbeatAtMs) beat(draft)
+  if (nowMs < state.heartbeatAtMs) return
+  if (state.role === 'leader') beat(draft)
+  else if (state.role === 'candidate') requestVotes(draft)
+}
+
+/** Data that are still arriving are a sign of life. */
+function onReceiving(draft: RaftDraft, from: readonly number[]): void {
+  const { role, leader } = draft.state
+  if (role === 'leader') return hearFollowers(draft, from)
+  if (leader === undefined || !from.includes(leader)) return
+  follow(draft, leader)
+  update(draft, { leaderAtMs: draft.nowMs })
+  // The leader gets no other answer until its message is complete.
+  answer(draft, leader)
+}
+
+/** The time in which this node did not listen does not count against the others. */
+function onResumed(draft: RaftDraft, afterMs: number): void {
+  const { state, nowMs } = draft
+  const freshMs = isRepeating(state)
+    ? nowMs + majorityTimeoutMs(state)
+    : electionDeadlineMs(state, draft)
+  update(draft, { deadlineMs: Math.min(state.deadlineMs + afterMs, freshMs) })
 }
 
 function onHeartbeat(draft: RaftDraft, event: HeartbeatEvent): void {
-  const { from, message, proposal } = event
+  const { from, message } = event
   if (message.leader !== from) return
   // A former leader learns the current term from the answer.
   if (message.term < draft.state.term) return answer(draft, from)
@@ -105,8 +138,10 @@ function onHeartbeat(draft: RaftDraft, event: HeartbeatEvent): void {
   const { state, nowMs } = draft
   if (state.role === 'leader') return
   follow(draft, from)
-  update(draft, { leaderAtMs: nowMs, lastLeaderTerm: message.term })
-  if (proposal !== undefined) accept(draft, proposal)
+  update(draft, { leaderAtMs: nowMs, lastLeaderTerm: message.term, beat: message.beat ?? 0 })
+  // A new leader names its block, so that a follower that has it from the former one needs no second copy.
+  const held = state.entry?.proposal
+  accept(draft, event.proposal ?? (held?.hash === message.entryHash ? held : undefined))
   takeCommitted(draft, message.height, message.blockHash)
   answer(draft, from)
 }
@@ -137,9 +172,9 @@ function takeCommitted(draft: RaftDraft, height: number, blockHash: string): voi
 /** The answer contains only blocks accepted in the current term, because the leader counts those. */
 function answer(draft: RaftDraft, to: number): void {
   const { state } = draft
-  const { entry, term } = state
+  const { entry, term, beat: seen = 0 } = state
   const acceptedHash = entry?.term === term ? entry.proposal.hash : NO_HASH
-  const message = { type: 'heartbeatResponse' as const, ...common(state), acceptedHash }
+  const message = { type: 'heartbeatResponse' as const, ...common(state), acceptedHash, beat: seen }
   draft.effects.push({ type: 'answer', to, message })
 }
 
@@ -158,6 +193,7 @@ function onHead(draft: RaftDraft, event: Extract<RaftEvent, { readonly type: 'he
     isCommitting: false,
     mismatch: undefined,
     lastConsensusMs: nowMs,
+    failedTerms: (state.failedTerms ?? 0) >> 1,
   })
   // The members have changed: the votes of the former majority do not count, and indices refer to other nodes.
   if (!isSame) return leaveOffice(draft)
@@ -171,6 +207,6 @@ function leaveOffice(draft: RaftDraft): void {
   follow(draft, undefined)
   update(draft, { leaderAtMs: -Infinity })
   // The index that this node voted for now refers to another node, so this term cannot be used any more.
-  update(draft, { term: draft.state.term + 1, votedFor: undefined })
+  update(draft, { term: draft.state.term + 1, votedFor: undefined, beat: 0 })
   persist(draft)
 }

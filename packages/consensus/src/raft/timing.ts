@@ -1,28 +1,57 @@
 /**
  * Timeouts of Raft (protocol/raft §1). Deadlines are part of the state.
+ *
+ * Leaders and candidates repeat their messages four times a second, so the time for which a follower bears silence need
+ * not depend on the round trip. It stays short. The time for which a leader or candidate waits for answers grows.
  * @module
  */
-import type { RaftState } from './state.ts'
+import type { Chance, RaftState } from './state.ts'
 
 const ELECTION_MIN_MS = 1000
 const ELECTION_MAX_MS = 2000
 const STEPS = 100
-/** A leader without answers of a majority for this time steps down. */
-export const MAJORITY_MS: number = ELECTION_MIN_MS
+/** Each term without a block makes the timeouts longer by this factor. */
+const TIMEOUT_FACTOR = 1.5
+/** A longer election timeout would delay the recovery from the next failure of a leader. */
+const ELECTION_STRETCH_MAX = 2
+export const FAILED_TERMS_MAX = 10
+const MAJORITY_MS = 3000
+const DISK_WAIT_MS = 5000
 /** A node that has heard its leader within this time votes for no candidate. */
 export const LOYALTY_MS: number = ELECTION_MIN_MS
 export const HEARTBEAT_MS: number = ELECTION_MIN_MS / 4
 
+type Failures = Pick<RaftState, 'failedTerms'>
+
+/** The first new term is the usual answer to the loss of a leader, and changes nothing. */
+function stretchOf({ failedTerms = 0 }: Failures): number {
+  return TIMEOUT_FACTOR ** Math.max(0, failedTerms - 1)
+}
+
 /** Randomised, so that one node starts an election before the others. */
-export function electionTimeoutMs(chance: number): number {
+export function electionDeadlineMs(state: Failures, { nowMs, chance }: Chance): number {
   const step = (ELECTION_MAX_MS - ELECTION_MIN_MS) / STEPS
-  return ELECTION_MIN_MS + Math.floor(chance * STEPS) * step
+  const timeoutMs = ELECTION_MIN_MS + Math.floor(chance * STEPS) * step
+  return nowMs + timeoutMs * Math.min(stretchOf(state), ELECTION_STRETCH_MAX)
+}
+
+/** A leader or candidate without answers of a majority for this time gives up. */
+export function majorityTimeoutMs(state: Failures): number {
+  return MAJORITY_MS * stretchOf(state)
+}
+
+/** How long a node that waits for its disk shows that it is alive. After that time the others replace it as the leader. */
+export function diskWaitMs(state: Failures): number {
+  return DISK_WAIT_MS * stretchOf(state)
+}
+
+/** Whether this node repeats a heartbeat or a request for votes. */
+export function isRepeating({ role }: RaftState): boolean {
+  return role === 'leader' || role === 'candidate'
 }
 
 /** Time of the next `timer` event. */
 export function raftDeadlineMs(state: RaftState): number {
   if (!state.committee.sealers[state.committee.self]) return Infinity
-  return state.role === 'leader'
-    ? Math.min(state.deadlineMs, state.heartbeatAtMs)
-    : state.deadlineMs
+  return isRepeating(state) ? Math.min(state.deadlineMs, state.heartbeatAtMs) : state.deadlineMs
 }

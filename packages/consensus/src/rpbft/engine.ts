@@ -30,8 +30,10 @@ export function rpbftParts(
     extension: {
       type: 'rpbft',
       rotation: new Rotation(host),
-      spreading: (plain) =>
-        complete.isPrepareByTree ? new PrepareTree(host, complete, plain) : plain,
+      spreading: (plain, isBcosTsPeer = () => false) =>
+        complete.isPrepareByTree
+          ? new PrepareTree({ ...host, isBcosTsPeer }, complete, plain)
+          : plain,
     },
   }
 }

@@ -5,7 +5,7 @@ import { type Committee, isSealer, leaderOf } from '../committee.ts'
 import type { Passage, Spreading } from '../driver/extension.ts'
 import { decodePrepare, encodeEnvelope, encodePrepare } from '../pbft/codec.ts'
 import { type Envelope, PacketId, PbftPacketType, type SignedBody } from '../pbft/messages.ts'
-import { encodeWholeProposal } from '../pbft/proposal.ts'
+import { encodeHashedProposal, encodeWholeProposal, isLarge } from '../pbft/proposal.ts'
 import { consensusHeight, type PbftState } from '../pbft/state.ts'
 import { decodeAnnouncement, encodeAnnouncement, type Announcement } from './announcement.ts'
 import type { RpbftHost, RpbftOptions } from './host.ts'
@@ -17,7 +17,9 @@ const REMEMBERED_MAX = 1024
 /** Number of announcements that wait for the tree. */
 const WAITING_MAX = 32
 
-type TreeHost = Pick<RpbftHost, 'network' | 'self' | 'suite' | 'timers' | 'random'>
+type TreeHost = Pick<RpbftHost, 'network' | 'self' | 'suite' | 'timers' | 'random'> & {
+  readonly isBcosTsPeer: (nodeId: NodeId) => boolean
+}
 
 /**
  * Distributes proposals along a tree of working sealers with the leader as root (protocol/rpbft §6), so that the leader of a
@@ -180,9 +182,14 @@ export class PrepareTree implements Spreading {
 
   #answer({ hash, view }: Announcement, to: NodeId, state: PbftState | undefined): void {
     const body = this.#held.get(hash)
-    const block = state?.round?.proposal.hash === hash ? state.round.proposal.block : undefined
-    if (body === undefined || body.view !== view || block === undefined) return
-    const data = encodePrepare({ ...body, block: encodeWholeProposal(block, this.#host.suite) })
+    const proposal = state?.round?.proposal
+    if (body?.view !== view || proposal?.hash !== hash || proposal.block === undefined) return
+    // Several sealers may be asked at once, and the requester may have the transactions.
+    const block =
+      isLarge(proposal.block) && this.#host.isBcosTsPeer(to)
+        ? encodeHashedProposal(proposal)
+        : encodeWholeProposal(proposal.block, this.#host.suite)
+    const data = encodePrepare({ ...body, block })
     const packet = { packetId: PacketId.prepare, ttl: 1, isEmptyBlock: false, data }
     const forward = this.#options.isTtlOptimized ? [] : undefined
     this.send(to, PbftPacketType.wantedPrepare, encodeEnvelope({ ...packet, forward }))

@@ -7,6 +7,9 @@ import type { Committee } from '../committee.ts'
 import { type ChainSource, viewChain } from '../driver/chain-view.ts'
 import { decisionOn } from './decided.ts'
 
+/** A C++ node under load has committed a block without the index of its sealer. */
+const UNSET_SEALER = 2n ** 256n - 1n
+
 /** What the sealers, signatures and size of a downloaded block are checked against. */
 export interface SyncedBlockTerms {
   /** Settings that apply to the block, taken from the chain below it. */
@@ -41,7 +44,7 @@ export function refusesSyncedHeader(
     header.sealerList.length === workingIds.length &&
     header.sealerList.every((id, i) => id === workingIds[i])
   if (!isSameList) return 'the list of sealers is not the current one'
-  if (!working.includes(Number(header.sealer)))
+  if (header.sealer !== UNSET_SEALER && !working.includes(Number(header.sealer)))
     return `sealer ${header.sealer} is not a working one`
   return transactions.length > txCountLimit
     ? `${transactions.length} transactions, above the limit of ${txCountLimit}`

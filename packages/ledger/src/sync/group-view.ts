@@ -24,6 +24,10 @@ export interface Moment {
   readonly dice: number
   /** Whether no time limit replaces the evidence for a block. @default false */
   readonly needsEvidence?: boolean
+  /** The peers whose message is still arriving, and worth the wait. @default none */
+  readonly sending?: readonly NodeId[]
+  /** Whether consensus waits for the disk. @default false */
+  readonly isConsensusWriting?: boolean
 }
 
 /** Shuffles the values with `dice`. */

@@ -295,6 +295,10 @@ class GroupSynchronizer implements CompleteSync {
     this.prioritize(transactions)
   }
 
+  yieldTo(write: Promise<void>): Promise<void> {
+    return this.#blocks.yieldTo(write)
+  }
+
   whenHeld(transaction: HashText, timeoutMs: number): Promise<boolean> {
     return this.#gossip.whenHeld(transaction, timeoutMs)
   }

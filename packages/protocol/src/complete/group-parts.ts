@@ -56,7 +56,7 @@ export function dropsForWork(pool: Pick<CompletePool, 'dropForWork'>): boolean {
   return pool.dropForWork !== dropsNothing
 }
 
-const SYNC = ['hasCppMembers', 'difference', 'prioritize', 'whenHeld'] as const
+const SYNC = ['hasCppMembers', 'difference', 'prioritize', 'whenHeld', 'yieldTo'] as const
 
 /** A synchroniser inside the node. */
 export type CompleteSync = Complete<Synchronizer, (typeof SYNC)[number]>
@@ -71,6 +71,7 @@ export const completeSync: Completer<
   difference: () => undefined,
   prioritize: (transactions: readonly string[]) => sync.hasten(transactions),
   whenHeld: async () => false,
+  yieldTo: (write: Promise<void>) => write,
 }))
 
 const CHAIN = ['firstBlock', 'addOlder'] as const

@@ -44,6 +44,11 @@ export interface Synchronizer extends Startable {
    * that gossip still collects.
    */
   prioritize?(transactions: readonly HashText[]): void
+  /**
+   * Consensus waits for this write, and may already have the next block. No download begins meanwhile. Returns a promise
+   * that ends as `write` does.
+   */
+  yieldTo?(write: Promise<void>): Promise<void>
   /** @deprecated Use {@link prioritize}. It stays required, because custom engines call it without a check. */
   hasten(transactions: readonly HashText[]): void
   /**

@@ -227,7 +227,10 @@ class GroupRun {
     const stalled = (): Checker | undefined =>
       this.#checkers.find((checker, group) => checker.height() === heights[group])
     await world.runUntil(() => stalled() === undefined, world.nowMs() + withinMs)
-    stalled()?.fail(0, `progress: no block within ${(withinMs / 1000).toFixed(1)} s after the faults`)
+    stalled()?.fail(
+      0,
+      `progress: no block within ${(withinMs / 1000).toFixed(1)} s after the faults`,
+    )
   }
 
   #noteStall(

@@ -1,5 +1,11 @@
 import type { PbftOptions } from '@bcos-ts/consensus'
-import { type DiskOptions, drawSite, type Prng, type Site, type Skew } from '@bcos-ts/test-core/internal'
+import {
+  type DiskOptions,
+  drawSite,
+  type Prng,
+  type Site,
+  type Skew,
+} from '@bcos-ts/test-core/internal'
 import type { AdversaryKind } from '../adversaries/adversary.ts'
 import { ADVERSARIES } from '../adversaries/registry.ts'
 import type { CompanionKind } from '../model/companion.ts'

@@ -112,9 +112,9 @@ export function deadline(
   return nowMs + backoff * (ANSWER_MS + ANSWER_BLOCK_MS * (last - first + 1))
 }
 
-/** Cancels requests after their time limit. Smaller ones follow, to other peers first. */
-export function lapse(state: BlockSyncState, { nowMs }: Moment): BlockSyncTransition {
-  const over = state.shards.filter(({ deadlineMs }) => deadlineMs <= nowMs)
+/** Cancels requests after their time limit, unless their answer is arriving. Smaller ones follow, to other peers first. */
+export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): BlockSyncTransition {
+  const over = state.shards.filter((one) => one.deadlineMs <= nowMs && !sending.includes(one.peer))
   if (over.length === 0) return { state, effects: [] }
   const effects: BlockSyncEffect[] = []
   let next: BlockSyncState = {

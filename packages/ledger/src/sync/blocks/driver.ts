@@ -12,7 +12,8 @@ import {
   unreachable,
 } from '@bcos-ts/common'
 import type { CryptoSuite, HashText, NodeId } from '@bcos-ts/protocol'
-import type { BlockStore, SyncStatus } from '@bcos-ts/protocol/ports'
+import { TransferWait } from '@bcos-ts/protocol/internal/parts'
+import type { BlockStore, SyncStatus, P2pNetwork } from '@bcos-ts/protocol/ports'
 import { ExecutionDiffersError } from '../errors.ts'
 import type { EventWithout } from '../event.ts'
 import type { GroupView, Moment } from '../group-view.ts'
@@ -47,6 +48,7 @@ export interface BlockSyncHost {
   readonly suite: Pick<CryptoSuite, 'hash' | 'verify'>
   readonly chain: Pick<BlockStore, 'height' | 'headHash' | 'genesisHash' | 'onCommit'> &
     ForkSearchHost['chain']
+  readonly network: Pick<P2pNetwork, 'isReceiving'>
   readonly soleSealer?: SoleSealerNotes | undefined
   /** Monotonic clock for deadlines. */
   readonly clock: Clock
@@ -78,6 +80,8 @@ export class BlockSyncDriver {
   readonly #inbox: Happening[] = []
   readonly #progress = new SyncProgress()
   readonly #guard: SoleSealerGuard | undefined
+  readonly #wait: TransferWait
+  #consensusWrites = 0
   #state: BlockSyncState
   /** Whether this node was far behind, cached for one state and time. */
   #lag: {
@@ -99,6 +103,7 @@ export class BlockSyncDriver {
   constructor(self: NodeId, options: BlockSyncOptions, host: BlockSyncHost) {
     const { chain } = host
     this.#host = host
+    this.#wait = new TransferWait(host.network, host.clock)
     this.#guard = host.soleSealer && new SoleSealerGuard(host.soleSealer, host)
     this.#state = startBlockSync({
       options,
@@ -129,6 +134,15 @@ export class BlockSyncDriver {
   onView(view: GroupView): void {
     this.submit({ type: 'view', view })
     this.#guard?.check(this.#state)
+  }
+
+  async yieldTo(write: Promise<void>): Promise<void> {
+    this.#consensusWrites++
+    try {
+      await write
+    } finally {
+      this.#consensusWrites--
+    }
   }
 
   onStatus(from: NodeId, status: NodeStatus): void {
@@ -246,7 +260,10 @@ export class BlockSyncDriver {
     this.#isDraining = true
     try {
       for (let next = this.#inbox.shift(); next !== undefined; next = this.#inbox.shift()) {
-        const { state, effects } = stepBlockSync(this.#state, { ...next, moment: this.#moment() })
+        const { state, effects } = stepBlockSync(this.#state, {
+          ...next,
+          moment: this.#moment(next),
+        })
         assertBlockSync(state)
         this.#state = state
         for (const effect of effects) this.#carryOut(effect)
@@ -256,11 +273,26 @@ export class BlockSyncDriver {
     }
   }
 
-  #moment(): Moment {
+  #moment(happening: Happening): Moment {
     const { clock, random } = this.#host
     const needsEvidence =
       this.#state.undecided !== undefined && this.#host.needsEvidence?.() === true
-    return { nowMs: clock.nowMs(), dice: randomBelow(random, 2 ** 32), needsEvidence }
+    return {
+      nowMs: clock.nowMs(),
+      dice: randomBelow(random, 2 ** 32),
+      needsEvidence,
+      sending: this.#awaitedPeers(happening).filter((peer) => this.#wait.waitsFor(peer)),
+      isConsensusWriting: this.#consensusWrites > 0,
+    }
+  }
+
+  /** The peers whose message may have a block that this node would otherwise request now. */
+  #awaitedPeers(happening: Happening): readonly NodeId[] {
+    const { behindSinceMs, isDownloading, shards, view, head } = this.#state
+    const isAhead = happening.type === 'status' && happening.status.number > head.number
+    if (!isDownloading) return behindSinceMs !== undefined || isAhead ? view.consensusNodes : []
+    const nowMs = this.#host.clock.nowMs()
+    return shards.filter(({ deadlineMs }) => deadlineMs <= nowMs).map(({ peer }) => peer)
   }
 
   #carryOut(effect: BlockSyncEffect): void {

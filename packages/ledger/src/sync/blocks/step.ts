@@ -271,15 +271,17 @@ function standStill(state: BlockSyncState, moment: Moment): BlockSyncTransition 
   }
 }
 
-function isTimeToAsk(state: BlockSyncState, known: ChainPoint, { nowMs }: Moment): boolean {
+function isTimeToAsk(state: BlockSyncState, known: ChainPoint, moment: Moment): boolean {
   const { head, view, behindSinceMs, queue, peers } = state
+  const { nowMs, sending = [], isConsensusWriting = false } = moment
   // The block is already in the chain.
-  if (queue.has(head.number + 1)) return true
-  if (known.number > head.number + 1 || !view.consensusNodes.includes(view.self)) return true
+  if (queue.has(head.number + 1) || !view.consensusNodes.includes(view.self)) return true
   for (const [peer, { arrivedWith = 0 }] of peers) {
     if (arrivedWith > head.number && !isAvoided(state, peer, nowMs)) return true
   }
-  return nowMs - (behindSinceMs ?? nowMs) >= CONSENSUS_GRACE_MS
+  // Consensus may be receiving or writing the next block.
+  if (sending.length > 0 || isConsensusWriting) return false
+  return known.number > head.number + 1 || nowMs - (behindSinceMs ?? nowMs) >= CONSENSUS_GRACE_MS
 }
 
 function isBlocked({ obstacle, head }: BlockSyncState, { nowMs }: Moment): boolean {

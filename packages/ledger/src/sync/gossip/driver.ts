@@ -22,11 +22,13 @@ import {
   recoverSendersNow,
   type TransactionBatch,
 } from '@bcos-ts/protocol/internal/codecs'
-import { type CompletePool } from '@bcos-ts/protocol/internal/parts'
+import { type CompletePool, TransferWait } from '@bcos-ts/protocol/internal/parts'
+import type { P2pNetwork } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import { encodeSyncPacket } from '../packet.ts'
 import { claimantOf, type DecodedPiece, SignerClaims } from './claims.ts'
+import { DeferredMentions } from './deferred-mentions.ts'
 import { EarlyTransactions, mayBeEarly } from './early-transactions.ts'
 import { GENESIS_REQUEST, HeadCheck } from './head-check.ts'
 import { Holders } from './holders.ts'
@@ -95,6 +97,7 @@ export interface GossipHost
   readonly signatures?: SignatureBatches | undefined
   readonly pool: ScreeningHost['pool'] & Partial<Pick<CompletePool, 'size'>>
   readonly random: RandomSource
+  readonly network: Pick<P2pNetwork, 'isReceiving'>
 }
 
 type Happening = EventWithout<GossipEvent, 'moment'>
@@ -108,6 +111,7 @@ export class GossipDriver {
   readonly #outbox: TransactionOutbox
   readonly #claims: SignerClaims
   readonly #holders: Holders
+  readonly #mentions: DeferredMentions
   readonly #screening: Screening
   /** Transactions that were mined, or refused permanently. */
   readonly #settled = new RecentHashes()
@@ -149,6 +153,13 @@ export class GossipDriver {
       dice: () => this.#moment().dice,
       request: (to, hashes) => this.#carryOut({ type: 'request', to, hashes }),
     })
+    const wait = new TransferWait(host.network, host.clock)
+    this.#mentions = new DeferredMentions({
+      timers: host.timers,
+      isWaiting: () => wait.waitsForAny(this.#state.view.members),
+      handle: (from, hashes) =>
+        this.#submit({ type: 'mentioned', from, unknown: this.#unknownAmong(hashes) }),
+    })
     this.#inbox = new TransactionInbox(host.timers, {
       terms: () => this.#sliceTerms(),
       delayMs: (queued) => (queued < SLICE && this.#hasBacklog() ? BACKLOG_GATHER_MS : 0),
@@ -174,6 +185,7 @@ export class GossipDriver {
     this.#screening.stop()
     this.#inbox.stop()
     this.#holders.stop()
+    this.#mentions.stop()
     this.#gathered = []
   }
 
@@ -223,8 +235,7 @@ export class GossipDriver {
   onMentioned(from: NodeId, hashes: readonly HashText[]): void {
     if (!isMember(this.#state.view)) return
     this.#holders.note(from, hashes)
-    const unknown = [...new Set(hashes.filter((hash) => !this.#isKnown(hash)))]
-    this.#submit({ type: 'mentioned', from, unknown })
+    this.#mentions.add(from, this.#unknownAmong(hashes))
   }
 
   onRequested(from: NodeId, hashes: readonly HashText[]): void {
@@ -275,8 +286,10 @@ export class GossipDriver {
     return (this.#host.pool.size?.() ?? 0) >= BACKLOG
   }
 
-  #isKnown(hash: HashText): boolean {
-    return this.#host.pool.has(hash) || this.#inbox.has(hash) || this.#settled.has(hash)
+  #unknownAmong(hashes: readonly HashText[]): HashText[] {
+    const isKnown = (hash: HashText): boolean =>
+      this.#host.pool.has(hash) || this.#inbox.has(hash) || this.#settled.has(hash)
+    return [...new Set(hashes.filter((hash) => !isKnown(hash)))]
   }
 
   /**

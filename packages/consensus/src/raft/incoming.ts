@@ -1,0 +1,68 @@
+/**
+ * Converts a packet of a peer to an event of Raft.
+ * @module
+ */
+import { toHex } from '@bcos-ts/common'
+import { decodeBlock, type Transaction } from '@bcos-ts/protocol'
+import { viewChain } from '../driver/chain-view.ts'
+import { completeProposal, type CompleteProposal, decodeProposal } from '../pbft/proposal.ts'
+import { decodeRaftMessage } from './codec.ts'
+import type { RaftHost } from './host.ts'
+import type { Heartbeat } from './messages.ts'
+import type { Chance, RaftEvent, RaftState } from './state.ts'
+
+interface ReadingContext {
+  readonly host: RaftHost
+  readonly state: RaftState
+  readonly moment: Chance
+}
+
+/**
+ * The connection determines the sender: a message in another node's name gives `undefined`. Throws a typed error for
+ * malformed bytes.
+ */
+export function readRaftPacket(
+  context: ReadingContext,
+  payload: Uint8Array,
+  from: number,
+): RaftEvent | undefined {
+  const { moment } = context
+  const message = decodeRaftMessage(payload)
+  if (message.index !== from) return undefined
+  switch (message.type) {
+    case 'voteRequest':
+      return { type: 'voteRequest', from, message, ...moment }
+    case 'voteResponse':
+      return { type: 'voteResponse', from, message, ...moment }
+    case 'heartbeat':
+      return { type: 'heartbeat', from, message, proposal: proposalIn(message, context), ...moment }
+    case 'heartbeatResponse':
+      return { type: 'heartbeatResponse', from, message, ...moment }
+  }
+}
+
+/** The next block of this chain with valid signatures, or `undefined`. */
+function proposalIn(
+  { block: bytes, term }: Heartbeat,
+  { host, state }: ReadingContext,
+): CompleteProposal | undefined {
+  if (bytes.length === 0 || term < state.term) return undefined
+  const { suite, pool, rules } = host
+  const { block } = decodeBlock(bytes, suite)
+  if (block.header.number !== state.head.number + 1) return undefined
+  const { hash } = completeProposal(block, suite)
+  if (state.entry?.proposal.hash === hash) return state.entry.proposal
+  const { txCountLimit, committee } = viewChain(host)
+  const read = decodeProposal(bytes, { hash, txCountLimit, rules }, suite)
+  const isOfOurs =
+    toHex(read.header.parentHash) === state.head.hash &&
+    read.header.sealerList.join() === committee.workingIds.join()
+  if (!isOfOurs || read.block === undefined) return undefined
+  const transactions: Transaction[] = []
+  for (const transaction of read.block.transactions) {
+    const known = pool.get(transaction.hashText)
+    if (known === undefined && transaction.sender(suite) === undefined) return undefined
+    transactions.push(known ?? transaction)
+  }
+  return { ...read, block: { ...read.block, transactions } }
+}

@@ -1,0 +1,150 @@
+import { type Clock, isBcosError, type Logger } from '@bcos-ts/common'
+import { SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
+import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
+import { viewChain } from '../driver/chain-view.ts'
+import type { CompleteHost } from '../driver/host.ts'
+import { shortHash } from '../driver/report.ts'
+import type { SyncView } from '../driver/sync-view.ts'
+import { completeProposal, type CompleteProposal } from '../pbft/proposal.ts'
+import { Pace, pacedCount } from '../sealer/pace.ts'
+import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
+import { proposalBlock } from '../sealer/proposal-block.ts'
+import { executeWithinLimit } from '../sealer/work-limit.ts'
+import type { RaftHost, RaftOptions } from './host.ts'
+import { isTurnToSealRaft } from './leading.ts'
+import type { RaftState } from './state.ts'
+
+/** Interval at which a synchronising leader checks whether it may seal. */
+const SYNC_POLL_MS = 200
+
+/** A new block, or the time of the next attempt. */
+interface Sealing {
+  readonly proposal?: CompleteProposal
+  readonly untilMs: number
+}
+
+export interface RaftSealerInit {
+  readonly host: RaftHost & Pick<CompleteHost, 'pool'>
+  readonly options: RaftOptions
+  readonly sync: SyncView
+  readonly clock: Clock
+  readonly logger: Logger
+}
+
+/** Creates the blocks of a Raft leader, and executes each block once. */
+export class RaftSealer {
+  readonly #host: RaftSealerInit['host']
+  readonly #options: RaftOptions
+  readonly #sync: SyncView
+  readonly #clock: Clock
+  readonly #logger: Logger
+  readonly #pace = new Pace()
+  /** What remains of a block that was too long. */
+  #shortened: { readonly parent: number; readonly transactions: readonly Transaction[] } | undefined
+  /** Execution result of one proposal at this height. The leader executes its block before it proposes it. */
+  #executed: { readonly hash: string; readonly block: ExecutedBlock } | undefined
+
+  constructor(init: RaftSealerInit) {
+    this.#host = init.host
+    this.#options = init.options
+    this.#sync = init.sync
+    this.#clock = init.clock
+    this.#logger = init.logger
+  }
+
+  onNewHeight(): void {
+    this.#executed = undefined
+  }
+
+  trySeal(state: RaftState): Sealing {
+    const { pool } = this.#host
+    if (!isTurnToSealRaft(state)) return { untilMs: Infinity }
+    const nowMs = this.#clock.nowMs()
+    if (this.#sync.isSyncing()) return { untilMs: nowMs + SYNC_POLL_MS }
+    const shortened = this.#shortened
+    this.#shortened = undefined
+    if (shortened?.parent === this.#host.chain.head().number) {
+      return this.#seal(shortened.transactions, state.committee, false)
+    }
+    // An idle leader seals nothing. Raft never commits empty blocks, and heartbeats show that the leader is alive.
+    if (pool.size() === 0) return { untilMs: Infinity }
+    const { txCountLimit } = viewChain(this.#host)
+    const { minBlockGenerationMs, isPaceAutomatic } = this.#options
+    const { lastConsensusMs, committee } = state
+    const load = {
+      nowMs,
+      height: this.#host.chain.head().number,
+      lastConsensusMs,
+      pending: pool.size(),
+    }
+    const decision = decideSealing({
+      ...load,
+      paced:
+        isPaceAutomatic === true
+          ? this.#pace.timesFor({ ...load, pending: pacedCount(load.pending, pool.budget) })
+          : undefined,
+      view: 0,
+      limit: pool.budget?.hasFullBlock() === true ? 1 : txCountLimit,
+      minBlockGenerationMs: Math.min(minBlockGenerationMs, EMPTY_BLOCK_INTERVAL_MS),
+    })
+    if (decision.type === 'wait') return { untilMs: decision.untilMs }
+    const transactions = pool.fetch(txCountLimit, new Set(), SEALED_BYTES_MAX)
+    // Their senders may rest.
+    if (transactions.length === 0) return { untilMs: nowMs + SYNC_POLL_MS }
+    return this.#seal(transactions, committee, true)
+  }
+
+  /** A majority must not accept a block that cannot be executed: it would block the group permanently. */
+  #seal(
+    transactions: readonly Transaction[],
+    committee: RaftState['committee'],
+    isTrial: boolean,
+  ): Sealing {
+    const { chain, blockClock, suite, rules } = this.#host
+    const parts = { parent: chain.head(), parentHash: chain.headHash(), transactions, committee }
+    const block = proposalBlock({ ...parts, rules, nowMs: blockClock.nowMs() }, suite)
+    const result = executeWithinLimit(block, this.#host, { isTrial })
+    if ('reason' in result) {
+      const { reason, fitting } = result
+      if (fitting === undefined) {
+        this.#logger.warn('The block cannot be executed', { num: block.header.number, reason })
+        return { untilMs: this.#clock.nowMs() + EMPTY_BLOCK_INTERVAL_MS }
+      }
+      if (fitting === 0) return { untilMs: this.#clock.nowMs() }
+      // Heartbeats must leave between the two executions.
+      this.#shortened = {
+        parent: parts.parent.number,
+        transactions: transactions.slice(0, fitting),
+      }
+      return { untilMs: this.#clock.nowMs() + 1 }
+    }
+    // Followers count no work, so the proposal tells them about a transaction that has failed for its work.
+    const header = { ...block.header, extraData: result.block.header.extraData }
+    const proposal = completeProposal({ ...block, header }, suite)
+    this.#executed = { hash: proposal.hash, block: result }
+    this.#logger.info('++++++++++++++++ Generating seal on', {
+      blkNum: block.header.number,
+      tx: transactions.length,
+      nodeIdx: committee.self,
+      hash: shortHash(proposal.hash),
+    })
+    return { proposal, untilMs: Infinity }
+  }
+
+  /** `undefined` for a block that cannot be executed. */
+  execute(proposal: CompleteProposal): ExecutedBlock | undefined {
+    if (this.#executed?.hash === proposal.hash) return this.#executed.block
+    try {
+      const block = this.#host.executor.execute(proposal.block)
+      this.#executed = { hash: proposal.hash, block }
+      return block
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+      this.#logger.warn('The block cannot be executed', {
+        num: proposal.header.number,
+        reason: error.message,
+      })
+      return undefined
+    }
+  }
+}
