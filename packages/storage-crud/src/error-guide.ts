@@ -15,7 +15,7 @@ const GUIDE = {
     evidence:
       'The message names the table. It is in `nohup.out` if the node does not start, or in the log when the row is read.',
     remedy:
-      'Stop the node, rename `data/groupN/block`, keep the folder with the votes, and start the node. With a database server, drop the database instead. The node downloads the blocks from its peers. A group with one node needs a backup.',
+      'Stop the node, rename `data/groupN/block`, keep the folder with the votes, and start the node. With a database server, drop the database instead. The node downloads the blocks from its peers. A group with one node needs a backup. Never empty the store of an orderer or put an older copy back: remove that member from its group, and add it with a new key.',
   },
   STORAGE_DAMAGED: {
     cause:
@@ -23,7 +23,7 @@ const GUIDE = {
     evidence:
       'The node does not start; `nohup.out` and the log name the file. Older files of a large database are checked while the node runs, which then stops with this error. For a damaged file `NNNNNN.blocks` it only logs the error and continues.',
     remedy:
-      'Run the command in the message. It renames the database, and the node downloads the blocks from its peers. A group with one node needs a backup instead.',
+      'Run the command in the message. It renames the database, and the node downloads the blocks from its peers. A group with one node needs a backup instead. Never empty the store of an orderer or put an older copy back: remove that member from its group, and add it with a new key.',
   },
   STORAGE_ENCRYPTED: {
     cause:

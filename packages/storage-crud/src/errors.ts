@@ -76,11 +76,15 @@ export class CorruptStorageError extends StorageError<
   'STORAGE_CORRUPT',
   { readonly table: string; readonly reason: string }
 > {
-  constructor(table: string, reason: string, cause?: unknown) {
+  /** `remedy` replaces the advice for a database of blocks. */
+  constructor(table: string, reason: string, cause?: unknown, remedy?: string) {
+    const advice =
+      remedy === undefined
+        ? '; stop the node, rename its folder "block" in the data of the group, or set a new db_name, and start it: it fetches the blocks from its peers'
+        : `. ${remedy}`
     super(
       'STORAGE_CORRUPT',
-      `the rows of table ${table} cannot be read (${reason}): the disk or a copy of the database is damaged; stop the node, ` +
-        'rename its folder "block" in the data of the group, or set a new db_name, and start it: it fetches the blocks from its peers',
+      `the rows of table ${table} cannot be read (${reason}): the disk or a copy of the database is damaged${advice}`,
       { details: { table, reason }, cause },
     )
   }
@@ -130,13 +134,16 @@ export class DamagedDatabaseError extends StorageError<
   'STORAGE_DAMAGED',
   { readonly path: string; readonly reason: string }
 > {
-  constructor(path: string, reason: string, cause?: unknown) {
-    super(
-      'STORAGE_DAMAGED',
-      `the database at ${path} is damaged: ${reason}. Stop the node, run \`mv ${path} ${path}.damaged\` and start it: ` +
-        'it fetches the blocks from its peers. Leave the votes beside it where they are',
-      { details: { path, reason }, cause },
-    )
+  /** `remedy` replaces the advice for a database of blocks. */
+  constructor(path: string, reason: string, cause?: unknown, remedy?: string) {
+    const advice =
+      remedy ??
+      `Stop the node, run \`mv ${path} ${path}.damaged\` and start it: ` +
+        'it fetches the blocks from its peers. Leave the votes beside it where they are'
+    super('STORAGE_DAMAGED', `the database at ${path} is damaged: ${reason}. ${advice}`, {
+      details: { path, reason },
+      cause,
+    })
   }
 }
 

@@ -20,7 +20,8 @@ function makeTables(polynomial: number): Int32Array {
 }
 
 /** CRC-32C is the checksum in LevelDB's files, which Node's zlib does not have. */
-const checksum32c = checksumWith(makeTables(0x82f63b78))
+const POLYNOMIAL_32C = 0x82f63b78
+const checksum32c = checksumWith(makeTables(POLYNOMIAL_32C))
 const checksum32 = checksumWith(makeTables(0xedb88320))
 
 /** CRC-32 as in zlib. `before` is that of earlier bytes. */
@@ -56,4 +57,33 @@ const MASK_DELTA = 0xa282ead8
 export function maskedCrc32c(bytes: Uint8Array): number {
   const crc = checksum32c(bytes, 0, bytes.length, 0)
   return (((crc >>> 15) | (crc << 17)) + MASK_DELTA) >>> 0
+}
+
+function unmasked(masked: number): number {
+  const rotated = (masked - MASK_DELTA) >>> 0
+  return ((rotated >>> 17) | (rotated << 15)) >>> 0
+}
+
+/** Whether the bytes up to any position have this masked checksum. */
+export function hasPrefixWithCrc32c(bytes: Uint8Array, masked: number): boolean {
+  const wanted = unmasked(masked)
+  for (let at = 0, crc = 0; at < bytes.length; at++) {
+    crc = checksum32c(bytes, at, at + 1, crc)
+    if (crc === wanted) return true
+  }
+  return false
+}
+
+/** Whether the bytes would have this masked checksum after a change of at most one bit, in them or in the checksum. */
+export function isWithinOneBitOfCrc32c(bytes: Uint8Array, masked: number): boolean {
+  const actual = maskedCrc32c(bytes)
+  const changed = actual ^ masked
+  if ((changed & (changed - 1)) === 0) return true
+  // A CRC is linear: what a changed bit does to it depends only on the distance of that bit from the end.
+  const syndrome = unmasked(actual) ^ unmasked(masked)
+  for (let distance = 0, effect = 1; distance < 8 * bytes.length; distance++) {
+    effect = effect & 1 ? (effect >>> 1) ^ POLYNOMIAL_32C : effect >>> 1
+    if (effect === syndrome) return true
+  }
+  return false
 }

@@ -14,6 +14,7 @@ import {
 import { cutLogs, damageOfOpenTable, examineLevelFolder } from '../level-files/check-folder.ts'
 import { IN_USE, IN_USE_HERE, isInUse, isLockError, isOpenInProcess } from '../level-files/lock.ts'
 import { isRocksFolder } from '../level-files/rocks-folder.ts'
+import { StrictFolder } from '../level-files/strict-folder.ts'
 import { assertKnownFiles } from '../level-files/unknown-files.ts'
 import { loadLevelLibrary } from './level-library.ts'
 import { asKey, asRange, asWrite } from './store-arguments.ts'
@@ -85,6 +86,11 @@ export function createOwningLevelStore(init: LevelByteStoreInit): LevelByteStore
   return new LevelFolder(init, true)
 }
 
+/** The same for records that nobody can send again. It repairs nothing by dropping data, and takes one write at a time. */
+export function createStrictLevelStore(init: LevelByteStoreInit): LevelByteStore {
+  return new LevelFolder(init, true, new StrictFolder(init.path))
+}
+
 const isSecondaryStore = (init: LevelByteStoreInit): boolean =>
   init.isSecondary ?? init.isGuest ?? false
 
@@ -97,14 +103,16 @@ export interface LevelByteStore extends ByteStore {
 class LevelFolder implements LevelByteStore {
   readonly #init: LevelByteStoreInit
   readonly #isOwner: boolean
+  readonly #strict: StrictFolder | undefined
   #level: Level | undefined
   /** A failed write may have left a partial record in the log, and LevelDB would lose everything after it. */
   #failure: StorageWriteError | undefined
   #damage: DamagedDatabaseError | undefined
 
-  constructor(init: LevelByteStoreInit, isOwner: boolean) {
+  constructor(init: LevelByteStoreInit, isOwner: boolean, strict?: StrictFolder) {
     this.#init = init
     this.#isOwner = isOwner
+    this.#strict = strict
   }
 
   async start(): Promise<void> {
@@ -133,7 +141,10 @@ class LevelFolder implements LevelByteStore {
     })
     try {
       await level.open()
+      this.#strict?.start()
     } catch (error) {
+      this.#strict?.stop()
+      await level.close()
       throw new StorageOpenError(path, openFailure(error), error)
     }
     this.#level = level
@@ -146,6 +157,10 @@ class LevelFolder implements LevelByteStore {
     const { path, logger = silentLogger } = this.#init
     if (isRocksFolder(path)) throw new StorageOpenError(path, 'it is a RocksDB, not a LevelDB')
     assertKnownFiles(path)
+    if (this.#strict !== undefined) {
+      if (await this.#strict.check()) return []
+      throw new StorageOpenError(path, IN_USE)
+    }
     const { damage, cuts, unread } = examineLevelFolder(path)
     if (damage === undefined && cuts.length === 0) return unread
     // The files of a running process look damaged during a write.
@@ -172,6 +187,7 @@ class LevelFolder implements LevelByteStore {
   async stop(): Promise<void> {
     const level = this.#level
     this.#level = undefined
+    this.#strict?.stop()
     await level?.close()
   }
 
@@ -197,6 +213,7 @@ class LevelFolder implements LevelByteStore {
       else chain.put(key, value)
     }
     try {
+      this.#strict?.beforeWrite(chain.length)
       await chain.write({ sync: true })
     } catch (error) {
       this.#failure = new StorageWriteError(this.#init.path, reasonOf(error), error)

@@ -10,7 +10,7 @@ const DIGITS = 16
 /**
  * A text line next to a database with its format version and its number of blocks. The number is written after each
  * commit without a sync. After a power failure it may be too low, but never too high, so it detects blocks that the
- * database has lost.
+ * database has lost. A store of records counts its entries in the place of blocks.
  */
 export class HeadFile {
   readonly #path: string

@@ -3,7 +3,9 @@ import { join, resolve } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import { copyOfArgument, InvalidArgumentError, textArgument } from '@bcos-ts/common/internal'
 import { checkedStore } from '../bytes/checked-store.ts'
-import { createLevelByteStore } from '../bytes/level-store.ts'
+import { createStrictLevelStore } from '../bytes/level-store.ts'
+import { CorruptStorageError } from '../errors.ts'
+import { LOST_RECORDS_REMEDY } from '../level-files/strict-folder.ts'
 import { WriteQueue } from './write-queue.ts'
 
 /** Durable bytes by name. It has the form of `OrdererStore` of `@bcos-ts/consensus`. */
@@ -26,11 +28,11 @@ const REMOVED_SHARE = 1 / 4
 
 /**
  * Opens a LevelDB with a checksum for each value, and creates its folder if necessary. Throws `STORAGE_OPEN_FAILED` while
- * another store uses the folder.
+ * another store uses the folder, and `STORAGE_DAMAGED` for any damage except a last write that a crash has torn.
  */
 export async function openRecordStore(path: string): Promise<Required<RecordStore>> {
   const folder = resolve(textArgument(path, 'path'))
-  const level = createLevelByteStore({ path, cacheBytes: CACHE_BYTES })
+  const level = createStrictLevelStore({ path, cacheBytes: CACHE_BYTES })
   const store = checkedStore(level)
   const writes = new WriteQueue()
   let removedBytes = 0
@@ -52,7 +54,15 @@ export async function openRecordStore(path: string): Promise<Required<RecordStor
   }
   await store.start()
   return {
-    get: (key) => store.get(utf8(textArgument(key, 'key'))),
+    get: (key) => {
+      try {
+        return store.get(utf8(textArgument(key, 'key')))
+      } catch (error) {
+        if (!(error instanceof CorruptStorageError)) throw error
+        const { table, reason } = error.details
+        throw new CorruptStorageError(table, reason, error.cause, LOST_RECORDS_REMEDY)
+      }
+    },
     put: async (key, value) => {
       const entry = {
         key: utf8(textArgument(key, 'key')),

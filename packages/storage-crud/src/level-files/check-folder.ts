@@ -42,17 +42,28 @@ export interface FolderFindings {
   readonly unread: readonly string[]
 }
 
+export interface CurrentVersion extends LevelVersion {
+  /** The name of its file. */
+  readonly manifest: string
+}
+
 const NOTHING: FolderFindings = { cuts: [], unread: [] }
 
-/** Read-only. The result may be wrong while a process uses the database. Throws `STORAGE_OPEN_FAILED`. */
-export function examineLevelFolder(path: string): FolderFindings {
+/**
+ * Read-only. The result may be wrong while a process uses the database. `examineLogs` gets the paths of the logs, and may throw
+ * `STORAGE_DAMAGED`. Throws `STORAGE_OPEN_FAILED`.
+ */
+export function examineLevelFolder(
+  path: string,
+  examineLogs: (logs: readonly string[], version: CurrentVersion) => readonly LogCut[] = cutsOf,
+): FolderFindings {
   if (!existsSync(path)) return NOTHING
   try {
     const names = readdirSync(path)
     const version = readCurrentVersion(path, names)
     if (version === undefined) return NOTHING
     const logs = logsOf(path, names, version)
-    return { cuts: cutsOf(logs), unread: checkTables(path, names, version) }
+    return { cuts: examineLogs(logs, version), unread: checkTables(path, names, version) }
   } catch (error) {
     if (error instanceof DamagedDatabaseError) return { ...NOTHING, damage: error }
     if (!(error instanceof Error && 'errno' in error)) throw error
@@ -80,7 +91,7 @@ export function cutLogs(cuts: readonly LogCut[], logger: Logger): void {
 export function readCurrentVersion(
   path: string,
   names: readonly string[],
-): LevelVersion | undefined {
+): CurrentVersion | undefined {
   if (!names.includes('CURRENT')) {
     const hasData = names.some((name) => [LOG, TABLE, BLOCK_FILE].some((kind) => kind.test(name)))
     if (!hasData) return undefined
@@ -92,7 +103,7 @@ export function readCurrentVersion(
   const damaged = `the file ${manifest} is damaged`
   if (records.length === 0 || isDamaged) throw new DamagedDatabaseError(path, damaged)
   try {
-    return readVersion(records)
+    return { ...readVersion(records), manifest }
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
     throw new DamagedDatabaseError(path, `${damaged} (${error.message})`)

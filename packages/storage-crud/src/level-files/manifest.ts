@@ -25,11 +25,7 @@ const Tag = {
 } as const
 
 /** Tags with one number that a reader does not need. */
-const UNUSED: ReadonlySet<number> = new Set([
-  Tag.lastSequence,
-  Tag.oldestKeptLog,
-  Tag.lastColumnFamily,
-])
+const UNUSED: ReadonlySet<number> = new Set([Tag.oldestKeptLog, Tag.lastColumnFamily])
 /** RocksDB marks the tags that a reader may skip, and the fields of a file that it may not. */
 const SKIPPABLE_TAG = 0x2000
 const NEEDED_FIELD = 0x40
@@ -50,6 +46,8 @@ export interface LevelVersion {
   /** Batches of this log and later ones are not in tables; 0 for a database that was never opened. */
   readonly logNumber: number
   readonly previousLog: number
+  /** The number of the latest entry at the time of the last edit. */
+  readonly lastSequence: number
   /** By number. */
   readonly tables: ReadonlyMap<number, LevelTable>
 }
@@ -68,6 +66,7 @@ export function readVersion(edits: readonly Uint8Array[]): LevelVersion {
         case Tag.logNumber:
         case Tag.previousLog:
         case Tag.nextFile:
+        case Tag.lastSequence:
           numbers.set(tag, cursor.varint())
           break
         case Tag.deletedFile:
@@ -86,8 +85,13 @@ export function readVersion(edits: readonly Uint8Array[]): LevelVersion {
     for (const table of added) tables.set(table.number, table)
   }
   if (!numbers.has(Tag.nextFile)) throw new RangeError('edits are missing')
-  const logNumber = numbers.get(Tag.logNumber) ?? 0
-  return { logNumber, previousLog: numbers.get(Tag.previousLog) ?? 0, tables }
+  const numberOf = (tag: number): number => numbers.get(tag) ?? 0
+  return {
+    logNumber: numberOf(Tag.logNumber),
+    previousLog: numberOf(Tag.previousLog),
+    lastSequence: numberOf(Tag.lastSequence),
+    tables,
+  }
 }
 
 function skipValue(cursor: ByteCursor, tag: number): void {

@@ -8,7 +8,7 @@ import { bytesToText, type ByteText, compareText, LruMap } from '@bcos-ts/common
 import { ByteCursor } from '../bytes/byte-cursor.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { liveLogs, readCurrentVersion, tableFiles } from './check-folder.ts'
-import { scanLog } from './log-file.ts'
+import { isTornAtMost, scanLog } from './log-file.ts'
 import type { LevelTable } from './manifest.ts'
 import { readingFiles, systemFailureOf } from './system-failure.ts'
 import {
@@ -73,9 +73,10 @@ class Folder implements FolderReader {
     const logged = new Map<ByteText, Uint8Array | undefined>()
     for (const [index, log] of logs.entries()) {
       const bytes = readFileSync(log)
-      const { records, wholeBytes, isDamaged } = scanLog(bytes)
+      const scan = scanLog(bytes)
+      const { records, wholeBytes } = scan
       const hasSuccessor = logs.slice(index + 1).some((later) => statSync(later).size > 0)
-      if (isDamaged || (hasSuccessor && wholeBytes < bytes.length)) {
+      if (wholeBytes < bytes.length && (hasSuccessor || !isTornAtMost(bytes, scan))) {
         const reason = `the file ${basename(log)} is damaged after byte ${wholeBytes}`
         throw new DamagedDatabaseError(path, reason)
       }
