@@ -1683,6 +1683,9 @@ importers:
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
       classic-level:
         specifier: 'catalog:'
         version: 3.0.0

@@ -70,7 +70,16 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   solidity: ['common', 'crypto', 'protocol', 'sdk', 'shell'],
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
-  service: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'secure-link', 'shell'],
+  service: [
+    'common',
+    'crypto',
+    'privacy',
+    'protocol',
+    'sdk',
+    'secure-link',
+    'shell',
+    'storage-crud',
+  ],
   web: [
     'rpc',
     'service',

@@ -1,5 +1,5 @@
 /** An operation takes effect once for its key, whatever is lost. */
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
@@ -375,6 +375,32 @@ describe('a service that could pay twice', () => {
     expect(await write(bank, 'pay', payment(3), 'a')).toMatchObject({ state: 'succeeded' })
   })
 })
+
+it.each(['middle', 'last'])(
+  'refuses to pay with a changed bit in the %s record of its journal, and pays once after the way on that it names',
+  async (record) => {
+    const [key, journal] = [`damaged-${record}`, fileOf('service/local/journal')]
+    await restart()
+    const { transaction } = await write(bank, 'pay', payment(3), key)
+    paid.usd += 3
+    await restart(() => {
+      const log = `${journal}/${readdirSync(journal).find((name) => name.endsWith('.log'))}`
+      const bytes = readFileSync(log)
+      bytes[record === 'last' ? bytes.length - 1 : bytes.length >> 1]! ^= 1
+      writeFileSync(log, bytes)
+    })
+    await expect(write(bank, 'pay', payment(3), key)).rejects.toMatchObject({
+      code: 'SERVICE_DAMAGED',
+      message: expect.stringContaining('move that whole folder away'),
+    })
+    await restart(() => renameSync(journal, `${journal}.${record}`))
+    expect(transaction).toBeDefined()
+    expect(await write(bank, 'pay', payment(3), key)).toMatchObject({
+      state: 'succeeded',
+      transaction,
+    })
+  },
+)
 
 it('refuses to pay with a secret that has one other digit', async () => {
   const file = fileOf('keys/service.secret')

@@ -76,7 +76,11 @@ export class Office {
     // With another file LOCK, the service would take the journal for a restored copy.
     const files = () =>
       readdirSync(folder).flatMap((name) => (name === 'LOCK' ? [] : join(folder, name)))
-    const written = new Map(files().map((file) => [file, readFileSync(file)]))
+    // HEAD is read first, because no crash leaves it ahead of the log.
+    const inOrder = files().toSorted(
+      (a, b) => Number(b.endsWith('HEAD')) - Number(a.endsWith('HEAD')),
+    )
+    const written = new Map(inOrder.map((file) => [file, readFileSync(file)]))
     await this.close()
     await ServiceChild.of(this.machine.folder)?.crash(() => {
       for (const file of files()) rmSync(file)

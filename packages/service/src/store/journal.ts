@@ -8,6 +8,7 @@ import { isBcosError, messageOf, recordOf } from '@bcos-ts/common'
 import { moveFile } from '@bcos-ts/common/internal/files'
 import { NewerDataError } from '@bcos-ts/protocol'
 import { type MemberCipher, unlockFor } from '@bcos-ts/shell/internal/secrets'
+import { StrictFolder } from '@bcos-ts/storage-crud/internal/strict-folder'
 import { ClassicLevel } from 'classic-level'
 import { fail, ServiceError } from '../errors.ts'
 import { makePrivateFolder, stampOf } from './files.ts'
@@ -39,6 +40,7 @@ export const below = (prefix: string): KeyRange => ({ gt: prefix, lt: `${prefix}
 /** Changes are visible at once, and go to the disk together. After a failed write, no later one succeeds. */
 export class Journal {
   readonly #db: ClassicLevel
+  readonly #files: StrictFolder
   readonly #form: JournalForm
   readonly #onFailure: (error: Error) => void
   readonly #lockStamp: string
@@ -47,8 +49,14 @@ export class Journal {
   #copyId: string | undefined
   #last: Promise<void> = Promise.resolve()
 
-  private constructor(db: ClassicLevel, form: JournalForm, onFailure: (error: Error) => void) {
+  private constructor(
+    db: ClassicLevel,
+    files: StrictFolder,
+    form: JournalForm,
+    onFailure: (error: Error) => void,
+  ) {
     this.#db = db
+    this.#files = files
     this.#form = form
     this.#onFailure = onFailure
     // LevelDB never writes this file, so only a copy or a new journal changes these values.
@@ -88,24 +96,30 @@ export class Journal {
     onFailure: (error: Error) => void,
   ): Promise<Journal | undefined> {
     const cipher = await unlockFor(folder)
+    const files = new StrictFolder(folder)
     let db: ClassicLevel | undefined
     try {
       finishExchange(folder)
       makePrivateFolder(folder)
+      // A journal that has lost records would still count as the original, which knows all that the service has signed.
+      if (!(await files.check())) return undefined
       db = new ClassicLevel(folder, { maxOpenFiles: 100, cacheSize: 2 ** 21 })
       await db.open()
       const format = Number(db.getSync('format') ?? 1)
-      if (format <= FORMAT) return new Journal(db, await formOf(db, cipher), onFailure)
-      throw new NewerDataError(`the journal ${folder}`, format, FORMAT)
+      if (format > FORMAT) throw new NewerDataError(`the journal ${folder}`, format, FORMAT)
+      files.start()
+      return new Journal(db, files, await formOf(db, files, cipher), onFailure)
     } catch (error) {
+      files.stop()
       await db?.close()
-      if (isBcosError(error)) throw error
+      if (isBcosError(error, 'STORAGE_DAMAGED')) throw damaged(folder, error.details['reason'])
+      if (isBcosError(error) && error.code !== 'STORAGE_OPEN_FAILED') throw error
       const cause = recordOf(error)['cause'] ?? error
       const { code } = recordOf(cause)
       if (code === 'LEVEL_LOCKED') return undefined
-      const isDamaged = /corrupt/i.test(messageOf(cause))
+      if (/corrupt/i.test(messageOf(cause))) throw damaged(folder, messageOf(cause))
       throw new ServiceError(
-        isDamaged ? 'SERVICE_DAMAGED' : 'SERVICE_UNAVAILABLE',
+        'SERVICE_UNAVAILABLE',
         `the journal ${folder} does not open: ${messageOf(cause)}`,
       )
     }
@@ -161,6 +175,7 @@ export class Journal {
 
   async close(): Promise<void> {
     await this.#last.catch(() => {})
+    this.#files.stop()
     await this.#db.close()
   }
 
@@ -186,6 +201,7 @@ export class Journal {
         if (value === undefined) batch.del(this.#form.keyOf(key))
         else batch.put(this.#form.keyOf(key), this.#form.seal(key, value))
       }
+      this.#files.beforeWrite(batch.length)
       await batch.write({ sync: true })
     } catch (error) {
       const failure = new ServiceError(
@@ -199,8 +215,19 @@ export class Journal {
   }
 }
 
+const damaged = (folder: string, reason: unknown): ServiceError =>
+  new ServiceError(
+    'SERVICE_DAMAGED',
+    `the journal ${folder} is damaged: ${String(reason)}. Stop the member, move that whole folder away, and start the member: ` +
+      'the service reads its operations from the chain again. Repeat unfinished requests with their keys',
+  )
+
 /** A plain journal with records stays plain until `bcos-ts encrypt` copies it. */
-async function formOf(db: ClassicLevel, cipher: MemberCipher | undefined): Promise<JournalForm> {
+async function formOf(
+  db: ClassicLevel,
+  files: StrictFolder,
+  cipher: MemberCipher | undefined,
+): Promise<JournalForm> {
   const id = db.getSync(ENCRYPTED)
   if (id !== undefined)
     return id === cipher?.id
@@ -210,7 +237,9 @@ async function formOf(db: ClassicLevel, cipher: MemberCipher | undefined): Promi
           `the journal ${db.location} is encrypted, and member_key_id in config.ini does not name its data key`,
         )
   if (cipher === undefined || (await db.keys({ limit: 1 }).all()).length > 0) return PLAIN
-  await db.batch().put('format', ENCRYPTED_FORMAT).put(ENCRYPTED, cipher.id).write({ sync: true })
+  const batch = db.batch().put('format', ENCRYPTED_FORMAT).put(ENCRYPTED, cipher.id)
+  files.beforeWrite(batch.length)
+  await batch.write({ sync: true })
   return encryptedForm(cipher, db.location)
 }
 

@@ -2,7 +2,7 @@
  * Many hidden payments of one account are on their way together. The service is killed meanwhile, and leaders reorder or omit them.
  * @module
  */
-import { rmSync } from 'node:fs'
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import type { Transaction } from '@bcos-ts/protocol'
@@ -62,12 +62,30 @@ async function holdChain(world: World, orders: readonly Order[]): Promise<void> 
     throw new Violation('progress', 'hidden payments that wait together form no chain', `${held}`)
 }
 
+/** The disk changes a bit in the journal of the stopped service. The service must refuse it, and its owner follows the message. */
+async function damageJournal(world: World): Promise<void> {
+  const { office, home } = world
+  const journal = join(home.folder, 'service/local/journal')
+  for (const name of readdirSync(journal).filter((one) => /\.(?:log|ldb)$/.test(one))) {
+    const bytes = readFileSync(join(journal, name))
+    if (bytes.length > 0) bytes[bytes.length >> 1]! ^= 1
+    writeFileSync(join(journal, name), bytes)
+  }
+  await office.open()
+  const answer = JSON.stringify(await office.ask('ann', 'business/parties'))
+  if (!answer.includes('SERVICE_DAMAGED'))
+    world.report('progress', 'the service accepts a damaged journal', answer)
+  await office.close()
+  rmSync(`${journal}.damaged`, { recursive: true, force: true })
+  renameSync(journal, `${journal}.damaged`)
+}
+
 export const CHAINS: Moves = {
   payChain: move({
     weights: { orders: 1, losses: 1 },
     draw: (random) => ({
       cheat: random.pick<keyof typeof CHEATS>(['none', 'reorder', 'omit']),
-      loss: random.pick(['nothing', 'process', 'journal']),
+      loss: random.pick(['nothing', 'process', 'journal', 'bit']),
     }),
     async take(world, { cheat, loss }) {
       const { model, office, home } = world
@@ -82,6 +100,7 @@ export const CHAINS: Moves = {
         await holdChain(world, orders)
         if (loss !== 'nothing') await office.kill()
         if (loss === 'journal') rmSync(join(home.folder, 'service/local'), { recursive: true })
+        if (loss === 'bit') await damageJournal(world)
         if (loss !== 'nothing') await office.open()
         leaders.propose = (honest) => {
           const proposed = CHEATS[cheat](honest)
@@ -92,7 +111,7 @@ export const CHAINS: Moves = {
         // The browser logs in once, before it sends several requests at a time.
         await office.must('business/parties')
         // A new journal finds a failed link on the chain, and only a retry continues that payment.
-        for (const isRetry of loss === 'journal' ? [false, true] : [false])
+        for (const isRetry of loss === 'journal' || loss === 'bit' ? [false, true] : [false])
           await Promise.all(orders.map((order) => submit(world, order, isRetry)))
       } finally {
         leaders.propose = undefined
