@@ -41,10 +41,11 @@ const GUIDE = {
   },
   CONSENSUS_VOTES_CORRUPT: {
     cause:
-      "Both records of this node's own votes (`data/groupN/pbft/votes.0` and `votes.1`, for Raft in `raft`) are unreadable. A node that votes without them could contradict its earlier votes.",
-    evidence: 'The node does not start: `nohup.out` ends with this code, exit code 1.',
+      "No record of this member's own votes can be read. A node has them in `data/groupN/pbft/votes.0` and `votes.1`, for Raft in `raft`, or in its database server. An orderer has them in its store. A member that votes without them could contradict its earlier votes.",
+    evidence:
+      'The node does not start: `nohup.out` ends with this code, exit code 1. `start` of an orderer rejects.',
     remedy:
-      'Remove the two files and start the node: it votes again when its group has committed the next block.',
+      'Wait until all other sealers run and are connected. Rename only the two files, or set a new `db_name`, and start the node. Keep the rest of `data/groupN`: it tells the node which block it may have voted on, and the node sits that block out unless no block is possible without it. An orderer, or a node with its own store of votes, would vote at once and could undo a confirmed value: remove that member from its group, and add it with a new key.',
   },
   CONSENSUS_HOST_FAILED: {
     cause:

@@ -35,8 +35,10 @@ export class CorruptVotesError extends ConsensusError<
   constructor(records: number, cause?: unknown) {
     super(
       'CONSENSUS_VOTES_CORRUPT',
-      `none of the ${records} records of this node's own votes can be read; remove them and start the node: it votes again ` +
-        'when its group has committed the next block',
+      `no record of this member's own votes can be read (${records} found). On a node, wait until all other sealers run and are ` +
+        'connected, rename only the files votes.0 and votes.1 or set a new db_name, and start it: it sits out the block that it may ' +
+        'have voted on. An orderer, or a node with its own store of votes, would vote at once: remove that member from its group, ' +
+        'and add it with a new key',
       { details: { records }, cause },
     )
   }

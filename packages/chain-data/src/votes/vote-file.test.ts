@@ -138,6 +138,22 @@ describe('votes on disk', () => {
     }
   })
 
+  it.each([
+    ['counter', 7],
+    ['checksum', 12 + 'newest'.length],
+  ])('keep the newest record with a changed bit in its %s over a torn write', async (_, at) => {
+    const votes = votesOf()
+    await votes.start()
+    await votes.persist(utf8('former'))
+    await votes.persist(utf8('newest'))
+    await votes.stop()
+    const bytes = readFileSync(join(folder, 'votes.1'))
+    bytes[at]! ^= 2
+    writeFileSync(join(folder, 'votes.1'), bytes)
+    await tearNextWrite()
+    expect(restored()).toContain('newest')
+  })
+
   it('refuse to be written before they are opened', async () => {
     await expect(votesOf().persist(utf8('x'))).rejects.toThrow(/not started/)
   })

@@ -168,6 +168,29 @@ function readSlot(path: string): Slot | undefined {
   if (!existsSync(path)) return undefined
   const bytes = new Uint8Array(readFileSync(path))
   if (bytes.length < HEADER_BYTES) return undefined
+  const slot = slotOf(bytes)
+  return slot.isWhole || slot.isDamaged ? slot : (repaired(bytes) ?? slot)
+}
+
+/**
+ * The slot before one bit changed in its counter or its first checksum. Its record is intact and may be the newest, so it must
+ * not be the next to be overwritten.
+ */
+function repaired(bytes: Uint8Array): Slot | undefined {
+  const { end } = readLayout(bytes, 0)
+  const places = [0, end].flatMap((from) => Array.from({ length: 8 }, (_, at) => from + at))
+  for (const at of places.filter((place) => place < bytes.length)) {
+    for (let bit = 1; bit < 256; bit *= 2) {
+      bytes[at]! ^= bit
+      const slot = readLayout(bytes, 0).owner && slotOf(bytes)
+      if (slot?.isWhole) return slot
+      bytes[at]! ^= bit
+    }
+  }
+  return undefined
+}
+
+function slotOf(bytes: Uint8Array): Slot {
   const { header, end, owner } = layoutOf(bytes)
   const record = bytes.slice(HEADER_BYTES, end)
   const isWhole = equalBytes(checkOf(header, record), bytes.subarray(end, end + CHECK_BYTES))

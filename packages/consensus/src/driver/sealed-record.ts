@@ -62,8 +62,8 @@ export function openRecord(
 }
 
 /**
- * The newest record that `decode` can read. A single unreadable record is the very first one, torn before this node
- * sent anything. Several unreadable records are damage. Throws {@link CorruptVotesError}.
+ * The newest record that `decode` can read. Without a readable one, a crash can only have torn the very first record,
+ * before this node sent anything. Everything else is damage. Throws {@link CorruptVotesError}.
  */
 export function newestOf<T extends { readonly sequence: number }>(
   records: readonly Uint8Array[],
@@ -74,6 +74,29 @@ export function newestOf<T extends { readonly sequence: number }>(
     const record = decode(bytes)
     if (record !== undefined && record.sequence >= (newest?.sequence ?? 0)) newest = record
   }
-  if (newest === undefined && records.length > 1) throw new CorruptVotesError(records.length)
-  return newest
+  if (newest !== undefined) return newest
+  if (records.length > 1 || records.some((bytes) => isDamaged(bytes, decode)))
+    throw new CorruptVotesError(records.length)
+  return undefined
+}
+
+/** The header of the list, the format and the start of the sequence number. */
+const HEAD_BYTES = 8
+const LONG_LIST = 0xf7
+
+/** Whether an unreadable record is no torn first one: it has its full length and a later number, or a changed bit in its head. */
+function isDamaged(record: Uint8Array, decode: (bytes: Uint8Array) => unknown): boolean {
+  const [first = 0] = record
+  const start = 1 + Math.max(0, first - LONG_LIST)
+  const length =
+    first > LONG_LIST
+      ? record.subarray(1, start).reduce((sum, byte) => sum * 256 + byte, 0)
+      : first - 0xc0
+  const [format, sequence = 0] = record.subarray(start, start + 2)
+  if (start + length + CHECK_BYTES === record.length && format === 1 && sequence > 1) return true
+  for (let bit = 0; bit < 8 * Math.min(HEAD_BYTES, record.length); bit++) {
+    const at = bit >> 3
+    if (decode(record.with(at, record[at]! ^ (1 << (bit & 7)))) !== undefined) return true
+  }
+  return false
 }
