@@ -8,7 +8,7 @@ export interface SeenBlock {
   readonly atMs: number
   /** `0x` and 64 digits each. */
   readonly hashes: readonly string[]
-  /** Proposed by the leader of view 0, so there was no view change. */
+  /** Proposed by the leader of view 0, so there was no view change. A block that names no leader counts as such. */
   readonly isFirstView: boolean
 }
 
@@ -47,7 +47,7 @@ export class BenchWatch {
         const { transactions, sealer, sealerList } = await this.#client.getBlockByNumber(
           this.#height + 1,
         )
-        const isFirstView = sealer === this.#height % sealerList.length
+        const isFirstView = sealer === -1 || sealer === this.#height % sealerList.length
         this.#height += 1
         this.#onBlock({ number: this.#height, atMs, hashes: transactions, isFirstView })
       }

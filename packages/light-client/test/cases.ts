@@ -212,6 +212,12 @@ function honestCases(suite: CryptoSuite): readonly LightCase[] {
       receipts: [],
     },
     {
+      name: 'a header names no leader',
+      trusted: maker.trust(one),
+      updates: [maker.update([maker.next(one, { change: { sealer: 2n ** 256n - 1n } })], 'a')],
+      receipts: [],
+    },
+    {
       name: 'indices of rPBFT belong to the list of all sealers',
       trusted,
       updates: [

@@ -1,6 +1,9 @@
 import { JsonReader, readBytes, readText } from './read.ts'
 import { type MinedTransaction, readMinedTransaction } from './transaction.ts'
 
+/** The field `sealer` of a header that names no leader (protocol/blocks §1). */
+export const NO_SEALER: bigint = 2n ** 256n - 1n
+
 /** One sealer's signature of a block, as the node reports it and not verified. */
 export interface BlockSignatureView {
   /** Index of the sealer in the block's list. */
@@ -18,7 +21,10 @@ export interface BlockHeaderView {
   readonly dbHash: string
   readonly stateRoot: string
   readonly logsBloom: Uint8Array
-  /** Index of the leader among all sealers. In rPBFT, {@link sealerList} contains only the working ones. */
+  /**
+   * Index of the leader among all sealers. In rPBFT, {@link sealerList} contains only the working ones. It is -1 in
+   * a header that names no leader, which a C++ node can make.
+   */
   readonly sealer: number
   readonly sealerList: readonly string[]
   readonly extraData: readonly Uint8Array[]
@@ -64,7 +70,7 @@ function headerOf(json: JsonReader): BlockHeaderView {
     dbHash: json.text('dbHash'),
     stateRoot: json.text('stateRoot'),
     logsBloom: json.bytes('logsBloom'),
-    sealer: json.number('sealer'),
+    sealer: json.bigint('sealer') === NO_SEALER ? -1 : json.number('sealer'),
     sealerList: json.list('sealerList', readText),
     extraData: json.list('extraData', readBytes),
     gasLimit: json.bigint('gasLimit'),

@@ -12,7 +12,7 @@ import {
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
 import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
-import type { BlockHeaderView } from '../json/block.ts'
+import { type BlockHeaderView, NO_SEALER } from '../json/block.ts'
 import type { PendingTransaction } from '../json/transaction.ts'
 
 /** The header as it is in the chain, for `hashHeader` of `@bcos-ts/protocol`. */
@@ -29,7 +29,7 @@ export function chainHeaderOf(view: BlockHeaderView): BlockHeader {
     gasUsed: view.gasUsed,
     timestamp: view.timestamp,
     extraData: view.extraData,
-    sealer: BigInt(view.sealer),
+    sealer: view.sealer === -1 ? NO_SEALER : BigInt(view.sealer),
     sealerList: view.sealerList.map((id) => id.replace(/^0x/, '')),
   }
 }
