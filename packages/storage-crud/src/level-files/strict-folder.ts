@@ -19,6 +19,7 @@ import { isInUse } from './lock.ts'
 import { isTornAtMost, type LogScan, scanLog } from './log-file.ts'
 import { readingFiles } from './system-failure.ts'
 
+/** The advice of every error about a damaged store of records. */
 export const LOST_RECORDS_REMEDY =
   'Do not start the member of an orderer with an empty store or an older copy, because it could contradict its votes: remove it from its group, and add it with a new key'
 
